@@ -108,7 +108,7 @@ impl fmt::Display for DeletedCluster {
             self.name,
             duration_text(self.duration_s)
         )?;
-        let releasing = self.machines.iter().filter(|it| is_releasing(it));
+        let releasing = self.machines.iter().filter(|it| is_machine_releasing(it));
         match releasing.count() {
             0 => {}
             1 => f.write_str("MAAS is still releasing 1 machine; ")?,
@@ -190,7 +190,7 @@ fn is_api_server_dns_name(fqdn: &str, cluster: &str) -> bool {
     })
 }
 
-fn is_releasing(machine: &MachineSeen) -> bool {
+fn is_machine_releasing(machine: &MachineSeen) -> bool {
     !machine.back && is_being_released(machine.status)
 }
 
@@ -200,7 +200,7 @@ pub(crate) fn find_unreleased_machines(
 ) -> Vec<Leftover> {
     let machines = look
         .unreleased_machines()
-        .filter(|machine| !is_releasing(machine));
+        .filter(|machine| !is_machine_releasing(machine));
     let leftovers = machines.map(|machine| Leftover {
         resource: resource_of(machine),
         detail: format!("MAAS calls it {}", machine.label),
@@ -208,7 +208,7 @@ pub(crate) fn find_unreleased_machines(
     leftovers.collect()
 }
 
-pub(crate) fn being_deleted_error(name: &str) -> Error {
+pub(crate) fn cluster_deleting_error(name: &str) -> Error {
     Error::new(ErrorKind::StateConflict, format!("{name} is being deleted"))
         .with_hint("apply the document again when it is gone, or choose another name")
 }
@@ -293,7 +293,7 @@ impl<L: DeletionBackend> Reconciler for DeletionReconciler<'_, L> {
         let deleted_at_ms = *self.deleted_at_ms.get_or_insert(look.at_ms);
         let all_released = look.machines.iter().all(|machine| machine.back);
         let release_timed_out = look.at_ms.saturating_sub(deleted_at_ms) >= RELEASE_TIMEOUT_MS
-            && !look.machines.iter().any(is_releasing);
+            && !look.machines.iter().any(is_machine_releasing);
         Ok(match all_released || release_timed_out || self.is_forced {
             true => Next::Done,
             false => Next::Wait,

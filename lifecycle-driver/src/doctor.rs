@@ -57,7 +57,7 @@ impl Calls {
         let started = Instant::now();
         let outcome = match find::<A>(call) {
             Ok((_, entry)) => {
-                let response = call_api_as_json(client, call, keys).await;
+                let response = call_api_by_name(client, call, keys).await;
                 response.map(|it| (it, entry.definition.answer))
             }
             Err(error) => Err(error),
@@ -120,7 +120,7 @@ fn format_call_name<A: Api>(call: &str) -> String {
     }
 }
 
-async fn call_api_as_json<A: Api>(client: &A, call: &str, keys: Value) -> Result<Value, Error> {
+async fn call_api_by_name<A: Api>(client: &A, call: &str, keys: Value) -> Result<Value, Error> {
     let keys = match keys {
         Value::Object(keys) => keys,
         _ => Map::new(),

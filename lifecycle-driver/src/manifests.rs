@@ -49,7 +49,8 @@ impl Manifests {
     ) -> Result<Self, Error> {
         let document = with_addons(document, file)?;
         let generated = cluster_api::manifests(&document, options);
-        let generated = generated.map_err(|refused| to_input_error(file, refused, positions))?;
+        let generated =
+            generated.map_err(|refused| findings_to_input_error(file, refused, positions))?;
         let warnings = generated.warnings.iter().cloned().map(Problem::from);
         Ok(Self {
             yaml: generated.to_yaml(),
@@ -129,13 +130,13 @@ pub fn objects_of(text: &str, file: &str) -> Result<Vec<Value>, Error> {
 pub fn document_of(text: &str, file: &str) -> Result<(ClusterDocument, Vec<Problem>), Error> {
     let objects = objects_of(text, file)?;
     let described = cluster_api::document(&objects)
-        .map_err(|refused| to_input_error(file, refused, &Positions::default()))?;
+        .map_err(|refused| findings_to_input_error(file, refused, &Positions::default()))?;
     let warnings = described.warnings.into_iter().map(Problem::from).collect();
     Ok((described.document, warnings))
 }
 
 /// Puts one finding on each line of the message, and all of them under `problems` in the details.
-fn to_input_error(file: &str, refused: Refused, positions: &Positions) -> Error {
+fn findings_to_input_error(file: &str, refused: Refused, positions: &Positions) -> Error {
     let problems = refused.findings.into_iter().map(Problem::from);
     let problems: Vec<Problem> = problems
         .map(|problem| problem.with_position(positions))

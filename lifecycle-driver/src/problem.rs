@@ -59,13 +59,11 @@ impl Problem {
             args: Args::new(),
             typed_texts: Vec::new(),
         };
-        problem.message =
-            problem.extract_suggestions(message![prefix.unwrap_or_default(), message]);
+        problem.message = problem.store_suggestions(message![prefix.unwrap_or_default(), message]);
         problem.hint(error.hint_message().cloned().unwrap_or_default())
     }
 
-    /// Stores the suggestions of a message or hint, and returns its default text.
-    fn extract_suggestions(&mut self, message: Message) -> String {
+    fn store_suggestions(&mut self, message: Message) -> String {
         let text = message.as_str().to_owned();
         if message.suggestions().next().is_some() {
             self.typed_texts.push(message);
@@ -87,7 +85,6 @@ impl Problem {
         Self::from_error(&Error::refused(code, message.into())).into_warning()
     }
 
-    /// Sets the JSON pointer.
     pub(crate) fn with_path(mut self, path: impl Into<String>) -> Self {
         self.path = path.into();
         self
@@ -99,7 +96,7 @@ impl Problem {
     }
 
     pub(crate) fn hint(mut self, hint: impl Into<Message>) -> Self {
-        self.hint = self.extract_suggestions(hint.into());
+        self.hint = self.store_suggestions(hint.into());
         self
     }
 
@@ -162,7 +159,7 @@ impl fmt::Display for Problem {
     }
 }
 
-pub(crate) fn rejection_to_error(refusal: Refusal) -> Error {
+pub(crate) fn plan_rejection_to_error(refusal: Refusal) -> Error {
     let details =
         serde_json::json!({ "args": refusal.args, "retry_after_ms": refusal.retry_after_ms });
     let mut error = Error::refused(refusal.code.as_str(), refusal.message)
@@ -262,8 +259,7 @@ pub(crate) fn most_similar_name<'a>(
         .map(|(_, name)| name)
 }
 
-/// Returns a hint for an unknown name: the most similar known name, or else a list of known names.
-pub(crate) fn suggest_name<'a>(
+pub(crate) fn did_you_mean_hint<'a>(
     wrong: &str,
     known: impl IntoIterator<Item = &'a str> + Clone,
 ) -> String {
@@ -287,7 +283,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn suggestions_survive_conversion_to_an_error_and_back() {
+    fn problem_keeps_its_suggestions_when_converted_to_an_error_and_back() {
         let error = Error::refused("E_X", message![Suggestion::Option("a"), " is low"])
             .with_hint(Suggestion::Retry);
         let problem = Problem::from_error(&error);

@@ -224,12 +224,12 @@ mod tests {
 
     use super::*;
 
-    fn mode(file: &Path) -> u32 {
+    fn permission_bits(file: &Path) -> u32 {
         fs::metadata(file).unwrap().permissions().mode() & 0o777
     }
 
     #[test]
-    fn secret_replaces_the_file_with_owner_only_permissions() {
+    fn writing_a_secret_makes_the_file_readable_only_by_its_owner() {
         let folder = tempfile::tempdir().unwrap();
         let file = folder.path().join("manifest.yaml");
         fs::write(&file, "old and long").unwrap();
@@ -237,7 +237,7 @@ mod tests {
         let mut reader = File::open(&file).unwrap();
         replace(&file, b"secret", Readers::Owner).unwrap();
         assert_eq!(
-            (fs::read(&file).unwrap().as_slice(), mode(&file)),
+            (fs::read(&file).unwrap().as_slice(), permission_bits(&file)),
             (&b"secret"[..], 0o600)
         );
         // A reader that opened the old file still reads the old content.
@@ -248,16 +248,20 @@ mod tests {
     }
 
     #[test]
-    fn replace_preserves_symlinks_permissions_and_special_files() {
+    fn replacing_file_content_preserves_the_file_type_and_permissions() {
         let folder = tempfile::tempdir().unwrap();
         let (file, link) = (folder.path().join("real"), folder.path().join("link"));
         symlink("real", &link).unwrap();
         replace(&link, b"new", Readers::Usual).unwrap();
-        assert_ne!(mode(&file), 0o600, "a new file has the usual permissions");
+        assert_ne!(
+            permission_bits(&file),
+            0o600,
+            "a new file has the usual permissions"
+        );
         fs::set_permissions(&file, fs::Permissions::from_mode(0o640)).unwrap();
         replace(&link, b"newer", Readers::Usual).unwrap();
         assert_eq!(
-            (fs::read(&file).unwrap().as_slice(), mode(&file)),
+            (fs::read(&file).unwrap().as_slice(), permission_bits(&file)),
             (&b"newer"[..], 0o640)
         );
         assert_eq!(fs::read_link(&link).unwrap(), Path::new("real"));

@@ -14,7 +14,7 @@ use super::object::{CLUSTER, Kind, MACHINE, Object, REQUIRED_APIS};
 use crate::kubernetes::ApiServer;
 use crate::plan::safety_limits::{OperationLimits, Permit};
 use crate::problem::{ignore_error_kinds, none_if_not_found};
-use crate::reconcile::{Reporter, retry_up_to};
+use crate::reconcile::{Reporter, retry_with_limit};
 use crate::{Place, WatchOptions};
 
 /// Maximum number of poll intervals to wait for an admission webhook that is restarting.
@@ -135,7 +135,7 @@ impl Context {
         let should_retry =
             |outcome: &Result<Object, Error>| outcome.as_ref().is_err_and(is_webhook_unavailable);
         let apply = || self.server_side_apply(object, permit);
-        retry_up_to(
+        retry_with_limit(
             WEBHOOK_RETRIES,
             &self.clock,
             &self.watch,
@@ -189,7 +189,7 @@ impl Context {
         none_if_not_found(self.api.delete("kubernetes.delete", &path, &options).await).map(drop)
     }
 
-    pub(super) async fn check_required_apis(&self) -> Result<(), Error> {
+    pub(super) async fn check_cluster_api_crds(&self) -> Result<(), Error> {
         let each = REQUIRED_APIS.map(|(group, version, plural, component)| async move {
             let path = format!("/apis/{group}/{version}");
             let served = none_if_not_found(self.api.get("kubernetes.kinds", &path).await)?;
@@ -198,12 +198,12 @@ impl Context {
             if kinds.any(|kind| kind["name"] == *plural) {
                 return Ok(());
             }
-            Err(self.missing_api_error(group, version, component).await)
+            Err(self.missing_crd_error(group, version, component).await)
         });
         try_join_all(each).await.map(drop)
     }
 
-    async fn missing_api_error(&self, group: &str, version: &str, component: &str) -> Error {
+    async fn missing_crd_error(&self, group: &str, version: &str, component: &str) -> Error {
         let path = format!("/apis/{group}");
         let versions = self.api.get::<Value>("kubernetes.kinds", &path).await;
         let versions = versions.unwrap_or_default();

@@ -8,8 +8,10 @@ use sdk_transport::{Error, ErrorKind, Suggestion};
 use super::context::{Context, FIELD_MANAGER};
 use super::machine_maintenance::{check_not_in_maintenance, clear_remediation_holds};
 use super::object::{CONFIG_MAP, KUBEADM_TEMPLATE, MACHINE_TEMPLATE, Object, RESOURCE_SET, SECRET};
-use super::observe::{ClusterState, Snapshot, join_lines, observe_existing_cluster, read_status};
-use super::watch::{ClusterWatcher, machine_to_resource};
+use super::observe::{
+    ClusterState, Snapshot, flatten_message, observe_existing_cluster, read_cluster_status,
+};
+use super::watch::{ClusterWatcher, machine_as_created_resource};
 use crate::deletion::{
     DeletionBackend, DeletionReconciler, find_unreleased_machines, leftover_dns_names,
 };
@@ -40,18 +42,19 @@ pub(super) fn start_delete(ctx: &Context, name: &str) -> Operation<DeletedCluste
 
 pub(super) async fn preview_deletion(ctx: &Context, name: &str) -> Result<DeletionPreview, Error> {
     let (observed, cluster) = &observe_existing_cluster(ctx, name).await?;
-    let before = read_status(ctx, observed, &Look::default()).await?;
+    let before = read_cluster_status(ctx, observed, &Look::default()).await?;
     let held = before.unreleased_machines();
     let held = held.map(|machine| &*machine.system_id).collect();
     let consequence = format!("{name} is not deleted");
     let outcomes = [
-        check_deletable(ctx, name, cluster, observed).await,
+        check_cluster_deletable(ctx, name, cluster, observed).await,
         check_not_in_maintenance(ctx, observed, &held, &consequence).await,
         check_no_guest_vms(&ctx.maas, &held, &consequence).await,
     ];
     let blockers = outcomes.into_iter().filter_map(Result::err);
     let blockers = blockers.map(|error| Problem::from_error(&error)).collect();
-    let needed = saved_plan_for_delete(observed, name, cluster, ctx.management_cluster_id().await?);
+    let needed =
+        build_deletion_saved_plan(observed, name, cluster, ctx.management_cluster_id().await?);
     Ok(DeletionPreview::new(needed, blockers))
 }
 
@@ -63,9 +66,9 @@ async fn delete_cluster(
     report.report_step(format!("looking at {name}"));
     let (observed, cluster) = &observe_existing_cluster(ctx, name).await?;
     if !cluster.is_deleting() {
-        check_deletable(ctx, name, cluster, observed).await?;
+        check_cluster_deletable(ctx, name, cluster, observed).await?;
     }
-    let before = read_status(ctx, observed, &Look::default()).await?;
+    let before = read_cluster_status(ctx, observed, &Look::default()).await?;
     if !cluster.is_deleting() {
         let held = before.unreleased_machines();
         let held = held.map(|machine| &*machine.system_id).collect();
@@ -73,13 +76,14 @@ async fn delete_cluster(
         check_not_in_maintenance(ctx, observed, &held, &consequence).await?;
         check_no_guest_vms(&ctx.maas, &held, &consequence).await?;
     }
-    let needed = saved_plan_for_delete(observed, name, cluster, ctx.management_cluster_id().await?);
+    let needed =
+        build_deletion_saved_plan(observed, name, cluster, ctx.management_cluster_id().await?);
     ctx.limits.check(&needed, needed.machines_lost(), None)?;
     let permit = ctx.limits.authorize_request(&needed, None)?;
     let resource = Resource::cluster(name, Some(cluster.uid().to_owned()));
     let resource = resource.in_namespace(&ctx.namespace);
     report.update_created(|created| created.put(resource.clone()));
-    AllocationTracker::default().track_allocations(&before, machine_to_resource, report);
+    AllocationTracker::default().track_allocations(&before, machine_as_created_resource, report);
     report.report_now(format!("deleting {name}")).await;
     clear_remediation_holds(ctx, observed).await?;
     report.set_resume_hint(format!(
@@ -101,7 +105,7 @@ async fn delete_cluster(
         name: name.to_owned(),
         uid: Some(cluster.uid().to_owned()),
         duration_s: report.duration_s(),
-        leftovers: find_unreleased_machines(&look, machine_to_resource),
+        leftovers: find_unreleased_machines(&look, machine_as_created_resource),
         machines: look.machines.clone(),
         dns_names: find_leftover_dns_names(ctx, name, host, report).await,
         objects: find_leftover_objects(ctx, name).await?,
@@ -125,7 +129,7 @@ async fn find_leftover_dns_names(
 }
 
 /// Rejects a cluster that a GitOps tool manages, that has no document, or that hosts the controllers.
-async fn check_deletable(
+async fn check_cluster_deletable(
     ctx: &Context,
     name: &str,
     cluster: &Object,
@@ -144,7 +148,7 @@ async fn check_deletable(
         let hint = "whoever made it can delete it, with its machines and their data";
         return Err(refused(message).with_hint(hint));
     }
-    if is_self_hosted(ctx, observed).await? {
+    if hosts_management_cluster(ctx, observed).await? {
         return Err(refused(format!(
             "the controllers of Cluster API run on {name} itself: it cannot delete itself to the end"
         ))
@@ -153,8 +157,7 @@ async fn check_deletable(
     Ok(())
 }
 
-/// Returns whether the management cluster runs on this cluster's machines.
-async fn is_self_hosted(ctx: &Context, observed: &Snapshot) -> Result<bool, Error> {
+async fn hosts_management_cluster(ctx: &Context, observed: &Snapshot) -> Result<bool, Error> {
     let nodes = ctx.api.list("kubernetes.nodes", "/api/v1/nodes", "").await;
     // Skip the check if the user may not list nodes.
     let nodes: Vec<Object> =
@@ -208,7 +211,7 @@ impl DeletionBackend for ClusterDeletion<'_> {
             && self.stages.insert(deleting.reason.to_owned())
             && !deleting.message.is_empty()
         {
-            report.report_step(format!("waiting: {}", join_lines(deleting.message)));
+            report.report_step(format!("waiting: {}", flatten_message(deleting.message)));
         }
         let mut look = self.watch.last.clone();
         if cluster.is_some_and(|it| it.uid() != self.cluster.uid()) {
@@ -227,13 +230,13 @@ impl DeletionBackend for ClusterDeletion<'_> {
     }
 }
 
-fn saved_plan_for_delete(
+fn build_deletion_saved_plan(
     observed: &Snapshot,
     name: &str,
     cluster: &Object,
     place: Place,
 ) -> Agreement {
     let mut needed = Agreement::for_delete(ResourceKind::Cluster, name, cluster.uid(), place);
-    needed.add_removed_nodes(&observed.nodes_with_machines());
+    needed.add_removed_nodes(&observed.nodes_with_maas_machine());
     needed.sort_and_compute_id()
 }

@@ -14,7 +14,7 @@ use super::context::Context;
 use super::object::{
     CONFIG_MAP, MAAS_CLUSTER, MACHINE_HEALTH_CHECK, RESOURCE_SET, SECRET, template_refs,
 };
-use super::observe::{observe_existing_cluster, read_status};
+use super::observe::{observe_existing_cluster, read_cluster_status};
 use super::stall_detection::find_rollout_stalls;
 use crate::problem::problems_to_error;
 use crate::{Look, Problem};
@@ -25,13 +25,13 @@ pub(super) async fn export_document(ctx: &Context, name: &str) -> Result<Cluster
         cluster.str_at("/spec/infrastructureRef/name"),
         &MAAS_CLUSTER,
     );
-    let named = observed.pool_objects().flat_map(template_refs);
+    let named = observed.node_pool_objects().flat_map(template_refs);
     let named = named.chain([infrastructure]);
     let templates = try_join_all(named.map(|(name, kind)| ctx.get_object(kind, name)));
     let others = [&MACHINE_HEALTH_CHECK, &RESOURCE_SET, &CONFIG_MAP, &SECRET];
     let (templates, others) = tokio::try_join!(templates, ctx.list_by_kinds(&others, name))?;
     let mut objects: Vec<Value> = Vec::new();
-    let owners = observed.cluster.iter().chain(observed.pool_objects());
+    let owners = observed.cluster.iter().chain(observed.node_pool_objects());
     let others = others.into_iter().filter(|it| !it.is_credential_secret());
     let templates = templates.into_iter().flatten();
     for object in owners.cloned().chain(templates).chain(others) {
@@ -46,12 +46,12 @@ pub(super) async fn export_document(ctx: &Context, name: &str) -> Result<Cluster
     Ok(described.document)
 }
 
-pub(super) async fn current_status(ctx: &Context, name: &str) -> Result<Look, Error> {
+pub(super) async fn fetch_cluster_status(ctx: &Context, name: &str) -> Result<Look, Error> {
     let (observed, _) = observe_existing_cluster(ctx, name).await?;
     for stall in find_rollout_stalls(&observed) {
         warn(&stall.to_warning(observed.at_ms).to_string());
     }
-    read_status(ctx, &observed, &Look::default()).await
+    read_cluster_status(ctx, &observed, &Look::default()).await
 }
 
 pub(super) async fn read_kubeconfig(ctx: &Context, name: &str) -> Result<Kubeconfig, Error> {

@@ -93,7 +93,7 @@ fn is_node_pool_object(object: &Object) -> bool {
     matches!(object.kind(), "KubeadmControlPlane" | "MachineDeployment")
 }
 
-fn is_template(object: &Object) -> bool {
+fn is_template_object(object: &Object) -> bool {
     object.kind().ends_with("Template")
 }
 
@@ -160,7 +160,7 @@ fn diff_pool(pair: &ObjectDiff, templates: &Templates) -> (BTreeSet<String>, boo
 }
 
 /// Returns the MachineDeployments that switch away from `OnDelete`, which replaces their outdated machines.
-pub(super) fn deployments_dropping_on_delete_strategy(pairs: &[ObjectDiff]) -> BTreeSet<String> {
+pub(super) fn pools_leaving_on_delete_strategy(pairs: &[ObjectDiff]) -> BTreeSet<String> {
     let catches_up = |pair: &&ObjectDiff| {
         let before = pair.before.as_ref();
         before.is_some_and(has_on_delete_strategy) && !has_on_delete_strategy(&pair.after)
@@ -187,7 +187,7 @@ pub(super) fn pools_needing_rollout(
 }
 
 /// `surplus` has the objects that the document no longer contains.
-pub(super) fn list_changes(
+pub(super) fn list_cluster_changes(
     pairs: &[ObjectDiff],
     surplus: &[Object],
     templates: &Templates,
@@ -196,7 +196,7 @@ pub(super) fn list_changes(
     let mut settings = BTreeSet::new();
     // A pool has one object for each zone.
     let mut pools: BTreeMap<&str, Vec<&ObjectDiff>> = BTreeMap::new();
-    for pair in pairs.iter().filter(|pair| !is_template(&pair.after)) {
+    for pair in pairs.iter().filter(|pair| !is_template_object(&pair.after)) {
         if is_node_pool_object(&pair.after) {
             pools.entry(pool_name(&pair.after)).or_default().push(pair);
             continue;
@@ -274,7 +274,7 @@ struct DocumentDiff {
     cluster: Vec<String>,
 }
 
-fn to_document_and_pools(objects: &[Object]) -> Option<(Value, BTreeMap<String, Value>)> {
+fn objects_to_document(objects: &[Object]) -> Option<(Value, BTreeMap<String, Value>)> {
     let objects: Vec<Value> = objects.iter().map(|object| object.0.clone()).collect();
     let described = document(&objects).ok()?;
     let mut whole = serde_json::to_value(described.document).ok()?;
@@ -287,7 +287,7 @@ fn to_document_and_pools(objects: &[Object]) -> Option<(Value, BTreeMap<String, 
     Some((whole, named))
 }
 
-fn describe_differences(now: &Value, wanted: &Value) -> Vec<String> {
+fn describe_changed_fields(now: &Value, wanted: &Value) -> Vec<String> {
     let fields = diff_fields(now, wanted).into_iter();
     let described = fields.map(|field| {
         let name = field.path.trim_start_matches('/');
@@ -305,20 +305,20 @@ fn describe_differences(now: &Value, wanted: &Value) -> Vec<String> {
 impl DocumentDiff {
     fn between(now: &[Object], wanted: &[Object]) -> Option<Self> {
         let ((now, now_pools), (wanted, wanted_pools)) =
-            (to_document_and_pools(now)?, to_document_and_pools(wanted)?);
+            (objects_to_document(now)?, objects_to_document(wanted)?);
         let pools = wanted_pools.into_iter().filter_map(|(name, pool)| {
-            let fields = describe_differences(now_pools.get(&name)?, &pool);
+            let fields = describe_changed_fields(now_pools.get(&name)?, &pool);
             Some((name, fields))
         });
         Some(Self {
             pools: pools.collect(),
-            cluster: describe_differences(&now, &wanted),
+            cluster: describe_changed_fields(&now, &wanted),
         })
     }
 }
 
 /// Replaces the field lists of `changes` with a diff of documents, if the objects can be converted to documents.
-pub(super) fn use_document_field_names(changes: &mut [Change], now: &[Object], wanted: &[Object]) {
+pub(super) fn rewrite_as_field_diffs(changes: &mut [Change], now: &[Object], wanted: &[Object]) {
     let Some(mut diff) = DocumentDiff::between(now, wanted) else {
         return;
     };

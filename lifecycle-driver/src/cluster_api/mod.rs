@@ -142,7 +142,7 @@ impl ClusterApiDriver {
     ///
     /// Changes nothing and never fails: errors become findings. An unreachable management cluster is skipped.
     pub async fn check<'a>(&self, document: impl Into<DocumentRef<'a>>) -> Preflight {
-        preview::check_document(&self.context, document.into()).await
+        preview::preflight_document(&self.context, document.into()).await
     }
 
     /// Returns what [`apply`](Self::apply) would do: the changes, the replaced nodes and the estimated duration.
@@ -193,7 +193,7 @@ impl ClusterApiDriver {
     /// # Errors
     /// [`NotFound`](sdk_transport::ErrorKind::NotFound), or a failed request.
     pub fn status<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<Look, Error>> {
-        Box::pin(describe::current_status(&self.context, name))
+        Box::pin(describe::fetch_cluster_status(&self.context, name))
     }
 
     /// Returns a cluster's admin kubeconfig, which prints as `***`.
@@ -209,7 +209,7 @@ impl ClusterApiDriver {
     /// # Errors
     /// [`NotFound`](sdk_transport::ErrorKind::NotFound) at the start, or a request that fails permanently.
     pub fn follow(&self, name: &str) -> Operation<()> {
-        watch::follow_cluster(&self.context, name)
+        watch::stream_cluster_events(&self.context, name)
     }
 
     /// Returns what [`delete`](Self::delete) would do. Blocking problems are in [`DeletionPreview::blockers`].

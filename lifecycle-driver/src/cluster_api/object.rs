@@ -55,7 +55,6 @@ impl Object {
         self.number_at("/spec/replicas").unwrap_or(1)
     }
 
-    /// Returns whether this is a Secret other than an addon.
     pub(super) fn is_credential_secret(&self) -> bool {
         self.kind() == "Secret" && self.str_at("/type") != "addons.cluster.x-k8s.io/resource-set"
     }
@@ -95,7 +94,7 @@ impl Object {
         self.deleted_at_ms().is_some()
     }
 
-    pub(super) fn is_generation_observed(&self) -> bool {
+    pub(super) fn status_reflects_latest_spec(&self) -> bool {
         let observed = self.number_at("/status/observedGeneration");
         observed.is_some() && observed >= self.number_at("/metadata/generation")
     }

@@ -62,14 +62,14 @@ pub(super) struct Snapshot {
     pub(super) maas_machines: Vec<Object>,
 }
 
-fn reports_rollout_complete(owner: &Object) -> bool {
+fn pool_status_is_rolled_out(owner: &Object) -> bool {
     let count = |name: &str| owner.number_at(&format!("/status/{name}")).unwrap_or(0);
     let wanted = owner.desired_replicas();
     let is_rolling_out = owner.is_condition_true("RollingOut") && !has_on_delete_strategy(owner);
     let is_changing = is_rolling_out
         || owner.is_condition_true("ScalingUp")
         || owner.is_condition_true("ScalingDown");
-    owner.is_generation_observed()
+    owner.status_reflects_latest_spec()
         && !is_changing
         && !owner.is_deleting()
         && count("replicas") == wanted
@@ -95,7 +95,7 @@ fn owning_pool_names(machine: &Object) -> impl Iterator<Item = &str> {
     labels.into_iter().filter_map(|label| machine.label(label))
 }
 
-pub(super) fn join_lines(message: &str) -> String {
+pub(super) fn flatten_message(message: &str) -> String {
     let lines = message.lines().map(str::trim);
     let lines = lines.map(|line| line.trim_start_matches("* "));
     let mut text = String::new();
@@ -110,16 +110,16 @@ pub(super) fn join_lines(message: &str) -> String {
 
 impl Snapshot {
     /// Returns the control plane, then the MachineDeployments.
-    pub(super) fn pool_objects(&self) -> impl Iterator<Item = &Object> {
+    pub(super) fn node_pool_objects(&self) -> impl Iterator<Item = &Object> {
         self.control_plane.iter().chain(&self.deployments)
     }
 
     pub(super) fn is_control_plane_rolled_out(&self) -> bool {
         let control_plane = self.control_plane.as_ref();
-        control_plane.is_some_and(|pool| self.is_pool_rolled_out(pool))
+        control_plane.is_some_and(|pool| self.is_pool_updated(pool))
     }
 
-    pub(super) fn replaces_control_plane(&self) -> bool {
+    pub(super) fn is_control_plane_outdated(&self) -> bool {
         let outdated = self.outdated_nodes();
         let Some(control_plane) = &self.control_plane else {
             return false;
@@ -129,7 +129,7 @@ impl Snapshot {
     }
 
     /// Replica counts lag behind a change, so this also compares each machine with its pool.
-    fn is_pool_rolled_out(&self, owner: &Object) -> bool {
+    fn is_pool_updated(&self, owner: &Object) -> bool {
         let owned_by =
             |machine: &&Object| owning_pool_names(machine).any(|name| name == owner.name());
         let (version, template) = match is_control_plane(owner) {
@@ -143,19 +143,16 @@ impl Snapshot {
                 && maas_machine.and_then(|it| it.annotation(CLONED_FROM)) == Some(template)
         };
         let mut machines = self.machines.iter().filter(owned_by);
-        reports_rollout_complete(owner)
+        pool_status_is_rolled_out(owner)
             && (has_on_delete_strategy(owner) || machines.all(matches_owner))
     }
 
     pub(super) fn is_rollout_complete(&self) -> bool {
         let cluster = self.cluster.as_ref();
         cluster.is_some_and(|cluster| {
-            cluster.is_generation_observed() && cluster.is_condition_true("Available")
+            cluster.status_reflects_latest_spec() && cluster.is_condition_true("Available")
         }) && self.is_control_plane_rolled_out()
-            && self
-                .deployments
-                .iter()
-                .all(|it| self.is_pool_rolled_out(it))
+            && self.deployments.iter().all(|it| self.is_pool_updated(it))
     }
 
     pub(super) fn state(&self) -> ClusterState {
@@ -198,7 +195,7 @@ impl Snapshot {
                 reason: condition.reason.to_owned(),
                 message: match condition.message {
                     "" => condition.reason.to_owned(),
-                    message => join_lines(message),
+                    message => flatten_message(message),
                 },
             })
         });
@@ -305,7 +302,7 @@ impl Snapshot {
 
     pub(super) fn outdated_nodes(&self) -> BTreeSet<String> {
         let is_replaced = |machine: &&Object| {
-            let mut owners = self.pool_objects();
+            let mut owners = self.node_pool_objects();
             let owner = owners.find(|owner| pool_name(owner) == pool_name(machine));
             machine.is_machine_outdated() && !owner.is_some_and(has_on_delete_strategy)
         };
@@ -314,7 +311,7 @@ impl Snapshot {
     }
 
     pub(super) fn desired_replicas(&self) -> u32 {
-        self.pool_objects().map(Object::desired_replicas).sum()
+        self.node_pool_objects().map(Object::desired_replicas).sum()
     }
 
     /// Returns whether a machine matches its pool and has this Kubernetes version. An empty version matches any.
@@ -362,7 +359,7 @@ impl Snapshot {
         observed
     }
 
-    pub(super) fn nodes_with_machines(&self) -> Vec<NodeSeen> {
+    pub(super) fn nodes_with_maas_machine(&self) -> Vec<NodeSeen> {
         let mut nodes = self.nodes();
         nodes.retain(|node| self.has_maas_machine(&node.uid));
         nodes
@@ -394,7 +391,7 @@ pub(super) async fn observe_cluster(ctx: &Context, name: &str) -> Result<Snapsho
 }
 
 /// Returns the status with the MAAS machines. Machines in `before` stay listed, so that their release is reported.
-pub(super) async fn read_status(
+pub(super) async fn read_cluster_status(
     ctx: &Context,
     observed: &Snapshot,
     before: &Look,
@@ -426,7 +423,7 @@ pub(super) async fn observe_existing_cluster(
     ctx: &Context,
     name: &str,
 ) -> Result<(Snapshot, Object), Error> {
-    ctx.check_required_apis().await?;
+    ctx.check_cluster_api_crds().await?;
     let observed = observe_cluster(ctx, name).await?;
     if let Some(cluster) = observed.cluster.clone() {
         return Ok((observed, cluster));
@@ -460,7 +457,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn state_is_derived_from_conditions_not_phases() {
+    fn cluster_state_is_derived_from_status_conditions_not_the_phase_field() {
         for (observed, state, is_settled) in [
             (snapshot!("creating"), "Provisioning", false),
             (snapshot!("created"), "Running", true),
@@ -485,7 +482,7 @@ mod tests {
     }
 
     #[test]
-    fn outdated_nodes_exclude_on_delete_pools() {
+    fn nodes_of_pools_with_the_on_delete_strategy_are_not_outdated() {
         let mut observed = snapshot!("rolling");
         let outdated = Vec::from_iter(observed.outdated_nodes());
         assert_eq!(outdated, ["node02", "node11"]);
@@ -495,7 +492,7 @@ mod tests {
     }
 
     #[test]
-    fn node_does_not_use_hostname_of_released_machine() {
+    fn node_drops_the_hostname_of_its_released_maas_machine() {
         let observed = snapshot!("provider-bound-to-a-zone");
         let nodes = observed.nodes();
         let node = (&*nodes[0].name, &*nodes[0].state);

@@ -12,8 +12,8 @@ use serde_json::json;
 
 use super::context::{CLUSTER_NAME_LABEL, Context, FIELD_MANAGER};
 use super::diff::{
-    ObjectDiff, Templates, deployments_dropping_on_delete_strategy, list_changes,
-    pools_needing_rollout, use_document_field_names,
+    ObjectDiff, Templates, list_cluster_changes, pools_leaving_on_delete_strategy,
+    pools_needing_rollout, rewrite_as_field_diffs,
 };
 use super::machine_maintenance::check_machines_to_release;
 use super::object::{
@@ -71,10 +71,10 @@ pub(super) async fn plan_changes(
     let name = &document.name;
     let refused = |refused: Refused| {
         let problems = refused.findings.into_iter().map(Problem::from);
-        problems_to_error(&add_source_positions(problems.collect(), &positions))
+        problems_to_error(&add_line_numbers(problems.collect(), &positions))
     };
     let (_, mut warnings) = render_objects(&document, &ctx.namespace, &[]).map_err(refused)?;
-    ctx.check_required_apis().await?;
+    ctx.check_cluster_api_crds().await?;
     let (observed, preflight, images) = tokio::join!(
         observe_cluster(ctx, name),
         preflight::check(&ctx.maas, &document, &positions),
@@ -83,7 +83,7 @@ pub(super) async fn plan_changes(
     let (observed, images) = (observed?, images?);
     let images: Vec<String> = images.into_iter().map(|image| image.name).collect();
     if observed.state() == ClusterState::Deleting {
-        return Err(crate::deletion::being_deleted_error(name));
+        return Err(crate::deletion::cluster_deleting_error(name));
     }
     let earlier = fetch_pools_and_templates(ctx, &observed).await?;
     let (objects, _) = render_objects(&document, &ctx.namespace, &earlier).map_err(refused)?;
@@ -91,7 +91,7 @@ pub(super) async fn plan_changes(
         maas_preflight_problems(&preflight, observed.cluster.is_none())
             .partition(Problem::is_error);
     warnings.extend(more);
-    blockers.extend(check_name_conflict(ctx, &observed, &objects, name));
+    blockers.extend(check_cluster_name_conflict(ctx, &observed, &objects, name));
     let version = observed.control_plane.as_ref();
     let version = version.and_then(|it| it.str_at("/spec/version").parse::<Version>().ok());
     let steps = minor_upgrade_steps(&document, version, &images).unwrap_or_else(|problem| {
@@ -111,11 +111,11 @@ pub(super) async fn plan_changes(
         observed,
         leaving,
         surplus,
-        warnings: add_source_positions(warnings, &positions),
+        warnings: add_line_numbers(warnings, &positions),
         multi_step_warning: multi_step_upgrade_warning(&steps)
             .map(|it| it.with_position(&positions)),
         intermediate_versions: count(steps.iter()) - 1,
-        blockers: add_source_positions(blockers, &positions),
+        blockers: add_line_numbers(blockers, &positions),
         ..StagedChanges::default()
     };
     if staged.blockers.iter().all(is_capacity_problem) {
@@ -128,9 +128,9 @@ pub(super) async fn plan_changes(
         let pairs = dry_run_objects(ctx, candidates, &mut staged, report).await?;
         let known: Vec<Object> = step_objects.iter().flat_map(|(_, it)| it.clone()).collect();
         let templates = fetch_templates(ctx, &pairs, &known).await?;
-        staged.changes = list_changes(&pairs, &staged.surplus, &templates);
+        staged.changes = list_cluster_changes(&pairs, &staged.surplus, &templates);
         staged.replaced_owners = pools_needing_rollout(&pairs, &staged.surplus, &templates);
-        let switched = deployments_dropping_on_delete_strategy(&pairs);
+        let switched = pools_leaving_on_delete_strategy(&pairs);
         let outdated = staged.observed.outdated_machines(&switched);
         let pools: BTreeSet<&str> = outdated.iter().copied().map(pool_name).collect();
         for change in &mut staged.changes {
@@ -148,11 +148,11 @@ pub(super) async fn plan_changes(
         let others = others.into_iter().filter(|other| !is_worker_pool(other));
         let others = others.filter(|other| !other.is_credential_secret());
         let now: Vec<Object> = cluster.chain(earlier).chain(others).collect();
-        use_document_field_names(&mut staged.changes, &now, &objects);
+        rewrite_as_field_diffs(&mut staged.changes, &now, &objects);
         let differing = pairs.iter().filter(|pair| pair.has_changes());
         staged.differing = differing.map(|pair| pair.after.kind_and_name()).collect();
         for target in &staged.leaving {
-            target.add_to_changes(&mut staged.changes);
+            target.add_to_pool_change(&mut staged.changes);
         }
     }
     for problem in check_machines_to_release(ctx, &document, &staged).await? {
@@ -180,7 +180,7 @@ async fn fetch_pools_and_templates(
     let mut objects = ctx.list_by_kinds(&templates, cluster.name()).await?;
     // Templates that were applied with `kubectl` lack the cluster label.
     let infrastructure = cluster.str_at("/spec/infrastructureRef/name");
-    let named = observed.pool_objects().flat_map(template_refs);
+    let named = observed.node_pool_objects().flat_map(template_refs);
     let named: BTreeSet<(&str, &Kind)> = named
         .chain([(infrastructure, &MAAS_CLUSTER)])
         .filter(|(name, _)| !name.is_empty())
@@ -191,12 +191,12 @@ async fn fetch_pools_and_templates(
         .map(|(name, kind)| ctx.get_object(kind, name));
     let named = try_join_all(named).await?;
     objects.extend(named.into_iter().flatten());
-    objects.extend(observed.pool_objects().cloned());
+    objects.extend(observed.node_pool_objects().cloned());
     Ok(objects)
 }
 
 /// Rejects a cluster of the same name that was created in another way: it would lose its control plane.
-fn check_name_conflict(
+fn check_cluster_name_conflict(
     ctx: &Context,
     observed: &Snapshot,
     objects: &[Object],
@@ -338,7 +338,7 @@ fn maas_preflight_problems(preflight: &Preflight, is_new: bool) -> impl Iterator
     })
 }
 
-fn add_source_positions(problems: Vec<Problem>, positions: &Positions) -> Vec<Problem> {
+fn add_line_numbers(problems: Vec<Problem>, positions: &Positions) -> Vec<Problem> {
     let problems = problems.into_iter();
     problems
         .map(|problem| problem.with_position(positions))

@@ -27,7 +27,7 @@ pub async fn check(
     if let Some(image) = document.image.as_mut().filter(|image| !image.contains('/')) {
         image.insert_str(0, "custom/");
     }
-    let mut checks = vec![check_converts_to_manifests(&document)];
+    let mut checks = vec![check_manifest_conversion(&document)];
     match MaasInventory::fetch(client, &document).await {
         Ok(inventory) => {
             checks.push(check_maas_key_is_admin(&inventory));
@@ -41,11 +41,11 @@ pub async fn check(
             checks.extend(maas::skipped_maas_checks());
         }
     }
-    Preflight::from_checks(checks, None).with_positions(positions)
+    Preflight::from_checks(checks, None).with_line_numbers(positions)
 }
 
 /// Checks that the document converts to manifests. Omitted fields are reported when the manifests are rendered.
-fn check_converts_to_manifests(document: &ClusterDocument) -> Check {
+fn check_manifest_conversion(document: &ClusterDocument) -> Check {
     let mut document = document.clone();
     document.addons.clear();
     let refused = cluster_api::manifests(&document, &Options::new()).err();

@@ -17,7 +17,7 @@ use crate::plan::plan_update;
 use crate::plan::preview::workload_downtime_s;
 use crate::problem::problems_from_error;
 use crate::status::count;
-use crate::status::planning_input::{EngineInput, current_spec};
+use crate::status::planning_input::{EngineInput, derive_current_cluster_spec};
 use crate::{Check, CheckName, ClusterPreview, DocumentRef, Preflight, Problem, Unfinished};
 
 pub(super) fn preview_apply<'a>(
@@ -34,7 +34,7 @@ pub(super) fn preview_apply<'a>(
             }
             staged => staged?,
         };
-        let (replacement, _) = staged.replacement_to_approve(document);
+        let (replacement, _) = staged.nodes_needing_approval(document);
         preview.needs_approval = !replacement.is_empty()
             && !replacement.is_approved_by(staged.observed.approval_annotation());
         if staged.blockers.is_empty() {
@@ -60,7 +60,7 @@ pub(super) fn preview_apply<'a>(
             _ => None,
         };
         preview.feasible = staged.blockers.is_empty();
-        preview.in_use = count(staged.observed.nodes_with_machines().iter());
+        preview.in_use = count(staged.observed.nodes_with_maas_machine().iter());
         if preview.feasible {
             preview.agreement =
                 Some(staged.to_saved_plan(document, ctx.management_cluster_id().await?));
@@ -76,7 +76,7 @@ pub(super) fn preview_apply<'a>(
             .limits
             .limit_warning(needed, preview.in_use, document.max_lost);
         preview.warnings.extend(too_many);
-        preview.warn_of_machine_reuse(document, &staged.observed.nodes());
+        preview.warn_if_node_rejoins(document, &staged.observed.nodes());
         Ok(preview)
     })
 }
@@ -112,7 +112,7 @@ pub(super) async fn simulate_rollout(
         subnets,
         ..EngineInput::default()
     };
-    let mut world = parts.into_world(ctx.now_ms(), &ctx.policy);
+    let mut world = parts.into_planner_state(ctx.now_ms(), &ctx.policy);
     let outdated = observed.outdated_nodes();
     let nodes = world.observed.nodes.iter_mut();
     for node in nodes.filter(|node| outdated.contains(&node.id)) {
@@ -141,19 +141,19 @@ fn observed_cluster_spec(
     observed: &Snapshot,
 ) -> ClusterSpec {
     let mut sizes: BTreeMap<&str, u32> = BTreeMap::new();
-    for owner in observed.pool_objects() {
+    for owner in observed.node_pool_objects() {
         *sizes.entry(pool_name(owner)).or_default() += owner.desired_replicas();
     }
     let workers = sizes.iter();
     let workers = workers.filter(|(name, size)| **size > 0 || target.pool(name).is_none());
     let workers = workers.map(|(name, size)| PoolSpec::worker(*name, *size));
     let is_replaced = |pool: &str| replaced.contains(pool);
-    current_spec(target, workers.collect(), is_replaced, |pool| {
+    derive_current_cluster_spec(target, workers.collect(), is_replaced, |pool| {
         pool.size = sizes.get(&*pool.id).copied().unwrap_or(0);
     })
 }
 
-pub(super) fn check_document<'a>(
+pub(super) fn preflight_document<'a>(
     ctx: &'a Context,
     source: DocumentRef<'a>,
 ) -> BoxFuture<'a, Preflight> {
@@ -165,7 +165,7 @@ pub(super) fn check_document<'a>(
         );
         match preview {
             Err(error) if maas_checks.ok && is_unreachable_error(&error) => {
-                mark_plan_check_skipped(maas_checks, &error)
+                add_skipped_plan_check(maas_checks, &error)
             }
             preview => maas_checks.with_plan_check(preview),
         }
@@ -179,10 +179,10 @@ pub(crate) async fn run_only_maas_checks(
     reason: &Error,
 ) -> Preflight {
     let (document, positions) = source.into_owned();
-    mark_plan_check_skipped(preflight::check(maas, &document, &positions).await, reason)
+    add_skipped_plan_check(preflight::check(maas, &document, &positions).await, reason)
 }
 
-fn mark_plan_check_skipped(maas_checks: Preflight, reason: &Error) -> Preflight {
+fn add_skipped_plan_check(maas_checks: Preflight, reason: &Error) -> Preflight {
     let detail = format!("no management cluster was asked: {}", reason.message());
     maas_checks.with_check(Check::skipped(CheckName::Plan, &detail))
 }

@@ -12,15 +12,15 @@ use super::object::{
     CLUSTER, CONTROL_PLANE, KUBEADM_TEMPLATE, MAAS_MACHINE, MACHINE_DEPLOYMENT, MACHINE_SET,
     MACHINE_TEMPLATE, Object, template_refs,
 };
-use super::observe::{CLONED_FROM, Snapshot, pool_name, read_status};
+use super::observe::{CLONED_FROM, Snapshot, pool_name, read_cluster_status};
 use super::plan::plan_changes;
 use super::preview::simulate_rollout;
 use super::rollout_stages::{Stage, StagedChanges, is_capacity_problem};
 use super::watch::ClusterWatcher;
-use crate::deletion::being_deleted_error;
+use crate::deletion::cluster_deleting_error;
 use crate::plan::approval::{
-    APPROVAL_NOT_CLEARED, APPROVAL_NOT_SAVED, ApprovalPolicy, annotation_write_warning,
-    approval_needed_error, describe_replacement,
+    APPROVAL_NOT_CLEARED, APPROVAL_NOT_SAVED, ApprovalPolicy, approval_needed_error,
+    approval_not_saved_warning, describe_replacement,
 };
 use crate::plan::diff::concurrent_change_error;
 use crate::plan::safety_limits::{ClusterLosses, Permit};
@@ -86,10 +86,10 @@ impl<'a> ApplyReconciler<'a> {
         }
     }
 
-    fn authorize_changes(&self, staged: &StagedChanges) -> Result<Permit, Error> {
+    fn check_plan_and_approval(&self, staged: &StagedChanges) -> Result<Permit, Error> {
         let document = self.source.document();
         let needed = staged.to_saved_plan(document, self.place.clone());
-        let (replacement, _) = staged.replacement_to_approve(document);
+        let (replacement, _) = staged.nodes_needing_approval(document);
         let has_started = !self.stages.is_empty()
             || replacement.is_approved_by(staged.observed.approval_annotation());
         let sizes = staged.pool_sizes(document);
@@ -99,7 +99,7 @@ impl<'a> ApplyReconciler<'a> {
             .authorize_request(&needed, has_started.then_some(sizes))
     }
 
-    async fn apply_stage(
+    async fn apply_rollout_stage(
         &mut self,
         stage: Stage,
         leaving: &[String],
@@ -191,14 +191,14 @@ impl Reconciler for ApplyReconciler<'_> {
                 return Err(concurrent_deletion_error(name));
             };
             if cluster.is_deleting() {
-                return Err(being_deleted_error(name));
+                return Err(cluster_deleting_error(name));
             }
             cluster.uid().clone_into(&mut self.uid);
         }
         let Some(mut staged) = self.staged.take() else {
             return Ok(Next::Wait);
         };
-        let permit = || self.authorize_changes(&staged);
+        let permit = || self.check_plan_and_approval(&staged);
         let is_pending = |stage| staged.is_stage_pending(stage);
         let Some(at) = staged.stages.iter().position(is_pending) else {
             return Ok(match staged.surplus.is_empty() {
@@ -211,12 +211,12 @@ impl Reconciler for ApplyReconciler<'_> {
         let is_control_plane_only = staged.stages[at].is_control_plane_only;
         let waits_for_control_plane = !is_control_plane_only
             && !staged.replaced_pools().is_empty()
-            && observed.replaces_control_plane();
+            && observed.is_control_plane_outdated();
         if waits_for_control_plane || (at > 0 && self.settled_polls == 0) {
             (self.is_control_plane_only, self.settled_polls) = (waits_for_control_plane, 0);
             return Ok(Next::Wait);
         }
-        let (replacement, nodes) = staged.replacement_to_approve(self.source.document());
+        let (replacement, nodes) = staged.nodes_needing_approval(self.source.document());
         if !replacement.is_empty() && !replacement.is_approved_by(Some(&self.approved)) {
             return Err(approval_missing_error(name, &nodes));
         }
@@ -237,7 +237,8 @@ impl Reconciler for ApplyReconciler<'_> {
         self.is_interrupted = true;
         match step {
             Step::Apply(stage, leaving, permit) => {
-                self.apply_stage(stage, &leaving, permit, report).await?;
+                self.apply_rollout_stage(stage, &leaving, permit, report)
+                    .await?;
             }
             Step::Remove(surplus, permit) => {
                 let names: Vec<&str> = surplus.iter().map(Object::name).collect();
@@ -291,9 +292,9 @@ async fn apply_document(
     let place = ctx.management_cluster_id().await?;
     let document = source.document();
     let needed = staged.to_saved_plan(document, place.clone());
-    let in_use = count(staged.observed.nodes_with_machines().iter());
+    let in_use = count(staged.observed.nodes_with_maas_machine().iter());
     ctx.limits.check(&needed, in_use, document.max_lost)?;
-    let (replacement, _) = staged.replacement_to_approve(document);
+    let (replacement, _) = staged.nodes_needing_approval(document);
     let has_started = replacement.is_approved_by(staged.observed.approval_annotation());
     let now = has_started.then(|| staged.pool_sizes(document));
     ctx.limits.authorize_request(&needed, now)?;
@@ -308,7 +309,7 @@ async fn apply_document(
     if ctx.ensure_namespace().await? {
         report.report_step(format!("made the namespace {}", ctx.namespace));
     }
-    let before = read_status(ctx, &staged.observed, &Default::default()).await?;
+    let before = read_cluster_status(ctx, &staged.observed, &Default::default()).await?;
     let (changes, warnings) = (staged.changes.clone(), staged.warnings.clone());
     let approved = replacement.to_string();
     let limit = ctx.limits.effective_max_lost(document.max_lost);
@@ -321,7 +322,7 @@ async fn apply_document(
     Box::pin(reconcile(&mut rollout, &ctx.clock, &ctx.watch, report)).await?;
     delete_unused_templates(ctx, name, at_ms, &rollout.applied).await;
     if has_annotation && let Err(error) = ctx.set_approval_annotation(name, None).await {
-        report.warn(annotation_write_warning(APPROVAL_NOT_CLEARED, &error));
+        report.warn(approval_not_saved_warning(APPROVAL_NOT_CLEARED, &error));
     }
     Ok(AppliedCluster {
         name: name.to_owned(),
@@ -343,7 +344,7 @@ async fn approve_node_replacement(
     report: &Reporter,
 ) -> Result<bool, Error> {
     let (name, annotation) = (source.name(), staged.observed.approval_annotation());
-    let (replacement, nodes) = staged.replacement_to_approve(source.document());
+    let (replacement, nodes) = staged.nodes_needing_approval(source.document());
     if replacement.is_empty() {
         return Ok(annotation.is_some());
     }
@@ -356,7 +357,7 @@ async fn approve_node_replacement(
         let annotation = replacement.to_string();
         let result = ctx.set_approval_annotation(name, Some(&annotation)).await;
         if let Err(error) = result {
-            report.warn(annotation_write_warning(APPROVAL_NOT_SAVED, &error));
+            report.warn(approval_not_saved_warning(APPROVAL_NOT_SAVED, &error));
         }
     }
     Ok(true)

@@ -66,7 +66,7 @@ impl StagedChanges {
     }
 
     /// Returns the replacement to approve and the names of its nodes, excluding nodes without a machine.
-    pub(super) fn replacement_to_approve(
+    pub(super) fn nodes_needing_approval(
         &self,
         document: &ClusterDocument,
     ) -> (ReplacementTargets, Vec<String>) {
@@ -83,7 +83,7 @@ impl StagedChanges {
 
     pub(super) fn pool_sizes(&self, document: &ClusterDocument) -> Vec<PoolSize> {
         let (plan, replaced) = (document.plan(), self.replaced_pools());
-        let owners = self.observed.pool_objects().map(|owner| {
+        let owners = self.observed.node_pool_objects().map(|owner| {
             let name = pool_name(owner).to_owned();
             PoolSize {
                 current: owner.desired_replicas(),
@@ -98,7 +98,7 @@ impl StagedChanges {
     pub(super) fn to_saved_plan(&self, document: &ClusterDocument, place: Place) -> Agreement {
         let mut needed = Agreement::for_apply(document, place);
         needed.uid = self.observed.cluster.as_ref().map(|it| it.uid().to_owned());
-        let nodes = self.observed.nodes_with_machines();
+        let nodes = self.observed.nodes_with_maas_machine();
         let outdated = self.observed.outdated_nodes();
         let is_lost = |node: &NodeSeen| self.replaces_node(node) || outdated.contains(&node.name);
         let plan = document.plan();
@@ -160,7 +160,7 @@ pub(super) fn build_rollout_stages(
                     false => format!(
                         "applying {} objects{}",
                         objects.len(),
-                        format_pool_names_suffix(&pools)
+                        format_pool_names(&pools)
                     ),
                 },
                 objects,
@@ -226,11 +226,11 @@ fn group_by_update_order(
 }
 
 fn describe_worker_stage(pools: &BTreeSet<String>, version: &str) -> String {
-    let pools = format_pool_names_suffix(pools);
+    let pools = format_pool_names(pools);
     format!("applying the worker pools{pools}, with Kubernetes {version}")
 }
 
-fn format_pool_names_suffix(pools: &BTreeSet<String>) -> String {
+fn format_pool_names(pools: &BTreeSet<String>) -> String {
     let names: Vec<&str> = pools.iter().map(String::as_str).collect();
     match &*names {
         [] => String::new(),
@@ -316,7 +316,7 @@ pub(super) struct ScaleDownTarget {
 }
 
 impl ScaleDownTarget {
-    pub(super) fn add_to_changes(&self, changes: &mut [Change]) {
+    pub(super) fn add_to_pool_change(&self, changes: &mut [Change]) {
         for change in changes {
             if let Change::Pool { pool, fields, .. } = change
                 && *pool == self.pool
@@ -395,7 +395,7 @@ mod tests {
     use cluster_api::POOL_LABEL;
 
     #[test]
-    fn update_order_applies_only_to_replaced_pools() {
+    fn update_order_affects_only_pools_whose_nodes_are_replaced() {
         let pool = |name: &str| {
             let labels = json!({ POOL_LABEL: name });
             let metadata = json!({"name": name, "labels": labels});
@@ -435,7 +435,7 @@ mod tests {
     }
 
     #[test]
-    fn upgrade_uses_one_image_per_intermediate_minor_version() {
+    fn kubernetes_upgrade_uses_one_image_per_intermediate_minor_version() {
         let images = [
             "custom/u-2204-0-k-1341-0",
             "custom/u-2404-0-k-1349-0",
@@ -458,7 +458,7 @@ mod tests {
     }
 
     #[test]
-    fn missing_intermediate_image_and_downgrade_are_rejected() {
+    fn kubernetes_version_change_without_a_valid_upgrade_path_is_rejected() {
         let now = Some(Version::new(1, 33, 5));
         let problem = minor_upgrade_steps(&example_document("1.35.2"), now, &[]).unwrap_err();
         assert_eq!(problem.code, "E_VERSION_SKIP");
@@ -469,7 +469,7 @@ mod tests {
     }
 
     #[test]
-    fn remove_first_selects_nodes_only_when_pool_shrinks() {
+    fn nodes_marked_for_removal_are_selected_only_when_the_pool_shrinks() {
         let observed = snapshot!("created");
         let mut wanted = observed.deployments.clone();
         let before = wanted[0].number_at("/spec/replicas").unwrap();

@@ -7,7 +7,7 @@ use lifecycle_core::{Millis, duration_text};
 use sdk_transport::ErrorKind;
 
 use super::object::Object;
-use super::observe::{ClusterState, Snapshot, join_lines, pool_name};
+use super::observe::{ClusterState, Snapshot, flatten_message, pool_name};
 use crate::Problem;
 
 const MINUTE_MS: Millis = 60_000;
@@ -50,7 +50,7 @@ impl Stall {
         }
     }
 
-    fn since(mut self, since_ms: Option<Millis>) -> Self {
+    fn starting_at(mut self, since_ms: Option<Millis>) -> Self {
         self.since_ms = since_ms;
         self
     }
@@ -111,42 +111,42 @@ fn describe_unmet_constraints(message: &str) -> String {
     format!("no machine{with} is free{within}")
 }
 
-fn extract_maas_message(message: &str) -> String {
+fn extract_maas_error_text(message: &str) -> String {
     let text = message.split_once("message: ").map_or(message, |it| it.1);
     let text = match serde_json::from_str::<BTreeMap<String, Vec<String>>>(text) {
         Ok(by_field) => Vec::from_iter(by_field.into_values().flatten()).join("; "),
-        Err(_) => join_lines(text),
+        Err(_) => flatten_message(text),
     };
     text.trim_end_matches('.').to_owned()
 }
 
 /// Detects a deployed machine that is off. The provider's `MachinePoweredOff` reason is unreliable: it appears during
 /// deployment, and not for a machine that has run before.
-fn powered_off_stall(machine: &Object, maas_machine: &Object, subject: &str) -> Option<Stall> {
+fn detect_powered_off(machine: &Object, maas_machine: &Object, subject: &str) -> Option<Stall> {
     let is_on = maas_machine.0.pointer("/status/machinePowered") == Some(&true.into());
     if is_on || maas_machine.str_at("/status/machineState") != "Deployed" {
         return None;
     }
     let help = "the provider tries to switch it on every minute; one whose power MAAS cannot tell (type `manual`) never gets ready";
     let stall = Stall::new(subject, "its machine is off", help).warn_after(2 * MINUTE_MS);
-    Some(stall.since(machine.condition("Ready")?.since_ms))
+    Some(stall.starting_at(machine.condition("Ready")?.since_ms))
 }
 
-fn is_zone_pinned_by_failure(machine: &Object, maas_machine: &Object) -> bool {
+fn is_retry_restricted_to_failed_zone(machine: &Object, maas_machine: &Object) -> bool {
     let has_zone = |object: &Object| !object.str_at("/spec/failureDomain").is_empty();
     let had_machine = !maas_machine.str_at("/status/hostname").is_empty();
     had_machine && has_zone(maas_machine) && !has_zone(machine)
 }
 
-fn provisioning_stall(machine: &Object, maas_machine: &Object, subject: &str) -> Option<Stall> {
+fn detect_deploy_stall(machine: &Object, maas_machine: &Object, subject: &str) -> Option<Stall> {
     let condition = maas_machine.condition("MachineDeployed")?;
     if condition.status == "True" {
         return None;
     }
     let (reason, message) = (condition.reason, condition.message);
-    let maas_reason = || format!("MAAS says: {}", extract_maas_message(message));
+    let maas_reason = || format!("MAAS says: {}", extract_maas_error_text(message));
     let stall = if message.contains("No available machine matches") {
-        let help = if is_zone_pinned_by_failure(machine, maas_machine) {
+        let help = if is_retry_restricted_to_failed_zone(machine, maas_machine) {
             let name = machine.name();
             format!("the provider stays in the zone of a machine that failed: `kubectl delete machine {name}` has it look in every zone").into()
         } else {
@@ -177,10 +177,10 @@ fn provisioning_stall(machine: &Object, maas_machine: &Object, subject: &str) ->
         let reason = format!("the provider has got as far as {reason}");
         Stall::new(subject, reason, help).warn_after(SLOW_DEPLOYMENT_MS)
     };
-    Some(stall.since(condition.since_ms))
+    Some(stall.starting_at(condition.since_ms))
 }
 
-fn unreachable_api_stall(cluster: &Object) -> Option<Stall> {
+fn detect_unreachable_api_server(cluster: &Object) -> Option<Stall> {
     let condition = cluster.condition("InfrastructureReady")?;
     if condition.status == "True" || cluster.is_deleting() {
         return None;
@@ -189,7 +189,7 @@ fn unreachable_api_stall(cluster: &Object) -> Option<Stall> {
     let lines = condition.message.lines();
     let (unreachable, reasons): (Vec<_>, Vec<_>) =
         lines.partition(|line| line.contains("APIServerAvailable"));
-    let reasons = join_lines(&reasons.join("\n"));
+    let reasons = flatten_message(&reasons.join("\n"));
     let stall = if !reasons.is_empty() {
         let help = "the provider needs the API key of an administrator of MAAS, and the domain has to exist";
         Stall::new(cluster.name(), reasons, help)
@@ -199,15 +199,15 @@ fn unreachable_api_stall(cluster: &Object) -> Option<Stall> {
     } else {
         return None;
     };
-    Some(stall.since(condition.since_ms).warn_after(MINUTE_MS))
+    Some(stall.starting_at(condition.since_ms).warn_after(MINUTE_MS))
 }
 
-fn unready_node_stall(machine: &Object, subject: &str) -> Option<Stall> {
+fn detect_unready_node(machine: &Object, subject: &str) -> Option<Stall> {
     let condition = machine.condition("NodeHealthy")?;
     if condition.status == "True" {
         return None;
     }
-    let message = join_lines(condition.message);
+    let message = flatten_message(condition.message);
     let lower = message.to_lowercase();
     let stall = if lower.contains("networkpluginnotready") || lower.contains("cni plugin") {
         let help = "install a network plugin: name its manifest in `addons`, or apply it with the cluster's kubeconfig";
@@ -216,10 +216,10 @@ fn unready_node_stall(machine: &Object, subject: &str) -> Option<Stall> {
         let help = "the image must contain containerd, kubelet and kubeadm of this version; /var/log/cloud-init-output.log on the machine says how joining went";
         Stall::new(subject, message, help).warn_after(SLOW_STEP_MS)
     };
-    Some(stall.since(condition.since_ms))
+    Some(stall.starting_at(condition.since_ms))
 }
 
-fn deletion_stall(machine: &Object, subject: &str) -> Option<Stall> {
+fn detect_stalled_deletion(machine: &Object, subject: &str) -> Option<Stall> {
     let since_ms = machine.deleted_at_ms()?;
     let condition = machine.condition("Deleting")?;
     let help = match condition.reason {
@@ -231,9 +231,9 @@ fn deletion_stall(machine: &Object, subject: &str) -> Option<Stall> {
         }
         _ => "the controllers of Cluster API and MAAS have to answer; their logs say more",
     };
-    let stall = Stall::new(subject, join_lines(condition.message), help);
+    let stall = Stall::new(subject, flatten_message(condition.message), help);
     let has_message = !condition.message.is_empty();
-    has_message.then(|| stall.since(Some(since_ms)).warn_after(5 * MINUTE_MS))
+    has_message.then(|| stall.starting_at(Some(since_ms)).warn_after(5 * MINUTE_MS))
 }
 
 /// Returns each cause once for each pool, oldest first.
@@ -246,20 +246,20 @@ pub(super) fn find_rollout_stalls(observed: &Snapshot) -> Vec<Stall> {
         let help = "`kubectl patch cluster NAME --type=merge -p '{\"spec\":{\"paused\":false}}'` has the controllers go on";
         stalls.push(Stall::new(cluster.name(), "the cluster is paused", help));
     }
-    stalls.extend(unreachable_api_stall(cluster));
+    stalls.extend(detect_unreachable_api_server(cluster));
     for machine in &observed.machines {
         let subject = format!("pool {}", pool_name(machine));
         let stall = if machine.is_deleting() {
-            deletion_stall(machine, &subject)
+            detect_stalled_deletion(machine, &subject)
         } else if machine.is_condition_true("Ready") {
             None
         } else {
             let maas_machine = observed.maas_machine(machine);
             let stall = maas_machine.and_then(|it| {
-                let power_stall = powered_off_stall(machine, it, &subject);
-                power_stall.or_else(|| provisioning_stall(machine, it, &subject))
+                let power_stall = detect_powered_off(machine, it, &subject);
+                power_stall.or_else(|| detect_deploy_stall(machine, it, &subject))
             });
-            stall.or_else(|| unready_node_stall(machine, &subject))
+            stall.or_else(|| detect_unready_node(machine, &subject))
         };
         let Some(stall) = stall else { continue };
         let is_same = |it: &&mut Stall| it.subject == stall.subject && it.reason == stall.reason;
@@ -285,7 +285,7 @@ mod tests {
     use super::super::observe::snapshots::snapshot;
     use super::*;
 
-    fn warnings(observed: &Snapshot) -> Vec<String> {
+    fn stall_warnings(observed: &Snapshot) -> Vec<String> {
         let stalls = find_rollout_stalls(observed).into_iter();
         stalls
             .map(|stall| stall.to_warning(observed.at_ms).message)
@@ -295,17 +295,19 @@ mod tests {
     #[test]
     fn maas_errors_are_summarized_in_stall_warnings() {
         let expected = "pool large waits: no machine with 1000 CPUs and 4096 MiB is free in resource pool default";
-        assert_eq!(warnings(&snapshot!("no-machine-fits")), [expected]);
+        assert_eq!(stall_warnings(&snapshot!("no-machine-fits")), [expected]);
         let mut later = snapshot!("no-machine-fits");
         later.at_ms += 25 * MINUTE_MS;
-        assert!(warnings(&later)[0].starts_with("pool large waits for 25 min: no machine with"));
+        assert!(
+            stall_warnings(&later)[0].starts_with("pool large waits for 25 min: no machine with")
+        );
         let observed = snapshot!("image-missing");
-        assert!(warnings(&observed)[0].contains("'nope' is not a valid distro_series"));
+        assert!(stall_warnings(&observed)[0].contains("'nope' is not a valid distro_series"));
         assert!(find_rollout_stalls(&observed)[0].is_fatal);
     }
 
     #[test]
-    fn stall_hint_says_that_a_failed_machine_restricts_allocation_to_its_zone() {
+    fn hint_explains_that_a_failed_deployment_is_retried_only_in_the_same_zone() {
         let mut observed = snapshot!("provider-bound-to-a-zone");
         let stalls = find_rollout_stalls(&observed);
         let reason = &stalls[0].reason;
@@ -321,27 +323,27 @@ mod tests {
     fn normal_deployment_is_not_a_stall() {
         let mut observed = snapshot!("provider-deploying");
         observed.at_ms += 20 * MINUTE_MS;
-        assert_eq!(warnings(&observed), [""; 0]);
+        assert_eq!(stall_warnings(&observed), [""; 0]);
         // The provider polled during boot, and polls again only after five minutes.
-        for condition in deployed_conditions_mut(&mut observed) {
+        for condition in machine_deployed_conditions(&mut observed) {
             condition["reason"] = "MachinePoweredOff".into();
         }
-        assert_eq!(warnings(&observed), [""; 0]);
+        assert_eq!(stall_warnings(&observed), [""; 0]);
     }
 
     #[test]
     fn failed_deployment_is_reported() {
         let mut observed = snapshot!("provider-deploying");
-        for condition in deployed_conditions_mut(&mut observed) {
+        for condition in machine_deployed_conditions(&mut observed) {
             condition["reason"] = "MachineDeployFailed".into();
             condition["message"] = "failed to deploy MaasMachine instance: Unable to deploy machine: status: 409, message: Can't deploy a machine that is in the 'Failed deployment' state".into();
         }
-        let warnings = warnings(&observed);
+        let warnings = stall_warnings(&observed);
         let expected = "MAAS could not deploy its machine; the provider takes another one";
         assert!(warnings[0].ends_with(expected), "{warnings:?}");
     }
 
-    fn deployed_conditions_mut(
+    fn machine_deployed_conditions(
         observed: &mut Snapshot,
     ) -> impl Iterator<Item = &mut serde_json::Value> {
         let machines = observed.maas_machines.iter_mut();
@@ -350,13 +352,13 @@ mod tests {
     }
 
     #[test]
-    fn power_and_permission_stalls_are_reported() {
+    fn stalls_caused_by_power_or_permission_problems_are_reported() {
         let observed = snapshot!("provider-power-unknown");
         let expected = "pool workers waits for 14 min: its machine is off";
-        assert_eq!(warnings(&observed), [expected]);
+        assert_eq!(stall_warnings(&observed), [expected]);
         let mut observed = snapshot!("provider-no-administrator");
         observed.at_ms += MINUTE_MS;
-        let warnings = warnings(&observed);
+        let warnings = stall_warnings(&observed);
         let expected = "This method is reserved for admin users";
         assert!(warnings[0].contains(expected), "{warnings:?}");
         assert!(!warnings[0].contains("APIServerAvailable"), "{warnings:?}");
@@ -372,7 +374,7 @@ mod tests {
                 condition["status"] = "True".into();
             }
         }
-        assert!(warnings(&observed)[0].ends_with("its API server does not answer"));
+        assert!(stall_warnings(&observed)[0].ends_with("its API server does not answer"));
     }
 
     #[test]
@@ -384,11 +386,11 @@ mod tests {
             snapshot!("upgrading"),
             snapshot!("deleting"),
         ] {
-            assert_eq!(warnings(&observed), [""; 0]);
+            assert_eq!(stall_warnings(&observed), [""; 0]);
         }
         let mut late = snapshot!("creating");
         late.at_ms += 2 * SLOW_DEPLOYMENT_MS;
-        let warnings = warnings(&late);
+        let warnings = stall_warnings(&late);
         let expected = "pool control-plane waits for 2 h 0 min: the provider has got as far as MachineDeploying";
         assert!(warnings[0].starts_with(expected), "{warnings:?}");
     }

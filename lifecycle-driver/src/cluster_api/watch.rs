@@ -7,7 +7,7 @@ use lifecycle_core::Millis;
 use sdk_transport::{Error, ErrorKind};
 
 use super::context::Context;
-use super::observe::{Snapshot, observe_cluster, observe_existing_cluster, read_status};
+use super::observe::{Snapshot, observe_cluster, observe_existing_cluster, read_cluster_status};
 use super::stall_detection::{Stall, find_rollout_stalls};
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile, without_timeout};
 use crate::status::machine_tracking::{AllocationTracker, MachineFailures};
@@ -21,14 +21,13 @@ const MIN_REPEAT_AGE_MS: Millis = 10 * 60_000;
 const FATAL_STALL_POLLS: u32 = 3;
 
 /// The provider also releases a machine that is marked broken, which makes it Ready again.
-fn describe_provider_retry(hostname: &str) -> String {
+fn explain_deployment_retry(hostname: &str) -> String {
     format!(
         ". The provider gives it back and takes one of the same zone, perhaps {hostname} again: `palette-maas maas machine update {hostname} --pool OTHER` keeps it away"
     )
 }
 
-/// Returns the stalls that are new, have recurred or are due to be repeated, and updates `reported`.
-fn stalls_to_report<'w>(
+fn stalls_due_for_warning<'w>(
     reported: &mut BTreeMap<String, Millis>,
     stalls: &'w [Stall],
     now_ms: Millis,
@@ -48,7 +47,7 @@ fn stalls_to_report<'w>(
     due
 }
 
-pub(super) fn machine_to_resource(machine: &MachineSeen) -> Resource {
+pub(super) fn machine_as_created_resource(machine: &MachineSeen) -> Resource {
     Resource::machine(&machine.hostname, Some(machine.system_id.clone()))
 }
 
@@ -80,7 +79,7 @@ impl<'a> ClusterWatcher<'a> {
             fatal_polls: 0,
             allocations: AllocationTracker::new(&last),
             started_ms: ctx.now_ms(),
-            failures: MachineFailures::new(&ctx.maas, describe_provider_retry),
+            failures: MachineFailures::new(&ctx.maas, explain_deployment_retry),
             version: String::new(),
             last,
         }
@@ -89,15 +88,15 @@ impl<'a> ClusterWatcher<'a> {
     /// Observes the cluster and reports changes. Fails with `FailedState` on a persistent fatal stall.
     pub(super) async fn poll(&mut self, report: &Reporter) -> Result<Snapshot, Error> {
         let observed = observe_cluster(self.ctx, self.name).await?;
-        let look = read_status(self.ctx, &observed, &self.last).await?;
+        let look = read_cluster_status(self.ctx, &observed, &self.last).await?;
         let changes = self.failures.explain_failures(&self.last, &look).await;
         changes.into_iter().for_each(|change| report.emit(change));
         self.allocations
-            .track_allocations(&look, machine_to_resource, report);
+            .track_allocations(&look, machine_as_created_resource, report);
         self.last = look;
         self.observed.clone_from(&observed);
         let stalls = find_rollout_stalls(&observed);
-        for stall in stalls_to_report(&mut self.reported, &stalls, observed.at_ms) {
+        for stall in stalls_due_for_warning(&mut self.reported, &stalls, observed.at_ms) {
             report.warn(stall.to_warning(observed.at_ms));
         }
         let fatal = stalls.iter().find(|stall| stall.is_fatal);
@@ -114,7 +113,7 @@ impl<'a> ClusterWatcher<'a> {
         let passed_ms = self.ctx.now_ms().saturating_sub(self.started_ms);
         let (_, done, total) = self.progress();
         let how_far = format!("{done} of {total} are as they should be");
-        let mut reason = self.failures.summary();
+        let mut reason = self.failures.format_failure_list();
         let mut hint = "Cluster API goes on by itself: repeat the call to wait for it";
         if let Some(stall) = &self.oldest_stall {
             reason = format!("{reason}; {} waits: {}", stall.subject, stall.reason);
@@ -133,11 +132,11 @@ impl<'a> ClusterWatcher<'a> {
     }
 }
 
-pub(super) fn follow_cluster(ctx: &Context, name: &str) -> Operation<()> {
+pub(super) fn stream_cluster_events(ctx: &Context, name: &str) -> Operation<()> {
     let (ctx, name) = (ctx.clone(), name.to_owned());
     Operation::start(ctx.clock.clone(), |report| async move {
         let (observed, _) = observe_existing_cluster(&ctx, &name).await?;
-        let initial = read_status(&ctx, &observed, &Look::default()).await?;
+        let initial = read_cluster_status(&ctx, &observed, &Look::default()).await?;
         let mut reconciler = FollowReconciler(ClusterWatcher::new(&ctx, &name, initial));
         // Report the current state as the first changes.
         reconciler.0.last = Look::default();
@@ -176,12 +175,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn stall_warning_repeats_on_recurrence_or_after_an_interval() {
+    fn stall_warning_is_repeated_only_if_the_stall_recurs_or_lasts_long() {
         let observed = snapshot!("no-machine-fits");
         let (stalls, now_ms) = (find_rollout_stalls(&observed), observed.at_ms);
         let mut reported = BTreeMap::new();
         let mut due =
-            |stalls: &[Stall], at_ms| stalls_to_report(&mut reported, stalls, at_ms).len();
+            |stalls: &[Stall], at_ms| stalls_due_for_warning(&mut reported, stalls, at_ms).len();
         assert_eq!(due(&stalls, now_ms), 1);
         assert_eq!(due(&stalls, now_ms + 60_000), 0);
         assert_eq!(due(&[], now_ms + 80_000), 0);

@@ -35,7 +35,7 @@ pub(super) fn explain_value_error(text: &str, error: Located<Finding>) -> Locate
     let cause = current
         .into_iter()
         .find_map(|line| detect_unrendered_template(line).or_else(|| detect_unicode_space(line)));
-    with_likely_cause(error, cause)
+    replace_with_likely_cause(error, cause)
 }
 
 pub(super) fn explain_syntax_error(text: &str, error: Located<Finding>) -> Located<Finding> {
@@ -43,7 +43,7 @@ pub(super) fn explain_syntax_error(text: &str, error: Located<Finding>) -> Locat
         detect_tab_indent,
         detect_unrendered_template,
         detect_unicode_space,
-        detect_missing_space,
+        detect_missing_space_after_colon_or_dash,
         detect_missing_colon,
     ];
     let line = error_line_index(&error);
@@ -63,7 +63,7 @@ pub(super) fn explain_syntax_error(text: &str, error: Located<Finding>) -> Locat
                 .find_map(|detector| nearby.iter().copied().find_map(detector))
         })
         .or_else(|| detect_bad_indentation(&lines, line));
-    with_likely_cause(error, cause)
+    replace_with_likely_cause(error, cause)
 }
 
 fn error_line_index(error: &Located<Finding>) -> usize {
@@ -71,7 +71,7 @@ fn error_line_index(error: &Located<Finding>) -> usize {
     usize::try_from(line).unwrap_or_default().saturating_sub(1)
 }
 
-fn with_likely_cause(error: Located<Finding>, cause: Option<Cause>) -> Located<Finding> {
+fn replace_with_likely_cause(error: Located<Finding>, cause: Option<Cause>) -> Located<Finding> {
     let Some((line, column, message, hint)) = cause else {
         return error;
     };
@@ -150,8 +150,7 @@ fn detect_missing_colon((index, line): Line<'_>) -> Option<Cause> {
     })
 }
 
-/// Detects `size:3` and `-name: x`, where YAML needs a space.
-fn detect_missing_space((index, line): Line<'_>) -> Option<Cause> {
+fn detect_missing_space_after_colon_or_dash((index, line): Line<'_>) -> Option<Cause> {
     let content = line.trim_start().trim_start_matches("- ");
     if let Some(rest) = content.strip_prefix('-')
         && rest.starts_with(|character: char| character.is_ascii_alphabetic())

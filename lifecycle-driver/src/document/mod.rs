@@ -172,7 +172,7 @@ fn parse_document_tree(text: &str) -> Result<Node, DocumentError> {
 /// One `E_SYNTAX` finding if the text is invalid, ambiguous (a duplicate key, several documents) or too large. The
 /// limits are 32 MiB, 100 levels and two million values, of which aliases may copy 200,000.
 pub fn read_tree(text: &str) -> Result<Node, DocumentError> {
-    yaml::parse_tree(text).map_err(|finding| DocumentError::new(vec![finding]))
+    yaml::parse_generated_file(text).map_err(|finding| DocumentError::new(vec![finding]))
 }
 
 /// Parses a YAML stream, such as a manifest, into one tree for each document.
@@ -180,7 +180,7 @@ pub fn read_tree(text: &str) -> Result<Node, DocumentError> {
 /// # Errors
 /// One `E_SYNTAX` finding if the text is invalid or exceeds the size limits of [`read_tree`].
 pub fn read_trees(text: &str) -> Result<Vec<Node>, DocumentError> {
-    yaml::parse_stream(text).map_err(|finding| DocumentError::new(vec![finding]))
+    yaml::parse_manifest_stream(text).map_err(|finding| DocumentError::new(vec![finding]))
 }
 
 /// Splits a YAML stream into the text of each document, padded so that line numbers stay those of the stream.
@@ -216,7 +216,7 @@ pub fn locate(findings: Vec<Finding>, positions: &Positions) -> Vec<Located<Find
 pub fn read_checked_cluster(
     text: &str,
 ) -> Result<(ClusterDocument, Positions, Vec<Located<Finding>>), DocumentError> {
-    parse_valid_document(text, ClusterDocument::read, ClusterDocument::check)
+    parse_and_validate(text, ClusterDocument::read, ClusterDocument::check)
 }
 
 /// Parses a gateway document and [validates](GatewayDocument::check) it. Returns it with its positions and warnings.
@@ -226,7 +226,7 @@ pub fn read_checked_cluster(
 pub fn read_checked_gateway(
     text: &str,
 ) -> Result<(GatewayDocument, Positions, Vec<Located<Finding>>), DocumentError> {
-    parse_valid_document(text, GatewayDocument::read, GatewayDocument::check)
+    parse_and_validate(text, GatewayDocument::read, GatewayDocument::check)
 }
 
 /// Parses a machine pools document and [validates](PoolsDocument::check) it. Returns it with its positions and
@@ -237,10 +237,10 @@ pub fn read_checked_gateway(
 pub fn read_checked_pools(
     text: &str,
 ) -> Result<(PoolsDocument, Positions, Vec<Located<Finding>>), DocumentError> {
-    parse_valid_document(text, PoolsDocument::read, PoolsDocument::check)
+    parse_and_validate(text, PoolsDocument::read, PoolsDocument::check)
 }
 
-fn parse_valid_document<D>(
+fn parse_and_validate<D>(
     text: &str,
     read: fn(&Node) -> Result<D, Vec<Located<Finding>>>,
     check: fn(&D) -> Vec<Finding>,

@@ -48,7 +48,7 @@ pub(super) fn validate_parsable_fields<D>(
     read: impl Fn(&Node) -> Result<D, ReadErrors>,
     check: impl Fn(&D) -> Vec<Finding>,
 ) -> Vec<Finding> {
-    let Ok(placeholders) = yaml::parse_tree(PLACEHOLDERS) else {
+    let Ok(placeholders) = yaml::parse_generated_file(PLACEHOLDERS) else {
         return Vec::new();
     };
     let mut root = root.clone();
@@ -57,7 +57,7 @@ pub(super) fn validate_parsable_fields<D>(
     for _ in 0..MAX_ROUNDS {
         for Located { item, .. } in &remaining {
             let path: Vec<String> = item.path.split('/').skip(1).map(unescape_pointer).collect();
-            stub_out_invalid_value(&mut root, &path, item.code, &placeholders);
+            remove_or_stub_invalid_value(&mut root, &path, item.code, &placeholders);
             // An unknown field is not a path in the document, so it hides no findings.
             if item.code != Code::UnknownField {
                 patched.insert(item.path.clone());
@@ -88,7 +88,7 @@ fn json_pointers_overlap(a: &str, b: &str) -> bool {
     within(a, b) || within(b, a)
 }
 
-fn stub_out_invalid_value(root: &mut Node, path: &[String], code: Code, placeholders: &Node) {
+fn remove_or_stub_invalid_value(root: &mut Node, path: &[String], code: Code, placeholders: &Node) {
     if matches!(code, Code::UnknownField | Code::DuplicateField) {
         remove_entry_at_path(root, path);
     } else if let Some(placeholder) = find_placeholder_value(placeholders, path) {
@@ -114,18 +114,18 @@ fn find_placeholder_value<'n>(placeholders: &'n Node, path: &[String]) -> Option
 }
 
 /// Returns whether a JSON pointer token names the entry. The legacy key `master` is read as `control_plane`.
-fn key_matches_pointer_token(entry: &Entry, token: &str) -> bool {
+fn key_matches_path_segment(entry: &Entry, token: &str) -> bool {
     entry.key == token
         || without_value(&entry.key) == token
         || (entry.key == "master" && token == "control_plane")
 }
 
 /// Returns the child that a token names. Of duplicate keys, the last one wins.
-fn child_mut<'n>(node: &'n mut Node, token: &str) -> Option<&'n mut Node> {
+fn child_node_mut<'n>(node: &'n mut Node, token: &str) -> Option<&'n mut Node> {
     match &mut node.value {
         Value::Map(entries) => entries
             .iter_mut()
-            .rfind(|entry| key_matches_pointer_token(entry, token))
+            .rfind(|entry| key_matches_path_segment(entry, token))
             .map(|entry| &mut entry.value),
         Value::List(items) => items.get_mut(token.parse::<usize>().ok()?),
         _ => None,
@@ -140,12 +140,12 @@ fn remove_entry_at_path(root: &mut Node, path: &[String]) {
             return;
         };
         for parent in parents {
-            node = node.and_then(|node| child_mut(node, parent));
+            node = node.and_then(|node| child_node_mut(node, parent));
         }
         if let Some(Value::Map(entries)) = node.map(|node| &mut node.value)
             && let Some(index) = entries
                 .iter()
-                .rposition(|entry| key_matches_pointer_token(entry, token))
+                .rposition(|entry| key_matches_path_segment(entry, token))
         {
             entries.remove(index);
             return;
@@ -160,10 +160,10 @@ fn insert_placeholder_value(root: &mut Node, path: &[String], placeholder: &Node
     };
     let mut node = Some(root);
     for parent in parents {
-        node = node.and_then(|node| child_mut(node, parent));
+        node = node.and_then(|node| child_node_mut(node, parent));
     }
     let Some(node) = node else { return };
-    if let Some(present) = child_mut(node, token) {
+    if let Some(present) = child_node_mut(node, token) {
         present.value = placeholder.value.clone();
     } else if let Value::Map(entries) = &mut node.value {
         entries.push(Entry {

@@ -57,7 +57,7 @@ pub(super) fn saturating_u32(n: usize) -> u32 {
     u32::try_from(n).unwrap_or(u32::MAX)
 }
 
-pub(super) fn marker_position(marker: &Marker) -> Position {
+pub(super) fn marker_to_position(marker: &Marker) -> Position {
     // The parser counts columns from 0.
     Position {
         line: saturating_u32(marker.line()).max(1),
@@ -112,7 +112,7 @@ pub(super) fn measure_alias_expansion(
                     continue;
                 };
                 total_copies = total_copies.saturating_add(size.values);
-                let at = Some(marker_position(&span.start));
+                let at = Some(marker_to_position(&span.start));
                 if total_copies > limits.alias_copies {
                     let message = format!("aliases copy more than {} values", limits.alias_copies);
                     let hint = "refer to fewer or smaller groups, or write out what is meant";

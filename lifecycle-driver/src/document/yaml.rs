@@ -12,7 +12,7 @@ use saphyr_parser::{Event, Parser, ScalarStyle};
 use sdk_transport::file::size_text;
 
 use super::error_hints::strip_markdown_fence;
-use super::size_limits::{Limits, SyntaxError, marker_position, syntax_error};
+use super::size_limits::{Limits, SyntaxError, marker_to_position, syntax_error};
 use super::{error_hints, size_limits};
 
 const DOCUMENT_LIMITS: Limits = Limits {
@@ -68,7 +68,7 @@ pub(super) fn parse_document(text: &str) -> Result<Node, SyntaxError> {
     parse_single_doc(text, DOCUMENT_LIMITS, "examples/cluster.yaml shows one")
 }
 
-pub(super) fn parse_tree(text: &str) -> Result<Node, SyntaxError> {
+pub(super) fn parse_generated_file(text: &str) -> Result<Node, SyntaxError> {
     parse_single_doc(text, GENERATED_FILE_LIMITS, "")
 }
 
@@ -82,7 +82,7 @@ fn parse_single_doc(text: &str, limits: Limits, hint_if_empty: &str) -> Result<N
     })
 }
 
-pub(super) fn parse_stream(text: &str) -> Result<Vec<Node>, SyntaxError> {
+pub(super) fn parse_manifest_stream(text: &str) -> Result<Vec<Node>, SyntaxError> {
     parse_limited_stream(text, MANIFEST_LIMITS)
 }
 
@@ -111,13 +111,13 @@ fn parse_limited_stream(text: &str, limits: Limits) -> Result<Vec<Node>, SyntaxE
     };
     for event in Parser::new_from_str(&text) {
         let (event, span) = event.map_err(|error| {
-            let error = syntax_error(Some(marker_position(error.marker())), error.info(), "");
+            let error = syntax_error(Some(marker_to_position(error.marker())), error.info(), "");
             error_hints::explain_syntax_error(&text, error)
         })?;
-        if builder.alias_copies.is_none() && has_anchor(&event) {
+        if builder.alias_copies.is_none() && has_yaml_anchor(&event) {
             builder.alias_copies = Some(size_limits::measure_alias_expansion(&text, limits)?);
         }
-        let read = builder.handle_parser_event(event, marker_position(&span.start));
+        let read = builder.handle_parser_event(event, marker_to_position(&span.start));
         read.map_err(|error| error_hints::explain_value_error(&text, error))?;
     }
     Ok(builder.roots)
@@ -249,7 +249,7 @@ impl TreeBuilder {
                     value: node,
                 }),
                 None => {
-                    let name = mapping_key(&node)
+                    let name = scalar_to_mapping_key(&node)
                         .ok_or_else(|| syntax_error(Some(at), "a name must be text", ""))?;
                     *key = Some((name, at));
                 }
@@ -290,7 +290,7 @@ fn resolve_merge_keys(entries: Vec<Entry>) -> Result<Vec<Entry>, SyntaxError> {
     Ok(explicit)
 }
 
-fn mapping_key(node: &Node) -> Option<String> {
+fn scalar_to_mapping_key(node: &Node) -> Option<String> {
     match &node.value {
         Value::Null => Some("null".to_owned()),
         Value::Bool(b) => Some(b.to_string()),
@@ -335,7 +335,7 @@ fn parse_scalar(
     }
 }
 
-fn has_anchor(event: &Event<'_>) -> bool {
+fn has_yaml_anchor(event: &Event<'_>) -> bool {
     match event {
         Event::SequenceStart(anchor, _)
         | Event::MappingStart(anchor, _)
@@ -421,7 +421,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn split_documents_keep_their_line_numbers() {
+    fn documents_split_from_one_file_keep_their_original_line_numbers() {
         let text =
             "\u{feff}# two\n---\na: 1\n--- # empty\n---\r\nb: |\n  ---\n  c\n...\n--- {d: 2}\n";
         let texts = split_documents(text).unwrap();
@@ -432,7 +432,7 @@ mod tests {
     }
 
     #[test]
-    fn oversized_file_is_rejected_with_its_limit() {
+    fn oversized_file_error_states_the_size_limit() {
         let documents = |count: usize| "---\na: 1\n".repeat(count);
         assert_eq!(split_documents(&documents(1_000)).unwrap().len(), 1_000);
         for (text, limit) in [

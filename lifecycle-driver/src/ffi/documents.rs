@@ -63,19 +63,19 @@ pub(super) enum Target {
 }
 
 /// Restores values that the text states but serialization omits as defaults, so that callers can read them back.
-fn restore_explicit_defaults(document: &mut Value, written: &Value) {
+fn keep_user_written_defaults(document: &mut Value, written: &Value) {
     match (document, written) {
         (Value::Object(document), Value::Object(written)) => {
             for (name, value) in written.iter().filter(|(_, value)| !value.is_null()) {
                 match document.get_mut(name) {
-                    Some(existing) => restore_explicit_defaults(existing, value),
+                    Some(existing) => keep_user_written_defaults(existing, value),
                     None => drop(document.insert(name.clone(), value.clone())),
                 }
             }
         }
         (Value::Array(document), Value::Array(written)) => {
             for (existing, value) in document.iter_mut().zip(written) {
-                restore_explicit_defaults(existing, value);
+                keep_user_written_defaults(existing, value);
             }
         }
         _ => {}
@@ -91,7 +91,7 @@ pub fn read_document(kind: &str, text: &str, file: &str) -> Result<String, Error
     let read = AnyDocument::parse_as(DocumentKind::named(kind)?, text, file)?;
     let mut result = json!({ "document": read.described, "warnings": read.warnings });
     let written = read_tree(text).map_err(|error| error.in_file(file))?;
-    restore_explicit_defaults(&mut result["document"], &written.to_json());
+    keep_user_written_defaults(&mut result["document"], &written.to_json());
     to_json(&result)
 }
 

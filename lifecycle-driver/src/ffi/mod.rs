@@ -36,7 +36,7 @@ impl AnyDriver {
     /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if `agreed` is not a saved plan, or is the preview of
     /// an infeasible change.
     pub fn limited(self, limits: &Limits) -> Result<Self, Error> {
-        operations::driver_with_limits(self, limits)
+        operations::apply_call_limits(self, limits)
     }
 
     /// Starts the operation called `name` with JSON arguments.

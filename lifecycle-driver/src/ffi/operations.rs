@@ -44,14 +44,14 @@ pub struct Limits {
     #[serde(alias = "timeoutMs")]
     timeout_ms: Option<u64>,
     /// A saved plan, or a preview that contains one.
-    #[serde(deserialize_with = "deserialize_non_null")]
+    #[serde(deserialize_with = "deserialize_rejecting_null")]
     agreed: Option<Value>,
-    #[serde(alias = "maxLost", deserialize_with = "deserialize_non_null")]
+    #[serde(alias = "maxLost", deserialize_with = "deserialize_rejecting_null")]
     max_lost: Option<Pct>,
 }
 
 /// An omitted field means no limit. `null` comes from an unset variable and must not silently mean the same.
-fn deserialize_non_null<'de, T: Deserialize<'de>, D: Deserializer<'de>>(
+fn deserialize_rejecting_null<'de, T: Deserialize<'de>, D: Deserializer<'de>>(
     arguments: D,
 ) -> Result<Option<T>, D::Error> {
     T::deserialize(arguments).map(Some)
@@ -68,7 +68,7 @@ fn parse_saved_plan(arguments: &Value) -> Result<Agreement, Error> {
     read.map_err(|error| error.with_hint("expected a preview or its `agreement`"))
 }
 
-pub(super) fn driver_with_limits(driver: AnyDriver, limits: &Limits) -> Result<AnyDriver, Error> {
+pub(super) fn apply_call_limits(driver: AnyDriver, limits: &Limits) -> Result<AnyDriver, Error> {
     let agreed = limits.agreed.as_ref().map(parse_saved_plan).transpose()?;
     let driver = driver.with_limits(agreed.as_ref(), limits.max_lost);
     Ok(match limits.timeout_ms {

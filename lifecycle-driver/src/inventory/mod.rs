@@ -14,7 +14,8 @@ use sdk_transport::{Error, ErrorKind};
 use serde::Deserialize;
 
 use self::vm_hosts::{
-    check_boot_nic_bridgeable, composable_machines, host_matches_pool, is_vm_pool, usable_vm_hosts,
+    check_boot_nic_can_be_bridged, host_meets_pool_constraints, is_vm_pool, usable_vm_hosts,
+    vms_that_fit_on_hosts,
 };
 use crate::reconcile::is_transient;
 
@@ -48,7 +49,6 @@ pub(crate) struct Image {
 }
 
 impl Image {
-    /// Returns whether MAAS resolves `name` to this image.
     pub(crate) fn has_name(&self, name: &str) -> bool {
         self.resource.is_called(name)
     }
@@ -85,7 +85,7 @@ impl MaasInventory {
         );
         let known_pools: &[String] = pools.as_deref().unwrap_or_default();
         let plan = document.plan();
-        let listed = list_pool_machines(maas, &plan, known_pools).await;
+        let listed = list_resource_pool_machines(maas, &plan, known_pools).await;
         let undeployable = match &listed {
             Ok(machines) => find_undeployable_machines(maas, document, machines).await?,
             Err(_) => Vec::new(),
@@ -114,7 +114,7 @@ impl MaasInventory {
             && plan.pools().any(is_vm_pool)
         {
             hosts = usable_vm_hosts(maas, &vm_hosts).await?;
-            machines.extend(composable_machines(&hosts, &plan));
+            machines.extend(vms_that_fit_on_hosts(&hosts, &plan));
         }
         Ok(Self {
             user,
@@ -135,14 +135,14 @@ impl MaasInventory {
     ///
     /// An allocation by constraints composes a VM on any host with capacity, regardless of the resource pool
     /// (`get_allocated_composed_machine` in MAAS 3.7).
-    pub(crate) fn vm_composition_hint(&self, pool: &PoolSpec) -> Option<String> {
+    pub(crate) fn hint_if_maas_creates_vm(&self, pool: &PoolSpec) -> Option<String> {
         let in_any_resource_pool = PoolSpec {
             resource_pool: String::new(),
             ..pool.clone()
         };
         let has_room = |host: &&VmHost| {
             let free = &host.available;
-            host_matches_pool(host, &in_any_resource_pool)
+            host_meets_pool_constraints(host, &in_any_resource_pool)
                 && free.cores >= pool.min_cpu.into()
                 && free.memory >= pool.min_mem_mib.into()
         };
@@ -181,7 +181,7 @@ async fn find_undeployable_machines(
             .filter(|problem| problem.fatal && problem.code != "image");
         let reasons: Vec<_> = reasons.map(|problem| problem.message.as_str()).collect();
         let reason = match reasons.as_slice() {
-            [] if document.vm_hosts => check_boot_nic_bridgeable(machine),
+            [] if document.vm_hosts => check_boot_nic_can_be_bridged(machine),
             [] => None,
             reasons => Some(format!("MAAS would not deploy it: {}", reasons.join("; "))),
         };
@@ -267,18 +267,18 @@ pub(crate) async fn list_candidate_machines(
     spec: &ClusterSpec,
     known_pools: &[String],
 ) -> Result<Vec<Machine>, Error> {
-    let listed = list_pool_machines(maas, spec, known_pools).await?;
+    let listed = list_resource_pool_machines(maas, spec, known_pools).await?;
     let mut machines: Vec<Machine> = listed.iter().map(to_pool_candidate).collect();
     if spec.pools().any(is_vm_pool) {
         let hosts = vm_hosts::list_vm_hosts(maas).await?;
         let hosts = usable_vm_hosts(maas, &hosts).await?;
-        machines.extend(composable_machines(&hosts, spec));
+        machines.extend(vms_that_fit_on_hosts(&hosts, spec));
     }
     Ok(machines)
 }
 
 /// Lists only the machines in the specification's resource pools, because a region can have thousands of others.
-async fn list_pool_machines(
+async fn list_resource_pool_machines(
     maas: &maas_client::Client,
     spec: &ClusterSpec,
     known_pools: &[String],

@@ -27,7 +27,7 @@ pub(crate) fn is_vm_pool(pool: &PoolSpec) -> bool {
 }
 
 /// Returns whether the host has the pool's zone, resource pool and tags. Ignores capacity.
-pub(crate) fn host_matches_pool(host: &VmHost, pool: &PoolSpec) -> bool {
+pub(crate) fn host_meets_pool_constraints(host: &VmHost, pool: &PoolSpec) -> bool {
     let zone = host.zone.as_ref().map(|zone| &zone.name);
     let resource_pool = host.pool.as_ref().map(|pool| &pool.name);
     (pool.azs.is_empty() || zone.is_some_and(|zone| pool.azs.contains(zone)))
@@ -36,8 +36,8 @@ pub(crate) fn host_matches_pool(host: &VmHost, pool: &PoolSpec) -> bool {
 }
 
 impl HostCapacity<'_> {
-    fn fits(&self, pool: &PoolSpec) -> bool {
-        host_matches_pool(self.host, pool)
+    fn has_room_for_vm(&self, pool: &PoolSpec) -> bool {
+        host_meets_pool_constraints(self.host, pool)
             && self.cores >= pool.min_cpu.into()
             && self.memory_mib >= pool.min_mem_mib.into()
             && self.disk_gb >= pool.min_disk_gb.into()
@@ -113,7 +113,7 @@ pub(crate) async fn usable_vm_hosts(
 }
 
 /// Returns the VMs that fit on the hosts: first the full size of each pool, then one spare for each.
-pub(crate) fn composable_machines(hosts: &[VmHost], spec: &ClusterSpec) -> Vec<Machine> {
+pub(crate) fn vms_that_fit_on_hosts(hosts: &[VmHost], spec: &ClusterSpec) -> Vec<Machine> {
     let mut capacities: Vec<HostCapacity<'_>> = hosts
         .iter()
         .map(|host| HostCapacity {
@@ -131,7 +131,9 @@ pub(crate) fn composable_machines(hosts: &[VmHost], spec: &ClusterSpec) -> Vec<M
     let spare = pools.iter().map(|pool| (*pool, 1));
     for (pool, count) in wanted.chain(spare) {
         for _ in 0..count {
-            let fitting = capacities.iter_mut().filter(|capacity| capacity.fits(pool));
+            let fitting = capacities
+                .iter_mut()
+                .filter(|capacity| capacity.has_room_for_vm(pool));
             // Spread the VMs of a pool across hosts.
             let best = fitting.min_by_key(|capacity| {
                 let placed = on_host.get(&(&*pool.id, capacity.host.id));
@@ -156,7 +158,7 @@ fn largest_disk_bytes(host: &VmHost) -> u64 {
 
 /// Returns why the machine cannot become a VM host. The provider bridges the boot NIC, and supports no bond or VLAN on
 /// it.
-pub(crate) fn check_boot_nic_bridgeable(machine: &maas_client::Machine) -> Option<String> {
+pub(crate) fn check_boot_nic_can_be_bridged(machine: &maas_client::Machine) -> Option<String> {
     let interface = |name: &String| machine.interface_set.iter().find(|it| it.name == *name);
     let mut pending = vec![machine.boot_interface.as_ref()?];
     let mut visited = BTreeSet::new();

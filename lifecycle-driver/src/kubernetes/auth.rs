@@ -87,7 +87,7 @@ impl Authenticator {
                 if let Some(certificate) = &issued.certificate {
                     let tls_identity = tls_identity.renew(certificate);
                     tls_identity.map_err(|error| {
-                        plugin.failure_error(&format!("gave no usable certificate: {error}"))
+                        plugin.plugin_failed_error(&format!("gave no usable certificate: {error}"))
                     })?;
                 }
                 issued
@@ -255,31 +255,32 @@ impl ExecPlugin {
             .stderr(Stdio::piped())
             .spawn();
         let child = child.map_err(|error| self.spawn_error(&error))?;
-        let output = timeout(PLUGIN_TIMEOUT, wait_with_limited_output(child)).await;
+        let output = timeout(PLUGIN_TIMEOUT, wait_for_size_limited_output(child)).await;
         let output = output.map_err(|_| {
-            self.failure_error(&format!(
+            self.plugin_failed_error(&format!(
                 "gave none within {} seconds",
                 PLUGIN_TIMEOUT.as_secs()
             ))
         })?;
-        let output = output
-            .map_err(|error| self.failure_error(&format!("wrote unreadable output: {error}")))?;
+        let output = output.map_err(|error| {
+            self.plugin_failed_error(&format!("wrote unreadable output: {error}"))
+        })?;
         if !output.status.success() {
-            return Err(self.failure_error(&describe_plugin_exit(&output)));
+            return Err(self.plugin_failed_error(&describe_plugin_exit(&output)));
         }
         // The parser's error could quote a secret.
         let response: ExecCredential = serde_json::from_slice(&output.stdout)
-            .map_err(|_| self.failure_error("wrote no `ExecCredential` with a status"))?;
+            .map_err(|_| self.plugin_failed_error("wrote no `ExecCredential` with a status"))?;
         let status = response.status;
         let certificate = [status.client_certificate_data, status.client_key_data];
         let [has_certificate, has_key] = certificate.each_ref().map(|it| !it.expose().is_empty());
         if has_certificate != has_key {
             return Err(
-                self.failure_error("gave a certificate without its key, or a key without it")
+                self.plugin_failed_error("gave a certificate without its key, or a key without it")
             );
         }
         if !has_certificate && status.token.expose().is_empty() {
-            return Err(self.failure_error("gave neither a token nor a certificate"));
+            return Err(self.plugin_failed_error("gave neither a token nor a certificate"));
         }
         let pem = certificate.each_ref().map(Secret::expose).join("\n");
         Ok(IssuedCredentials {
@@ -299,7 +300,7 @@ impl ExecPlugin {
         Error::invalid_input(message).with_hint(hint)
     }
 
-    pub(super) fn failure_error(&self, problem: &str) -> Error {
+    pub(super) fn plugin_failed_error(&self, problem: &str) -> Error {
         let Self { command, file, .. } = self;
         let message = format!("{command}, which {file} names for credentials, {problem}");
         let hint = format!(
@@ -311,8 +312,8 @@ impl ExecPlugin {
 }
 
 /// Waits for a process to exit. Fails as soon as it writes more than [`MAX_OUTPUT_BYTES`].
-async fn wait_with_limited_output(mut child: Child) -> io::Result<Output> {
-    async fn read(pipe: Option<impl AsyncRead + Unpin>) -> io::Result<Vec<u8>> {
+async fn wait_for_size_limited_output(mut child: Child) -> io::Result<Output> {
+    async fn read_limited_pipe(pipe: Option<impl AsyncRead + Unpin>) -> io::Result<Vec<u8>> {
         let mut bytes = Vec::new();
         if let Some(pipe) = pipe {
             let mut pipe = pipe.take(MAX_OUTPUT_BYTES as u64 + 1);
@@ -323,7 +324,10 @@ async fn wait_with_limited_output(mut child: Child) -> io::Result<Output> {
         }
         Ok(bytes)
     }
-    let (stdout, stderr) = tokio::try_join!(read(child.stdout.take()), read(child.stderr.take()))?;
+    let (stdout, stderr) = tokio::try_join!(
+        read_limited_pipe(child.stdout.take()),
+        read_limited_pipe(child.stderr.take())
+    )?;
     Ok(Output {
         status: child.wait().await?,
         stdout,
@@ -378,7 +382,7 @@ pub(super) fn impersonation_headers(user: Entry<'_>, user_name: &str) -> Result<
         headers.append(header, value);
         Ok::<_, Error>(())
     };
-    let field_value = |field: &str| user.value.get(field).filter(|value| !is_empty_value(value));
+    let field_value = |field: &str| user.value.get(field).filter(|value| !is_empty_json(value));
     if let Some(name) = field_value("as") {
         add("as", "impersonate-user", name)?;
     } else if let Some(field) = ["as-uid", "as-groups", "as-user-extra"]
@@ -413,7 +417,7 @@ pub(super) fn impersonation_headers(user: Entry<'_>, user_name: &str) -> Result<
     Ok(headers)
 }
 
-fn is_empty_value(value: &Value) -> bool {
+fn is_empty_json(value: &Value) -> bool {
     match value {
         Value::Null => true,
         Value::String(text) => text.is_empty(),

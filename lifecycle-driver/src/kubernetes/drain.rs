@@ -381,14 +381,14 @@ mod tests {
 
     use super::*;
 
-    fn labels(pairs: &[(&str, &str)]) -> Labels {
+    fn to_labels(pairs: &[(&str, &str)]) -> Labels {
         let pairs = pairs.iter();
         pairs
             .map(|(key, value)| ((*key).to_owned(), (*value).to_owned()))
             .collect()
     }
 
-    fn drain_rule(machines: &Value, pods: &Value) -> DrainRule {
+    fn build_skip_drain_rule(machines: &Value, pods: &Value) -> DrainRule {
         let spec = json!({"drain": {"behavior": "Skip"}, "machines": machines, "pods": pods});
         serde_json::from_value(json!({"metadata": {"name": "it"}, "spec": spec})).unwrap()
     }
@@ -422,11 +422,11 @@ mod tests {
                 [false, false, false],
             ),
         ];
-        let cluster_labels = labels(&[("stage", "test")]);
+        let cluster_labels = to_labels(&[("stage", "test")]);
         for (selector, expected) in cases {
-            let rule = drain_rule(&json!([selector]), &json!([]));
+            let rule = build_skip_drain_rule(&json!([selector]), &json!([]));
             let machines = [&[("os", "linux")][..], &[("os", "windows")], &[]];
-            let found = machines.map(|it| rule.applies_to_machine(&labels(it), &cluster_labels));
+            let found = machines.map(|it| rule.applies_to_machine(&to_labels(it), &cluster_labels));
             assert_eq!(found, expected, "{selector}");
         }
     }
@@ -436,13 +436,14 @@ mod tests {
         let app = |name: &str| json!({"selector": {"matchLabels": {"app": name}}});
         let mut namespace_labels = app("db");
         namespace_labels["namespaceSelector"] = json!({"matchLabels": {"team": "storage"}});
-        let rule = drain_rule(&json!([]), &json!([app("web"), namespace_labels]));
+        let rule = build_skip_drain_rule(&json!([]), &json!([app("web"), namespace_labels]));
         let treats = |app: &str, team: &str| {
-            let found = rule.policy_for_pod(&labels(&[("app", app)]), &labels(&[("team", team)]));
+            let found =
+                rule.policy_for_pod(&to_labels(&[("app", app)]), &to_labels(&[("team", team)]));
             found.is_some()
         };
         assert!(treats("web", "shop") && treats("db", "storage"));
         assert!(!treats("db", "shop") && !treats("batch", "storage"));
-        assert!(rule.applies_to_machine(&labels(&[]), &labels(&[])));
+        assert!(rule.applies_to_machine(&to_labels(&[]), &to_labels(&[])));
     }
 }

@@ -18,14 +18,13 @@ pub(super) struct Kubeconfig {
 }
 
 impl Kubeconfig {
-    /// Resolves `context`, or the current context if it is `None`.
     pub(super) fn load(
         files: &KubeconfigFiles,
         context: Option<&str>,
         environment: Environment<'_>,
     ) -> Result<Self, Error> {
         let name = context.map_or_else(|| files.current_context(), |name| Ok(name.to_owned()))?;
-        let test_command = files.kubectl_check_command(context);
+        let test_command = files.kubectl_version_command(context);
         let context = files.find_entry("context", &name)?;
         let cluster =
             files.find_entry("cluster", &context.str_field("cluster").unwrap_or_default())?;
@@ -67,7 +66,7 @@ impl Kubeconfig {
             return Err(no_credentials_error(user, &user_name));
         };
         Ok(Self {
-            file: files.describe_paths(),
+            file: files.format_file_paths(),
             proxy: select_proxy(cluster, &server, environment)?,
             server,
             tls,
@@ -134,7 +133,7 @@ mod tests {
     use super::*;
 
     /// Writes `files` into the folder and reads a kubeconfig with `KUBECONFIG` set to the `named` paths.
-    fn kubeconfig(
+    fn load_kubeconfigs(
         folder: &Path,
         files: &[(&str, &str)],
         named: &[&str],
@@ -158,7 +157,7 @@ mod tests {
         )
     }
 
-    async fn headers(identity: &Authenticator) -> BTreeMap<String, Vec<String>> {
+    async fn auth_headers(identity: &Authenticator) -> BTreeMap<String, Vec<String>> {
         let mut request = Request::new(Bytes::new());
         identity.authorize(&mut request).await.unwrap();
         let mut all: BTreeMap<String, Vec<String>> = BTreeMap::new();
@@ -169,7 +168,7 @@ mod tests {
         all
     }
 
-    fn identity(kubeconfig: Kubeconfig) -> Authenticator {
+    fn authenticator_for(kubeconfig: Kubeconfig) -> Authenticator {
         Authenticator::new(kubeconfig.user, Redactor::new())
     }
 
@@ -192,7 +191,7 @@ users:
 ";
 
     #[tokio::test]
-    async fn first_kubeconfig_file_with_an_entry_wins() {
+    async fn first_kubeconfig_file_wins_when_entry_names_collide() {
         let folder = tempfile::tempdir().unwrap();
         let files = [
             ("a/config", CLUSTERS),
@@ -200,17 +199,17 @@ users:
             ("b/token", "sesame\n"),
         ];
         let named = ["missing", "a/config", "", "b/config", "a/config"];
-        let lab = kubeconfig(folder.path(), &files, &named, Some("lab")).unwrap();
+        let lab = load_kubeconfigs(folder.path(), &files, &named, Some("lab")).unwrap();
         assert_eq!(lab.server.as_str(), "https://lab:6443/");
         assert!(lab.proxy == Proxy::None);
         assert_eq!(lab.namespace.as_deref(), Some("first"));
-        let authorization = &headers(&identity(lab)).await["authorization"];
+        let authorization = &auth_headers(&authenticator_for(lab)).await["authorization"];
         assert_eq!(authorization, &["Bearer sesame"]);
-        let current = kubeconfig(folder.path(), &files, &named, None).unwrap();
+        let current = load_kubeconfigs(folder.path(), &files, &named, None).unwrap();
         assert_eq!(current.server.as_str(), "https://shop:6443/");
 
         let error_text = |named: &[&str], context: &str| {
-            let error_text = kubeconfig(folder.path(), &files, named, Some(context));
+            let error_text = load_kubeconfigs(folder.path(), &files, named, Some(context));
             format!("{:?}", error_text.err().unwrap())
         };
         let text = error_text(&named, "factory");
@@ -246,20 +245,23 @@ users:
         }
         let text = format!("clusters:\n{clusters}contexts:\n{contexts}users:\n{users}");
         let files = [("config", &*text)];
-        let last = kubeconfig(folder.path(), &files, &["config"], Some("lab-399")).unwrap();
+        let last = load_kubeconfigs(folder.path(), &files, &["config"], Some("lab-399")).unwrap();
         assert_eq!(last.server.as_str(), "https://lab-399:6443/");
     }
 
     #[tokio::test]
-    async fn token_file_is_reloaded_and_overrides_inline_token() {
+    async fn requests_use_the_latest_token_from_the_token_file() {
         let folder = tempfile::tempdir().unwrap();
         let both = USERS.replace("tokenFile: token", "token: written, tokenFile: token");
         let open = || {
             let files = [("clusters", CLUSTERS), ("users", &both)];
-            identity(kubeconfig(folder.path(), &files, &["clusters", "users"], None).unwrap())
+            authenticator_for(
+                load_kubeconfigs(folder.path(), &files, &["clusters", "users"], None).unwrap(),
+            )
         };
-        let token =
-            async |identity: &Authenticator| headers(identity).await["authorization"][0].clone();
+        let token = async |identity: &Authenticator| {
+            auth_headers(identity).await["authorization"][0].clone()
+        };
         let operator = open();
         assert_eq!(token(&operator).await, "Bearer written");
         for renewed in ["first", "second"] {
@@ -278,12 +280,12 @@ users:
         let read = |user: &str| {
             let text = USERS.replace("tokenFile: token", &format!("token: sesame, {user}"));
             let files = [("clusters", CLUSTERS), ("users", &text)];
-            kubeconfig(folder.path(), &files, &["clusters", "users"], None)
+            load_kubeconfigs(folder.path(), &files, &["clusters", "users"], None)
         };
         let acting = read(
             "as: jane, as-uid: u-1, as-groups: [admins, 'system:masters'], as-user-extra: {Scopes: [view, edit], 'lab.example/50%': ['x']}",
         );
-        let mut headers = headers(&identity(acting.unwrap())).await;
+        let mut headers = auth_headers(&authenticator_for(acting.unwrap())).await;
         assert_eq!(headers.remove("authorization").unwrap(), ["Bearer sesame"]);
         let expected = [
             ("impersonate-user", vec!["jane"]),

@@ -92,7 +92,7 @@ impl KubeconfigFiles {
         })
     }
 
-    pub(super) fn describe_paths(&self) -> String {
+    pub(super) fn format_file_paths(&self) -> String {
         let paths: Vec<_> = self
             .files
             .iter()
@@ -101,7 +101,7 @@ impl KubeconfigFiles {
         paths.join(":")
     }
 
-    pub(super) fn kubectl_check_command(&self, context: Option<&str>) -> String {
+    pub(super) fn kubectl_version_command(&self, context: Option<&str>) -> String {
         let context = context.map(|name| format!(" --context {name}"));
         format!("{}{} version", self.kubectl, context.unwrap_or_default())
     }
@@ -112,8 +112,8 @@ impl KubeconfigFiles {
             .iter()
             .filter_map(|file| non_empty_string(&file.config, "current-context"));
         named.next().ok_or_else(|| {
-            let message = format!("{} has no current context", self.describe_paths());
-            Error::invalid_input(message).with_hint(self.describe_entry_names("context"))
+            let message = format!("{} has no current context", self.format_file_paths());
+            Error::invalid_input(message).with_hint(self.format_entry_names("context"))
         })
     }
 
@@ -121,8 +121,8 @@ impl KubeconfigFiles {
         let mut all = self.entries_of_kind(kind);
         let found = all.find(|(_, entry)| entry["name"] == name);
         let (file, entry) = found.ok_or_else(|| {
-            Error::invalid_input(format!("{} has no {kind} {name}", self.describe_paths()))
-                .with_hint(self.describe_entry_names(kind))
+            Error::invalid_input(format!("{} has no {kind} {name}", self.format_file_paths()))
+                .with_hint(self.format_entry_names(kind))
         })?;
         Ok(Entry {
             value: &entry[kind],
@@ -138,7 +138,7 @@ impl KubeconfigFiles {
         })
     }
 
-    fn describe_entry_names(&self, kind: &str) -> String {
+    fn format_entry_names(&self, kind: &str) -> String {
         const SHOWN: usize = 10;
         let names = self
             .entries_of_kind(kind)
@@ -197,7 +197,6 @@ impl<'a> Entry<'a> {
         self.path.display().to_string()
     }
 
-    /// Returns a string field unless it is empty.
     pub(super) fn str_field(self, name: &str) -> Option<String> {
         non_empty_string(self.value, name)
     }

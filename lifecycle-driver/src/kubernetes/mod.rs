@@ -76,7 +76,6 @@ impl ApiServer {
         Self::from_files(&KubeconfigFiles::from_path(kubeconfig)?, context)
     }
 
-    /// Connects with the kubeconfig that `kubectl` would use by default.
     pub(crate) fn discover(context: Option<&str>) -> Result<Self, Error> {
         Self::from_files(&KubeconfigFiles::discover(&environment::variable)?, context)
     }
@@ -159,7 +158,6 @@ impl ApiServer {
         self.client.json(&call).await
     }
 
-    /// Sends a JSON merge patch.
     pub(crate) async fn patch(
         &self,
         operation: &'static str,

@@ -100,7 +100,11 @@ mod tests {
 
     use super::*;
 
-    fn proxy(server: &str, proxy_url: &str, variables: &[(&str, &str)]) -> Result<Proxy, Error> {
+    fn select_proxy_with_env(
+        server: &str,
+        proxy_url: &str,
+        variables: &[(&str, &str)],
+    ) -> Result<Proxy, Error> {
         let value = json!({"proxy-url": proxy_url});
         let cluster = Entry::new(&value, Path::new("config"));
         let environment = |name: &str| {
@@ -111,7 +115,7 @@ mod tests {
     }
 
     #[test]
-    fn no_proxy_matching_follows_kubectl() {
+    fn no_proxy_variable_matches_hosts_like_kubectl() {
         let server = "https://api.lab.example:6443";
         for (server, no_proxy, is_exempt) in [
             (server, "", false),
@@ -145,7 +149,7 @@ mod tests {
                 true => Proxy::None,
                 false => Proxy::Always("http://proxy.example:3128".to_owned()),
             };
-            let found = proxy(server, "", &variables).unwrap();
+            let found = select_proxy_with_env(server, "", &variables).unwrap();
             assert!(found == expected, "{server} {no_proxy:?}");
         }
     }
@@ -160,10 +164,11 @@ mod tests {
                 "socks5h://me:sesame@localhost:1080",
             ),
         ] {
-            let found = proxy("https://localhost:6443", given, &variables).unwrap();
+            let found = select_proxy_with_env("https://localhost:6443", given, &variables).unwrap();
             assert!(found == Proxy::Always(used.to_owned()), "{given}");
         }
-        let malformed = proxy("https://api:6443", "ftp://me:sesame@proxy", &variables);
+        let malformed =
+            select_proxy_with_env("https://api:6443", "ftp://me:sesame@proxy", &variables);
         let text = format!("{:?}", malformed.unwrap_err());
         assert!(
             text.contains("`proxy-url` in config") && !text.contains("sesame"),
@@ -172,12 +177,12 @@ mod tests {
     }
 
     #[test]
-    fn all_proxy_and_http_proxy_are_ignored() {
+    fn all_proxy_and_http_proxy_environment_variables_are_ignored() {
         let variables = [
             ("ALL_PROXY", "http://all"),
             ("HTTP_PROXY", "http://plain"),
             ("HTTPS_PROXY", ""),
         ];
-        assert!(proxy("https://api:6443", "", &variables).unwrap() == Proxy::None);
+        assert!(select_proxy_with_env("https://api:6443", "", &variables).unwrap() == Proxy::None);
     }
 }

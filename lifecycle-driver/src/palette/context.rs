@@ -5,7 +5,7 @@ use palette_client::{CloudAccount, MaasCredentials};
 use sdk_transport::{Clock, Error, ErrorKind, Secret};
 
 use crate::WatchOptions;
-use crate::plan::preview::describe_project;
+use crate::plan::preview::format_palette_project_scope;
 use crate::plan::safety_limits::OperationLimits;
 use crate::plan::saved_plan::{Place, normalize_url};
 use crate::status::planning_input::EngineInput;
@@ -32,8 +32,8 @@ impl Project {
     }
 
     /// Returns text such as `in the project Default`.
-    pub(crate) fn describe_scope(&self) -> Option<String> {
-        self.name().map(describe_project)
+    pub(crate) fn format_project_phrase(&self) -> Option<String> {
+        self.name().map(format_palette_project_scope)
     }
 
     pub(crate) fn ambiguity_error(&self) -> Option<Error> {
@@ -92,7 +92,7 @@ impl Context {
 
     /// Returns the field and value by which an existing cloud account differs from the one that the driver would
     /// create.
-    pub(crate) fn cloud_account_mismatch(
+    pub(crate) fn find_cloud_account_mismatch(
         &self,
         account: &CloudAccount,
         gateway_uid: &str,
@@ -121,7 +121,7 @@ impl Context {
     }
 
     pub(crate) fn build_planning_input(&self, parts: EngineInput<'_>) -> World {
-        parts.into_world(self.now_ms(), &self.policy)
+        parts.into_planner_state(self.now_ms(), &self.policy)
     }
 
     /// Switches to the tenant scope, which owns gateways and their clusters.

@@ -12,18 +12,18 @@ use sdk_transport::{Error, ErrorKind, Suggestion, write_escaped};
 use super::context::Context;
 use super::guarded_requests::saved_plan_for_create;
 use super::inventory::{PaletteInventory, ProfileLookup, list_cloud_accounts};
-use super::plan::{new_cluster_planning_input, reject_blocked_plan};
-use super::preflight::{fetch_inventories, run_preflight_checks};
+use super::plan::{fail_if_plan_has_blockers, new_cluster_planning_input};
+use super::preflight::{fetch_maas_and_palette_inventories, run_preflight_checks};
 use super::project::find_cluster_and_project;
 use super::reconciler::UpdateReconciler;
-use super::sections::cluster_settings::{with_metadata, with_ssh_and_ntp};
+use super::sections::cluster_settings::{add_metadata_to_request, add_ssh_and_ntp_to_request};
 use super::sections::node_pool_spec::pools_from_document;
-use super::sections::packs::with_cidr_overrides;
+use super::sections::packs::add_cidrs_to_pack_overrides;
 use super::sections::profile::to_profile_request;
-use super::sections::schedules::with_schedules;
+use super::sections::schedules::add_schedules_to_request;
 use super::stored_cluster::{find_cluster, find_gateway};
 use crate::plan::safety_limits::Permit;
-use crate::problem::{plan_blocking_problems, problems_from_error, rejection_to_error};
+use crate::problem::{plan_blocking_problems, plan_rejection_to_error, problems_from_error};
 use crate::reconcile::{Reporter, retry};
 use crate::{
     ClusterPreview, Created, EventKind, Look, Operation, Preflight, Problem, Resource, ResourceKind,
@@ -96,7 +96,7 @@ impl CreationPlan {
     }
 }
 
-pub(crate) fn start_create(
+pub(crate) fn start_cluster_creation(
     context: &Context,
     document: &ClusterDocument,
     positions: &Positions,
@@ -134,13 +134,13 @@ pub(crate) async fn plan_creation(
     document: &ClusterDocument,
     positions: &Positions,
 ) -> CreationPlan {
-    let (maas, palette) = fetch_inventories(context, document).await;
+    let (maas, palette) = fetch_maas_and_palette_inventories(context, document).await;
     let preflight = run_preflight_checks(context, document, positions, &maas, &palette).await;
     let planned = maas.and_then(|maas| {
         let palette = palette?;
         let world = new_cluster_planning_input(context, maas, &palette)?;
         let request = Request::create(document.plan());
-        let refusal = admit(&request, &world).err().map(rejection_to_error);
+        let refusal = admit(&request, &world).err().map(plan_rejection_to_error);
         let plan = preview(&world, Some(&request), &PreviewOptions::default());
         Ok((refusal, plan, palette))
     });
@@ -164,7 +164,7 @@ pub(crate) async fn submit_new_cluster(
     context.limits.check(&required, 0, None)?;
     let permit = context.limits.authorize_request(&required, None)?;
     if !despite_blockers {
-        reject_blocked_plan(&plan)?;
+        fail_if_plan_has_blockers(&plan)?;
     }
     report.set_eta(plan.duration_p50_s);
     let account = ensure_cloud_account(context, document, &palette, report).await?;
@@ -185,7 +185,6 @@ pub(crate) async fn submit_new_cluster(
     send_create_cluster(context, name, &options, permit, report).await
 }
 
-/// Returns the UID of the document's cloud account, and creates the account if necessary.
 async fn ensure_cloud_account(
     context: &Context,
     document: &ClusterDocument,
@@ -221,15 +220,15 @@ async fn ensure_cloud_account(
         // A concurrent cluster creation may have created the same account.
         let accounts = list_cloud_accounts(&context.palette).await?;
         let same = accounts.into_iter().find(|account| {
-            let mismatch = context.cloud_account_mismatch(account, &gateway.metadata.uid);
+            let mismatch = context.find_cloud_account_mismatch(account, &gateway.metadata.uid);
             account.metadata.name == desired.name && mismatch.is_none()
         });
         if let Some(account) = same {
-            report.drop_pending_resource(&resource);
+            report.forget_uncreated_resource(&resource);
             return reused(&account);
         }
     }
-    let uid = created_uid_or_find_by_name(context, outcome, &resource, report).await?;
+    let uid = recover_uid_if_response_lost(context, outcome, &resource, report).await?;
     report.add_created_resource(Resource::cloud_account(&desired.name, Some(uid.clone())));
     Ok(uid)
 }
@@ -247,7 +246,7 @@ async fn send_create_cluster(
         .await;
     report.add_pending_resource(&resource);
     let outcome = permit.create_cluster(&clusters, options).await;
-    let uid = created_uid_or_find_by_name(context, outcome, &resource, report).await?;
+    let uid = recover_uid_if_response_lost(context, outcome, &resource, report).await?;
     report.add_created_resource(Resource::cluster(name, Some(uid.clone())));
     report.set_resume_hint(format!(
         "Palette goes on creating {name}: {} with the same document waits for it",
@@ -257,7 +256,7 @@ async fn send_create_cluster(
 }
 
 /// Returns the UID from a create response. If the response was lost, searches for the resource by name.
-async fn created_uid_or_find_by_name(
+async fn recover_uid_if_response_lost(
     context: &Context,
     outcome: Result<String, Error>,
     resource: &Resource,
@@ -267,7 +266,7 @@ async fn created_uid_or_find_by_name(
         Ok(uid) => return Ok(uid),
         Err(error) if error.kind() == ErrorKind::OutcomeUnknown => error,
         Err(error) => {
-            report.drop_pending_resource(resource);
+            report.forget_uncreated_resource(resource);
             return Err(error);
         }
     };
@@ -326,7 +325,7 @@ pub(crate) async fn wait_for_creation(
     uid: &str,
     report: &Reporter,
 ) -> Result<Look, Error> {
-    let mut reconciler = UpdateReconciler::for_new_cluster(context, document.into(), uid);
+    let mut reconciler = UpdateReconciler::for_creation(context, document.into(), uid);
     reconciler.run(report).await?;
     Ok(reconciler.watch.last)
 }
@@ -339,13 +338,13 @@ fn cluster_create_options(
 ) -> ClusterOptions {
     let pools = pools_from_document(document).into_iter();
     let options = ClusterOptions::new(&document.name, account_uid, &document.domain)
-        .node_pools(pools.map(|pool| pool.to_options(NodePoolOptions::default())));
-    let options = with_ssh_and_ntp(document, with_metadata(document, options));
+        .node_pools(pools.map(|pool| pool.to_palette_request(NodePoolOptions::default())));
+    let options = add_ssh_and_ntp_to_request(document, add_metadata_to_request(document, options));
     let backups = document.features.backup_policy.as_ref();
     let location = backups.and_then(|policy| inventory.find_backup_location(&policy.location));
-    let mut options = with_schedules(document, location, options);
+    let mut options = add_schedules_to_request(document, location, options);
     if let Ok(ProfileLookup::Profile(profile)) = &inventory.profile
-        && let Some(desired) = with_cidr_overrides(document, profile).cluster_profile
+        && let Some(desired) = add_cidrs_to_pack_overrides(document, profile).cluster_profile
     {
         options.profiles = vec![to_profile_request(&desired, &profile.metadata.uid)];
     }

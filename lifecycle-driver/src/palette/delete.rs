@@ -8,17 +8,17 @@ use sdk_transport::{Error, ErrorKind, Suggestion};
 use super::context::Context;
 use super::create::{CREATED_FOR_LABEL, find_resource_uid};
 use super::guarded_requests::{
-    authorize_deletion, saved_plan_for_delete, saved_plan_for_orphaned_account,
+    authorize_deletion, saved_plan_for_delete, saved_plan_for_leftover_cloud_account,
 };
 use super::inventory::list_cloud_accounts;
 use super::machine_maintenance::check_not_in_maintenance;
 use super::project::{
-    context_for_new_cluster, find_cluster_and_project, find_cluster_or_fail,
-    project_context_or_default,
+    find_cluster_and_project, find_cluster_or_fail, select_project_for_new_cluster,
+    try_scope_to_cluster_project,
 };
 use super::stored_cluster::{
     ClusterMatch, ClusterState, StoredCluster, fetch_cluster, find_cluster, is_deletion_started,
-    is_palette_not_found,
+    is_palette_not_found_error,
 };
 use super::watch::ClusterWatch;
 use crate::deletion::{
@@ -28,7 +28,7 @@ use crate::deletion::{
 use crate::inventory::vm_hosts::check_no_guest_vms;
 use crate::inventory::{is_being_released, is_free};
 use crate::plan::safety_limits::Permit;
-use crate::problem::{Problem, ignore_error_kinds, none_if_not_found, rejection_to_error};
+use crate::problem::{Problem, ignore_error_kinds, none_if_not_found, plan_rejection_to_error};
 use crate::reconcile::Reporter;
 use crate::status::machine_tracking::AllocationTracker;
 use crate::status::planning_input::EngineInput;
@@ -42,13 +42,13 @@ pub(crate) enum DeletionMode {
     Force { reason: String },
 }
 
-pub(crate) async fn filter_to_existing_resources(
+pub(crate) async fn drop_already_deleted_resources(
     context: &Context,
     created: &Created,
 ) -> Result<Created, Error> {
     let scoped = match created.get(ResourceKind::Cluster) {
         Some(cluster) => find_cluster_and_project(context, &cluster.name).await?.0,
-        None => context_for_new_cluster(context).await?,
+        None => select_project_for_new_cluster(context).await?,
     };
     let mut exists = Created::default();
     let mut back = BTreeSet::new();
@@ -67,7 +67,7 @@ pub(crate) async fn filter_to_existing_resources(
                     if machine.back {
                         back.insert(machine.system_id.clone());
                     } else {
-                        exists.put(watch.machine_to_resource(machine));
+                        exists.put(watch.machine_as_created_resource(machine));
                     }
                 }
             }
@@ -111,11 +111,11 @@ pub(crate) async fn preview_deletion(
     let (scoped, found) = match find_cluster_or_fail(context, name).await {
         Err(error) if error.kind() == ErrorKind::NotFound => {
             // An interrupted deletion may have left the cloud account behind.
-            let scoped = project_context_or_default(context, name).await;
-            let account = find_managed_cloud_account(&scoped, name, None)
+            let scoped = try_scope_to_cluster_project(context, name).await;
+            let account = find_driver_created_cloud_account(&scoped, name, None)
                 .await?
                 .ok_or(error)?;
-            let required = saved_plan_for_orphaned_account(&scoped, name, &account);
+            let required = saved_plan_for_leftover_cloud_account(&scoped, name, &account);
             return Ok(DeletionPreview::new(required, Vec::new()));
         }
         found => found?,
@@ -123,12 +123,12 @@ pub(crate) async fn preview_deletion(
     let (stored, watch) = observe_before_deletion(&scoped, name, &found.uid).await?;
     let (stored, before) = (stored.as_ref(), watch.last);
     let account = stored.and_then(|stored| stored.account_uid.as_deref());
-    let account = find_managed_cloud_account(&scoped, name, account).await?;
+    let account = find_driver_created_cloud_account(&scoped, name, account).await?;
     let mode = DeletionMode::Delete;
     let admission = check_deletion_allowed(&scoped, name, &mode, Role::Other, stored, &before);
     let consequence = format!("{name} is not deleted");
     let maintenance = check_not_in_maintenance(&scoped, &before, &consequence).await;
-    let has_no_guests = check_no_vms(&scoped, &before, &consequence).await;
+    let has_no_guests = fail_if_hosts_vms(&scoped, &before, &consequence).await;
     let outcomes = [admission, maintenance, has_no_guests];
     let blockers = outcomes.into_iter().filter_map(Result::err);
     let blockers = blockers.map(|error| Problem::from_error(&error)).collect();
@@ -177,13 +177,13 @@ async fn run_deletion(
         Err(error) => return Err(error),
     };
     // An interrupted deletion may have left the cloud account behind.
-    let scoped = project_context_or_default(context, name).await;
-    let account = find_managed_cloud_account(&scoped, name, None)
+    let scoped = try_scope_to_cluster_project(context, name).await;
+    let account = find_driver_created_cloud_account(&scoped, name, None)
         .await?
         .ok_or(error)?;
-    let required = saved_plan_for_orphaned_account(&scoped, name, &account);
+    let required = saved_plan_for_leftover_cloud_account(&scoped, name, &account);
     let permit = scoped.limits.authorize_leftover_cleanup(&required)?;
-    let leftovers = delete_account_if_unused(&scoped, &account, permit, report).await?;
+    let leftovers = delete_unused_cloud_account(&scoped, &account, permit, report).await?;
     Ok(DeletedCluster {
         name: name.to_owned(),
         uid: None,
@@ -215,19 +215,19 @@ async fn delete_existing_cluster(
     if !is_forced {
         let consequence = format!("{name} is not deleted");
         check_not_in_maintenance(context, &before, &consequence).await?;
-        check_no_vms(context, &before, &consequence).await?;
+        fail_if_hosts_vms(context, &before, &consequence).await?;
     }
     // Record the affected resources first, so that they are reported even if the request fails.
     report.update_created(|created| created.put(Resource::cluster(name, Some(found.uid.clone()))));
     AllocationTracker::default().track_allocations(
         &before,
-        |machine| watch.machine_to_resource(machine),
+        |machine| watch.machine_as_created_resource(machine),
         report,
     );
     let account_uid = stored
         .as_ref()
         .and_then(|stored| stored.account_uid.as_deref());
-    let account = find_managed_cloud_account(context, name, account_uid).await?;
+    let account = find_driver_created_cloud_account(context, name, account_uid).await?;
     if let Some(account) = &account {
         report.update_created(|created| created.put(account.clone()));
     }
@@ -258,12 +258,12 @@ async fn delete_existing_cluster(
     report.mark_resource_removed(&Resource::cluster(name, Some(found.uid.clone())));
     let mut leftovers = Vec::new();
     if let Some(account) = &account {
-        leftovers.extend(delete_account_if_unused(context, account, permit, report).await?);
+        leftovers.extend(delete_unused_cloud_account(context, account, permit, report).await?);
     }
     report.report_step("looking for anything that is left over");
-    leftovers.extend(find_leftover_cluster(context, name).await?);
+    leftovers.extend(find_undeleted_cluster(context, name).await?);
     leftovers.extend(find_unreleased_machines(&look, |machine| {
-        watch.machine_to_resource(machine)
+        watch.machine_as_created_resource(machine)
     }));
     let hosts = stored.map(|stored| stored.api_hosts).unwrap_or_default();
     Ok(DeletedCluster {
@@ -278,7 +278,7 @@ async fn delete_existing_cluster(
 }
 
 /// Fails if the cluster's machines host other users' virtual machines, unless deletion has already started.
-async fn check_no_vms(context: &Context, look: &Look, consequence: &str) -> Result<(), Error> {
+async fn fail_if_hosts_vms(context: &Context, look: &Look, consequence: &str) -> Result<(), Error> {
     if is_deletion_started(look) {
         return Ok(());
     }
@@ -334,7 +334,7 @@ fn check_deletion_allowed(
         return Err(Error::refused(Code::Deleted.as_str(), message));
     }
     admit(&request, &world)
-        .map_err(rejection_to_error)
+        .map_err(plan_rejection_to_error)
         .map(drop)
 }
 
@@ -373,7 +373,7 @@ async fn estimate_deletion_s(context: &Context, look: &Look) -> Option<u32> {
 }
 
 /// Finds the driver-created cloud account with `uid` or, without a UID, the account that was created for `cluster`.
-async fn find_managed_cloud_account(
+async fn find_driver_created_cloud_account(
     context: &Context,
     cluster: &str,
     uid: Option<&str>,
@@ -391,7 +391,7 @@ async fn find_managed_cloud_account(
 }
 
 /// Deletes a cloud account unless another cluster uses it. Returns a leftover if the deletion fails.
-async fn delete_account_if_unused(
+async fn delete_unused_cloud_account(
     context: &Context,
     account: &Resource,
     permit: Permit,
@@ -406,9 +406,11 @@ async fn delete_account_if_unused(
     match permit.delete_account(&handle).await {
         Ok(()) => report.mark_resource_removed(account),
         // Another process is deleting the same cluster.
-        Err(error) if is_palette_not_found(&error) => report.drop_pending_resource(account),
+        Err(error) if is_palette_not_found_error(&error) => {
+            report.forget_uncreated_resource(account);
+        }
         Err(error) if error.server_code() == Some("DeletionResourceInUseError") => {
-            report.drop_pending_resource(account);
+            report.forget_uncreated_resource(account);
             report.report_step(format!(
                 "{account} stays: another cluster uses it, and takes it along when it is deleted"
             ));
@@ -424,7 +426,7 @@ async fn delete_account_if_unused(
     Ok(None)
 }
 
-async fn find_leftover_cluster(context: &Context, name: &str) -> Result<Option<Leftover>, Error> {
+async fn find_undeleted_cluster(context: &Context, name: &str) -> Result<Option<Leftover>, Error> {
     let found = find_cluster(&context.palette, name).await?;
     let leftover = found.filter(|found| found.state() != ClusterState::Deleted);
     Ok(leftover.map(|found| Leftover {
@@ -455,7 +457,7 @@ impl DeletionBackend for ClusterDeletion<'_, '_> {
             false => permit.delete_cluster(&cluster).await,
         };
         match sent {
-            Err(error) if is_palette_not_found(&error) => Ok(()),
+            Err(error) if is_palette_not_found_error(&error) => Ok(()),
             sent => sent,
         }
     }

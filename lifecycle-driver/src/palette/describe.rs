@@ -13,11 +13,11 @@ use super::context::Context;
 use super::diff::DiffSources;
 use super::inventory::{ProfileLookup, find_profile, list_gateways};
 use super::project::find_cluster_or_fail;
-use super::sections::cluster_settings::current_cidrs;
-use super::sections::node_pool_spec::minimal_pool_document;
-use super::sections::packs::{override_values, published_packs};
-use super::sections::schedules::export_schedules;
-use super::sections::{export_current_cluster, fetch_cluster_details};
+use super::sections::cluster_settings::read_pod_and_service_cidrs;
+use super::sections::node_pool_spec::build_skeleton_pool;
+use super::sections::packs::{build_pack_override, published_packs};
+use super::sections::schedules::schedules_to_document;
+use super::sections::{current_cluster_as_document, fetch_cluster_details};
 use super::stored_cluster::{ClusterDetails, ClusterState, StoredCluster, fetch_cluster};
 use super::watch::poll_status_once;
 use crate::document::cluster_of;
@@ -48,15 +48,15 @@ pub(crate) async fn export_document(
         look: &look,
     };
     let mut document =
-        export_current_cluster(&sources, &minimal_cluster_document(&stored, attached)?);
+        current_cluster_as_document(&sources, &build_skeleton_document(&stored, attached)?);
     document.description = document.description.filter(|text| !text.is_empty());
-    document.network = current_cidrs(&sources);
+    document.network = read_pod_and_service_cidrs(&sources);
     if let Some(attached) = attached {
         document.cluster_profile =
             Some(export_profile_document(&scoped, attached, &details).await?);
     }
     let mut fields = serde_json::to_value(&document).unwrap_or_default();
-    fields["features"] = remove_empty_values(export_schedules(&sources));
+    fields["features"] = remove_empty_values(schedules_to_document(&sources));
     Ok(cluster_of(&fields, &Positions::default())?)
 }
 
@@ -141,17 +141,17 @@ fn find_pack_overrides(
         !pack.values.is_empty()
             && own.is_some_and(|own| pack_values(&own.values) != pack_values(&pack.values))
     });
-    let overrides = differing.map(|pack| override_values(pack, pack.values.clone()));
+    let overrides = differing.map(|pack| build_pack_override(pack, pack.values.clone()));
     overrides.collect()
 }
 
-fn minimal_cluster_document(
+fn build_skeleton_document(
     stored: &StoredCluster,
     attached: Option<&ClusterProfileTemplate>,
 ) -> Result<ClusterDocument, Error> {
     let (control_plane, workers): (Vec<&NodePool>, Vec<&NodePool>) =
         stored.pools.iter().partition(|pool| pool.is_control_plane);
-    let pool = |pool: &&NodePool| minimal_pool_document(pool);
+    let pool = |pool: &&NodePool| build_skeleton_pool(pool);
     let fields = json!({
         "schema_version": 1, "name": stored.name, "domain": stored.config.domain,
         "cluster_profile": attached.map(|profile| json!({"uid": profile.uid})),

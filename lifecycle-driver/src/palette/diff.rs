@@ -13,7 +13,7 @@ use super::context::Context;
 use super::gateway::is_gateway_cluster;
 use super::inventory::BackupLocation;
 use super::sections::node_pool_spec::NodePoolSpec;
-use super::stored_cluster::{ClusterDetails, ClusterState, StoredCluster, warning};
+use super::stored_cluster::{ClusterDetails, ClusterState, StoredCluster, build_warning};
 use crate::plan::approval::ReplacementTargets;
 use crate::plan::diff::FieldDiff;
 use crate::plan::safety_limits::{Permit, PoolSize};
@@ -82,7 +82,7 @@ impl ClusterDiff {
             .collect()
     }
 
-    pub(crate) fn replacement_to_approve(&self) -> ReplacementTargets {
+    pub(crate) fn pools_needing_approval(&self) -> ReplacementTargets {
         let profile = self.profile.as_ref().map(|it| &*it.metadata.uid);
         // A cluster that is still being created will have nodes by the time it can be updated.
         let is_being_created = self.is_being_created();
@@ -93,9 +93,8 @@ impl ClusterDiff {
         })
     }
 
-    /// Returns whether an earlier, unfinished operation had approval for these replacements.
     pub(crate) fn resumes_approved_repave(&self) -> bool {
-        self.is_replacement_approved(&self.replacement_to_approve())
+        self.is_replacement_approved(&self.pools_needing_approval())
     }
 
     pub(crate) fn is_replacement_approved(&self, replacement: &ReplacementTargets) -> bool {
@@ -185,7 +184,7 @@ impl ChangeSet {
 
     pub(crate) fn add_warning(&mut self, path: &str, message: String, hint: impl Into<Message>) {
         self.problems
-            .push(warning(Code::Unsupported, path, message, hint));
+            .push(build_warning(Code::Unsupported, path, message, hint));
     }
 
     pub(crate) fn to_changes(&self) -> Vec<Change> {
@@ -216,16 +215,16 @@ impl ChangeSet {
         removed.collect()
     }
 
-    pub(crate) fn pool_currently_skips_updates(&self, pool: &str) -> bool {
+    pub(crate) fn has_skip_update_flag(&self, pool: &str) -> bool {
         self.skipping_before.contains(pool)
     }
 
     /// Returns whether a version upgrade applies to this pool, ignoring `skip_update`. A new pool needs no upgrade.
-    pub(crate) fn upgrade_applies_to_pool(&self, pool: &str) -> bool {
+    pub(crate) fn will_upgrade_pool(&self, pool: &str) -> bool {
         let is_new = |step: &ChangeStep| matches!(&step.change, Change::NewPool { pool: new, .. } if new == pool);
         let is_update = |step: &ChangeStep| step.replaces == ReplacedNodes::Updated;
         !self.steps.iter().any(is_new)
-            && (self.pool_currently_skips_updates(pool)
+            && (self.has_skip_update_flag(pool)
                 || self.pending_repave == PendingRepave::AwaitsApproval(ReplacedNodes::Updated)
                 || self.steps.iter().any(is_update))
     }
@@ -291,9 +290,8 @@ pub(crate) struct FieldComparison<'a> {
 }
 
 impl FieldComparison<'_> {
-    /// Describes each changed field at or below one of the JSON pointers in `places`.
     pub(crate) fn describe_changes(&self, places: &[&str]) -> Vec<String> {
-        let is_here = |path: &str| places.iter().any(|place| is_within_path(path, place));
+        let is_here = |path: &str| places.iter().any(|place| is_under_json_path(path, place));
         let here = self.fields.iter().filter(|field| is_here(&field.path));
         here.map(|field| format!("{} {}", field.name(), field.describe_change()))
             .collect()
@@ -342,7 +340,7 @@ pub(crate) fn nodes_replaced_by_pack_version(pack: &Pack) -> ReplacedNodes {
     }
 }
 
-pub(crate) fn nodes_replaced_by_values(pack: &Pack, before: &str, after: &str) -> ReplacedNodes {
+pub(crate) fn nodes_replaced_by_pack_edit(pack: &Pack, before: &str, after: &str) -> ReplacedNodes {
     let is_kubernetes = pack.layer == Some(PackLayer::Kubernetes);
     if is_kubernetes && worker_pack_values(before) == worker_pack_values(after) {
         return ReplacedNodes::ControlPlane;
@@ -350,7 +348,7 @@ pub(crate) fn nodes_replaced_by_values(pack: &Pack, before: &str, after: &str) -
     nodes_replaced_by_pack_version(pack)
 }
 
-pub(crate) fn is_within_path(path: &str, place: &str) -> bool {
+pub(crate) fn is_under_json_path(path: &str, place: &str) -> bool {
     path.strip_prefix(place)
         .is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
 }
@@ -376,7 +374,7 @@ mod tests {
             (PackLayer::Network, &audited, ReplacedNodes::Nothing),
         ] {
             assert_eq!(
-                nodes_replaced_by_values(&pack(layer), before, after),
+                nodes_replaced_by_pack_edit(&pack(layer), before, after),
                 replaces,
                 "{after}"
             );

@@ -16,27 +16,29 @@ use serde_json::Value;
 
 use super::Driver;
 use super::context::Context;
-use super::create::{CreatedCluster, start_create, start_create_without_waiting};
-use super::delete::{DeletionMode, filter_to_existing_resources, preview_deletion, start_deletion};
+use super::create::{CreatedCluster, start_cluster_creation, start_create_without_waiting};
+use super::delete::{
+    DeletionMode, drop_already_deleted_resources, preview_deletion, start_deletion,
+};
 use super::describe::{
     export_cluster_api_document, export_document, fetch_kubeconfig, fetch_status,
 };
 use super::gateway::delete::{preview_gateway_deletion, start_gateway_deletion};
+use super::gateway::gateway_context_or_error;
 use super::gateway::install::{InstalledGateway, start_gateway_install};
 use super::gateway::preflight::{fetch_gateway_status, preflight_gateway, preview_gateway};
-use super::gateway::require_gateway_context;
 use super::gateway::wizard::{
     GatewayAnswers, GatewayQuestion, GatewayStep, Reply, next_wizard_step, run_wizard,
 };
 use super::plan::{UpdatePreview, fetch_planning_input};
 use super::preflight::preflight_cluster;
-use super::preview::{check_document, preview_apply};
-use super::project::describe_cluster_project;
+use super::preview::{preflight_document, preview_apply};
+use super::project::fetch_cluster_project_label;
 use super::repave::UpdateOptions;
 use super::update::{
     UpdatedCluster, build_profile_update_request, preview_cluster_update, start_apply, start_update,
 };
-use super::watch::{start_follow, start_follow_gateway};
+use super::watch::{start_cluster_event_stream, start_gateway_event_stream};
 use crate::any::AnyDriver;
 use crate::ffi::start_operation_without_hooks;
 use crate::plan::render;
@@ -141,7 +143,7 @@ impl Driver {
     /// This method never fails: a read error is reported as a finding. Use [`Driver::preflight`] if the cluster must
     /// not exist yet.
     pub async fn check<'a>(&self, document: impl Into<DocumentRef<'a>>) -> Preflight {
-        check_document(&self.context, document.into()).await
+        preflight_document(&self.context, document.into()).await
     }
 
     /// Returns the plan for [`Driver::apply`], without changing anything.
@@ -217,7 +219,7 @@ impl Driver {
         document: &ClusterDocument,
         positions: &Positions,
     ) -> Operation<CreatedCluster> {
-        start_create(&self.context, document, positions)
+        start_cluster_creation(&self.context, document, positions)
     }
 
     /// Starts to create a cluster like [`Driver::create`], but returns the cluster's UID without waiting.
@@ -325,7 +327,7 @@ impl Driver {
     /// # Errors
     /// Any error from the MAAS or Palette client.
     pub fn read_back<'a>(&'a self, created: &'a Created) -> BoxFuture<'a, Result<Created, Error>> {
-        Box::pin(filter_to_existing_resources(&self.context, created))
+        Box::pin(drop_already_deleted_resources(&self.context, created))
     }
 
     /// Returns the current state, nodes and machines of a cluster.
@@ -341,7 +343,7 @@ impl Driver {
     /// # Errors
     /// [`NotFound`](sdk_transport::ErrorKind::NotFound) if the cluster does not exist, or a permanent client error.
     pub fn follow(&self, name: &str) -> Operation<()> {
-        start_follow(&self.context, name)
+        start_cluster_event_stream(&self.context, name)
     }
 
     /// Exports an existing cluster as a document, which [`document::write`](crate::document::write) can format.
@@ -384,7 +386,7 @@ impl Driver {
         &'a self,
         cluster: &'a str,
     ) -> BoxFuture<'a, Result<Option<String>, Error>> {
-        Box::pin(describe_cluster_project(&self.context, cluster))
+        Box::pin(fetch_cluster_project_label(&self.context, cluster))
     }
 
     /// Returns the engine's input for a document: its candidate machines, subnet, gateway and any existing cluster.
@@ -419,7 +421,7 @@ impl Driver {
     /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if the key is missing, or the driver has no key for
     /// that URL.
     pub fn for_gateway(&self, gateway: &GatewayDocument) -> Result<Self, Error> {
-        require_gateway_context(&self.context, gateway).map(|context| Self { context })
+        gateway_context_or_error(&self.context, gateway).map(|context| Self { context })
     }
 
     /// Returns the next question of the gateway wizard, or the finished document. An invalid answer repeats its
@@ -528,7 +530,7 @@ impl Driver {
     /// # Errors
     /// The errors of [`Driver::follow`].
     pub fn follow_gateway(&self, name: &str) -> Operation<()> {
-        start_follow_gateway(&self.context, name)
+        start_gateway_event_stream(&self.context, name)
     }
 
     /// Returns the plan for [`Driver::delete_gateway`], including [`DeletionPreview::blockers`], without changing

@@ -77,8 +77,7 @@ pub(crate) fn saved_plan_for_update(
     required.sort_and_compute_id()
 }
 
-/// Covers a cloud account that an interrupted deletion left behind.
-pub(crate) fn saved_plan_for_orphaned_account(
+pub(crate) fn saved_plan_for_leftover_cloud_account(
     context: &Context,
     name: &str,
     account: &Resource,

@@ -12,7 +12,7 @@ use palette_client::{
 use sdk_transport::Error;
 
 use super::stored_cluster::{ClusterMatch, find_cluster, string_or_empty};
-use crate::problem::{Problem, none_if_not_found, suggest_name};
+use crate::problem::{Problem, did_you_mean_hint, none_if_not_found};
 
 /// The Palette resources for one document. Each has its own result, so one failure does not hide the others.
 #[derive(Debug)]
@@ -27,7 +27,7 @@ pub(crate) struct PaletteInventory {
     pub(crate) cluster: Result<Option<ClusterMatch>, Error>,
 }
 
-pub(crate) fn describe_palette_user(user: &User) -> String {
+pub(crate) fn format_palette_user(user: &User) -> String {
     match user.org_name.as_str() {
         "" => format!("accepted: user {}", user.user_uid),
         org => format!("accepted: user {} of {org}", user.user_uid),
@@ -61,7 +61,7 @@ impl PaletteInventory {
             list_cloud_accounts(palette),
             find_profile(palette, document.cluster_profile.as_ref()),
             list_backup_locations(palette, document),
-            find_cluster_or_validate_name(palette, &document.name),
+            check_name_is_free(palette, &document.name),
         );
         Ok(Self {
             user,
@@ -89,10 +89,7 @@ impl PaletteInventory {
     }
 }
 
-async fn find_cluster_or_validate_name(
-    palette: &Client,
-    name: &str,
-) -> Result<Option<ClusterMatch>, Error> {
+async fn check_name_is_free(palette: &Client, name: &str) -> Result<Option<ClusterMatch>, Error> {
     let found = find_cluster(palette, name).await?;
     if found.is_none() {
         palette.clusters().validate_name(name).await?;
@@ -211,14 +208,14 @@ pub(crate) fn missing_profile_problem(desired: &ProfileDocument, found: &Profile
         }
     };
     let known = known.iter().map(String::as_str);
-    Problem::new(Code::NotFound, path, message).hint(suggest_name(&wrong, known))
+    Problem::new(Code::NotFound, path, message).hint(did_you_mean_hint(&wrong, known))
 }
 
-pub(crate) fn missing_backup_location(policy: &BackupPolicy, known: &[BackupLocation]) -> Problem {
+pub(crate) fn unknown_backup_location(policy: &BackupPolicy, known: &[BackupLocation]) -> Problem {
     let message = format!("there is no backup location named {}", policy.location);
     let known = known.iter().map(|location| location.name.as_str());
     Problem::new(Code::NotFound, "/features/backup_policy/location", message)
-        .hint(suggest_name(&policy.location, known))
+        .hint(did_you_mean_hint(&policy.location, known))
 }
 
 #[cfg(test)]

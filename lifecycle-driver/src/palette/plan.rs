@@ -19,8 +19,8 @@ use super::inventory::{
 use super::machine_maintenance::{OutgoingMachines, warn_if_maintenance_machines_allocatable};
 use super::project::find_cluster_and_project;
 use super::sections::node_pool_spec::{desired_autoscaling_bounds, pool_from_palette};
-use super::sections::node_pools::with_autoscaled_sizes;
-use super::sections::packs::with_cidr_overrides;
+use super::sections::node_pools::keep_current_autoscaled_sizes;
+use super::sections::packs::add_cidrs_to_pack_overrides;
 use super::sections::{
     adjust_for_pending_repave, compute_changes, fetch_cluster_details, reject_kubernetes_downgrade,
 };
@@ -30,8 +30,8 @@ use crate::inventory::vm_hosts::Guests;
 use crate::inventory::{MaasInventory, system_ids_in_maintenance};
 use crate::plan::plan_update;
 use crate::preflight::maas::ignored_constraint_warnings;
-use crate::problem::{plan_blocking_problems, problems_to_error, rejection_to_error};
-use crate::status::planning_input::{EngineInput, current_spec};
+use crate::problem::{plan_blocking_problems, plan_rejection_to_error, problems_to_error};
+use crate::status::planning_input::{EngineInput, derive_current_cluster_spec};
 use crate::{Change, DocumentRef, Look, Problem};
 
 /// The maximum number of reads when slow responses make the engine's input stale.
@@ -39,14 +39,14 @@ const MAX_PLANNING_ATTEMPTS: u32 = 3;
 
 pub(crate) struct UpdatePlan {
     pub(crate) diff: ClusterDiff,
-    /// The stages that run before `diff`, in order. See [`update_stage_documents`].
+    /// The stages that run before `diff`, in order. See [`split_update_by_order`].
     pub(crate) stages: Vec<ClusterDiff>,
     pub(crate) outcome: Result<UpdatePreview, Error>,
 }
 
 impl UpdatePlan {
     /// Returns the diff of a stage. The last stage is the document itself.
-    pub(crate) fn into_stage_diff(self, stage: usize) -> ClusterDiff {
+    pub(crate) fn into_diff_for_update_stage(self, stage: usize) -> ClusterDiff {
         let mut stages = self.stages.into_iter();
         stages.nth(stage).unwrap_or(self.diff)
     }
@@ -73,7 +73,7 @@ pub(crate) async fn build_update_plan(
             attempts += 1;
             continue;
         }
-        let stages = update_stage_documents(document, &diff.changes).into_iter();
+        let stages = split_update_by_order(document, &diff.changes).into_iter();
         let stages = for_stages.map_or_else(Vec::new, |observed| {
             let stages = stages.map(|stage| diff_cluster(context, observed.clone(), &stage));
             stages.collect()
@@ -108,7 +108,7 @@ fn validate_update(diff: &ClusterDiff, source: DocumentRef<'_>) -> Result<Update
         );
     }
     let request = Request::update(diff.target.clone());
-    let admission = admit(&request, &diff.world).map_err(rejection_to_error)?;
+    let admission = admit(&request, &diff.world).map_err(plan_rejection_to_error)?;
     warnings.extend(admission.warnings.into_iter().map(|mut finding| {
         finding.path = document_path(&finding.path);
         located(finding.into())
@@ -121,7 +121,7 @@ fn validate_update(diff: &ClusterDiff, source: DocumentRef<'_>) -> Result<Update
     })
 }
 
-pub(crate) fn reject_blocked_plan(plan: &Plan) -> Result<(), Error> {
+pub(crate) fn fail_if_plan_has_blockers(plan: &Plan) -> Result<(), Error> {
     let blockers = plan_blocking_problems(plan);
     if blockers.is_empty() {
         return Ok(());
@@ -151,12 +151,12 @@ pub(crate) struct ObservedCluster {
     guests: Guests,
 }
 
-pub(crate) async fn fetch_required_profile(
+pub(crate) async fn fetch_referenced_profile(
     context: &Context,
     document: &ClusterDocument,
 ) -> Result<Option<ClusterProfile>, Error> {
     let observed = find_profile(&context.palette, document.cluster_profile.as_ref()).await?;
-    match into_profile_or_problem(observed, document) {
+    match profile_or_not_found_problem(observed, document) {
         (profile, None) => Ok(profile),
         (_, Some(it)) => Err(Error::new(ErrorKind::NotFound, it.message).with_hint(it.hint)),
     }
@@ -184,7 +184,7 @@ async fn observe_cluster(
     let machines = look.unreleased_machines();
     let system_ids = machines.map(|machine| &*machine.system_id).collect();
     let guests = Guests::list_on_hosts(&context.maas, &maas.vm_hosts, &system_ids).await?;
-    let (profile, missing) = into_profile_or_problem(profile, document);
+    let (profile, missing) = profile_or_not_found_problem(profile, document);
     Ok(ObservedCluster {
         stored,
         details,
@@ -215,9 +215,9 @@ fn diff_cluster(
         locations: &observed.locations,
         look: &look,
     };
-    let (mut scaled, size_warnings) = with_autoscaled_sizes(document, &stored);
+    let (mut scaled, size_warnings) = keep_current_autoscaled_sizes(document, &stored);
     if let Some(profile) = &profile {
-        scaled = with_cidr_overrides(&scaled, profile);
+        scaled = add_cidrs_to_pack_overrides(&scaled, profile);
     }
     let mut changes = compute_changes(&sources, &scaled);
     changes.problems.extend(observed.missing);
@@ -282,7 +282,7 @@ fn diff_cluster(
     }
 }
 
-fn into_profile_or_problem(
+fn profile_or_not_found_problem(
     observed: ProfileLookup,
     document: &ClusterDocument,
 ) -> (Option<ClusterProfile>, Option<Problem>) {
@@ -309,10 +309,10 @@ fn current_cluster_spec(
         .or_else(|| stored.kubernetes_version());
     let workers = stored.to_cluster_spec().workers;
     let is_replaced = |pool: &str| changes.may_replace_pool(pool);
-    current_spec(target, workers, is_replaced, |pool| {
+    derive_current_cluster_spec(target, workers, is_replaced, |pool| {
         if let Some(current) = stored.pool(&pool.id) {
             let before = pool.clone();
-            pool_from_palette(current).copy_into_pool_spec(pool);
+            pool_from_palette(current).overwrite_planner_pool_spec(pool);
             if (&before.labels, &before.taints, before.allow_workloads)
                 != (&pool.labels, &pool.taints, pool.allow_workloads)
             {
@@ -329,13 +329,11 @@ fn current_cluster_spec(
 ///
 /// Palette has no update order, but pools can skip updates, so each stage lets one more group of pools update. If an
 /// interrupted run left pools skipping, its last group may still be updating, and an extra stage waits for that first.
-fn update_stage_documents(document: &ClusterDocument, changes: &ChangeSet) -> Vec<ClusterDocument> {
+fn split_update_by_order(document: &ClusterDocument, changes: &ChangeSet) -> Vec<ClusterDocument> {
     let order = &document.update_order;
     let mut groups_by_rank = BTreeMap::<usize, BTreeSet<&str>>::new();
     let pools = document.workers.iter().filter(|pool| !pool.skip_update);
-    for pool in
-        pools.filter(|pool| !order.is_empty() && changes.upgrade_applies_to_pool(&pool.name))
-    {
+    for pool in pools.filter(|pool| !order.is_empty() && changes.will_upgrade_pool(&pool.name)) {
         let rank = order.iter().position(|name| *name == pool.name);
         let rank = groups_by_rank
             .entry(rank.unwrap_or(order.len()))
@@ -343,11 +341,8 @@ fn update_stage_documents(document: &ClusterDocument, changes: &ChangeSet) -> Ve
         rank.insert(&pool.name);
     }
     let groups: Vec<_> = groups_by_rank.into_values().collect();
-    let is_held_back = |group: &BTreeSet<&str>| {
-        group
-            .iter()
-            .any(|pool| changes.pool_currently_skips_updates(pool))
-    };
+    let is_held_back =
+        |group: &BTreeSet<&str>| group.iter().any(|pool| changes.has_skip_update_flag(pool));
     let begins_at = usize::from(!groups.first().is_some_and(is_held_back));
     let stages = (begins_at..groups.len()).map(|at| {
         let mut stage = document.clone();
@@ -433,7 +428,7 @@ mod tests {
     use crate::palette::diff::{ChangeStep, ReplacedNodes, UpdateRequest};
 
     #[test]
-    fn new_pool_does_not_get_skip_update_from_update_order() {
+    fn staged_update_does_not_defer_a_newly_added_pool() {
         let text = include_str!("../../../examples/cluster.yaml");
         let (mut document, _) = crate::document::read_cluster(text).unwrap();
         for name in ["canary", "late"] {
@@ -463,7 +458,7 @@ mod tests {
             ],
             ..ChangeSet::default()
         };
-        let stages = update_stage_documents(&document, &changes);
+        let stages = split_update_by_order(&document, &changes);
         let skipping = stages.iter().map(|stage| {
             let pools = stage.workers.iter().filter(|pool| pool.skip_update);
             pools.map(|pool| pool.name.as_str()).collect::<Vec<_>>()

@@ -8,35 +8,35 @@ use sdk_transport::Error;
 
 use super::context::Context;
 use super::inventory::{
-    PaletteInventory, ProfileLookup, describe_palette_user, missing_backup_location,
-    missing_profile_problem,
+    PaletteInventory, ProfileLookup, format_palette_user, missing_profile_problem,
+    unknown_backup_location,
 };
 use super::machine_maintenance::warn_if_maintenance_machines_allocatable;
-use super::project::project_context_or_default;
+use super::project::try_scope_to_cluster_project;
 use super::sections::cluster_settings::check_managed_by_palette;
 use super::sections::node_pools::ignored_field_warnings;
 use super::sections::packs::{
     describe_pack, find_pack_by_layer, pack_ubuntu_release, published_packs,
-    ubuntu_release_of_image, validate_against_profile,
+    ubuntu_release_of_image, validate_document_against_profile,
 };
-use super::stored_cluster::warning;
+use super::stored_cluster::build_warning;
 use crate::inventory::MaasInventory;
 use crate::preflight::{
     Check, CheckName, Preflight, failed_login_checks, is_ip_address_error_code, maas,
 };
-use crate::problem::{Problem, suggest_name};
+use crate::problem::{Problem, did_you_mean_hint};
 
 pub(crate) async fn preflight_cluster(
     context: &Context,
     document: &ClusterDocument,
     positions: &Positions,
 ) -> Preflight {
-    let scoped = project_context_or_default(context, &document.name).await;
-    let (maas, palette) = fetch_inventories(&scoped, document).await;
+    let scoped = try_scope_to_cluster_project(context, &document.name).await;
+    let (maas, palette) = fetch_maas_and_palette_inventories(&scoped, document).await;
     run_preflight_checks(&scoped, document, positions, &maas, &palette).await
 }
 
-pub(crate) async fn fetch_inventories(
+pub(crate) async fn fetch_maas_and_palette_inventories(
     context: &Context,
     document: &ClusterDocument,
 ) -> (
@@ -95,7 +95,7 @@ pub(crate) async fn run_preflight_checks(
     }
     let (check, addresses) = maas::check_network(document, maas.as_ref().ok(), &context.policy);
     checks.push(check);
-    Preflight::from_checks(checks, addresses).with_positions(positions)
+    Preflight::from_checks(checks, addresses).with_line_numbers(positions)
 }
 
 fn check_cluster_document(document: &ClusterDocument) -> Check {
@@ -123,10 +123,7 @@ async fn run_palette_checks(
     inventory: &PaletteInventory,
 ) -> Vec<Check> {
     let mut checks = vec![
-        Check::passed(
-            CheckName::PaletteKey,
-            describe_palette_user(&inventory.user),
-        ),
+        Check::passed(CheckName::PaletteKey, format_palette_user(&inventory.user)),
         match &inventory.accounts {
             Ok(accounts) => {
                 let place = context.project.name().map(|name| match name {
@@ -142,7 +139,7 @@ async fn run_palette_checks(
         },
         check_gateway_running(document, inventory),
         check_cloud_account(context, document, inventory).await,
-        check_profile(context, document, inventory).await,
+        check_cluster_profile(context, document, inventory).await,
         check_cluster_name(document, inventory),
         check_backup_location(document, inventory),
     ];
@@ -158,7 +155,7 @@ async fn run_palette_checks(
     checks
 }
 
-async fn unshared_cloud_account_warning(context: &Context, name: &str) -> Option<Problem> {
+async fn warn_if_tenant_account_not_shared(context: &Context, name: &str) -> Option<Problem> {
     let accounts = context.palette.tenant().cloud_accounts();
     // There is no warning if the API key cannot read the tenant's accounts.
     accounts.find(name).await.ok()?;
@@ -167,10 +164,10 @@ async fn unshared_cloud_account_warning(context: &Context, name: &str) -> Option
     );
     let hint = "share that one in Palette, or choose another name";
     let path = "/cloud_account/name";
-    Some(warning(Code::NameTaken, path, message, hint))
+    Some(build_warning(Code::NameTaken, path, message, hint))
 }
 
-async fn check_profile(
+async fn check_cluster_profile(
     context: &Context,
     document: &ClusterDocument,
     inventory: &PaletteInventory,
@@ -194,7 +191,7 @@ async fn check_profile(
         let place = name.replace('~', "~0").replace('/', "~1");
         let message = format!("the profile has no variable named {name}");
         let place = format!("/cluster_profile/variables/{place}");
-        let hint = suggest_name(name, known.clone());
+        let hint = did_you_mean_hint(name, known.clone());
         problems.push(Problem::new(Code::NotFound, place, message).hint(hint));
     }
     let missing_values = variables.iter().filter(|variable| {
@@ -233,7 +230,8 @@ async fn check_cloud_account(
     };
     let name = &desired.name;
     if let Some(account) = inventory.find_cloud_account(name) {
-        let Some((field, theirs)) = context.cloud_account_mismatch(account, &gateway.metadata.uid)
+        let Some((field, theirs)) =
+            context.find_cloud_account_mismatch(account, &gateway.metadata.uid)
         else {
             return Check::passed(NAME, format!("{name} exists and is used"));
         };
@@ -254,7 +252,7 @@ async fn check_cloud_account(
         return Check::from_error(NAME, "the gateway does not reach MAAS", &error);
     }
     let summary = format!("{name} will be created; the gateway reaches MAAS");
-    let unshared = unshared_cloud_account_warning(context, name).await;
+    let unshared = warn_if_tenant_account_not_shared(context, name).await;
     Check::new(NAME, summary, Vec::from_iter(unshared))
 }
 
@@ -292,7 +290,7 @@ fn check_gateway_running(document: &ClusterDocument, inventory: &PaletteInventor
     };
     let (path, name) = ("/cloud_account/gateway", &account.gateway);
     let Some(gateway) = inventory.find_gateway(name) else {
-        let hint = suggest_name(name, gateways.iter().map(|it| it.metadata.name.as_str()));
+        let hint = did_you_mean_hint(name, gateways.iter().map(|it| it.metadata.name.as_str()));
         let message = format!("there is no gateway named {name}");
         let problem = Problem::new(Code::PcgMissing, path, message).hint(hint);
         return Check::failed(NAME, "not there", problem);
@@ -331,7 +329,7 @@ fn check_profile_packs(
         }
     };
     let packs = published_packs(profile);
-    let mut problems = validate_against_profile(document, profile);
+    let mut problems = validate_document_against_profile(document, profile);
     problems.extend(variables);
     let os = find_pack_by_layer(packs, &PackLayer::Os);
     if let (Some(image), Some(pack)) = (&document.image, os)
@@ -344,7 +342,7 @@ fn check_profile_packs(
             pack.name
         );
         let hint = "leave the image out, or name the one of the profile";
-        problems.push(warning(Code::Invalid, "/image", message, hint));
+        problems.push(build_warning(Code::Invalid, "/image", message, hint));
     }
     let layers: Vec<String> = packs.iter().map(describe_pack).collect();
     let (name, layers) = (&profile.metadata.name, layers.join(", "));
@@ -363,7 +361,7 @@ fn check_backup_location(document: &ClusterDocument, inventory: &PaletteInventor
             Check::passed(NAME, format!("to {}", policy.location))
         }
         Ok(locations) => {
-            let problem = missing_backup_location(policy, locations);
+            let problem = unknown_backup_location(policy, locations);
             Check::failed(NAME, "not there", problem)
         }
     }

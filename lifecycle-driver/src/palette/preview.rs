@@ -8,11 +8,11 @@ use super::context::Context;
 use super::create::plan_creation;
 use super::guarded_requests::{saved_plan_for_create, saved_plan_for_update};
 use super::plan::build_update_plan;
-use super::project::{find_cluster_and_project, project_context_or_default};
+use super::project::{find_cluster_and_project, try_scope_to_cluster_project};
 use super::reconciler::UpdateReconciler;
 use super::repave::{Approval, needs_user_approval};
 use super::stored_cluster::ClusterState;
-use crate::deletion::being_deleted_error;
+use crate::deletion::cluster_deleting_error;
 use crate::plan::blockers_with_source_positions;
 use crate::plan::preview::workload_downtime_s;
 use crate::problem::problems_from_error;
@@ -28,7 +28,7 @@ pub(crate) fn preview_apply<'a>(
         let (scoped, found) = find_cluster_and_project(context, name).await?;
         let mut preview = match found {
             Some(found) if found.state() == ClusterState::Deleting => ClusterPreview {
-                blockers: vec![Problem::from_error(&being_deleted_error(name))],
+                blockers: vec![Problem::from_error(&cluster_deleting_error(name))],
                 ..ClusterPreview::empty(name)
             },
             Some(found) => preview_existing_cluster(&scoped, source, &found.uid).await?,
@@ -93,7 +93,7 @@ pub(crate) async fn preview_existing_cluster(
         }
     }
     result.replaces = diff.replaced_nodes();
-    result.warn_of_machine_reuse(source.document(), &diff.look.nodes);
+    result.warn_if_node_rejoins(source.document(), &diff.look.nodes);
     result.in_use = diff.count_nodes_in_use();
     result.agreement = Some(saved_plan_for_update(context, source.document(), &diff));
     let limit = source.document().max_lost;
@@ -105,13 +105,13 @@ pub(crate) async fn preview_existing_cluster(
     Ok(result)
 }
 
-pub(crate) fn check_document<'a>(
+pub(crate) fn preflight_document<'a>(
     context: &'a Context,
     source: DocumentRef<'a>,
 ) -> BoxFuture<'a, Preflight> {
     Box::pin(async move {
         let (document, positions) = source.into_owned();
-        let scoped = project_context_or_default(context, &document.name).await;
+        let scoped = try_scope_to_cluster_project(context, &document.name).await;
         let creation = plan_creation(&scoped, &document, &positions).await;
         let preflight = creation.preflight.clone();
         let preview = match &creation.planned {

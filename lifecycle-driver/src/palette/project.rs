@@ -11,7 +11,7 @@ use super::inventory::list_gateways;
 use super::stored_cluster::ClusterMatch;
 use crate::problem::ignore_error_kinds;
 
-fn empty_if_forbidden<T>(response: Result<Vec<T>, Error>) -> Result<Vec<T>, Error> {
+fn empty_list_if_forbidden<T>(response: Result<Vec<T>, Error>) -> Result<Vec<T>, Error> {
     let allowed = ignore_error_kinds(&[ErrorKind::Forbidden, ErrorKind::Scope], response)?;
     Ok(allowed.unwrap_or_default())
 }
@@ -35,7 +35,7 @@ pub(crate) async fn find_cluster_and_project(
         }
         let scoped = match found.as_ref().and_then(project_uid_and_name) {
             Some((_, name)) => context.with_project(Project::Named(name)),
-            None => context_for_new_cluster(context).await?,
+            None => select_project_for_new_cluster(context).await?,
         };
         return Ok((scoped, found.map(ClusterMatch::from)));
     }
@@ -43,7 +43,7 @@ pub(crate) async fn find_cluster_and_project(
     let scoped = match found.as_ref().map(project_uid_and_name) {
         Some(Some((uid, name))) => context.with_project_scope(uid, name),
         Some(None) => context.without_project(),
-        None => context_for_new_cluster(context).await?,
+        None => select_project_for_new_cluster(context).await?,
     };
     Ok((scoped, found.map(ClusterMatch::from)))
 }
@@ -54,7 +54,7 @@ pub(crate) async fn find_cluster_or_fail(
 ) -> Result<(Context, ClusterMatch), Error> {
     let (scoped, found) = find_cluster_and_project(context, name).await?;
     let found = found.ok_or_else(|| {
-        let place = scoped.project.describe_scope();
+        let place = scoped.project.format_project_phrase();
         let place = place.map_or_else(String::new, |place| format!(" {place}"));
         Error::new(
             ErrorKind::NotFound,
@@ -66,29 +66,29 @@ pub(crate) async fn find_cluster_or_fail(
 }
 
 /// Returns the context from [`find_cluster_and_project`], ignoring errors. Checks report Palette errors themselves.
-pub(crate) async fn project_context_or_default(context: &Context, name: &str) -> Context {
+pub(crate) async fn try_scope_to_cluster_project(context: &Context, name: &str) -> Context {
     let located = find_cluster_and_project(context, name).await;
     located.map_or_else(|_| context.clone(), |(scoped, _)| scoped)
 }
 
-pub(crate) async fn describe_cluster_project(
+pub(crate) async fn fetch_cluster_project_label(
     context: &Context,
     cluster: &str,
 ) -> Result<Option<String>, Error> {
     let (scoped, _) = find_cluster_or_fail(context, cluster).await?;
-    Ok(scoped.project.describe_scope())
+    Ok(scoped.project.format_project_phrase())
 }
 
 /// Lists the clusters with this name in every scope, or none if the API key lacks permission.
 async fn search_all_projects(context: &Context, name: &str) -> Result<Vec<ClusterSummary>, Error> {
     let found = list_clusters_by_name(&context.palette.tenant(), name).await;
-    let mut found = empty_if_forbidden(found)?;
+    let mut found = empty_list_if_forbidden(found)?;
     if found
         .iter()
         .any(|cluster| project_uid_and_name(cluster).is_none())
     {
         // Ignore the clusters that run gateways.
-        let gateways = empty_if_forbidden(list_gateways(&context.palette).await)?;
+        let gateways = empty_list_if_forbidden(list_gateways(&context.palette).await)?;
         found.retain(|cluster| {
             let mut gateways = gateways.iter();
             !gateways.any(|it| it.spec.spectro_cluster_uid == cluster.metadata.uid)
@@ -97,15 +97,14 @@ async fn search_all_projects(context: &Context, name: &str) -> Result<Vec<Cluste
     Ok(found)
 }
 
-/// Returns a context for the client's project, or else for the tenant's only project.
-pub(crate) async fn context_for_new_cluster(context: &Context) -> Result<Context, Error> {
+pub(crate) async fn select_project_for_new_cluster(context: &Context) -> Result<Context, Error> {
     if let Some(project) = context.palette.project_name_or_uid() {
         return Ok(
-            context.with_project(Project::Named(resolve_project_name(context, project).await))
+            context.with_project(Project::Named(project_uid_to_name(context, project).await))
         );
     }
     let projects = context.palette.tenant().projects().list().await;
-    let mut projects = empty_if_forbidden(projects.and_then(List::complete))?;
+    let mut projects = empty_list_if_forbidden(projects.and_then(List::complete))?;
     Ok(match projects.len() {
         0 => context.clone(),
         1 => {
@@ -119,7 +118,7 @@ pub(crate) async fn context_for_new_cluster(context: &Context) -> Result<Context
     })
 }
 
-async fn resolve_project_name(context: &Context, project: &str) -> String {
+async fn project_uid_to_name(context: &Context, project: &str) -> String {
     let is_uid = project.len() == 24 && project.bytes().all(|it| it.is_ascii_hexdigit());
     if !is_uid {
         return project.to_owned();

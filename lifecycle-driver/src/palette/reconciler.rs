@@ -12,11 +12,14 @@ use super::diff::{ClusterDiff, PendingRepave, UpdateRequest, UpdateSender};
 use super::guarded_requests::saved_plan_for_update;
 use super::plan::{UpdatePlan, build_update_plan};
 use super::repave::{
-    Approval, handle_pending_repave, reapprove_if_nodes_changed, save_approval_given_in_palette,
+    Approval, approve_pending_repave_if_allowed, recheck_approval_for_new_targets,
+    save_palette_ui_approval,
 };
 use super::sections::node_pools::delete_removed_pools;
-use super::sections::send_update;
-use super::stored_cluster::{ClusterState, describe_unmet_conditions, is_cloud_config_missing};
+use super::sections::send_update_request;
+use super::stored_cluster::{
+    ClusterState, describe_unmet_conditions, is_missing_cloud_config_error,
+};
 use super::watch::ClusterWatch;
 use crate::plan::diff::concurrent_change_error;
 use crate::plan::planned_vs_actual::FiguresRecorder;
@@ -93,7 +96,7 @@ impl<'a> UpdateReconciler<'a> {
                 goal.mark_nodes_possibly_outdated(look);
             }
         }
-        let mut watch = ClusterWatch::from_stored(context, source.name(), &diff.stored);
+        let mut watch = ClusterWatch::for_cluster(context, source.name(), &diff.stored);
         watch.add_watched_pools(diff.target.pools().map(|pool| pool.id.clone()));
         let document = source.document();
         let planned = saved_plan_for_update(context, document, diff).machines_lost();
@@ -106,7 +109,7 @@ impl<'a> UpdateReconciler<'a> {
         }
     }
 
-    pub(crate) fn for_unfinished_creation(
+    pub(crate) fn for_resumed_creation(
         context: &'a Context,
         source: DocumentRef<'a>,
         diff: &ClusterDiff,
@@ -119,11 +122,7 @@ impl<'a> UpdateReconciler<'a> {
         reconciler
     }
 
-    pub(crate) fn for_new_cluster(
-        context: &'a Context,
-        source: DocumentRef<'a>,
-        uid: &str,
-    ) -> Self {
+    pub(crate) fn for_creation(context: &'a Context, source: DocumentRef<'a>, uid: &str) -> Self {
         let look = Look {
             at_ms: context.now_ms(),
             ..Look::default()
@@ -181,7 +180,7 @@ impl<'a> UpdateReconciler<'a> {
     }
 
     /// Returns whether an identical request was sent. The size of an autoscaled pool is ignored.
-    fn was_sent(&self, request: &UpdateRequest, diff: &ClusterDiff) -> bool {
+    fn is_request_already_sent(&self, request: &UpdateRequest, diff: &ClusterDiff) -> bool {
         self.is_created || self.sent.contains(&request_fingerprint(request, diff))
     }
 
@@ -189,7 +188,8 @@ impl<'a> UpdateReconciler<'a> {
     fn split_sent_and_unsent_changes(&self, diff: &ClusterDiff) -> (bool, Vec<Change>) {
         let steps = diff.changes.steps.iter();
         let steps = steps.filter(|step| step.request != UpdateRequest::RemovePool);
-        let (sent, new): (Vec<_>, Vec<_>) = steps.partition(|it| self.was_sent(&it.request, diff));
+        let (sent, new): (Vec<_>, Vec<_>) =
+            steps.partition(|it| self.is_request_already_sent(&it.request, diff));
         let drifted = sent.into_iter().map(|step| step.change.clone());
         (!new.is_empty(), drifted.collect())
     }
@@ -241,7 +241,7 @@ impl<'a> UpdateReconciler<'a> {
             .with_hint("remove the cause and apply the document again: Palette goes on by itself meanwhile"))
     }
 
-    fn authorize_changes(&self, final_diff: &ClusterDiff) -> Result<Permit, Error> {
+    fn check_plan_and_approval(&self, final_diff: &ClusterDiff) -> Result<Permit, Error> {
         let required = saved_plan_for_update(self.context, self.source.document(), final_diff);
         let has_started =
             self.is_created || !self.sent.is_empty() || final_diff.resumes_approved_repave();
@@ -258,7 +258,7 @@ impl<'a> UpdateReconciler<'a> {
         report: &Reporter,
     ) -> Result<(), Error> {
         let renewed =
-            reapprove_if_nodes_changed(self.context, current, &self.approval, report).await?;
+            recheck_approval_for_new_targets(self.context, current, &self.approval, report).await?;
         if let Some(approval) = renewed {
             self.approval = approval;
         }
@@ -273,10 +273,12 @@ impl<'a> UpdateReconciler<'a> {
             permit,
         };
         for step in &current.changes.steps {
-            if step.request == UpdateRequest::RemovePool || self.was_sent(&step.request, current) {
+            if step.request == UpdateRequest::RemovePool
+                || self.is_request_already_sent(&step.request, current)
+            {
                 continue;
             }
-            send_update(&sender, &step.request).await?;
+            send_update_request(&sender, &step.request).await?;
             self.sent
                 .insert(request_fingerprint(&step.request, current));
             if step.request.changes_profile() {
@@ -324,7 +326,7 @@ impl Reconciler for UpdateReconciler<'_> {
     ) -> Result<UpdateObservation, Error> {
         let look = &observation.look;
         if self.is_repave_handled && !look.repave_pending {
-            save_approval_given_in_palette(self.context, &self.watch.uid, &self.approval).await;
+            save_palette_ui_approval(self.context, &self.watch.uid, &self.approval).await;
             // A change made during the repave needs its own approval.
             self.is_repave_handled = false;
             self.needs_replan = true;
@@ -343,7 +345,7 @@ impl Reconciler for UpdateReconciler<'_> {
             let uid = &self.watch.uid;
             observation.plan = match build_update_plan(self.context, self.source, uid).await {
                 Ok(plan) => Some(Box::new(plan)),
-                Err(error) if is_transient(&error) || is_cloud_config_missing(&error) => None,
+                Err(error) if is_transient(&error) || is_missing_cloud_config_error(&error) => None,
                 Err(error) => return Err(error),
             };
         }
@@ -375,7 +377,7 @@ impl Reconciler for UpdateReconciler<'_> {
                 Next::Wait
             } else {
                 Next::Execute(UpdateStep::HandleRepave(
-                    self.authorize_changes(final_diff)?,
+                    self.check_plan_and_approval(final_diff)?,
                 ))
             });
         }
@@ -389,8 +391,8 @@ impl Reconciler for UpdateReconciler<'_> {
                 if !may_begin {
                     return Ok(Next::Wait);
                 }
-                let permit = self.authorize_changes(final_diff)?;
-                let changes = Box::new(plan.into_stage_diff(stage));
+                let permit = self.check_plan_and_approval(final_diff)?;
+                let changes = Box::new(plan.into_diff_for_update_stage(stage));
                 return Ok(Next::Execute(UpdateStep::SendChanges(changes, permit)));
             }
             drifted = sent;
@@ -405,7 +407,7 @@ impl Reconciler for UpdateReconciler<'_> {
             return Ok(Next::Done);
         }
         // Pools are removed last, when their replacements are running.
-        let permit = self.authorize_changes(final_diff)?;
+        let permit = self.check_plan_and_approval(final_diff)?;
         let final_diff = Box::new(plan.diff);
         Ok(Next::Execute(UpdateStep::RemovePools(final_diff, permit)))
     }
@@ -419,7 +421,8 @@ impl Reconciler for UpdateReconciler<'_> {
             UpdateStep::HandleRepave(permit) => {
                 let (uid, approval) = (&self.watch.uid, &self.approval);
                 self.is_repave_handled =
-                    handle_pending_repave(self.context, uid, approval, permit, report).await?;
+                    approve_pending_repave_if_allowed(self.context, uid, approval, permit, report)
+                        .await?;
                 if !self.approval.options.approve_repave {
                     // The user must approve the repave in Palette.
                     return Ok(Requeue::AfterInterval);

@@ -11,7 +11,7 @@ use super::sections::profile::desired_profile_request;
 use super::stored_cluster::APPROVAL_ANNOTATION;
 use crate::plan::approval::{
     APPROVAL_NOT_CLEARED, APPROVAL_NOT_SAVED, ApprovalNeeds, ApprovalPolicy, ReplacementTargets,
-    annotation_write_warning, approval_needed_error, describe_replacement,
+    approval_needed_error, approval_not_saved_warning, describe_replacement,
 };
 use crate::plan::safety_limits::Permit;
 use crate::reconcile::Reporter;
@@ -38,7 +38,7 @@ pub(crate) async fn needs_user_approval(
     context: &Context,
     diff: &ClusterDiff,
 ) -> Result<bool, Error> {
-    let replacement = diff.replacement_to_approve();
+    let replacement = diff.pools_needing_approval();
     if replacement.is_empty() {
         return palette_requires_approval(context, diff).await;
     }
@@ -72,7 +72,7 @@ pub(crate) async fn check_repave_approval(
     diff: &ClusterDiff,
     options: &UpdateOptions,
 ) -> Result<Approval, Error> {
-    let replacement = diff.replacement_to_approve();
+    let replacement = diff.pools_needing_approval();
     let is_approved = options.approve_repave || diff.is_replacement_approved(&replacement);
     let approval = Approval {
         options: UpdateOptions {
@@ -100,13 +100,13 @@ pub(crate) async fn check_repave_approval(
     }
 }
 
-pub(crate) async fn reapprove_if_nodes_changed(
+pub(crate) async fn recheck_approval_for_new_targets(
     context: &Context,
     diff: &ClusterDiff,
     approval: &Approval,
     report: &Reporter,
 ) -> Result<Option<Approval>, Error> {
-    let replacement = diff.replacement_to_approve();
+    let replacement = diff.pools_needing_approval();
     let known = approval.replacement.to_string();
     if replacement.is_empty() || replacement.is_approved_by(Some(&known)) {
         return Ok(None);
@@ -133,7 +133,7 @@ pub(crate) async fn report_and_save_approval(
     if approval.is_stored_in_annotation() && approval.options.approve_repave && !is_saved {
         let saved = save_approval(context, diff.uid(), approval).await;
         if let Err(error) = saved {
-            report.warn(annotation_write_warning(APPROVAL_NOT_SAVED, &error));
+            report.warn(approval_not_saved_warning(APPROVAL_NOT_SAVED, &error));
         }
     }
 }
@@ -157,17 +157,13 @@ pub(crate) async fn clear_approval(context: &Context, uid: &str, report: &Report
         }
     };
     if let Err(error) = cleared.await {
-        report.warn(annotation_write_warning(APPROVAL_NOT_CLEARED, &error));
+        report.warn(approval_not_saved_warning(APPROVAL_NOT_CLEARED, &error));
     }
 }
 
 /// Saves an approval that was given in Palette, because some changes may still be unsent. Errors are ignored: without
 /// the annotation, the next operation merely asks again.
-pub(crate) async fn save_approval_given_in_palette(
-    context: &Context,
-    uid: &str,
-    approval: &Approval,
-) {
+pub(crate) async fn save_palette_ui_approval(context: &Context, uid: &str, approval: &Approval) {
     if approval.options.approve_repave || !approval.is_stored_in_annotation() {
         return;
     }
@@ -178,7 +174,7 @@ pub(crate) async fn save_approval_given_in_palette(
 }
 
 /// Reports a pending repave and approves it if allowed. Returns false if the outcome of the request is unknown.
-pub(crate) async fn handle_pending_repave(
+pub(crate) async fn approve_pending_repave_if_allowed(
     context: &Context,
     uid: &str,
     approval: &Approval,

@@ -69,21 +69,20 @@ impl From<ClusterSummary> for ClusterMatch {
     }
 }
 
-/// Finds a cluster by name, ignoring deleted clusters.
 pub(crate) async fn find_cluster(
     palette: &Client,
     name: &str,
 ) -> Result<Option<ClusterMatch>, Error> {
-    let found = none_if_no_match(palette.clusters().find(name).await)?;
+    let found = no_match_error_to_none(palette.clusters().find(name).await)?;
     Ok(found.map(ClusterMatch::from))
 }
 
 pub(crate) async fn find_gateway(palette: &Client, name: &str) -> Result<Option<Gateway>, Error> {
-    none_if_no_match(palette.gateways().find(name).await)
+    no_match_error_to_none(palette.gateways().find(name).await)
 }
 
 /// Maps a search without a match to `None`. An HTTP 404 remains an error.
-fn none_if_no_match<T>(found: Result<T, Error>) -> Result<Option<T>, Error> {
+fn no_match_error_to_none<T>(found: Result<T, Error>) -> Result<Option<T>, Error> {
     match found {
         Err(error) if error.kind() == ErrorKind::NotFound && error.status().is_none() => Ok(None),
         found => found.map(Some),
@@ -129,7 +128,7 @@ pub(crate) async fn fetch_cluster(context: &Context, uid: &str) -> Result<Stored
     let lifecycle = cluster.spec.cluster_config.lifecycle.as_ref();
     let description = metadata.annotations.get("description");
     Ok(StoredCluster {
-        has_deferred_profile_change: status.spc_apply.as_ref().is_some_and(is_profile_deferred),
+        has_deferred_profile_change: status.spc_apply.as_ref().is_some_and(is_update_deferred),
         config_uid,
         account_uid: Some(account.uid).filter(|uid| !uid.is_empty()),
         account_name: account.name,
@@ -174,16 +173,16 @@ impl StoredCluster {
         let mut spec = ClusterSpec::new(&self.name).managed_by_palette();
         for pool in self.pools.iter().map(pool_from_palette) {
             if pool.is_control_plane {
-                spec.control_plane = Some(pool.to_engine_spec());
+                spec.control_plane = Some(pool.to_planner_pool_spec());
             } else {
-                spec.workers.push(pool.to_engine_spec());
+                spec.workers.push(pool.to_planner_pool_spec());
             }
         }
         spec
     }
 }
 
-fn is_profile_deferred(status: &ApplyStatus) -> bool {
+fn is_update_deferred(status: &ApplyStatus) -> bool {
     let is_applied = status.patch_applied_time.is_some_and(|applied| {
         let changed = status.last_modified_time;
         changed.is_none_or(|changed| changed <= applied)
@@ -194,12 +193,12 @@ fn is_profile_deferred(status: &ApplyStatus) -> bool {
 const NO_CLOUD_CONFIG: &str = "the cluster has no cloud configuration yet";
 
 /// Returns whether the cluster is so new that Palette has not yet created its cloud configuration.
-pub(crate) fn is_cloud_config_missing(error: &Error) -> bool {
+pub(crate) fn is_missing_cloud_config_error(error: &Error) -> bool {
     error.kind() == ErrorKind::StateConflict && error.message() == NO_CLOUD_CONFIG
 }
 
 /// Returns whether Palette itself reports the object as missing. A 404 from a proxy does not count.
-pub(crate) fn is_palette_not_found(error: &Error) -> bool {
+pub(crate) fn is_palette_not_found_error(error: &Error) -> bool {
     error.kind() == ErrorKind::NotFound
         && error
             .server_code()
@@ -303,7 +302,7 @@ pub(crate) async fn fetch_optional_cluster_field(
                 error.message()
             );
             let hint = "look at it in Palette, at the cluster's settings";
-            Ok(Err(warning(Code::Unsupported, field, message, hint)))
+            Ok(Err(build_warning(Code::Unsupported, field, message, hint)))
         }
     }
 }
@@ -316,7 +315,7 @@ pub(crate) fn is_deletion_started(look: &Look) -> bool {
     look.deletion_started_ms.is_some() || look.abort_started_ms.is_some()
 }
 
-pub(crate) fn warning(
+pub(crate) fn build_warning(
     code: Code,
     path: &str,
     message: String,

@@ -14,14 +14,16 @@ use sdk_transport::{Error, ErrorKind, write_escaped};
 use super::context::Context;
 use super::create::{submit_new_cluster, wait_for_creation};
 use super::guarded_requests::saved_plan_for_update;
-use super::plan::{UpdatePreview, build_update_plan, fetch_required_profile, reject_blocked_plan};
+use super::plan::{
+    UpdatePreview, build_update_plan, fail_if_plan_has_blockers, fetch_referenced_profile,
+};
 use super::project::{find_cluster_and_project, find_cluster_or_fail};
 use super::reconciler::UpdateReconciler;
 use super::repave::{
     UpdateOptions, check_repave_approval, clear_approval, palette_requires_approval,
     report_and_save_approval,
 };
-use super::sections::packs::with_cidr_overrides;
+use super::sections::packs::add_cidrs_to_pack_overrides;
 use super::sections::profile::profile_swap_request;
 use super::stored_cluster::{ClusterMatch, ClusterState, find_cluster};
 use crate::plan::approval::ApprovalPolicy;
@@ -105,7 +107,7 @@ pub(crate) async fn update_cluster(
     let was_approved = diff.stored.approved.is_some();
     // A replacement in progress may be using the spare machines, which is not a blocker.
     if !nothing_differs && !options.despite_blockers && !diff.resumes_approved_repave() {
-        reject_blocked_plan(&preview.plan)?;
+        fail_if_plan_has_blockers(&preview.plan)?;
     }
     let approval = check_repave_approval(context, &diff, options).await?;
     let needs_annotation = approval.is_stored_in_annotation();
@@ -140,10 +142,10 @@ pub(crate) async fn build_profile_update_request(
     from: &ClusterDocument,
     to: &ClusterDocument,
 ) -> Result<ProfilesOptions, Error> {
-    let before = fetch_required_profile(context, from).await?;
-    let after = fetch_required_profile(context, to).await?;
+    let before = fetch_referenced_profile(context, from).await?;
+    let after = fetch_referenced_profile(context, to).await?;
     let to = match &after {
-        Some(profile) => &with_cidr_overrides(to, profile),
+        Some(profile) => &add_cidrs_to_pack_overrides(to, profile),
         None => to,
     };
     let desired = to.cluster_profile.clone().unwrap_or_default();
@@ -162,8 +164,8 @@ pub(crate) fn start_apply(
         let source = DocumentRef::from((&document, &positions));
         let (context, found) = find_cluster_and_project(&context, source.name()).await?;
         let mut applied = match found {
-            Some(found) => apply_to_existing(&context, source, found, &options, &report).await?,
-            None => create_or_update(&context, source, &options, &report).await?,
+            Some(found) => apply_as_update(&context, source, found, &options, &report).await?,
+            None => create_or_update_cluster(&context, source, &options, &report).await?,
         };
         applied.duration_s = report.duration_s();
         Ok(applied)
@@ -171,7 +173,7 @@ pub(crate) fn start_apply(
 }
 
 /// Creates a cluster. If another process creates it first, updates that cluster instead.
-async fn create_or_update(
+async fn create_or_update_cluster(
     context: &Context,
     source: DocumentRef<'_>,
     options: &UpdateOptions,
@@ -196,7 +198,7 @@ async fn create_or_update(
     let is_missing = |found: &Result<_, Error>| matches!(found, Ok(None));
     let find = || find_cluster(&context.palette, &document.name);
     match retry(&context.clock, &context.watch, None, is_missing, find).await? {
-        Some(found) => apply_to_existing(context, source, found, options, report).await,
+        Some(found) => apply_as_update(context, source, found, options, report).await,
         None => Err(error),
     }
 }
@@ -213,7 +215,7 @@ fn build_apply_result(name: &str, uid: String, look: Look) -> AppliedCluster {
     }
 }
 
-async fn apply_to_existing(
+async fn apply_as_update(
     context: &Context,
     source: DocumentRef<'_>,
     found: ClusterMatch,
@@ -222,13 +224,13 @@ async fn apply_to_existing(
 ) -> Result<AppliedCluster, Error> {
     let name = source.name();
     if found.state() == ClusterState::Deleting {
-        return Err(crate::deletion::being_deleted_error(name));
+        return Err(crate::deletion::cluster_deleting_error(name));
     }
     report.report_step(format!("looking at {name}"));
     let mut changed = update_cluster(context, source, &found.uid, options, report).await;
     if matches!(&changed, Err(error) if error.code() == Code::UpdateWhileProvisioning.as_str()) {
         let diff = build_update_plan(context, source, &found.uid).await?.diff;
-        let mut reconciler = UpdateReconciler::for_unfinished_creation(context, source, &diff);
+        let mut reconciler = UpdateReconciler::for_resumed_creation(context, source, &diff);
         reconciler.run(report).await?;
         changed = update_cluster(context, source, &found.uid, options, report).await;
     }

@@ -13,7 +13,7 @@ use sdk_transport::{Clock, Error, ErrorKind, Suggestion, message};
 use super::context::Context;
 use super::project::find_cluster_or_fail;
 use super::stored_cluster::{
-    ClusterState, StoredCluster, cluster_to_status, fetch_cluster, is_palette_not_found,
+    ClusterState, StoredCluster, cluster_to_status, fetch_cluster, is_palette_not_found_error,
 };
 use crate::inventory::{
     convert_machine_status, is_being_released, is_free, is_in_use, list_machines_by_filter,
@@ -67,7 +67,7 @@ impl<'a> ClusterWatch<'a> {
         }
     }
 
-    pub(crate) fn from_stored(context: &'a Context, name: &str, stored: &StoredCluster) -> Self {
+    pub(crate) fn for_cluster(context: &'a Context, name: &str, stored: &StoredCluster) -> Self {
         Self::new(context, name, &stored.uid, stored.pool_names())
     }
 
@@ -92,7 +92,7 @@ impl<'a> ClusterWatch<'a> {
                 }
                 cluster_to_status(&cluster, at_ms)
             }
-            Err(error) if is_palette_not_found(&error) => Look {
+            Err(error) if is_palette_not_found_error(&error) => Look {
                 at_ms,
                 state: Some(palette_client::ClusterState::Deleted.as_str().to_owned()),
                 ..Look::default()
@@ -132,7 +132,7 @@ impl<'a> ClusterWatch<'a> {
             self.emit_events(events, &look, report);
             let changes = self.failures.explain_failures(&self.last, &look).await;
             changes.into_iter().for_each(|change| report.emit(change));
-            let resource_of = |machine: &MachineSeen| self.machine_to_resource(machine);
+            let resource_of = |machine: &MachineSeen| self.machine_as_created_resource(machine);
             self.allocations
                 .track_allocations(&look, resource_of, report);
         }
@@ -156,7 +156,7 @@ impl<'a> ClusterWatch<'a> {
         }
     }
 
-    pub(crate) fn machine_to_resource(&self, machine: &MachineSeen) -> Resource {
+    pub(crate) fn machine_as_created_resource(&self, machine: &MachineSeen) -> Resource {
         let holder = self
             .ownership
             .get(&machine.system_id)
@@ -198,7 +198,7 @@ impl<'a> ClusterWatch<'a> {
                 Ok(event) => fresh.push(event),
                 // An undecodable event or a deleted cluster does not stop the watch.
                 Err(error) if error.kind() == ErrorKind::Decode => {}
-                Err(error) if is_palette_not_found(&error) => break,
+                Err(error) if is_palette_not_found_error(&error) => break,
                 Err(error) => return Err(error),
             }
         }
@@ -240,7 +240,7 @@ impl<'a> ClusterWatch<'a> {
                     .holder
                     .merge(Holder::from_machine(owner, &annotations, &ids));
             }
-            let back = ownership.observe_whether_released(lost, status);
+            let back = ownership.update_and_check_released(lost, status);
             let pool = self.pool_by_hostname.get(&machine.hostname).cloned();
             let pool = pool.unwrap_or_default();
             let previous = (&self.last, at_ms);
@@ -253,7 +253,7 @@ impl<'a> ClusterWatch<'a> {
         let ready = count(self.last.nodes.iter().filter(|node| node.ready));
         let progress = format!("{ready} of {} nodes are ready", self.last.nodes.len());
         let passed_ms = self.context.now_ms().saturating_sub(self.started_ms);
-        let failures = self.failures.summary();
+        let failures = self.failures.format_failure_list();
         let hint = if self.last.repave_pending {
             message![
                 "approve it in Palette, or repeat the update with ",
@@ -273,7 +273,7 @@ impl<'a> ClusterWatch<'a> {
             "cluster {}: the state is {}: {reason}{}",
             self.name,
             self.last.describe(),
-            self.failures.summary()
+            self.failures.format_failure_list()
         );
         Error::new(ErrorKind::FailedState, message)
     }
@@ -293,7 +293,7 @@ async fn list_pool_nodes(pool: NodePoolHandle, name: &str) -> Result<Vec<NodeSee
     let all = palette_client::MachineFilter::default();
     let machines = match pool.machines(&all).collect_all().await {
         // The pool may have been deleted since the last request.
-        Err(error) if is_palette_not_found(&error) => return Ok(Vec::new()),
+        Err(error) if is_palette_not_found_error(&error) => return Ok(Vec::new()),
         machines => machines?.complete()?,
     };
     let nodes = machines.iter().map(|node| to_observed_node(name, node));
@@ -336,7 +336,7 @@ struct MachineOwnership {
 impl MachineOwnership {
     /// Records the latest status and returns whether the cluster has released the machine. `lost` means it has a new
     /// owner.
-    fn observe_whether_released(&mut self, lost: bool, status: MachineStatus) -> bool {
+    fn update_and_check_released(&mut self, lost: bool, status: MachineStatus) -> bool {
         // A deployed machine that is deploying again must have been released in between.
         let is_reallocated = self.status == MachineStatus::Deployed
             && matches!(status, MachineStatus::Allocated | MachineStatus::Deploying);
@@ -352,30 +352,30 @@ const IDLE_INTERVAL_FACTOR: u32 = 3;
 /// The pool names are read again after this many polls.
 const POOL_REFRESH_POLLS: u32 = 10;
 
-pub(crate) fn start_follow(context: &Context, name: &str) -> Operation<()> {
+pub(crate) fn start_cluster_event_stream(context: &Context, name: &str) -> Operation<()> {
     let (context, name) = (context.clone(), name.to_owned());
     Operation::start(context.clock.clone(), |report| async move {
         let (context, found) = find_cluster_or_fail(&context, &name).await?;
-        follow_cluster(&context, &name, &found.uid, &report).await
+        stream_cluster_events(&context, &name, &found.uid, &report).await
     })
 }
 
-pub(crate) fn start_follow_gateway(context: &Context, name: &str) -> Operation<()> {
+pub(crate) fn start_gateway_event_stream(context: &Context, name: &str) -> Operation<()> {
     let (context, name) = (context.for_tenant(), name.to_owned());
     Operation::start(context.clock.clone(), |report| async move {
         let gateway = context.palette.gateways().find(&name).await?;
         let uid = &gateway.spec.spectro_cluster_uid;
-        follow_cluster(&context, &name, uid, &report).await
+        stream_cluster_events(&context, &name, uid, &report).await
     })
 }
 
-async fn follow_cluster(
+async fn stream_cluster_events(
     context: &Context,
     name: &str,
     uid: &str,
     report: &Reporter,
 ) -> Result<(), Error> {
-    let mut watch = ClusterWatch::from_stored(context, name, &fetch_cluster(context, uid).await?);
+    let mut watch = ClusterWatch::for_cluster(context, name, &fetch_cluster(context, uid).await?);
     watch.poll_initial_status().await?;
     // Report the initial state as the first changes.
     watch.last = Look::default();
@@ -440,7 +440,7 @@ pub(crate) async fn poll_status_once(
     name: &str,
     stored: &StoredCluster,
 ) -> Result<Look, Error> {
-    let mut watch = ClusterWatch::from_stored(context, name, stored);
+    let mut watch = ClusterWatch::for_cluster(context, name, stored);
     watch.poll_initial_status().await
 }
 
@@ -450,7 +450,7 @@ mod tests {
     use MachineStatus::{Allocated, Deployed, Deploying, FailedReleasing, Ready, Releasing};
 
     #[test]
-    fn reallocated_machine_counts_as_released_but_failed_release_does_not() {
+    fn machine_counts_as_released_if_reallocated_but_not_if_its_release_failed() {
         for (history, back) in [
             (&[("a", Deployed), ("a", Releasing), ("", Ready)][..], true),
             (&[("a", Deployed), ("a", Releasing)], false),
@@ -473,7 +473,7 @@ mod tests {
                 ownership
                     .holder
                     .merge(Holder::from_machine(Some(owner), &none, &[]));
-                last = ownership.observe_whether_released(lost, *status);
+                last = ownership.update_and_check_released(lost, *status);
             }
             assert_eq!(last, back, "{history:?}");
         }

@@ -125,7 +125,7 @@ pub(crate) fn approval_needed_error(cluster: &str, nodes: &[String], hint: Messa
 }
 
 /// Returns the warning for an approval annotation that could not be written or removed. The change continues.
-pub(crate) fn annotation_write_warning(consequence: &str, error: &Error) -> Problem {
+pub(crate) fn approval_not_saved_warning(consequence: &str, error: &Error) -> Problem {
     let mut problem = Problem::from_error(error).into_warning();
     problem.message = format!("{consequence}: {}", problem.message);
     problem
@@ -142,7 +142,7 @@ mod tests {
 
     use super::*;
 
-    fn spec(workers: &str) -> ClusterSpec {
+    fn cluster_spec_for_test(workers: &str) -> ClusterSpec {
         let mut spec = ClusterSpec::new("edge-lab");
         spec.control_plane = Some(PoolSpec::control_plane("control-plane", 3).revision("cp"));
         spec.workers = vec![PoolSpec::worker("workers", 2).revision(workers)];
@@ -150,7 +150,7 @@ mod tests {
     }
 
     #[test]
-    fn unapproved_replacement_starts_only_if_palette_will_ask_for_approval() {
+    fn unapproved_node_replacement_is_submitted_only_if_palette_will_hold_it_for_approval() {
         let needs =
             |replaces_nodes, is_profile_change_only, palette_requires_approval| ApprovalNeeds {
                 replaces_nodes,
@@ -180,19 +180,22 @@ mod tests {
     }
 
     #[test]
-    fn saved_approval_stays_valid_for_remaining_pools_but_not_for_a_changed_spec() {
+    fn saved_approval_covers_only_the_pool_revisions_that_were_approved() {
         let all = |spec: &ClusterSpec| ReplacementTargets::new(spec, Some("profile-1"), |_| true);
-        let annotation = all(&spec("a")).to_string();
+        let annotation = all(&cluster_spec_for_test("a")).to_string();
         assert_eq!(annotation, "control-plane=cp-profile-1 workers=a-profile-1");
         let remaining =
-            ReplacementTargets::new(&spec("a"), Some("profile-1"), |pool| pool == "workers");
+            ReplacementTargets::new(&cluster_spec_for_test("a"), Some("profile-1"), |pool| {
+                pool == "workers"
+            });
         assert!(remaining.is_approved_by(Some(&annotation)));
-        let of_another_version = ReplacementTargets::new(&spec("a"), Some("profile-2"), |_| true);
-        for other in [all(&spec("b")), of_another_version] {
+        let of_another_version =
+            ReplacementTargets::new(&cluster_spec_for_test("a"), Some("profile-2"), |_| true);
+        for other in [all(&cluster_spec_for_test("b")), of_another_version] {
             assert!(!other.is_approved_by(Some(&annotation)));
         }
         assert!(!remaining.is_approved_by(None));
-        let nothing = ReplacementTargets::new(&spec("a"), None, |_| false);
+        let nothing = ReplacementTargets::new(&cluster_spec_for_test("a"), None, |_| false);
         assert!(!nothing.is_approved_by(Some(&annotation)));
     }
 }

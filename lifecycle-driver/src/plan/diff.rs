@@ -120,7 +120,7 @@ pub(crate) struct FieldDiff {
 /// Returns all fields that differ. Absent, empty and `false` are equal, except in labels and annotations.
 pub(crate) fn diff_fields(now: &Value, wanted: &Value) -> Vec<FieldDiff> {
     let mut diffs = Vec::new();
-    collect_diffs(String::new(), now, wanted, &mut diffs);
+    collect_field_diffs(String::new(), now, wanted, &mut diffs);
     diffs
 }
 
@@ -130,7 +130,7 @@ fn is_label_or_annotation(path: &str) -> bool {
     group.ends_with("labels") || group.ends_with("annotations")
 }
 
-fn collect_diffs(path: String, now: &Value, wanted: &Value, diffs: &mut Vec<FieldDiff>) {
+fn collect_field_diffs(path: String, now: &Value, wanted: &Value, diffs: &mut Vec<FieldDiff>) {
     let is_empty = |value: &Value| match value {
         Value::Null | Value::Bool(false) => true,
         Value::String(text) => text.is_empty() && !is_label_or_annotation(&path),
@@ -140,7 +140,7 @@ fn collect_diffs(path: String, now: &Value, wanted: &Value, diffs: &mut Vec<Fiel
     if now == wanted || (is_empty(now) && is_empty(wanted)) {
         return;
     }
-    match (json_children(now), json_children(wanted)) {
+    match (child_json_values(now), child_json_values(wanted)) {
         (Some(a), Some(b)) => {
             let names: BTreeSet<&String> = a.keys().chain(b.keys()).collect();
             for name in names {
@@ -148,7 +148,7 @@ fn collect_diffs(path: String, now: &Value, wanted: &Value, diffs: &mut Vec<Fiel
                 let child = |parts: &BTreeMap<String, &Value>| {
                     parts.get(name).map_or(Value::Null, |part| (*part).clone())
                 };
-                collect_diffs(format!("{path}/{token}"), &child(&a), &child(&b), diffs);
+                collect_field_diffs(format!("{path}/{token}"), &child(&a), &child(&b), diffs);
             }
         }
         _ => diffs.push(FieldDiff {
@@ -160,7 +160,7 @@ fn collect_diffs(path: String, now: &Value, wanted: &Value, diffs: &mut Vec<Fiel
 }
 
 /// Returns the fields of an object or the items of a list of objects. A list of scalars is compared as one value.
-fn json_children(value: &Value) -> Option<BTreeMap<String, &Value>> {
+fn child_json_values(value: &Value) -> Option<BTreeMap<String, &Value>> {
     match value {
         Value::Null => Some(BTreeMap::new()),
         Value::Object(fields) => Some(fields.iter().map(|(k, v)| (k.clone(), v)).collect()),

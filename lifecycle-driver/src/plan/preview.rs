@@ -56,7 +56,7 @@ pub struct ClusterPreview {
 impl ClusterPreview {
     /// Warns that machines in `remove_first` may be allocated again, because the same change also replaces nodes of
     /// their pool.
-    pub(crate) fn warn_of_machine_reuse(&mut self, document: &ClusterDocument, nodes: &[NodeSeen]) {
+    pub(crate) fn warn_if_node_rejoins(&mut self, document: &ClusterDocument, nodes: &[NodeSeen]) {
         for (index, pool) in document.workers.iter().enumerate() {
             let pool_nodes: Vec<&str> = nodes
                 .iter()
@@ -99,7 +99,7 @@ impl ClusterPreview {
     /// Describes the cluster's Palette project, such as `in the project Default`.
     #[must_use]
     pub fn place(&self) -> Option<String> {
-        self.project.as_deref().map(describe_project)
+        self.project.as_deref().map(format_palette_project_scope)
     }
 
     pub(crate) fn headline(&self) -> String {
@@ -109,7 +109,7 @@ impl ClusterPreview {
             (false, false, _) => format!("{name} cannot be changed like this"),
             (true, true, _) => format!("{name} will be created"),
             (true, false, []) if !self.changes.is_empty() => self
-                .describe_removed()
+                .describe_removals()
                 .unwrap_or_else(|| format!("No node of {name} will be replaced")),
             (true, false, []) => match self.unfinished {
                 Some(Unfinished::Creation) => format!("{name} is still being created"),
@@ -119,13 +119,16 @@ impl ClusterPreview {
                 None => format!("{name} is as described"),
             },
             (true, false, _) => {
-                let parts = [Some(self.describe_replaced()), self.describe_removed()];
+                let parts = [
+                    Some(self.describe_replaced_nodes()),
+                    self.describe_removals(),
+                ];
                 parts.into_iter().flatten().collect::<Vec<_>>().join("; ")
             }
         }
     }
 
-    fn describe_replaced(&self) -> String {
+    fn describe_replaced_nodes(&self) -> String {
         let turnover = Turnover::from_plan(&self.plan);
         let count = match turnover.replaced() {
             // The plan is unknown, or only continues an earlier change.
@@ -140,7 +143,7 @@ impl ClusterPreview {
         )
     }
 
-    fn describe_removed(&self) -> Option<String> {
+    fn describe_removals(&self) -> Option<String> {
         let turnover = Turnover::from_plan(&self.plan);
         let count = turnover.shrinking_pools().map(|(_, count)| count).sum();
         let pools = turnover.shrinking_pools();
@@ -222,7 +225,7 @@ impl fmt::Display for ClusterPreview {
 }
 
 /// An empty name is the tenant scope.
-pub(crate) fn describe_project(project: &str) -> String {
+pub(crate) fn format_palette_project_scope(project: &str) -> String {
     match project {
         "" => "outside all projects".to_owned(),
         name => format!("in the project {name}"),

@@ -308,7 +308,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn count_of_total_is_pluralized_and_omits_an_unknown_total() {
+    fn node_count_is_formatted_as_n_of_total_when_the_total_is_known() {
         assert_eq!(format_n_of_total(3, 5, "node"), "3 of 5 nodes");
         assert_eq!(format_n_of_total(1, 1, "machine"), "1 of 1 machine");
         // Previews from earlier releases have no total.

@@ -22,7 +22,7 @@ pub(crate) struct PoolSize {
 }
 
 impl PoolSize {
-    fn describe_excess_over_plan(&self, agreed: &Agreement) -> Option<String> {
+    fn describe_excess_over_saved_plan(&self, agreed: &Agreement) -> Option<String> {
         let name = &self.name;
         let is_in_pool = |it: &&Lost| it.pool.as_ref() == Some(name);
         let named =
@@ -153,7 +153,7 @@ impl OperationLimits {
     ///
     /// # Errors
     /// [`Refused`](sdk_transport::ErrorKind::Refused) with [`TOO_MANY_LOST`], and the errors of
-    /// [`Agreement::check_same_operation`].
+    /// [`Agreement::check_made_for_operation`].
     pub(crate) fn check(
         &self,
         needed: &Agreement,
@@ -166,7 +166,7 @@ impl OperationLimits {
 
     pub(crate) fn check_saved_plan(&self, needed: &Agreement) -> Result<(), Error> {
         let agreed = self.agreement.as_ref();
-        agreed.map_or(Ok(()), |agreed| agreed.check_same_operation(needed))
+        agreed.map_or(Ok(()), |agreed| agreed.check_made_for_operation(needed))
     }
 
     pub(crate) fn check_max_lost(
@@ -175,7 +175,8 @@ impl OperationLimits {
         in_use: u32,
         document_limit: Option<Pct>,
     ) -> Result<(), Error> {
-        let excess = self.limit_error(needed, in_use, document_limit, "nothing was changed");
+        let excess =
+            self.machine_loss_limit_error(needed, in_use, document_limit, "nothing was changed");
         excess.map_or(Ok(()), Err)
     }
 
@@ -187,11 +188,12 @@ impl OperationLimits {
         in_use: u32,
         document_limit: Option<Pct>,
     ) -> Option<Problem> {
-        let excess = self.limit_error(needed?, in_use, document_limit, "it will be refused")?;
+        let excess =
+            self.machine_loss_limit_error(needed?, in_use, document_limit, "it will be refused")?;
         Some(Problem::from_error(&excess).into_warning())
     }
 
-    fn limit_error(
+    fn machine_loss_limit_error(
         &self,
         needed: &Agreement,
         in_use: u32,
@@ -232,7 +234,7 @@ impl OperationLimits {
             excess.extend(
                 pools
                     .iter()
-                    .filter_map(|pool| pool.describe_excess_over_plan(agreed)),
+                    .filter_map(|pool| pool.describe_excess_over_saved_plan(agreed)),
             );
             needed.lost.clear();
             needed.chosen.clear();

@@ -249,7 +249,6 @@ impl Agreement {
         u32::try_from(named).map_or(u32::MAX, |named| named.saturating_add(chosen))
     }
 
-    /// Returns whether the plan lists the resource as lost or unfinished.
     pub(crate) fn lists_resource(&self, now: &Lost) -> bool {
         let mut named = self.lost.iter().chain(&self.unfinished);
         named.any(|then| then.is_same_resource(now))
@@ -260,7 +259,7 @@ impl Agreement {
     }
 
     /// Fails unless the plan is intact and was made for the same operation, endpoints and document as `wanted`.
-    pub(crate) fn check_same_operation(&self, wanted: &Self) -> Result<(), Error> {
+    pub(crate) fn check_made_for_operation(&self, wanted: &Self) -> Result<(), Error> {
         let reject = |what: String, hint: &str| Err(Error::invalid_input(what).with_hint(hint));
         if self.version != VERSION {
             let message = format!(
@@ -274,9 +273,9 @@ impl Agreement {
             return reject(message, "make it anew");
         }
         let mut fields = self
-            .identity_fields()
+            .fields_that_must_match()
             .into_iter()
-            .zip(wanted.identity_fields());
+            .zip(wanted.fields_that_must_match());
         if let Some(((what, then), (_, now))) = fields.find(|(then, now)| then != now) {
             return reject(format!("the plan {what} {then}, not {now}"), "make it anew");
         }
@@ -290,8 +289,7 @@ impl Agreement {
         Ok(())
     }
 
-    /// Returns the fields that must match at execution, each with its phrase for the error message.
-    fn identity_fields(&self) -> [(&'static str, &str); 6] {
+    fn fields_that_must_match(&self) -> [(&'static str, &str); 6] {
         let purpose = match self.purpose {
             Purpose::Apply => "`apply`",
             Purpose::Delete => "`delete`",

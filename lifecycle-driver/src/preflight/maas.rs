@@ -11,8 +11,8 @@ use maas_client::VmHost;
 
 use super::{Check, CheckName};
 use crate::inventory::MaasInventory;
-use crate::inventory::vm_hosts::{host_matches_pool, is_vm_pool};
-use crate::problem::{Problem, suggest_name};
+use crate::inventory::vm_hosts::{host_meets_pool_constraints, is_vm_pool};
+use crate::problem::{Problem, did_you_mean_hint};
 use crate::status::planning_input::EngineInput;
 
 pub(crate) fn skipped_maas_checks() -> [Check; 4] {
@@ -24,7 +24,7 @@ pub(crate) fn check_referenced_resources(
     document: &ClusterDocument,
     inventory: &MaasInventory,
 ) -> [Check; 3] {
-    [check_domain, check_image, check_placement].map(|check| check(document, inventory))
+    [check_domain, check_image, check_zone_and_pool].map(|check| check(document, inventory))
 }
 
 pub(crate) fn check_domain(document: &ClusterDocument, inventory: &MaasInventory) -> Check {
@@ -34,7 +34,7 @@ pub(crate) fn check_domain(document: &ClusterDocument, inventory: &MaasInventory
         Ok(domains) if domains.contains(&document.domain) => Check::passed(NAME, &document.domain),
         Ok(domains) => {
             let message = format!("MAAS has no DNS domain {}", document.domain);
-            let hint = suggest_name(&document.domain, domains.iter().map(String::as_str));
+            let hint = did_you_mean_hint(&document.domain, domains.iter().map(String::as_str));
             let problem = Problem::new(Code::NotFound, "/domain", message).hint(hint);
             Check::failed(NAME, "not there", problem)
         }
@@ -63,7 +63,7 @@ fn check_image(document: &ClusterDocument, inventory: &MaasInventory) -> Check {
         let known = images.iter().filter(|image| image.arch == *arch);
         if !known.clone().any(|image| image.has_name(wanted)) {
             let message = format!("MAAS has no image {wanted} for {arch}");
-            let hint = suggest_name(wanted, known.map(|image| image.name.as_str()));
+            let hint = did_you_mean_hint(wanted, known.map(|image| image.name.as_str()));
             problems.push(Problem::new(Code::NotFound, "/image", message).hint(hint));
         }
     }
@@ -74,7 +74,7 @@ fn check_image(document: &ClusterDocument, inventory: &MaasInventory) -> Check {
     Check::passed(NAME, format!("{wanted} for {arches}"))
 }
 
-pub(crate) fn check_placement(document: &ClusterDocument, inventory: &MaasInventory) -> Check {
+pub(crate) fn check_zone_and_pool(document: &ClusterDocument, inventory: &MaasInventory) -> Check {
     const NAME: CheckName = CheckName::Placement;
     let (zones, pools) = match (&inventory.zones, &inventory.pools) {
         (Ok(zones), Ok(pools)) => (zones, pools),
@@ -87,7 +87,7 @@ pub(crate) fn check_placement(document: &ClusterDocument, inventory: &MaasInvent
     for (path, pool) in pools_with_paths(&plan) {
         if !pool.resource_pool.is_empty() && !pools.contains(&pool.resource_pool) {
             let message = format!("MAAS has no resource pool {}", pool.resource_pool);
-            let hint = suggest_name(&pool.resource_pool, pools.iter().map(String::as_str));
+            let hint = did_you_mean_hint(&pool.resource_pool, pools.iter().map(String::as_str));
             let place = format!("{path}/machines/resource_pool");
             problems.push(Problem::new(Code::NotFound, place, message).hint(hint));
         }
@@ -95,7 +95,7 @@ pub(crate) fn check_placement(document: &ClusterDocument, inventory: &MaasInvent
         for (index, zone) in named.filter(|(_, zone)| !zones.contains(zone)) {
             let place = format!("{path}/machines/availability_zones/{index}");
             let problem = Problem::new(Code::AzUnknown, place, format!("MAAS has no zone {zone}"));
-            let hint = suggest_name(zone, zones.iter().map(String::as_str));
+            let hint = did_you_mean_hint(zone, zones.iter().map(String::as_str));
             problems.push(problem.hint(hint).arg("zone", zone.clone()));
         }
     }
@@ -127,7 +127,7 @@ pub(crate) fn machine_shortage_hint(
 ) -> String {
     let excluded = found.excluded.iter();
     let excluded = excluded.map(|(reason, count)| format!("{count} {}", reason.text()));
-    let composition = inventory.vm_composition_hint(pool).unwrap_or_default();
+    let composition = inventory.hint_if_maas_creates_vm(pool).unwrap_or_default();
     match &*excluded.collect::<Vec<_>>().join(", ") {
         "" => format!("there are no other machines in these resource pools{composition}"),
         some => format!("the other machines of these resource pools are: {some}{composition}"),
@@ -151,7 +151,7 @@ pub(crate) fn check_machines(
         machines: Some(machines.clone()),
         ..EngineInput::default()
     };
-    let report = check_capacity(&plan, &parts.into_world(now_ms, policy));
+    let report = check_capacity(&plan, &parts.into_planner_state(now_ms, policy));
     let mut problems = Vec::new();
     for ((path, pool), found) in pools_with_paths(&plan).into_iter().zip(&report.pools) {
         let kind = format!(
@@ -337,7 +337,7 @@ fn describe_vm_host(host: &VmHost, pool: &PoolSpec, inventory: &MaasInventory) -
     let reason = match server {
         None => "has a server that MAAS does not know".to_owned(),
         _ if !inventory.usable_vm_host_ids.contains(&host.id) => "is not in service".to_owned(),
-        _ if !host_matches_pool(host, pool) => {
+        _ if !host_meets_pool_constraints(host, pool) => {
             "is in another resource pool or zone, or lacks a tag".to_owned()
         }
         _ => {

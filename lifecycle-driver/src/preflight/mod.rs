@@ -171,7 +171,7 @@ impl Preflight {
         }
     }
 
-    pub(crate) fn with_positions(mut self, positions: &Positions) -> Self {
+    pub(crate) fn with_line_numbers(mut self, positions: &Positions) -> Self {
         for problem in self.checks.iter_mut().flat_map(|check| &mut check.problems) {
             *problem = problem.clone().with_position(positions);
         }

@@ -9,7 +9,7 @@ pub(crate) mod poll;
 
 pub(crate) use self::operation::Reporter;
 pub(crate) use self::options::{is_transient, without_timeout};
-pub(crate) use self::poll::{poll_until, retry, retry_up_to};
+pub(crate) use self::poll::{poll_until, retry, retry_with_limit};
 
 use std::future::ready;
 
@@ -165,8 +165,7 @@ pub(crate) async fn reconcile<R: Reconciler>(
                     let timed_out =
                         error.kind() == ErrorKind::Timeout && report.is_timed_out(options);
                     if timed_out
-                        || failures
-                            > max_failures_for_error(&error, reconciler.is_transient(&error))
+                        || failures > retry_limit_for_error(&error, reconciler.is_transient(&error))
                     {
                         return Err(error);
                     }
@@ -195,7 +194,7 @@ async fn run_observation_phases<R: Reconciler>(
 /// Returns how many consecutive times a step may fail with this error.
 ///
 /// A rejection can mean that another controller acted first. The next observation then shows what remains to be done.
-fn max_failures_for_error(error: &Error, is_transient: bool) -> u32 {
+fn retry_limit_for_error(error: &Error, is_transient: bool) -> u32 {
     match error.kind() {
         _ if is_transient => MAX_CONSECUTIVE_FAILURES,
         _ if error.status().is_none() => 0,

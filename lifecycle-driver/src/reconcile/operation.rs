@@ -109,9 +109,9 @@ impl<T> Operation<T> {
             starter.started_ms();
             drop(starter);
             let outcome = work.await;
-            lock_remainder(&shared).goes_on = None;
+            lock_leftover_state(&shared).goes_on = None;
             outcome.map_err(|error| {
-                add_created_resources_to_error(error, &lock_remainder(&shared).created)
+                add_created_resources_to_error(error, &lock_leftover_state(&shared).created)
             })
         };
         Self {
@@ -131,13 +131,13 @@ impl<T> Operation<T> {
     /// Returns what the operation leaves behind if it is stopped now.
     #[must_use]
     pub fn remainder(&self) -> Remainder {
-        lock_remainder(&self.remainder).clone()
+        lock_leftover_state(&self.remainder).clone()
     }
 
     /// Returns a function that yields the current [`Operation::remainder`] without borrowing the operation.
     pub fn remainder_handle(&self) -> impl Fn() -> Remainder + Send + Sync + 'static {
         let remainder = Arc::clone(&self.remainder);
-        move || lock_remainder(&remainder).clone()
+        move || lock_leftover_state(&remainder).clone()
     }
 
     /// Former name of [`Operation::remainder`].
@@ -173,7 +173,7 @@ impl<T> Operation<T> {
     }
 }
 
-fn lock_remainder(remainder: &Mutex<Remainder>) -> MutexGuard<'_, Remainder> {
+fn lock_leftover_state(remainder: &Mutex<Remainder>) -> MutexGuard<'_, Remainder> {
     remainder.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
@@ -395,7 +395,7 @@ impl Reporter {
 
     /// Records that the servers now continue by themselves, and how to wait for them.
     pub(crate) fn set_resume_hint(&self, hint: impl Into<String>) {
-        lock_remainder(&self.remainder).goes_on = Some(hint.into());
+        lock_leftover_state(&self.remainder).goes_on = Some(hint.into());
     }
 
     /// Records a resource before the request that creates it is sent.
@@ -413,23 +413,22 @@ impl Reporter {
     }
 
     pub(crate) fn mark_resource_removed(&self, resource: &Resource) {
-        self.drop_pending_resource(resource);
+        self.forget_uncreated_resource(resource);
         self.emit(EventKind::Removed {
             resource: resource.clone(),
         });
     }
 
-    /// Forgets a pending resource once its request is known to have created nothing.
-    pub(crate) fn drop_pending_resource(&self, resource: &Resource) {
+    pub(crate) fn forget_uncreated_resource(&self, resource: &Resource) {
         self.update_created(|created| created.remove(resource));
     }
 
     pub(crate) fn created(&self) -> Created {
-        lock_remainder(&self.remainder).created.clone()
+        lock_leftover_state(&self.remainder).created.clone()
     }
 
     pub(crate) fn update_created(&self, change: impl FnOnce(&mut Created)) {
-        change(&mut lock_remainder(&self.remainder).created);
+        change(&mut lock_leftover_state(&self.remainder).created);
     }
 }
 

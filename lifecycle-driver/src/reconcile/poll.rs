@@ -104,7 +104,7 @@ pub(crate) async fn retry<T, F: Future<Output = Result<T, Error>>>(
     should_retry: fn(&Result<T, Error>) -> bool,
     request: impl FnMut() -> F,
 ) -> Result<T, Error> {
-    retry_up_to(
+    retry_with_limit(
         MAX_CONSECUTIVE_FAILURES,
         clock,
         options,
@@ -115,7 +115,7 @@ pub(crate) async fn retry<T, F: Future<Output = Result<T, Error>>>(
     .await
 }
 
-pub(crate) async fn retry_up_to<T, F: Future<Output = Result<T, Error>>>(
+pub(crate) async fn retry_with_limit<T, F: Future<Output = Result<T, Error>>>(
     max_retries: u32,
     clock: &Clock,
     options: &WatchOptions,

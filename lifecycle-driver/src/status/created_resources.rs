@@ -109,7 +109,7 @@ impl Resource {
     }
 
     pub(crate) fn with_owner(mut self, holder: Holder) -> Self {
-        self.holder = Some(holder).filter(Holder::has_owner_info);
+        self.holder = Some(holder).filter(Holder::has_user_or_annotations);
         self
     }
 
@@ -182,7 +182,6 @@ impl Resource {
         }
     }
 
-    /// Like [`Resource::how_to_remove`], for a resource whose cluster is deleted.
     pub(crate) fn how_to_remove_leftover(&self) -> String {
         match (self.kind, &self.uid) {
             (ResourceKind::Machine, Some(id)) => {
@@ -315,7 +314,7 @@ impl Holder {
                 .any(|(name, value)| annotations.get(name).is_some_and(|now| now != value))
     }
 
-    pub(crate) fn has_owner_info(&self) -> bool {
+    pub(crate) fn has_user_or_annotations(&self) -> bool {
         *self != Self::default()
     }
 
@@ -333,7 +332,7 @@ mod tests {
 
     /// A user who stops an upgrade sees this text for nodes that are in service.
     #[test]
-    fn removal_hint_suggests_release_only_for_leftover_machines() {
+    fn hint_suggests_releasing_a_machine_only_after_its_cluster_is_deleted() {
         let machine = || Resource::machine("node01", Some("p77gwg".to_owned()));
         let annotations =
             BTreeMap::from([(NODE_ANNOTATION.to_owned(), "lab/storage/1".to_owned())]);

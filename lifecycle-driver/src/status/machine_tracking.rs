@@ -68,7 +68,7 @@ impl MachineFailures {
     }
 
     /// Lists the failed machines and their reasons as the end of a sentence. Empty if none failed.
-    pub(crate) fn summary(&self) -> String {
+    pub(crate) fn format_failure_list(&self) -> String {
         let previous = self.failures.iter();
         let clauses = previous.map(|(machine, (times, reason))| match times {
             1 => format!("; {machine} failed: {reason}"),
@@ -114,7 +114,7 @@ impl MachineFailures {
     }
 }
 
-fn has_failed(status: MachineStatus) -> bool {
+fn is_failed_status(status: MachineStatus) -> bool {
     matches!(
         status,
         MachineStatus::FailedDeployment
@@ -131,7 +131,7 @@ fn is_being_deployed(status: MachineStatus) -> bool {
 }
 
 fn newly_failed_machines<'l>(before: &Look, now: &'l Look) -> Vec<&'l MachineSeen> {
-    let failed = now.machines.iter().filter(|it| has_failed(it.status));
+    let failed = now.machines.iter().filter(|it| is_failed_status(it.status));
     let is_new = |machine: &&MachineSeen| {
         let mut previous = before.machines.iter();
         let previous = previous.find(|it| it.system_id == machine.system_id);
@@ -154,7 +154,7 @@ fn machines_released_while_deploying<'l>(
         let is_node_machine = |machine: &&MachineSeen| machine.hostname == node.name;
         let earlier = before.machines.iter().find(is_node_machine)?;
         let machine = now.machines.iter().find(is_node_machine)?;
-        let is_hidden = is_being_deployed(earlier.status) && !has_failed(machine.status);
+        let is_hidden = is_being_deployed(earlier.status) && !is_failed_status(machine.status);
         let since_ms = node.created_ms.unwrap_or(before.at_ms);
         is_hidden.then_some((earlier, machine, since_ms))
     });
@@ -219,7 +219,7 @@ mod tests {
 
     use super::*;
 
-    fn status_with_machine(status: MachineStatus, nodes: Vec<NodeSeen>) -> Look {
+    fn cluster_status_for_test(status: MachineStatus, nodes: Vec<NodeSeen>) -> Look {
         let machine = MachineSeen {
             system_id: "qqtgah".to_owned(),
             hostname: "node22".to_owned(),
@@ -235,8 +235,8 @@ mod tests {
 
     #[test]
     fn failed_deployment_is_reported_once() {
-        let deploying = status_with_machine(MachineStatus::Deploying, Vec::new());
-        let failed = status_with_machine(MachineStatus::FailedDeployment, Vec::new());
+        let deploying = cluster_status_for_test(MachineStatus::Deploying, Vec::new());
+        let failed = cluster_status_for_test(MachineStatus::FailedDeployment, Vec::new());
         assert_eq!(newly_failed_machines(&deploying, &failed).len(), 1);
         assert_eq!(newly_failed_machines(&failed, &failed).len(), 0);
         assert_eq!(newly_failed_machines(&failed, &deploying).len(), 0);
@@ -250,9 +250,9 @@ mod tests {
             created_ms: Some(7),
             ..NodeSeen::default()
         };
-        let before = status_with_machine(MachineStatus::Deploying, vec![node("node22")]);
+        let before = cluster_status_for_test(MachineStatus::Deploying, vec![node("node22")]);
         let since = |status, nodes| {
-            let now = status_with_machine(status, nodes);
+            let now = cluster_status_for_test(status, nodes);
             let machines = machines_released_while_deploying(&before, &now).into_iter();
             machines.map(|it| it.2).collect::<Vec<_>>()
         };

@@ -14,7 +14,7 @@ use super::Look;
 ///
 /// `workers` are the pools that exist now. `restore_current` overwrites the desired values of a pool with the current
 /// ones.
-pub(crate) fn current_spec(
+pub(crate) fn derive_current_cluster_spec(
     target: &ClusterSpec,
     workers: Vec<PoolSpec>,
     is_replaced: impl Fn(&str) -> bool,
@@ -47,7 +47,7 @@ pub(crate) struct EngineInput<'a> {
 }
 
 impl EngineInput<'_> {
-    pub(crate) fn into_world(self, now_ms: Millis, policy: &Policy) -> World {
+    pub(crate) fn into_planner_state(self, now_ms: Millis, policy: &Policy) -> World {
         let mut world = World::new(now_ms);
         world.policy = policy.clone();
         world.observed.as_of_ms = self.look.map_or(now_ms, |look| look.at_ms);
@@ -78,7 +78,7 @@ impl EngineInput<'_> {
             world
                 .observed
                 .clusters
-                .insert(spec.id.clone(), to_engine_cluster(look));
+                .insert(spec.id.clone(), to_planner_cluster(look));
             let owners = owners_by_hostname(&spec.id, look);
             for machine in &mut world.observed.machines {
                 machine.owner = owners.get(&machine.hostname).cloned();
@@ -88,7 +88,7 @@ impl EngineInput<'_> {
                     machine.reservation.clone_from(&pool.reservation);
                 }
             }
-            world.observed.nodes = to_engine_nodes(spec, look);
+            world.observed.nodes = to_planner_nodes(spec, look);
         }
         world
     }
@@ -109,7 +109,7 @@ pub(crate) fn owners_by_hostname(cluster: &str, look: &Look) -> BTreeMap<String,
         .collect()
 }
 
-fn to_engine_cluster(look: &Look) -> ClusterObs {
+fn to_planner_cluster(look: &Look) -> ClusterObs {
     let running = look.is("Running");
     ClusterObs {
         state: look.state.clone(),
@@ -133,7 +133,7 @@ fn to_engine_cluster(look: &Look) -> ClusterObs {
     }
 }
 
-fn to_engine_nodes(spec: &ClusterSpec, look: &Look) -> Vec<Node> {
+fn to_planner_nodes(spec: &ClusterSpec, look: &Look) -> Vec<Node> {
     look.nodes
         .iter()
         .filter(|node| !node.name.is_empty())

@@ -86,13 +86,13 @@ async fn run_gateway_deletion(
     let cluster_uid = gateway.spec.spectro_cluster_uid;
     if !cluster_uid.is_empty() && !gateway.spec.is_self_hosted {
         let stored = fetch_cluster(context, &cluster_uid).await?;
-        let mut watch = ClusterWatch::from_stored(context, name, &stored);
+        let mut watch = ClusterWatch::for_cluster(context, name, &stored);
         hosts = stored.api_hosts;
         let before = watch.poll_initial_status().await?;
         report.update_created(|created| created.put(resource.clone()));
         AllocationTracker::default().track_allocations(
             &before,
-            |machine| watch.machine_to_resource(machine),
+            |machine| watch.machine_as_created_resource(machine),
             report,
         );
         report
@@ -104,7 +104,8 @@ async fn run_gateway_deletion(
         // Reset first: Palette does not release the machines of a gateway that is already deleted.
         permit.reset_gateway(&handle).await?;
         let look = wait_for_deletion(context, &mut watch, report).await?;
-        leftovers = find_unreleased_machines(&look, |machine| watch.machine_to_resource(machine));
+        leftovers =
+            find_unreleased_machines(&look, |machine| watch.machine_as_created_resource(machine));
         machines = look.machines;
     }
     report

@@ -18,8 +18,8 @@ use sdk_transport::{
 
 use super::preflight::{gateway_node_count, preflight_gateway};
 use super::{
-    MIN_DISK_GIB, gateway_maas_credentials, installed_gateway_to_cluster_document,
-    require_gateway_context, to_cluster_document,
+    MIN_DISK_GIB, gateway_context_or_error, gateway_maas_credentials,
+    installed_gateway_to_cluster_document, to_cluster_document,
 };
 use crate::palette::context::Context;
 use crate::palette::create::wait_for_creation;
@@ -30,7 +30,7 @@ use crate::palette::sections::packs::{
     cidr_pack_values, has_yaml_key_line, published_packs, replace_yaml_value_lines,
 };
 use crate::palette::sections::schedules::to_os_patch_policy;
-use crate::palette::stored_cluster::{fetch_cluster, find_gateway, warning};
+use crate::palette::stored_cluster::{build_warning, fetch_cluster, find_gateway};
 use crate::palette::update::update_cluster;
 use crate::palette::watch::ClusterWatch;
 use crate::reconcile::{Reporter, poll_until, without_timeout};
@@ -77,7 +77,7 @@ pub(crate) fn start_gateway_install(
     let context = context.clone();
     let (gateway, positions) = (gateway.clone(), positions.clone());
     Operation::start(context.clock.clone(), |report| async move {
-        let context = require_gateway_context(&context, &gateway)?.for_tenant();
+        let context = gateway_context_or_error(&context, &gateway)?.for_tenant();
         let source = (&gateway, &positions);
         let installing = run_gateway_install(&context, source, &manifest, &options, &report);
         let (installed, changes) = installing.await?;
@@ -170,7 +170,7 @@ async fn run_gateway_install(
         let permit = context.limits.authorize_request(&required, None)?;
         report.report_now("creating the gateway's cluster").await;
         let profile = ProfileOptions::new(&profile.metadata.uid).packs(packs);
-        let config = gateway_config_options(document, profile);
+        let config = gateway_config(document, profile);
         let result = permit.install_gateway(&handle, &config).await;
         report.set_resume_hint(format!(
             "Palette goes on installing {}: {Retry} waits for it",
@@ -212,7 +212,7 @@ async fn wait_until_gateway_running(
 }
 
 /// Replaces the manifest file with one that only its owner can read.
-fn write_manifest(path: &Path, text: &Secret) -> Result<(), Error> {
+fn write_gateway_manifest(path: &Path, text: &Secret) -> Result<(), Error> {
     let result = stored_file::replace(path, text.expose().as_bytes(), Readers::Owner);
     result.map_err(|error| {
         Error::invalid_input(format!(
@@ -222,10 +222,7 @@ fn write_manifest(path: &Path, text: &Secret) -> Result<(), Error> {
     })
 }
 
-fn gateway_config_options(
-    document: &GatewayDocument,
-    profile: ProfileOptions,
-) -> GatewayConfigOptions {
+fn gateway_config(document: &GatewayDocument, profile: ProfileOptions) -> GatewayConfigOptions {
     let machines = &document.machines;
     let mut options = GatewayConfigOptions::new()
         .domain(&document.domain)
@@ -276,7 +273,7 @@ fn network_pack_overrides(
             "the vendor's own installer sets it: ",
             Suggestion::VendorInstaller
         ];
-        warning(Code::Unsupported, "/proxy", message, hint)
+        build_warning(Code::Unsupported, "/proxy", message, hint)
     });
     (changed, problem)
 }
@@ -302,7 +299,7 @@ async fn register_gateway(
         return Err(ambiguous_gateway_error(name, &waiting));
     }
     for other in &waiting {
-        report.warn(unrelated_gateway_warning(name, other));
+        report.warn(other_unconfigured_gateway_warning(name, other));
     }
     report.report_now("asking Palette for a pairing code").await;
     let code = gateways.pairing_code().await?;
@@ -310,7 +307,7 @@ async fn register_gateway(
     let new = parse_gateway_uid(text.expose());
     own.extend(new.clone());
     let text = format!("{MANIFEST_HEADER}{name}\n{}", text.expose());
-    write_manifest(manifest, &text.into())?;
+    write_gateway_manifest(manifest, &text.into())?;
     report.emit(EventKind::ApplyManifest {
         file: manifest.display().to_string(),
     });
@@ -323,7 +320,7 @@ async fn register_gateway(
         let is_new = |it: &&Gateway| Some(&it.metadata.uid) == new.as_ref();
         let taken = all.iter().find(is_new);
         if let Some(taken) = taken.filter(|it| !it.spec.cloud_account_uid.is_empty()) {
-            return Err(gateway_already_claimed_error(name, taken));
+            return Err(gateway_taken_by_other_install_error(name, taken));
         }
         let mut waiting = gateways_without_cloud_account(all);
         if let Some(at) = waiting.iter().position(|it| own.contains(&it.metadata.uid)) {
@@ -381,7 +378,7 @@ fn ambiguous_gateway_error(name: &str, waiting: &[Gateway]) -> Error {
     Error::new(ErrorKind::StateConflict, message).with_hint(hint)
 }
 
-fn gateway_already_claimed_error(name: &str, gateway: &Gateway) -> Error {
+fn gateway_taken_by_other_install_error(name: &str, gateway: &Gateway) -> Error {
     let (uid, other) = (&gateway.metadata.uid, &gateway.metadata.name);
     let message = format!(
         "the gateway {uid} was installed for {name}, and somebody else has made it {other}"
@@ -390,7 +387,7 @@ fn gateway_already_claimed_error(name: &str, gateway: &Gateway) -> Error {
         .with_hint("repeat the call to install another one")
 }
 
-fn unrelated_gateway_warning(name: &str, gateway: &Gateway) -> Problem {
+fn other_unconfigured_gateway_warning(name: &str, gateway: &Gateway) -> Problem {
     let uid = &gateway.metadata.uid;
     let message = format!(
         "the gateway {uid} has registered and has no account yet; it is not of this manifest, and stays as it is"
@@ -398,7 +395,7 @@ fn unrelated_gateway_warning(name: &str, gateway: &Gateway) -> Problem {
     let hint = format!(
         "if it is of an earlier attempt whose manifest is lost, stop this one, and call `rename({name:?})` of that gateway"
     );
-    warning(Code::NameTaken, "/name", message, &hint)
+    build_warning(Code::NameTaken, "/name", message, &hint)
 }
 
 #[cfg(test)]

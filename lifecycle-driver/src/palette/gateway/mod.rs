@@ -32,7 +32,6 @@ pub(crate) const fn is_gateway_cluster(cluster: &ClusterDocument) -> bool {
     cluster.cluster_profile.is_none()
 }
 
-/// Maps a problem's path from the derived cluster document to the gateway document, which has no pool level.
 pub(crate) fn map_problem_path_to_gateway(problem: &mut Problem) {
     if let Some(path) = problem.path.strip_prefix("/control_plane") {
         problem.path = path.to_owned();
@@ -63,7 +62,7 @@ pub(crate) fn to_cluster_document(gateway: &GatewayDocument) -> ClusterDocument 
 }
 
 /// Returns whether `source` means the key that the driver already has, which need not have come from `variable`.
-fn is_api_key_already_loaded(source: &SecretSource, variable: &str) -> bool {
+fn refers_to_current_api_key(source: &SecretSource, variable: &str) -> bool {
     match source {
         SecretSource::Env(name) => name == variable,
         SecretSource::File(_) => false,
@@ -84,7 +83,7 @@ pub(crate) fn context_for_gateway(
     let is_ours =
         Url::parse(&access.url).is_ok_and(|theirs| is_same_palette_instance(&theirs, ours));
     let key = access.api_key.as_ref();
-    let Some(key) = key.filter(|key| !is_api_key_already_loaded(key, "PALETTE_API_KEY")) else {
+    let Some(key) = key.filter(|key| !refers_to_current_api_key(key, "PALETTE_API_KEY")) else {
         if is_ours {
             return Ok(context.clone());
         }
@@ -99,7 +98,7 @@ pub(crate) fn context_for_gateway(
         Client::builder(url)
             .api_key(key)
             .clock(context.palette.clock().clone())
-            .tls(tls_options(access)?)
+            .tls(palette_tls_options(access)?)
             .build()
     });
     match palette {
@@ -113,7 +112,7 @@ pub(crate) fn context_for_gateway(
     }
 }
 
-pub(crate) fn require_gateway_context(
+pub(crate) fn gateway_context_or_error(
     context: &Context,
     gateway: &GatewayDocument,
 ) -> Result<Context, Error> {
@@ -129,7 +128,7 @@ fn is_same_palette_instance(one: &Url, other: &Url) -> bool {
     one.origin() == other.origin() || is_vendors(one) && is_vendors(other)
 }
 
-fn tls_options(access: &PaletteAccess) -> Result<TlsOptions, Error> {
+fn palette_tls_options(access: &PaletteAccess) -> Result<TlsOptions, Error> {
     let options = TlsOptions::new();
     match &access.ca_certificate {
         Some(file) => options.ca_file(file),
@@ -145,7 +144,7 @@ pub(crate) fn gateway_maas_credentials(
         return context.maas_credentials();
     };
     let own = context.account.as_ref();
-    let key = match own.filter(|_| is_api_key_already_loaded(&maas.api_key, "MAAS_API_KEY")) {
+    let key = match own.filter(|_| refers_to_current_api_key(&maas.api_key, "MAAS_API_KEY")) {
         Some((_, key)) => key.clone(),
         None => read_secret("maas/api_key", &maas.api_key)?,
     };

@@ -19,12 +19,12 @@ use super::{
 use crate::inventory::MaasInventory;
 use crate::palette::context::Context;
 use crate::palette::guarded_requests::saved_plan_for_create;
-use crate::palette::inventory::describe_palette_user;
+use crate::palette::inventory::format_palette_user;
 use crate::palette::preflight::{failed_maas_login_checks, failed_palette_login_checks};
 use crate::palette::preview::preview_existing_cluster;
 use crate::palette::sections::cluster_settings::check_managed_by_palette;
 use crate::palette::sections::node_pool_spec::gib_to_gb;
-use crate::palette::stored_cluster::{fetch_cluster, find_gateway, warning};
+use crate::palette::stored_cluster::{build_warning, fetch_cluster, find_gateway};
 use crate::palette::watch::poll_status_once;
 use crate::preflight::{is_ip_address_error_code, maas};
 use crate::{Check, CheckName, ClusterPreview, Look, Preflight, Problem, Unfinished};
@@ -49,7 +49,7 @@ pub(crate) async fn preflight_gateway(
     let (mut maas, palette, dns, endpoint_checks) = tokio::join!(
         MaasInventory::fetch(&maas, &cluster),
         fetch_user_and_gateway(&scoped, &palette, gateway),
-        check_dns(context, gateway),
+        check_endpoint_dns(context, gateway),
         check_gateway_endpoints(context, gateway),
     );
     let ended = context.clock.now();
@@ -58,9 +58,7 @@ pub(crate) async fn preflight_gateway(
     let existing = palette.as_ref().ok().and_then(|(_, existing)| *existing);
     match &mut maas {
         Ok(inventory) => {
-            checks.push(check_gateway_maas_key(
-                context, gateway, inventory, existing,
-            ));
+            checks.push(check_maas_api_key(context, gateway, inventory, existing));
             if let Some(size @ 1..) = existing.map(|it| it.size) {
                 cluster.control_plane.size = gateway.size.saturating_sub(size);
                 // The existing nodes and the API endpoint already have their addresses.
@@ -90,7 +88,7 @@ pub(crate) async fn preflight_gateway(
     match &maas {
         Ok(inventory) => checks.extend([
             maas::check_domain(&cluster, inventory),
-            maas::check_placement(&cluster, inventory),
+            maas::check_zone_and_pool(&cluster, inventory),
             maas::check_machines(&cluster, inventory, &context.policy, context.now_ms()),
         ]),
         Err(_) => checks.extend(
@@ -103,7 +101,7 @@ pub(crate) async fn preflight_gateway(
     checks.push(network);
     let problems = checks.iter_mut().flat_map(|check| &mut check.problems);
     problems.for_each(map_problem_path_to_gateway);
-    Preflight::from_checks(checks, addresses).with_positions(positions)
+    Preflight::from_checks(checks, addresses).with_line_numbers(positions)
 }
 
 async fn fetch_user_and_gateway(
@@ -120,7 +118,7 @@ async fn fetch_user_and_gateway(
         }),
         None => None,
     };
-    Ok((describe_palette_user(&user), existing))
+    Ok((format_palette_user(&user), existing))
 }
 
 pub(crate) async fn gateway_node_count(context: &Context, gateway: &Gateway) -> Result<u32, Error> {
@@ -132,7 +130,7 @@ pub(crate) async fn gateway_node_count(context: &Context, gateway: &Gateway) -> 
     Ok(pools.iter().map(|pool| pool.size).sum())
 }
 
-fn check_gateway_maas_key(
+fn check_maas_api_key(
     context: &Context,
     gateway: &GatewayDocument,
     inventory: &MaasInventory,
@@ -167,7 +165,7 @@ async fn check_gateway_endpoints(context: &Context, gateway: &GatewayDocument) -
         if let Err(error) = version.await {
             let message = format!("no MAAS answers here at {theirs}: {}", error.message());
             let hint = "the gateway's nodes must reach it there";
-            let problem = warning(Code::Invalid, "/maas/url", message, hint);
+            let problem = build_warning(Code::Invalid, "/maas/url", message, hint);
             let summary = "is another one";
             checks.push(Check::new(CheckName::MaasServer, summary, vec![problem]));
         }
@@ -175,8 +173,7 @@ async fn check_gateway_endpoints(context: &Context, gateway: &GatewayDocument) -
     checks
 }
 
-/// Checks that the Palette and MAAS hostnames resolve locally, as they must on the gateway's nodes.
-async fn check_dns(context: &Context, gateway: &GatewayDocument) -> Check {
+async fn check_endpoint_dns(context: &Context, gateway: &GatewayDocument) -> Check {
     let of_gateway = gateway
         .maas
         .as_ref()
@@ -241,7 +238,7 @@ fn check_gateway_name(gateway: &GatewayDocument, existing: Option<ExistingGatewa
         Some(_) => {
             let message = format!("there is a gateway named {name}: it is made as described");
             let hint = "choose another name if a new one is meant";
-            let problem = warning(Code::NameTaken, "/name", message, hint);
+            let problem = build_warning(Code::NameTaken, "/name", message, hint);
             Check::new(NAME, "it exists", vec![problem])
         }
     }

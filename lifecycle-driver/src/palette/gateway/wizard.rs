@@ -15,7 +15,7 @@ use crate::Problem;
 use crate::document::collect_validation_findings;
 use crate::inventory::{list_resource_pools, list_subnet_cidrs, list_zones, to_engine_machine};
 use crate::palette::context::Context;
-use crate::palette::diff::is_within_path;
+use crate::palette::diff::is_under_json_path;
 use crate::palette::sections::node_pool_spec::gib_to_gb;
 
 /// Returns the fields that the wizard does not ask for, including the minimum machine size.
@@ -45,7 +45,7 @@ pub(crate) async fn next_wizard_step(
             return build_question(context, entry, &document, &answered, Vec::new()).await;
         };
         if has_non_empty_value(Some(answer)) || *answer == json!(false) {
-            set_at_path(&mut document, entry.path, answer.clone());
+            set_at_json_pointer(&mut document, entry.path, answer.clone());
         }
         answered.push(entry);
         // A later answer can invalidate an earlier one. For example, the pod CIDR must be in `no_proxy`.
@@ -53,7 +53,7 @@ pub(crate) async fn next_wizard_step(
         let invalid = answered.iter().find_map(|entry| {
             let own: Vec<Problem> = findings
                 .iter()
-                .filter(|finding| is_within_path(&finding.path, entry.path))
+                .filter(|finding| is_under_json_path(&finding.path, entry.path))
                 .map(|finding| Problem::from(finding.clone()))
                 .collect();
             (!own.is_empty()).then_some((*entry, own))
@@ -104,7 +104,7 @@ async fn build_question(
     answered: &[&QuestionTemplate],
     problems: Vec<Problem>,
 ) -> Result<GatewayStep, Error> {
-    let (choices, proposal) = choices_and_default(context, entry, document).await?;
+    let (choices, proposal) = fetch_answer_choices_and_default(context, entry, document).await?;
     let before = answered
         .iter()
         .take_while(|before| before.path != entry.path);
@@ -120,7 +120,7 @@ async fn build_question(
     })))
 }
 
-async fn choices_and_default(
+async fn fetch_answer_choices_and_default(
     context: &Context,
     entry: &QuestionTemplate,
     document: &Value,
@@ -147,7 +147,7 @@ async fn choices_and_default(
         "/maas/api_key" => (secret("MAAS_API_KEY"), json!({"env": "MAAS_API_KEY"})),
         "/maas/url" => (Vec::new(), json!(context.maas_address())),
         "/proxy/http_proxy" => (Vec::new(), document["proxy"]["https_proxy"].clone()),
-        "/proxy/no_proxy" => (Vec::new(), default_no_proxy(context).await?),
+        "/proxy/no_proxy" => (Vec::new(), build_default_no_proxy_list(context).await?),
         "/network/pod_cidr" => (
             Vec::new(),
             json!(first_unused_cidr(context, POD_CIDR_CANDIDATES).await?),
@@ -169,7 +169,7 @@ async fn choices_and_default(
             (choices.collect(), default)
         }
         "/machines/availability_zones" => {
-            let machines = list_eligible_machines(context, document).await?;
+            let machines = list_usable_machines(context, document).await?;
             let zones = list_zones(&context.maas).await?;
             let choices = zones.into_iter().map(|zone| {
                 let fit = machines
@@ -181,7 +181,7 @@ async fn choices_and_default(
             (choices.collect(), json!([]))
         }
         "/machines/resource_pool" => {
-            let machines = list_eligible_machines(context, document).await?;
+            let machines = list_usable_machines(context, document).await?;
             let pools = list_resource_pools(&context.maas).await?;
             let mut choices: Vec<(usize, String)> = pools
                 .into_iter()
@@ -200,7 +200,7 @@ async fn choices_and_default(
             (choices.collect(), default)
         }
         "/size" => {
-            let fit = list_eligible_machines(context, document).await?.len();
+            let fit = list_usable_machines(context, document).await?.len();
             let choices = [1, 3].map(|size| {
                 let detail = match fit.checked_sub(size) {
                     Some(spare) => format!("{spare} machines to spare"),
@@ -215,11 +215,7 @@ async fn choices_and_default(
     })
 }
 
-/// Lists the Ready machines that are large enough for a gateway, in the chosen zones and resource pool.
-async fn list_eligible_machines(
-    context: &Context,
-    document: &Value,
-) -> Result<Vec<Machine>, Error> {
+async fn list_usable_machines(context: &Context, document: &Value) -> Result<Vec<Machine>, Error> {
     let ready = MachineFilter::new().status(NodeStatus::Ready);
     let machines = context.maas.machines().list(&ready).await?;
     let min = |name: &str| document["machines"][name].as_u64().unwrap_or_default();
@@ -257,7 +253,7 @@ async fn first_unused_cidr(context: &Context, ranges: &[&str]) -> Result<String,
     Ok(free.copied().unwrap_or_default().to_owned())
 }
 
-async fn default_no_proxy(context: &Context) -> Result<Value, Error> {
+async fn build_default_no_proxy_list(context: &Context) -> Result<Value, Error> {
     let host = context.maas.base_url().host_str();
     let mut direct = Vec::from_iter(host.map(str::to_owned));
     let domains = context.maas.domains().list().await?.complete()?;
@@ -297,8 +293,7 @@ fn has_non_empty_value(value: Option<&Value>) -> bool {
     }
 }
 
-/// Sets the value at a JSON pointer, and creates missing parent objects.
-fn set_at_path(document: &mut Value, path: &str, value: Value) {
+fn set_at_json_pointer(document: &mut Value, path: &str, value: Value) {
     let mut place = document;
     for name in path.split('/').skip(1) {
         place = &mut place[name];
@@ -399,7 +394,7 @@ struct QuestionTemplate {
     requires: Option<&'static str>,
 }
 
-const fn question_template(
+const fn define_question(
     path: &'static str,
     kind: AnswerKind,
     text: &'static str,
@@ -423,147 +418,147 @@ impl QuestionTemplate {
 
 /// The wizard's questions, in the order of the vendor's installer.
 const QUESTIONS: &[QuestionTemplate] = &[
-    question_template(
+    define_question(
         "/ubuntu_pro_token",
         AnswerKind::Secret,
         "Ubuntu Pro token",
         "Attaches the nodes to Ubuntu Pro. Leave it empty without a subscription.",
     ),
-    question_template(
+    define_question(
         "/image_registry/url",
         AnswerKind::Text,
         "Registry of your own for images",
         "Empty: the images come from Palette's registry. Give an address where the nodes cannot reach that.",
     ),
-    question_template(
+    define_question(
         "/image_registry/name",
         AnswerKind::Text,
         "Name of the registry",
         "How Palette lists it.",
     )
     .ask_only_if_field_set("/image_registry/url"),
-    question_template(
+    define_question(
         "/image_registry/base_path",
         AnswerKind::Text,
         "Path of the images in the registry",
         "Empty if they lie at its root.",
     )
     .ask_only_if_field_set("/image_registry/url"),
-    question_template(
+    define_question(
         "/image_registry/user",
         AnswerKind::Text,
         "User of the registry",
         "Empty if it asks for none.",
     )
     .ask_only_if_field_set("/image_registry/url"),
-    question_template(
+    define_question(
         "/image_registry/password",
         AnswerKind::Secret,
         "Password of that user",
         "Where it is read from; the document does not hold it.",
     )
     .ask_only_if_field_set("/image_registry/user"),
-    question_template(
+    define_question(
         "/maas/share_with_projects",
         AnswerKind::YesNo,
         "Share the cloud account with all projects",
         "An account for MAAS is made with the gateway. Without sharing, accounts for projects are created one by one.",
     ),
-    question_template(
+    define_question(
         "/name",
         AnswerKind::Text,
         "Name of the gateway",
         "Lower-case letters, digits and dashes. Cluster documents name the gateway by it.",
     ),
-    question_template(
+    define_question(
         "/proxy/https_proxy",
         AnswerKind::Text,
         "Proxy for HTTPS",
         "Empty if the nodes reach the internet directly. The gateway and all clusters behind it use it.",
     ),
-    question_template(
+    define_question(
         "/proxy/http_proxy",
         AnswerKind::Text,
         "Proxy for HTTP",
         "Both are needed, and often are the same.",
     )
     .ask_only_if_field_set("/proxy/https_proxy"),
-    question_template(
+    define_question(
         "/proxy/no_proxy",
         AnswerKind::Texts,
         "What is reached without the proxy",
         "MAAS, the machines, pods and services must be among it: hosts, domains or ranges.",
     )
     .ask_only_if_field_set("/proxy/https_proxy"),
-    question_template(
+    define_question(
         "/proxy/ca_certificate",
         AnswerKind::Text,
         "File with the proxy's certificate authority",
         "Empty if the proxy does not look into encrypted connections.",
     )
     .ask_only_if_field_set("/proxy/https_proxy"),
-    question_template(
+    define_question(
         "/network/pod_cidr",
         AnswerKind::Text,
         "Addresses of pods",
         "A range that nothing else in the data centre uses: pods could not reach what lies in it.",
     ),
-    question_template(
+    define_question(
         "/network/service_cidr",
         AnswerKind::Text,
         "Addresses of services",
         "Another such range, between /28 and /12.",
     ),
-    question_template(
+    define_question(
         "/maas/api_key",
         AnswerKind::Secret,
         "MAAS API key",
         "Where the key is read from that the gateway will use: it deploys and releases machines with it.",
     ),
-    question_template(
+    define_question(
         "/maas/url",
         AnswerKind::Text,
         "Address of MAAS",
         "As the gateway's nodes see it, ending in /MAAS.",
     ),
-    question_template(
+    define_question(
         "/domain",
         AnswerKind::One,
         "DNS domain of the machines",
         "The names of the gateway's nodes and of its API server stand in it.",
     ),
-    question_template(
+    define_question(
         "/machine_management/patch_on_boot",
         AnswerKind::YesNo,
         "Patch the operating system when a node first boots",
         "Installs security updates before the node joins; it takes some minutes more.",
     ),
-    question_template(
+    define_question(
         "/machine_management/reboot_if_required",
         AnswerKind::YesNo,
         "Reboot after patching if a patch needs it",
         "Otherwise such patches wait for the next reboot.",
     )
     .ask_only_if_field_set("/machine_management/patch_on_boot"),
-    question_template(
+    define_question(
         "/machines/availability_zones",
         AnswerKind::Several,
         "Availability zones",
         "Three nodes in three zones survive the loss of one. None chosen: any zone.",
     ),
-    question_template(
+    define_question(
         "/machines/resource_pool",
         AnswerKind::One,
         "Resource pool",
         "Machines are taken from it only.",
     ),
-    question_template(
+    define_question(
         "/size",
         AnswerKind::One,
         "Number of nodes",
         "1 to try it, 3 for production: a gateway of 3 survives the loss of a node. 1 can grow to 3, 3 cannot shrink.",
     ),
-    question_template(
+    define_question(
         "/node_affinity",
         AnswerKind::YesNo,
         "Keep Palette's own pods on control-plane nodes",

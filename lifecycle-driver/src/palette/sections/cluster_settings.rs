@@ -8,7 +8,7 @@ use lifecycle_core::{Code, ManagedBy};
 use palette_client::{ClusterOptions, Metadata, PackLayer, labels_from_tags};
 use sdk_transport::Error;
 
-use super::node_pool_spec::desired_order_if_same_items;
+use super::node_pool_spec::keep_order_if_same_items;
 use super::packs::find_pack_by_layer;
 use crate::palette::diff::{
     ChangeSet, DiffSources, FieldComparison, ReplacedNodes, UpdateRequest, UpdateSender,
@@ -30,7 +30,7 @@ pub(crate) fn check_managed_by_palette(managed_by: ManagedBy) -> Option<Problem>
     Some(Problem::new(Code::Unsupported, "/managed_by", message).hint(hint))
 }
 
-pub(crate) fn export_metadata(sources: &DiffSources<'_>, current: &mut ClusterDocument) {
+pub(crate) fn read_current_metadata(sources: &DiffSources<'_>, current: &mut ClusterDocument) {
     let stored = sources.stored;
     current.name.clone_from(&stored.name);
     current.description = Some(stored.description.clone());
@@ -51,7 +51,10 @@ pub(crate) fn compare_metadata(comparison: &FieldComparison<'_>, changes: &mut C
     changes.add_settings_change(UpdateRequest::Metadata, fields, ReplacedNodes::Nothing);
 }
 
-pub(crate) fn with_metadata(document: &ClusterDocument, options: ClusterOptions) -> ClusterOptions {
+pub(crate) fn add_metadata_to_request(
+    document: &ClusterDocument,
+    options: ClusterOptions,
+) -> ClusterOptions {
     let mut options = options.tags(&document.tags);
     if let Some(description) = &document.description {
         options
@@ -74,7 +77,7 @@ const ACCESS_PATHS: &[&str] = &["/ssh_keys", "/ntp_servers", "/vm_hosts"];
 
 pub(crate) const GATEWAY_ACCESS_PATHS: &[&str] = &["/ssh_keys", "/ntp_servers"];
 
-pub(crate) fn export_ssh_and_ntp(sources: &DiffSources<'_>, current: &mut ClusterDocument) {
+pub(crate) fn read_current_ssh_and_ntp(sources: &DiffSources<'_>, current: &mut ClusterDocument) {
     let stored = sources.stored;
     let normalized =
         |keys: &[String]| -> BTreeSet<String> { keys.iter().map(|key| ssh_key(key)).collect() };
@@ -83,7 +86,7 @@ pub(crate) fn export_ssh_and_ntp(sources: &DiffSources<'_>, current: &mut Cluste
         current.ssh_keys.clone_from(&stored.config.ssh_keys);
     }
     current.ntp_servers =
-        desired_order_if_same_items(&current.ntp_servers, &stored.config.ntp_servers);
+        keep_order_if_same_items(&current.ntp_servers, &stored.config.ntp_servers);
     current.vm_hosts = stored.config.enable_lxd_vm;
 }
 
@@ -96,7 +99,7 @@ pub(crate) fn compare_ssh_and_ntp(comparison: &FieldComparison<'_>, changes: &mu
     changes.add_settings_change(UpdateRequest::Access, fields, replaces);
 }
 
-pub(crate) fn with_ssh_and_ntp(
+pub(crate) fn add_ssh_and_ntp_to_request(
     document: &ClusterDocument,
     options: ClusterOptions,
 ) -> ClusterOptions {
@@ -128,7 +131,7 @@ pub(crate) async fn send_ssh_and_ntp_update(sender: &UpdateSender<'_>) -> Result
 
 pub(crate) const GATEWAY_NETWORK_PATHS: &[&str] = &["/domain", "/network"];
 
-pub(crate) fn export_network(sources: &DiffSources<'_>, current: &mut ClusterDocument) {
+pub(crate) fn read_current_network(sources: &DiffSources<'_>, current: &mut ClusterDocument) {
     let stored = sources.stored;
     current.domain.clone_from(&stored.config.domain);
     let uid = stored.gateway_uid.clone().unwrap_or_default();
@@ -138,7 +141,7 @@ pub(crate) fn export_network(sources: &DiffSources<'_>, current: &mut ClusterDoc
         name: stored.account_name.clone(),
         gateway: gateway.map_or(uid, |gateway| gateway.metadata.name.clone()),
     });
-    let ranges = current_cidrs(sources);
+    let ranges = read_pod_and_service_cidrs(sources);
     let nodes = sources.look.nodes.iter();
     let addresses: Vec<IpAddr> = nodes
         .flat_map(|node| &node.addresses)
@@ -160,7 +163,7 @@ pub(crate) fn export_network(sources: &DiffSources<'_>, current: &mut ClusterDoc
     };
 }
 
-pub(crate) fn current_cidrs(sources: &DiffSources<'_>) -> NetworkDocument {
+pub(crate) fn read_pod_and_service_cidrs(sources: &DiffSources<'_>) -> NetworkDocument {
     let values = find_pack_by_layer(sources.stored.packs(), &PackLayer::Kubernetes)
         .and_then(|pack| document::read_tree(&pack.values).ok())
         .map(|tree| tree.to_json())

@@ -18,21 +18,21 @@ use sdk_transport::{Error, Suggestion, message};
 
 use self::cluster_settings::{
     GATEWAY_ACCESS_PATHS, GATEWAY_NETWORK_PATHS, check_managed_by_palette, compare_metadata,
-    compare_ssh_and_ntp, export_metadata, export_network, export_ssh_and_ntp, send_metadata_update,
-    send_ssh_and_ntp_update,
+    compare_ssh_and_ntp, read_current_metadata, read_current_network, read_current_ssh_and_ntp,
+    send_metadata_update, send_ssh_and_ntp_update,
 };
 use self::node_pool_spec::{NodePoolSpec, pool_from_palette, pools_from_document};
 use self::node_pools::{
-    GATEWAY_POOL_PATHS, compare_removed_pools, compare_skipped_pools, compare_unskipped_pools,
-    export_pools, upsert_pool,
+    GATEWAY_POOL_PATHS, detect_removed_pools, diff_auto_updating_pools, diff_skip_update_pools,
+    read_current_pools, upsert_pool,
 };
 use self::packs::{kubernetes_version, published_packs};
 use self::profile::{
-    compare_profile, export_os_image, nodes_in_pending_repave, read_variables,
-    reverts_pending_repave, send_profile_update, send_profile_variables,
+    add_profile_changes, document_reverts_pending_repave, fetch_profile_variables,
+    pending_repave_nodes, read_current_os_image, send_profile_update, send_profile_variables,
 };
 use self::schedules::{
-    GATEWAY_SCHEDULE_PATHS, compare_schedules, export_schedules, read_schedules,
+    GATEWAY_SCHEDULE_PATHS, compare_schedules, fetch_schedules, schedules_to_document,
     send_schedule_update,
 };
 use super::diff::{
@@ -51,14 +51,14 @@ use crate::{Change, Edit, Problem};
 const COMPARISON_ORDER: [fn(&FieldComparison<'_>, &mut ChangeSet); 7] = [
     compare_metadata,
     compare_schedules,
-    compare_skipped_pools,
-    compare_profile,
+    diff_skip_update_pools,
+    add_profile_changes,
     compare_ssh_and_ntp,
-    compare_unskipped_pools,
-    compare_removed_pools,
+    diff_auto_updating_pools,
+    detect_removed_pools,
 ];
 
-fn is_field_managed_for_gateways(path: &str) -> bool {
+fn field_applies_to_gateways(path: &str) -> bool {
     let mut places = [
         GATEWAY_ACCESS_PATHS,
         GATEWAY_SCHEDULE_PATHS,
@@ -72,16 +72,16 @@ fn is_field_managed_for_gateways(path: &str) -> bool {
 
 /// Describes the cluster in the shape of `desired`: lists keep its order, and fields that it leaves open are omitted.
 /// The cluster profile and the schedules are compared separately.
-pub(crate) fn export_current_cluster(
+pub(crate) fn current_cluster_as_document(
     sources: &DiffSources<'_>,
     desired: &ClusterDocument,
 ) -> ClusterDocument {
     let mut current = desired.clone();
-    export_metadata(sources, &mut current);
-    export_ssh_and_ntp(sources, &mut current);
-    export_os_image(sources, &mut current);
-    export_network(sources, &mut current);
-    export_pools(sources, &mut current);
+    read_current_metadata(sources, &mut current);
+    read_current_ssh_and_ntp(sources, &mut current);
+    read_current_os_image(sources, &mut current);
+    read_current_network(sources, &mut current);
+    read_current_pools(sources, &mut current);
     current.features = lifecycle_core::spec::Features::default();
     current
 }
@@ -90,8 +90,10 @@ pub(crate) async fn fetch_cluster_details(
     palette: &Client,
     uid: &str,
 ) -> Result<ClusterDetails, Error> {
-    let ((schedules, mut unreadable), (variables, more)) =
-        tokio::try_join!(read_schedules(palette, uid), read_variables(palette, uid))?;
+    let ((schedules, mut unreadable), (variables, more)) = tokio::try_join!(
+        fetch_schedules(palette, uid),
+        fetch_profile_variables(palette, uid)
+    )?;
     unreadable.extend(more);
     Ok(ClusterDetails {
         schedules,
@@ -101,7 +103,7 @@ pub(crate) async fn fetch_cluster_details(
 }
 
 /// Sends one change. Each request sets its whole section, so it is safe to repeat.
-pub(crate) async fn send_update(
+pub(crate) async fn send_update_request(
     sender: &UpdateSender<'_>,
     request: &UpdateRequest,
 ) -> Result<(), Error> {
@@ -137,14 +139,13 @@ pub(crate) fn compute_changes(sources: &DiffSources<'_>, document: &ClusterDocum
         skipping_after: skipping(&mut pools_from_document(document).into_iter()),
         ..ChangeSet::default()
     };
-    let described = export_current_cluster(sources, document);
+    let described = current_cluster_as_document(sources, document);
     let mut current = serde_json::to_value(&described).unwrap_or_default();
-    current["features"] = export_schedules(sources);
+    current["features"] = schedules_to_document(sources);
     let desired = serde_json::to_value(document).unwrap_or_default();
     let mut supported = Vec::new();
     for field in diff_fields(&current, &desired) {
-        let is_mentioned =
-            !is_gateway_cluster(document) || is_field_managed_for_gateways(&field.path);
+        let is_mentioned = !is_gateway_cluster(document) || field_applies_to_gateways(&field.path);
         if sources.details.is_field_unreadable(&field.path) || !is_mentioned {
             continue;
         }
@@ -183,7 +184,7 @@ pub(crate) fn adjust_for_pending_repave(
     desired: Option<&ProfileDocument>,
     profile: Option<&ClusterProfile>,
 ) {
-    let (replaces, version) = nodes_in_pending_repave(reasons);
+    let (replaces, version) = pending_repave_nodes(reasons);
     changes.approved_version = version;
     changes.pending_repave = PendingRepave::AwaitsApproval(replaces);
     let profile_step = changes
@@ -191,7 +192,7 @@ pub(crate) fn adjust_for_pending_repave(
         .iter_mut()
         .find(|it| it.request == UpdateRequest::Profile);
     if let Some(step) = profile_step
-        && reverts_pending_repave(reasons, desired, profile)
+        && document_reverts_pending_repave(reasons, desired, profile)
     {
         step.replaces = ReplacedNodes::Nothing;
         if let Change::Profile { replaces_nodes, .. } = &mut step.change {

@@ -92,12 +92,12 @@ pub(crate) fn desired_autoscaling_bounds(
 
 pub(crate) fn pool_from_palette(pool: &NodePool) -> NodePoolSpec {
     let machines = MachineRequirements::new("", 0, 0);
-    export_pool(pool, &WorkerPoolDocument::new("", 0, machines))
+    pool_to_document(pool, &WorkerPoolDocument::new("", 0, machines))
 }
 
-/// Builds a minimal pool for [`export_pool`] to complete. Includes the optional fields, which it would otherwise
+/// Builds a minimal pool for [`pool_to_document`] to complete. Includes the optional fields, which it would otherwise
 /// omit.
-pub(crate) fn minimal_pool_document(pool: &NodePool) -> Value {
+pub(crate) fn build_skeleton_pool(pool: &NodePool) -> Value {
     let machines = json!({"resource_pool": pool.resource_pool, "min_cpu": 1, "min_memory_mib": 0});
     let mut fields = json!({"name": pool.name, "size": pool.size, "machines": machines});
     if let Some((min, max)) = autoscaling_bounds(pool) {
@@ -112,7 +112,7 @@ pub(crate) fn minimal_pool_document(pool: &NodePool) -> Value {
 }
 
 /// Converts a Palette pool. Other fields come from `desired`, as do list order and disk size if they are equivalent.
-pub(crate) fn export_pool(pool: &NodePool, desired: &WorkerPoolDocument) -> NodePoolSpec {
+pub(crate) fn pool_to_document(pool: &NodePool, desired: &WorkerPoolDocument) -> NodePoolSpec {
     let strategy = pool.update_strategy.clone().unwrap_or_default();
     let share = |text: &Option<String>| {
         let share = text.as_deref().and_then(|text| text.parse().ok());
@@ -123,7 +123,7 @@ pub(crate) fn export_pool(pool: &NodePool, desired: &WorkerPoolDocument) -> Node
     let is_arm = properties.and_then(|it| it.arch_type.as_ref()) == Some(&Architecture::Arm64);
     let machines = MachineRequirements {
         resource_pool: pool.resource_pool.clone(),
-        availability_zones: desired_order_if_same_items(
+        availability_zones: keep_order_if_same_items(
             &desired.machines.availability_zones,
             &sorted_unique(&pool.azs),
         ),
@@ -133,10 +133,10 @@ pub(crate) fn export_pool(pool: &NodePool, desired: &WorkerPoolDocument) -> Node
             // No size and the default size are equivalent.
             (true, 0 | VIRTUAL_DISK_GB) if desired.machines.min_disk_gb == 0 => 0,
             (true, gb) => gb,
-            (false, gib) => equivalent_disk_gb(desired.machines.min_disk_gb, gib),
+            (false, gib) => disk_gb_ignoring_rounding(desired.machines.min_disk_gb, gib),
         },
         arch: if is_arm { Arch::Arm64 } else { Arch::Amd64 },
-        tags: desired_order_if_same_items(&desired.machines.tags, &pool.tags),
+        tags: keep_order_if_same_items(&desired.machines.tags, &pool.tags),
         ..desired.machines.clone()
     };
     let (min_size, max_size) = match autoscaling_bounds(pool) {
@@ -201,14 +201,14 @@ fn normalize_taints(taints: &[Taint]) -> Vec<Taint> {
 }
 
 /// Returns `desired` if it converts to `gib`, so that rounding causes no diff.
-fn equivalent_disk_gb(desired: u32, gib: u32) -> u32 {
+fn disk_gb_ignoring_rounding(desired: u32, gib: u32) -> u32 {
     match gb_to_gib(desired) == gib {
         true => desired,
         false => gib_to_gb(gib),
     }
 }
 
-pub(crate) fn desired_order_if_same_items(desired: &[String], current: &[String]) -> Vec<String> {
+pub(crate) fn keep_order_if_same_items(desired: &[String], current: &[String]) -> Vec<String> {
     match sorted_unique(desired) == sorted_unique(current) {
         true => desired.to_vec(),
         false => current.to_vec(),
@@ -222,11 +222,11 @@ pub(crate) fn reset_fields_palette_ignores(document: &ClusterDocument) -> Cluste
         .filter(|field| matches!(field.edit, Edit::OnlyRead(_)));
     for path in unstored.map(|field| field.path) {
         if let Some(field) = path.strip_prefix("/control_plane/") {
-            remove_field(&mut fields["control_plane"], field);
+            remove_pool_field(&mut fields["control_plane"], field);
         } else if let Some(field) = path.strip_prefix("/workers/*/") {
             let workers = fields.get_mut("workers").and_then(Value::as_array_mut);
             let workers = workers.into_iter().flatten();
-            workers.for_each(|pool| remove_field(pool, field));
+            workers.for_each(|pool| remove_pool_field(pool, field));
         }
     }
     let mut normalized: ClusterDocument =
@@ -240,7 +240,7 @@ pub(crate) fn reset_fields_palette_ignores(document: &ClusterDocument) -> Cluste
     normalized
 }
 
-fn remove_field(pool: &mut Value, field: &str) {
+fn remove_pool_field(pool: &mut Value, field: &str) {
     let (group, name) = match field.rsplit_once('/') {
         Some((group, name)) => (pool.get_mut(group), name),
         None => (Some(pool), field),
@@ -251,17 +251,17 @@ fn remove_field(pool: &mut Value, field: &str) {
 }
 
 impl NodePoolSpec {
-    pub(crate) fn to_engine_spec(&self) -> PoolSpec {
+    pub(crate) fn to_planner_pool_spec(&self) -> PoolSpec {
         let role = match self.is_control_plane {
             true => PoolRole::ControlPlane,
             false => PoolRole::Worker,
         };
         let mut spec = PoolSpec::new(&self.document.name, role, self.document.size);
-        self.copy_into_pool_spec(&mut spec);
+        self.overwrite_planner_pool_spec(&mut spec);
         spec
     }
 
-    pub(crate) fn copy_into_pool_spec(&self, spec: &mut PoolSpec) {
+    pub(crate) fn overwrite_planner_pool_spec(&self, spec: &mut PoolSpec) {
         let pool = &self.document;
         *spec = PoolSpec {
             size: pool.size,
@@ -271,7 +271,10 @@ impl NodePoolSpec {
             min_cpu: pool.machines.min_cpu.max(1),
             min_disk_gb: match pool.on_vm_hosts {
                 true => pool.machines.of_nodes(true).min_disk_gb,
-                false => equivalent_disk_gb(spec.min_disk_gb, gb_to_gib(pool.machines.min_disk_gb)),
+                false => disk_gb_ignoring_rounding(
+                    spec.min_disk_gb,
+                    gb_to_gib(pool.machines.min_disk_gb),
+                ),
             },
             allow_workloads: self.allow_workloads,
             reservation: reserved_for(&pool.name, pool.on_vm_hosts),
@@ -282,7 +285,7 @@ impl NodePoolSpec {
     }
 
     /// Builds the Palette request. `base` supplies the fields that the document does not set.
-    pub(crate) fn to_options(&self, base: NodePoolOptions) -> NodePoolOptions {
+    pub(crate) fn to_palette_request(&self, base: NodePoolOptions) -> NodePoolOptions {
         let pool = &self.document;
         let machines = &pool.machines;
         // Bounds equal to the size mean no autoscaling, so they follow the size.

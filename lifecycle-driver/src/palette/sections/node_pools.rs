@@ -6,15 +6,15 @@ use palette_client::NodePoolOptions;
 use sdk_transport::{Error, ErrorKind};
 
 use super::node_pool_spec::{
-    NodePoolSpec, desired_autoscaling_bounds, desired_order_if_same_items, export_pool,
-    pool_from_control_plane, pool_from_palette, pools_from_document, reset_fields_palette_ignores,
+    NodePoolSpec, desired_autoscaling_bounds, keep_order_if_same_items, pool_from_control_plane,
+    pool_from_palette, pool_to_document, pools_from_document, reset_fields_palette_ignores,
 };
 use crate::palette::context::Context;
 use crate::palette::diff::{
     ChangeSet, ChangeStep, ClusterDiff, DiffSources, FieldComparison, ReplacedNodes, UpdateRequest,
     UpdateSender,
 };
-use crate::palette::stored_cluster::{StoredCluster, warning};
+use crate::palette::stored_cluster::{StoredCluster, build_warning};
 use crate::plan::diff::{diff_fields, unescape_pointer};
 use crate::plan::safety_limits::Permit;
 use crate::problem::none_if_not_found;
@@ -25,11 +25,11 @@ pub(crate) const GATEWAY_POOL_PATHS: &[&str] = &["/control_plane/size", "/contro
 
 /// Describes the current pools. Fields that Palette does not store get their defaults, and new pools are left
 /// unchanged.
-pub(crate) fn export_pools(sources: &DiffSources<'_>, current: &mut ClusterDocument) {
+pub(crate) fn read_current_pools(sources: &DiffSources<'_>, current: &mut ClusterDocument) {
     let normalized = reset_fields_palette_ignores(current);
     let stored = &sources.stored.pools;
     if let Some(actual) = stored.iter().find(|actual| actual.is_control_plane) {
-        let found = export_pool(
+        let found = pool_to_document(
             actual,
             &pool_from_control_plane(&normalized.control_plane).document,
         );
@@ -47,16 +47,16 @@ pub(crate) fn export_pools(sources: &DiffSources<'_>, current: &mut ClusterDocum
     }
     for (pool, normalized) in current.workers.iter_mut().zip(&normalized.workers) {
         if let Some(actual) = stored.iter().find(|actual| actual.name == pool.name) {
-            *pool = export_pool(actual, normalized).document;
+            *pool = pool_to_document(actual, normalized).document;
         }
     }
 }
 
-pub(crate) fn compare_skipped_pools(comparison: &FieldComparison<'_>, changes: &mut ChangeSet) {
+pub(crate) fn diff_skip_update_pools(comparison: &FieldComparison<'_>, changes: &mut ChangeSet) {
     compare_pools(comparison, true, changes);
 }
 
-pub(crate) fn compare_unskipped_pools(comparison: &FieldComparison<'_>, changes: &mut ChangeSet) {
+pub(crate) fn diff_auto_updating_pools(comparison: &FieldComparison<'_>, changes: &mut ChangeSet) {
     compare_pools(comparison, false, changes);
 }
 
@@ -198,7 +198,7 @@ pub(crate) fn may_be_removed_by_scale_down(
     surplus > desired.remove_first.len() || named.any(|name| name == hostname)
 }
 
-pub(crate) fn compare_removed_pools(comparison: &FieldComparison<'_>, changes: &mut ChangeSet) {
+pub(crate) fn detect_removed_pools(comparison: &FieldComparison<'_>, changes: &mut ChangeSet) {
     let workers = comparison.sources.stored.pools.iter();
     for current in workers.filter(|current| !current.is_control_plane) {
         let mut desired = comparison.document.workers.iter();
@@ -240,7 +240,7 @@ pub(crate) async fn upsert_pool(
             .report_now(&format!("creating the pool {name}"))
             .await;
         let config = palette.cloud_config(&stored.config_uid);
-        let options = pool.to_options(NodePoolOptions::default());
+        let options = pool.to_palette_request(NodePoolOptions::default());
         return match sender.permit.create_pool(&config, &options).await {
             Err(error) if error.kind() == ErrorKind::OutcomeUnknown => {
                 let pools = config.node_pools().await?;
@@ -260,10 +260,10 @@ pub(crate) async fn upsert_pool(
         pool.size = clamp_pool_size(bounds, handle.get().await?.size);
     }
     // This PUT of the whole pool is idempotent, so the client retries it.
-    let mut options = pool.to_options(current.to_options());
+    let mut options = pool.to_palette_request(current.to_options());
     // Reordering the same items would replace the nodes.
-    options.zones = desired_order_if_same_items(&current.azs, &options.zones);
-    options.tags = desired_order_if_same_items(&current.tags, &options.tags);
+    options.zones = keep_order_if_same_items(&current.azs, &options.zones);
+    options.tags = keep_order_if_same_items(&current.tags, &options.tags);
     // Cluster API counts a node that is being deleted toward the scale-down.
     for node in select_nodes_to_remove(&pool, current.size, pool.size, &sender.diff.look).0 {
         none_if_not_found(sender.permit.delete_node(&handle, &node.uid).await)?;
@@ -287,7 +287,7 @@ pub(crate) async fn delete_removed_pools(
 }
 
 /// Sets autoscaled pools to their current size, so that other edits do not reset it. Warns about ignored sizes.
-pub(crate) fn with_autoscaled_sizes(
+pub(crate) fn keep_current_autoscaled_sizes(
     document: &ClusterDocument,
     stored: &StoredCluster,
 ) -> (ClusterDocument, Vec<Problem>) {
@@ -310,7 +310,7 @@ pub(crate) fn with_autoscaled_sizes(
         );
         let hint = "change min_size and max_size, or end autoscaling of this pool in Palette";
         let path = format!("/workers/{index}/size");
-        warnings.push(warning(Code::Unsupported, &path, message, hint));
+        warnings.push(build_warning(Code::Unsupported, &path, message, hint));
     }
     (scaled, warnings)
 }
@@ -325,7 +325,7 @@ mod tests {
 
     /// An autoscaled pool may lose fewer nodes than the size in its document says.
     #[test]
-    fn remove_first_selects_no_more_nodes_than_the_scale_down_removes() {
+    fn scale_down_removes_only_as_many_of_the_marked_nodes_as_needed() {
         let text = include_str!("../../../../examples/cluster.yaml");
         let (mut document, _) = crate::document::read_cluster(text).unwrap();
         let desired = &mut document.workers[0];
@@ -352,7 +352,7 @@ mod tests {
         let (mut document, _) = crate::document::read_cluster(text).unwrap();
         document.workers[0].machines.tags = vec!["ssd".into(), "gpu".into()];
         let pool = &pools_from_document(&document)[1];
-        let sent = pool.to_options(NodePoolOptions::default());
+        let sent = pool.to_palette_request(NodePoolOptions::default());
         assert_eq!(sent.tags, ["ssd", "gpu"]);
     }
 }

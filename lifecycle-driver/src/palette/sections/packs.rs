@@ -10,14 +10,14 @@ use sdk_transport::{Message, Suggestion, message};
 use serde_json::Value;
 
 use crate::document::{read_tree, write};
-use crate::problem::{Problem, suggest_name};
+use crate::problem::{Problem, did_you_mean_hint};
 
 pub(crate) fn published_packs(profile: &ClusterProfile) -> &[Pack] {
     let published = profile.spec.published.as_ref();
     published.map_or(&[], |published| &published.packs)
 }
 
-pub(crate) fn validate_against_profile(
+pub(crate) fn validate_document_against_profile(
     document: &ClusterDocument,
     profile: &ClusterProfile,
 ) -> Vec<Problem> {
@@ -26,7 +26,7 @@ pub(crate) fn validate_against_profile(
     let mut problems = Vec::new();
     for (index, over) in overrides.enumerate() {
         if !packs.iter().any(|pack| pack.name == over.name) {
-            let hint = suggest_name(&over.name, packs.iter().map(|pack| pack.name.as_str()));
+            let hint = did_you_mean_hint(&over.name, packs.iter().map(|pack| pack.name.as_str()));
             let message = format!("the profile has no pack named {}", over.name);
             let place = format!("/cluster_profile/packs/{index}/name");
             problems.push(Problem::new(Code::NotFound, place, message).hint(hint));
@@ -170,22 +170,22 @@ fn yaml_has_values(text: &str, desired: &[(&str, String)]) -> bool {
     let tree = tree.unwrap_or_default();
     desired.iter().all(|(name, value)| {
         let mut found = Vec::new();
-        collect_values_by_key(&tree, name, &mut found);
+        collect_nested_values_by_key(&tree, name, &mut found);
         !found.is_empty() && found.iter().all(|it| it.as_str() == Some(value))
     })
 }
 
-fn collect_values_by_key<'v>(value: &'v Value, name: &str, found: &mut Vec<&'v Value>) {
+fn collect_nested_values_by_key<'v>(value: &'v Value, name: &str, found: &mut Vec<&'v Value>) {
     match value {
         Value::Object(fields) => {
             found.extend(fields.get(name));
             fields
                 .values()
-                .for_each(|it| collect_values_by_key(it, name, found));
+                .for_each(|it| collect_nested_values_by_key(it, name, found));
         }
         Value::Array(items) => items
             .iter()
-            .for_each(|it| collect_values_by_key(it, name, found)),
+            .for_each(|it| collect_nested_values_by_key(it, name, found)),
         _ => {}
     }
 }
@@ -213,9 +213,9 @@ fn set_pack_values(text: &str, desired: &[(&str, String)]) -> String {
     }
     for (name, value) in desired {
         let mut found = Vec::new();
-        collect_values_by_key(&tree, name, &mut found);
+        collect_nested_values_by_key(&tree, name, &mut found);
         if !found.is_empty() {
-            replace_values_by_key(&mut tree, name, value);
+            replace_nested_values_by_key(&mut tree, name, value);
         } else if tree.is_object() {
             let pack = &mut tree["pack"];
             if pack.is_null() || pack.is_object() {
@@ -226,26 +226,26 @@ fn set_pack_values(text: &str, desired: &[(&str, String)]) -> String {
     write(&tree).unwrap_or(values)
 }
 
-fn replace_values_by_key(value: &mut Value, name: &str, desired: &str) {
+fn replace_nested_values_by_key(value: &mut Value, name: &str, desired: &str) {
     match value {
         Value::Object(fields) => {
             for (known, value) in fields {
                 if known == name {
                     *value = Value::from(desired);
                 } else {
-                    replace_values_by_key(value, name, desired);
+                    replace_nested_values_by_key(value, name, desired);
                 }
             }
         }
         Value::Array(items) => items
             .iter_mut()
-            .for_each(|it| replace_values_by_key(it, name, desired)),
+            .for_each(|it| replace_nested_values_by_key(it, name, desired)),
         _ => {}
     }
 }
 
 /// Copies the document's CIDRs into an override of the Kubernetes pack, which is where nodes read them.
-pub(crate) fn with_cidr_overrides(
+pub(crate) fn add_cidrs_to_pack_overrides(
     document: &ClusterDocument,
     profile: &ClusterProfile,
 ) -> ClusterDocument {
@@ -264,7 +264,7 @@ pub(crate) fn with_cidr_overrides(
     let values = set_pack_values(current, &ranges);
     match own {
         Some(own) => own.values = values,
-        None => desired.packs.push(override_values(pack, values)),
+        None => desired.packs.push(build_pack_override(pack, values)),
     }
     document
 }
@@ -273,7 +273,7 @@ pub(crate) fn describe_pack(pack: &Pack) -> String {
     format!("{} {}", pack.name, pack_version(pack))
 }
 
-pub(crate) fn override_values(pack: &Pack, values: String) -> PackOverride {
+pub(crate) fn build_pack_override(pack: &Pack, values: String) -> PackOverride {
     PackOverride {
         name: pack.name.clone(),
         tag: None,

@@ -13,18 +13,18 @@ use sdk_transport::{Error, ErrorKind, Suggestion, message};
 use serde_json::Value;
 
 use super::packs::{
-    describe_pack, desired_pack_values, find_pack_by_layer, os_pack_provides_image,
-    override_values, pack_version, published_packs, validate_against_profile,
+    build_pack_override, describe_pack, desired_pack_values, find_pack_by_layer,
+    os_pack_provides_image, pack_version, published_packs, validate_document_against_profile,
 };
 use crate::palette::diff::{
     ChangeSet, ChangeStep, ClusterDiff, DiffSources, FieldComparison, ReplacedNodes, UpdateRequest,
-    UpdateSender, nodes_replaced_by_pack_version, nodes_replaced_by_values,
+    UpdateSender, nodes_replaced_by_pack_edit, nodes_replaced_by_pack_version,
 };
 use crate::palette::stored_cluster::{
     ClusterState, StoredCluster, Variable, cluster_to_status, fetch_cluster,
     fetch_optional_cluster_field, string_or_empty,
 };
-use crate::problem::suggest_name;
+use crate::problem::did_you_mean_hint;
 use crate::reconcile::{poll_until, without_timeout};
 use crate::{Change, Problem};
 
@@ -32,7 +32,7 @@ use crate::{Change, Problem};
 const REPAVE_REQUEST_DELAY_MS: Millis = 30_000;
 
 /// Keeps the desired image only if the OS pack provides it. The profile and Kubernetes version are compared per pack.
-pub(crate) fn export_os_image(sources: &DiffSources<'_>, current: &mut ClusterDocument) {
+pub(crate) fn read_current_os_image(sources: &DiffSources<'_>, current: &mut ClusterDocument) {
     let os = find_pack_by_layer(
         sources.profile.into_iter().flat_map(published_packs),
         &PackLayer::Os,
@@ -43,15 +43,15 @@ pub(crate) fn export_os_image(sources: &DiffSources<'_>, current: &mut ClusterDo
         .filter(|image| os.is_some_and(|os| os_pack_provides_image(os, image)));
 }
 
-pub(crate) fn compare_profile(comparison: &FieldComparison<'_>, changes: &mut ChangeSet) {
+pub(crate) fn add_profile_changes(comparison: &FieldComparison<'_>, changes: &mut ChangeSet) {
     let (sources, document) = (comparison.sources, comparison.document);
     let mut profile_diff = None;
     if let Some(profile) = sources.profile {
         changes
             .problems
-            .extend(validate_against_profile(document, profile));
+            .extend(validate_document_against_profile(document, profile));
         check_pack_overrides(sources.stored, document, profile, changes);
-        profile_diff = diff_profile(sources.stored, document, profile);
+        profile_diff = diff_profile_packs(sources.stored, document, profile);
         // A profile change is applied immediately, and discards a deferred change.
         if profile_diff.is_none() && sources.stored.has_deferred_profile_change {
             let message = "somebody had a change of the cluster's profile downloaded to be applied later, and Palette waits for that";
@@ -62,7 +62,7 @@ pub(crate) fn compare_profile(comparison: &FieldComparison<'_>, changes: &mut Ch
             changes.add_warning("/cluster_profile", message.to_owned(), hint);
         }
     }
-    let variables = changed_variables(comparison, profile_diff.is_some(), changes);
+    let variables = changed_profile_variables(comparison, profile_diff.is_some(), changes);
     let in_nodes = variables
         .iter()
         .any(|name| variable_triggers_repave(comparison, name));
@@ -98,7 +98,7 @@ struct ProfileDiff {
     replaces: ReplacedNodes,
 }
 
-fn diff_profile(
+fn diff_profile_packs(
     stored: &StoredCluster,
     document: &ClusterDocument,
     desired: &ClusterProfile,
@@ -133,7 +133,7 @@ fn diff_profile(
                     && !values.is_empty()
                     && pack_values(&other.values) != pack_values(values) =>
             {
-                let nodes = nodes_replaced_by_values(pack, &other.values, values);
+                let nodes = nodes_replaced_by_pack_edit(pack, &other.values, values);
                 (format!("values of {}", pack.name), nodes)
             }
             Some(_) => continue,
@@ -194,8 +194,7 @@ fn check_pack_overrides(
     }
 }
 
-/// Returns whether the document restores the packs as they were before the pending repave.
-pub(crate) fn reverts_pending_repave(
+pub(crate) fn document_reverts_pending_repave(
     reasons: &[RepaveReason],
     desired: Option<&ProfileDocument>,
     profile: Option<&ClusterProfile>,
@@ -228,15 +227,13 @@ fn packs_differ_only_in_values(before: &Pack, after: &Pack) -> bool {
 }
 
 /// Returns the nodes that the pending repave replaces, and the Kubernetes version that they run until then.
-pub(crate) fn nodes_in_pending_repave(
-    reasons: &[RepaveReason],
-) -> (ReplacedNodes, Option<Version>) {
+pub(crate) fn pending_repave_nodes(reasons: &[RepaveReason]) -> (ReplacedNodes, Option<Version>) {
     let packs = reasons.iter().filter_map(|reason| reason.pack.as_ref());
     let replaces = packs
         .clone()
         .map(|pack| match (&pack.current, &pack.target) {
             (Some(before), Some(after)) if packs_differ_only_in_values(before, after) => {
-                nodes_replaced_by_values(after, &before.values, &after.values)
+                nodes_replaced_by_pack_edit(after, &before.values, &after.values)
             }
             _ => ReplacedNodes::Updated,
         });
@@ -270,12 +267,12 @@ pub(crate) async fn send_profile_update(sender: &UpdateSender<'_>) -> Result<(),
         }
         sent => sent?,
     }
-    wait_for_profile_download(sender).await
+    wait_until_agent_has_profile(sender).await
 }
 
 /// Waits until the cluster's agent has the change and Palette has requested any repave. Until then the cluster appears
 /// up to date. Returns early if a repave is pending or the cluster is not running.
-async fn wait_for_profile_download(sender: &UpdateSender<'_>) -> Result<(), Error> {
+async fn wait_until_agent_has_profile(sender: &UpdateSender<'_>) -> Result<(), Error> {
     let (context, report) = (sender.context, sender.report);
     let (name, start_ms) = (&sender.document.name, context.now_ms());
     let mut steps = sender.diff.changes.steps.iter();
@@ -346,7 +343,7 @@ fn normalize_pack_overrides(
         if other.is_some_and(|other| pack_values(&other.values) != pack_values(&pack.values))
             && !desired.packs.iter().any(|over| over.name == pack.name)
         {
-            let unchanged = override_values(pack, pack.values.clone());
+            let unchanged = build_pack_override(pack, pack.values.clone());
             desired.packs.push(unchanged);
         }
     }
@@ -402,7 +399,7 @@ pub(crate) fn desired_profile_request(diff: &ClusterDiff) -> Option<ProfilesOpti
 const VARIABLES: &str = "/cluster_profile/variables";
 
 /// Returns the cluster's variables, or a warning if they are unreadable.
-pub(crate) async fn read_variables(
+pub(crate) async fn fetch_profile_variables(
     palette: &Client,
     uid: &str,
 ) -> Result<(Vec<Variable>, Vec<Problem>), Error> {
@@ -432,10 +429,10 @@ fn variable_triggers_repave(comparison: &FieldComparison<'_>, name: &str) -> boo
     let packs = profile.into_iter().flat_map(published_packs);
     let mut packs =
         packs.filter(|pack| nodes_replaced_by_pack_version(pack) != ReplacedNodes::Nothing);
-    packs.any(|pack| references_variable(desired_pack_values(pack, desired), name))
+    packs.any(|pack| pack_uses_variable(desired_pack_values(pack, desired), name))
 }
 
-fn references_variable(values: &str, name: &str) -> bool {
+fn pack_uses_variable(values: &str, name: &str) -> bool {
     let mut references = values.split(".spectro.var.").skip(1);
     references.any(|rest| {
         let rest = rest.strip_prefix(name);
@@ -444,7 +441,7 @@ fn references_variable(values: &str, name: &str) -> bool {
 }
 
 /// Returns the names of the variables that differ. Their values may be secret, and are never reported.
-fn changed_variables(
+fn changed_profile_variables(
     comparison: &FieldComparison<'_>,
     has_new_profile: bool,
     changes: &mut ChangeSet,
@@ -471,7 +468,7 @@ fn changed_variables(
                 let name = name.replace('~', "~0").replace('/', "~1");
                 let message = "the cluster's profile has no such variable";
                 let known = variables.iter().map(|current| current.name.as_str());
-                let hint = suggest_name(&name, known);
+                let hint = did_you_mean_hint(&name, known);
                 let place = format!("{VARIABLES}/{name}");
                 let problem = Problem::new(Code::NotFound, place, message).hint(hint);
                 changes.problems.push(problem);
@@ -537,7 +534,7 @@ mod tests {
             ("a: {{.spectro.var.region_two}}", false),
             ("region: 1", false),
         ] {
-            assert_eq!(references_variable(values, "region"), is_there, "{values}");
+            assert_eq!(pack_uses_variable(values, "region"), is_there, "{values}");
         }
     }
 }

@@ -14,7 +14,7 @@ use crate::Problem;
 use crate::palette::diff::{
     ChangeSet, DiffSources, FieldComparison, ReplacedNodes, UpdateRequest, UpdateSender,
 };
-use crate::palette::inventory::{BackupLocation, missing_backup_location};
+use crate::palette::inventory::{BackupLocation, unknown_backup_location};
 use crate::palette::stored_cluster::{Schedules, fetch_optional_cluster_field, string_or_empty};
 
 const PATCHING: &str = "/features/machine_management";
@@ -23,7 +23,7 @@ const BACKUPS: &str = "/features/backup_policy";
 
 pub(crate) const GATEWAY_SCHEDULE_PATHS: &[&str] = &[PATCHING];
 
-pub(crate) async fn read_schedules(
+pub(crate) async fn fetch_schedules(
     palette: &Client,
     uid: &str,
 ) -> Result<(Schedules, Vec<Problem>), Error> {
@@ -92,7 +92,7 @@ fn scan_policy_to_document(drivers: &Value) -> Value {
     Value::Object(scans)
 }
 
-pub(crate) fn export_schedules(sources: &DiffSources<'_>) -> Value {
+pub(crate) fn schedules_to_document(sources: &DiffSources<'_>) -> Value {
     let schedules = &sources.details.schedules;
     let patching = sources.stored.settings.os_patch_config();
     let patching = patching.map(|patching| {
@@ -113,7 +113,7 @@ pub(crate) fn compare_schedules(comparison: &FieldComparison<'_>, changes: &mut 
         && !backups.is_empty()
         && find_backup_location(desired, comparison.sources.locations).is_none()
     {
-        let problem = missing_backup_location(desired, comparison.sources.locations);
+        let problem = unknown_backup_location(desired, comparison.sources.locations);
         changes.problems.push(problem);
     }
     let patching = comparison.describe_changes(&[PATCHING]);
@@ -130,7 +130,7 @@ fn find_backup_location<'a>(
     all.iter().find(|location| location.name == policy.location)
 }
 
-pub(crate) fn with_schedules(
+pub(crate) fn add_schedules_to_request(
     document: &ClusterDocument,
     location: Option<&BackupLocation>,
     mut options: ClusterOptions,

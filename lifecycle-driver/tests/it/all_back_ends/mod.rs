@@ -1,5 +1,5 @@
 //! Features that more than one back end shares.
 
-mod maintenance;
+mod machines_in_maintenance;
 mod preflight;
 mod vm_hosts;

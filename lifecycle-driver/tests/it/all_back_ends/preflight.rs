@@ -141,7 +141,7 @@ async fn cluster_that_is_still_provisioning_is_not_reported_as_up_to_date() {
 
 /// A renamed pool is a new pool, which needs machines before the old pool releases any.
 #[tokio::test(flavor = "multi_thread")]
-async fn renamed_pool_needs_capacity_in_addition_to_the_old_pool() {
+async fn renaming_a_pool_requires_free_machines_for_the_whole_new_pool() {
     let fixture = start_palette().await;
     let mut document = create_example_cluster(&fixture).await;
     document.workers[0].name = "renamed".to_owned();
@@ -168,7 +168,7 @@ fn management_cluster_at(server: &str, folder: &std::path::Path) -> ManagementCl
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn unreachable_management_cluster_skips_the_plan_but_still_checks_maas() {
+async fn maas_checks_still_run_if_the_management_cluster_is_unreachable() {
     let fixture = start_palette().await;
     let (mut document, _) = example_cluster();
     document.managed_by = ManagedBy::ClusterApi;

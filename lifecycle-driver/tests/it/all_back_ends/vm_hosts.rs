@@ -247,7 +247,7 @@ fn control_plane_cannot_be_both_vm_host_and_guest() {
 
 /// The provider creates a bridge on the boot NIC, and supports no other network layout.
 #[tokio::test(flavor = "multi_thread")]
-async fn preflight_reports_vm_host_candidate_that_boots_from_a_bond() {
+async fn preflight_reports_that_a_machine_booting_from_a_bond_cannot_host_vms() {
     let fixture = start_palette().await;
     let key = fixture.testbed.maas_api_key().to_owned();
     let maas = maas_client(&fixture.testbed, &key);

@@ -57,7 +57,7 @@ async fn machine_replacement_requires_approval() {
 
 /// The output of `describe` is serialized and parsed again, as it would be through a file.
 #[tokio::test(flavor = "multi_thread")]
-async fn document_exported_by_describe_plans_no_changes() {
+async fn plan_for_an_exported_cluster_document_has_no_changes() {
     let management = FakeManagementCluster::start_with_cluster(&edge_cluster()).await;
     let driver = &management.driver;
     let described = write(&driver.describe("edge").await.unwrap()).unwrap();

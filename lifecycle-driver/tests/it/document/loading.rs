@@ -307,7 +307,7 @@ fn structural_and_semantic_errors_are_reported_together() {
 }
 
 #[test]
-fn unreadable_section_neither_hides_nor_adds_other_errors() {
+fn malformed_section_does_not_affect_validation_of_other_sections() {
     // If a whole section is unreadable, the rest is still validated, and the section's placeholder causes no findings.
     for (from, to) in [
         ("name: edge-lab\n", "name: [edge-lab]\n"),
@@ -343,7 +343,7 @@ fn unreadable_section_neither_hides_nor_adds_other_errors() {
 }
 
 #[test]
-fn master_is_accepted_as_an_alias_of_control_plane_but_never_printed() {
+fn legacy_master_key_is_read_as_control_plane() {
     let text = example_with("control_plane:\n", "master:\n")
         .replace("  size: 3\n", "  size: 4\n  extra: 1\n");
     let error = read_cluster(&text).unwrap_err();
@@ -378,7 +378,7 @@ fn master_is_accepted_as_an_alias_of_control_plane_but_never_printed() {
 }
 
 #[test]
-fn inline_secrets_and_wrong_units_get_hints_without_echoing_secrets() {
+fn hints_for_misplaced_values_do_not_echo_secrets() {
     let text = example_with(
         "cloud_account:\n",
         "maas_api_key: a:b:sesame\ncloud_account:\n  api_key: sesame\n",
@@ -633,7 +633,7 @@ fn recorded_inventory() -> Vec<Machine> {
 }
 
 #[test]
-fn capacity_check_of_the_example_against_recorded_machines_finds_one_spare_per_pool() {
+fn capacity_check_counts_spare_and_missing_machines_per_pool() {
     let (document, _) = read_cluster(EXAMPLE).unwrap();
     let mut world = World::new(1_770_000_000_000);
     world.observed.machines = recorded_inventory();
@@ -773,7 +773,7 @@ proptest! {
 }
 
 #[test]
-fn utf16_code_fences_and_merge_keys_are_accepted() {
+fn documents_with_utf16_encoding_markdown_fences_or_yaml_merge_keys_are_accepted() {
     let read = |text: &str| {
         read_cluster(text)
             .unwrap_or_else(|error| panic!("{error}"))

@@ -203,7 +203,7 @@ async fn run_until_approval_is_pending<T>(operation: &mut Operation<T>) -> i64 {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn update_reports_a_pending_approval_promptly() {
+async fn update_reports_promptly_that_palette_is_waiting_for_repave_approval() {
     let fixture = start_palette().await;
     let (document, _) = example_cluster();
     create_cluster(&fixture, &document).await;
@@ -280,7 +280,7 @@ async fn concurrent_resize_fails_apply_with_a_state_conflict() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn concurrent_change_is_not_reverted_without_repave_approval() {
+async fn reverting_another_clients_change_requires_approval_if_it_replaces_nodes() {
     let fixture = start_palette().await;
     let (document, _) = example_cluster();
     create_cluster(&fixture, &document).await;

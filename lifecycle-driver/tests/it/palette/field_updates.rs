@@ -249,7 +249,7 @@ async fn declare_profile_variable(fixture: &PaletteFixture) {
 }
 
 #[test]
-fn every_field_of_the_cluster_schema_has_an_update_rule() {
+fn every_cluster_field_declares_how_a_change_to_it_is_applied() {
     let listed: Vec<&str> = EDITS
         .iter()
         .flat_map(|(_, fields)| fields.iter().copied())
@@ -269,7 +269,7 @@ fn every_field_of_the_cluster_schema_has_an_update_rule() {
 }
 
 #[test]
-fn every_field_of_the_pools_schema_has_a_replacement_rule() {
+fn every_machine_pools_field_declares_whether_changing_it_replaces_machines() {
     let schema = include_str!("../../../../lifecycle-core/schemas/pools-document.json");
     let listed = POOLS_FIELDS.iter().map(|(field, _)| (*field).to_owned());
     let (listed, known): (BTreeSet<_>, _) = (listed.collect(), schema_field_paths(schema));
@@ -281,7 +281,7 @@ fn every_field_of_the_pools_schema_has_a_replacement_rule() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn change_to_any_field_is_planned_rejected_or_warned_about() {
+async fn no_field_change_is_silently_ignored() {
     let fixture = start_palette().await;
     let whole = full_document();
     declare_profile_variable(&fixture).await;
@@ -443,7 +443,7 @@ async fn unsupported_changes_are_reported_with_line_numbers_before_any_write() {
 
 /// Either difference would replace all nodes if it were sent to Palette.
 #[tokio::test(flavor = "multi_thread")]
-async fn reordered_ssh_keys_and_reformatted_pack_values_are_no_change() {
+async fn cosmetic_edits_to_ssh_keys_and_pack_values_cause_no_update() {
     let fixture = start_palette().await;
     let (mut document, _) = read_cluster(EXAMPLE).unwrap();
     document
@@ -531,7 +531,7 @@ async fn pool_whose_min_and_max_equal_its_size_can_be_resized() {
 
 /// Palette allocates machines for the new version after the machine in `remove_first` has been released.
 #[tokio::test(flavor = "multi_thread")]
-async fn preview_warns_that_an_upgrade_may_reallocate_a_removed_machine() {
+async fn preview_warns_that_a_scaled_down_machine_may_rejoin_during_an_upgrade() {
     let fixture = start_palette().await;
     let (mut document, _) = read_cluster(EXAMPLE).unwrap();
     create_cluster(&fixture, &document).await;

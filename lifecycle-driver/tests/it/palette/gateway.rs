@@ -146,7 +146,7 @@ proxy:
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn secrets_must_be_env_or_file_references_and_are_never_printed() {
+async fn inline_secret_is_rejected_without_being_printed() {
     let text = "\
 schema_version: 1
 name: gw
@@ -431,7 +431,7 @@ async fn concurrent_installations_of_one_document_create_one_gateway() {
 
 /// The manifest names no gateway, so the user has to identify it.
 #[tokio::test(flavor = "multi_thread")]
-async fn ambiguous_gateway_registration_fails_until_the_gateway_is_renamed() {
+async fn installation_fails_while_it_cannot_tell_which_registered_gateway_is_its_own() {
     let fixture = start_palette().await;
     let palette = palette_client::Client::builder(fixture.testbed.palette_url())
         .api_key(fixture.testbed.palette_api_key())

@@ -189,7 +189,7 @@ async fn create_upgrade_and_delete_leave_no_resources() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn creation_with_a_lost_response_is_found_by_name_and_not_repeated() {
+async fn create_request_is_not_repeated_when_its_response_is_lost() {
     let fixture = start_palette().await;
     let _fault = inject_fault(&fixture.testbed, lost_response_fault(CLUSTERS));
     let _fault = inject_fault(&fixture.testbed, lost_response_fault(ACCOUNTS));
@@ -293,7 +293,7 @@ async fn failed_preflight_prevents_all_writes() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn duplicate_name_is_rejected_and_cloud_account_is_reused() {
+async fn second_cluster_reuses_the_cloud_account_but_not_the_cluster_name() {
     let fixture = start_palette().await;
     let (mut document, positions) = example_cluster();
     document.control_plane.size = 1;
@@ -572,7 +572,7 @@ fn count_ready_nodes(look: &lifecycle_driver::Look, pool: &str) -> usize {
 
 /// A step event is emitted before the step, so the caller can still prevent it.
 #[tokio::test(flavor = "multi_thread")]
-async fn operation_dropped_after_announcing_a_step_does_not_execute_it() {
+async fn cancelled_operation_does_not_execute_the_step_it_just_reported() {
     let fixture = start_palette().await;
     let (document, positions) = example_cluster();
     let mut creation = fixture.driver.create(&document, &positions);
@@ -734,7 +734,7 @@ async fn force_delete_requires_an_admin_role() {
 
 /// Models a job that is restarted whenever it fails.
 #[tokio::test(flavor = "multi_thread")]
-async fn apply_creates_resumes_and_updates_a_cluster() {
+async fn apply_converges_for_a_missing_partly_created_or_running_cluster() {
     let fixture = start_palette().await;
     let (document, positions) = example_cluster();
     let written = (&document, &positions);

@@ -10,7 +10,7 @@ use crate::support::request_history::write_summaries;
 use crate::support::sample_documents::{EXAMPLE, example_cluster};
 
 #[tokio::test(flavor = "multi_thread")]
-async fn scale_down_removes_the_nodes_listed_in_the_remove_first_field() {
+async fn scale_down_removes_the_nodes_that_the_document_marks_for_removal() {
     let fixture = start_palette().await;
     let (mut document, _) = example_cluster();
     document.control_plane.size = 1;

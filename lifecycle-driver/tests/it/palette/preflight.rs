@@ -26,7 +26,7 @@ fn example_line_number(needle: &str) -> u32 {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn example_cluster_passes_without_writes() {
+async fn example_cluster_passes_preflight_without_any_write_request() {
     let fixture = start_palette().await;
     let (document, positions) = example_cluster();
     let preflight = fixture.driver.preflight(&document, &positions).await;
@@ -222,7 +222,7 @@ async fn stopped_gateway_is_reported_with_its_document_line_number() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn wrong_api_key_fails_only_its_own_checks_and_is_not_printed() {
+async fn wrong_api_key_fails_only_the_checks_that_need_it() {
     let fixture = start_palette().await;
     let (document, positions) = example_cluster();
     let wrong_maas = driver_with_keys(
@@ -274,7 +274,7 @@ async fn slow_maas_response_does_not_fail_preflight() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn image_that_differs_from_the_profile_is_a_warning() {
+async fn os_image_that_differs_from_the_cluster_profile_causes_a_warning() {
     let fixture = start_palette().await;
     let (document, positions) = example_cluster_with("image: ubuntu/jammy", "image: ubuntu/noble");
     let preflight = fixture.driver.preflight(&document, &positions).await;

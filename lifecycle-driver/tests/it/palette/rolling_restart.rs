@@ -21,7 +21,7 @@ fn node_uids(look: &Look) -> BTreeSet<String> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn palette_workers_can_be_restarted_but_not_hardware_tested() {
+async fn palette_workers_support_rolling_restarts_but_not_hardware_tests() {
     let PaletteFixture { testbed, driver } = start_palette().await;
     let (document, _) = example_cluster();
     let name = &document.name;

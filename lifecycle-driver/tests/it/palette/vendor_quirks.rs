@@ -116,7 +116,7 @@ async fn pool_with_skip_update_flag_is_not_upgraded_until_the_flag_is_cleared() 
 /// Three of the changes replace nodes. All are sent before the cluster agent sees the first, so each node is replaced
 /// once.
 #[tokio::test(flavor = "multi_thread")]
-async fn combined_changes_are_sent_in_a_fixed_order_and_repave_once() {
+async fn several_changes_in_one_update_replace_each_node_only_once() {
     let fixture = start_palette().await;
     let (document, _) = example_cluster();
     create_cluster(&fixture, &document).await;
@@ -155,7 +155,7 @@ async fn combined_changes_are_sent_in_a_fixed_order_and_repave_once() {
 
 /// A profile that was downloaded but not applied is applied if the document asks for it, and reported otherwise.
 #[tokio::test(flavor = "multi_thread")]
-async fn profile_update_deferred_in_palette_is_reported_or_applied() {
+async fn preview_warns_of_a_deferred_profile_update_until_it_is_applied() {
     let fixture = start_palette().await;
     let (mut document, _) = example_cluster();
     document.control_plane.size = 1;
@@ -346,7 +346,7 @@ async fn changing_a_profile_variable_used_in_the_kubernetes_pack_replaces_nodes(
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn downgrade_is_rejected_and_hints_never_suggest_an_older_version() {
+async fn kubernetes_downgrade_is_rejected_with_a_hint_to_keep_the_newer_version() {
     let fixture = start_palette().await;
     let (document, _) = example_cluster();
     create_cluster(&fixture, &with_newer_profile(&document)).await;
@@ -400,7 +400,7 @@ async fn deletion_reports_a_decreasing_time_estimate() {
 
 /// Erasure can take a day, but no machine is left over. The DNS name of the API server is.
 #[tokio::test(flavor = "multi_thread")]
-async fn deletion_waits_for_disk_erasure_and_reports_the_leftover_dns_name() {
+async fn deletion_reports_the_leftover_dns_name_after_waiting_for_disk_erasure() {
     let fixture = start_palette().await;
     let (mut document, positions) = example_cluster();
     document.control_plane.size = 1;
@@ -505,7 +505,7 @@ async fn min_disk_gb_round_trips_through_palette() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn gateway_disk_size_is_sent_as_60_gib() {
+async fn gateway_minimum_disk_size_is_sent_to_palette_as_60_gib() {
     let text = "\
 schema_version: 1
 name: edge-gateway
@@ -537,7 +537,7 @@ network: {pod_cidr: 10.245.0.0/16}
 
 /// New machine requirements and a new pool are combined with an upgrade. No node is built twice.
 #[tokio::test(flavor = "multi_thread")]
-async fn upgrade_with_pool_changes_runs_as_previewed() {
+async fn upgrade_combined_with_pool_changes_matches_its_preview() {
     let fixture = start_palette().await;
     let (mut document, _) = example_cluster();
     document.control_plane.size = 1;

@@ -18,7 +18,7 @@ fn redeploy_in_place_pool(size: u32, text: &str) -> PoolsFile {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn removed_machine_is_replaced_and_not_reallocated_until_readmitted() {
+async fn manually_removed_machine_stays_out_of_the_pool_until_readmitted() {
     for document in [
         storage_pool as fn(u32, &str) -> PoolsFile,
         redeploy_in_place_pool,
@@ -169,7 +169,7 @@ async fn pools_of_another_user_cannot_be_paused_or_changed() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn locked_machine_is_reported_and_does_not_block_the_rollout() {
+async fn rollout_skips_a_locked_machine_with_a_warning() {
     let (testbed, driver, client) = start_region().await;
     driver.apply(&storage_pool(3, "a: 1")).await.unwrap();
     let name = allocated_hostnames(&client).await.first().unwrap().clone();
@@ -339,7 +339,7 @@ async fn machine_that_failed_deployment_is_not_reallocated_by_the_next_run() {
 
 /// Rescue mode means that a person is working on the machine, so `apply` must not wait a day for it to end.
 #[tokio::test(flavor = "multi_thread")]
-async fn machine_in_rescue_mode_is_reported_instead_of_awaited() {
+async fn apply_reports_a_machine_in_rescue_mode_instead_of_waiting_for_it() {
     let (testbed, driver, client) = start_region().await;
     driver.apply(&storage_pool(2, "a: 1")).await.unwrap();
     let machine = driver.status("lab").await.unwrap().nodes[0].clone();

@@ -11,7 +11,7 @@ use crate::support::fault_injection::inject_fault;
 use crate::support::pools_fixture::{allocated_hostnames, start_region, storage_pool};
 
 #[tokio::test(flavor = "multi_thread")]
-async fn continuous_reconcile_replaces_missing_machines_and_reloads_the_document() {
+async fn continuous_reconcile_converges_after_machines_or_the_document_change() {
     let (testbed, driver, client) = start_region().await;
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("pools.yaml");
@@ -43,7 +43,7 @@ async fn continuous_reconcile_replaces_missing_machines_and_reloads_the_document
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn idle_continuous_reconcile_sends_few_requests_and_survives_a_maas_outage() {
+async fn idle_continuous_reconcile_stays_quiet_even_across_a_maas_outage() {
     let (testbed, driver, client) = start_region().await;
     let clock = testbed.clock();
     let mut watch = driver.keep(storage_pool(1, "a: 1"));

@@ -35,7 +35,7 @@ async fn find_event<T>(operation: &mut Operation<T>, needle: &str) -> Option<Str
 
 /// An announced step is dropped if another client allocates the machine before the event is consumed.
 #[tokio::test(flavor = "multi_thread")]
-async fn machine_reallocated_between_announcing_and_executing_a_step_is_not_touched() {
+async fn machine_reallocated_by_another_client_just_before_a_step_is_not_touched() {
     for act in ["taking", "deploying", "is next to go", "giving"] {
         let (testbed, driver, client) = start_region().await;
         if act == "is next to go" || act == "giving" {
@@ -109,7 +109,7 @@ async fn lost_annotations_are_restored_without_replacing_the_machine() {
 
 /// Marking a machine as broken clears its agent name in MAAS, but keeps its operating system and owner.
 #[tokio::test(flavor = "multi_thread")]
-async fn machine_marked_broken_and_fixed_stays_in_its_pool() {
+async fn machine_stays_in_its_pool_after_being_marked_broken_then_fixed() {
     let (_testbed, driver, client) = start_region().await;
     driver.apply(&storage_pool(2, "a: 1")).await.unwrap();
     let node = driver.status("lab").await.unwrap().nodes[0].clone();
@@ -134,7 +134,7 @@ async fn deployed_series(client: &Client) -> BTreeSet<String> {
 
 /// The earlier controller yields, and the machines that it deployed are not mistaken for up-to-date ones.
 #[tokio::test(flavor = "multi_thread")]
-async fn last_applied_document_wins() {
+async fn most_recently_applied_document_wins_between_competing_controllers() {
     for pause in [0, 20, 45, 90] {
         let (testbed, first, client) = start_region().await;
         let (second, _) = driver_and_client(&testbed);

@@ -268,7 +268,7 @@ async fn reverted_rollout_uncordons_the_draining_node() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn drain_deadline_overrides_a_disruption_budget_only_with_force() {
+async fn expired_drain_timeout_overrides_a_disruption_budget_only_with_force() {
     let fixture = start_workers_fixture().await;
     let workers = |text: &str, on_drain_deadline| {
         let mut file = fixture.workers_document(2, text);
@@ -718,7 +718,7 @@ fn documented_permissions() -> BTreeSet<String> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn drain_without_permission_to_list_volumes_warns_and_still_waits_for_detachment() {
+async fn drain_waits_for_volume_detachment_even_without_permission_to_list_volumes() {
     let fixture = start_workers_fixture().await;
     fixture
         .driver
@@ -764,7 +764,7 @@ async fn drain_without_permission_to_list_volumes_warns_and_still_waits_for_deta
 
 /// No kubelet confirms that the pods have ended, and a disruption budget refuses every eviction.
 #[tokio::test(flavor = "multi_thread")]
-async fn drain_of_a_dead_node_blocked_by_a_budget_suggests_force() {
+async fn error_suggests_force_when_a_disruption_budget_blocks_draining_a_dead_node() {
     let fixture = start_workers_fixture().await;
     let mut workers = fixture.workers_document(1, "a: 1");
     let pool = &mut workers.document.pools[0];

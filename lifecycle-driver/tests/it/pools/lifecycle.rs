@@ -83,7 +83,7 @@ async fn interrupted_apply_resumes_without_allocating_twice() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn redeploy_in_place_pool_reuses_its_machines_and_preserves_disks() {
+async fn in_place_update_redeploys_the_same_machines_without_erasing_data_disks() {
     let (testbed, driver, client) = start_region().await;
     let document = |text: &str, size: u32| {
         let mut file = storage_pool(size, text);
@@ -195,7 +195,7 @@ async fn pool_deployed_in_memory_accepts_machines_without_a_storage_layout() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn repair_checks_spares_against_the_image_of_the_repaired_pool() {
+async fn repair_allocates_no_spare_machine_that_cannot_run_the_pools_image() {
     let (testbed, driver, client) = start_region().await;
     let image = tempfile::NamedTempFile::new().unwrap();
     std::fs::write(&image, "an image").unwrap();

@@ -16,7 +16,7 @@ fn with_max_lost(mut file: PoolsFile, max_lost: u32) -> PoolsFile {
 }
 
 #[tokio::test]
-async fn release_limit_is_enforced_when_a_spare_machine_unblocks_a_rollout() {
+async fn release_limit_still_applies_when_a_blocked_rollout_resumes() {
     for (max_lost, expected_releases) in [(1, 0), (3, 3)] {
         let fixture = PoolsFixture::start().await;
         fixture
@@ -241,7 +241,7 @@ async fn release_limit_does_not_block_scaling_up_during_a_manual_removal() {
 }
 
 #[tokio::test]
-async fn percentage_release_limit_is_based_on_a_pool_size_reached_during_the_run() {
+async fn percentage_release_limit_grows_with_the_pool_during_a_run() {
     let fixture = PoolsFixture::start().await;
     let mut file = lab_document(4, "jammy", "");
     file.document.max_lost = Some(Pct::Percent(25));

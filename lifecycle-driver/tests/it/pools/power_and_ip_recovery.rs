@@ -92,7 +92,7 @@ async fn repair_does_not_restart_a_running_machine_that_maas_shows_as_off() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn servicing_shuts_down_a_running_machine_that_maas_shows_as_off() {
+async fn maintenance_shuts_down_a_running_machine_that_maas_shows_as_off() {
     for options in [ServiceOptions::new(), memtester_options()] {
         let (fixture, file, machine) = start_with_one_machine("").await;
         make_power_state_stale(&fixture, &machine);
@@ -144,7 +144,7 @@ async fn machine_that_powers_off_while_it_starts_is_powered_on_again() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn failed_hardware_test_keeps_the_ip_address() {
+async fn machine_keeps_its_ip_address_after_a_failed_hardware_test() {
     let (fixture, file, machine) = start_with_one_machine("").await;
     let (region, before) = (fixture.testbed.region(), reserved_addresses(&fixture).await);
     region.fail_test(&machine.hostname, "memtester", "bad bit", Some(1));
@@ -203,7 +203,7 @@ async fn lose_ip_in_failed_hardware_test(
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn ip_lost_in_a_failed_hardware_test_is_reserved_until_the_pool_is_deleted() {
+async fn ip_unassigned_by_a_failed_hardware_test_stays_reserved_until_pool_deletion() {
     let (fixture, file, machine) = start_with_one_machine("").await;
     let address = lose_ip_in_failed_hardware_test(&fixture, &file, &machine).await;
     let mut service = fixture.admin.service(&file, &memtester_options());
@@ -266,7 +266,7 @@ async fn fail_test_in_maas(fixture: &PoolsFixture, machine: &Machine) -> String 
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn apply_reserves_the_ip_lost_in_a_hardware_test_started_directly_in_maas() {
+async fn apply_reserves_an_ip_unassigned_by_a_hardware_test_run_directly_in_maas() {
     let (fixture, file, machine) = start_with_one_machine("").await;
     let address = fail_test_in_maas(&fixture, &machine).await;
     let applied = fixture.admin.apply(&file).await.unwrap();

@@ -118,7 +118,7 @@ async fn preserved_disk_is_identified_by_serial_number_after_renaming() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn ambiguous_disks_are_rejected_and_not_erased() {
+async fn disks_that_cannot_be_identified_uniquely_are_not_erased() {
     let (testbed, driver, client) = start_region().await;
     let machines = create_store_resource_pool(&client, 1).await;
     let machine = &machines[0];
@@ -223,7 +223,7 @@ async fn pool_created_by_an_older_version_without_disk_annotations_keeps_its_dis
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn misspelled_keep_disks_entry_is_rejected_before_redeployment() {
+async fn misspelled_name_of_a_disk_to_keep_is_rejected_before_redeployment() {
     let (testbed, driver, client) = start_region().await;
     let machine = &create_store_resource_pool(&client, 1).await[0];
     add_disk(&client, machine, "sdc", "S-DATA").await;
@@ -244,7 +244,7 @@ async fn misspelled_keep_disks_entry_is_rejected_before_redeployment() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn invalid_keep_disks_is_rejected_by_preview_and_apply_without_leftovers() {
+async fn invalid_list_of_disks_to_keep_is_rejected_without_leftover_resources() {
     let (testbed, driver, client) = start_region().await;
     create_store_resource_pool(&client, 1).await;
     for (disk, expected) in [
@@ -372,7 +372,7 @@ async fn undeployable_machine_is_skipped_for_another_candidate() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn machine_allocated_by_another_client_is_not_deployed_and_keeps_its_disks() {
+async fn machine_allocated_by_another_client_is_not_redeployed_or_erased() {
     let (testbed, driver, client) = start_region().await;
     let machines = create_store_resource_pool(&client, 2).await;
     let slow = Fault::new("POST", "*/machines/", FaultKind::Delay { ms: 700 });

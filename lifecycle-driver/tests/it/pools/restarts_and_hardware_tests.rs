@@ -108,7 +108,7 @@ async fn machines_are_restarted_one_at_a_time() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn failed_hardware_test_stops_the_run_and_the_next_run_resumes() {
+async fn run_stopped_by_a_failed_hardware_test_can_be_resumed() {
     let (testbed, driver, client) = start_region_with_shut_down_hook().await;
     let file = storage_pool(6, "a: 1");
     driver.apply(&file).await.unwrap();
@@ -354,7 +354,7 @@ async fn autoscaler_scale_down_is_disabled_only_while_a_node_is_serviced() {
 
 /// Each run resumes the previous one: no disruption budget is violated, and no machine stays out of service.
 #[tokio::test(flavor = "multi_thread")]
-async fn repeatedly_killed_run_hardware_tests_each_machine_once() {
+async fn each_machine_is_tested_once_even_if_the_run_is_killed_repeatedly() {
     let workers = start_workers_fixture(5).await;
     // The next run waits two simulated minutes for the killed run's requests in flight. A busy test host needs part of
     // that time to deliver them.
@@ -558,7 +558,7 @@ async fn hardware_test_selected_by_tag_passes_only_if_all_tagged_scripts_pass() 
 
 /// Machines that are unavailable for other reasons count, both at the start and during the run.
 #[tokio::test(flavor = "multi_thread")]
-async fn already_unavailable_machines_count_toward_max_parallel() {
+async fn already_unavailable_machines_count_toward_the_parallel_restart_limit() {
     let (testbed, driver, client) = start_region_with_shut_down_hook().await;
     let file = storage_pool(6, "a: 1");
     driver.apply(&file).await.unwrap();

@@ -73,8 +73,7 @@ async fn user_data_size_check_matches_the_maas_request_size_limit() {
 }
 
 #[tokio::test]
-async fn continuous_reconcile_rejects_invalid_user_data_even_if_no_spare_machine_was_free_at_first()
-{
+async fn invalid_user_data_is_still_rejected_when_a_blocked_rollout_resumes() {
     let fixture = PoolsFixture::start().await;
     fixture
         .admin

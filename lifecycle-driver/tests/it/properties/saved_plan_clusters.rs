@@ -348,7 +348,7 @@ fn cluster_api_changes_never_exceed_the_saved_plan() {
 
 /// Each update replaces the control plane and the workers, and starts within its limit.
 #[tokio::test(flavor = "multi_thread")]
-async fn update_fails_if_a_concurrent_scale_up_makes_it_exceed_the_node_replacement_limit() {
+async fn update_fails_if_a_concurrent_scale_up_exceeds_the_node_replacement_limit() {
     let approved = ApplyOptions::new().approve_repave(true);
 
     let fixture = start_palette().await;

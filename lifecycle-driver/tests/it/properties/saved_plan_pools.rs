@@ -110,7 +110,7 @@ async fn interrupted_apply_resumes_with_the_same_saved_plan() {
 
 /// An operator removes one machine while another is being added.
 #[tokio::test(flavor = "multi_thread")]
-async fn removal_requested_while_applying_a_saved_plan_fails_the_run_and_releases_nothing() {
+async fn machine_removal_missing_from_the_saved_plan_fails_the_apply() {
     let (_testbed, driver, client) = start_region().await;
     driver.apply(&storage_pool(2, "a: 1")).await.unwrap();
     let before = allocated_hostnames(&client).await;

@@ -58,7 +58,7 @@ fn machine_specs(manifests: &Manifests) -> BTreeMap<&str, Value> {
 
 /// Compares the document with Palette's live cluster instead of with another document.
 #[tokio::test(flavor = "multi_thread")]
-async fn equivalent_document_causes_no_change_on_a_running_cluster() {
+async fn reformatted_document_causes_no_change_on_a_running_cluster() {
     let fixture = start_palette().await;
     let mut document = read_tree(EXAMPLE).unwrap().to_json();
     let taint = |key: &str| json!({"key": key, "value": "yes", "effect": "PreferNoSchedule"});
@@ -84,7 +84,7 @@ proptest! {
     })]
 
     #[test]
-    fn equivalent_cluster_documents_replace_no_node(document in document_generators::cluster_documents(), seeds: (u64, u64)) {
+    fn reformatting_a_cluster_document_replaces_no_node(document in document_generators::cluster_documents(), seeds: (u64, u64)) {
         let (before, after) = (reparse_cluster(&document, seeds.0), reparse_cluster(&document, seeds.1));
         let replaced = rebuilds(&before, &after);
         prop_assert!(replaced.iter().all(|pool| !pool.replaced), "{replaced:?}");
@@ -100,7 +100,7 @@ proptest! {
     }
 
     #[test]
-    fn equivalent_pools_documents_replace_no_machine(document in document_generators::pools_documents(), seeds: (u64, u64)) {
+    fn reformatting_a_machine_pools_document_replaces_no_machine(document in document_generators::pools_documents(), seeds: (u64, u64)) {
         let texts = |document: &PoolsDocument| -> BTreeMap<String, String> {
             let pools = document.pools.iter();
             pools.filter_map(|pool| Some((pool.name.clone(), pool.user_data.clone()?))).collect()

@@ -20,7 +20,7 @@ use crate::support::case_runners::{assert_all_passed, run_in_parallel};
 use crate::support::sample_documents::{EXAMPLE, schema_field_paths};
 
 #[test]
-fn every_field_of_a_document_is_covered_by_an_edit_test_case() {
+fn every_document_field_has_a_test_case_that_edits_it() {
     let cluster = CLUSTER_FIELDS.iter().map(|field| field.path);
     let pools = POOLS_FIELDS.iter().map(|(field, _)| *field);
     assert_every_field_is_edited(cluster, &cluster_test_cases::all_edits());

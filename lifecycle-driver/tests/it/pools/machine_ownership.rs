@@ -32,7 +32,7 @@ fn with_hooks(driver: &PoolDriver) -> (PoolDriver, Arc<Mutex<Vec<String>>>) {
 }
 
 #[tokio::test]
-async fn continuous_reconcile_ignores_another_users_machines_and_warns_once() {
+async fn continuous_reconcile_skips_another_users_machines_with_a_single_warning() {
     let fixture = PoolsFixture::start().await;
     let file = lab_document(2, "jammy", "min_size: 1, max_size: 4");
     let mut watch = fixture.admin.keep(file.clone());
