@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use clap::{Args, ValueEnum};
-use console::style;
+use console::{StyledObject, style};
 use indicatif::{ProgressBar, ProgressStyle};
 use lifecycle_core::duration_text;
 use lifecycle_driver::{
@@ -16,7 +16,7 @@ use sdk_transport::{Error, record};
 use tracing::instrument::WithSubscriber;
 
 use crate::invocation::Invocation;
-use crate::output::{self, escape_control_chars};
+use crate::output;
 
 /// Options that control logging.
 #[derive(Args, Clone, Copy, Debug, Default)]
@@ -141,20 +141,25 @@ fn show_event_on_progress_bar(bar: &ProgressBar, event: &Event) {
         });
         return bar.set_message(format!("{done} of {total}{left}"));
     }
-    let text = escape_control_chars(&event.to_string());
-    let Some((time, rest)) = text.split_once(' ') else {
-        return bar.println(text);
-    };
-    let (mark, words) = rest.split_once(' ').unwrap_or((rest, ""));
-    let (time, plain) = (style(time).for_stderr(), style(mark).for_stderr());
-    let mark = match mark {
-        "+" | "✓" | "●" => plain.green(),
-        "!" | "◌" | "≠" | "?" => plain.yellow(),
-        "-" => plain.red(),
-        "▸" => plain.cyan(),
+    let (symbol, description) = event.kind.symbol_and_description();
+    let time = event.format_local_time();
+    let parts = [
+        time.map(|time| style(time).for_stderr().dim().to_string()),
+        symbol.map(|symbol| color_event_symbol(symbol).to_string()),
+        Some(description),
+    ];
+    bar.println(parts.into_iter().flatten().collect::<Vec<_>>().join(" "));
+}
+
+fn color_event_symbol(symbol: char) -> StyledObject<char> {
+    let plain = style(symbol).for_stderr();
+    match symbol {
+        '+' | '✓' | '●' => plain.green(),
+        '!' | '◌' | '≠' | '?' => plain.yellow(),
+        '-' => plain.red(),
+        '▸' => plain.cyan(),
         _ => plain.dim(),
-    };
-    bar.println(format!("{} {mark} {words}", time.dim()));
+    }
 }
 
 /// Describes what an interrupted operation leaves behind, with a command for each resource. Returns `None` if it leaves

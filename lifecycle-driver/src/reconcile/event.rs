@@ -6,7 +6,7 @@ use call_definitions::data;
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 use lifecycle_core::{Millis, duration_text};
-use sdk_transport::text::one_line;
+use sdk_transport::text::{into_one_line, one_line};
 use sdk_transport::write_escaped;
 
 use crate::{Problem, Resource};
@@ -184,21 +184,25 @@ impl NodeEventState {
     }
 }
 
+impl Event {
+    /// Formats the local time with its UTC offset. Returns `None` if the timestamp is out of range.
+    #[doc(hidden)]
+    pub fn format_local_time(&self) -> Option<String> {
+        let time = Timestamp::from_millisecond(self.at_ms).ok()?;
+        let local = time.to_zoned(TimeZone::system());
+        Some(local.strftime("%H:%M:%S%:z").to_string())
+    }
+}
+
 /// One line: the local time with its UTC offset, a symbol and a description.
 impl fmt::Display for Event {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if let Ok(time) = Timestamp::from_millisecond(self.at_ms) {
-            let local = time.to_zoned(TimeZone::system());
-            write_escaped!(f, "{} ", local.strftime("%H:%M:%S%:z"))?;
+        if let Some(time) = self.format_local_time() {
+            write!(f, "{time} ")?;
         }
         self.kind.fmt(f)?;
         match (&self.kind, self.left_s) {
-            (
-                EventKind::Progress {
-                    percent: 0..=99, ..
-                },
-                Some(seconds),
-            ) => {
+            (EventKind::Progress { percent, .. }, Some(seconds)) if *percent < 100 => {
                 write_escaped!(f, ", about {} left", duration_text(seconds))
             }
             _ => Ok(()),
@@ -209,39 +213,46 @@ impl fmt::Display for Event {
 /// A symbol and a description: `+` and `-` for resources, `●`, `◌` and `○` for nodes, and `!` for warnings.
 impl fmt::Display for EventKind {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Step { message } => write_escaped!(f, "▸ {message}"),
-            Self::Created { resource } => write_escaped!(f, "+ {resource}"),
-            Self::Reused { resource } => write_escaped!(f, "= {resource}"),
-            Self::Removed { resource } => {
-                write_escaped!(f, "- {} {}", resource.kind, resource.name)
-            }
-            Self::State { state, health } => {
-                write_escaped!(f, "· state: {state}")?;
-                health
-                    .iter()
-                    .try_for_each(|health| write_escaped!(f, ", {health}"))
-            }
+        match self.symbol_and_description() {
+            (Some(symbol), description) => write!(f, "{symbol} {description}"),
+            (None, description) => f.write_str(&description),
+        }
+    }
+}
+
+impl EventKind {
+    /// Returns the parts of the displayed text, so that the CLI can style them. The description is escaped.
+    #[doc(hidden)]
+    pub fn symbol_and_description(&self) -> (Option<char>, String) {
+        let (symbol, description) = match self {
+            Self::Step { message } => ('▸', message.clone()),
+            Self::Created { resource } => ('+', resource.to_string()),
+            Self::Reused { resource } => ('=', resource.to_string()),
+            Self::Removed { resource } => ('-', format!("{} {}", resource.kind, resource.name)),
+            Self::State { state, health } => match health {
+                Some(health) => ('·', format!("state: {state}, {health}")),
+                None => ('·', format!("state: {state}")),
+            },
             Self::Progress {
                 percent,
                 done,
                 total,
-            } => write_escaped!(f, "· {percent} % ({done} of {total})"),
+            } => ('·', format!("{percent} % ({done} of {total})")),
             Self::Condition {
                 condition,
                 status,
                 message,
                 ..
             } => {
-                let mark = if status == "True" { '✓' } else { '·' };
-                write_escaped!(f, "{mark} {condition}: {message}")
+                let symbol = if status == "True" { '✓' } else { '·' };
+                (symbol, format!("{condition}: {message}"))
             }
             Self::PaletteEvent {
                 severity, message, ..
-            } => {
-                let is_error = severity.eq_ignore_ascii_case("error");
-                write_escaped!(f, "{} Palette: {message}", if is_error { '!' } else { '·' })
-            }
+            } => match severity.eq_ignore_ascii_case("error") {
+                true => ('!', format!("Palette: {message}")),
+                false => ('·', format!("Palette: {message}")),
+            },
             Self::Node {
                 node,
                 pool,
@@ -250,13 +261,13 @@ impl fmt::Display for EventKind {
                 ..
             } => match NodeEventState::from_name(state) {
                 NodeEventState::Running if *ready => {
-                    write_escaped!(f, "● node {node} of {pool} is ready")
+                    ('●', format!("node {node} of {pool} is ready"))
                 }
                 NodeEventState::Deleting => {
-                    write_escaped!(f, "◌ node {node} of {pool} is on its way out")
+                    ('◌', format!("node {node} of {pool} is on its way out"))
                 }
-                NodeEventState::Gone => write_escaped!(f, "○ node {node} of {pool} is gone"),
-                _ => write_escaped!(f, "· node {node} of {pool}: {state}"),
+                NodeEventState::Gone => ('○', format!("node {node} of {pool} is gone")),
+                _ => ('·', format!("node {node} of {pool}: {state}")),
             },
             Self::Machine {
                 hostname,
@@ -265,36 +276,28 @@ impl fmt::Display for EventKind {
                 reason,
                 ..
             } => {
-                let mark = if reason.is_some() { '!' } else { '·' };
-                write_escaped!(f, "{mark} MAAS: {hostname} ")?;
-                from.iter()
-                    .try_for_each(|from| write_escaped!(f, "{from} → "))?;
-                write_escaped!(f, "{to}")?;
+                let from = from.as_ref().map_or(String::new(), |it| format!("{it} → "));
+                let change = into_one_line(format!("MAAS: {hostname} {from}{to}"));
                 let Some(reason) = reason else {
-                    return Ok(());
+                    return (Some('·'), change);
                 };
-                let lines = reason.split(SCRIPT_OUTPUT_LINE).map(one_line);
-                write!(
-                    f,
-                    ": {}",
-                    lines.collect::<Vec<_>>().join(SCRIPT_OUTPUT_LINE)
-                )
+                let lines: Vec<_> = reason.split(SCRIPT_OUTPUT_LINE).map(one_line).collect();
+                let reason = lines.join(SCRIPT_OUTPUT_LINE);
+                return (Some('!'), format!("{change}: {reason}"));
             }
             Self::RepavePending { reasons } => {
-                let reasons = reasons.join("; ");
-                write_escaped!(
-                    f,
-                    "? Palette asks for an approval to replace nodes: {reasons}"
-                )
+                let request = "Palette asks for an approval to replace nodes";
+                ('?', format!("{request}: {}", reasons.join("; ")))
             }
-            Self::Warning { problem } => write_escaped!(f, "! {problem}"),
-            Self::ApplyManifest { file } => write_escaped!(
-                f,
-                "waiting for a gateway to register: kubectl apply -f {file}"
-            ),
-            Self::LookFailed { message, .. } => write_escaped!(f, "! {message}; looking again"),
-            Self::Difference { difference } => write_escaped!(f, "≠ {difference}"),
-        }
+            Self::Warning { problem } => ('!', problem.to_string()),
+            Self::ApplyManifest { file } => {
+                let text = format!("waiting for a gateway to register: kubectl apply -f {file}");
+                return (None, into_one_line(text));
+            }
+            Self::LookFailed { message, .. } => ('!', format!("{message}; looking again")),
+            Self::Difference { difference } => ('≠', difference.to_string()),
+        };
+        (Some(symbol), into_one_line(description))
     }
 }
 
