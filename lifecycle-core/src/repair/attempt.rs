@@ -14,6 +14,9 @@ use crate::{Millis, Power, duration_text};
 
 const WITHDRAWN: &str = "the request was withdrawn";
 const HEALTHY_AGAIN: &str = "the machine is healthy again";
+const TOO_MANY_UNHEALTHY: &str = "too many machines are unhealthy";
+const WAITS_RESTARTED: &str = "it may have been healthy since the step began";
+const BEING_TESTED: &str = "MAAS is testing it";
 
 /// The result of evaluating one phase.
 enum Transition {
@@ -97,14 +100,16 @@ impl Progress<'_, '_> {
         }
         if attempt.holder != pool.controller {
             (attempt.holder, attempt.claimed_ms) = (pool.controller.clone(), pool.now_ms);
-        } else if !attempt.has_valid_lease(pool.now_ms) && attempt.claimed_ms < attempt.renewed_ms {
-            // Another controller may be taking over at this moment, so the lease is confirmed again. A lease that has
-            // not been renewed yet is exempt, because a controller with slow polls would never act otherwise.
-            attempt.claimed_ms = pool.now_ms;
+            attempt.is_reclaimed = false;
+        } else if !attempt.has_valid_lease(pool.now_ms) && !attempt.is_reclaimed {
+            // Another controller may be taking over at this moment, so the lease is confirmed again. This does not
+            // happen twice in a row, because a controller with slow polls would never act otherwise.
+            (attempt.claimed_ms, attempt.is_reclaimed) = (pool.now_ms, true);
         }
         attempt.renewed_ms = pool.now_ms;
         let is_settled = !is_within(attempt.claimed_ms, CLAIM_SETTLE_MS, pool.observed_ms)
             && attempt.claimed_ms != pool.now_ms;
+        attempt.is_reclaimed &= !is_settled;
         if !is_settled {
             self.decision.check_at_ms = Some(attempt.claimed_ms.saturating_add(CLAIM_SETTLE_MS));
         }
@@ -159,6 +164,7 @@ impl Progress<'_, '_> {
                     boot_id: machine.boot_id.clone(),
                     is_accepted: false,
                     is_complete: false,
+                    has_tried_power_on: false,
                 });
                 Enter(Phase::PoweringOff)
             }
@@ -172,15 +178,17 @@ impl Progress<'_, '_> {
             .outcome(Action::ShutDown)
             .or_else(|| self.outcome(Action::CutPower));
         match outcome {
-            _ if machine.power == Power::Off || self.has_rebooted() => Enter(Phase::ShuttingDown),
             Some(Outcome::Done) => {
                 self.update_shutdown(|shutdown| shutdown.is_accepted = true);
                 self.record_power_step();
                 Enter(Phase::ShuttingDown)
             }
+            _ if machine.power == Power::Off || self.has_rebooted() => Enter(Phase::ShuttingDown),
             Some(Outcome::Failed(reason)) => self.fail(&reason),
             _ => match self.cancel_reason() {
                 Some(reason) => cancel(&reason),
+                // The node has recovered or has been uncordoned since the drain, so it may have pods.
+                None if machine.is_healthy() && machine.is_schedulable => Enter(Phase::Draining),
                 None if self.attempt.step == Step::Restart || machine.is_healthy() => {
                     Stay(Some(Action::ShutDown))
                 }
@@ -257,7 +265,11 @@ impl Progress<'_, '_> {
         ) {
             (Some(blocker), _) => cancel(&blocker.to_string()),
             (None, Some(Outcome::Failed(reason))) => self.fail(&reason),
-            (None, _) => Stay(Some(Action::PowerOn)),
+            (None, _) => {
+                self.update_shutdown(|shutdown| shutdown.has_tried_power_on = true);
+                self.decision.incident.begin_boot_wait();
+                Stay(Some(Action::PowerOn))
+            }
         }
     }
 
@@ -267,18 +279,14 @@ impl Progress<'_, '_> {
         if self.machine.power == Power::On {
             incident.shutdown = None;
         }
-        incident.boot_wait_ms = if incident.is_open() {
-            BOOT_TIMEOUT_MS
-        } else {
-            0
-        };
+        incident.begin_boot_wait();
         Enter(Phase::Booting)
     }
 
     fn wait_until_ready(&mut self) -> Transition {
         let (machine, now_ms) = (self.machine, self.pool.now_ms);
-        if machine.power == Power::On {
-            self.decision.incident.shutdown = None;
+        if machine.power == Power::On && self.decision.incident.shutdown.take().is_some() {
+            self.decision.incident.begin_boot_wait();
         }
         let has_booted = match machine.has_readiness_check {
             // A node can still show its earlier readiness after a quick restart.
@@ -306,7 +314,14 @@ impl Progress<'_, '_> {
         let recent =
             machine.outcome_since(Action::PowerOn, now_ms.saturating_sub(RENEW_INTERVAL_MS));
         let powers_on = machine.power == Power::Off && machine.tests == Tests::Idle && is_allowed;
-        Stay((powers_on && recent.is_none()).then_some(Action::PowerOn))
+        if !powers_on || recent.is_some() {
+            return Stay(None);
+        }
+        if self.decision.incident.shutdown.is_none() {
+            // The machine was on, and its boot begins again.
+            self.decision.incident.begin_boot_wait();
+        }
+        Stay(Some(Action::PowerOn))
     }
 
     fn leave(&mut self) -> Transition {
@@ -319,23 +334,34 @@ impl Progress<'_, '_> {
                 (Step::Replace, Some(pool.now_ms));
             return Enter(Phase::Leaving);
         }
-        let reason = match self.attempt.trigger {
-            _ if pool.policy.is_managed => None,
-            Trigger::Policy if machine.is_healthy() => Some(HEALTHY_AGAIN.to_owned()),
-            Trigger::Policy => machine
-                .hands_off_reason(false)
-                .map(|blocker| blocker.to_string()),
-            Trigger::Label if matches!(machine.label, Label::Absent | Label::Restart) => {
-                Some(WITHDRAWN.to_owned())
-            }
-            Trigger::Label | Trigger::User => None,
-        };
-        if let Some(reason) = reason {
+        if let Some(reason) = self.reason_to_stay() {
             (self.attempt.holder, self.attempt.claimed_ms) = (pool.controller.clone(), pool.now_ms);
             return cancel(&reason);
         }
         let is_removed = self.outcome(Action::RemoveFromPool) == Some(Outcome::Done);
         Stay((!is_removed && machine.protection.is_none()).then_some(Action::RemoveFromPool))
+    }
+
+    /// Returns the reason why a leaving machine must not be released.
+    fn reason_to_stay(&self) -> Option<String> {
+        let (machine, trigger) = (self.machine, self.attempt.trigger);
+        let reason = match trigger {
+            _ if self.pool.policy.is_managed => return None,
+            Trigger::Policy if machine.is_healthy() => Some(HEALTHY_AGAIN),
+            Trigger::Policy if self.limits.has_too_many_unhealthy() => Some(TOO_MANY_UNHEALTHY),
+            Trigger::Policy if self.has_outlived_incident() => Some(WAITS_RESTARTED),
+            Trigger::Label if matches!(machine.label, Label::Absent | Label::Restart) => {
+                Some(WITHDRAWN)
+            }
+            _ if machine.tests == Tests::Running => Some(BEING_TESTED),
+            _ => None,
+        };
+        let blocker = machine
+            .hands_off_reason(trigger.is_request())
+            .or_else(|| machine.release_blocker());
+        reason
+            .map(str::to_owned)
+            .or_else(|| blocker.map(|blocker| blocker.to_string()))
     }
 
     fn finish(&mut self, ending: Ending) -> Transition {
@@ -364,17 +390,15 @@ impl Progress<'_, '_> {
             Trigger::Policy if policy.repair.is_none() => {
                 Some("this process has no repair policy for it")
             }
-            Trigger::Policy if self.limits.has_too_many_unhealthy() => {
-                Some("too many machines are unhealthy")
-            }
+            Trigger::Policy if self.limits.has_too_many_unhealthy() => Some(TOO_MANY_UNHEALTHY),
             // Only a step that has not powered the machine off yet depends on the counted time.
             Trigger::Policy
-                if incident.counted_ms == 0 && self.attempt.phase != Phase::StartingTests =>
+                if self.has_outlived_incident() && self.attempt.phase != Phase::StartingTests =>
             {
-                Some("its health was not checked for too long")
+                Some(WAITS_RESTARTED)
             }
             _ if machine.membership != Membership::InService => Some("it is leaving its pool"),
-            _ if machine.tests == Tests::Running => Some("MAAS is testing it"),
+            _ if machine.tests == Tests::Running => Some(BEING_TESTED),
             _ => None,
         };
         let blocker = machine.hands_off_reason(trigger.is_request());
@@ -418,6 +442,11 @@ impl Progress<'_, '_> {
         self.machine
             .outcome_since(action, self.attempt.phase_ms)
             .cloned()
+    }
+
+    /// Whether the incident began after the current phase: the machine was healthy, or was not checked for too long.
+    fn has_outlived_incident(&self) -> bool {
+        self.decision.incident.since_ms > Some(self.attempt.phase_ms)
     }
 
     const fn has_lasted(&self, duration_ms: Millis) -> bool {

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::decision::Step;
-use super::timing::{LEASE_MS, MAX_CHECK_GAP_MS, is_within};
+use super::timing::{BOOT_TIMEOUT_MS, LEASE_MS, MAX_CHECK_GAP_MS, is_within};
 use crate::Millis;
 use crate::prelude::*;
 use crate::spec::{RepairStep, TRIED_AGAIN_AFTER_MS};
@@ -84,6 +84,9 @@ pub struct Shutdown {
     /// Whether the machine has been observed powered off.
     #[serde(default, skip_serializing_if = "is_default")]
     pub is_complete: bool,
+    /// Whether a power-on has been attempted since.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub has_tried_power_on: bool,
 }
 
 /// One run of a step. It is stored before each action, so that another controller can finish it.
@@ -103,6 +106,9 @@ pub struct Attempt {
     pub claimed_ms: Millis,
     /// When that controller last renewed the lease.
     pub renewed_ms: Millis,
+    /// Whether that controller took its own lease again after it had expired, and has not confirmed it yet.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub is_reclaimed: bool,
     /// The node's boot ID before the power-off.
     #[serde(default, skip_serializing_if = "is_default")]
     pub boot_id: Option<String>,
@@ -180,6 +186,7 @@ impl Attempt {
             holder: controller.to_owned(),
             claimed_ms: now_ms,
             renewed_ms: now_ms,
+            is_reclaimed: false,
             boot_id: None,
         }
     }
@@ -271,6 +278,11 @@ impl Incident {
         if self.attempt.is_none() {
             self.reason.clear();
         }
+    }
+
+    /// Delays the next step until a machine that was just powered on has had its time to recover.
+    pub(super) fn begin_boot_wait(&mut self) {
+        self.boot_wait_ms = if self.is_open() { BOOT_TIMEOUT_MS } else { 0 };
     }
 
     /// Adds the time since the last failed health check, if a step could be tried at both checks.

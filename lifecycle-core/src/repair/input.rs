@@ -193,6 +193,13 @@ impl Machine {
         boot_ids.is_some_and(|(before, now)| !before.is_empty() && before != now)
     }
 
+    /// Returns the reason why a release would destroy data that the pool keeps.
+    pub(super) fn release_blocker(&self) -> Option<Blocker> {
+        self.replace_blocker
+            .clone()
+            .filter(|blocker| *blocker == Blocker::RegionErasesDisks)
+    }
+
     /// Returns the reason why a repair must not touch the machine now. A request overrides a cordon.
     pub(super) fn hands_off_reason(&self, is_requested: bool) -> Option<Blocker> {
         let is_cordoned = self.is_cordoned_by_user && !is_requested;

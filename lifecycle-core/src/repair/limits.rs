@@ -1,6 +1,6 @@
 //! The limits that apply to a pool as a whole: `max_unhealthy` and `max_parallel`.
 
-use super::decision::Blocker;
+use super::decision::{Blocker, Step};
 use super::incident::Phase;
 use super::input::{Machine, Membership, Pool};
 use super::retirement::is_draining_in_cluster;
@@ -36,16 +36,27 @@ impl<'a> Limits<'a> {
                 (Membership::Retiring(_), _) if is_draining_in_cluster(pool, machine) => {
                     limits.in_progress.insert(id);
                 }
-                (Membership::Leaving, _) => drop(limits.in_progress.insert(id)),
-                (Membership::InService, _) if is_serviced => drop(limits.in_progress.insert(id)),
                 // A locked machine accepts no writes, so its step cannot end.
-                (Membership::InService, _) if machine.protection == Some(Blocker::Locked) => {
+                (Membership::InService | Membership::Leaving, _)
+                | (Membership::FailedToJoin, Some(_))
+                    if machine.protection == Some(Blocker::Locked) =>
+                {
                     limits.idle_unavailable.insert(id);
                 }
+
+                (Membership::Releasing | Membership::Joining, _)
+                    if is_being_redeployed(machine) =>
+                {
+                    limits.in_progress.insert(id);
+                }
+                (Membership::InService, _) if is_serviced => drop(limits.in_progress.insert(id)),
                 (Membership::InService, Some(attempt)) if attempt.phase == Phase::Claimed => {
                     limits.claims.insert(id, attempt.phase_ms);
                 }
-                (Membership::InService, Some(_)) => drop(limits.in_progress.insert(id)),
+                (Membership::InService | Membership::FailedToJoin, Some(_))
+                | (Membership::Leaving, _) => {
+                    limits.in_progress.insert(id);
+                }
                 (Membership::InService, None)
                     if !machine.is_healthy() || is_in_manual_use(machine) =>
                 {
@@ -96,6 +107,14 @@ impl<'a> Limits<'a> {
     }
 }
 
+/// Whether a repair has caused the release or deployment of this machine.
+fn is_being_redeployed(machine: &Machine) -> bool {
+    match machine.membership {
+        Membership::Joining => machine.incident.redeployed_ms.is_some(),
+        _ => machine.incident.leaving_step() == Some(Step::Redeploy),
+    }
+}
+
 /// Whether a user or another operation is working on the machine.
 const fn is_in_manual_use(machine: &Machine) -> bool {
     matches!(
@@ -125,7 +144,8 @@ fn find_too_many_unhealthy(pool: &Pool) -> Vec<&str> {
         let is_explained = is_requested || machine.is_cordoned_by_user || is_in_manual_use(machine);
         !machine.is_healthy() && !is_explained
     });
-    let ids: Vec<&str> = unhealthy.map(|machine| &*machine.system_id).collect();
+    let mut ids: Vec<&str> = unhealthy.map(|machine| &*machine.system_id).collect();
+    ids.sort_unstable();
     if ids.len() > to_usize(limit) {
         ids
     } else {

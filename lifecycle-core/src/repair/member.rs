@@ -7,7 +7,7 @@ use super::incident::{Attempt, Ending, Incident, Phase, Trigger, shorten_reason}
 use super::input::{Label, Machine, Membership, Outcome, Pool, Tests};
 use super::limits::Limits;
 use super::timing::{
-    BOOT_TIMEOUT_MS, CLAIM_SETTLE_MS, LABEL_RETRY_MS, PAUSED_RENEW_INTERVAL_MS, RENEW_INTERVAL_MS,
+    CLAIM_SETTLE_MS, LABEL_RETRY_MS, PAUSED_RENEW_INTERVAL_MS, RENEW_INTERVAL_MS,
     RETRY_INTERVAL_MS, SHUTDOWN_WAIT_MS, is_within,
 };
 use crate::spec::TRIED_AGAIN_AFTER_MS;
@@ -81,10 +81,11 @@ impl Member<'_, '_> {
         self.decision
             .incident
             .drop_expired(machine.installation, pool.now_ms);
+        let has_attempt = self.decision.incident.attempt.is_some();
+
         match machine.membership {
-            Membership::Joining | Membership::Releasing | Membership::FailedToJoin => {
-                return self.decide_outside_service();
-            }
+            Membership::Joining | Membership::Releasing => return self.decide_outside_service(),
+            Membership::FailedToJoin if !has_attempt => return self.decide_outside_service(),
             _ if machine.protection == Some(Blocker::Locked) => return self.block(Blocker::Locked),
             _ if self.is_leased_by_other() => return self.wait_for_other_controller(),
             _ => {}
@@ -102,8 +103,12 @@ impl Member<'_, '_> {
         }
         if machine.has_running_action() {
             self.decision.is_pending = true;
-        } else if !self.complete_shutdown() {
-            self.start_next_step();
+            return;
+        }
+        let power_on_trigger = self.track_shutdown();
+        self.start_next_step();
+        if let Some(trigger) = power_on_trigger {
+            self.power_on(trigger);
         }
     }
 
@@ -120,7 +125,11 @@ impl Member<'_, '_> {
             && machine.hands_off_reason(false).is_none()
             && machine.replace_blocker.is_none();
         if must_replace {
-            incident.reason = shorten_reason(machine.health_failure.as_deref().unwrap_or_default());
+            incident.open(
+                machine.health_failure.as_deref().unwrap_or_default(),
+                pool.now_ms,
+            );
+            (incident.checked_ms, incident.is_paused) = (Some(pool.now_ms), true);
             incident.attempt = Some(Attempt {
                 phase: Phase::Leaving,
                 ..Attempt::new(
@@ -185,11 +194,11 @@ impl Member<'_, '_> {
         match &machine.health_failure {
             None => incident.close(),
             Some(reason) if pool.policy.repair.is_some() => {
-                incident.count_time(reason, is_paused, pool.now_ms)
+                incident.count_time(reason, is_paused, pool.now_ms);
             }
             // Without a policy, the incident only informs the status, which shows the power state anyway.
             Some(reason) if !incident.is_open() && machine.power != Power::Off => {
-                incident.open(reason, pool.now_ms)
+                incident.open(reason, pool.now_ms);
             }
             Some(_) => {}
         }
@@ -224,12 +233,10 @@ impl Member<'_, '_> {
             .or_else(|| is_tested_by_user.then(|| Blocker::Status("Testing".into())))
     }
 
-    /// Powers on a machine whose step ended before the power-on. Returns whether that is the decision.
-    fn complete_shutdown(&mut self) -> bool {
+    /// Tracks a power-off whose step ended before the power-on. Returns its trigger if the machine may be powered on.
+    fn track_shutdown(&mut self) -> Option<Trigger> {
         let (machine, now_ms) = (self.machine, self.pool.now_ms);
-        let Some(mut shutdown) = self.decision.incident.shutdown.take() else {
-            return false;
-        };
+        let mut shutdown = self.decision.incident.shutdown.take()?;
         let is_back = shutdown.is_complete && machine.power == Power::On
             || machine.power != Power::Off
                 && machine.has_rebooted_since(shutdown.boot_id.as_deref());
@@ -238,34 +245,53 @@ impl Member<'_, '_> {
             if shutdown.step != Step::Test {
                 incident.record_tried(shutdown.step, shutdown.trigger, now_ms);
             }
-            incident.boot_wait_ms = if incident.is_open() {
-                BOOT_TIMEOUT_MS
-            } else {
-                0
-            };
-            return false;
+            incident.begin_boot_wait();
+            return None;
         }
         let was_ignored =
             machine.is_healthy() && !is_within(shutdown.at_ms, TRIED_AGAIN_AFTER_MS, now_ms);
         if was_ignored || machine.tests == Tests::Failed {
-            return false;
+            return None;
         }
+        // A user may have shut the machine down, if the power-off was not accepted or a power-on has followed it.
+        let is_off_by_repair = shutdown.is_accepted && !shutdown.has_tried_power_on;
+        let is_request_open = machine.label == Label::Restart || machine.requested_ms.is_some();
+        let overrides_cordon =
+            shutdown.trigger.is_request() && (is_off_by_repair || is_request_open);
         let is_off = machine.power == Power::Off;
-        let is_allowed = self
-            .unavailable_reason(shutdown.trigger.is_request())
-            .is_none();
-        let last = machine.outcome_since(Action::PowerOn, now_ms.saturating_sub(RETRY_INTERVAL_MS));
-        let powers_on = is_off && is_allowed && last.is_none();
+        let may_power_on = is_off && self.unavailable_reason(overrides_cordon).is_none();
         shutdown.is_complete |= is_off;
+        // Only the first power-on delays the next step, or a machine that stays off would never be replaced.
+        if may_power_on && !shutdown.has_tried_power_on {
+            shutdown.has_tried_power_on = true;
+            self.decision.incident.begin_boot_wait();
+        }
+        // A longer wait would last until the label's restart is repeated, and a one-shot run would never end.
+        let wait_ms = match shutdown.trigger {
+            Trigger::Label => LABEL_RETRY_MS,
+            _ => SHUTDOWN_WAIT_MS,
+        };
         self.decision.is_pending = shutdown.is_accepted
             && !shutdown.is_complete
-            && is_within(shutdown.at_ms, SHUTDOWN_WAIT_MS, now_ms);
-        if powers_on {
-            self.decision.action = Some(Action::PowerOn);
-            self.set_next(Step::PowerOn, shutdown.trigger, Some(now_ms));
-        }
+            && is_within(shutdown.at_ms, wait_ms, now_ms);
+        let trigger = shutdown.trigger;
         self.decision.incident.shutdown = Some(shutdown);
-        powers_on
+        may_power_on.then_some(trigger)
+    }
+
+    /// Powers the machine on, unless a step has claimed it or this controller has just tried.
+    fn power_on(&mut self, trigger: Trigger) {
+        let now_ms = self.pool.now_ms;
+        let last = self
+            .machine
+            .outcome_since(Action::PowerOn, now_ms.saturating_sub(RETRY_INTERVAL_MS));
+        if self.decision.incident.attempt.is_none() && last.is_none() {
+            self.decision.action = Some(Action::PowerOn);
+            self.decision
+                .blocker
+                .take_if(|_| !self.decision.closes_request);
+            self.set_next(Step::PowerOn, trigger, Some(now_ms));
+        }
     }
 
     fn start_next_step(&mut self) {
@@ -325,9 +351,11 @@ impl Member<'_, '_> {
         match self.limits.slot_blocker(machine) {
             None => self.claim(step, trigger, Phase::Claimed),
             blocker => {
+                let is_pending = self.decision.is_pending
+                    || trigger == Trigger::User
+                    || self.limits.has_work_in_progress();
                 self.set_next(step, trigger, None);
-                self.decision.is_pending =
-                    trigger == Trigger::User || self.limits.has_work_in_progress();
+                self.decision.is_pending = is_pending;
                 self.decision.blocker = blocker;
             }
         }
@@ -347,7 +375,7 @@ impl Member<'_, '_> {
                 self.decision.blocker = blocker;
             }
             (Some(Blocker::MaxParallel { .. }) | None, Err(blocker)) | (Some(blocker), _) => {
-                self.block(blocker)
+                self.block(blocker);
             }
             (None, Ok((step, 0))) => self.claim(step, Trigger::Policy, Phase::Claimed),
             (None, Ok((step, remaining_ms))) => {

@@ -40,10 +40,14 @@ pub(super) fn decide(pool: &Pool, machine: &Machine, stage: Retirement) -> Machi
     };
     let retry_ms = repeated.map(|last| last.started_ms.saturating_add(RETRY_INTERVAL_MS));
     let due_ms = retry_ms.unwrap_or(pool.now_ms).max(pool.now_ms);
-    let blocker = machine
-        .protection
-        .clone()
-        .filter(|_| action != Some(Action::Forget));
+    let blocker = match action {
+        Some(Action::Forget) => None,
+        Some(Action::Release) => machine
+            .protection
+            .clone()
+            .or_else(|| machine.release_blocker()),
+        _ => machine.protection.clone(),
+    };
     let is_due = due_ms == pool.now_ms && blocker.is_none() && !machine.has_running_action();
     let step = action.and_then(|action| match action {
         Action::Release => Some(Step::Release),

@@ -43,6 +43,7 @@ pub(crate) fn read_incident(machine: &Machine) -> Incident {
         boot_id: boot_id.clone(),
         is_accepted: false,
         is_complete: false,
+        has_tried_power_on: false,
     };
     incident.shutdown = (job.phase == service::Phase::Working).then_some(shutdown);
     let attempt = Attempt::new(step, trigger, &job.holder, at_ms);
