@@ -70,7 +70,7 @@ test('servers that do not answer are brought back', async () => {
   sick.add(first);
   assert.deepEqual((await driver.repair(allowing())).machines, [first]);
   assert.equal((await driver.previewRepair(document(), { machines: [first] })).machines[0].next, 'restart');
-  await assert.rejects(driver.repair(document(), { machines: ['node99'] }), /has no server node99/);
+  await assert.rejects(driver.repair(document(), { machines: ['node99'] }), /has no machine node99/);
   await driver.delete('lab');
 });
 

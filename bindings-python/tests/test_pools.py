@@ -95,7 +95,7 @@ def test_servers_that_do_not_answer_are_brought_back(bed: testbed.Testbed, clien
     repaired = driver.repair(document(repair={"restart_after_s": 600})).result()
     assert repaired.machines == [first], repaired
     assert driver.preview_repair(document(), machines=[first]).machines[0].next == "restart"
-    with pytest.raises(palette_maas.NotFoundError, match="has no server node99"):
+    with pytest.raises(palette_maas.NotFoundError, match="has no machine node99"):
         driver.repair(document(), machines=["node99"]).result()
     with pytest.raises(palette_maas.InvalidInputError, match="`machines`: expected a list"):
         driver.repair(document(), machines=first)

@@ -12,7 +12,8 @@ pub const TRIED_AGAIN_AFTER_MS: Millis = 86_400_000;
 /// Repair steps to try on an unreachable in-use machine before `ready.replace_after_s` replaces it.
 ///
 /// Steps run in order until the machine recovers, and a step without a delay is skipped. You can also request a restart
-/// or a replacement at any time by labeling the Kubernetes node.
+/// or a replacement at any time by labeling the Kubernetes node. The delays count only time in which a step could be
+/// tried.
 #[data(Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 pub struct Repair {
@@ -106,22 +107,9 @@ impl Repair {
         self.steps().map(|(_, after_s)| after_s).min()
     }
 
-    /// Returns the next repair step for a machine that has been unreachable since `since_ms`, and the time at which it
-    /// is due.
-    ///
-    /// `tried` holds the time at which each step last ran. Returns `None` if no step is left.
-    ///
-    /// ```
-    /// # mod palette_maas { pub use lifecycle_core as lifecycle; }
-    /// use std::collections::BTreeMap;
-    ///
-    /// use palette_maas::lifecycle::spec::{Repair, RepairStep};
-    ///
-    /// let allowed = Repair::new().restart_after_s(600).power_cycle_after_s(1800);
-    /// assert_eq!(allowed.next(0, &BTreeMap::new(), 60_000), Some((RepairStep::Restart, 600_000)));
-    /// let tried = BTreeMap::from([(RepairStep::Restart, 600_000)]);
-    /// assert_eq!(allowed.next(0, &tried, 900_000), Some((RepairStep::PowerCycle, 1_800_000)));
-    /// ```
+    /// Returns the step that follows those in `tried`, and its delay added to `since_ms`. Kept for backward
+    /// compatibility: repairs follow [`crate::repair::decide`].
+    #[doc(hidden)]
     #[must_use]
     pub fn next(
         &self,

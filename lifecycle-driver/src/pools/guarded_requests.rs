@@ -71,7 +71,7 @@ impl<'a> Guard<'a> {
     }
 
     /// Returns the handle of a machine that the caller owns and the saved plan covers.
-    async fn guarded_handle(&self, machine: &Machine) -> Result<MachineHandle, Error> {
+    async fn check_owner_and_saved_plan(&self, machine: &Machine) -> Result<MachineHandle, Error> {
         let now = self.reload_and_check_owner(machine).await?;
         let has_joined = now.workload_annotations.contains_key(JOINED);
         match self.approved {
@@ -116,7 +116,10 @@ impl<'a> Guard<'a> {
         machine: &Machine,
         options: &DeployOptions,
     ) -> Result<Machine, Error> {
-        self.guarded_handle(machine).await?.deploy(options).await
+        self.check_owner_and_saved_plan(machine)
+            .await?
+            .deploy(options)
+            .await
     }
 
     pub(super) async fn release(
@@ -124,7 +127,10 @@ impl<'a> Guard<'a> {
         machine: &Machine,
         options: &ReleaseOptions,
     ) -> Result<Machine, Error> {
-        self.guarded_handle(machine).await?.release(options).await
+        self.check_owner_and_saved_plan(machine)
+            .await?
+            .release(options)
+            .await
     }
 
     pub(super) async fn run_tests(
@@ -132,7 +138,10 @@ impl<'a> Guard<'a> {
         machine: &Machine,
         options: &TestOptions,
     ) -> Result<Machine, Error> {
-        self.guarded_handle(machine).await?.test(options).await
+        self.check_owner_and_saved_plan(machine)
+            .await?
+            .test(options)
+            .await
     }
 
     pub(super) async fn power_off(
@@ -140,7 +149,10 @@ impl<'a> Guard<'a> {
         machine: &Machine,
         options: &PowerOffOptions,
     ) -> Result<Option<Machine>, Error> {
-        self.guarded_handle(machine).await?.power_off(options).await
+        self.check_owner_and_saved_plan(machine)
+            .await?
+            .power_off(options)
+            .await
     }
 
     pub(super) async fn mark_broken(
@@ -148,7 +160,7 @@ impl<'a> Guard<'a> {
         machine: &Machine,
         reason: &str,
     ) -> Result<Machine, Error> {
-        let handle = self.guarded_handle(machine).await?;
+        let handle = self.check_owner_and_saved_plan(machine).await?;
         handle.mark_broken(Some(reason)).await
     }
 }
@@ -250,7 +262,7 @@ struct PoolCounts {
 
 impl PoolCounts {
     /// Whether a machine was released and no controller has allocated its replacement.
-    const fn needs_replacement(self, size: u32) -> bool {
+    const fn lacks_replacement_machine(self, size: u32) -> bool {
         self.allocated + self.remaining < self.may_release && self.present < size
     }
 
@@ -333,7 +345,7 @@ impl SavedPlanDrift {
             match (&action.verb, guarded_target(action)) {
                 (Verb::Allocate { .. }, _) => {
                     let is_needed =
-                        count.needs_replacement(spec.pool(pool).map_or(0, |it| it.size));
+                        count.lacks_replacement_machine(spec.pool(pool).map_or(0, |it| it.size));
                     count.allocated += u32::from(is_needed);
                     count.present += u32::from(is_needed);
                     is_needed

@@ -87,7 +87,7 @@ pub(super) async fn cancel_vetoed_drains(
 }
 
 /// Restores lost annotations, and makes the revisions in a snapshot comparable with the desired state.
-async fn normalize_snapshot(
+async fn restore_annotations_and_revisions(
     ctx: &Context,
     desired: &DesiredState,
     snapshot: &mut Snapshot,
@@ -114,7 +114,10 @@ pub(super) async fn sync_state(
     state: &mut ReconcileState,
     report: &Reporter,
 ) -> Result<(), Error> {
-    Box::pin(normalize_snapshot(ctx, desired, snapshot, state)).await?;
+    Box::pin(restore_annotations_and_revisions(
+        ctx, desired, snapshot, state,
+    ))
+    .await?;
     state.observer.remember_if_members_exist(snapshot);
     for warning in snapshot.foreign.warnings(&snapshot.name) {
         state.reported.warn(warning, report);
@@ -176,7 +179,10 @@ async fn observe_readiness(
     if report.now_ms() - started_ms > STALE_SNAPSHOT_MS {
         let fresh = Box::pin(state.observer.read_snapshot(ctx, desired)).await?;
         let stale = std::mem::replace(snapshot, fresh);
-        Box::pin(normalize_snapshot(ctx, desired, snapshot, state)).await?;
+        Box::pin(restore_annotations_and_revisions(
+            ctx, desired, snapshot, state,
+        ))
+        .await?;
         let checked = stale.running_ids();
         (snapshot.unready, snapshot.workers) = (stale.unready, stale.workers);
         if desired.document.is_some() {

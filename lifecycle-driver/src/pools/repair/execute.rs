@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem::{Discriminant, discriminant};
 
+use lifecycle_core::Power;
 use lifecycle_core::repair::{Action, Blocker, Ending, Label, Phase, State, Step, Trigger};
 use sdk_transport::Error;
 
@@ -83,7 +84,14 @@ impl Progress {
     ) -> Result<(), Error> {
         let (report, name, pool, reason) = (tick.report, &plan.hostname, &plan.pool, plan.reason());
         let (before, after) = (&plan.input.incident, &plan.decision.incident);
-        if has_policy && !before.is_open() && after.is_open() && after.attempt.is_none() {
+        // The ready checks of machine pools report their own failures.
+        let is_reported = tick.desired.document.is_some() && plan.input.power != Power::Off;
+        if has_policy
+            && !is_reported
+            && !before.is_open()
+            && after.is_open()
+            && after.attempt.is_none()
+        {
             report.report_step(format!("{name} of {pool} is unhealthy: {reason}"));
         } else if before.is_open()
             && !after.is_open()
@@ -128,9 +136,13 @@ impl Progress {
                 self.failed.remove(name);
                 self.recovered.insert(name.clone());
             }
-            Some((step, _, Ending::Cancelled(reason))) => {
+            Some((step, trigger, Ending::Cancelled(reason))) => {
                 report.report_step(format!("the step {step} of {name} is cancelled: {reason}"));
                 self.replaced.remove(name);
+                if *trigger == Trigger::Policy && plan.input.health_failure.is_none() {
+                    self.failed.remove(name);
+                    self.recovered.insert(name.clone());
+                }
             }
             Some((step, trigger, Ending::Failed(reason))) => {
                 report.warn(Problem::warning(

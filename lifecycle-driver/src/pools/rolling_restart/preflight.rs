@@ -69,11 +69,17 @@ pub(super) async fn plan_restarts_or_tests(
     blockers.extend(test_script_blockers(&job.tests, &scripts));
     if job.tests.is_empty() && options.older_than_s.is_some() {
         let message = "only tests leave results in MAAS by which older ones are known".to_owned();
-        blockers.push(to_blocker(message, "name tests, or service all servers"));
+        blockers.push(service_blocker(
+            message,
+            "name tests, or service all servers",
+        ));
     }
     let (cluster, has_tests) = (&snapshot.cluster, !job.tests.is_empty());
     if has_tests && let Some(reason) = &cluster.tests_unsupported_reason {
-        blockers.push(to_blocker(reason.clone(), "its servers can be restarted"));
+        blockers.push(service_blocker(
+            reason.clone(),
+            "its servers can be restarted",
+        ));
     }
     if has_tests && ctx.maas.whoami().await?.is_no_administrator() {
         let message = "only administrators of MAAS may test servers";
@@ -269,7 +275,7 @@ fn script_is_inapplicable(script: &Script, tests: &[String], sets: &[ScriptSet])
         && sets.iter().any(|set| set.started > created)
 }
 
-fn to_blocker(message: String, hint: impl Into<Message>) -> Problem {
+fn service_blocker(message: String, hint: impl Into<Message>) -> Problem {
     Problem::from_error(&Error::refused(NOT_SERVICED, message).with_hint(hint))
 }
 
@@ -281,10 +287,10 @@ fn unknown_pool_blockers(desired: &DesiredState, options: &ServiceOptions) -> Ve
         if desired.manager.is_some() && *name == "control-plane" {
             let message = format!("the control plane of {} is not serviced", desired.spec.id);
             let hint = "etcd could lose its majority with each server of it";
-            return to_blocker(message, hint);
+            return service_blocker(message, hint);
         }
         let message = format!("{} has no pool {name}", desired.spec.id);
-        to_blocker(message, format!("it has {}", known.join(", ")))
+        service_blocker(message, format!("it has {}", known.join(", ")))
     });
     problems.collect()
 }
@@ -294,7 +300,7 @@ fn test_script_blockers(tests: &[String], scripts: &[Script]) -> Vec<Problem> {
     let missing = unknown_test_names(tests, scripts).map(|test| {
         let message = format!("MAAS has no testing script {test}");
         let hint = "`palette-maas maas scripts list` shows all of them";
-        to_blocker(message, hint)
+        service_blocker(message, hint)
     });
     let unsafe_scripts = scripts.iter().filter_map(|script| {
         let reason = match (script.destructive, script.apply_configured_networking) {
@@ -303,7 +309,7 @@ fn test_script_blockers(tests: &[String], scripts: &[Script]) -> Vec<Problem> {
             _ => return None,
         };
         let message = format!("the script {} cannot be run: {reason}", script.name);
-        Some(to_blocker(
+        Some(service_blocker(
             message,
             "test with it before a server is deployed",
         ))
@@ -336,7 +342,7 @@ fn unsafe_to_restart_reason(
 fn unsafe_to_restart_problem(machine: &Machine, reason: &str) -> Problem {
     let message = format!("{} cannot be serviced: {reason}", machine.hostname);
     let hint = "`palette-maas pools maintenance` has it left out; it counts as away then";
-    to_blocker(message, hint)
+    service_blocker(message, hint)
 }
 
 fn max_parallel_blocker(unavailable: &[String], parallelism: usize) -> Option<Problem> {
@@ -351,7 +357,7 @@ fn max_parallel_blocker(unavailable: &[String], parallelism: usize) -> Option<Pr
         format!("end that first, or let {needed} be away with "),
         Suggestion::Option("max_parallel")
     ];
-    Some(to_blocker(message, hint))
+    Some(service_blocker(message, hint))
 }
 
 pub(crate) fn machine_skip_reason(snapshot: &Snapshot, machine: &Machine) -> Option<String> {
