@@ -7,7 +7,7 @@ use super::decision::{Action, MachineDecision, NextStep, State, Step};
 use super::incident::Trigger;
 use super::input::{Machine, Membership, Outcome, Pool, Retirement};
 use super::timing::{CLUSTER_RELEASE_MS, RETRY_INTERVAL_MS, is_within};
-use crate::Power;
+use crate::{Millis, Power};
 
 /// Whether the cluster has recently been asked to replace this worker, and has not released it yet.
 pub(super) fn is_draining_in_cluster(pool: &Pool, machine: &Machine) -> bool {
@@ -21,8 +21,12 @@ pub(super) fn is_draining_in_cluster(pool: &Pool, machine: &Machine) -> bool {
 pub(super) fn decide(pool: &Pool, machine: &Machine, stage: Retirement) -> MachineDecision {
     // MAAS keeps the owner of a machine that is marked Broken while it is on.
     let is_running = machine.power == Power::On && machine.restart_blocker.is_none();
+    // A controller may have stopped between storing a worker's replacement and asking the cluster for it.
+    let is_cluster_informed = machine.incident.leaving_step().is_none()
+        || machine.outcome_since(Action::RemoveFromPool, Millis::MIN) == Some(&Outcome::Done);
     let action = match stage {
         Retirement::NotReleased if !pool.policy.is_managed => Some(Action::Release),
+        Retirement::NotReleased if !is_cluster_informed => Some(Action::RemoveFromPool),
         Retirement::NotReleased | Retirement::Releasing => None,
         Retirement::Free => Some(Action::Reserve),
         Retirement::Reserved if is_running => Some(Action::CutPower),
@@ -50,6 +54,7 @@ pub(super) fn decide(pool: &Pool, machine: &Machine, stage: Retirement) -> Machi
     };
     let is_due = due_ms == pool.now_ms && blocker.is_none() && !machine.has_running_action();
     let step = action.and_then(|action| match action {
+        Action::RemoveFromPool => Some(Step::Replace),
         Action::Release => Some(Step::Release),
         Action::Forget => None,
         _ => Some(Step::MarkBroken),
