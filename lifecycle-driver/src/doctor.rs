@@ -7,6 +7,8 @@ use sdk_transport::definition::{Answer, Api, CallArgs, Type, find, invoke};
 use sdk_transport::{Error, ErrorKind};
 use serde_json::{Map, Value, json};
 
+use crate::problem::none_if_not_found;
+
 /// The oldest MAAS version that this package was tested with.
 pub const OLDEST_MAAS: (u32, u32) = (2, 9);
 /// The newest MAAS version that this package was tested with.
@@ -55,19 +57,21 @@ impl Calls {
     /// list.
     async fn probe<A: Api>(&mut self, client: &A, call: &str, keys: Value) -> Option<Value> {
         let started = Instant::now();
-        let outcome = match find::<A>(call) {
-            Ok((_, entry)) => {
-                let response = call_api_by_name(client, call, keys).await;
-                response.map(|it| (it, entry.definition.answer))
-            }
-            Err(error) => Err(error),
-        };
         let mut unknown = BTreeSet::new();
-        let outcome = outcome.map(|(response, kind)| {
-            collect_unknown_fields(&kind, &response, &mut unknown);
-            response
-        });
+        let outcome = async {
+            let (_, entry) = find::<A>(call)?;
+            let response = call_api_by_name(client, call, keys).await?;
+            collect_unknown_fields(&entry.definition.answer, &response, &mut unknown);
+            Ok(response)
+        };
+        let outcome = outcome.await;
         self.record_call_result(&format_call_name::<A>(call), started, outcome, unknown)
+    }
+
+    async fn probe_each<A: Api>(&mut self, client: &A, calls: &[&str], keys: Value) {
+        for call in calls {
+            self.probe(client, call, keys.clone()).await;
+        }
     }
 
     fn record_call_result<T>(
@@ -142,14 +146,14 @@ async fn call_api_by_name<A: Api>(client: &A, call: &str, keys: Value) -> Result
 fn collect_unknown_fields(kind: &Type, value: &Value, unknown: &mut BTreeSet<String>) {
     match (kind.required().0, value) {
         (Type::List(inner) | Type::Elements(inner) | Type::Pages(inner), Value::Array(items)) => {
-            items
-                .iter()
-                .for_each(|item| collect_unknown_fields(inner, item, unknown));
+            for item in items {
+                collect_unknown_fields(inner, item, unknown);
+            }
         }
         (Type::Map(inner), Value::Object(items)) => {
-            items
-                .values()
-                .for_each(|item| collect_unknown_fields(inner, item, unknown));
+            for item in items.values() {
+                collect_unknown_fields(inner, item, unknown);
+            }
         }
         (Type::Record(record), Value::Object(fields)) => {
             let record = record();
@@ -174,9 +178,8 @@ pub async fn read_maas(maas: &maas_client::Client, calls: &mut Calls) -> Option<
     if calls.is_cut_off() {
         return version;
     }
-    let events = calls
-        .probe(maas, "Events.query", json!({ "limit": 10 }))
-        .await;
+    let latest = json!({ "limit": 10 });
+    let events = calls.probe(maas, "Events.query", latest).await;
     for list in [
         "Zones",
         "ResourcePools",
@@ -195,13 +198,12 @@ pub async fn read_maas(maas: &maas_client::Client, calls: &mut Calls) -> Option<
     let Some(node) = nodes.find(|node| node.as_str().is_some_and(|node| !node.is_empty())) else {
         return version;
     };
-    let key = || json!({ "system_id": node });
     // The event may concern a controller, so use a filter instead of `get`.
     let machine = json!({ "system_id": [node] });
     calls.probe(maas, "Machines.list", machine).await;
-    calls.probe(maas, "Interfaces.list", key()).await;
-    calls.probe(maas, "BlockDevices.list", key()).await;
-    calls.probe(maas, "ScriptResults.list", key()).await;
+    let details = ["Interfaces.list", "BlockDevices.list", "ScriptResults.list"];
+    let key = json!({ "system_id": node });
+    calls.probe_each(maas, &details, key).await;
     version
 }
 
@@ -218,31 +220,24 @@ pub async fn read_palette(
         return None;
     }
     calls.probe(palette, "Client.my_roles", none()).await;
-    calls
-        .probe(&palette.tenant(), "Projects.list", none())
-        .await;
-    for list in ["Gateways", "CloudAccounts", "BackupLocations"] {
-        calls.probe(palette, &format!("{list}.list"), none()).await;
-    }
+    let tenant = palette.tenant();
+    calls.probe(&tenant, "Projects.list", none()).await;
+    let lists = [
+        "Gateways.list",
+        "CloudAccounts.list",
+        "BackupLocations.list",
+    ];
+    calls.probe_each(palette, &lists, none()).await;
     let profiles = calls.probe(palette, "ClusterProfiles.list", none()).await;
     if let Some(profile) = profiles.as_ref().and_then(|profiles| profiles.get(0)) {
-        let key = || json!({ "uid": profile["metadata"]["uid"] });
-        calls
-            .probe(palette, "ClusterProfileHandle.get", key())
-            .await;
-        calls
-            .probe(palette, "ClusterProfileHandle.variables", key())
-            .await;
+        let details = ["ClusterProfileHandle.get", "ClusterProfileHandle.variables"];
+        let key = json!({ "uid": profile["metadata"]["uid"] });
+        calls.probe_each(palette, &details, key).await;
     }
-    let clusters = calls
-        .probe(palette, "Clusters.list", json!({ "cloud": "maas" }))
-        .await;
-    let found = match name {
-        Some(name) => {
-            calls
-                .probe(palette, "Clusters.find", json!({ "name": name }))
-                .await
-        }
+    let on_maas = json!({ "cloud": "maas" });
+    let clusters = calls.probe(palette, "Clusters.list", on_maas).await;
+    let found = match name.map(|name| json!({ "name": name })) {
+        Some(key) => calls.probe(palette, "Clusters.find", key).await,
         None => clusters.and_then(|clusters| clusters.get(0).cloned()),
     };
     let cluster = found?["metadata"].take();
@@ -260,40 +255,20 @@ async fn probe_cluster_endpoints(palette: &palette_client::Client, uid: &Value, 
         "scan_schedule",
         "events",
     ] {
-        calls
-            .probe(palette, &format!("ClusterHandle.{part}"), key())
-            .await;
+        let call = format!("ClusterHandle.{part}");
+        calls.probe(palette, &call, key()).await;
     }
-    let repave = async {
-        match palette
-            .cluster(uid.as_str().unwrap_or_default())
-            .repave()
-            .await
-        {
-            Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
-            found => found.map(Some),
-        }
-    };
+    let handle = palette.cluster(uid.as_str().unwrap_or_default());
+    let repave = async { none_if_not_found(handle.repave().await) };
     calls.make("cluster.repave", repave).await;
-    let config = cluster
-        .as_ref()
-        .map(|cluster| &cluster["spec"]["cloud_config_ref"]["uid"]);
-    let Some(config) = config.filter(|config| config.is_string()) else {
+    let cluster = cluster.unwrap_or_default();
+    let Some(config) = cluster["spec"]["cloud_config_ref"]["uid"].as_str() else {
         return;
     };
-    let pools = calls
-        .probe(
-            palette,
-            "CloudConfigHandle.node_pools",
-            json!({ "uid": config }),
-        )
-        .await;
-    for pool in pools
-        .as_ref()
-        .and_then(Value::as_array)
-        .into_iter()
-        .flatten()
-    {
+    let key = json!({ "uid": config });
+    let pools = calls.probe(palette, "CloudConfigHandle.node_pools", key);
+    let pools = pools.await.unwrap_or_default();
+    for pool in pools.as_array().into_iter().flatten() {
         let key = json!({ "cloud_config_uid": config, "pool": pool["name"] });
         calls.probe(palette, "NodePoolHandle.machines", key).await;
     }

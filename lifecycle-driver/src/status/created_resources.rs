@@ -109,7 +109,7 @@ impl Resource {
     }
 
     pub(crate) fn with_owner(mut self, holder: Holder) -> Self {
-        self.holder = Some(holder).filter(Holder::has_user_or_annotations);
+        self.holder = Some(holder).filter(|it| *it != Holder::default());
         self
     }
 
@@ -118,64 +118,46 @@ impl Resource {
     /// For a machine, it never suggests a release command, because the machine's cluster may still be running.
     #[must_use]
     pub fn how_to_remove(&self) -> String {
-        let annotation = self
-            .holder
-            .as_ref()
-            .and_then(|it| it.annotations.get(NODE_ANNOTATION));
+        let holder = self.holder.as_ref();
+        let annotation = holder.and_then(|it| it.annotations.get(NODE_ANNOTATION));
         if let Some(name) = annotation.and_then(|annotation| annotation.split('/').next()) {
             return format!("it works for the pools of {name}, and goes back to MAAS with them");
         }
+        let name = &self.name;
         if let Some(namespace) = &self.namespace {
-            let cluster = match self.kind {
-                ResourceKind::Cluster => "cluster ",
-                _ => "",
-            };
-            let delete = format!(
-                "kubectl --namespace {namespace} delete {cluster}{}",
-                self.name
-            );
+            let delete = format!("kubectl --namespace {namespace} delete");
             return match self.kind {
-                ResourceKind::Cluster => {
-                    format!("`delete` gives it back with its machines, as does `{delete}`")
-                }
-                _ => delete,
+                ResourceKind::Cluster => format!(
+                    "`delete` gives it back with its machines, as does `{delete} cluster {name}`"
+                ),
+                _ => format!("{delete} {name}"),
             };
         }
+        let look_among = |list: &str| {
+            format!("look for {name:?} among Palette's {list} and delete it if it is there")
+        };
         match (self.kind, &self.uid) {
             (ResourceKind::Cluster, Some(uid)) => format!(
                 "`delete` gives it back with its machines, or `abort` while it is being provisioned; in Palette: {}",
                 Suggestion::delete_request("/v1/spectroclusters", uid)
             ),
-            (ResourceKind::Cluster, None) => format!(
-                "look for {:?} among Palette's clusters and delete it if it is there",
-                self.name
-            ),
             (ResourceKind::CloudAccount, Some(uid)) => format!(
                 "delete it in Palette once no cluster uses it ({})",
                 Suggestion::delete_request("/v1/cloudaccounts/maas", uid)
             ),
-            (ResourceKind::CloudAccount, None) => format!(
-                "look for {:?} among Palette's MAAS cloud accounts and delete it if it is there",
-                self.name
+            (ResourceKind::Gateway, Some(uid)) => format!(
+                "delete it in Palette once no cluster needs it ({})",
+                Suggestion::delete_request("/v1/overlords", uid)
             ),
-            (ResourceKind::Gateway, Some(uid)) => {
-                format!(
-                    "delete it in Palette once no cluster needs it ({})",
-                    Suggestion::delete_request("/v1/overlords", uid)
-                )
-            }
-            (ResourceKind::Gateway, None) => format!(
-                "look for {:?} among Palette's gateways and delete it if it is there",
-                self.name
+            (ResourceKind::DnsName, Some(id)) => format!(
+                "if nothing else uses it: {}",
+                Suggestion::maas("dnsresource", format!("delete {id}"))
             ),
-            (ResourceKind::DnsName, Some(id)) => {
-                format!(
-                    "if nothing else uses it: {}",
-                    Suggestion::maas("dnsresource", format!("delete {id}"))
-                )
-            }
-            (ResourceKind::Object, _) => "delete it with kubectl".to_owned(),
+            (ResourceKind::Cluster, None) => look_among("clusters"),
+            (ResourceKind::CloudAccount, None) => look_among("MAAS cloud accounts"),
+            (ResourceKind::Gateway, None) => look_among("gateways"),
             (ResourceKind::DnsName, None) => "remove it in MAAS if nothing else uses it".to_owned(),
+            (ResourceKind::Object, _) => "delete it with kubectl".to_owned(),
             (ResourceKind::Machine, _) => {
                 "it works for its cluster, and goes back to MAAS with it".to_owned()
             }
@@ -183,15 +165,11 @@ impl Resource {
     }
 
     pub(crate) fn how_to_remove_leftover(&self) -> String {
-        match (self.kind, &self.uid) {
-            (ResourceKind::Machine, Some(id)) => {
-                format!(
-                    "if nothing uses it by now: {}",
-                    Suggestion::maas("machine", format!("release {id}"))
-                )
-            }
-            _ => self.how_to_remove(),
-        }
+        let (ResourceKind::Machine, Some(id)) = (self.kind, &self.uid) else {
+            return self.how_to_remove();
+        };
+        let release = Suggestion::maas("machine", format!("release {id}"));
+        format!("if nothing uses it by now: {release}")
     }
 
     fn is_same_resource(&self, other: &Self) -> bool {
@@ -287,14 +265,10 @@ impl Holder {
         annotations: &BTreeMap<String, String>,
         ids: &[&str],
     ) -> Self {
-        Self {
-            owner: owner.filter(|owner| !owner.is_empty()).map(str::to_owned),
-            annotations: annotations
-                .iter()
-                .filter(|(_, value)| ids.contains(&value.as_str()))
-                .map(|(name, value)| (name.clone(), value.clone()))
-                .collect(),
-        }
+        let owner = owner.filter(|owner| !owner.is_empty()).map(str::to_owned);
+        let mut annotations = annotations.clone();
+        annotations.retain(|_, value| ids.contains(&value.as_str()));
+        Self { owner, annotations }
     }
 
     pub(crate) fn has_owner_changed(
@@ -302,20 +276,10 @@ impl Holder {
         owner: Option<&str>,
         annotations: &BTreeMap<String, String>,
     ) -> bool {
-        let other_owner = self
-            .owner
-            .as_deref()
-            .zip(owner.filter(|owner| !owner.is_empty()))
-            .is_some_and(|(before, now)| before != now);
-        other_owner
-            || self
-                .annotations
-                .iter()
-                .any(|(name, value)| annotations.get(name).is_some_and(|now| now != value))
-    }
-
-    pub(crate) fn has_user_or_annotations(&self) -> bool {
-        *self != Self::default()
+        let owners = self.owner.as_deref().zip(owner);
+        let mut known = self.annotations.iter();
+        owners.is_some_and(|(before, now)| !now.is_empty() && before != now)
+            || known.any(|(name, value)| annotations.get(name).is_some_and(|now| now != value))
     }
 
     pub(crate) fn merge(&mut self, newer: Self) {

@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 
 use lifecycle_core::{
-    ClusterObs, ClusterSpec, Desired, Machine, Millis, Node, Owner, PcgObs, Policy, PoolSpec,
-    Subnet, Tri, World,
+    ClusterObs, ClusterSpec, Machine, Millis, Node, Owner, PcgObs, Policy, PoolSpec, Subnet, Tri,
+    World,
 };
 use palette_client::Gateway;
 
-use super::Look;
+use super::{Look, NodeSeen};
 
 /// Returns the cluster's current specification, based on `target` so that the engine sees only real differences.
 ///
@@ -50,114 +50,79 @@ impl EngineInput<'_> {
     pub(crate) fn into_planner_state(self, now_ms: Millis, policy: &Policy) -> World {
         let mut world = World::new(now_ms);
         world.policy = policy.clone();
-        world.observed.as_of_ms = self.look.map_or(now_ms, |look| look.at_ms);
+        world.desired.clusters.extend(self.spec.cloned());
+        let observed = &mut world.observed;
+        observed.as_of_ms = self.look.map_or(now_ms, |look| look.at_ms);
         if self.machines.is_none() {
-            world.observed.unread.insert("machines".to_owned());
+            observed.unread.insert("machines".to_owned());
         }
-        world.observed.machines = self.machines.unwrap_or_default();
-        world.observed.subnets = self.subnets;
+        observed.machines = self.machines.unwrap_or_default();
+        observed.subnets = self.subnets;
         for gateway in self.gateways {
-            let observed = PcgObs {
+            let status = PcgObs {
                 state: Some(gateway.status.state.clone()).filter(|state| !state.is_empty()),
                 healthy: gateway.is_running(),
                 size: 0,
                 version: None,
             };
-            world
-                .observed
-                .pcgs
-                .insert(gateway.metadata.name.clone(), observed);
-        }
-        if let Some(spec) = self.spec {
-            world.desired = Desired {
-                clusters: vec![spec.clone()],
-                ..Desired::default()
-            };
+            observed.pcgs.insert(gateway.metadata.name.clone(), status);
         }
         if let (Some(spec), Some(look)) = (self.spec, self.look) {
-            world
-                .observed
-                .clusters
-                .insert(spec.id.clone(), to_planner_cluster(look));
-            let owners = owners_by_hostname(&spec.id, look);
-            for machine in &mut world.observed.machines {
-                machine.owner = owners.get(&machine.hostname).cloned();
+            let cluster = to_planner_cluster(look);
+            observed.clusters.insert(spec.id.clone(), cluster);
+            let named = look.nodes.iter().filter(|node| !node.name.is_empty());
+            let by_hostname = BTreeMap::from_iter(named.clone().map(|node| (&node.name, node)));
+            for machine in &mut observed.machines {
+                let node = by_hostname.get(&machine.hostname);
+                machine.owner = node.map(|node| Owner {
+                    cluster: spec.id.clone(),
+                    pool: Some(node.pool.clone()),
+                    node: Some(node.name.clone()),
+                });
                 // Releasing a VM frees capacity for its replacement on the same host.
-                let pool = machine.owner.as_ref().and_then(|owner| owner.pool.as_ref());
-                if let Some(pool) = pool.and_then(|pool| spec.pool(pool)) {
+                if let Some(pool) = node.and_then(|node| spec.pool(&node.pool)) {
                     machine.reservation.clone_from(&pool.reservation);
                 }
             }
-            world.observed.nodes = to_planner_nodes(spec, look);
+            observed.nodes = named.map(|it| to_planner_node(spec, look, it)).collect();
         }
         world
     }
 }
 
-pub(crate) fn owners_by_hostname(cluster: &str, look: &Look) -> BTreeMap<String, Owner> {
-    look.nodes
-        .iter()
-        .filter(|node| !node.name.is_empty())
-        .map(|node| {
-            let owner = Owner {
-                cluster: cluster.to_owned(),
-                pool: Some(node.pool.clone()),
-                node: Some(node.name.clone()),
-            };
-            (node.name.clone(), owner)
-        })
-        .collect()
-}
-
 fn to_planner_cluster(look: &Look) -> ClusterObs {
     let running = look.is("Running");
+    let mut conditions = look.conditions.iter();
+    let unmet = conditions.find(|it| it.status == "False" && !it.message.is_empty());
+    let newest_ms = look.nodes.iter().filter_map(|node| node.created_ms).max();
     ClusterObs {
         state: look.state.clone(),
-        message: look
-            .conditions
-            .iter()
-            .find(|c| c.status == "False" && !c.message.is_empty())
-            .map(|c| c.message.clone()),
+        message: unmet.map(|condition| condition.message.clone()),
         initialized: running || look.nodes.iter().any(|node| node.ready),
         // Palette does not report this time. The engine only needs it to be in the past.
-        provisioned_ms: running.then_some(
-            look.nodes
-                .iter()
-                .filter_map(|node| node.created_ms)
-                .max()
-                .unwrap_or(look.at_ms),
-        ),
+        provisioned_ms: running.then_some(newest_ms.unwrap_or(look.at_ms)),
         deletion_started_ms: look.deletion_started_ms,
         abort_started_ms: look.abort_started_ms,
         ..ClusterObs::default()
     }
 }
 
-fn to_planner_nodes(spec: &ClusterSpec, look: &Look) -> Vec<Node> {
-    look.nodes
-        .iter()
-        .filter(|node| !node.name.is_empty())
-        .map(|observed| {
-            let mut node = Node::new(&spec.id, &observed.pool, &observed.name);
-            let pool = spec.pool(&observed.pool);
-            // Palette does not report a node's revision. In a stable cluster, it is the revision of the pool.
-            node.revision = pool.map(|pool| pool.revision.clone());
-            node.k8s_version = pool.and_then(|pool| pool.k8s_version);
-            node.inplace_revision = pool.and_then(|pool| pool.inplace_revision.clone());
-            node.system_id = look
-                .machines
-                .iter()
-                .find(|machine| machine.hostname == observed.name)
-                .map(|machine| machine.system_id.clone());
-            node.created_ms = observed.created_ms.unwrap_or(look.at_ms);
-            node.zone = observed.zone.clone();
-            node.ready = Tri::from(observed.ready);
-            node.cordoned = observed.cordoned;
-            if observed.ready {
-                node.joined_ms = Some(node.created_ms);
-                node.ready_since_ms = Some(node.created_ms);
-            }
-            node
-        })
-        .collect()
+fn to_planner_node(spec: &ClusterSpec, look: &Look, observed: &NodeSeen) -> Node {
+    let mut node = Node::new(&spec.id, &observed.pool, &observed.name);
+    let pool = spec.pool(&observed.pool);
+    // Palette does not report a node's revision. In a stable cluster, it is the revision of the pool.
+    node.revision = pool.map(|pool| pool.revision.clone());
+    node.k8s_version = pool.and_then(|pool| pool.k8s_version);
+    node.inplace_revision = pool.and_then(|pool| pool.inplace_revision.clone());
+    let machine = look.machines.iter().find(|it| it.hostname == observed.name);
+    node.system_id = machine.map(|machine| machine.system_id.clone());
+    node.created_ms = observed.created_ms.unwrap_or(look.at_ms);
+    node.zone = observed.zone.clone();
+    node.ready = Tri::from(observed.ready);
+    node.cordoned = observed.cordoned;
+    if observed.ready {
+        node.joined_ms = Some(node.created_ms);
+        node.ready_since_ms = Some(node.created_ms);
+    }
+    node
 }

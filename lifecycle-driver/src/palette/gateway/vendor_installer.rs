@@ -33,6 +33,56 @@ impl fmt::Display for VendorInstaller {
     }
 }
 
+impl VendorInstaller {
+    fn new(title: &'static str, commands: Vec<String>) -> Self {
+        Self {
+            title,
+            commands,
+            answers: Vec::new(),
+        }
+    }
+
+    fn answer(&mut self, prompt: &'static str, answer: &str) {
+        self.answers.push((prompt, answer.to_owned()));
+    }
+
+    fn optional(&mut self, prompt: &'static str, answer: Option<impl ToString>) {
+        let answer = answer.map(|it| it.to_string()).filter(|it| !it.is_empty());
+        self.answer(prompt, answer.as_deref().unwrap_or("(leave it blank)"));
+    }
+
+    fn yes_no(&mut self, prompt: &'static str, is_yes: bool) {
+        self.answer(prompt, if is_yes { "y" } else { "n" });
+    }
+
+    fn secret(&mut self, prompt: &'static str, source: Option<&SecretSource>) {
+        let answer = source.map(|source| match source {
+            SecretSource::Env(name) => format!("what {name} holds"),
+            SecretSource::File(path) => format!("what the file {path} holds"),
+            SecretSource::Prompt => "(type it)".to_owned(),
+        });
+        self.optional(prompt, answer);
+    }
+
+    fn answer_network_and_account(&mut self, gateway: &GatewayDocument) {
+        let (proxy, maas) = (gateway.proxy.as_ref(), gateway.maas.as_ref());
+        self.optional("HTTPS Proxy", proxy.map(|proxy| &proxy.https_proxy));
+        self.optional("HTTP Proxy", proxy.map(|proxy| &proxy.http_proxy));
+        self.optional("No Proxy", proxy.map(|proxy| proxy.no_proxy.join(",")));
+        self.optional("Pod CIDR", gateway.network.pod_cidr);
+        self.optional("Service IP Range", gateway.network.service_cidr);
+        self.optional("MAAS API Endpoint", maas.map(|maas| &maas.url));
+        self.secret("MAAS API Key", maas.map(|maas| &maas.api_key));
+    }
+
+    fn answer_placement(&mut self, gateway: &GatewayDocument) {
+        let zones = gateway.machines.availability_zones.join(", ");
+        self.optional("Availability Zones", Some(zones));
+        self.answer("Resource Pool", &gateway.machines.resource_pool);
+        self.answer("Number of Nodes", &gateway.size.to_string());
+    }
+}
+
 /// Returns instructions for both vendor installers: the current Palette CLI and the container from 2021.
 #[must_use]
 pub fn vendor_installers(gateway: &GatewayDocument) -> [VendorInstaller; 2] {
@@ -40,164 +90,60 @@ pub fn vendor_installers(gateway: &GatewayDocument) -> [VendorInstaller; 2] {
 }
 
 fn cli_install_guide(gateway: &GatewayDocument) -> VendorInstaller {
-    let maas = gateway.maas.as_ref();
-    let registry = gateway.image_registry.as_ref();
+    let commands = vec!["palette login".to_owned(), "palette pcg install".to_owned()];
+    let title = "With Palette's command line, on Linux with Docker:";
+    let mut guide = VendorInstaller::new(title, commands);
+    guide.answer("Management Plane Type", "Palette");
+    guide.yes_no("Enable Ubuntu Pro", gateway.ubuntu_pro_token.is_some());
+    if let Some(registry) = &gateway.image_registry {
+        guide.answer("Image Registry Type", "Custom");
+        guide.answer("Registry Name", &registry.name);
+        guide.answer("Registry Endpoint", &registry.url);
+        guide.optional("Registry Base Content Path", registry.base_path.as_ref());
+        guide.optional("Registry Username", registry.user.as_ref());
+        guide.secret("Registry Password", registry.password.as_ref());
+    } else {
+        guide.answer("Image Registry Type", "Default");
+    }
+    let shares = gateway
+        .maas
+        .as_ref()
+        .is_some_and(|it| it.share_with_projects);
+    guide.yes_no("Share PCG Cloud Account across platform Projects", shares);
+    guide.answer("Cloud Type", "MAAS");
+    guide.answer("Private Cloud Gateway Name", &gateway.name);
+    guide.answer_network_and_account(gateway);
+    guide.answer("MAAS Domain", &gateway.domain);
     let patching = gateway.machine_management.as_ref();
-    let mut answers = vec![
-        ("Management Plane Type", "Palette".to_owned()),
-        (
-            "Enable Ubuntu Pro",
-            format_yes_no(gateway.ubuntu_pro_token.is_some()),
-        ),
-        (
-            "Image Registry Type",
-            registry.map_or("Default", |_| "Custom").to_owned(),
-        ),
-    ];
-    if let Some(registry) = registry {
-        answers.extend([
-            ("Registry Name", registry.name.clone()),
-            ("Registry Endpoint", registry.url.clone()),
-            (
-                "Registry Base Content Path",
-                format_answer(registry.base_path.as_deref()),
-            ),
-            ("Registry Username", format_answer(registry.user.as_deref())),
-            (
-                "Registry Password",
-                format_secret_source(registry.password.as_ref()),
-            ),
-        ]);
-    }
-    answers.extend([
-        (
-            "Share PCG Cloud Account across platform Projects",
-            format_yes_no(maas.is_some_and(|maas| maas.share_with_projects)),
-        ),
-        ("Cloud Type", "MAAS".to_owned()),
-        ("Private Cloud Gateway Name", gateway.name.clone()),
-    ]);
-    answers.extend(network_prompt_answers(gateway));
-    answers.extend(account_prompt_answers(gateway));
-    answers.extend([
-        ("MAAS Domain", gateway.domain.clone()),
-        (
-            "Patch OS on boot",
-            format_yes_no(patching.is_some_and(|patching| patching.patch_on_boot)),
-        ),
-        (
-            "Reboot nodes once OS patch is applied",
-            format_yes_no(patching.is_some_and(|patching| patching.reboot_if_required)),
-        ),
-    ]);
-    answers.extend(placement_prompt_answers(gateway));
-    answers.push(("Node Affinity", format_yes_no(gateway.node_affinity)));
-    VendorInstaller {
-        title: "With Palette's command line, on Linux with Docker:",
-        commands: vec!["palette login".to_owned(), "palette pcg install".to_owned()],
-        answers,
-    }
+    let patches = patching.is_some_and(|it| it.patch_on_boot);
+    let reboots = patching.is_some_and(|it| it.reboot_if_required);
+    guide.yes_no("Patch OS on boot", patches);
+    guide.yes_no("Reboot nodes once OS patch is applied", reboots);
+    guide.answer_placement(gateway);
+    guide.yes_no("Node Affinity", gateway.node_affinity);
+    guide
 }
 
 fn container_install_guide(gateway: &GatewayDocument) -> VendorInstaller {
     const RUN: &str = "docker run -it --rm --net=host -v /var/run/docker.sock:/var/run/docker.sock -v /tmp:/opt/spectrocloud gcr.io/spectro-images-public/release/spectro-installer:1.0.9";
-    let palette = gateway.palette.as_ref();
-    let mut answers = vec![
-        ("Install Type", "Private Cloud Gateway".to_owned()),
-        ("Cloud Type", "MAAS".to_owned()),
-        ("Name", gateway.name.clone()),
-        (
-            "Endpoint",
-            format_answer(palette.map(|palette| palette.url.as_str())),
-        ),
-        (
-            "Username",
-            format_answer(palette.and_then(|palette| palette.user.as_deref())),
-        ),
-        (
-            "Password",
-            format_secret_source(palette.and_then(|palette| palette.password.as_ref())),
-        ),
-        (
-            "Private Cloud Gateway",
-            "the pairing code that Palette gives".to_owned(),
-        ),
+    let commands = vec![
+        format!("{RUN} -o true"),
+        format!("{RUN} -s true -c /opt/spectrocloud/NAME-OF-THE-RUN/pcg.yaml"),
     ];
-    answers.extend(network_prompt_answers(gateway));
-    answers.extend(account_prompt_answers(gateway));
-    answers.extend(placement_prompt_answers(gateway));
-    VendorInstaller {
-        title: "With the installer of 2021, on a machine with Docker:",
-        commands: vec![
-            format!("{RUN} -o true"),
-            format!("{RUN} -s true -c /opt/spectrocloud/NAME-OF-THE-RUN/pcg.yaml"),
-        ],
-        answers,
-    }
-}
-
-fn network_prompt_answers(gateway: &GatewayDocument) -> Vec<(&'static str, String)> {
-    let proxy = gateway.proxy.as_ref();
-    let range = |range: Option<ipnet::IpNet>| {
-        range.map_or_else(|| format_answer(None), |range| range.to_string())
-    };
-    vec![
-        (
-            "HTTPS Proxy",
-            format_answer(proxy.map(|proxy| proxy.https_proxy.as_str())),
-        ),
-        (
-            "HTTP Proxy",
-            format_answer(proxy.map(|proxy| proxy.http_proxy.as_str())),
-        ),
-        (
-            "No Proxy",
-            format_answer(proxy.map(|proxy| proxy.no_proxy.join(",")).as_deref()),
-        ),
-        ("Pod CIDR", range(gateway.network.pod_cidr)),
-        ("Service IP Range", range(gateway.network.service_cidr)),
-    ]
-}
-
-fn account_prompt_answers(gateway: &GatewayDocument) -> Vec<(&'static str, String)> {
-    let maas = gateway.maas.as_ref();
-    vec![
-        (
-            "MAAS API Endpoint",
-            format_answer(maas.map(|maas| maas.url.as_str())),
-        ),
-        (
-            "MAAS API Key",
-            format_secret_source(maas.map(|maas| &maas.api_key)),
-        ),
-    ]
-}
-
-fn placement_prompt_answers(gateway: &GatewayDocument) -> Vec<(&'static str, String)> {
-    let zones = gateway.machines.availability_zones.join(", ");
-    vec![
-        ("Availability Zones", format_answer(Some(&zones))),
-        ("Resource Pool", gateway.machines.resource_pool.clone()),
-        ("Number of Nodes", gateway.size.to_string()),
-    ]
-}
-
-fn format_yes_no(value: bool) -> String {
-    if value { "y" } else { "n" }.to_owned()
-}
-
-fn format_answer(text: Option<&str>) -> String {
-    match text {
-        None | Some("") => "(leave it blank)".to_owned(),
-        Some(text) => text.to_owned(),
-    }
-}
-
-fn format_secret_source(source: Option<&SecretSource>) -> String {
-    match source {
-        None => format_answer(None),
-        Some(SecretSource::Env(name)) => format!("what {name} holds"),
-        Some(SecretSource::File(path)) => format!("what the file {path} holds"),
-        Some(SecretSource::Prompt) => "(type it)".to_owned(),
-    }
+    let title = "With the installer of 2021, on a machine with Docker:";
+    let mut guide = VendorInstaller::new(title, commands);
+    guide.answer("Install Type", "Private Cloud Gateway");
+    guide.answer("Cloud Type", "MAAS");
+    guide.answer("Name", &gateway.name);
+    let palette = gateway.palette.as_ref();
+    guide.optional("Endpoint", palette.map(|it| &it.url));
+    guide.optional("Username", palette.and_then(|it| it.user.as_ref()));
+    guide.secret("Password", palette.and_then(|it| it.password.as_ref()));
+    guide.answer(
+        "Private Cloud Gateway",
+        "the pairing code that Palette gives",
+    );
+    guide.answer_network_and_account(gateway);
+    guide.answer_placement(gateway);
+    guide
 }
