@@ -7,10 +7,10 @@ use std::future::Future;
 use call_definitions::data;
 use lifecycle_core::{MachineStatus, Millis, duration_text};
 use maas_client::DnsResource;
-use sdk_transport::text::OneLine;
 use sdk_transport::{Clock, Error, ErrorKind, write_escaped};
 
 use crate::inventory::is_being_released;
+use crate::plan::render::append_lines;
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile};
 use crate::status::{Look, MachineSeen, count};
 use crate::{Agreement, EventKind, Problem, Resource, ResourceKind, WatchOptions};
@@ -66,16 +66,14 @@ impl fmt::Display for DeletionPreview {
                 write_escaped!(f, "{name} will be deleted, and MAAS gets {machine} back")?;
             }
             (true, all) => {
-                let count = all.len();
+                let (count, all) = (all.len(), all.join(", "));
                 write_escaped!(
                     f,
-                    "{name} will be deleted, and MAAS gets {count} machines back: "
+                    "{name} will be deleted, and MAAS gets {count} machines back: {all}"
                 )?;
-                write_escaped!(f, "{}", all.join(", "))?;
             }
         }
-        let mut blockers = self.blockers.iter();
-        blockers.try_for_each(|problem| write!(f, "\n  ✗ {}", OneLine(problem)))
+        append_lines(f, "  ✗ ", &self.blockers)
     }
 }
 
@@ -102,12 +100,8 @@ pub struct DeletedCluster {
 
 impl fmt::Display for DeletedCluster {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write_escaped!(
-            f,
-            "{} is deleted after {}; ",
-            self.name,
-            duration_text(self.duration_s)
-        )?;
+        let time = duration_text(self.duration_s);
+        write_escaped!(f, "{} is deleted after {time}; ", self.name)?;
         let releasing = self.machines.iter().filter(|it| is_machine_releasing(it));
         match releasing.count() {
             0 => {}
@@ -120,9 +114,9 @@ impl fmt::Display for DeletedCluster {
             ([], ..) => "what is left is in nobody's way",
             _ => "left over are",
         })?;
-        let leftovers = self.leftovers.iter().chain(&self.dns_names);
-        let mut leftovers = leftovers.chain(&self.objects);
-        leftovers.try_for_each(|leftover| write!(f, "\n  {}", OneLine(leftover)))
+        append_lines(f, "  ", &self.leftovers)?;
+        append_lines(f, "  ", &self.dns_names)?;
+        append_lines(f, "  ", &self.objects)
     }
 }
 
@@ -137,13 +131,8 @@ pub struct Leftover {
 
 impl fmt::Display for Leftover {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write_escaped!(
-            f,
-            "{}: {}; {}",
-            self.resource,
-            self.detail,
-            self.resource.how_to_remove_leftover()
-        )
+        let removal = self.resource.how_to_remove_leftover();
+        write_escaped!(f, "{}: {}; {removal}", self.resource, self.detail)
     }
 }
 
@@ -225,8 +214,8 @@ pub(crate) trait DeletionBackend: Send {
 }
 
 /// Deletes a cluster and waits until MAAS has released its machines.
-pub(crate) struct DeletionReconciler<'a, L> {
-    cluster: &'a mut L,
+pub(crate) struct DeletionReconciler<L> {
+    cluster: L,
     is_requested: bool,
     /// Whether to finish as soon as the cluster is deleted, without waiting for its machines.
     is_forced: bool,
@@ -234,8 +223,8 @@ pub(crate) struct DeletionReconciler<'a, L> {
     last_status: Look,
 }
 
-impl<'a, L: DeletionBackend> DeletionReconciler<'a, L> {
-    pub(crate) fn new(cluster: &'a mut L, is_forced: bool) -> Self {
+impl<L: DeletionBackend> DeletionReconciler<L> {
+    pub(crate) fn new(cluster: L, is_forced: bool) -> Self {
         Self {
             cluster,
             is_requested: false,
@@ -243,11 +232,6 @@ impl<'a, L: DeletionBackend> DeletionReconciler<'a, L> {
             deleted_at_ms: None,
             last_status: Look::default(),
         }
-    }
-
-    pub(crate) fn skip_delete_request(mut self) -> Self {
-        self.is_requested = true;
-        self
     }
 
     pub(crate) async fn run(
@@ -266,7 +250,7 @@ impl<'a, L: DeletionBackend> DeletionReconciler<'a, L> {
     }
 }
 
-impl<L: DeletionBackend> Reconciler for DeletionReconciler<'_, L> {
+impl<L: DeletionBackend> Reconciler for DeletionReconciler<L> {
     type Observation = Look;
     type Step = ();
 

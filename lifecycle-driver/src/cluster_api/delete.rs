@@ -90,13 +90,13 @@ async fn delete_cluster(
         "Cluster API goes on deleting {name}: {} again waits for it",
         Suggestion::Delete
     ));
-    let mut backend = ClusterDeletion {
+    let backend = ClusterDeletion {
         watch: ClusterWatcher::new(ctx, name, before),
         cluster,
         permit,
         stages: BTreeSet::new(),
     };
-    let deletion = DeletionReconciler::new(&mut backend, false);
+    let deletion = DeletionReconciler::new(backend, false);
     let look = deletion.run(&ctx.clock, &ctx.watch, report).await?;
     report.mark_resource_removed(&resource);
     report.report_step(format!("the namespace {} stays", ctx.namespace));

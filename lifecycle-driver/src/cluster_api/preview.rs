@@ -25,7 +25,7 @@ pub(super) fn preview_apply<'a>(
     source: DocumentRef<'a>,
 ) -> BoxFuture<'a, Result<ClusterPreview, Error>> {
     Box::pin(async move {
-        let document = source.document();
+        let document = source.document;
         let mut preview = ClusterPreview::empty(source.name());
         let staged = match plan_changes(ctx, source, None).await {
             Err(error) if matches!(error.kind(), ErrorKind::Refused | ErrorKind::StateConflict) => {
@@ -158,9 +158,8 @@ pub(super) fn preflight_document<'a>(
     source: DocumentRef<'a>,
 ) -> BoxFuture<'a, Preflight> {
     Box::pin(async move {
-        let (document, positions) = source.into_owned();
         let (maas_checks, preview) = tokio::join!(
-            preflight::check(&ctx.maas, &document, &positions),
+            preflight::check(&ctx.maas, source.document, source.positions),
             preview_apply(ctx, source),
         );
         match preview {
@@ -178,8 +177,8 @@ pub(crate) async fn run_only_maas_checks(
     source: DocumentRef<'_>,
     reason: &Error,
 ) -> Preflight {
-    let (document, positions) = source.into_owned();
-    add_skipped_plan_check(preflight::check(maas, &document, &positions).await, reason)
+    let checks = preflight::check(maas, source.document, source.positions).await;
+    add_skipped_plan_check(checks, reason)
 }
 
 fn add_skipped_plan_check(maas_checks: Preflight, reason: &Error) -> Preflight {

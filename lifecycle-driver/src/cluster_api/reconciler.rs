@@ -64,7 +64,7 @@ enum Step {
 impl<'a> ApplyReconciler<'a> {
     fn new(ctx: &'a Context, source: DocumentRef<'a>, staged: StagedChanges, before: Look) -> Self {
         let mut watch = ClusterWatcher::new(ctx, source.name(), before);
-        let version = source.document().kubernetes_version;
+        let version = source.document.kubernetes_version;
         watch.version = version.map_or_else(String::new, |version| format!("v{version}"));
         let uid = staged.observed.cluster.as_ref().map_or("", Object::uid);
         Self {
@@ -87,7 +87,7 @@ impl<'a> ApplyReconciler<'a> {
     }
 
     fn check_plan_and_approval(&self, staged: &StagedChanges) -> Result<Permit, Error> {
-        let document = self.source.document();
+        let document = self.source.document;
         let needed = staged.to_saved_plan(document, self.place.clone());
         let (replacement, _) = staged.nodes_needing_approval(document);
         let has_started = !self.stages.is_empty()
@@ -216,7 +216,7 @@ impl Reconciler for ApplyReconciler<'_> {
             (self.is_control_plane_only, self.settled_polls) = (waits_for_control_plane, 0);
             return Ok(Next::Wait);
         }
-        let (replacement, nodes) = staged.nodes_needing_approval(self.source.document());
+        let (replacement, nodes) = staged.nodes_needing_approval(self.source.document);
         if !replacement.is_empty() && !replacement.is_approved_by(Some(&self.approved)) {
             return Err(approval_missing_error(name, &nodes));
         }
@@ -290,7 +290,7 @@ async fn apply_document(
         return Err(problems_to_error(&blockers));
     }
     let place = ctx.management_cluster_id().await?;
-    let document = source.document();
+    let document = source.document;
     let needed = staged.to_saved_plan(document, place.clone());
     let in_use = count(staged.observed.nodes_with_maas_machine().iter());
     ctx.limits.check(&needed, in_use, document.max_lost)?;
@@ -300,7 +300,7 @@ async fn apply_document(
     ctx.limits.authorize_request(&needed, now)?;
     let has_annotation = approve_node_replacement(ctx, source, &staged, options, report).await?;
     if staged.observed.cluster.is_none() || !staged.changes.is_empty() {
-        let plan = simulate_rollout(ctx, source.document(), &staged).await?;
+        let plan = simulate_rollout(ctx, source.document, &staged).await?;
         if plan.feasible {
             report.set_eta(plan.duration_p50_s);
         }
@@ -344,7 +344,7 @@ async fn approve_node_replacement(
     report: &Reporter,
 ) -> Result<bool, Error> {
     let (name, annotation) = (source.name(), staged.observed.approval_annotation());
-    let (replacement, nodes) = staged.nodes_needing_approval(source.document());
+    let (replacement, nodes) = staged.nodes_needing_approval(source.document);
     if replacement.is_empty() {
         return Ok(annotation.is_some());
     }

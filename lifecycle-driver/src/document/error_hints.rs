@@ -2,9 +2,11 @@
 
 use std::borrow::Cow;
 
+use lifecycle_core::Finding;
 use lifecycle_core::spec::Located;
 use lifecycle_core::spec::tree::Position;
-use lifecycle_core::{Code, Finding};
+
+use super::size_limits::{saturating_u32, syntax_error};
 
 const SPACE_LOOKALIKES: [char; 7] = [
     '\u{a0}', '\u{2007}', '\u{202f}', '\u{3000}', '\u{200b}', '\u{2060}', '\u{feff}',
@@ -20,21 +22,17 @@ pub(super) fn strip_markdown_fence(text: &str) -> Cow<'_, str> {
     if first.filter(is_fence).is_none() {
         return Cow::Borrowed(text);
     }
-    let lines = text
-        .lines()
-        .map(|line| if is_fence(&line) { "" } else { line });
-    Cow::Owned(lines.collect::<Vec<_>>().join("\n"))
+    let blank_fence = |line| if is_fence(&line) { "" } else { line };
+    Cow::Owned(Vec::from_iter(text.lines().map(blank_fence)).join("\n"))
 }
 
 type Detector = fn(Line<'_>) -> Option<Cause>;
 
 /// Replaces the error for an invalid value with its likely cause, if one is detected.
 pub(super) fn explain_value_error(text: &str, error: Located<Finding>) -> Located<Finding> {
-    let (line, current) = (error_line_index(&error), text.lines().enumerate());
-    let current = current.skip(line).take(1);
-    let cause = current
-        .into_iter()
-        .find_map(|line| detect_unrendered_template(line).or_else(|| detect_unicode_space(line)));
+    let line = text.lines().enumerate().nth(error_line_index(&error));
+    let cause =
+        line.and_then(|line| detect_unrendered_template(line).or(detect_unicode_space(line)));
     replace_with_likely_cause(error, cause)
 }
 
@@ -50,20 +48,19 @@ pub(super) fn explain_syntax_error(text: &str, error: Located<Finding>) -> Locat
     let lines: Vec<Line<'_>> = text.lines().enumerate().collect();
     // The parser reports many mistakes on a later line, and a tab on the previous line.
     let after = lines.get(line + 1).copied().and_then(detect_tab_indent);
-    let nearby = lines
+    let nearby = lines_with_content_upwards(&lines[..lines.len().min(line + 1)]).take(3);
+    let mut causes = DETECTORS
         .iter()
-        .take(line + 1)
-        .rev()
-        .filter(|(_, line)| line_has_content(line));
-    let nearby: Vec<Line<'_>> = nearby.take(3).copied().collect();
+        .filter_map(|detect| nearby.clone().find_map(detect));
     let cause = after
-        .or_else(|| {
-            DETECTORS
-                .iter()
-                .find_map(|detector| nearby.iter().copied().find_map(detector))
-        })
-        .or_else(|| detect_bad_indentation(&lines, line));
+        .or(causes.next())
+        .or(detect_bad_indentation(&lines, line));
     replace_with_likely_cause(error, cause)
+}
+
+fn lines_with_content_upwards<'t>(lines: &[Line<'t>]) -> impl Iterator<Item = Line<'t>> + Clone {
+    let upwards = lines.iter().rev().copied();
+    upwards.filter(|(_, line)| line_has_content(line))
 }
 
 fn error_line_index(error: &Located<Finding>) -> usize {
@@ -75,14 +72,8 @@ fn replace_with_likely_cause(error: Located<Finding>, cause: Option<Cause>) -> L
     let Some((line, column, message, hint)) = cause else {
         return error;
     };
-    let number = |n: usize| u32::try_from(n).unwrap_or(u32::MAX).saturating_add(1);
-    Located {
-        position: Some(Position {
-            line: number(line),
-            column: number(column),
-        }),
-        item: Finding::new(Code::Syntax, "", message).hint(hint),
-    }
+    let [line, column] = [line, column].map(|index| saturating_u32(index).saturating_add(1));
+    syntax_error(Some(Position { line, column }), message, hint)
 }
 
 /// The zero-based line and column, the message and the hint.
@@ -118,19 +109,14 @@ fn detect_unrendered_template((index, line): Line<'_>) -> Option<Cause> {
 }
 
 fn detect_unicode_space((index, line): Line<'_>) -> Option<Cause> {
-    let (column, lookalike) = line
-        .chars()
-        .enumerate()
-        .find(|(_, character)| SPACE_LOOKALIKES.contains(character))?;
-    let name = if lookalike == '\u{a0}' {
-        "a no-break space"
-    } else {
-        "an invisible character"
+    let mut characters = line.chars().enumerate();
+    let (column, lookalike) = characters.find(|(_, it)| SPACE_LOOKALIKES.contains(it))?;
+    let name = match lookalike {
+        '\u{a0}' => "a no-break space",
+        _ => "an invisible character",
     };
-    let message = format!(
-        "{name} (U+{:04X}) where a space belongs",
-        u32::from(lookalike)
-    );
+    let code_point = u32::from(lookalike);
+    let message = format!("{name} (U+{code_point:04X}) where a space belongs");
     let hint = "type a space instead; such characters come with text that is copied from a page"
         .to_owned();
     Some((index, column, message, hint))
@@ -141,12 +127,8 @@ fn detect_missing_colon((index, line): Line<'_>) -> Option<Cause> {
     let is_name = |character: char| character.is_ascii_lowercase() || character == '_';
     name.chars().all(is_name).then(|| {
         let message = format!("a colon is missing after `{name}`");
-        (
-            index,
-            line.trim_end().len(),
-            message,
-            format!("write `{name}:`"),
-        )
+        let hint = format!("write `{name}:`");
+        (index, line.trim_end().len(), message, hint)
     })
 }
 
@@ -161,10 +143,8 @@ fn detect_missing_space_after_colon_or_dash((index, line): Line<'_>) -> Option<C
         return Some((index, column, message, "write `- name: …`".to_owned()));
     }
     let (name, value) = content.split_once(':')?;
-    let is_name = !name.is_empty()
-        && name
-            .chars()
-            .all(|character| character.is_ascii_alphanumeric() || character == '_');
+    let is_word_character = |it: char| it.is_ascii_alphanumeric() || it == '_';
+    let is_name = !name.is_empty() && name.chars().all(is_word_character);
     if !is_name || value.is_empty() || value.starts_with([' ', '/', '\r']) {
         return None;
     }
@@ -174,17 +154,10 @@ fn detect_missing_space_after_colon_or_dash((index, line): Line<'_>) -> Option<C
 }
 
 fn detect_bad_indentation(lines: &[Line<'_>], last: usize) -> Option<Cause> {
-    let (index, line) = lines
-        .get(last)
-        .copied()
-        .filter(|(_, line)| line_has_content(line))?;
+    let &(index, line) = lines.get(last).filter(|(_, line)| line_has_content(line))?;
     let current = indent_width(line);
     let mut open = Vec::new();
-    for (_, above) in lines[..last]
-        .iter()
-        .rev()
-        .filter(|(_, line)| line_has_content(line))
-    {
+    for (_, above) in lines_with_content_upwards(&lines[..last]) {
         let mut columns = vec![indent_width(above)];
         // The content of a list item starts after the dash.
         if above.trim_start().starts_with("- ") {

@@ -2,6 +2,7 @@
 
 use std::ops::{Deref, DerefMut};
 use std::path::Path;
+use std::sync::LazyLock;
 
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::spec::tree::Positions;
@@ -83,15 +84,13 @@ impl<'a> From<&'a ClusterFile> for DocumentRef<'a> {
 #[derive(Clone, Copy, Debug)]
 pub struct DocumentRef<'a> {
     pub(crate) document: &'a ClusterDocument,
-    pub(crate) positions: Option<&'a Positions>,
+    pub(crate) positions: &'a Positions,
 }
 
 impl<'a> From<&'a ClusterDocument> for DocumentRef<'a> {
     fn from(document: &'a ClusterDocument) -> Self {
-        Self {
-            document,
-            positions: None,
-        }
+        static UNKNOWN: LazyLock<Positions> = LazyLock::new(Positions::default);
+        (document, &*UNKNOWN).into()
     }
 }
 
@@ -99,30 +98,18 @@ impl<'a> From<(&'a ClusterDocument, &'a Positions)> for DocumentRef<'a> {
     fn from((document, positions): (&'a ClusterDocument, &'a Positions)) -> Self {
         Self {
             document,
-            positions: Some(positions),
+            positions,
         }
     }
 }
 
 impl<'a> DocumentRef<'a> {
-    pub(crate) fn document(&self) -> &'a ClusterDocument {
-        self.document
-    }
-
     pub(crate) fn name(&self) -> &'a str {
         &self.document.name
     }
 
-    pub(crate) fn add_source_position(&self, problem: Problem) -> Problem {
-        match self.positions {
-            Some(positions) => problem.with_position(positions),
-            None => problem,
-        }
-    }
-
     pub(crate) fn into_owned(self) -> (ClusterDocument, Positions) {
-        let positions = self.positions.cloned().unwrap_or_default();
-        (self.document.clone(), positions)
+        (self.document.clone(), self.positions.clone())
     }
 }
 
@@ -141,9 +128,8 @@ pub(crate) fn looks_like_path(value: &str) -> bool {
     let is_plain = |character: char| character.is_alphanumeric() || "._-~/\\".contains(character);
     let extension = Path::new(value).extension();
     let has_extension = extension.is_some_and(|extension| (1..=5).contains(&extension.len()));
-    let has_prefix = ["/", "./", "../", "~/"]
-        .iter()
-        .any(|prefix| value.starts_with(prefix));
+    let prefixes = ["/", "./", "../", "~/"];
+    let has_prefix = prefixes.iter().any(|prefix| value.starts_with(prefix));
     value.chars().all(is_plain) && (has_extension || has_prefix)
 }
 
@@ -197,21 +183,15 @@ pub fn decode(bytes: &[u8], file: &str) -> Result<String, Error> {
         return Err(Error::invalid_input(format!("cannot read {file}: {error}")));
     }
     let decode_utf16 = |from: fn([u8; 2]) -> u16| {
-        let units = bytes[2..]
-            .chunks(2)
-            .map(|unit| from([unit[0], unit.get(1).copied().unwrap_or_default()]));
-        char::decode_utf16(units)
-            .collect::<Result<String, _>>()
-            .ok()
+        let to_unit = |pair: &[u8]| from([pair[0], pair.get(1).copied().unwrap_or_default()]);
+        String::from_utf16(&Vec::from_iter(bytes[2..].chunks(2).map(to_unit))).ok()
     };
     let text = match bytes {
         [0xff, 0xfe, ..] => decode_utf16(u16::from_le_bytes),
         [0xfe, 0xff, ..] => decode_utf16(u16::from_be_bytes),
         // UTF-16 without a byte order mark would otherwise decode as UTF-8 with a NUL after each letter.
         _ if bytes.contains(&0) => None,
-        _ => std::str::from_utf8(bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes))
-            .ok()
-            .map(str::to_owned),
+        _ => String::from_utf8(bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes).into()).ok(),
     };
     text.ok_or_else(|| {
         let valid = std::str::from_utf8(bytes).map_or_else(|error| error.valid_up_to(), |_| 0);

@@ -30,6 +30,9 @@ pub use self::file::{ClusterFile, DocumentRef, decode};
 
 pub(crate) use self::file::{ReferencedFiles, looks_like_path, read_file};
 
+/// The `read` function of a document type.
+type Read<D> = fn(&Node) -> Result<D, Vec<Located<Finding>>>;
+
 /// All problems in a document, each with its position in the text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DocumentError {
@@ -43,6 +46,10 @@ impl DocumentError {
             file: "document".to_owned(),
             findings,
         }
+    }
+
+    fn syntax(finding: Located<Finding>) -> Self {
+        Self::new(vec![finding])
     }
 
     /// Sets the file name with which every line of the message starts.
@@ -60,6 +67,12 @@ impl DocumentError {
 }
 
 impl std::error::Error for DocumentError {}
+
+fn read_document<D>(text: &str, read: Read<D>) -> Result<(D, Positions), DocumentError> {
+    let root = yaml::parse_document(text).map_err(DocumentError::syntax)?;
+    let document = read(&root).map_err(DocumentError::new)?;
+    Ok((document, Positions::of(&root)))
+}
 
 /// Puts one finding on each line of the message, and all of them under `problems` in the details.
 impl From<DocumentError> for Error {
@@ -103,9 +116,7 @@ impl fmt::Display for DocumentError {
 /// # Errors
 /// A syntax error, or every unknown, missing and invalid field. The limits are 1 MiB, 32 levels and 20,000 values.
 pub fn read_cluster(text: &str) -> Result<(ClusterDocument, Positions), DocumentError> {
-    let root = parse_document_tree(text)?;
-    let document = ClusterDocument::read(&root).map_err(DocumentError::new)?;
-    Ok((document, Positions::of(&root)))
+    read_document(text, ClusterDocument::read)
 }
 
 /// Builds a cluster document from JSON values. Errors use the `positions` of the text that the values came from.
@@ -144,7 +155,7 @@ pub fn pools_of(
 fn document_from_json<D>(
     fields: &serde_json::Value,
     positions: &Positions,
-    read: fn(&Node) -> Result<D, Vec<Located<Finding>>>,
+    read: Read<D>,
 ) -> Result<D, DocumentError> {
     read(&Node::from_json(fields)).map_err(|findings| {
         let findings = findings.into_iter().map(|finding| finding.item).collect();
@@ -157,13 +168,7 @@ fn document_from_json<D>(
 /// # Errors
 /// A syntax error, or every unknown, missing and invalid field. The limits of [`read_cluster`] apply.
 pub fn read_gateway(text: &str) -> Result<(GatewayDocument, Positions), DocumentError> {
-    let root = parse_document_tree(text)?;
-    let document = GatewayDocument::read(&root).map_err(DocumentError::new)?;
-    Ok((document, Positions::of(&root)))
-}
-
-fn parse_document_tree(text: &str) -> Result<Node, DocumentError> {
-    yaml::parse_document(text).map_err(|finding| DocumentError::new(vec![finding]))
+    read_document(text, GatewayDocument::read)
 }
 
 /// Parses any single YAML document into a tree.
@@ -172,7 +177,7 @@ fn parse_document_tree(text: &str) -> Result<Node, DocumentError> {
 /// One `E_SYNTAX` finding if the text is invalid, ambiguous (a duplicate key, several documents) or too large. The
 /// limits are 32 MiB, 100 levels and two million values, of which aliases may copy 200,000.
 pub fn read_tree(text: &str) -> Result<Node, DocumentError> {
-    yaml::parse_generated_file(text).map_err(|finding| DocumentError::new(vec![finding]))
+    yaml::parse_generated_file(text).map_err(DocumentError::syntax)
 }
 
 /// Parses a YAML stream, such as a manifest, into one tree for each document.
@@ -180,12 +185,12 @@ pub fn read_tree(text: &str) -> Result<Node, DocumentError> {
 /// # Errors
 /// One `E_SYNTAX` finding if the text is invalid or exceeds the size limits of [`read_tree`].
 pub fn read_trees(text: &str) -> Result<Vec<Node>, DocumentError> {
-    yaml::parse_manifest_stream(text).map_err(|finding| DocumentError::new(vec![finding]))
+    yaml::parse_manifest_stream(text).map_err(DocumentError::syntax)
 }
 
 /// Splits a YAML stream into the text of each document, padded so that line numbers stay those of the stream.
 pub(crate) fn split_documents(text: &str) -> Result<Vec<Cow<'_, str>>, DocumentError> {
-    yaml::split_documents(text).map_err(|finding| DocumentError::new(vec![finding]))
+    yaml::split_documents(text).map_err(DocumentError::syntax)
 }
 
 /// Serializes a document as YAML that parses back to the same document. Comments are not preserved.
@@ -242,12 +247,12 @@ pub fn read_checked_pools(
 
 fn parse_and_validate<D>(
     text: &str,
-    read: fn(&Node) -> Result<D, Vec<Located<Finding>>>,
+    read: Read<D>,
     check: fn(&D) -> Vec<Finding>,
 ) -> Result<(D, Positions, Vec<Located<Finding>>), DocumentError> {
-    let root = parse_document_tree(text)?;
+    let root = yaml::parse_document(text).map_err(DocumentError::syntax)?;
     let positions = Positions::of(&root);
-    let (document, mut findings) = deserialize_and_validate(&root, read, check);
+    let (document, mut findings) = read_and_check(&root, read, check);
     match document {
         Some(document) if !findings.iter().any(|f| f.item.severity == Severity::Error) => {
             Ok((document, positions, findings))
@@ -259,18 +264,9 @@ fn parse_and_validate<D>(
     }
 }
 
-pub(crate) fn collect_validation_findings<D>(
+pub(crate) fn read_and_check<D>(
     root: &Node,
-    read: fn(&Node) -> Result<D, Vec<Located<Finding>>>,
-    check: fn(&D) -> Vec<Finding>,
-) -> Vec<Finding> {
-    let findings = deserialize_and_validate(root, read, check).1.into_iter();
-    findings.map(|finding| finding.item).collect()
-}
-
-fn deserialize_and_validate<D>(
-    root: &Node,
-    read: fn(&Node) -> Result<D, Vec<Located<Finding>>>,
+    read: Read<D>,
     check: fn(&D) -> Vec<Finding>,
 ) -> (Option<D>, Vec<Located<Finding>>) {
     let positions = Positions::of(root);

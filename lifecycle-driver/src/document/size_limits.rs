@@ -20,18 +20,12 @@ pub(super) struct Limits {
 
 impl Limits {
     pub(super) fn too_many_documents_error(&self, at: Option<Position>) -> SyntaxError {
-        match self.documents {
-            1 => syntax_error(
-                at,
-                "the text holds more than one document",
-                "keep one document per file",
-            ),
-            limit => syntax_error(
-                at,
-                format!("the text exceeds the limit of {limit} documents"),
-                self.hint,
-            ),
+        if self.documents == 1 {
+            let message = "the text holds more than one document";
+            return syntax_error(at, message, "keep one document per file");
         }
+        let message = format!("the text exceeds the limit of {} documents", self.documents);
+        syntax_error(at, message, self.hint)
     }
 
     pub(super) fn nesting_too_deep_error(&self, at: Option<Position>) -> SyntaxError {
@@ -89,13 +83,8 @@ pub(super) fn measure_alias_expansion(
     for (event, span) in Parser::new_from_str(text).map_while(Result::ok) {
         let (anchor, size) = match event {
             Event::SequenceStart(anchor, _) | Event::MappingStart(anchor, _) => {
-                open.push((
-                    anchor,
-                    ExpandedSize {
-                        values: 1,
-                        depth: 1,
-                    },
-                ));
+                let (values, depth) = (1, 1);
+                open.push((anchor, ExpandedSize { values, depth }));
                 continue;
             }
             Event::SequenceEnd | Event::MappingEnd => match open.pop() {

@@ -48,16 +48,14 @@ struct OpenCollection {
 
 enum Content {
     List(Vec<Node>),
-    Map {
-        entries: Vec<Entry>,
-        key: Option<(String, Position)>,
-    },
+    /// The entries so far, and the key that is waiting for its value.
+    Map(Vec<Entry>, Option<(String, Position)>),
 }
 
 struct TreeBuilder {
     limits: Limits,
     open: Vec<OpenCollection>,
-    anchors: HashMap<usize, Node>,
+    anchors: HashMap<usize, Value>,
     /// The number of values that an alias of each anchor copies. Computed at the first anchor.
     alias_copies: Option<HashMap<usize, usize>>,
     values: usize,
@@ -73,13 +71,9 @@ pub(super) fn parse_generated_file(text: &str) -> Result<Node, SyntaxError> {
 }
 
 fn parse_single_doc(text: &str, limits: Limits, hint_if_empty: &str) -> Result<Node, SyntaxError> {
-    parse_limited_stream(text, limits)?.pop().ok_or_else(|| {
-        syntax_error(
-            Some(Position { line: 1, column: 1 }),
-            "the document is empty",
-            hint_if_empty,
-        )
-    })
+    let start = Some(Position { line: 1, column: 1 });
+    let root = parse_limited_stream(text, limits)?.pop();
+    root.ok_or_else(|| syntax_error(start, "the document is empty", hint_if_empty))
 }
 
 pub(super) fn parse_manifest_stream(text: &str) -> Result<Vec<Node>, SyntaxError> {
@@ -88,16 +82,10 @@ pub(super) fn parse_manifest_stream(text: &str) -> Result<Vec<Node>, SyntaxError
 
 fn parse_limited_stream(text: &str, limits: Limits) -> Result<Vec<Node>, SyntaxError> {
     if text.len() > limits.bytes {
-        return Err(syntax_error(
-            None,
-            format!(
-                "the text has {} bytes, more than {} (the limit of {})",
-                text.len(),
-                limits.bytes,
-                size_text(limits.bytes)
-            ),
-            limits.hint,
-        ));
+        let (size, limit, readable) = (text.len(), limits.bytes, size_text(limits.bytes));
+        let message =
+            format!("the text has {size} bytes, more than {limit} (the limit of {readable})");
+        return Err(syntax_error(None, message, limits.hint));
     }
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     let text = error_hints::strip_markdown_fence(text);
@@ -137,41 +125,22 @@ impl TreeBuilder {
             Event::SequenceStart(anchor, _) => {
                 self.begin_collection(anchor, at, Content::List(Vec::new()))
             }
-            Event::MappingStart(anchor, _) => self.begin_collection(
-                anchor,
-                at,
-                Content::Map {
-                    entries: Vec::new(),
-                    key: None,
-                },
-            ),
+            Event::MappingStart(anchor, _) => {
+                self.begin_collection(anchor, at, Content::Map(Vec::new(), None))
+            }
             Event::SequenceEnd | Event::MappingEnd => self.end_collection(),
             Event::Scalar(text, style, anchor, tag) => {
-                let node = Node {
-                    position: Some(at),
-                    value: parse_scalar(&text, style, tag.as_ref(), at)?,
-                };
-                self.add_node(node, anchor, at)
+                self.add_value(parse_scalar(&text, style, tag.as_ref(), at)?, anchor, at)
             }
-            Event::Alias(anchor) => match self.anchors.get(&anchor) {
-                Some(node) => {
-                    let node = Node {
-                        position: Some(at),
-                        value: node.value.clone(),
-                    };
-                    let copied = self
-                        .alias_copies
-                        .as_ref()
-                        .and_then(|copied| copied.get(&anchor));
-                    self.values += copied.copied().unwrap_or_default();
-                    self.add_node(node, 0, at)
-                }
-                None => Err(syntax_error(
-                    Some(at),
-                    "this alias refers to a value that contains it",
-                    "write the value out",
-                )),
-            },
+            Event::Alias(anchor) => {
+                let Some(value) = self.anchors.get(&anchor).cloned() else {
+                    let message = "this alias refers to a value that contains it";
+                    return Err(syntax_error(Some(at), message, "write the value out"));
+                };
+                let copied = self.alias_copies.as_ref().and_then(|it| it.get(&anchor));
+                self.values += copied.copied().unwrap_or_default();
+                self.add_value(value, 0, at)
+            }
         }
     }
 
@@ -185,11 +154,7 @@ impl TreeBuilder {
             return Err(self.limits.nesting_too_deep_error(Some(position)));
         }
         // A collection cannot be a mapping key.
-        if let Some(OpenCollection {
-            content: Content::Map { key: None, .. },
-            ..
-        }) = self.open.last()
-        {
+        if let Some(Content::Map(_, None)) = self.open.last().map(|open| &open.content) {
             return Err(syntax_error(Some(position), "a name must be text", ""));
         }
         self.open.push(OpenCollection {
@@ -201,48 +166,34 @@ impl TreeBuilder {
     }
 
     fn end_collection(&mut self) -> Result<(), SyntaxError> {
-        let Some(OpenCollection {
-            position,
-            anchor,
-            content,
-        }) = self.open.pop()
-        else {
+        let Some(closed) = self.open.pop() else {
             return Ok(());
         };
-        let value = match content {
+        let value = match closed.content {
             Content::List(items) => Value::List(items),
-            Content::Map { entries, .. } => Value::Map(resolve_merge_keys(entries)?),
+            Content::Map(entries, _) => Value::Map(resolve_merge_keys(entries)?),
         };
-        self.add_node(
-            Node {
-                position: Some(position),
-                value,
-            },
-            anchor,
-            position,
-        )
+        self.add_value(value, closed.anchor, closed.position)
     }
 
-    fn add_node(&mut self, node: Node, anchor: usize, at: Position) -> Result<(), SyntaxError> {
+    fn add_value(&mut self, value: Value, anchor: usize, at: Position) -> Result<(), SyntaxError> {
         self.values = self.values.saturating_add(1);
         if self.values > self.limits.values {
-            return Err(syntax_error(
-                Some(at),
-                format!(
-                    "the document has more than {} values, aliases counted in full",
-                    self.limits.values
-                ),
-                self.limits.hint,
-            ));
+            let Limits { values, hint, .. } = self.limits;
+            let message =
+                format!("the document has more than {values} values, aliases counted in full");
+            return Err(syntax_error(Some(at), message, hint));
         }
         let copied = self.alias_copies.as_ref();
         if copied.is_some_and(|copied| copied.contains_key(&anchor)) {
-            self.anchors.insert(anchor, node.clone());
+            self.anchors.insert(anchor, value.clone());
         }
+        let position = Some(at);
+        let node = Node { position, value };
         match self.open.last_mut().map(|open| &mut open.content) {
             None => self.roots.push(node),
             Some(Content::List(items)) => items.push(node),
-            Some(Content::Map { entries, key }) => match key.take() {
+            Some(Content::Map(entries, key)) => match key.take() {
                 Some((name, key_position)) => entries.push(Entry {
                     key: name,
                     key_position: Some(key_position),
@@ -275,16 +226,11 @@ fn resolve_merge_keys(entries: Vec<Entry>) -> Result<Vec<Entry>, SyntaxError> {
         };
         for base in bases {
             let Value::Map(base) = base else {
-                return Err(syntax_error(
-                    at,
-                    "`<<` takes a group of fields",
-                    "write `<<: *name`, where `&name` marks the group",
-                ));
+                let hint = "write `<<: *name`, where `&name` marks the group";
+                return Err(syntax_error(at, "`<<` takes a group of fields", hint));
             };
-            explicit.extend(
-                base.into_iter()
-                    .filter(|entry| known.insert(entry.key.clone())),
-            );
+            let is_new = |entry: &Entry| known.insert(entry.key.clone());
+            explicit.extend(base.into_iter().filter(is_new));
         }
     }
     Ok(explicit)
@@ -303,16 +249,13 @@ fn scalar_to_mapping_key(node: &Node) -> Option<String> {
 fn parse_scalar(
     text: &str,
     style: ScalarStyle,
-    tag: Option<&std::borrow::Cow<'_, saphyr::Tag>>,
+    tag: Option<&Cow<'_, saphyr::Tag>>,
     at: Position,
 ) -> Result<Value, SyntaxError> {
     if tag.is_none() && style == ScalarStyle::Plain {
         if error_hints::starts_or_ends_with_unicode_space(text) {
-            return Err(syntax_error(
-                Some(at),
-                "an invisible character beside the value",
-                "",
-            ));
+            let message = "an invisible character beside the value";
+            return Err(syntax_error(Some(at), message, ""));
         }
         match text {
             "True" | "TRUE" => return Ok(Value::Bool(true)),
@@ -320,7 +263,7 @@ fn parse_scalar(
             _ => {}
         }
     }
-    let tag = tag.map(|tag| std::borrow::Cow::Owned(saphyr::Tag::clone(tag)));
+    let tag = tag.map(|tag| Cow::Owned(saphyr::Tag::clone(tag)));
     match Scalar::parse_from_cow_and_metadata(text.into(), style, tag.as_ref()) {
         Some(Scalar::Null) => Ok(Value::Null),
         Some(Scalar::Boolean(b)) => Ok(Value::Bool(b)),

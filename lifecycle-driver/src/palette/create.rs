@@ -4,7 +4,6 @@ use std::fmt;
 
 use call_definitions::data;
 use lifecycle_core::spec::ClusterDocument;
-use lifecycle_core::spec::tree::Positions;
 use lifecycle_core::{Plan, PreviewOptions, Request, admit, duration_text, preview};
 use palette_client::{CloudAccount, CloudAccountOptions, ClusterOptions, NodePoolOptions};
 use sdk_transport::{Error, ErrorKind, Suggestion, write_escaped};
@@ -26,7 +25,8 @@ use crate::plan::safety_limits::Permit;
 use crate::problem::{plan_blocking_problems, plan_rejection_to_error, problems_from_error};
 use crate::reconcile::{Reporter, retry};
 use crate::{
-    ClusterPreview, Created, EventKind, Look, Operation, Preflight, Problem, Resource, ResourceKind,
+    ClusterPreview, Created, DocumentRef, EventKind, Look, Operation, Preflight, Problem, Resource,
+    ResourceKind,
 };
 
 /// The label on a cloud account that the driver created. Its value is the cluster name, so deletion can find the
@@ -67,14 +67,6 @@ pub(crate) struct CreationPlan {
 }
 
 impl CreationPlan {
-    fn into_plan(self) -> Result<(Plan, PaletteInventory), Error> {
-        self.preflight.into_result()?;
-        match self.planned? {
-            (Some(refusal), ..) => Err(refusal),
-            (None, plan, palette) => Ok((plan, palette)),
-        }
-    }
-
     pub(crate) fn preview(self, name: &str) -> Result<ClusterPreview, Error> {
         let (refusal, plan, _) = self.planned?;
         let problems = self.preflight.problems().cloned();
@@ -98,13 +90,13 @@ impl CreationPlan {
 
 pub(crate) fn start_cluster_creation(
     context: &Context,
-    document: &ClusterDocument,
-    positions: &Positions,
+    source: DocumentRef<'_>,
 ) -> Operation<CreatedCluster> {
-    let (context, document, positions) = (context.clone(), document.clone(), positions.clone());
+    let (context, (document, positions)) = (context.clone(), source.into_owned());
     Operation::start(context.clock.clone(), |report| async move {
         let (context, _) = find_cluster_and_project(&context, &document.name).await?;
-        let uid = submit_new_cluster(&context, &document, &positions, true, &report).await?;
+        let uid =
+            submit_new_cluster(&context, (&document, &positions).into(), true, &report).await?;
         let look = wait_for_creation(&context, &document, &uid, &report).await?;
         Ok(CreatedCluster {
             name: document.name,
@@ -116,26 +108,19 @@ pub(crate) fn start_cluster_creation(
     })
 }
 
-pub(crate) fn start_create_without_waiting(
-    context: &Context,
-    document: &ClusterDocument,
-    positions: &Positions,
-) -> Operation<String> {
-    let (context, document, positions) = (context.clone(), document.clone(), positions.clone());
+pub(crate) fn start_submission(context: &Context, source: DocumentRef<'_>) -> Operation<String> {
+    let (context, (document, positions)) = (context.clone(), source.into_owned());
     Operation::start(context.clock.clone(), |report| async move {
         let (context, _) = find_cluster_and_project(&context, &document.name).await?;
-        submit_new_cluster(&context, &document, &positions, true, &report).await
+        submit_new_cluster(&context, (&document, &positions).into(), true, &report).await
     })
 }
 
 /// Runs the preflight checks and the engine. Previews and creation share the result.
-pub(crate) async fn plan_creation(
-    context: &Context,
-    document: &ClusterDocument,
-    positions: &Positions,
-) -> CreationPlan {
+pub(crate) async fn plan_creation(context: &Context, source: DocumentRef<'_>) -> CreationPlan {
+    let document = source.document;
     let (maas, palette) = fetch_maas_and_palette_inventories(context, document).await;
-    let preflight = run_preflight_checks(context, document, positions, &maas, &palette).await;
+    let preflight = run_preflight_checks(context, source, &maas, &palette).await;
     let planned = maas.and_then(|maas| {
         let palette = palette?;
         let world = new_cluster_planning_input(context, maas, &palette)?;
@@ -149,17 +134,18 @@ pub(crate) async fn plan_creation(
 
 pub(crate) async fn submit_new_cluster(
     context: &Context,
-    document: &ClusterDocument,
-    positions: &Positions,
+    source: DocumentRef<'_>,
     despite_blockers: bool,
     report: &Reporter,
 ) -> Result<String, Error> {
     report.report_step("looking at what MAAS and Palette hold");
-    let creation = plan_creation(context, document, positions).await;
+    let (document, creation) = (source.document, plan_creation(context, source).await);
     for problem in creation.preflight.problems().filter(|it| !it.is_error()) {
         report.warn(problem.clone());
     }
-    let (plan, mut palette) = creation.into_plan()?;
+    creation.preflight.into_result()?;
+    let (refusal, plan, mut palette) = creation.planned?;
+    refusal.map_or(Ok(()), Err)?;
     let required = saved_plan_for_create(context, document);
     context.limits.check(&required, 0, None)?;
     let permit = context.limits.authorize_request(&required, None)?;
@@ -270,12 +256,10 @@ async fn recover_uid_if_response_lost(
             return Err(error);
         }
     };
+    let Resource { kind, name, .. } = resource;
     report.emit(EventKind::LookFailed {
         code: error.code().to_owned(),
-        message: format!(
-            "the answer got lost; looking for the {} {} by name",
-            resource.kind, resource.name
-        ),
+        message: format!("the answer got lost; looking for the {kind} {name} by name"),
     });
     // Palette may still be processing the request.
     let should_retry = |found: &Result<Option<String>, Error>| match found {
@@ -285,16 +269,12 @@ async fn recover_uid_if_response_lost(
     let find = || find_resource_uid(context, resource);
     match retry(&context.clock, &context.watch, None, should_retry, find).await {
         Ok(Some(uid)) => return Ok(uid),
-        Ok(None) => {}
-        Err(error) if error.is_retryable() => {}
-        Err(error) => return Err(error),
+        Err(error) if !error.is_retryable() => return Err(error),
+        _ => {}
     }
-    Err(error.with_hint(format!(
-        "no {} {} was found since, but it may still appear: {}",
-        resource.kind,
-        resource.name,
-        resource.how_to_remove()
-    )))
+    let removal = resource.how_to_remove();
+    let hint = format!("no {kind} {name} was found since, but it may still appear: {removal}");
+    Err(error.with_hint(hint))
 }
 
 pub(crate) async fn find_resource_uid(

@@ -23,14 +23,13 @@ use super::stored_cluster::{
 use super::watch::ClusterWatch;
 use crate::deletion::{
     DeletedCluster, DeletionBackend, DeletionPreview, DeletionReconciler, ERASE_ON_RELEASE_SETTING,
-    Leftover, find_unreleased_machines, leftover_dns_names,
+    Leftover, leftover_dns_names,
 };
 use crate::inventory::vm_hosts::check_no_guest_vms;
 use crate::inventory::{is_being_released, is_free};
 use crate::plan::safety_limits::Permit;
 use crate::problem::{Problem, ignore_error_kinds, none_if_not_found, plan_rejection_to_error};
 use crate::reconcile::Reporter;
-use crate::status::machine_tracking::AllocationTracker;
 use crate::status::planning_input::EngineInput;
 use crate::status::{Look, count};
 use crate::{Created, Operation, Resource, ResourceKind};
@@ -56,10 +55,6 @@ pub(crate) async fn drop_already_deleted_resources(
         let Some(uid) = find_resource_uid(&scoped, resource).await? else {
             continue;
         };
-        let found = Resource {
-            uid: Some(uid.clone()),
-            ..resource.clone()
-        };
         match resource.kind {
             ResourceKind::Cluster => {
                 let (_, watch) = observe_before_deletion(&scoped, &resource.name, &uid).await?;
@@ -76,12 +71,10 @@ pub(crate) async fn drop_already_deleted_resources(
             {
                 continue;
             }
-            ResourceKind::CloudAccount
-            | ResourceKind::Gateway
-            | ResourceKind::DnsName
-            | ResourceKind::Object
-            | ResourceKind::Machine => {}
+            _ => {}
         }
+        let mut found = resource.clone();
+        found.uid = Some(uid);
         exists.put(found);
     }
     Ok(exists)
@@ -110,11 +103,7 @@ pub(crate) async fn preview_deletion(
 ) -> Result<DeletionPreview, Error> {
     let (scoped, found) = match find_cluster_or_fail(context, name).await {
         Err(error) if error.kind() == ErrorKind::NotFound => {
-            // An interrupted deletion may have left the cloud account behind.
-            let scoped = try_scope_to_cluster_project(context, name).await;
-            let account = find_driver_created_cloud_account(&scoped, name, None)
-                .await?
-                .ok_or(error)?;
+            let (scoped, account) = find_leftover_cloud_account(context, name, error).await?;
             let required = saved_plan_for_leftover_cloud_account(&scoped, name, &account);
             return Ok(DeletionPreview::new(required, Vec::new()));
         }
@@ -176,11 +165,7 @@ async fn run_deletion(
         Err(error) if error.kind() == ErrorKind::NotFound => error,
         Err(error) => return Err(error),
     };
-    // An interrupted deletion may have left the cloud account behind.
-    let scoped = try_scope_to_cluster_project(context, name).await;
-    let account = find_driver_created_cloud_account(&scoped, name, None)
-        .await?
-        .ok_or(error)?;
+    let (scoped, account) = find_leftover_cloud_account(context, name, error).await?;
     let required = saved_plan_for_leftover_cloud_account(&scoped, name, &account);
     let permit = scoped.limits.authorize_leftover_cleanup(&required)?;
     let leftovers = delete_unused_cloud_account(&scoped, &account, permit, report).await?;
@@ -193,6 +178,17 @@ async fn run_deletion(
         dns_names: leftover_dns_names(&context.maas, name, &[], report).await,
         objects: Vec::new(),
     })
+}
+
+/// An interrupted deletion may have left the cloud account behind. If not, fails with `not_found`.
+async fn find_leftover_cloud_account(
+    context: &Context,
+    name: &str,
+    not_found: Error,
+) -> Result<(Context, Resource), Error> {
+    let scoped = try_scope_to_cluster_project(context, name).await;
+    let account = find_driver_created_cloud_account(&scoped, name, None).await?;
+    Ok((scoped, account.ok_or(not_found)?))
 }
 
 /// Deletes a cluster that exists. `context` must be scoped to its project.
@@ -219,14 +215,8 @@ async fn delete_existing_cluster(
     }
     // Record the affected resources first, so that they are reported even if the request fails.
     report.update_created(|created| created.put(Resource::cluster(name, Some(found.uid.clone()))));
-    AllocationTracker::default().track_allocations(
-        &before,
-        |machine| watch.machine_as_created_resource(machine),
-        report,
-    );
-    let account_uid = stored
-        .as_ref()
-        .and_then(|stored| stored.account_uid.as_deref());
+    watch.record_held_machines(report);
+    let account_uid = stored.as_ref().and_then(|it| it.account_uid.as_deref());
     let account = find_driver_created_cloud_account(context, name, account_uid).await?;
     if let Some(account) = &account {
         report.update_created(|created| created.put(account.clone()));
@@ -244,17 +234,7 @@ async fn delete_existing_cluster(
         Suggestion::Delete
     ));
 
-    // A forced deletion ends as soon as Palette has removed its record.
-    if !is_forced && let Some(seconds) = estimate_deletion_s(context, &before).await {
-        report.set_eta(seconds);
-    }
-    let mut cluster = ClusterDeletion {
-        watch: &mut watch,
-        is_forced,
-        permit: Some(permit),
-    };
-    let deletion = DeletionReconciler::new(&mut cluster, is_forced);
-    let look = deletion.run(&context.clock, &context.watch, report).await?;
+    let look = delete_and_wait(&mut watch, Some(permit), is_forced, report).await?;
     report.mark_resource_removed(&Resource::cluster(name, Some(found.uid.clone())));
     let mut leftovers = Vec::new();
     if let Some(account) = &account {
@@ -262,9 +242,7 @@ async fn delete_existing_cluster(
     }
     report.report_step("looking for anything that is left over");
     leftovers.extend(find_undeleted_cluster(context, name).await?);
-    leftovers.extend(find_unreleased_machines(&look, |machine| {
-        watch.machine_as_created_resource(machine)
-    }));
+    leftovers.extend(watch.unreleased_machines());
     let hosts = stored.map(|stored| stored.api_hosts).unwrap_or_default();
     Ok(DeletedCluster {
         name: name.to_owned(),
@@ -333,26 +311,28 @@ fn check_deletion_allowed(
         let message = format!("{name} is deleted: there is nothing to force");
         return Err(Error::refused(Code::Deleted.as_str(), message));
     }
-    admit(&request, &world)
-        .map_err(plan_rejection_to_error)
-        .map(drop)
+    admit(&request, &world).map_err(plan_rejection_to_error)?;
+    Ok(())
 }
 
-/// Waits for a deletion that was already requested, until MAAS has released the machines.
-pub(crate) async fn wait_for_deletion(
-    context: &Context,
+/// Requests the deletion, and waits until MAAS has released the machines. Without a permit, it only waits.
+pub(crate) async fn delete_and_wait(
     watch: &mut ClusterWatch<'_>,
+    permit: Option<Permit>,
+    is_forced: bool,
     report: &Reporter,
 ) -> Result<Look, Error> {
-    if let Some(seconds) = estimate_deletion_s(context, &watch.last).await {
+    let context = watch.context;
+    // A forced deletion ends as soon as Palette has removed its record.
+    if !is_forced && let Some(seconds) = estimate_deletion_s(context, &watch.last).await {
         report.set_eta(seconds);
     }
-    let mut cluster = ClusterDeletion {
+    let cluster = ClusterDeletion {
         watch,
-        is_forced: false,
-        permit: None,
+        is_forced,
+        permit,
     };
-    let deletion = DeletionReconciler::new(&mut cluster, false).skip_delete_request();
+    let deletion = DeletionReconciler::new(cluster, is_forced);
     deletion.run(&context.clock, &context.watch, report).await
 }
 

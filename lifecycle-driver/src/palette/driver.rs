@@ -16,7 +16,7 @@ use serde_json::Value;
 
 use super::Driver;
 use super::context::Context;
-use super::create::{CreatedCluster, start_cluster_creation, start_create_without_waiting};
+use super::create::{CreatedCluster, start_cluster_creation, start_submission};
 use super::delete::{
     DeletionMode, drop_already_deleted_resources, preview_deletion, start_deletion,
 };
@@ -187,7 +187,7 @@ impl Driver {
         document: impl Into<DocumentRef<'a>>,
         options: &ApplyOptions,
     ) -> Operation<AppliedCluster> {
-        start_apply(&self.context, document.into().into_owned(), options.into())
+        start_apply(&self.context, document.into(), options.into())
     }
 
     /// Checks every prerequisite for creating a cluster and reports all findings together. Changes nothing.
@@ -199,7 +199,10 @@ impl Driver {
         document: &'a ClusterDocument,
         positions: &'a Positions,
     ) -> BoxFuture<'a, Preflight> {
-        Box::pin(preflight_cluster(&self.context, document, positions))
+        Box::pin(preflight_cluster(
+            &self.context,
+            (document, positions).into(),
+        ))
     }
 
     /// Creates a cluster and waits until it is running and healthy, with all nodes ready.
@@ -219,7 +222,7 @@ impl Driver {
         document: &ClusterDocument,
         positions: &Positions,
     ) -> Operation<CreatedCluster> {
-        start_cluster_creation(&self.context, document, positions)
+        start_cluster_creation(&self.context, (document, positions).into())
     }
 
     /// Starts to create a cluster like [`Driver::create`], but returns the cluster's UID without waiting.
@@ -227,7 +230,7 @@ impl Driver {
     /// # Errors
     /// The errors of [`Driver::create`].
     pub fn submit(&self, document: &ClusterDocument, positions: &Positions) -> Operation<String> {
-        start_create_without_waiting(&self.context, document, positions)
+        start_submission(&self.context, (document, positions).into())
     }
 
     /// Returns the changes and the plan for [`Driver::update`], without changing anything.
@@ -259,7 +262,7 @@ impl Driver {
         document: impl Into<DocumentRef<'a>>,
         options: &UpdateOptions,
     ) -> Operation<UpdatedCluster> {
-        start_update(&self.context, document.into().into_owned(), options.clone())
+        start_update(&self.context, document.into(), options.clone())
     }
 
     /// Builds the request that changes a cluster's profile from one document's to another's. Reads no cluster.

@@ -74,10 +74,8 @@ pub(crate) async fn build_update_plan(
             continue;
         }
         let stages = split_update_by_order(document, &diff.changes).into_iter();
-        let stages = for_stages.map_or_else(Vec::new, |observed| {
-            let stages = stages.map(|stage| diff_cluster(context, observed.clone(), &stage));
-            stages.collect()
-        });
+        let stages = stages.filter_map(|it| Some(diff_cluster(context, for_stages.clone()?, &it)));
+        let stages = stages.collect();
         return Ok(UpdatePlan {
             diff,
             stages,
@@ -91,7 +89,7 @@ fn validate_update(diff: &ClusterDiff, source: DocumentRef<'_>) -> Result<Update
         if is_gateway_cluster(source.document) {
             map_problem_path_to_gateway(&mut problem);
         }
-        source.add_source_position(problem)
+        problem.with_position(source.positions)
     };
     let problems = diff.changes.problems.iter().cloned();
     let (errors, mut warnings): (Vec<_>, Vec<_>) =
@@ -231,9 +229,8 @@ fn diff_cluster(
     reject_kubernetes_downgrade(&mut changes, &stored, named, profile.as_ref());
     let outgoing = OutgoingMachines::new(&changes, &stored, &scaled, &look);
     let maintenance_warning = outgoing.maintenance_warning(&observed.in_maintenance);
-    changes
-        .problems
-        .extend(outgoing.check_vm_guests(&observed.guests, &scaled));
+    let guest_problem = outgoing.check_vm_guests(&observed.guests, &scaled);
+    changes.problems.extend(guest_problem);
     let mut pool_warnings = ignored_constraint_warnings(document, &observed.machines);
     let allocatable =
         warn_if_maintenance_machines_allocatable(context, document, &observed.machines);
@@ -304,9 +301,7 @@ fn current_cluster_spec(
     stored: &StoredCluster,
     target: &ClusterSpec,
 ) -> ClusterSpec {
-    let kubernetes = changes
-        .approved_version
-        .or_else(|| stored.kubernetes_version());
+    let kubernetes = changes.approved_version.or(stored.kubernetes_version());
     let workers = stored.to_cluster_spec().workers;
     let is_replaced = |pool: &str| changes.may_replace_pool(pool);
     derive_current_cluster_spec(target, workers, is_replaced, |pool| {
@@ -335,10 +330,8 @@ fn split_update_by_order(document: &ClusterDocument, changes: &ChangeSet) -> Vec
     let pools = document.workers.iter().filter(|pool| !pool.skip_update);
     for pool in pools.filter(|pool| !order.is_empty() && changes.will_upgrade_pool(&pool.name)) {
         let rank = order.iter().position(|name| *name == pool.name);
-        let rank = groups_by_rank
-            .entry(rank.unwrap_or(order.len()))
-            .or_default();
-        rank.insert(&pool.name);
+        let group = groups_by_rank.entry(rank.unwrap_or(order.len()));
+        group.or_default().insert(&pool.name);
     }
     let groups: Vec<_> = groups_by_rank.into_values().collect();
     let is_held_back =

@@ -2,8 +2,7 @@
 
 use lifecycle_core::Code;
 use lifecycle_core::spec::ClusterDocument;
-use lifecycle_core::spec::tree::Positions;
-use palette_client::PackLayer;
+use palette_client::{Pack, PackLayer};
 use sdk_transport::Error;
 
 use super::context::Context;
@@ -20,20 +19,18 @@ use super::sections::packs::{
     ubuntu_release_of_image, validate_document_against_profile,
 };
 use super::stored_cluster::build_warning;
+use crate::DocumentRef;
 use crate::inventory::MaasInventory;
+use crate::plan::diff::escape_pointer;
 use crate::preflight::{
     Check, CheckName, Preflight, failed_login_checks, is_ip_address_error_code, maas,
 };
 use crate::problem::{Problem, did_you_mean_hint};
 
-pub(crate) async fn preflight_cluster(
-    context: &Context,
-    document: &ClusterDocument,
-    positions: &Positions,
-) -> Preflight {
-    let scoped = try_scope_to_cluster_project(context, &document.name).await;
-    let (maas, palette) = fetch_maas_and_palette_inventories(&scoped, document).await;
-    run_preflight_checks(&scoped, document, positions, &maas, &palette).await
+pub(crate) async fn preflight_cluster(context: &Context, source: DocumentRef<'_>) -> Preflight {
+    let scoped = try_scope_to_cluster_project(context, source.name()).await;
+    let (maas, palette) = fetch_maas_and_palette_inventories(&scoped, source.document).await;
+    run_preflight_checks(&scoped, source, &maas, &palette).await
 }
 
 pub(crate) async fn fetch_maas_and_palette_inventories(
@@ -55,8 +52,10 @@ pub(crate) async fn fetch_maas_and_palette_inventories(
 
 pub(crate) async fn run_preflight_checks(
     context: &Context,
-    document: &ClusterDocument,
-    positions: &Positions,
+    DocumentRef {
+        document,
+        positions,
+    }: DocumentRef<'_>,
     maas: &Result<MaasInventory, Error>,
     palette: &Result<PaletteInventory, Error>,
 ) -> Preflight {
@@ -69,18 +68,16 @@ pub(crate) async fn run_preflight_checks(
         Ok(inventory) => checks.extend(run_palette_checks(context, document, inventory).await),
         Err(error) => {
             checks.extend(failed_palette_login_checks(error));
-            let because = "Palette could not be asked";
-            checks.extend(
-                [
-                    CheckName::Project,
-                    CheckName::Gateway,
-                    CheckName::CloudAccount,
-                    CheckName::ClusterProfile,
-                    CheckName::Name,
-                    CheckName::Backups,
-                ]
-                .map(|name| Check::skipped(name, because)),
-            );
+            use CheckName::{Backups, CloudAccount, ClusterProfile, Gateway, Name, Project};
+            let skipped = [
+                Project,
+                Gateway,
+                CloudAccount,
+                ClusterProfile,
+                Name,
+                Backups,
+            ];
+            checks.extend(skipped.map(|name| Check::skipped(name, "Palette could not be asked")));
         }
     }
     if let Ok(inventory) = maas {
@@ -109,11 +106,8 @@ fn check_cluster_document(document: &ClusterDocument) -> Check {
         .chain(check_managed_by_palette(document.managed_by))
         .collect();
     let nodes: u32 = document.plan().pools().map(|pool| pool.size).sum();
-    let summary = format!(
-        "{}: {nodes} nodes in {} pools",
-        document.name,
-        1 + document.workers.len()
-    );
+    let pools = 1 + document.workers.len();
+    let summary = format!("{}: {nodes} nodes in {pools} pools", document.name);
     Check::new(CheckName::Document, summary, problems)
 }
 
@@ -172,44 +166,46 @@ async fn check_cluster_profile(
     document: &ClusterDocument,
     inventory: &PaletteInventory,
 ) -> Check {
-    let (Some(desired), Ok(ProfileLookup::Profile(found))) =
-        (&document.cluster_profile, &inventory.profile)
-    else {
-        return check_profile_packs(document, inventory, Vec::new());
+    const NAME: CheckName = CheckName::ClusterProfile;
+    let desired = document.cluster_profile.clone().unwrap_or_default();
+    let profile = match &inventory.profile {
+        Err(error) => return Check::from_error(NAME, "cannot be read", error),
+        Ok(ProfileLookup::Unspecified) => return Check::skipped(NAME, "the document names none"),
+        Ok(ProfileLookup::Profile(profile)) => profile,
+        Ok(missing) => {
+            let problem = missing_profile_problem(&desired, missing);
+            return Check::failed(NAME, "not there", problem);
+        }
     };
-    let handle = context.palette.cluster_profile(&found.metadata.uid);
+    let handle = context.palette.cluster_profile(&profile.metadata.uid);
     let variables = match handle.variables().await {
         Ok(variables) => variables,
-        Err(error) => {
-            return Check::from_error(CheckName::ClusterProfile, "cannot be read", &error);
-        }
+        Err(error) => return Check::from_error(NAME, "cannot be read", &error),
     };
     let known = variables.iter().map(|variable| variable.name.as_str());
     let is_known = |name: &str| variables.iter().any(|variable| variable.name == name);
-    let mut problems = Vec::new();
+    let mut problems = validate_document_against_profile(document, profile);
     for name in desired.variables.keys().filter(|name| !is_known(name)) {
-        let place = name.replace('~', "~0").replace('/', "~1");
         let message = format!("the profile has no variable named {name}");
-        let place = format!("/cluster_profile/variables/{place}");
+        let place = format!("/cluster_profile/variables/{}", escape_pointer(name));
         let hint = did_you_mean_hint(name, known.clone());
         problems.push(Problem::new(Code::NotFound, place, message).hint(hint));
     }
-    let missing_values = variables.iter().filter(|variable| {
-        let name = &variable.name;
-        variable.required
-            && variable.default_value.is_empty()
-            && !desired.variables.contains_key(name)
-    });
-    for variable in missing_values {
-        let message = format!(
-            "the profile needs a value for its variable {}",
-            variable.name
-        );
-        let place = "/cluster_profile/variables";
-        let hint = format!("add `{}:` under `variables:`", variable.name);
-        problems.push(Problem::new(Code::Required, place, message).hint(hint));
+    let required = variables
+        .iter()
+        .filter(|it| it.required && it.default_value.is_empty());
+    let required = required.map(|variable| &variable.name);
+    for name in required.filter(|name| !desired.variables.contains_key(*name)) {
+        let message = format!("the profile needs a value for its variable {name}");
+        let problem = Problem::new(Code::Required, "/cluster_profile/variables", message);
+        problems.push(problem.hint(format!("add `{name}:` under `variables:`")));
     }
-    check_profile_packs(document, inventory, problems)
+    let packs = published_packs(profile);
+    problems.extend(image_mismatch_warning(document, packs));
+    let layers: Vec<String> = packs.iter().map(describe_pack).collect();
+    let (name, layers) = (&profile.metadata.name, layers.join(", "));
+    let summary = format!("{name} {}: {layers}", profile.spec.version);
+    Check::new(NAME, summary, problems)
 }
 
 /// An existing account must have the same MAAS URL and gateway. For a new account, the gateway tests the credentials.
@@ -312,42 +308,16 @@ fn check_gateway_running(document: &ClusterDocument, inventory: &PaletteInventor
     Check::failed(NAME, "does not run", problem)
 }
 
-fn check_profile_packs(
-    document: &ClusterDocument,
-    inventory: &PaletteInventory,
-    variables: Vec<Problem>,
-) -> Check {
-    const NAME: CheckName = CheckName::ClusterProfile;
-    let desired = document.cluster_profile.clone().unwrap_or_default();
-    let profile = match &inventory.profile {
-        Err(error) => return Check::from_error(NAME, "cannot be read", error),
-        Ok(ProfileLookup::Unspecified) => return Check::skipped(NAME, "the document names none"),
-        Ok(ProfileLookup::Profile(profile)) => profile,
-        Ok(missing) => {
-            let problem = missing_profile_problem(&desired, missing);
-            return Check::failed(NAME, "not there", problem);
-        }
-    };
-    let packs = published_packs(profile);
-    let mut problems = validate_document_against_profile(document, profile);
-    problems.extend(variables);
-    let os = find_pack_by_layer(packs, &PackLayer::Os);
-    if let (Some(image), Some(pack)) = (&document.image, os)
-        && let (Some(desired), Some(theirs)) =
-            (ubuntu_release_of_image(image), pack_ubuntu_release(pack))
-        && desired != theirs
-    {
-        let message = format!(
-            "the profile's OS pack {} is Ubuntu {theirs}, and the document's image {image} is Ubuntu {desired}: the profile decides",
-            pack.name
-        );
-        let hint = "leave the image out, or name the one of the profile";
-        problems.push(build_warning(Code::Invalid, "/image", message, hint));
-    }
-    let layers: Vec<String> = packs.iter().map(describe_pack).collect();
-    let (name, layers) = (&profile.metadata.name, layers.join(", "));
-    let summary = format!("{name} {}: {layers}", profile.spec.version);
-    Check::new(NAME, summary, problems)
+fn image_mismatch_warning(document: &ClusterDocument, packs: &[Pack]) -> Option<Problem> {
+    let image = document.image.as_ref()?;
+    let pack = find_pack_by_layer(packs, &PackLayer::Os)?;
+    let (desired, theirs) = (ubuntu_release_of_image(image)?, pack_ubuntu_release(pack)?);
+    let message = format!(
+        "the profile's OS pack {} is Ubuntu {theirs}, and the document's image {image} is Ubuntu {desired}: the profile decides",
+        pack.name
+    );
+    let hint = "leave the image out, or name the one of the profile";
+    (desired != theirs).then(|| build_warning(Code::Invalid, "/image", message, hint))
 }
 
 fn check_backup_location(document: &ClusterDocument, inventory: &PaletteInventory) -> Check {

@@ -33,11 +33,8 @@ pub(crate) fn preview_apply<'a>(
             },
             Some(found) => preview_existing_cluster(&scoped, source, &found.uid).await?,
             None => {
-                let (document, positions) = source.into_owned();
-                let mut preview = plan_creation(&scoped, &document, &positions)
-                    .await
-                    .preview(name)?;
-                preview.agreement = Some(saved_plan_for_create(&scoped, &document));
+                let mut preview = plan_creation(&scoped, source).await.preview(name)?;
+                preview.agreement = Some(saved_plan_for_create(&scoped, source.document));
                 preview
             }
         };
@@ -93,15 +90,15 @@ pub(crate) async fn preview_existing_cluster(
         }
     }
     result.replaces = diff.replaced_nodes();
-    result.warn_if_node_rejoins(source.document(), &diff.look.nodes);
+    result.warn_if_node_rejoins(source.document, &diff.look.nodes);
     result.in_use = diff.count_nodes_in_use();
-    result.agreement = Some(saved_plan_for_update(context, source.document(), &diff));
-    let limit = source.document().max_lost;
+    result.agreement = Some(saved_plan_for_update(context, source.document, &diff));
+    let limit = source.document.max_lost;
     let too_many = context
         .limits
         .limit_warning(result.agreement.as_ref(), result.in_use, limit);
     result.warnings.extend(too_many);
-    result.without_workers_s = workload_downtime_s(source.document(), &result.plan);
+    result.without_workers_s = workload_downtime_s(source.document, &result.plan);
     Ok(result)
 }
 
@@ -110,15 +107,14 @@ pub(crate) fn preflight_document<'a>(
     source: DocumentRef<'a>,
 ) -> BoxFuture<'a, Preflight> {
     Box::pin(async move {
-        let (document, positions) = source.into_owned();
-        let scoped = try_scope_to_cluster_project(context, &document.name).await;
-        let creation = plan_creation(&scoped, &document, &positions).await;
+        let scoped = try_scope_to_cluster_project(context, source.name()).await;
+        let creation = plan_creation(&scoped, source).await;
         let preflight = creation.preflight.clone();
         let preview = match &creation.planned {
             Ok((.., palette)) if matches!(palette.cluster, Ok(Some(_))) => {
                 preview_apply(context, source).await
             }
-            _ => creation.preview(&document.name),
+            _ => creation.preview(source.name()),
         };
         preflight.with_plan_check(preview)
     })

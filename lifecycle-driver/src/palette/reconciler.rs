@@ -98,7 +98,7 @@ impl<'a> UpdateReconciler<'a> {
         }
         let mut watch = ClusterWatch::for_cluster(context, source.name(), &diff.stored);
         watch.add_watched_pools(diff.target.pools().map(|pool| pool.id.clone()));
-        let document = source.document();
+        let document = source.document;
         let planned = saved_plan_for_update(context, document, diff).machines_lost();
         let limit = context.limits.effective_max_lost(document.max_lost);
         let (in_use, pools) = (diff.count_nodes_in_use(), diff.pool_sizes());
@@ -127,7 +127,7 @@ impl<'a> UpdateReconciler<'a> {
             at_ms: context.now_ms(),
             ..Look::default()
         };
-        let plan = source.document().plan();
+        let plan = source.document.plan();
         let pools: Vec<String> = plan.pools().map(|pool| pool.id.clone()).collect();
         let mut goal = UpdateGoal::new(&look);
         goal.set_pool_sizes(&plan);
@@ -242,7 +242,7 @@ impl<'a> UpdateReconciler<'a> {
     }
 
     fn check_plan_and_approval(&self, final_diff: &ClusterDiff) -> Result<Permit, Error> {
-        let required = saved_plan_for_update(self.context, self.source.document(), final_diff);
+        let required = saved_plan_for_update(self.context, self.source.document, final_diff);
         let has_started =
             self.is_created || !self.sent.is_empty() || final_diff.resumes_approved_repave();
         self.losses
@@ -267,7 +267,7 @@ impl<'a> UpdateReconciler<'a> {
             .add_watched_pools(current.target.pools().map(|pool| pool.id.clone()));
         let sender = UpdateSender {
             context: self.context,
-            document: self.source.document(),
+            document: self.source.document,
             diff: current,
             report,
             permit,

@@ -5,7 +5,6 @@ use std::fmt;
 use call_definitions::data;
 use futures_util::future::BoxFuture;
 use lifecycle_core::spec::ClusterDocument;
-use lifecycle_core::spec::tree::Positions;
 use lifecycle_core::{Code, MachineStatus, Plan, duration_text};
 use palette_client::ProfilesOptions;
 use sdk_transport::text::OneLine;
@@ -27,6 +26,7 @@ use super::sections::packs::add_cidrs_to_pack_overrides;
 use super::sections::profile::profile_swap_request;
 use super::stored_cluster::{ClusterMatch, ClusterState, find_cluster};
 use crate::plan::approval::ApprovalPolicy;
+use crate::plan::render::append_lines;
 use crate::problem::problems_to_error;
 use crate::reconcile::{Reporter, retry};
 use crate::{AppliedCluster, Change, Comparison, DocumentRef, EventKind, Look, Operation, Problem};
@@ -47,10 +47,10 @@ pub(crate) fn preview_cluster_update<'a>(
 
 pub(crate) fn start_update(
     context: &Context,
-    (document, positions): (ClusterDocument, Positions),
+    source: DocumentRef<'_>,
     options: UpdateOptions,
 ) -> Operation<UpdatedCluster> {
-    let context = context.clone();
+    let (context, (document, positions)) = (context.clone(), source.into_owned());
     Operation::start(context.clock.clone(), |report| async move {
         report.report_step(format!("looking at {}", document.name));
         let (context, found) = find_cluster_or_fail(&context, &document.name).await?;
@@ -74,7 +74,7 @@ pub(crate) async fn update_cluster(
         check_repave_approval(context, &diff, options).await?;
     }
     let preview = outcome?;
-    let document = source.document();
+    let document = source.document;
     let required = saved_plan_for_update(context, document, &diff);
     let in_use = diff.count_nodes_in_use();
     context.limits.check(&required, in_use, document.max_lost)?;
@@ -156,10 +156,10 @@ pub(crate) async fn build_profile_update_request(
 
 pub(crate) fn start_apply(
     context: &Context,
-    (document, positions): (ClusterDocument, Positions),
+    source: DocumentRef<'_>,
     options: UpdateOptions,
 ) -> Operation<AppliedCluster> {
-    let context = context.clone();
+    let (context, (document, positions)) = (context.clone(), source.into_owned());
     Operation::start(context.clock.clone(), |report| async move {
         let source = DocumentRef::from((&document, &positions));
         let (context, found) = find_cluster_and_project(&context, source.name()).await?;
@@ -179,12 +179,10 @@ async fn create_or_update_cluster(
     options: &UpdateOptions,
     report: &Reporter,
 ) -> Result<AppliedCluster, Error> {
-    let (document, positions) = source.into_owned();
-    let despite_blockers = options.despite_blockers;
-    let submitting = submit_new_cluster(context, &document, &positions, despite_blockers, report);
-    let error = match submitting.await {
+    let document = source.document;
+    let error = match submit_new_cluster(context, source, options.despite_blockers, report).await {
         Ok(uid) => {
-            let look = wait_for_creation(context, &document, &uid, report).await?;
+            let look = wait_for_creation(context, document, &uid, report).await?;
             return Ok(build_apply_result(&document.name, uid, look));
         }
         Err(error) => error,
@@ -272,9 +270,7 @@ impl fmt::Display for UpdatedCluster {
             let time = duration_text(waited_s);
             write_escaped!(f, "{} is as described after {time}", self.name)?;
         }
-        self.changes
-            .iter()
-            .try_for_each(|change| write!(f, "\n  {}", OneLine(change)))?;
+        append_lines(f, "  ", &self.changes)?;
         let machines = self.look.machines.iter();
         let erased = machines.filter(|machine| machine.status == MachineStatus::DiskErasing);
         let erased: Vec<&str> = erased.map(|machine| &*machine.hostname).collect();
@@ -282,8 +278,6 @@ impl fmt::Display for UpdatedCluster {
             let names = erased.join(", ");
             write!(f, "\nMAAS is still erasing the disks of {}", OneLine(names))?;
         }
-        self.warnings
-            .iter()
-            .try_for_each(|warning| write!(f, "\n! {}", OneLine(warning)))
+        append_lines(f, "! ", &self.warnings)
     }
 }

@@ -15,6 +15,7 @@ use super::project::find_cluster_or_fail;
 use super::stored_cluster::{
     ClusterState, StoredCluster, cluster_to_status, fetch_cluster, is_palette_not_found_error,
 };
+use crate::deletion::{Leftover, find_unreleased_machines};
 use crate::inventory::{
     convert_machine_status, is_being_released, is_free, is_in_use, list_machines_by_filter,
 };
@@ -157,12 +158,19 @@ impl<'a> ClusterWatch<'a> {
     }
 
     pub(crate) fn machine_as_created_resource(&self, machine: &MachineSeen) -> Resource {
-        let holder = self
-            .ownership
-            .get(&machine.system_id)
-            .map(|ownership| ownership.holder.clone());
-        Resource::machine(&machine.hostname, Some(machine.system_id.clone()))
-            .with_owner(holder.unwrap_or_default())
+        let ownership = self.ownership.get(&machine.system_id);
+        let holder = ownership.map(|it| it.holder.clone()).unwrap_or_default();
+        Resource::machine(&machine.hostname, Some(machine.system_id.clone())).with_owner(holder)
+    }
+
+    /// Records the machines that the cluster holds as resources of the operation.
+    pub(crate) fn record_held_machines(&self, report: &Reporter) {
+        let resource_of = |machine: &MachineSeen| self.machine_as_created_resource(machine);
+        AllocationTracker::default().track_allocations(&self.last, resource_of, report);
+    }
+
+    pub(crate) fn unreleased_machines(&self) -> Vec<Leftover> {
+        find_unreleased_machines(&self.last, |it| self.machine_as_created_resource(it))
     }
 
     async fn fetch_health(&self, running: bool) -> Result<Option<String>, Error> {
@@ -211,13 +219,11 @@ impl<'a> ClusterWatch<'a> {
         let found =
             list_machines_by_filter(MachineFilter::hostname, &names, &self.context.maas).await?;
         let ids = [self.uid.as_str(), self.name.as_str()];
-        for machine in &found {
-            let cluster_annotations = machine.workload_annotations.iter().flatten();
-            self.cluster_annotations.extend(
-                cluster_annotations
-                    .filter(|(_, value)| ids.contains(&value.as_str()))
-                    .map(|(name, _)| name.clone()),
-            );
+        let annotations = found
+            .iter()
+            .flat_map(|it| it.workload_annotations.iter().flatten());
+        for (key, _) in annotations.filter(|(_, value)| ids.contains(&value.as_str())) {
+            self.cluster_annotations.insert(key.clone());
         }
         self.foreign.clear();
         let mut machines = Vec::with_capacity(found.len());
@@ -225,20 +231,17 @@ impl<'a> ClusterWatch<'a> {
             let status = convert_machine_status(machine.status);
             let annotations = machine.workload_annotations.take().unwrap_or_default();
             let owner = machine.owner.as_deref();
-            let foreign = self.cluster_annotations.iter().any(|key| {
-                annotations
-                    .get(key)
-                    .is_some_and(|value| !ids.contains(&value.as_str()))
-            });
+            let keys = self.cluster_annotations.iter();
+            let mut named_clusters = keys.filter_map(|key| annotations.get(key));
+            let foreign = named_clusters.any(|value| !ids.contains(&value.as_str()));
             if foreign {
                 self.foreign.insert(machine.system_id.clone());
             }
             let ownership = self.ownership.entry(machine.system_id.clone()).or_default();
             let lost = foreign || ownership.holder.has_owner_changed(owner, &annotations);
             if !lost {
-                ownership
-                    .holder
-                    .merge(Holder::from_machine(owner, &annotations, &ids));
+                let holder = Holder::from_machine(owner, &annotations, &ids);
+                ownership.holder.merge(holder);
             }
             let back = ownership.update_and_check_released(lost, status);
             let pool = self.pool_by_hostname.get(&machine.hostname).cloned();
@@ -308,7 +311,7 @@ fn to_observed_node(pool: &str, machine: &palette_client::Machine) -> NodeSeen {
     };
     let (status, created) = (&machine.status, machine.metadata.creation_timestamp);
     let maintenance = status.maintenance_status.as_ref();
-    let state = status.instance_state.as_ref();
+    let (state, addresses) = (status.instance_state.as_ref(), status.addresses.iter());
     NodeSeen {
         name: host.split('.').next().unwrap_or_default().to_owned(),
         uid: machine.metadata.uid.clone(),
@@ -318,11 +321,7 @@ fn to_observed_node(pool: &str, machine: &palette_client::Machine) -> NodeSeen {
         ready: status.ready,
         cordoned: maintenance.is_some_and(|m| m.action == "cordon" && m.state != "Failed"),
         created_ms: created.map(jiff::Timestamp::as_millisecond),
-        addresses: status
-            .addresses
-            .iter()
-            .map(|it| it.address.clone())
-            .collect(),
+        addresses: addresses.map(|it| it.address.clone()).collect(),
     }
 }
 

@@ -43,7 +43,7 @@ pub(crate) fn plan_update(world: &World, target: ClusterSpec) -> Plan {
 }
 
 pub(crate) fn blockers_with_source_positions(source: DocumentRef<'_>, plan: &Plan) -> Vec<Problem> {
-    let document = source.document();
+    let document = source.document;
     let workers = document.workers.iter().enumerate();
     let workers = workers.map(|(index, pool)| (&pool.name, format!("/workers/{index}")));
     let control_plane = (&document.control_plane.name, "/control_plane".to_owned());
@@ -55,7 +55,7 @@ pub(crate) fn blockers_with_source_positions(source: DocumentRef<'_>, plan: &Pla
         if let Some(pointer) = pointers.get(&problem.path) {
             problem.path.clone_from(pointer);
         }
-        source.add_source_position(problem)
+        problem.with_position(source.positions)
     });
     blockers.collect()
 }

@@ -5,12 +5,12 @@ use std::fmt;
 use call_definitions::{Setters, data};
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::{Code, Plan, cluster_pool_key, duration_text};
-use sdk_transport::text::OneLine;
 use sdk_transport::{Suggestion, write_escaped, write_line};
 use serde::{Deserialize, Serialize};
 
 use super::render::{
-    Notice, Turnover, format_duration_estimate, format_n_of_total, format_names, write_notices,
+    Notice, Turnover, append_lines, format_duration_estimate, format_n_of_total, format_names,
+    write_notices,
 };
 use crate::{Agreement, Change, Look, NodeSeen, Problem};
 
@@ -58,21 +58,16 @@ impl ClusterPreview {
     /// their pool.
     pub(crate) fn warn_if_node_rejoins(&mut self, document: &ClusterDocument, nodes: &[NodeSeen]) {
         for (index, pool) in document.workers.iter().enumerate() {
-            let pool_nodes: Vec<&str> = nodes
-                .iter()
-                .filter(|node| node.pool == pool.name)
-                .map(|node| &*node.name)
-                .collect();
+            let pool_nodes = nodes.iter().filter(|node| node.pool == pool.name);
+            let pool_nodes: Vec<&str> = pool_nodes.map(|node| &*node.name).collect();
             let surplus = pool_nodes.len().saturating_sub(pool.size as usize);
             // MAAS displays a machine's name with its domain.
             let named = pool.remove_first.iter().take(surplus);
             let named = named.filter_map(|name| name.split('.').next());
             let removed_first: Vec<&str> = named.filter(|name| pool_nodes.contains(name)).collect();
-            let replaces_other_nodes = self
-                .replaces
-                .iter()
-                .any(|name| pool_nodes.contains(&&**name) && !removed_first.contains(&&**name));
-            if removed_first.is_empty() || !replaces_other_nodes {
+            let is_other_node =
+                |name: &str| pool_nodes.contains(&name) && !removed_first.contains(&name);
+            if removed_first.is_empty() || !self.replaces.iter().any(|name| is_other_node(name)) {
                 continue;
             }
             let message = format!(
@@ -118,13 +113,10 @@ impl ClusterPreview {
                 }
                 None => format!("{name} is as described"),
             },
-            (true, false, _) => {
-                let parts = [
-                    Some(self.describe_replaced_nodes()),
-                    self.describe_removals(),
-                ];
-                parts.into_iter().flatten().collect::<Vec<_>>().join("; ")
-            }
+            (true, false, _) => match self.describe_removals() {
+                Some(removals) => format!("{}; {removals}", self.describe_replaced_nodes()),
+                None => self.describe_replaced_nodes(),
+            },
         }
     }
 
@@ -147,9 +139,7 @@ impl ClusterPreview {
         let turnover = Turnover::from_plan(&self.plan);
         let count = turnover.shrinking_pools().map(|(_, count)| count).sum();
         let pools = turnover.shrinking_pools();
-        let pools: Vec<String> = pools
-            .map(|(pool, count)| format!("{count} of {pool}"))
-            .collect();
+        let pools = Vec::from_iter(pools.map(|(pool, count)| format!("{count} of {pool}")));
         let (nodes, name) = (format_n_of_total(count, self.in_use, "node"), &self.name);
         let pools = pools.join(", ");
         (count > 0).then(|| format!("{nodes} of {name} will be removed: {pools}"))
@@ -303,11 +293,7 @@ impl fmt::Display for AppliedCluster {
         } else {
             write_escaped!(f, "{name} is as described after {time}")?;
         }
-        self.changes
-            .iter()
-            .try_for_each(|change| write!(f, "\n  {}", OneLine(change)))?;
-        self.warnings
-            .iter()
-            .try_for_each(|warning| write!(f, "\n! {}", OneLine(warning)))
+        append_lines(f, "  ", &self.changes)?;
+        append_lines(f, "! ", &self.warnings)
     }
 }

@@ -5,6 +5,7 @@ use std::fmt::{self, Formatter};
 
 use lifecycle_core::{DeployMode, Finding, Millis, Plan, Verb, duration_text};
 use maas_client::{Client, MachineFilter};
+use sdk_transport::text::OneLine;
 use sdk_transport::{Error, write_line};
 
 use crate::Problem;
@@ -61,6 +62,16 @@ pub(crate) fn format_rounded_duration(seconds: u32) -> String {
         ..86_400 => duration_text(seconds),
         _ => format!("{} h", seconds.saturating_add(HOUR_S / 2) / HOUR_S),
     }
+}
+
+/// Appends one line for each item, which starts with `prefix`.
+pub(crate) fn append_lines(
+    f: &mut Formatter<'_>,
+    prefix: &str,
+    items: &[impl fmt::Display],
+) -> fmt::Result {
+    let mut items = items.iter();
+    items.try_for_each(|item| write!(f, "\n{prefix}{}", OneLine(item)))
 }
 
 /// A blocker, risk or warning, split into the parts by which similar notices are grouped.

@@ -5,7 +5,6 @@ use std::fmt;
 use call_definitions::data;
 use futures_util::future::BoxFuture;
 use lifecycle_core::{PreviewOptions, duration_text};
-use sdk_transport::text::OneLine;
 use sdk_transport::{Error, ErrorKind, Suggestion::Retry, write_escaped};
 
 use super::context::Context;
@@ -19,7 +18,7 @@ use super::release_limit::plan_without_repairs;
 use super::same_machine::untag_released_machines;
 use super::snapshot::Snapshot;
 use super::user_data::check_user_data_size;
-use crate::plan::render::format_count;
+use crate::plan::render::{append_lines, format_count};
 use crate::problem::problems_to_error;
 use crate::reconcile::{Reporter, retry};
 use crate::{Look, Problem, Purpose, TOO_MANY_LOST};
@@ -44,8 +43,7 @@ impl fmt::Display for AppliedPools {
         let machines = format_count(self.look.nodes.len(), "machine");
         let time = duration_text(self.duration_s);
         write_escaped!(f, "{} is as described after {time}: {machines}", self.name)?;
-        let mut warnings = self.warnings.iter();
-        warnings.try_for_each(|warning| write!(f, "\n  ! {}", OneLine(warning)))
+        append_lines(f, "  ! ", &self.warnings)
     }
 }
 
@@ -123,12 +121,6 @@ async fn preflight_and_preview(
             Ok((preview.await?, snapshot))
         })
     };
-    retry(
-        &ctx.clock,
-        &ctx.watch,
-        Some(report),
-        is_unavailable,
-        attempt,
-    )
-    .await
+    let (clock, watch) = (&ctx.clock, &ctx.watch);
+    retry(clock, watch, Some(report), is_unavailable, attempt).await
 }

@@ -3,16 +3,15 @@
 use palette_client::Gateway;
 use sdk_transport::{Error, ErrorKind, Suggestion, Suggestion::Retry, message};
 
-use crate::deletion::{DeletedCluster, find_unreleased_machines};
+use crate::deletion::DeletedCluster;
 use crate::palette::context::Context;
-use crate::palette::delete::wait_for_deletion;
+use crate::palette::delete::delete_and_wait;
 use crate::palette::guarded_requests::authorize_deletion;
 use crate::palette::machine_maintenance::check_not_in_maintenance;
 use crate::palette::stored_cluster::fetch_cluster;
 use crate::palette::watch::{ClusterWatch, poll_status_once};
 use crate::problem::none_if_not_found;
 use crate::reconcile::Reporter;
-use crate::status::machine_tracking::AllocationTracker;
 use crate::{Agreement, DeletionPreview, Operation, Problem, Resource, ResourceKind};
 
 pub(crate) fn start_gateway_deletion(context: &Context, name: &str) -> Operation<DeletedCluster> {
@@ -60,10 +59,8 @@ async fn plan_gateway_deletion(
     let before = poll_status_once(context, name, &stored).await?;
     required.add_removed_nodes(&before.nodes);
     let consequence = format!("{name} is not deleted");
-    let blocker = check_not_in_maintenance(context, &before, &consequence)
-        .await
-        .err();
-    Ok((required.sort_and_compute_id(), blocker))
+    let checked = check_not_in_maintenance(context, &before, &consequence).await;
+    Ok((required.sort_and_compute_id(), checked.err()))
 }
 
 async fn run_gateway_deletion(
@@ -88,13 +85,9 @@ async fn run_gateway_deletion(
         let stored = fetch_cluster(context, &cluster_uid).await?;
         let mut watch = ClusterWatch::for_cluster(context, name, &stored);
         hosts = stored.api_hosts;
-        let before = watch.poll_initial_status().await?;
+        watch.poll_initial_status().await?;
         report.update_created(|created| created.put(resource.clone()));
-        AllocationTracker::default().track_allocations(
-            &before,
-            |machine| watch.machine_as_created_resource(machine),
-            report,
-        );
+        watch.record_held_machines(report);
         report
             .report_now(format!("giving back the machines of {name}"))
             .await;
@@ -103,10 +96,8 @@ async fn run_gateway_deletion(
         ));
         // Reset first: Palette does not release the machines of a gateway that is already deleted.
         permit.reset_gateway(&handle).await?;
-        let look = wait_for_deletion(context, &mut watch, report).await?;
-        leftovers =
-            find_unreleased_machines(&look, |machine| watch.machine_as_created_resource(machine));
-        machines = look.machines;
+        let look = delete_and_wait(&mut watch, None, false, report).await?;
+        (machines, leftovers) = (look.machines, watch.unreleased_machines());
     }
     report
         .report_now(format!("deleting the gateway {name}"))

@@ -11,7 +11,6 @@ use lifecycle_core::{Code, duration_text};
 use palette_client::{
     Gateway, GatewayAccountOptions, GatewayConfigOptions, PackOptions, ProfileOptions,
 };
-use sdk_transport::text::OneLine;
 use sdk_transport::{
     Error, ErrorKind, Secret, Suggestion, Suggestion::Retry, message, write_escaped,
 };
@@ -33,6 +32,7 @@ use crate::palette::sections::schedules::to_os_patch_policy;
 use crate::palette::stored_cluster::{build_warning, fetch_cluster, find_gateway};
 use crate::palette::update::update_cluster;
 use crate::palette::watch::ClusterWatch;
+use crate::plan::render::append_lines;
 use crate::reconcile::{Reporter, poll_until, without_timeout};
 use crate::stored_file::Readers;
 use crate::{Change, Created, EventKind, Operation, Problem, Resource, stored_file};
@@ -61,9 +61,7 @@ impl fmt::Display for InstalledGateway {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let time = duration_text(self.duration_s);
         write_escaped!(f, "the gateway {} runs after {time}", self.name)?;
-        self.changes
-            .iter()
-            .try_for_each(|change| write!(f, "\n  {}", OneLine(change)))
+        append_lines(f, "  ", &self.changes)
     }
 }
 
@@ -78,28 +76,18 @@ pub(crate) fn start_gateway_install(
     let (gateway, positions) = (gateway.clone(), positions.clone());
     Operation::start(context.clock.clone(), |report| async move {
         let context = gateway_context_or_error(&context, &gateway)?.for_tenant();
-        let source = (&gateway, &positions);
-        let installing = run_gateway_install(&context, source, &manifest, &options, &report);
-        let (installed, changes) = installing.await?;
-        Ok(InstalledGateway {
-            name: installed.metadata.name,
-            uid: installed.metadata.uid,
-            cluster_uid: installed.spec.spectro_cluster_uid,
-            account_uid: installed.spec.cloud_account_uid,
-            duration_s: report.duration_s(),
-            created: report.created(),
-            changes,
-        })
+        run_gateway_install(&context, &gateway, &positions, &manifest, &options, &report).await
     })
 }
 
 async fn run_gateway_install(
     context: &Context,
-    (document, positions): (&GatewayDocument, &Positions),
+    document: &GatewayDocument,
+    positions: &Positions,
     manifest: &Path,
     options: &UpdateOptions,
     report: &Reporter,
-) -> Result<(Gateway, Vec<Change>), Error> {
+) -> Result<InstalledGateway, Error> {
     report.report_step("looking at what MAAS and Palette hold");
     let found = find_gateway(&context.palette, &document.name).await?;
     let size = match &found {
@@ -197,7 +185,15 @@ async fn run_gateway_install(
     let source = (&cluster, positions).into();
     let updated = update_cluster(&scoped, source, cluster_uid, options, report).await?;
     let gateway = wait_until_gateway_running(context, &gateway.metadata.uid, report).await?;
-    Ok((gateway, updated.changes))
+    Ok(InstalledGateway {
+        name: gateway.metadata.name,
+        uid: gateway.metadata.uid,
+        cluster_uid: gateway.spec.spectro_cluster_uid,
+        account_uid: gateway.spec.cloud_account_uid,
+        duration_s: report.duration_s(),
+        created: report.created(),
+        changes: updated.changes,
+    })
 }
 
 async fn wait_until_gateway_running(
@@ -214,12 +210,8 @@ async fn wait_until_gateway_running(
 /// Replaces the manifest file with one that only its owner can read.
 fn write_gateway_manifest(path: &Path, text: &Secret) -> Result<(), Error> {
     let result = stored_file::replace(path, text.expose().as_bytes(), Readers::Owner);
-    result.map_err(|error| {
-        Error::invalid_input(format!(
-            "the manifest cannot be written to {}: {error}",
-            path.display()
-        ))
-    })
+    let message = format!("the manifest cannot be written to {}", path.display());
+    result.map_err(|error| Error::invalid_input(format!("{message}: {error}")))
 }
 
 fn gateway_config(document: &GatewayDocument, profile: ProfileOptions) -> GatewayConfigOptions {

@@ -2,7 +2,10 @@
 //!
 //! It is stateless: the answers determine the next question, so a caller can go back by removing an answer.
 
+use std::cmp::Reverse;
+
 use call_definitions::data;
+use ipnet::IpNet;
 use lifecycle_core::spec::tree::Node;
 use lifecycle_core::spec::{GatewayDocument, SecretSource};
 use lifecycle_core::{Finding, Machine, Severity};
@@ -12,7 +15,7 @@ use serde_json::{Map, Value, json};
 
 use super::MIN_DISK_GIB;
 use crate::Problem;
-use crate::document::collect_validation_findings;
+use crate::document::read_and_check;
 use crate::inventory::{list_resource_pools, list_subnet_cidrs, list_zones, to_engine_machine};
 use crate::palette::context::Context;
 use crate::palette::diff::is_under_json_path;
@@ -35,10 +38,8 @@ pub(crate) async fn next_wizard_step(
         initial_draft_document(context.palette.base_url().as_str().trim_end_matches('/'));
     let mut answered: Vec<&QuestionTemplate> = Vec::new();
     for entry in QUESTIONS {
-        let applies = entry
-            .requires
-            .is_none_or(|path| has_non_empty_value(document.pointer(path)));
-        if !applies {
+        let is_empty = |path| !has_non_empty_value(document.pointer(path));
+        if entry.requires.is_some_and(is_empty) {
             continue;
         }
         let Some(answer) = answers.get(entry.path) else {
@@ -50,16 +51,13 @@ pub(crate) async fn next_wizard_step(
         answered.push(entry);
         // A later answer can invalidate an earlier one. For example, the pod CIDR must be in `no_proxy`.
         let findings = validate_draft_document(&document);
-        let invalid = answered.iter().find_map(|entry| {
-            let own: Vec<Problem> = findings
-                .iter()
-                .filter(|finding| is_under_json_path(&finding.path, entry.path))
-                .map(|finding| Problem::from(finding.clone()))
-                .collect();
-            (!own.is_empty()).then_some((*entry, own))
-        });
-        if let Some((entry, problems)) = invalid {
-            return build_question(context, entry, &document, &answered, problems).await;
+        for entry in &answered {
+            let is_own = |it: &&Finding| is_under_json_path(&it.path, entry.path);
+            let problems =
+                Vec::from_iter(findings.iter().filter(is_own).cloned().map(Problem::from));
+            if !problems.is_empty() {
+                return build_question(context, entry, &document, &answered, problems).await;
+            }
         }
     }
     match GatewayDocument::read(&Node::from_json(&document)) {
@@ -134,84 +132,66 @@ async fn fetch_answer_choices_and_default(
         ];
         let details = ["an environment variable", "a file", "asked for each time"];
         let choices = sources.iter().zip(details);
-        choices
-            .map(|(source, detail)| one(json!(source), detail.to_owned()))
-            .collect::<Vec<_>>()
+        Vec::from_iter(choices.map(|(source, detail)| one(json!(source), detail.to_owned())))
     };
+    let from_variable = |name: &str| (secret(name), json!({"env": name}));
+    let open = |default: Value| (Vec::new(), default);
     Ok(match entry.path {
         "/ubuntu_pro_token" => (secret("UBUNTU_PRO_TOKEN"), Value::Null),
-        "/image_registry/password" => (
-            secret("REGISTRY_PASSWORD"),
-            json!({"env": "REGISTRY_PASSWORD"}),
+        "/image_registry/password" => from_variable("REGISTRY_PASSWORD"),
+        "/maas/api_key" => from_variable("MAAS_API_KEY"),
+        "/maas/url" => open(json!(context.maas_address())),
+        "/proxy/http_proxy" => open(document["proxy"]["https_proxy"].clone()),
+        "/proxy/no_proxy" => open(build_default_no_proxy_list(context).await?),
+        "/network/pod_cidr" => open(
+            first_unused_cidr(context, POD_CIDR_CANDIDATES)
+                .await?
+                .into(),
         ),
-        "/maas/api_key" => (secret("MAAS_API_KEY"), json!({"env": "MAAS_API_KEY"})),
-        "/maas/url" => (Vec::new(), json!(context.maas_address())),
-        "/proxy/http_proxy" => (Vec::new(), document["proxy"]["https_proxy"].clone()),
-        "/proxy/no_proxy" => (Vec::new(), build_default_no_proxy_list(context).await?),
-        "/network/pod_cidr" => (
-            Vec::new(),
-            json!(first_unused_cidr(context, POD_CIDR_CANDIDATES).await?),
-        ),
-        "/network/service_cidr" => (
-            Vec::new(),
-            json!(first_unused_cidr(context, SERVICE_CIDR_CANDIDATES).await?),
+        "/network/service_cidr" => open(
+            first_unused_cidr(context, SERVICE_CIDR_CANDIDATES)
+                .await?
+                .into(),
         ),
         "/domain" => {
             let domains = context.maas.domains().list().await?.complete()?;
             let default = domains.iter().find(|domain| domain.is_default);
-            let default = default.map_or(Value::Null, |domain| json!(domain.name));
             let choices = domains.iter().map(|domain| {
-                one(
-                    json!(domain.name),
-                    format!("{} names", domain.resource_record_count),
-                )
+                let detail = format!("{} names", domain.resource_record_count);
+                one(json!(domain.name), detail)
             });
-            (choices.collect(), default)
+            (choices.collect(), json!(default.map(|domain| &domain.name)))
         }
         "/machines/availability_zones" => {
             let machines = list_usable_machines(context, document).await?;
             let zones = list_zones(&context.maas).await?;
-            let choices = zones.into_iter().map(|zone| {
-                let fit = machines
-                    .iter()
-                    .filter(|machine| machine.zone == zone)
-                    .count();
-                one(json!(zone), format_matching_machine_count(fit))
-            });
+            let fit = |zone: &str| machines.iter().filter(|it| it.zone == zone).count();
+            let choices = zones.iter().map(|zone| placement_choice(zone, fit(zone)));
             (choices.collect(), json!([]))
         }
         "/machines/resource_pool" => {
             let machines = list_usable_machines(context, document).await?;
-            let pools = list_resource_pools(&context.maas).await?;
-            let mut choices: Vec<(usize, String)> = pools
-                .into_iter()
-                .map(|pool| {
-                    let fit = machines
-                        .iter()
-                        .filter(|machine| machine.resource_pool == pool);
-                    (fit.count(), pool)
-                })
-                .collect();
-            choices.sort_by(|a, b| b.0.cmp(&a.0).then_with(|| a.1.cmp(&b.1)));
-            let default = choices.first().map_or(Value::Null, |(_, pool)| json!(pool));
-            let choices = choices
-                .into_iter()
-                .map(|(fit, pool)| one(json!(pool), format_matching_machine_count(fit)));
-            (choices.collect(), default)
+            let mut pools = list_resource_pools(&context.maas).await?;
+            let fit = |pool: &str| {
+                machines
+                    .iter()
+                    .filter(|it| it.resource_pool == pool)
+                    .count()
+            };
+            pools.sort_by_cached_key(|pool| (Reverse(fit(pool)), pool.clone()));
+            let choices = pools.iter().map(|pool| placement_choice(pool, fit(pool)));
+            (choices.collect(), json!(pools.first()))
         }
         "/size" => {
             let fit = list_usable_machines(context, document).await?.len();
-            let choices = [1, 3].map(|size| {
-                let detail = match fit.checked_sub(size) {
-                    Some(spare) => format!("{spare} machines to spare"),
-                    None => format!("only {fit} machines fit"),
-                };
-                one(json!(size), detail)
+            let choices = [1, 3].map(|size| match fit.checked_sub(size) {
+                Some(spare) => one(json!(size), format!("{spare} machines to spare")),
+                None => one(json!(size), format!("only {fit} machines fit")),
             });
             (choices.to_vec(), json!(if fit >= 3 { 3 } else { 1 }))
         }
-        _ if entry.kind == AnswerKind::YesNo => (Vec::new(), json!(false)),
-        _ => (Vec::new(), Value::Null),
+        _ if entry.kind == AnswerKind::YesNo => open(json!(false)),
+        _ => open(Value::Null),
     })
 }
 
@@ -222,33 +202,26 @@ async fn list_usable_machines(context: &Context, document: &Value) -> Result<Vec
     let zones = document["machines"]["availability_zones"].as_array();
     let pool = document["machines"]["resource_pool"].as_str();
     let fits = |machine: &Machine| {
+        let boot_disk_gb = machine.disk_gb.first().copied();
         u64::from(machine.cpu) >= min("min_cpu")
             && u64::from(machine.mem_mib) >= min("min_memory_mib")
-            && machine
-                .disk_gb
-                .first()
-                .is_some_and(|disk| u64::from(*disk) >= min("min_disk_gb"))
-            && zones.is_none_or(|zones| {
-                zones.is_empty() || zones.iter().any(|zone| *zone == machine.zone)
-            })
+            && boot_disk_gb.map(u64::from) >= Some(min("min_disk_gb"))
+            && zones.is_none_or(|zones| zones.is_empty() || zones.contains(&json!(machine.zone)))
             && pool.is_none_or(|pool| machine.resource_pool == pool)
     };
-    Ok(machines
-        .iter()
-        .map(to_engine_machine)
-        .filter(fits)
-        .collect())
+    let machines = machines.iter().map(to_engine_machine);
+    Ok(machines.filter(fits).collect())
 }
 
 async fn first_unused_cidr(context: &Context, ranges: &[&str]) -> Result<String, Error> {
     let taken = list_subnet_cidrs(&context.maas).await?;
     let free = ranges.iter().find(|range| {
-        let range: Option<ipnet::IpNet> = range.parse().ok();
-        range.is_some_and(|range| {
+        let overlaps = |range: IpNet| {
             taken
                 .iter()
-                .all(|subnet| !subnet.contains(&range) && !range.contains(subnet))
-        })
+                .any(|it| it.contains(&range) || range.contains(it))
+        };
+        range.parse().is_ok_and(|range| !overlaps(range))
     });
     Ok(free.copied().unwrap_or_default().to_owned())
 }
@@ -276,11 +249,14 @@ const POD_CIDR_CANDIDATES: &[&str] = &[
 ];
 const SERVICE_CIDR_CANDIDATES: &[&str] = &["10.96.0.0/12", "172.24.0.0/16", "100.96.0.0/16"];
 
-fn format_matching_machine_count(count: usize) -> String {
-    match count {
+/// Offers a zone or resource pool that has `fitting` usable machines.
+fn placement_choice(name: &str, fitting: usize) -> Choice {
+    let detail = match fitting {
         1 => "1 machine fits".to_owned(),
         count => format!("{count} machines fit"),
-    }
+    };
+    let value = json!(name);
+    Choice { value, detail }
 }
 
 /// Returns false for a missing value, `null`, `false`, a blank string or an empty list.
@@ -303,12 +279,9 @@ fn set_at_json_pointer(document: &mut Value, path: &str, value: Value) {
 
 fn validate_draft_document(document: &Value) -> Vec<Finding> {
     let root = Node::from_json(document);
-    let findings =
-        collect_validation_findings(&root, GatewayDocument::read, GatewayDocument::check);
-    findings
-        .into_iter()
-        .filter(|finding| finding.severity == Severity::Error)
-        .collect()
+    let (_, findings) = read_and_check(&root, GatewayDocument::read, GatewayDocument::check);
+    let findings = findings.into_iter().map(|finding| finding.item);
+    Vec::from_iter(findings.filter(|finding| finding.severity == Severity::Error))
 }
 
 /// Wizard answers, keyed by the JSON pointer of the document field: `{"/name": "edge-gateway", "/size": 3}`.
