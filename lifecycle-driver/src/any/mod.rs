@@ -153,21 +153,16 @@ impl AnyDriver {
         options: &ApplyOptions,
         manifest: &Path,
     ) -> Result<Operation<AnyOutcome>, Error> {
-        let operation = match (self, &document.described) {
+        Ok(match (self, &document.described) {
             (Self::Clusters(driver), Described::Gateway(gateway)) => {
-                let positions = &document.positions;
-                let operation = driver.apply_gateway(gateway, positions, manifest, options);
-                return Ok(operation.map(|outcome| Ok(outcome.into())));
+                to_any(driver.apply_gateway(gateway, &document.positions, manifest, options))
             }
-            (Self::Clusters(driver), _) => driver.apply(&document.cluster()?, options),
-            (Self::ClusterApi(driver), _) => driver.apply(&inline_addon_files(document)?, options),
-            (Self::Pools(driver), _) => {
-                return Ok(driver
-                    .apply(&document.pools()?)
-                    .map(|outcome| Ok(outcome.into())));
+            (Self::Clusters(driver), _) => to_any(driver.apply(&document.cluster()?, options)),
+            (Self::ClusterApi(driver), _) => {
+                to_any(driver.apply(&inline_addon_files(document)?, options))
             }
-        };
-        Ok(operation.map(|outcome| Ok(outcome.into())))
+            (Self::Pools(driver), _) => to_any(driver.apply(&document.pools()?)),
+        })
     }
 
     /// Deletes the named cluster, gateway or machine pools and releases the machines.
@@ -182,21 +177,15 @@ impl AnyDriver {
         name: &str,
         document: Option<&AnyDocument>,
     ) -> Result<Operation<AnyOutcome>, Error> {
-        let operation = match (self, document) {
+        Ok(match (self, document) {
             (Self::Clusters(driver), Some(document)) if document.gateway().is_ok() => {
-                driver.delete_gateway(name)
+                to_any(driver.delete_gateway(name))
             }
-            (Self::Clusters(driver), _) => driver.delete(name),
-            (Self::ClusterApi(driver), _) => driver.delete(name),
-            (Self::Pools(driver), document) => {
-                let operation = match document {
-                    Some(document) => driver.give_back(&document.pools()?),
-                    None => driver.delete(name),
-                };
-                return Ok(operation.map(|outcome| Ok(outcome.into())));
-            }
-        };
-        Ok(operation.map(|outcome| Ok(outcome.into())))
+            (Self::Clusters(driver), _) => to_any(driver.delete(name)),
+            (Self::ClusterApi(driver), _) => to_any(driver.delete(name)),
+            (Self::Pools(driver), Some(document)) => to_any(driver.give_back(&document.pools()?)),
+            (Self::Pools(driver), None) => to_any(driver.delete(name)),
+        })
     }
 
     /// Returns what [`AnyDriver::delete`] would do. Changes nothing.
@@ -338,6 +327,10 @@ pub async fn check_without_management(
 ) -> Result<Preflight, Error> {
     let cluster = inline_addon_files(document)?;
     Ok(run_only_maas_checks(maas, (&cluster).into(), why).await)
+}
+
+fn to_any<T: Into<AnyOutcome> + 'static>(operation: Operation<T>) -> Operation<AnyOutcome> {
+    operation.map(|outcome| Ok(outcome.into()))
 }
 
 fn inline_addon_files(document: &AnyDocument) -> Result<ClusterFile, Error> {

@@ -12,6 +12,7 @@ use serde_json::{Value, json};
 use crate::any::{AnyDocument, AnyDriver, DocumentKind};
 use crate::document::{ClusterFile, read_tree, write};
 use crate::manifests::{Manifests, Options, document_of, objects_of};
+use crate::pools::ServiceTargets;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -60,6 +61,25 @@ pub(super) enum WatchSource {
 pub(super) enum Target {
     Name(String),
     Document(DocumentArg),
+}
+
+impl Target {
+    /// Returns the name, and the document if the caller gave one.
+    pub(super) fn resolve(
+        self,
+        driver: &AnyDriver,
+    ) -> Result<(String, Option<AnyDocument>), Error> {
+        let document = match self {
+            Self::Name(name) => return Ok((name, None)),
+            Self::Document(source) => source.parse_for_driver(driver)?,
+        };
+        Ok((document.name().to_owned(), Some(document)))
+    }
+
+    pub(super) fn machines(self, driver: &AnyDriver) -> Result<ServiceTargets, Error> {
+        let (name, document) = self.resolve(driver)?;
+        driver.servers(&name, document.as_ref())
+    }
 }
 
 /// Restores values that the text states but serialization omits as defaults, so that callers can read them back.
@@ -134,12 +154,8 @@ pub fn cluster_api(name: &str, arguments: Value) -> Result<String, Error> {
                 options = options.earlier(objects_of(earlier, "earlier")?);
             }
             let file = file.as_deref().unwrap_or("document");
-            to_json(&Manifests::of(
-                &cluster,
-                &cluster.positions,
-                file,
-                &options,
-            )?)
+            let manifests = Manifests::of(&cluster, &cluster.positions, file, &options)?;
+            to_json(&manifests)
         }
         ManifestsRequest::Document(text, file) => {
             let (document, warnings) = document_of(&text, &file)?;

@@ -11,9 +11,7 @@ use serde_json::Value;
 
 use super::documents::{DocumentArg, Target, WatchSource, parse_request};
 use crate::any::AnyDriver;
-use crate::pools::{
-    HookReplies, HookedOperation, PoolsSource, RepairOptions, ServiceOptions, ServiceTargets,
-};
+use crate::pools::{HookReplies, HookedOperation, PoolsSource, RepairOptions, ServiceOptions};
 use crate::{Agreement, ApplyOptions, Operation, UpdateOptions};
 
 #[derive(Deserialize)]
@@ -86,13 +84,11 @@ pub(super) fn start_operation(
     let (call_name, request) = (format!("`{name}`"), parse_request(name, arguments)?);
     let (operation, requests, replies) = match (driver, request) {
         (_, OperationRequest::Service(target, options)) => {
-            let (targets, requests, replies) =
-                resolve_target_machines(driver, &target)?.forward_hooks(hooks)?;
+            let (targets, requests, replies) = target.machines(driver)?.forward_hooks(hooks)?;
             (targets.service(&options).into_json(), requests, replies)
         }
         (_, OperationRequest::Repair(target, options)) => {
-            let (targets, requests, replies) =
-                resolve_target_machines(driver, &target)?.forward_hooks(hooks)?;
+            let (targets, requests, replies) = target.machines(driver)?.forward_hooks(hooks)?;
             (targets.repair(&options).into_json(), requests, replies)
         }
         (AnyDriver::Pools(driver), request) => {
@@ -109,19 +105,6 @@ pub(super) fn start_operation(
     Ok(HookedOperation::new(operation, Some(requests), replies))
 }
 
-pub(super) fn resolve_target_machines(
-    driver: &AnyDriver,
-    target: &Target,
-) -> Result<ServiceTargets, Error> {
-    match target {
-        Target::Name(name) => driver.servers(name, None),
-        Target::Document(source) => {
-            let document = source.parse_for_driver(driver)?;
-            driver.servers(document.name(), Some(&document))
-        }
-    }
-}
-
 fn dispatch(
     driver: &AnyDriver,
     call_name: &str,
@@ -135,10 +118,9 @@ fn dispatch(
                 .apply(&document, &options, Path::new(""))?
                 .into_json()
         }
-        OperationRequest::Delete(Target::Name(name)) => driver.delete(&name, None)?.into_json(),
-        OperationRequest::Delete(Target::Document(source)) => {
-            let document = source.parse_for_driver(driver)?;
-            driver.delete(document.name(), Some(&document))?.into_json()
+        OperationRequest::Delete(target) => {
+            let (name, document) = target.resolve(driver)?;
+            driver.delete(&name, document.as_ref())?.into_json()
         }
         OperationRequest::Create(source) => {
             let cluster = source.parse_cluster()?;
@@ -161,12 +143,12 @@ fn dispatch(
             let operation = palette()?.install_gateway(&gateway, &positions, manifest);
             operation.into_json()
         }
-        OperationRequest::Service(target, options) => resolve_target_machines(driver, &target)?
-            .service(&options)
-            .into_json(),
-        OperationRequest::Repair(target, options) => resolve_target_machines(driver, &target)?
-            .repair(&options)
-            .into_json(),
+        OperationRequest::Service(target, options) => {
+            target.machines(driver)?.service(&options).into_json()
+        }
+        OperationRequest::Repair(target, options) => {
+            target.machines(driver)?.repair(&options).into_json()
+        }
         OperationRequest::Watch(source) => {
             let source: PoolsSource = match source {
                 WatchSource::File(path) => path.into(),

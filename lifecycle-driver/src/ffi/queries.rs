@@ -6,7 +6,6 @@ use serde::Deserialize;
 use serde_json::Value;
 
 use super::documents::{DocumentArg, Target, parse_request, to_json};
-use super::operations::resolve_target_machines;
 use crate::Created;
 use crate::any::{AnyDriver, DocumentKind};
 use crate::manifests::check;
@@ -69,16 +68,9 @@ pub(super) async fn run_query(
         Query::Preview(source) => {
             to_json(&driver.preview(&source.parse_for_driver(driver)?).await?)
         }
-        Query::PreviewDelete(Target::Name(name)) => {
-            to_json(&driver.preview_delete(&name, None).await?)
-        }
-        Query::PreviewDelete(Target::Document(source)) => {
-            let document = source.parse_for_driver(driver)?;
-            to_json(
-                &driver
-                    .preview_delete(document.name(), Some(&document))
-                    .await?,
-            )
+        Query::PreviewDelete(target) => {
+            let (name, document) = target.resolve(driver)?;
+            to_json(&driver.preview_delete(&name, document.as_ref()).await?)
         }
         Query::Status(name) => to_json(&driver.status(&name).await?),
         Query::Describe(name) => match driver {
@@ -97,11 +89,9 @@ pub(super) async fn run_query(
             let document = driver.describe(&cluster).await?;
             to_json(&palette()?.observe(&document).await?)
         }
-        Query::Observe(Target::Document(source)) => to_json(
-            &palette()?
-                .observe(&source.parse_cluster()?.document)
-                .await?,
-        ),
+        Query::Observe(Target::Document(source)) => {
+            to_json(&palette()?.observe(&*source.parse_cluster()?).await?)
+        }
         Query::ReadBack(created) => to_json(&palette()?.read_back(&created).await?),
         Query::PreflightGateway(source) => {
             let (gateway, positions) = source.parse_gateway()?;
@@ -129,14 +119,12 @@ pub(super) async fn run_query(
         Query::PreviewService(target, options, hooks) => {
             // No hook is called, but the preview depends on which hooks exist.
             let (servers, _hook_requests, _hook_replies) =
-                resolve_target_machines(driver, &target)?.forward_hooks(&hooks)?;
+                target.machines(driver)?.forward_hooks(&hooks)?;
             to_json(&servers.preview_service(&options).await?)
         }
-        Query::PreviewRepair(target, options) => to_json(
-            &resolve_target_machines(driver, &target)?
-                .preview_repair(&options)
-                .await?,
-        ),
+        Query::PreviewRepair(target, options) => {
+            to_json(&target.machines(driver)?.preview_repair(&options).await?)
+        }
         Query::CheckManifests(source) => {
             let cluster = source.parse_cluster()?;
             to_json(&check(&pools()?.context.maas, &cluster, &cluster.positions).await)
