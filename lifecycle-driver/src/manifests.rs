@@ -14,8 +14,8 @@ pub use cluster_api::Options;
 
 pub use crate::cluster_api::check;
 
-use crate::Problem;
 use crate::document::{ReferencedFiles, read_trees};
+use crate::problem::{Problem, locate_findings};
 
 /// The Cluster API manifests of a cluster.
 #[data]
@@ -51,12 +51,9 @@ impl Manifests {
         let generated = cluster_api::manifests(&document, options);
         let generated =
             generated.map_err(|refused| findings_to_input_error(file, refused, positions))?;
-        let warnings = generated.warnings.iter().cloned().map(Problem::from);
         Ok(Self {
             yaml: generated.to_yaml(),
-            warnings: warnings
-                .map(|warning| warning.with_position(positions))
-                .collect(),
+            warnings: locate_findings(generated.warnings, positions),
             objects: generated.objects,
         })
     }
@@ -137,10 +134,7 @@ pub fn document_of(text: &str, file: &str) -> Result<(ClusterDocument, Vec<Probl
 
 /// Puts one finding on each line of the message, and all of them under `problems` in the details.
 fn findings_to_input_error(file: &str, refused: Refused, positions: &Positions) -> Error {
-    let problems = refused.findings.into_iter().map(Problem::from);
-    let problems: Vec<Problem> = problems
-        .map(|problem| problem.with_position(positions))
-        .collect();
+    let problems = locate_findings(refused.findings, positions);
     let lines = problems.iter().map(|problem| match problem.position {
         Some(_) => format!("{file}:{problem}"),
         None => format!("{file}: {problem}"),

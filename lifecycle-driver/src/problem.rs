@@ -73,10 +73,7 @@ impl Problem {
 
     /// Returns `message` or `hint` with its suggestions, unless the field was changed after they were stored.
     pub(crate) fn to_message(&self, text: &str) -> Message {
-        let stored = self
-            .typed_texts
-            .iter()
-            .find(|stored| stored.as_str() == text);
+        let stored = self.typed_texts.iter().find(|it| it.as_str() == text);
         stored.cloned().unwrap_or_else(|| text.into())
     }
 
@@ -159,6 +156,12 @@ impl fmt::Display for Problem {
     }
 }
 
+/// Converts findings to problems with their positions in the document.
+pub(crate) fn locate_findings(findings: Vec<Finding>, positions: &Positions) -> Vec<Problem> {
+    let problems = findings.into_iter().map(Problem::from);
+    problems.map(|it| it.with_position(positions)).collect()
+}
+
 pub(crate) fn plan_rejection_to_error(refusal: Refusal) -> Error {
     let details =
         serde_json::json!({ "args": refusal.args, "retry_after_ms": refusal.retry_after_ms });
@@ -182,12 +185,8 @@ pub(crate) fn problems_from_error(error: &Error) -> Vec<Problem> {
     for problem in &mut problems {
         let is_own =
             |typed: &&Message| typed.as_str() == problem.message || typed.as_str() == problem.hint;
-        problem.typed_texts = error
-            .detail_messages()
-            .iter()
-            .filter(is_own)
-            .cloned()
-            .collect();
+        let typed_texts = error.detail_messages().iter().filter(is_own);
+        problem.typed_texts = typed_texts.cloned().collect();
     }
     problems
 }

@@ -20,8 +20,6 @@ use crate::{Place, WatchOptions};
 /// Maximum number of poll intervals to wait for an admission webhook that is restarting.
 const WEBHOOK_RETRIES: u32 = 30;
 
-/// The operation name of a server-side apply.
-const APPLY: &str = "kubernetes.apply";
 pub(super) const FIELD_MANAGER: &str = "palette-maas";
 
 /// The label that ties an object to its cluster. Cluster API reads it too.
@@ -61,10 +59,8 @@ impl Context {
         name: &str,
     ) -> Result<(Option<Object>, Option<Millis>), Error> {
         let path = format!("{}/{name}", kind.api_path(&self.namespace));
-        let call = self
-            .api
-            .build_call("kubernetes.get", Method::GET, &path, None);
-        let Some(response) = none_if_not_found(self.api.execute(&call?).await)? else {
+        let response = self.api.send("kubernetes.get", Method::GET, &path, None);
+        let Some(response) = none_if_not_found(response.await)? else {
             return Ok((None, None));
         };
         let date = response.headers().get(header::DATE);
@@ -120,7 +116,7 @@ impl Context {
         let dry_run = if permit.is_none() { "&dryRun=All" } else { "" };
         let query = format!("fieldManager={FIELD_MANAGER}&fieldValidation=Strict{dry_run}");
         let path = format!("{path}/{}?{query}", object.name());
-        let call = self.api.build_apply_call(APPLY, &path, &object.0);
+        let call = self.api.build_apply_call(&path, &object.0);
         let response = self.api.fetch_json(&call?).await;
         response.map_err(|error| add_object_name_to_error(&error, object))
     }
@@ -135,15 +131,8 @@ impl Context {
         let should_retry =
             |outcome: &Result<Object, Error>| outcome.as_ref().is_err_and(is_webhook_unavailable);
         let apply = || self.server_side_apply(object, permit);
-        retry_with_limit(
-            WEBHOOK_RETRIES,
-            &self.clock,
-            &self.watch,
-            report,
-            should_retry,
-            apply,
-        )
-        .await
+        let (clock, watch) = (&self.clock, &self.watch);
+        retry_with_limit(WEBHOOK_RETRIES, clock, watch, report, should_retry, apply).await
     }
 
     /// Makes Cluster API delete this Machine first when its pool scales down.
@@ -186,7 +175,12 @@ impl Context {
             "apiVersion": "v1", "kind": "DeleteOptions",
             "preconditions": {"uid": object.uid()}, "propagationPolicy": "Background",
         });
-        none_if_not_found(self.api.delete("kubernetes.delete", &path, &options).await).map(drop)
+        let (api, options) = (&self.api, Some(&options));
+        none_if_not_found(
+            api.send("kubernetes.delete", Method::DELETE, &path, options)
+                .await,
+        )
+        .map(drop)
     }
 
     pub(super) async fn check_cluster_api_crds(&self) -> Result<(), Error> {
@@ -245,7 +239,7 @@ impl Context {
         let namespace =
             json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}});
         let path = format!("{path}?fieldManager={FIELD_MANAGER}");
-        let call = self.api.build_apply_call(APPLY, &path, &namespace);
+        let call = self.api.build_apply_call(&path, &namespace);
         self.api.execute(&call?).await?;
         Ok(true)
     }

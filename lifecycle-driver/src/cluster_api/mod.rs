@@ -176,7 +176,7 @@ impl ClusterApiDriver {
         document: impl Into<DocumentRef<'a>>,
         options: &ApplyOptions,
     ) -> Operation<AppliedCluster> {
-        reconciler::start_apply(&self.context, document.into().into_owned(), options.clone())
+        reconciler::start_apply(&self.context, document.into(), options.clone())
     }
 
     /// Returns the document of an existing cluster. Applying that document changes nothing.

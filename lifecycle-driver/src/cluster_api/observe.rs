@@ -235,18 +235,6 @@ impl Snapshot {
         self.cluster.as_ref()?.annotation(APPROVED_ANNOTATION)
     }
 
-    /// Returns the system ID and the pool of each allocated MAAS machine.
-    pub(super) fn system_ids(&self) -> impl Iterator<Item = (String, String)> {
-        let allocated = self.maas_machines.iter();
-        let ids = allocated.map(|it| {
-            (
-                it.str_at("/spec/systemID").to_owned(),
-                pool_name(it).to_owned(),
-            )
-        });
-        ids.filter(|(id, _)| !id.is_empty())
-    }
-
     /// Returns the Machines as nodes. A node without a hostname has the name of its Machine.
     pub(super) fn nodes(&self) -> Vec<NodeSeen> {
         self.machines.iter().map(|it| self.to_node(it)).collect()
@@ -397,7 +385,10 @@ pub(super) async fn read_cluster_status(
     before: &Look,
 ) -> Result<Look, Error> {
     let at_ms = ctx.now_ms();
-    let allocated: BTreeMap<String, String> = observed.system_ids().collect();
+    let to_entry = |it: &Object| (it.str_at("/spec/systemID").into(), pool_name(it).into());
+    let mut allocated: BTreeMap<String, String> =
+        observed.maas_machines.iter().map(to_entry).collect();
+    allocated.retain(|system_id, _| !system_id.is_empty());
     let earlier = before.machines.iter();
     let earlier = earlier.map(|it| (it.system_id.clone(), it.pool.clone()));
     let pools: BTreeMap<String, String> = earlier.chain(allocated.clone()).collect();

@@ -29,7 +29,7 @@ use super::rollout_stages::{
 };
 use crate::inventory::list_images;
 use crate::manifests::with_addons;
-use crate::problem::problems_to_error;
+use crate::problem::{locate_findings, problems_to_error};
 use crate::reconcile::Reporter;
 use crate::status::count;
 use crate::{Change, CheckName, DocumentRef, Preflight, Problem};
@@ -65,19 +65,15 @@ pub(super) async fn plan_changes(
     source: DocumentRef<'_>,
     report: Option<&Reporter>,
 ) -> Result<StagedChanges, Error> {
-    let (document, positions) = source.into_owned();
     // A document that was loaded from a file already contains its addons.
-    let document = with_addons(&document, "")?;
+    let (document, positions) = (with_addons(source.document, "")?, source.positions);
     let name = &document.name;
-    let refused = |refused: Refused| {
-        let problems = refused.findings.into_iter().map(Problem::from);
-        problems_to_error(&add_line_numbers(problems.collect(), &positions))
-    };
+    let refused = |it: Refused| problems_to_error(&locate_findings(it.findings, positions));
     let (_, mut warnings) = render_objects(&document, &ctx.namespace, &[]).map_err(refused)?;
     ctx.check_cluster_api_crds().await?;
     let (observed, preflight, images) = tokio::join!(
         observe_cluster(ctx, name),
-        preflight::check(&ctx.maas, &document, &positions),
+        preflight::check(&ctx.maas, &document, positions),
         list_images(&ctx.maas),
     );
     let (observed, images) = (observed?, images?);
@@ -111,20 +107,20 @@ pub(super) async fn plan_changes(
         observed,
         leaving,
         surplus,
-        warnings: add_line_numbers(warnings, &positions),
+        warnings: add_line_numbers(warnings, positions),
         multi_step_warning: multi_step_upgrade_warning(&steps)
-            .map(|it| it.with_position(&positions)),
+            .map(|it| it.with_position(positions)),
         intermediate_versions: count(steps.iter()) - 1,
-        blockers: add_line_numbers(blockers, &positions),
+        blockers: add_line_numbers(blockers, positions),
         ..StagedChanges::default()
     };
     if staged.blockers.iter().all(is_capacity_problem) {
         // The API server rejects an upgrade by more than one minor version.
         let first = step_objects.first().map_or(&[][..], |(_, objects)| objects);
-        let candidates = objects.iter().map(|object| {
-            let first = first.iter().find(|it| is_control_plane(it));
-            first.filter(|_| is_control_plane(object)).unwrap_or(object)
-        });
+        let first = first.iter().find(|it| is_control_plane(it));
+        let candidates = objects
+            .iter()
+            .map(|it| first.filter(|_| is_control_plane(it)).unwrap_or(it));
         let pairs = dry_run_objects(ctx, candidates, &mut staged, report).await?;
         let known: Vec<Object> = step_objects.iter().flat_map(|(_, it)| it.clone()).collect();
         let templates = fetch_templates(ctx, &pairs, &known).await?;
@@ -186,9 +182,7 @@ async fn fetch_pools_and_templates(
         .filter(|(name, _)| !name.is_empty())
         .filter(|(name, _)| objects.iter().all(|it| it.name() != *name))
         .collect();
-    let named = named
-        .into_iter()
-        .map(|(name, kind)| ctx.get_object(kind, name));
+    let named = named.iter().map(|(name, kind)| ctx.get_object(kind, name));
     let named = try_join_all(named).await?;
     objects.extend(named.into_iter().flatten());
     objects.extend(observed.node_pool_objects().cloned());
@@ -206,12 +200,9 @@ fn check_cluster_name_conflict(
     let wanted = objects.iter().find(|it| it.kind() == "Cluster")?;
     let references = ["/spec/controlPlaneRef", "/spec/infrastructureRef"];
     let differs = references.iter().any(|reference| {
-        let places = ["name", "kind"].map(|part| format!("{reference}/{part}"));
-        let is_set = !existing.str_at(&places[0]).is_empty();
-        is_set
-            && places
-                .iter()
-                .any(|it| existing.str_at(it) != wanted.str_at(it))
+        let [name, kind] = ["name", "kind"].map(|part| format!("{reference}/{part}"));
+        let differs = |pointer: &str| existing.str_at(pointer) != wanted.str_at(pointer);
+        !existing.str_at(&name).is_empty() && (differs(&name) || differs(&kind))
     });
     let message = format!(
         "the namespace {} has another cluster named {name}, which was not made from such a document",
@@ -240,21 +231,18 @@ async fn dry_run_objects<'o>(
         let (object, before, after) = outcome?;
         let after = match after {
             Ok(after) => after,
-            // The namespace is created later.
-            Err(error) if error.kind() == ErrorKind::NotFound && before.is_none() => object.clone(),
-            Err(error)
-                if matches!(
-                    error.kind(),
-                    ErrorKind::BadRequest
-                        | ErrorKind::StateConflict
-                        | ErrorKind::Forbidden
-                        | ErrorKind::ServerError
-                ) =>
-            {
-                staged.blockers.push(Problem::from_error(&error));
-                continue;
-            }
-            Err(error) => return Err(error),
+            Err(error) => match error.kind() {
+                // The namespace is created later.
+                ErrorKind::NotFound if before.is_none() => object.clone(),
+                ErrorKind::BadRequest
+                | ErrorKind::StateConflict
+                | ErrorKind::Forbidden
+                | ErrorKind::ServerError => {
+                    staged.blockers.push(Problem::from_error(&error));
+                    continue;
+                }
+                _ => return Err(error),
+            },
         };
         pairs.push(ObjectDiff { before, after });
     }
@@ -297,13 +285,9 @@ fn objects_to_prune(
     warnings: &mut Vec<Problem>,
 ) -> Vec<Object> {
     let found = others.iter().cloned();
-    let is_wanted = |object: &Object| {
-        wanted
-            .iter()
-            .any(|it| it.kind_and_name() == object.kind_and_name())
-    };
+    let wanted: BTreeSet<_> = wanted.iter().map(Object::kind_and_name).collect();
     let (ours, foreign): (Vec<Object>, Vec<Object>) = found
-        .filter(|object| !is_wanted(object) && !object.is_deleting())
+        .filter(|object| !wanted.contains(&object.kind_and_name()) && !object.is_deleting())
         .partition(|object| object.field_managers().contains(&FIELD_MANAGER));
     for pool in foreign.iter().filter(|it| is_worker_pool(it)) {
         let message = format!(

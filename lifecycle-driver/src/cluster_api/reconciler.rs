@@ -3,8 +3,6 @@
 use std::collections::BTreeSet;
 
 use lifecycle_core::Millis;
-use lifecycle_core::spec::ClusterDocument;
-use lifecycle_core::spec::tree::Positions;
 use sdk_transport::{Error, ErrorKind, Suggestion};
 
 use super::context::{Context, FIELD_MANAGER};
@@ -264,10 +262,10 @@ impl Reconciler for ApplyReconciler<'_> {
 
 pub(super) fn start_apply(
     ctx: &Context,
-    (document, positions): (ClusterDocument, Positions),
+    source: DocumentRef<'_>,
     options: ApplyOptions,
 ) -> Operation<AppliedCluster> {
-    let ctx = ctx.clone();
+    let (ctx, (document, positions)) = (ctx.clone(), source.into_owned());
     Operation::start(ctx.clock.clone(), move |report| async move {
         let source = DocumentRef::from((&document, &positions));
         apply_document(&ctx, source, &options, &report).await
@@ -320,7 +318,12 @@ async fn apply_document(
     rollout.approved = approved;
     rollout.place = place;
     Box::pin(reconcile(&mut rollout, &ctx.clock, &ctx.watch, report)).await?;
-    delete_unused_templates(ctx, name, at_ms, &rollout.applied).await;
+    // Errors are ignored, because leftover templates are harmless.
+    let unused = list_unused_templates(ctx, name, at_ms, &rollout.applied).await;
+    for template in unused.unwrap_or_default() {
+        let permit = ctx.limits.authorize_template_cleanup();
+        drop(ctx.delete(&template, permit).await);
+    }
     if has_annotation && let Err(error) = ctx.set_approval_annotation(name, None).await {
         report.warn(approval_not_saved_warning(APPROVAL_NOT_CLEARED, &error));
     }
@@ -361,21 +364,6 @@ async fn approve_node_replacement(
         }
     }
     Ok(true)
-}
-
-/// Deletes unreferenced templates. Errors are ignored, because leftover templates are harmless.
-async fn delete_unused_templates(
-    ctx: &Context,
-    cluster: &str,
-    started_ms: Millis,
-    applied: &BTreeSet<String>,
-) {
-    if let Ok(unused) = list_unused_templates(ctx, cluster, started_ms, applied).await {
-        for template in unused {
-            let permit = ctx.limits.authorize_template_cleanup();
-            drop(ctx.delete(&template, permit).await);
-        }
-    }
 }
 
 async fn list_unused_templates(

@@ -75,10 +75,8 @@ impl StagedChanges {
         let replacement = ReplacementTargets::new(&document.plan(), None, |pool| {
             nodes.iter().any(|node| node.pool == pool)
         });
-        (
-            replacement,
-            nodes.into_iter().map(|node| node.name).collect(),
-        )
+        let names = nodes.into_iter().map(|node| node.name);
+        (replacement, names.collect())
     }
 
     pub(super) fn pool_sizes(&self, document: &ClusterDocument) -> Vec<PoolSize> {
@@ -123,24 +121,15 @@ pub(super) fn build_rollout_stages(
     steps: Vec<(&ClusterDocument, Vec<Object>)>,
     staged: &StagedChanges,
 ) -> Vec<Stage> {
-    let control_plane = steps.first().map(|(it, _)| it.control_plane.name.clone());
-    let replaces = staged.changes.iter().any(|change| match change {
-        Change::Pool {
-            pool,
-            replaces_nodes,
-            ..
-        } => *replaces_nodes && Some(pool) == control_plane.as_ref(),
-        _ => false,
-    });
+    let control_plane = steps.first().map(|(it, _)| &*it.control_plane.name);
+    let replaces = control_plane.is_some_and(|pool| staged.replaced_pools().contains(pool));
     let count = steps.len();
     let versions = staged.observed.deployments.iter();
     let versions = versions.map(|pool| pool.str_at("/spec/template/spec/version"));
     let versions = versions.filter_map(|text| text.parse::<Version>().ok());
     let mut workers = versions.map(|version| version.minor).min();
-    let minors: Vec<Option<u32>> = steps
-        .iter()
-        .map(|(step, _)| step.kubernetes_version.map(|version| version.minor))
-        .collect();
+    let versions = steps.iter().map(|(step, _)| step.kubernetes_version);
+    let minors: Vec<Option<u32>> = versions.map(|it| Some(it?.minor)).collect();
     let mut stages = Vec::new();
     for (index, (step, objects)) in steps.into_iter().enumerate() {
         let is_last = index + 1 == count;
@@ -171,9 +160,7 @@ pub(super) fn build_rollout_stages(
         let (of_workers, others): (Vec<Object>, Vec<Object>) =
             objects.into_iter().partition(is_worker_pool);
         let next = minors.get(index + 1).copied().flatten();
-        let falls_behind = next
-            .zip(workers)
-            .is_some_and(|(next, workers)| next > workers + MAX_WORKER_SKEW);
+        let falls_behind = workers.is_some_and(|minor| next > Some(minor + MAX_WORKER_SKEW));
         stages.push(Stage {
             description: format!(
                 "replacing the control plane's machines, with Kubernetes {version}"

@@ -56,15 +56,12 @@ impl Image {
 
 impl MaasInventory {
     pub(crate) fn describe_user(&self) -> String {
-        let role = if self.user.is_superuser {
-            "administrator"
-        } else {
-            "user"
+        let role = match self.user.is_superuser {
+            true => "administrator",
+            false => "user",
         };
-        format!(
-            "accepted: {role} {} of MAAS {}",
-            self.user.username, self.version
-        )
+        let (name, version) = (&self.user.username, &self.version);
+        format!("accepted: {role} {name} of MAAS {version}")
     }
 
     /// Reads the inventory. Fails if MAAS is unreachable or rejects the API key. A list that cannot be read holds its
@@ -90,13 +87,10 @@ impl MaasInventory {
             Ok(machines) => find_undeployable_machines(maas, document, machines).await?,
             Err(_) => Vec::new(),
         };
-        let mut machines = listed.map(|mut machines| {
-            machines.retain(|machine| {
-                !undeployable
-                    .iter()
-                    .any(|(name, _)| *name == machine.hostname)
-            });
-            machines.iter().map(to_pool_candidate).collect::<Vec<_>>()
+        let is_deployable = |hostname: &str| undeployable.iter().all(|(name, _)| name != hostname);
+        let mut machines = listed.map(|machines| {
+            let deployable = machines.iter().filter(|it| is_deployable(&it.hostname));
+            deployable.map(to_pool_candidate).collect::<Vec<_>>()
         });
         let needs_hosts = document.vm_hosts || plan.pools().any(is_vm_pool);
         let vm_hosts = match vm_hosts {
@@ -237,26 +231,18 @@ pub(crate) async fn list_subnets(
         let Some(cidr) = subnet.network() else {
             continue;
         };
-        let mut known = Subnet {
+        let mut free = 0.0;
+        if document.network.machine_subnet.map(|net| net.trunc()) == Some(cidr.trunc()) {
+            let statistics = maas.subnets().statistics(subnet.id.to_string()).await?;
+            free = statistics.num_available;
+        }
+        subnets.push(Subnet {
             id: subnet_id(&cidr),
             cidr,
-            free_ips: 0,
+            free_ips: free.clamp(0.0, f64::from(u32::MAX)) as u32,
             gateway: subnet.gateway_ip.as_deref().and_then(|ip| ip.parse().ok()),
             reserved: Vec::new(),
-        };
-        if document
-            .network
-            .machine_subnet
-            .is_some_and(|net| net.trunc() == cidr.trunc())
-        {
-            let free = maas
-                .subnets()
-                .statistics(subnet.id.to_string())
-                .await?
-                .num_available;
-            known.free_ips = free.clamp(0.0, f64::from(u32::MAX)) as u32;
-        }
-        subnets.push(known);
+        });
     }
     Ok(subnets)
 }
@@ -283,24 +269,17 @@ async fn list_resource_pool_machines(
     spec: &ClusterSpec,
     known_pools: &[String],
 ) -> Result<Vec<maas_client::Machine>, Error> {
-    let wanted: BTreeSet<&str> = spec
-        .pools()
-        .map(|pool| pool.resource_pool.as_str())
-        .collect();
+    let mut wanted = BTreeSet::from_iter(spec.pools().map(|pool| pool.resource_pool.clone()));
     if wanted.contains("") {
         let all = maas.machines().list(&MachineFilter::new()).await?;
         return Ok(all.into_items());
     }
     // MAAS rejects the whole request if one resource pool is unknown.
-    let existing_pools: Vec<String> = wanted
-        .into_iter()
-        .filter(|pool| known_pools.iter().any(|known| known == pool))
-        .map(str::to_owned)
-        .collect();
-    if existing_pools.is_empty() {
+    wanted.retain(|pool| known_pools.contains(pool));
+    if wanted.is_empty() {
         return Ok(Vec::new());
     }
-    let filter = MachineFilter::new().pool(existing_pools);
+    let filter = MachineFilter::new().pool(Vec::from_iter(wanted));
     // Skip machines that cannot be decoded.
     Ok(maas.machines().list(&filter).await?.into_items())
 }

@@ -97,17 +97,13 @@ pub(crate) async fn usable_vm_hosts(
     }
     let filter = MachineFilter::new().system_id(system_ids);
     let machines = maas.machines().list(&filter).await?.into_items();
-    let system_ids: BTreeSet<&str> = machines
-        .iter()
-        .filter(|machine| {
-            machine.status == NodeStatus::Deployed
-                && machine.power_state == PowerState::On
-                && !MAINTENANCE_TAGS
-                    .iter()
-                    .any(|tag| machine.tag_names.iter().any(|own| own == tag))
-        })
-        .map(|machine| &*machine.system_id)
-        .collect();
+    let in_service = machines.iter().filter(|machine| {
+        let mut tags = machine.tag_names.iter();
+        machine.status == NodeStatus::Deployed
+            && machine.power_state == PowerState::On
+            && !tags.any(|tag| MAINTENANCE_TAGS.contains(&tag.as_str()))
+    });
+    let system_ids: BTreeSet<&str> = in_service.map(|machine| &*machine.system_id).collect();
     let is_usable = |host: &&VmHost| host_id(host).is_some_and(|id| system_ids.contains(&*id));
     Ok(hosts.iter().filter(is_usable).cloned().collect())
 }
@@ -137,10 +133,7 @@ pub(crate) fn vms_that_fit_on_hosts(hosts: &[VmHost], spec: &ClusterSpec) -> Vec
             // Spread the VMs of a pool across hosts.
             let best = fitting.min_by_key(|capacity| {
                 let placed = on_host.get(&(&*pool.id, capacity.host.id));
-                (
-                    placed.copied().unwrap_or(0),
-                    std::cmp::Reverse(capacity.cores),
-                )
+                (placed.copied(), std::cmp::Reverse(capacity.cores))
             });
             let Some(capacity) = best else { break };
             *on_host.entry((&pool.id, capacity.host.id)).or_default() += 1;
@@ -216,11 +209,8 @@ impl Guests {
                 is_in_use.contains(&machine.status) && !system_ids.contains(&*machine.system_id)
             });
             let names = others.map(|machine| format!("{} on {}", machine.hostname, host.name));
-            guests
-                .0
-                .entry(host_id.to_owned())
-                .or_default()
-                .extend(names);
+            let on_host = guests.0.entry(host_id.to_owned()).or_default();
+            on_host.extend(names);
         }
         Ok(guests)
     }

@@ -249,45 +249,19 @@ impl ExecPlugin {
             .envs(own.map(|it| (&it.name, &it.value)))
             .env("KUBERNETES_EXEC_INFO", request.to_string())
             .stdin(Stdio::null())
-            .kill_on_drop(true);
-        let child = command
             .stdout(Stdio::piped())
             .stderr(Stdio::piped())
-            .spawn();
-        let child = child.map_err(|error| self.spawn_error(&error))?;
-        let output = timeout(PLUGIN_TIMEOUT, wait_for_size_limited_output(child)).await;
-        let output = output.map_err(|_| {
-            self.plugin_failed_error(&format!(
+            .kill_on_drop(true);
+        let child = command.spawn().map_err(|error| self.spawn_error(&error))?;
+        let output = match timeout(PLUGIN_TIMEOUT, wait_for_size_limited_output(child)).await {
+            Ok(output) => output.map_err(|error| format!("wrote unreadable output: {error}")),
+            Err(_) => Err(format!(
                 "gave none within {} seconds",
                 PLUGIN_TIMEOUT.as_secs()
-            ))
-        })?;
-        let output = output.map_err(|error| {
-            self.plugin_failed_error(&format!("wrote unreadable output: {error}"))
-        })?;
-        if !output.status.success() {
-            return Err(self.plugin_failed_error(&describe_plugin_exit(&output)));
-        }
-        // The parser's error could quote a secret.
-        let response: ExecCredential = serde_json::from_slice(&output.stdout)
-            .map_err(|_| self.plugin_failed_error("wrote no `ExecCredential` with a status"))?;
-        let status = response.status;
-        let certificate = [status.client_certificate_data, status.client_key_data];
-        let [has_certificate, has_key] = certificate.each_ref().map(|it| !it.expose().is_empty());
-        if has_certificate != has_key {
-            return Err(
-                self.plugin_failed_error("gave a certificate without its key, or a key without it")
-            );
-        }
-        if !has_certificate && status.token.expose().is_empty() {
-            return Err(self.plugin_failed_error("gave neither a token nor a certificate"));
-        }
-        let pem = certificate.each_ref().map(Secret::expose).join("\n");
-        Ok(IssuedCredentials {
-            token: status.token,
-            certificate: has_certificate.then(|| pem.into()),
-            expires_at: status.expiration_timestamp,
-        })
+            )),
+        };
+        let issued = output.and_then(|output| parse_plugin_output(&output));
+        issued.map_err(|problem| self.plugin_failed_error(&problem))
     }
 
     fn spawn_error(&self, error: &io::Error) -> Error {
@@ -335,6 +309,30 @@ async fn wait_for_size_limited_output(mut child: Child) -> io::Result<Output> {
     })
 }
 
+/// Returns the credentials that a plugin wrote, or what is wrong with its output.
+fn parse_plugin_output(output: &Output) -> Result<IssuedCredentials, String> {
+    if !output.status.success() {
+        return Err(describe_plugin_exit(output));
+    }
+    // The parser's error could quote a secret.
+    let ExecCredential { status } = serde_json::from_slice(&output.stdout)
+        .map_err(|_| "wrote no `ExecCredential` with a status")?;
+    let certificate = [status.client_certificate_data, status.client_key_data];
+    let [has_certificate, has_key] = certificate.each_ref().map(|it| !it.expose().is_empty());
+    if has_certificate != has_key {
+        return Err("gave a certificate without its key, or a key without it".into());
+    }
+    if !has_certificate && status.token.expose().is_empty() {
+        return Err("gave neither a token nor a certificate".into());
+    }
+    let pem = certificate.each_ref().map(Secret::expose).join("\n");
+    Ok(IssuedCredentials {
+        token: status.token,
+        certificate: has_certificate.then(|| pem.into()),
+        expires_at: status.expiration_timestamp,
+    })
+}
+
 fn describe_plugin_exit(output: &Output) -> String {
     let text = String::from_utf8_lossy(&output.stderr);
     let last = text.lines().rfind(|line| !line.trim().is_empty());
@@ -374,42 +372,30 @@ pub(super) fn impersonation_headers(user: Entry<'_>, user_name: &str) -> Result<
     let mut add = |field: &str, header: &str, value: &Value| {
         let value = value
             .as_str()
-            .and_then(|it| HeaderValue::from_bytes(it.as_bytes()).ok());
-        let header = HeaderName::try_from(header).ok();
-        let (header, value) = header
-            .zip(value)
-            .ok_or_else(|| invalid(field, "is no text of one line"))?;
+            .map(|it| HeaderValue::from_bytes(it.as_bytes()));
+        let (Ok(header), Some(Ok(value))) = (HeaderName::try_from(header), value) else {
+            return Err(invalid(field, "is no text of one line"));
+        };
         headers.append(header, value);
         Ok::<_, Error>(())
     };
     let field_value = |field: &str| user.value.get(field).filter(|value| !is_empty_json(value));
+    let mut dependent = ["as-uid", "as-groups", "as-user-extra"].into_iter();
     if let Some(name) = field_value("as") {
         add("as", "impersonate-user", name)?;
-    } else if let Some(field) = ["as-uid", "as-groups", "as-user-extra"]
-        .into_iter()
-        .find(|it| field_value(it).is_some())
-    {
+    } else if let Some(field) = dependent.find(|it| field_value(it).is_some()) {
         return Err(invalid(field, "needs `as`").with_hint("name the user to act as"));
     }
     if let Some(uid) = field_value("as-uid") {
         add("as-uid", "impersonate-uid", uid)?;
     }
-    for group in field_value("as-groups")
-        .and_then(Value::as_array)
-        .into_iter()
-        .flatten()
-    {
+    for group in user.value["as-groups"].as_array().into_iter().flatten() {
         add("as-groups", "impersonate-group", group)?;
     }
-    for (key, values) in field_value("as-user-extra")
-        .and_then(Value::as_object)
-        .into_iter()
-        .flatten()
-    {
-        let header = format!(
-            "impersonate-extra-{}",
-            utf8_percent_encode(key, HEADER_NAME_ESCAPES)
-        );
+    let extra = user.value["as-user-extra"].as_object();
+    for (key, values) in extra.into_iter().flatten() {
+        let key = utf8_percent_encode(key, HEADER_NAME_ESCAPES);
+        let header = format!("impersonate-extra-{key}");
         for value in values.as_array().into_iter().flatten() {
             add("as-user-extra", &header, value)?;
         }

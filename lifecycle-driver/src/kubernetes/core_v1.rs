@@ -226,8 +226,8 @@ impl ApiServer {
     /// Deletes the Node, but not a newer one with the same name.
     pub(crate) async fn delete_node(&self, node: &Node) -> Result<(), Error> {
         let path = format!("/api/v1/nodes/{}", node.metadata.name);
-        let options = delete_options_with_uid(&node.metadata);
-        ignore_not_found(self.delete("kubernetes.delete_node", &path, &options).await)
+        self.delete("kubernetes.delete_node", &path, &node.metadata)
+            .await
     }
 
     /// Evicts a pod if its disruption budgets allow it.
@@ -238,15 +238,26 @@ impl ApiServer {
             "metadata": {"name": pod.metadata.name, "namespace": pod.metadata.namespace},
             "deleteOptions": delete_options_with_uid(&pod.metadata),
         });
-        let call = self.build_call("kubernetes.evict", Method::POST, &path, Some(&eviction))?;
-        let response = self.execute(&call).await;
+        let response = self.send("kubernetes.evict", Method::POST, &path, Some(&eviction));
+        let response = response.await;
         ignore_not_found(response.and_then(|response| check_eviction_status(response.body())))
     }
 
     /// Deletes a pod regardless of disruption budgets.
     pub(crate) async fn delete_pod(&self, pod: &Pod) -> Result<(), Error> {
-        let (path, options) = (pod.api_path(), delete_options_with_uid(&pod.metadata));
-        ignore_not_found(self.delete("kubernetes.delete_pod", &path, &options).await)
+        self.delete("kubernetes.delete_pod", &pod.api_path(), &pod.metadata)
+            .await
+    }
+
+    async fn delete(
+        &self,
+        operation: &'static str,
+        path: &str,
+        object: &Metadata,
+    ) -> Result<(), Error> {
+        let options = delete_options_with_uid(object);
+        let response = self.send(operation, Method::DELETE, path, Some(&options));
+        ignore_not_found(response.await.map(drop))
     }
 }
 

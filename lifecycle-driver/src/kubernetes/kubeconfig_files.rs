@@ -75,10 +75,8 @@ impl KubeconfigFiles {
             }
         }
         if files.is_empty() {
-            files.extend(File::from_service_account(
-                Path::new(SERVICE_ACCOUNT),
-                environment,
-            ));
+            let folder = Path::new(SERVICE_ACCOUNT);
+            files.extend(File::from_service_account(folder, environment));
         }
         if files.is_empty() {
             let paths: Vec<_> = paths.iter().map(|it| it.display().to_string()).collect();
@@ -93,12 +91,8 @@ impl KubeconfigFiles {
     }
 
     pub(super) fn format_file_paths(&self) -> String {
-        let paths: Vec<_> = self
-            .files
-            .iter()
-            .map(|file| file.path.display().to_string())
-            .collect();
-        paths.join(":")
+        let paths = self.files.iter().map(|it| it.path.display().to_string());
+        paths.collect::<Vec<_>>().join(":")
     }
 
     pub(super) fn kubectl_version_command(&self, context: Option<&str>) -> String {
@@ -107,11 +101,9 @@ impl KubeconfigFiles {
     }
 
     pub(super) fn current_context(&self) -> Result<String, Error> {
-        let mut named = self
-            .files
-            .iter()
-            .filter_map(|file| non_empty_string(&file.config, "current-context"));
-        named.next().ok_or_else(|| {
+        let mut files = self.files.iter();
+        let named = files.find_map(|file| non_empty_string(&file.config, "current-context"));
+        named.ok_or_else(|| {
             let message = format!("{} has no current context", self.format_file_paths());
             Error::invalid_input(message).with_hint(self.format_entry_names("context"))
         })

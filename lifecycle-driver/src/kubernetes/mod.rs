@@ -29,6 +29,8 @@ use self::kubeconfig::Kubeconfig;
 use self::kubeconfig_files::KubeconfigFiles;
 
 const PAGE_SIZE: u32 = 500;
+/// The operation name of a server-side apply.
+const APPLY: &str = "kubernetes.apply";
 
 #[derive(Deserialize)]
 #[serde(bound = "T: DeserializeOwned")]
@@ -43,18 +45,6 @@ struct Page<T> {
 struct PageMetadata {
     #[serde(rename = "continue")]
     next: String,
-}
-
-#[derive(Default, Deserialize)]
-#[serde(default)]
-struct AccessReview {
-    status: AccessReviewStatus,
-}
-
-#[derive(Default, Deserialize)]
-#[serde(default)]
-struct AccessReviewStatus {
-    allowed: bool,
 }
 
 /// A connection to an API server, with its credentials. Cheap to clone.
@@ -118,8 +108,8 @@ impl ApiServer {
         let path = "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews";
         let call = self.build_call("kubernetes.can", Method::POST, path, Some(&review))?;
         let call = call.idempotent(true).reads(true);
-        let review: AccessReview = self.client.json(&call).await?;
-        Ok(review.status.allowed)
+        let review: Value = self.client.json(&call).await?;
+        Ok(review["status"]["allowed"] == true)
     }
 
     /// Reads all pages of a list. A non-empty `filter` must start with `&`.
@@ -134,8 +124,8 @@ impl ApiServer {
         let unreadable = |error| self.client.unreadable(operation, &error);
         loop {
             let path = format!("{path}?limit={PAGE_SIZE}{filter}{next}");
-            let call = self.build_call(operation, Method::GET, &path, None)?;
-            let body = self.execute(&call).await?.into_body();
+            let response = self.send(operation, Method::GET, &path, None).await?;
+            let body = response.into_body();
             let page: Page<T> = lenient::decode(&body).map_err(unreadable)?;
             let items = page.items.unwrap_or_default();
             let has_next = !page.metadata.next.is_empty();
@@ -168,62 +158,55 @@ impl ApiServer {
         self.execute(&call.idempotent(true)).await.map(drop)
     }
 
-    /// Deletes an object. `options` is a `DeleteOptions` body.
-    pub(crate) async fn delete(
+    /// Sends a JSON request, and returns the raw response.
+    pub(crate) async fn send(
         &self,
         operation: &'static str,
+        method: Method,
         path: &str,
-        options: &Value,
-    ) -> Result<(), Error> {
-        let call = self.build_call(operation, Method::DELETE, path, Some(options))?;
-        self.execute(&call).await.map(drop)
+        body: Option<&Value>,
+    ) -> Result<Response<Bytes>, Error> {
+        let call = self.build_call(operation, method, path, body)?;
+        self.execute(&call).await
     }
 
     /// Builds a JSON request. The body of a PATCH is a merge patch.
-    pub(crate) fn build_call(
+    fn build_call(
         &self,
         operation: &'static str,
         method: Method,
         path: &str,
         body: Option<&Value>,
     ) -> Result<Call, Error> {
-        let kind = if method == Method::PATCH {
-            "application/merge-patch+json"
-        } else {
-            "application/json"
+        let content_type = match method {
+            Method::PATCH => "application/merge-patch+json",
+            _ => "application/json",
         };
-        self.build_call_with_content_type(operation, method, path, kind, body)
+        let request = self.build_request(method, path, content_type, body)?;
+        Ok(Call::new(operation, operation, request))
     }
 
-    pub(crate) fn build_apply_call(
-        &self,
-        operation: &'static str,
-        path: &str,
-        object: &Value,
-    ) -> Result<Call, Error> {
-        let kind = "application/apply-patch+yaml";
-        let call =
-            self.build_call_with_content_type(operation, Method::PATCH, path, kind, Some(object))?;
-        Ok(call.idempotent(true))
+    pub(crate) fn build_apply_call(&self, path: &str, object: &Value) -> Result<Call, Error> {
+        let content_type = "application/apply-patch+yaml";
+        let request = self.build_request(Method::PATCH, path, content_type, Some(object))?;
+        Ok(Call::new(APPLY, APPLY, request).idempotent(true))
     }
 
-    fn build_call_with_content_type(
+    fn build_request(
         &self,
-        operation: &'static str,
         method: Method,
         path: &str,
         content_type: &str,
         body: Option<&Value>,
-    ) -> Result<Call, Error> {
+    ) -> Result<Request<Bytes>, Error> {
         let body = body.map(ToString::to_string).unwrap_or_default();
-        let request = Request::builder()
+        Request::builder()
             .method(method)
             .uri(format!("{}{path}", self.base))
             .header(header::ACCEPT, "application/json")
             .header(header::CONTENT_TYPE, content_type)
             .body(Bytes::from(body))
-            .map_err(|error| Error::new(ErrorKind::Internal, error.to_string()))?;
-        Ok(Call::new(operation, operation, request))
+            .map_err(|error| Error::new(ErrorKind::Internal, error.to_string()))
     }
 
     pub(crate) async fn execute(&self, call: &Call) -> Result<Response<Bytes>, Error> {

@@ -53,14 +53,9 @@ impl ClusterDiff {
 
     /// Returns the maintenance warning as an error for `apply`, unless Palette has already started the replacement.
     pub(crate) fn machine_in_maintenance_error(&self) -> Option<Problem> {
-        let problem = self
-            .maintenance_warning
-            .clone()
-            .filter(|_| !self.resumes_approved_repave())?;
-        Some(Problem {
-            severity: Severity::Error,
-            ..problem
-        })
+        let mut problem = self.maintenance_warning.clone()?;
+        problem.severity = Severity::Error;
+        (!self.resumes_approved_repave()).then_some(problem)
     }
 
     pub(crate) fn pool_sizes(&self) -> Vec<PoolSize> {
@@ -171,6 +166,16 @@ impl ChangeSet {
         });
     }
 
+    /// Adds a change that replaces no nodes.
+    pub(crate) fn add_in_place(&mut self, request: UpdateRequest, change: Change) {
+        self.steps.push(ChangeStep {
+            request,
+            change,
+            replaces: ReplacedNodes::Nothing,
+            is_certain: true,
+        });
+    }
+
     pub(crate) fn reject_change(&mut self, path: &str, message: &str) {
         let by_hand = match Edit::of(path).or_else(|| Edit::of(&format!("{path}/0/name"))) {
             Some(Edit::Refused(by_hand)) => by_hand,
@@ -193,10 +198,7 @@ impl ChangeSet {
 
     /// Returns whether only profile changes replace nodes. Palette asks for approval of no other change.
     pub(crate) fn only_profile_replaces_nodes(&self) -> bool {
-        let mut replacing = self
-            .steps
-            .iter()
-            .filter(|step| step.change.replaces_nodes());
+        let mut replacing = self.steps.iter().filter(|it| it.change.replaces_nodes());
         replacing.all(|step| step.request.changes_profile())
     }
 
@@ -319,7 +321,7 @@ impl UpdateSender<'_> {
     }
 
     /// Reports the next request, and how to resume if the operation is interrupted.
-    pub(crate) async fn report_now(&self, message: &str) {
+    pub(crate) async fn report_now(&self, message: impl Into<String>) {
         self.report.report_now(message).await;
         let name = &self.document.name;
         let call = match is_gateway_cluster(self.document) {

@@ -17,13 +17,13 @@ use super::describe::fetch_kubeconfig;
 use super::diff::ChangeSet;
 use super::project::find_cluster_or_fail;
 use super::sections::node_pools::may_be_removed_by_scale_down;
+use super::sections::packs::parse_yaml_or_null;
 use super::stored_cluster::{ClusterState, StoredCluster, fetch_cluster, is_deletion_started};
 use super::watch::poll_status_once;
 use crate::cluster_manager::{ClusterManager, ManagedWorker, ManagedWorkers};
-use crate::document::read_tree;
 use crate::inventory::vm_hosts::Guests;
 use crate::inventory::{reject_machines_in_maintenance, system_ids_in_maintenance};
-use crate::preflight::maas::pools_with_paths;
+use crate::preflight::maas::{machines_matching_sent_constraints, pools_with_paths};
 use crate::{Look, MachineSeen, Problem};
 
 pub(crate) async fn check_not_in_maintenance(
@@ -36,13 +36,9 @@ pub(crate) async fn check_not_in_maintenance(
         return Ok(());
     }
     let in_maintenance = system_ids_in_maintenance(&context.maas, &context.policy).await?;
-    let affected = look
-        .unreleased_machines()
-        .filter(|it| in_maintenance.contains(&it.system_id));
-    reject_machines_in_maintenance(
-        affected.map(|machine| &*machine.hostname).collect(),
-        consequence,
-    )
+    let machines = look.unreleased_machines();
+    let affected = machines.filter(|it| in_maintenance.contains(&it.system_id));
+    reject_machines_in_maintenance(affected.map(|it| &*it.hostname).collect(), consequence)
 }
 
 pub(crate) fn warn_if_maintenance_machines_allocatable(
@@ -51,15 +47,11 @@ pub(crate) fn warn_if_maintenance_machines_allocatable(
     machines: &[Machine],
 ) -> Vec<Problem> {
     let tag = &context.policy.maintenance_tag;
-    let is_free = |machine: &&Machine| machine.status == MachineStatus::Ready;
-    let in_maintenance = machines.iter().filter(is_free);
-    let in_maintenance: Vec<&Machine> = in_maintenance.filter(|it| it.tags.contains(tag)).collect();
+    let is_free_and_tagged =
+        |it: &&Machine| it.status == MachineStatus::Ready && it.tags.contains(tag);
     let plan = document.plan();
     let pools = pools_with_paths(&plan).into_iter().filter_map(|(path, pool)| {
-        // Palette passes neither disk size nor architecture to MAAS.
-        let mut constraints = pool.clone();
-        (constraints.min_disk_gb, constraints.arch) = (0, None);
-        let fitting = in_maintenance.iter().filter(|machine| machine.fits(&constraints));
+        let fitting = machines_matching_sent_constraints(pool, machines).filter(is_free_and_tagged);
         let names: Vec<&str> = fitting.map(|machine| &*machine.hostname).collect();
         let first = names.first()?;
         let message = format!(
@@ -116,11 +108,11 @@ impl<'l> OutgoingMachines<'l> {
         document: &ClusterDocument,
     ) -> Option<Problem> {
         let id = |(machine, _): &(&'l MachineSeen, bool)| &*machine.system_id;
-        let leaving = self
-            .0
-            .iter()
+        let all = self.0.iter();
+        let leaving = all
+            .clone()
             .filter(|(_, leaves)| *leaves || !document.vm_hosts);
-        guests.check_vm_host_removal(leaving.map(id), self.0.iter().map(id))
+        guests.check_vm_host_removal(leaving.map(id), all.map(id))
     }
 }
 
@@ -136,8 +128,7 @@ fn describe_auto_remediation<'a>(
     let (mut times, mut counts) = (Vec::new(), Vec::new());
     for pool in pools {
         let own = pool.health_check_configuration.as_deref();
-        let own = own.and_then(|text| read_tree(text).ok());
-        let own = own.map(|tree| tree.to_json()).unwrap_or_default();
+        let own = own.map_or(Value::Null, parse_yaml_or_null);
         let mut conditions = own["unhealthyConditions"].as_array().into_iter().flatten();
         let unreachable = conditions.find(|it| it["type"] == "Ready" && it["status"] == "Unknown");
         let time = unreachable.and_then(|it| it["timeout"].as_str());
@@ -146,18 +137,13 @@ fn describe_auto_remediation<'a>(
             Value::String(count) => count.clone(),
             count => count.to_string(),
         };
-        times.push((
-            &*pool.name,
-            time.unwrap_or(&health.node_ready_timeout).to_owned(),
-        ));
+        let time = time.unwrap_or(&health.node_ready_timeout);
+        times.push((&*pool.name, time.to_owned()));
         counts.push((&*pool.name, count));
     }
-    let durations = times
-        .iter()
-        .filter_map(|(_, time)| time.parse::<SignedDuration>().ok());
-    let shortest_s = durations
-        .min()
-        .and_then(|time| u32::try_from(time.as_secs()).ok());
+    let durations = times.iter().filter_map(|(_, time)| time.parse().ok());
+    let shortest: Option<SignedDuration> = durations.min();
+    let shortest_s = shortest.and_then(|time| u32::try_from(time.as_secs()).ok());
     let description = format!(
         "Palette replaces a server whose node is not ready for {}, one after the other up to {} of the nodes: for servers that take longer to start, first set \
          a longer time in `health_check_configuration` of the node pool",

@@ -26,7 +26,7 @@ use crate::plan::planned_vs_actual::FiguresRecorder;
 use crate::plan::safety_limits::{ClusterLosses, Permit};
 use crate::problem::{plan_blocking_problems, problems_from_error};
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, is_transient, reconcile};
-use crate::status::{Look, count};
+use crate::status::{Look, NodeSeen, count};
 use crate::{Change, DocumentRef};
 
 /// The interval between routine comparisons with the document. Each comparison takes about a dozen requests.
@@ -203,11 +203,7 @@ impl<'a> UpdateReconciler<'a> {
     ) -> Result<(), Error> {
         self.next_drift_check_ms = look.at_ms.saturating_add(DRIFT_CHECK_INTERVAL_MS);
         let name = self.source.name();
-        self.drift_count = if drifted.is_empty() {
-            0
-        } else {
-            self.drift_count + 1
-        };
+        self.drift_count = drifted.first().map_or(0, |_| self.drift_count + 1);
         if self.drift_count >= MAX_DRIFT_CHECKS {
             let error = concurrent_change_error(name, drifted);
             return Err(match &plan.outcome {
@@ -224,11 +220,7 @@ impl<'a> UpdateReconciler<'a> {
             Ok(preview) => plan_blocking_problems(&preview.plan),
             Err(error) => problems_from_error(error),
         };
-        self.blocked_count = if blockers.is_empty() {
-            0
-        } else {
-            self.blocked_count + 1
-        };
+        self.blocked_count = blockers.first().map_or(0, |_| self.blocked_count + 1);
         if self.blocked_count < MAX_BLOCKED_CHECKS {
             return Ok(());
         }
@@ -373,13 +365,11 @@ impl Reconciler for UpdateReconciler<'_> {
             return Ok(Next::Done);
         }
         if look.repave_pending && final_diff.changes.pending_repave != PendingRepave::Reverted {
-            return Ok(if self.is_repave_handled {
-                Next::Wait
-            } else {
-                Next::Execute(UpdateStep::HandleRepave(
-                    self.check_plan_and_approval(final_diff)?,
-                ))
-            });
+            if self.is_repave_handled {
+                return Ok(Next::Wait);
+            }
+            let permit = self.check_plan_and_approval(final_diff)?;
+            return Ok(Next::Execute(UpdateStep::HandleRepave(permit)));
         }
         let is_reached = self.goal.is_reached(look);
         let mut drifted = Vec::new();
@@ -497,16 +487,11 @@ impl UpdateGoal {
         self.set_pool_sizes(&diff.target);
         self.autoscaled.clone_from(&diff.autoscaled);
         for node in &diff.look.nodes {
-            if !diff.changes.may_replace_pool(&node.pool) {
-                continue;
+            if diff.changes.certainly_replaces_pool(&node.pool) {
+                self.outdated.insert(node.uid.clone());
+            } else if diff.changes.may_replace_pool(&node.pool) {
+                self.possibly_outdated.insert(node.uid.clone());
             }
-            let is_certain = diff.changes.certainly_replaces_pool(&node.pool);
-            let nodes = if is_certain {
-                &mut self.outdated
-            } else {
-                &mut self.possibly_outdated
-            };
-            nodes.insert(node.uid.clone());
         }
         let pools = diff.target.pools().map(|pool| &pool.id);
         let replaced = pools.filter(|pool| diff.changes.may_replace_pool(pool));
@@ -543,17 +528,14 @@ impl UpdateGoal {
                 || machine.status == MachineStatus::DiskErasing
                 || look.nodes.iter().any(|node| node.name == machine.hostname)
         });
-        let removed_pools = self
-            .removed_pools
-            .iter()
-            .all(|pool| look.pool(pool).next().is_none());
+        let is_in_removed_pool = |node: &NodeSeen| self.removed_pools.contains(&node.pool);
         let mut possibly_outdated = look.nodes.iter().map(|node| &node.uid);
         let settled = look.at_ms.saturating_sub(self.since_ms) >= SETTLE_TIME_MS
             || !possibly_outdated.any(|uid| self.possibly_outdated.contains(uid));
         look.is_running_and_healthy()
             && !look.repave_pending
             && complete
-            && removed_pools
+            && !look.nodes.iter().any(is_in_removed_pool)
             && all_released
             && settled
     }

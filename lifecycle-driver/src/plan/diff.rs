@@ -225,12 +225,10 @@ const MAX_VALUE_CHARS: usize = 60;
 impl fmt::Display for FieldDiff {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (now, wanted) = self.format_old_and_new();
+        let (name, now, wanted) = (self.name(), elide_middle(&now), elide_middle(&wanted));
         write_escaped!(
             f,
-            "{}: the cluster has {}, the document says {}",
-            self.name(),
-            elide_middle(&now),
-            elide_middle(&wanted)
+            "{name}: the cluster has {now}, the document says {wanted}"
         )
     }
 }
@@ -249,28 +247,22 @@ fn format_value(value: &Value, default: &str) -> String {
         Value::String(text) if text.is_empty() => default.to_owned(),
         Value::String(text) => text.clone(),
         Value::Array(items) if items.is_empty() => default.to_owned(),
-        Value::Array(items) => items
-            .iter()
-            .map(|item| format_value(item, default))
-            .collect::<Vec<_>>()
-            .join(", "),
+        Value::Array(items) => {
+            Vec::from_iter(items.iter().map(|item| format_value(item, default))).join(", ")
+        }
         other => other.to_string(),
     }
 }
 
 /// Keeps both ends of a long value, because SSH keys of one type start alike.
 fn elide_middle(text: &str) -> String {
-    let text: Vec<char> = text.chars().collect();
-    match text.len() {
-        0..=MAX_VALUE_CHARS => text.iter().collect(),
-        length => {
-            let (begin, end) = (
-                &text[..MAX_VALUE_CHARS / 3],
-                &text[length - MAX_VALUE_CHARS / 2..],
-            );
-            begin.iter().chain(&['…']).chain(end).collect()
-        }
+    let characters: Vec<char> = text.chars().collect();
+    if characters.len() <= MAX_VALUE_CHARS {
+        return text.to_owned();
     }
+    let begin = &characters[..MAX_VALUE_CHARS / 3];
+    let end = &characters[characters.len() - MAX_VALUE_CHARS / 2..];
+    begin.iter().chain(&['…']).chain(end).collect()
 }
 
 const ALL: [(Edit, &[&str]); CLUSTER_FIELDS.len()] = {

@@ -69,21 +69,14 @@ impl FiguresRecorder {
         let figures = &mut self.figures;
         for pool in pools {
             let key = cluster_pool_key(&self.cluster, pool);
-            let allocated = count(
-                look.machines
-                    .iter()
-                    .filter(|m| m.pool == pool && is_machine_allocated(m.status)),
-            );
+            let machines = look.machines.iter().filter(|it| it.pool == pool);
+            let allocated = count(machines.filter(|it| is_machine_allocated(it.status)));
             let peak = figures.peak_machines.entry(key.clone()).or_default();
             *peak = allocated.max(*peak);
-            let available = count(
-                look.pool(pool)
-                    .filter(|n| n.ready && !n.cordoned && n.state == "Running"),
-            );
-            let least = figures
-                .min_available
-                .entry(key.clone())
-                .or_insert(available);
+            let running = look.pool(pool).filter(|it| it.state == "Running");
+            let available = count(running.filter(|it| it.ready && !it.cordoned));
+            let least = figures.min_available.entry(key.clone());
+            let least = least.or_insert(available);
             *least = available.min(*least);
             for node in look.pool(pool) {
                 if self.known_node_uids.insert(node.uid.clone()) {
@@ -99,10 +92,7 @@ impl FiguresRecorder {
         let planned = planned_counts_and_duration(plan);
         let observed = self.figures.clone();
         let mut differences = Vec::new();
-        let figures = planned
-            .pool_counts()
-            .into_iter()
-            .zip(observed.pool_counts());
+        let figures = std::iter::zip(planned.pool_counts(), observed.pool_counts());
         for ((figure, planned), (_, observed)) in figures {
             // The plan has no figures for pools that it does not change.
             for (subject, &planned) in planned {

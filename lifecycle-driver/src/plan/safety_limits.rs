@@ -127,10 +127,8 @@ impl ClusterLosses {
         };
         let (mut lost, mut in_use) = (self.planned, self.in_use);
         for pool in pools {
-            let expected = self.max_pool_sizes.get(&pool.name).copied();
-            let added = pool
-                .current
-                .saturating_sub(expected.unwrap_or(pool.desired));
+            let expected = self.max_pool_sizes.get(&pool.name).unwrap_or(&pool.desired);
+            let added = pool.current.saturating_sub(*expected);
             in_use = in_use.saturating_add(added);
             lost = lost.saturating_add(match pool.is_replaced {
                 true => added,
@@ -175,9 +173,11 @@ impl OperationLimits {
         in_use: u32,
         document_limit: Option<Pct>,
     ) -> Result<(), Error> {
-        let excess =
-            self.machine_loss_limit_error(needed, in_use, document_limit, "nothing was changed");
-        excess.map_or(Ok(()), Err)
+        let Some(limit) = self.effective_max_lost(document_limit) else {
+            return Ok(());
+        };
+        let lost = needed.machines_lost();
+        limit.check(&needed.name, lost, in_use, "nothing was changed")
     }
 
     /// Returns a preview's warning that `max_lost` would reject the operation. The plan stays valid, because the call
@@ -188,21 +188,10 @@ impl OperationLimits {
         in_use: u32,
         document_limit: Option<Pct>,
     ) -> Option<Problem> {
-        let excess =
-            self.machine_loss_limit_error(needed?, in_use, document_limit, "it will be refused")?;
-        Some(Problem::from_error(&excess).into_warning())
-    }
-
-    fn machine_loss_limit_error(
-        &self,
-        needed: &Agreement,
-        in_use: u32,
-        document_limit: Option<Pct>,
-        consequence: &str,
-    ) -> Option<Error> {
-        let limit = self.effective_max_lost(document_limit)?;
-        let checked = limit.check(&needed.name, needed.machines_lost(), in_use, consequence);
-        checked.err()
+        let (needed, limit) = (needed?, self.effective_max_lost(document_limit)?);
+        let lost = needed.machines_lost();
+        let checked = limit.check(&needed.name, lost, in_use, "it will be refused");
+        Some(Problem::from_error(&checked.err()?).into_warning())
     }
 
     /// Returns the limit of the call, or else the limit of the document.
@@ -231,11 +220,8 @@ impl OperationLimits {
         let mut excess = Vec::new();
         if let Some(pools) = pools {
             consequence = "what was begun goes on by itself";
-            excess.extend(
-                pools
-                    .iter()
-                    .filter_map(|pool| pool.describe_excess_over_saved_plan(agreed)),
-            );
+            let describe = |pool: &PoolSize| pool.describe_excess_over_saved_plan(agreed);
+            excess.extend(pools.iter().filter_map(describe));
             needed.lost.clear();
             needed.chosen.clear();
             if agreed.uid.is_none() {
@@ -257,17 +243,9 @@ impl OperationLimits {
     /// gone.
     pub(crate) fn authorize_leftover_cleanup(&self, needed: &Agreement) -> Result<Permit, Error> {
         self.check(needed, 0, None)?;
-        let uid = self
-            .agreement
-            .as_ref()
-            .and_then(|agreed| agreed.uid.clone());
-        self.authorize_request(
-            &Agreement {
-                uid,
-                ..needed.clone()
-            },
-            None,
-        )
+        let mut needed = needed.clone();
+        needed.uid = self.agreement.as_ref().and_then(|it| it.uid.clone());
+        self.authorize_request(&needed, None)
     }
 
     /// Permits a replacement that was requested by a label. A saved plan never includes one, so this fails under any

@@ -173,16 +173,11 @@ impl Agreement {
     }
 
     /// A deletion identifies its target by name, so it has no document fingerprint.
-    pub(crate) fn with_operation_kind(self, purpose: Purpose) -> Self {
-        let document = match purpose {
-            Purpose::Delete => String::new(),
-            Purpose::Apply | Purpose::Service => self.document.clone(),
-        };
-        Self {
-            purpose,
-            document,
-            ..self
+    pub(crate) fn with_operation_kind(mut self, purpose: Purpose) -> Self {
+        if purpose == Purpose::Delete {
+            self.document.clear();
         }
+        Self { purpose, ..self }
     }
 
     /// Replaces the document fingerprint and seals the plan, for a document that was derived from another.
@@ -272,10 +267,8 @@ impl Agreement {
             let message = "the plan was changed since it was made, or is not whole".to_owned();
             return reject(message, "make it anew");
         }
-        let mut fields = self
-            .fields_that_must_match()
-            .into_iter()
-            .zip(wanted.fields_that_must_match());
+        let [own, wanted_fields] = [self, wanted].map(Self::fields_that_must_match);
+        let mut fields = own.into_iter().zip(wanted_fields);
         if let Some(((what, then), (_, now))) = fields.find(|(then, now)| then != now) {
             return reject(format!("the plan {what} {then}, not {now}"), "make it anew");
         }

@@ -1,4 +1,4 @@
-//! Administrative operations: remove, readmit, maintenance, pause, resume and scale.
+//! Administrative operations: remove, readmit, maintenance, pause and resume.
 
 use futures_util::future::try_join_all;
 use lifecycle_core::MachineSet;
@@ -12,8 +12,6 @@ use super::context::Context;
 use super::guarded_requests::Guard;
 use super::observe::read_members_and_log_foreign;
 use super::same_machine::remove_from_pool_tag;
-use super::scale::write_size_override;
-use super::status_queries::check_pools_exist;
 use super::store::annotations::{
     BROKEN, EXCLUSION_MS, PAUSED, READMITTED, REMOVED, REPAIR, RESUMED, pause_tag,
 };
@@ -40,11 +38,9 @@ pub(super) async fn remove_machine(ctx: &Context, name: &str, machine: &str) -> 
     check_unlocked([found], "it stays")?;
     let mut updates = vec![(REMOVED, ctx.now_ms().to_string())];
     // A repair would cancel its own replacement, and with it this removal, if the machine recovered.
-    updates.extend(
-        stored_incident(found)
-            .leaving_step()
-            .map(|_| (REPAIR, String::new())),
-    );
+    if stored_incident(found).leaving_step().is_some() {
+        updates.push((REPAIR, String::new()));
+    }
     ctx.annotate(&found.system_id, updates).await?;
     remove_from_pool_tag(ctx, name, found).await
 }
@@ -68,13 +64,8 @@ pub(super) async fn readmit_machine(ctx: &Context, name: &str, machine: &str) ->
     let entries = readmitted.iter().map(|(id, at_ms)| format!("{id}={at_ms}"));
     let updates = [(READMITTED, entries.collect::<Vec<_>>().join(" "))];
     annotate_machines(ctx, &targets, &updates).await?;
-    annotate_machines(
-        ctx,
-        &leaving,
-        &[REMOVED, BROKEN, REPAIR].map(|key| (key, String::new())),
-    )
-    .await?;
-    Ok(())
+    let cleared = [REMOVED, BROKEN, REPAIR].map(|key| (key, String::new()));
+    annotate_machines(ctx, &leaving, &cleared).await.map(drop)
 }
 
 pub(super) async fn begin_maintenance(
@@ -214,14 +205,4 @@ pub(super) async fn resume_pools(ctx: &Context, name: &str) -> Result<(), Error>
     let now = ctx.now_ms();
     let updates = [(PAUSED, String::new()), (RESUMED, now.to_string())];
     annotate_machines(ctx, &targets, &updates).await.map(drop)
-}
-
-pub(super) async fn scale_pool(
-    ctx: &Context,
-    name: &str,
-    pool: Option<&str>,
-    size: u32,
-) -> Result<String, Error> {
-    check_pools_exist(ctx, name).await?;
-    write_size_override(ctx, name, pool, size).await
 }

@@ -17,6 +17,7 @@ use super::snapshot::Snapshot;
 use super::store::annotations::{LEAVING, REMOVED, REVISION, pool_tag};
 use super::store::read_tag_comment;
 use crate::Problem;
+use crate::plan::render::join_names_truncated;
 
 const MAX_LISTED_NAMES: usize = 5;
 /// An allocated machine is released after this many transient deployment errors.
@@ -41,13 +42,9 @@ pub(super) struct Candidates {
 impl Candidates {
     pub(super) fn unusable_reasons(&self) -> impl Iterator<Item = String> {
         self.unusable.iter().map(|(reason, hostnames)| {
-            let mut names: Vec<&str> = hostnames.iter().map(|name| &**name).collect();
-            let more = names.len().saturating_sub(MAX_LISTED_NAMES);
-            names.truncate(MAX_LISTED_NAMES);
-            match more {
-                0 => format!("{}: {reason}", names.join(", ")),
-                more => format!("{} and {more} more: {reason}", names.join(", ")),
-            }
+            let names = Vec::from_iter(hostnames.iter().cloned());
+            let names = join_names_truncated(&names, MAX_LISTED_NAMES);
+            format!("{names}: {reason}")
         })
     }
 

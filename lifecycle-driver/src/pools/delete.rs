@@ -37,11 +37,11 @@ pub struct ReleasedPools {
 }
 
 impl ReleasedPools {
-    fn without_machines(name: &str) -> Self {
+    fn new(name: &str, machines: Vec<String>, duration_s: u32) -> Self {
         Self {
             name: name.to_owned(),
-            machines: Vec::new(),
-            duration_s: 0,
+            machines,
+            duration_s,
         }
     }
 }
@@ -109,7 +109,7 @@ pub(super) async fn release_all_machines(
     let snapshot = read_snapshot(ctx, name, None).await?;
     let started = report.to_server_time_ms(started);
     let Some(machines) = machines_to_release(ctx, &snapshot).await? else {
-        return Ok(ReleasedPools::without_machines(name));
+        return Ok(ReleasedPools::new(name, Vec::new(), 0));
     };
     check_unlocked(snapshot.member_machines(), NOT_RELEASED)?;
     let needed = saved_plan_for_deletion(ctx, &snapshot).sort_and_compute_id();
@@ -132,11 +132,7 @@ pub(super) async fn release_all_machines(
     let mut reconciler = PoolsReconciler::new(ctx, &desired, state);
     reconciler.run(report).await?;
     delete_pool_tags(ctx, name).await?;
-    Ok(ReleasedPools {
-        name: name.to_owned(),
-        machines,
-        duration_s: report.duration_s(),
-    })
+    Ok(ReleasedPools::new(name, machines, report.duration_s()))
 }
 
 /// Returns the hostnames of the members. If an interrupted deletion left only tags, deletes them and returns `None`.
@@ -166,7 +162,7 @@ async fn drain_and_release(
     let name = &file.document.name;
     let snapshot = read_snapshot(ctx, name, None).await?;
     let Some(machines) = machines_to_release(ctx, &snapshot).await? else {
-        return Ok(ReleasedPools::without_machines(name));
+        return Ok(ReleasedPools::new(name, Vec::new(), 0));
     };
     let hint = message![
         Retry,
@@ -177,11 +173,7 @@ async fn drain_and_release(
         applied => applied?,
     };
     delete_pool_tags(ctx, name).await?;
-    Ok(ReleasedPools {
-        name: applied.name,
-        machines,
-        duration_s: applied.duration_s,
-    })
+    Ok(ReleasedPools::new(name, machines, applied.duration_s))
 }
 
 fn scaled_to_zero(file: &PoolsFile) -> PoolsFile {

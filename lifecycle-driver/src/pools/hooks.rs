@@ -143,6 +143,17 @@ enum HookState {
     Failed { failures: u32, retry_ms: Millis },
 }
 
+impl HookState {
+    /// Returns whether the hook is running, or is waiting for its next attempt.
+    const fn is_pending(self, now: Millis) -> bool {
+        match self {
+            Self::Running { .. } => true,
+            Self::Failed { retry_ms, .. } => now < retry_ms,
+            Self::Done => false,
+        }
+    }
+}
+
 /// A hook and a system ID.
 type HookKey = (Hook, String);
 
@@ -182,12 +193,9 @@ impl HookRuns {
         let key = (hook, machine.uid.clone());
         let failures = match self.runs.get(&key) {
             Some(HookState::Done) => return true,
-            Some(HookState::Running { .. }) => return false,
-            Some(HookState::Failed { retry_ms, .. }) if report.now_ms() < *retry_ms => {
-                return false;
-            }
+            Some(run) if run.is_pending(report.now_ms()) => return false,
             Some(HookState::Failed { failures, .. }) => *failures,
-            None => 0,
+            _ => 0,
         };
         report.report_detail(format!("calling {hook} for {}", machine.name));
         let (result, name) = (hook_fn(machine.clone()), machine.name.clone());
@@ -204,11 +212,7 @@ impl HookRuns {
     }
 
     pub(super) fn has_pending_hooks(&self, now: Millis) -> bool {
-        self.runs.values().any(|run| match run {
-            HookState::Running { .. } => true,
-            HookState::Failed { retry_ms, .. } => now < *retry_ms,
-            HookState::Done => false,
-        })
+        self.runs.values().any(|run| run.is_pending(now))
     }
 
     pub(super) fn clear_machine_results(&mut self, system_id: &str) {

@@ -65,7 +65,6 @@ use tokio::sync::mpsc::UnboundedReceiver;
 
 use self::admin_commands::{
     begin_maintenance, end_maintenance, pause_pools, readmit_machine, remove_machine, resume_pools,
-    scale_pool,
 };
 use self::apply::run_apply;
 use self::context::Context;
@@ -75,6 +74,7 @@ use self::hooks::{Hook, Hooks, hook_setters};
 use self::preview::{check_document, preview_apply};
 use self::repair::state::Repairs;
 use self::rolling_restart::targets::targets_for_machine;
+use self::scale::scale_pool;
 use self::status_queries::{
     check_pools_exist, export_document, follow_status, list_pools, read_existing_status,
     read_status,

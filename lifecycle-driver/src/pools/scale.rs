@@ -12,6 +12,7 @@ use super::context::{Context, is_worth_retrying};
 use super::desired_state::{DesiredState, DocumentSizes, PoolsFile};
 use super::observe::{read_members_and_log_foreign, read_snapshot};
 use super::snapshot::Snapshot;
+use super::status_queries::check_pools_exist;
 use super::store::annotations::SIZES;
 use super::store::{annotate_if_owned, annotate_machines};
 
@@ -82,12 +83,13 @@ pub(super) fn apply_size_overrides(
     is_scaled
 }
 
-pub(super) async fn write_size_override(
+pub(super) async fn scale_pool(
     ctx: &Context,
     name: &str,
     pool: Option<&str>,
     size: u32,
 ) -> Result<String, Error> {
+    check_pools_exist(ctx, name).await?;
     let snapshot = read_members_and_log_foreign(ctx, name).await?;
     snapshot.check_owner("nothing is scaled")?;
     let mut sizes = size_overrides(&snapshot);

@@ -108,15 +108,10 @@ pub(crate) fn check_zone_and_pool(document: &ClusterDocument, inventory: &MaasIn
 }
 
 pub(crate) fn pools_with_paths(plan: &lifecycle_core::ClusterSpec) -> Vec<(String, &PoolSpec)> {
-    let control_plane = plan
-        .control_plane
-        .iter()
-        .map(|pool| ("/control_plane".to_owned(), pool));
-    let workers = plan
-        .workers
-        .iter()
-        .enumerate()
-        .map(|(index, pool)| (format!("/workers/{index}"), pool));
+    let control_plane = plan.control_plane.iter();
+    let control_plane = control_plane.map(|pool| ("/control_plane".to_owned(), pool));
+    let workers = plan.workers.iter().enumerate();
+    let workers = workers.map(|(index, pool)| (format!("/workers/{index}"), pool));
     control_plane.chain(workers).collect()
 }
 
@@ -196,12 +191,9 @@ pub(crate) fn check_machines(
     }
     problems.extend(ignored_constraint_warnings(document, machines));
     problems.extend(undeployable_warnings(inventory));
-    let pools: Vec<String> = report
-        .pools
-        .iter()
-        .map(|found| format!("{} need {}, {} fit", found.pool, found.need, found.fitting))
-        .collect();
-    Check::new(NAME, pools.join(", "), problems)
+    let pools = report.pools.iter();
+    let pools = pools.map(|it| format!("{} need {}, {} fit", it.pool, it.need, it.fitting));
+    Check::new(NAME, Vec::from_iter(pools).join(", "), problems)
 }
 
 pub(crate) fn undeployable_warnings(inventory: &MaasInventory) -> impl Iterator<Item = Problem> {
@@ -212,6 +204,16 @@ pub(crate) fn undeployable_warnings(inventory: &MaasInventory) -> impl Iterator<
         let problem = Problem::new(Code::MachineUnfit, "", message).hint(hint);
         problem.arg("machine", hostname.clone())
     })
+}
+
+/// Returns the machines that MAAS may choose. Palette and the provider send neither disk size nor architecture.
+pub(crate) fn machines_matching_sent_constraints<'m>(
+    pool: &PoolSpec,
+    machines: &'m [Machine],
+) -> impl Iterator<Item = &'m Machine> + Clone + use<'m> {
+    let mut sent = pool.clone();
+    (sent.min_disk_gb, sent.arch) = (0, None);
+    machines.iter().filter(move |machine| machine.fits(&sent))
 }
 
 /// Warns about constraints that Palette and the Cluster API provider do not send to MAAS, if this could select a wrong
@@ -228,44 +230,28 @@ pub(crate) fn ignored_constraint_warnings(
     let plan = document.plan();
     let mut problems = Vec::new();
     let mut warn = |pool: &PoolSpec, path: String, message: String, hint: &str| {
-        problems.push(
-            Problem::new(Code::Unsupported, path, message)
-                .hint(hint)
-                .arg("pool", pool.id.clone())
-                .into_warning(),
-        );
+        let problem = Problem::new(Code::Unsupported, path, message).hint(hint);
+        problems.push(problem.arg("pool", pool.id.clone()).into_warning());
     };
     let servers = pools_with_paths(&plan).into_iter();
     for (path, pool) in servers.filter(|(_, pool)| !is_vm_pool(pool)) {
-        // The constraints that they do send.
-        let mut sent_constraints = pool.clone();
-        (sent_constraints.min_disk_gb, sent_constraints.arch) = (0, None);
-        let fitting = machines
-            .iter()
-            .filter(|machine| machine.fits(&sent_constraints));
-        let small = fitting
-            .clone()
-            .filter(|machine| machine.disk_gb.first().copied().unwrap_or(0) < pool.min_disk_gb);
-        let other = fitting.filter(|machine| {
-            let arch = pool.arch.as_ref();
-            arch.is_some_and(|arch| *arch != machine.arch)
-        });
-        let named = |machines: Vec<&Machine>| -> Option<String> {
-            let first = machines.first()?;
-            Some(match machines.len() {
-                1 => first.hostname.clone(),
-                count => format!("{} or {} others", first.hostname, count - 1),
-            })
-        };
-        for (field, machines) in [("min_disk_gb", small.collect()), ("arch", other.collect())] {
-            if let Some(machines) = named(machines) {
-                let message = format!(
-                    "pool {} may get {machines}, against {field}: {chooser} chooses by CPU, memory, zone, resource pool and tags only",
-                    pool.id
-                );
-                let hint = "give the machines that are meant a tag in MAAS and name it under `tags`, or put them into a resource pool of their own";
-                warn(pool, format!("{path}/machines/{field}"), message, hint);
-            }
+        let fitting = machines_matching_sent_constraints(pool, machines);
+        let is_small = |it: &&Machine| it.disk_gb.first().copied().unwrap_or(0) < pool.min_disk_gb;
+        let is_other = |it: &&Machine| pool.arch.as_ref().is_some_and(|arch| *arch != it.arch);
+        let small = Vec::from_iter(fitting.clone().filter(is_small));
+        let other = Vec::from_iter(fitting.filter(is_other));
+        for (field, machines) in [("min_disk_gb", small), ("arch", other)] {
+            let machines = match &*machines {
+                [] => continue,
+                [only] => only.hostname.clone(),
+                [first, others @ ..] => format!("{} or {} others", first.hostname, others.len()),
+            };
+            let message = format!(
+                "pool {} may get {machines}, against {field}: {chooser} chooses by CPU, memory, zone, resource pool and tags only",
+                pool.id
+            );
+            let hint = "give the machines that are meant a tag in MAAS and name it under `tags`, or put them into a resource pool of their own";
+            warn(pool, format!("{path}/machines/{field}"), message, hint);
         }
         if let (ManagedBy::Palette, [_, .., last]) = (document.managed_by, pool.tags.as_slice()) {
             let message = format!(
@@ -379,11 +365,8 @@ pub(crate) fn check_vm_host_capacity(
         pool.min_disk_gb,
         pool.source()
     );
-    let hosts: Vec<String> = inventory
-        .vm_hosts
-        .iter()
-        .map(|it| describe_vm_host(it, pool, inventory))
-        .collect();
+    let hosts = inventory.vm_hosts.iter();
+    let hosts = Vec::from_iter(hosts.map(|it| describe_vm_host(it, pool, inventory)));
     let hint = match &*hosts {
         [] => "MAAS has no VM host: create a cluster with `vm_hosts: true` first".to_owned(),
         hosts => format!(

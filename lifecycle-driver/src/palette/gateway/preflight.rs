@@ -76,10 +76,8 @@ pub(crate) async fn preflight_gateway(
         }
         Err(error) => {
             checks.extend(failed_palette_login_checks(error));
-            checks.push(Check::skipped(
-                CheckName::Name,
-                "Palette could not be asked",
-            ));
+            let reason = "Palette could not be asked";
+            checks.push(Check::skipped(CheckName::Name, reason));
         }
     }
     checks.push(dns);
@@ -248,10 +246,9 @@ fn check_clock_skew(servers: &[(&str, &ResponseLog)], began: Timestamp, ended: T
     let mut problems = Vec::new();
     let mut compared = Vec::new();
     for (server, log) in servers {
-        let date = log
-            .last()
-            .and_then(|meta| meta.headers.get("date").cloned());
-        let Some(date) = date.and_then(|date| rfc2822::parse(&date).ok()) else {
+        let response = log.last();
+        let Some(date) = response.and_then(|it| rfc2822::parse(it.headers.get("date")?).ok())
+        else {
             continue;
         };
         compared.push(*server);

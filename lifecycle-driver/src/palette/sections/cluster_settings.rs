@@ -7,13 +7,14 @@ use lifecycle_core::spec::{CloudAccount, ClusterDocument, NetworkDocument, ssh_k
 use lifecycle_core::{Code, ManagedBy};
 use palette_client::{ClusterOptions, Metadata, PackLayer, labels_from_tags};
 use sdk_transport::Error;
+use serde_json::Value;
 
 use super::node_pool_spec::keep_order_if_same_items;
-use super::packs::find_pack_by_layer;
+use super::packs::{find_pack_by_layer, parse_yaml_or_null};
+use crate::Problem;
 use crate::palette::diff::{
     ChangeSet, DiffSources, FieldComparison, ReplacedNodes, UpdateRequest, UpdateSender,
 };
-use crate::{Problem, document};
 
 pub(crate) fn check_managed_by_palette(managed_by: ManagedBy) -> Option<Problem> {
     let (message, hint) = match managed_by {
@@ -75,8 +76,6 @@ pub(crate) async fn send_metadata_update(sender: &UpdateSender<'_>) -> Result<()
 
 const ACCESS_PATHS: &[&str] = &["/ssh_keys", "/ntp_servers", "/vm_hosts"];
 
-pub(crate) const GATEWAY_ACCESS_PATHS: &[&str] = &["/ssh_keys", "/ntp_servers"];
-
 pub(crate) fn read_current_ssh_and_ntp(sources: &DiffSources<'_>, current: &mut ClusterDocument) {
     let stored = sources.stored;
     let normalized =
@@ -129,8 +128,6 @@ pub(crate) async fn send_ssh_and_ntp_update(sender: &UpdateSender<'_>) -> Result
     sender.permit.update_config(&config, &options).await
 }
 
-pub(crate) const GATEWAY_NETWORK_PATHS: &[&str] = &["/domain", "/network"];
-
 pub(crate) fn read_current_network(sources: &DiffSources<'_>, current: &mut ClusterDocument) {
     let stored = sources.stored;
     current.domain.clone_from(&stored.config.domain);
@@ -142,16 +139,12 @@ pub(crate) fn read_current_network(sources: &DiffSources<'_>, current: &mut Clus
         gateway: gateway.map_or(uid, |gateway| gateway.metadata.name.clone()),
     });
     let ranges = read_pod_and_service_cidrs(sources);
-    let nodes = sources.look.nodes.iter();
-    let addresses: Vec<IpAddr> = nodes
-        .flat_map(|node| &node.addresses)
-        .filter_map(|address| address.parse().ok())
-        .collect();
+    let addresses = sources.look.nodes.iter().flat_map(|node| &node.addresses);
+    let addresses: Vec<IpAddr> = addresses.filter_map(|it| it.parse().ok()).collect();
     current.network = NetworkDocument {
         machine_subnet: current.network.machine_subnet.map(|subnet| {
-            let elsewhere = addresses
-                .first()
-                .filter(|_| !addresses.iter().any(|address| subnet.contains(address)));
+            let is_in_use = addresses.iter().any(|address| subnet.contains(address));
+            let elsewhere = addresses.first().filter(|_| !is_in_use);
             elsewhere.map_or(subnet, |address| (*address).into())
         }),
         // The profile controls any CIDR that the document omits.
@@ -165,9 +158,7 @@ pub(crate) fn read_current_network(sources: &DiffSources<'_>, current: &mut Clus
 
 pub(crate) fn read_pod_and_service_cidrs(sources: &DiffSources<'_>) -> NetworkDocument {
     let values = find_pack_by_layer(sources.stored.packs(), &PackLayer::Kubernetes)
-        .and_then(|pack| document::read_tree(&pack.values).ok())
-        .map(|tree| tree.to_json())
-        .unwrap_or_default();
+        .map_or(Value::Null, |pack| parse_yaml_or_null(&pack.values));
     let range = |name: &str| values["pack"][name].as_str()?.parse().ok();
     NetworkDocument {
         pod_cidr: range("podCIDR"),

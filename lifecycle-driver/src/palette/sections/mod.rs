@@ -17,14 +17,13 @@ use palette_client::{Client, ClusterProfile, RepaveReason};
 use sdk_transport::{Error, Suggestion, message};
 
 use self::cluster_settings::{
-    GATEWAY_ACCESS_PATHS, GATEWAY_NETWORK_PATHS, check_managed_by_palette, compare_metadata,
-    compare_ssh_and_ntp, read_current_metadata, read_current_network, read_current_ssh_and_ntp,
-    send_metadata_update, send_ssh_and_ntp_update,
+    check_managed_by_palette, compare_metadata, compare_ssh_and_ntp, read_current_metadata,
+    read_current_network, read_current_ssh_and_ntp, send_metadata_update, send_ssh_and_ntp_update,
 };
 use self::node_pool_spec::{NodePoolSpec, pool_from_palette, pools_from_document};
 use self::node_pools::{
-    GATEWAY_POOL_PATHS, detect_removed_pools, diff_auto_updating_pools, diff_skip_update_pools,
-    read_current_pools, upsert_pool,
+    detect_removed_pools, diff_auto_updating_pools, diff_skip_update_pools, read_current_pools,
+    upsert_pool,
 };
 use self::packs::{kubernetes_version, published_packs};
 use self::profile::{
@@ -32,8 +31,7 @@ use self::profile::{
     pending_repave_nodes, read_current_os_image, send_profile_update, send_profile_variables,
 };
 use self::schedules::{
-    GATEWAY_SCHEDULE_PATHS, compare_schedules, fetch_schedules, schedules_to_document,
-    send_schedule_update,
+    compare_schedules, fetch_schedules, schedules_to_document, send_schedule_update,
 };
 use super::diff::{
     ChangeSet, DiffSources, FieldComparison, PendingRepave, ReplacedNodes, UpdateRequest,
@@ -58,17 +56,16 @@ const COMPARISON_ORDER: [fn(&FieldComparison<'_>, &mut ChangeSet); 7] = [
     detect_removed_pools,
 ];
 
-fn field_applies_to_gateways(path: &str) -> bool {
-    let mut places = [
-        GATEWAY_ACCESS_PATHS,
-        GATEWAY_SCHEDULE_PATHS,
-        GATEWAY_NETWORK_PATHS,
-        GATEWAY_POOL_PATHS,
-    ]
-    .into_iter()
-    .flatten();
-    places.any(|place| path.starts_with(place))
-}
+/// The fields of a cluster document that a gateway document has too.
+const GATEWAY_FIELDS: [&str; 7] = [
+    "/ssh_keys",
+    "/ntp_servers",
+    "/features/machine_management",
+    "/domain",
+    "/network",
+    "/control_plane/size",
+    "/control_plane/machines",
+];
 
 /// Describes the cluster in the shape of `desired`: lists keep its order, and fields that it leaves open are omitted.
 /// The cluster profile and the schedules are compared separately.
@@ -145,7 +142,8 @@ pub(crate) fn compute_changes(sources: &DiffSources<'_>, document: &ClusterDocum
     let desired = serde_json::to_value(document).unwrap_or_default();
     let mut supported = Vec::new();
     for field in diff_fields(&current, &desired) {
-        let is_mentioned = !is_gateway_cluster(document) || field_applies_to_gateways(&field.path);
+        let is_gateway_field = GATEWAY_FIELDS.iter().any(|it| field.path.starts_with(it));
+        let is_mentioned = !is_gateway_cluster(document) || is_gateway_field;
         if sources.details.is_field_unreadable(&field.path) || !is_mentioned {
             continue;
         }
@@ -170,9 +168,8 @@ pub(crate) fn compute_changes(sources: &DiffSources<'_>, document: &ClusterDocum
             "take that back first, with ",
             Suggestion::ClusterCall("set_paused")
         ];
-        changes
-            .problems
-            .push(Problem::new(Code::Unsupported, "", message).hint(hint));
+        let problem = Problem::new(Code::Unsupported, "", message);
+        changes.problems.push(problem.hint(hint));
     }
     changes
 }
@@ -213,9 +210,7 @@ pub(crate) fn reject_kubernetes_downgrade(
     document: Option<&ProfileDocument>,
     profile: Option<&ClusterProfile>,
 ) {
-    let running = changes
-        .approved_version
-        .or_else(|| stored.kubernetes_version());
+    let running = changes.approved_version.or(stored.kubernetes_version());
     let desired = profile.map(published_packs).and_then(kubernetes_version);
     let (Some(running), Some(desired)) = (running, desired) else {
         return;

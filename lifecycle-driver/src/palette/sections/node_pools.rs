@@ -21,8 +21,6 @@ use crate::problem::none_if_not_found;
 use crate::reconcile::Reporter;
 use crate::{Change, Edit, Look, NodeSeen, Problem};
 
-pub(crate) const GATEWAY_POOL_PATHS: &[&str] = &["/control_plane/size", "/control_plane/machines"];
-
 /// Describes the current pools. Fields that Palette does not store get their defaults, and new pools are left
 /// unchanged.
 pub(crate) fn read_current_pools(sources: &DiffSources<'_>, current: &mut ClusterDocument) {
@@ -88,23 +86,16 @@ fn compare_pools(comparison: &FieldComparison<'_>, are_skipping: bool, changes: 
         }
         let Some(current) = current else {
             let size = pool.size;
-            changes.steps.push(ChangeStep {
-                request: UpdateRequest::Pool(Box::new(pool)),
-                change: Change::NewPool { pool: name, size },
-                replaces: ReplacedNodes::Nothing,
-                is_certain: true,
-            });
+            let change = Change::NewPool { pool: name, size };
+            changes.add_in_place(UpdateRequest::Pool(Box::new(pool)), change);
             continue;
         };
         let fields = comparison.fields.iter();
         let fields = fields.filter_map(|field| Some((field.path.strip_prefix(&place)?, field)));
         let fields = fields.map(|(field, field_diff)| {
             let field = field.strip_prefix("machines/").unwrap_or(field);
-            format!(
-                "{} {}",
-                unescape_pointer(field),
-                field_diff.describe_change()
-            )
+            let change = field_diff.describe_change();
+            format!("{} {change}", unescape_pointer(field))
         });
         let mut fields: Vec<String> = fields.collect();
         if fields.is_empty() {
@@ -203,15 +194,9 @@ pub(crate) fn detect_removed_pools(comparison: &FieldComparison<'_>, changes: &m
     for current in workers.filter(|current| !current.is_control_plane) {
         let mut desired = comparison.document.workers.iter();
         if desired.all(|pool| pool.name != current.name) {
-            changes.steps.push(ChangeStep {
-                request: UpdateRequest::RemovePool,
-                change: Change::RemovedPool {
-                    pool: current.name.clone(),
-                    size: current.size,
-                },
-                replaces: ReplacedNodes::Nothing,
-                is_certain: true,
-            });
+            let (pool, size) = (current.name.clone(), current.size);
+            let change = Change::RemovedPool { pool, size };
+            changes.add_in_place(UpdateRequest::RemovePool, change);
         }
     }
 }
@@ -236,9 +221,7 @@ pub(crate) async fn upsert_pool(
     let (stored, palette) = (&sender.diff.stored, &sender.context.palette);
     let name = &pool.name;
     let Some(current) = stored.pool(name) else {
-        sender
-            .report_now(&format!("creating the pool {name}"))
-            .await;
+        sender.report_now(format!("creating the pool {name}")).await;
         let config = palette.cloud_config(&stored.config_uid);
         let options = pool.to_palette_request(NodePoolOptions::default());
         return match sender.permit.create_pool(&config, &options).await {
@@ -250,9 +233,7 @@ pub(crate) async fn upsert_pool(
             created => created.map(drop),
         };
     };
-    sender
-        .report_now(&format!("changing the pool {name}"))
-        .await;
+    sender.report_now(format!("changing the pool {name}")).await;
     let handle = palette.node_pool(&stored.config_uid, name);
     let mut pool = pool.clone();
     if let Some(bounds) = desired_autoscaling_bounds(&pool, current) {

@@ -7,7 +7,7 @@ use lifecycle_core::spec::{
 use lifecycle_core::{Code, Version};
 use palette_client::{ClusterProfile, Pack, PackLayer};
 use sdk_transport::{Message, Suggestion, message};
-use serde_json::Value;
+use serde_json::{Map, Value};
 
 use crate::document::{read_tree, write};
 use crate::problem::{Problem, did_you_mean_hint};
@@ -34,40 +34,34 @@ pub(crate) fn validate_document_against_profile(
     }
     let kubernetes = find_pack_by_layer(packs, &PackLayer::Kubernetes);
     let published = profile.spec.published.as_ref();
+    let mut reject = |message: &str, hint: Message| {
+        problems.push(Problem::new(Code::Invalid, "/cluster_profile", message).hint(hint));
+    };
     match published.map_or("", |published| published.cloud_type.as_str()) {
-        _ if packs.is_empty() => problems.push(unusable_profile_problem(
-            "the profile has no published packs",
-            message![
-                "publish it in Palette, or with ",
-                Suggestion::call("publish")
-            ],
-        )),
+        _ if packs.is_empty() => {
+            let publish = Suggestion::call("publish");
+            let hint = message!["publish it in Palette, or with ", publish];
+            reject("the profile has no published packs", hint);
+        }
         "" | "all" | "maas" if kubernetes.is_some() => {}
-        "" | "all" | "maas" => problems.push(unusable_profile_problem(
+        "" | "all" | "maas" => reject(
             "the profile brings no Kubernetes: it only adds to others",
-            "name one of the type cluster or infra",
-        )),
-        cloud => problems.push(unusable_profile_problem(
+            "name one of the type cluster or infra".into(),
+        ),
+        cloud => reject(
             &format!("the profile is for the cloud {cloud}, not for MAAS"),
-            "name one for maas",
-        )),
+            "name one for maas".into(),
+        ),
     }
     if let (Some(desired), Some(pack)) = (document.kubernetes_version, kubernetes)
         && let Ok(theirs) = pack.version.parse::<lifecycle_core::Version>()
         && theirs != desired
     {
         let message = format!("the profile holds Kubernetes {theirs}, the document says {desired}");
-        problems.push(
-            Problem::new(Code::Invalid, "/kubernetes_version", message).hint(format!(
-                "write \"{theirs}\", or choose another version of the profile"
-            )),
-        );
+        let hint = format!("write \"{theirs}\", or choose another version of the profile");
+        problems.push(Problem::new(Code::Invalid, "/kubernetes_version", message).hint(hint));
     }
     problems
-}
-
-fn unusable_profile_problem(message: &str, hint: impl Into<Message>) -> Problem {
-    Problem::new(Code::Invalid, "/cluster_profile", message).hint(hint)
 }
 
 /// Returns true only if the OS pack is known to provide the image.
@@ -164,37 +158,30 @@ pub(crate) fn has_yaml_key_line(text: &str, name: &str) -> bool {
         .any(|(known, _)| known.trim_start() == name)
 }
 
+pub(crate) fn parse_yaml_or_null(text: &str) -> Value {
+    read_tree(text).map_or(Value::Null, |tree| tree.to_json())
+}
+
 /// Returns whether each key occurs at least once, and always with the desired value.
 fn yaml_has_values(text: &str, desired: &[(&str, String)]) -> bool {
-    let tree = read_tree(text).map(|tree| tree.to_json());
-    let tree = tree.unwrap_or_default();
+    let tree = parse_yaml_or_null(text);
     desired.iter().all(|(name, value)| {
-        let mut found = Vec::new();
-        collect_nested_values_by_key(&tree, name, &mut found);
+        let found = find_nested_values_by_key(&tree, name);
         !found.is_empty() && found.iter().all(|it| it.as_str() == Some(value))
     })
 }
 
-fn collect_nested_values_by_key<'v>(value: &'v Value, name: &str, found: &mut Vec<&'v Value>) {
-    match value {
-        Value::Object(fields) => {
-            found.extend(fields.get(name));
-            fields
-                .values()
-                .for_each(|it| collect_nested_values_by_key(it, name, found));
-        }
-        Value::Array(items) => items
-            .iter()
-            .for_each(|it| collect_nested_values_by_key(it, name, found)),
-        _ => {}
-    }
+fn find_nested_values_by_key<'v>(value: &'v Value, name: &str) -> Vec<&'v Value> {
+    let fields = value.as_object().into_iter().flat_map(Map::values);
+    let children = fields.chain(value.as_array().into_iter().flatten());
+    let nested = children.flat_map(|child| find_nested_values_by_key(child, name));
+    value.get(name).into_iter().chain(nested).collect()
 }
 
 /// Sets values line by line if possible, and otherwise serializes the YAML again.
 fn set_pack_values(text: &str, desired: &[(&str, String)]) -> String {
     let text = text.trim_start_matches('\u{feff}');
-    let tree = read_tree(text).map(|tree| tree.to_json());
-    let mut tree = tree.unwrap_or_default();
+    let mut tree = parse_yaml_or_null(text);
     let mut values = replace_yaml_value_lines(text, desired);
     for (name, range) in desired
         .iter()
@@ -212,9 +199,7 @@ fn set_pack_values(text: &str, desired: &[(&str, String)]) -> String {
         return values;
     }
     for (name, value) in desired {
-        let mut found = Vec::new();
-        collect_nested_values_by_key(&tree, name, &mut found);
-        if !found.is_empty() {
+        if !find_nested_values_by_key(&tree, name).is_empty() {
             replace_nested_values_by_key(&mut tree, name, value);
         } else if tree.is_object() {
             let pack = &mut tree["pack"];

@@ -24,6 +24,7 @@ use crate::palette::stored_cluster::{
     ClusterState, StoredCluster, Variable, cluster_to_status, fetch_cluster,
     fetch_optional_cluster_field, string_or_empty,
 };
+use crate::plan::diff::escape_pointer;
 use crate::problem::did_you_mean_hint;
 use crate::reconcile::{poll_until, without_timeout};
 use crate::{Change, Problem};
@@ -33,14 +34,10 @@ const REPAVE_REQUEST_DELAY_MS: Millis = 30_000;
 
 /// Keeps the desired image only if the OS pack provides it. The profile and Kubernetes version are compared per pack.
 pub(crate) fn read_current_os_image(sources: &DiffSources<'_>, current: &mut ClusterDocument) {
-    let os = find_pack_by_layer(
-        sources.profile.into_iter().flat_map(published_packs),
-        &PackLayer::Os,
-    );
-    current.image = current
-        .image
-        .take()
-        .filter(|image| os.is_some_and(|os| os_pack_provides_image(os, image)));
+    let packs = sources.profile.into_iter().flat_map(published_packs);
+    let os = find_pack_by_layer(packs, &PackLayer::Os);
+    let is_provided = |image: &String| os.is_some_and(|os| os_pack_provides_image(os, image));
+    current.image = current.image.take().filter(is_provided);
 }
 
 pub(crate) fn add_profile_changes(comparison: &FieldComparison<'_>, changes: &mut ChangeSet) {
@@ -118,23 +115,20 @@ fn diff_profile_packs(
     let mut replaces = ReplacedNodes::Nothing;
     for pack in packs {
         let values = desired_pack_values(pack, document.cluster_profile.as_ref());
-        let (difference, nodes) = match current.packs.iter().find(|other| other.name == pack.name) {
-            None => (
-                format!("new {}", describe_pack(pack)),
-                nodes_replaced_by_pack_version(pack),
-            ),
-            Some(other) if pack_version(other) != pack_version(pack) => (
-                format!("{} → {}", describe_pack(other), pack_version(pack)),
-                nodes_replaced_by_pack_version(pack),
-            ),
+        let mut nodes = nodes_replaced_by_pack_version(pack);
+        let difference = match current.packs.iter().find(|other| other.name == pack.name) {
+            None => format!("new {}", describe_pack(pack)),
+            Some(other) if pack_version(other) != pack_version(pack) => {
+                format!("{} → {}", describe_pack(other), pack_version(pack))
+            }
             // Some responses omit the values, which is not a difference.
             Some(other)
                 if !other.values.is_empty()
                     && !values.is_empty()
                     && pack_values(&other.values) != pack_values(values) =>
             {
-                let nodes = nodes_replaced_by_pack_edit(pack, &other.values, values);
-                (format!("values of {}", pack.name), nodes)
+                nodes = nodes_replaced_by_pack_edit(pack, &other.values, values);
+                format!("values of {}", pack.name)
             }
             Some(_) => continue,
         };
@@ -251,9 +245,8 @@ pub(crate) async fn send_profile_update(sender: &UpdateSender<'_>) -> Result<(),
         return Ok(());
     };
     let (name, version) = (&profile.metadata.name, &profile.spec.version);
-    sender
-        .report_now(&format!("changing the profile to {name} {version}"))
-        .await;
+    let message = format!("changing the profile to {name} {version}");
+    sender.report_now(message).await;
     let cluster = sender.cluster();
     match sender.permit.update_profiles(&cluster, &options).await {
         Err(error) if error.kind() == ErrorKind::OutcomeUnknown => {
@@ -352,11 +345,9 @@ fn normalize_pack_overrides(
 
 pub(crate) fn to_profile_request(desired: &ProfileDocument, uid: &str) -> ProfileOptions {
     let packs = desired.packs.iter().map(|pack| {
-        let options = PackOptions::new(&pack.name, &pack.values);
-        match &pack.tag {
-            Some(tag) => options.tag(tag),
-            None => options,
-        }
+        let mut options = PackOptions::new(&pack.name, &pack.values);
+        options.tag.clone_from(&pack.tag);
+        options
     });
     let variables = desired
         .variables
@@ -465,7 +456,7 @@ fn changed_profile_variables(
             }
             Some(current) if current.value == *value => {}
             None if !has_new_profile => {
-                let name = name.replace('~', "~0").replace('/', "~1");
+                let name = escape_pointer(name);
                 let message = "the cluster's profile has no such variable";
                 let known = variables.iter().map(|current| current.name.as_str());
                 let hint = did_you_mean_hint(&name, known);

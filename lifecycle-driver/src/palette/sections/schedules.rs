@@ -8,7 +8,7 @@ use palette_client::{
     BackupPolicy, Client, ClusterOptions, ClusterResourceMode, OsPatchPolicy, ScanPolicy,
 };
 use sdk_transport::Error;
-use serde_json::{Map, Value, json};
+use serde_json::{Value, json};
 
 use crate::Problem;
 use crate::palette::diff::{
@@ -20,8 +20,6 @@ use crate::palette::stored_cluster::{Schedules, fetch_optional_cluster_field, st
 const PATCHING: &str = "/features/machine_management";
 const SCANS: &str = "/features/scan_policy";
 const BACKUPS: &str = "/features/backup_policy";
-
-pub(crate) const GATEWAY_SCHEDULE_PATHS: &[&str] = &[PATCHING];
 
 pub(crate) async fn fetch_schedules(
     palette: &Client,
@@ -65,11 +63,10 @@ fn backup_policy_to_document(config: &Value, locations: &Value) -> Value {
     }
     let uid = &config["backupLocationUid"];
     let mut locations = locations.as_array().into_iter().flatten();
-    let location = locations
-        .find(|location| location["metadata"]["uid"] == *uid)
-        .map_or(&config["backupLocationName"], |location| {
-            &location["metadata"]["name"]
-        });
+    let location = match locations.find(|location| location["metadata"]["uid"] == *uid) {
+        Some(location) => &location["metadata"]["name"],
+        None => &config["backupLocationName"],
+    };
     let mode = string_or_empty(&config["includeClusterResourceMode"]).to_lowercase();
     json!({
         "location": location, "schedule": normalize_cron(&config["schedule"]["scheduledRunTime"]), "prefix": config["backupPrefix"],
@@ -81,15 +78,12 @@ fn backup_policy_to_document(config: &Value, locations: &Value) -> Value {
 
 /// Converts the `driverSpec` of a `v1ClusterComplianceScan`, which has keys such as `kube-bench`.
 fn scan_policy_to_document(drivers: &Value) -> Value {
-    let scans: Map<String, Value> = ["kube_bench", "kube_hunter", "sonobuoy"]
-        .into_iter()
-        .map(|name| {
-            let scanner = &drivers[name.replace('_', "-")];
-            let at = normalize_cron(&scanner["config"]["schedule"]["scheduledRunTime"]);
-            (name.to_owned(), json!({ "schedule": at }))
-        })
-        .collect();
-    Value::Object(scans)
+    let scans = ["kube_bench", "kube_hunter", "sonobuoy"].map(|name| {
+        let scanner = &drivers[name.replace('_', "-")];
+        let at = normalize_cron(&scanner["config"]["schedule"]["scheduledRunTime"]);
+        (name, json!({ "schedule": at }))
+    });
+    Value::from_iter(scans)
 }
 
 pub(crate) fn schedules_to_document(sources: &DiffSources<'_>) -> Value {
@@ -210,9 +204,6 @@ pub(crate) fn to_os_patch_policy(policy: &OsPatching) -> OsPatchPolicy {
     let mut options = OsPatchPolicy::default()
         .on_boot(policy.patch_on_boot)
         .reboot_if_required(policy.reboot_if_required);
-    options.schedule = policy
-        .schedule
-        .as_ref()
-        .map(|schedule| schedule.as_str().to_owned());
+    options.schedule = policy.schedule.as_ref().map(|it| it.as_str().to_owned());
     options
 }

@@ -113,25 +113,20 @@ impl Workers {
         // Until the Node is cordoned, new pods can arrive.
         let is_empty =
             worker.is_none_or(|it| it.node.spec.unschedulable && pods == 0 && it.volumes == 0);
-        let drain = Drain {
+        let mut drain = Drain {
             by: DrainBy::Engine,
             started_ms: Some(since),
             pods_left: u32::try_from(pods).unwrap_or(u32::MAX),
             ..Drain::default()
         };
-        match blocked {
-            _ if is_empty => Drain {
-                state: DrainState::Done,
-                ..drain
-            },
-            Some(blocked) => Drain {
-                state: DrainState::Blocked,
-                blocker: Some(blocked.cause.clone()),
-                pods: blocked.pods.clone(),
-                ..drain
-            },
-            None => drain,
+        if is_empty {
+            drain.state = DrainState::Done;
+        } else if let Some(blocked) = blocked {
+            drain.state = DrainState::Blocked;
+            drain.blocker = Some(blocked.cause.clone());
+            drain.pods.clone_from(&blocked.pods);
         }
+        drain
     }
 
     /// Returns the Nodes without a member. The engine deletes them once nothing can run there.
@@ -299,13 +294,9 @@ impl Workers {
             "lastTimestamp": now,
             "count": 1,
         });
-        let call = self.api.build_call(
-            "kubernetes.create_event",
-            Method::POST,
-            EVENTS_PATH,
-            Some(&event),
-        )?;
-        ignore_error_kinds(&[ErrorKind::Forbidden], self.api.execute(&call).await).map(drop)
+        let (api, operation) = (&self.api, "kubernetes.create_event");
+        let response = api.send(operation, Method::POST, EVENTS_PATH, Some(&event));
+        ignore_error_kinds(&[ErrorKind::Forbidden], response.await).map(drop)
     }
 }
 

@@ -113,13 +113,8 @@ impl<'a> ServiceJob<'a> {
     }
 
     async fn call_hook(&self, hook: Hook) -> Result<(), Error> {
-        call_hook_if_owned(
-            self.ctx,
-            &self.service.read_snapshot().await?,
-            &self.system_id,
-            hook,
-        )
-        .await
+        let snapshot = self.service.read_snapshot().await?;
+        call_hook_if_owned(self.ctx, &snapshot, &self.system_id, hook).await
     }
 
     async fn set_remediation_hold(&self, is_held: bool) -> Result<(), Error> {
@@ -362,12 +357,8 @@ impl<'a> ServiceJob<'a> {
     }
 
     async fn set_cordoned(&self, is_cordoned: bool) -> Result<(), Error> {
-        set_service_cordon(
-            &self.service.read_snapshot().await?,
-            &self.system_id,
-            is_cordoned,
-        )
-        .await
+        let snapshot = self.service.read_snapshot().await?;
+        set_service_cordon(&snapshot, &self.system_id, is_cordoned).await
     }
 
     /// Drains the node. If the drain deadline passes, returns the machine to service and fails.

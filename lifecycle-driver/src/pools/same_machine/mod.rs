@@ -29,22 +29,18 @@ pub(super) fn pin_tagged_machines(document: &PoolsDocument, world: &mut World, p
     world.policy.max_concurrent_deploys = document.max_concurrent_deploys;
     for pool in document.pools.iter().filter(|pool| pool.same_machine) {
         let tag = pool_tag(&document.name, &pool.name);
-        let mut members = Vec::new();
-        for (index, machine) in world.observed.machines.iter().enumerate() {
-            if machine.tags.contains(&tag) && !machine.status.is_gone() && !machine.locked {
-                members.push(index);
-            }
-        }
-        let is_free = |index: &usize| {
-            let machine = &world.observed.machines[*index];
-            machine.status == MachineStatus::Ready && machine.owner.is_none()
-        };
-        if members.len() < pool.size as usize && !(prefer_free && members.iter().any(is_free)) {
+        let machines = world.observed.machines.iter_mut();
+        let members =
+            machines.filter(|it| it.tags.contains(&tag) && !it.status.is_gone() && !it.locked);
+        let members: Vec<_> = members.collect();
+        let has_free = members
+            .iter()
+            .any(|it| it.status == MachineStatus::Ready && it.owner.is_none());
+        if members.len() < pool.size as usize && !(prefer_free && has_free) {
             continue;
         }
         let reservation = Some(format!("{} of {}", pool.name, document.name));
-        for index in members {
-            let machine = &mut world.observed.machines[index];
+        for machine in members {
             machine.reservation.clone_from(&reservation);
         }
         let specs = world.desired.clusters.iter_mut();
