@@ -26,6 +26,8 @@ mod addons;
 mod adopted;
 mod cluster;
 mod differences;
+#[doc(hidden)]
+pub mod drain_rule;
 mod field_map;
 mod flux;
 mod image;

@@ -4,10 +4,9 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 use async_trait::async_trait;
+use cluster_api::drain_rule::DrainRule;
 use palette_client::Kubeconfig;
 use sdk_transport::Error;
-
-use crate::kubernetes::drain::DrainRule;
 
 /// A system that manages the machines of clusters, and replaces machines that are unavailable for too long.
 #[async_trait]

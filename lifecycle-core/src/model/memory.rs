@@ -41,6 +41,66 @@ impl Default for Memory {
     }
 }
 
+impl Memory {
+    /// Returns the failures of machines and rolling updates. The engine can derive the rest of its memory from MAAS.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn to_persistent(&self) -> Self {
+        let machines = self.machines.iter().filter_map(|(id, it)| {
+            let persistent = MachineMemory {
+                failures: it.failures.clone(),
+                quarantined_until_ms: it.quarantined_until_ms,
+                excluded: it.excluded.clone(),
+                ..MachineMemory::default()
+            };
+            (persistent != MachineMemory::default()).then(|| (id.clone(), persistent))
+        });
+        let pools = self.pools.iter().filter_map(|(key, pool)| {
+            let fails = |it: &&RolloutMemory| it.failures > 0 || it.frozen_ms.is_some();
+            let rollout = pool.rollout.as_ref().filter(fails)?;
+            let rollout = RolloutMemory {
+                last_progress_ms: 0,
+                ..rollout.clone()
+            };
+            let pool = PoolMemory {
+                rollout: Some(rollout),
+                ..PoolMemory::default()
+            };
+            Some((key.clone(), pool))
+        });
+        Self {
+            machines: machines.collect(),
+            pools: pools.collect(),
+            ..Self::default()
+        }
+    }
+
+    /// Merges the result of [`Memory::to_persistent`] that another controller has stored.
+    #[doc(hidden)]
+    pub fn merge_persistent(&mut self, theirs: Self, now_ms: Millis) {
+        for (id, theirs) in theirs.machines {
+            let own = self.machines.entry(id).or_default();
+            own.quarantined_until_ms = own.quarantined_until_ms.max(theirs.quarantined_until_ms);
+            own.excluded = own.excluded.take().or(theirs.excluded);
+            own.failures.extend(theirs.failures);
+            own.failures.sort_unstable();
+            own.failures.dedup();
+        }
+        for (key, theirs) in theirs.pools {
+            let own = self.pools.entry(key).or_default();
+            let known = own.rollout.as_ref().map(|it| (it.frozen_ms, it.failures));
+            let is_newer = |it: &RolloutMemory| Some((it.frozen_ms, it.failures)) > known;
+            if let Some(rollout) = theirs.rollout.filter(is_newer) {
+                own.rollout = Some(RolloutMemory {
+                    // Time without a running controller does not count as a lack of progress.
+                    last_progress_ms: now_ms,
+                    ..rollout
+                });
+            }
+        }
+    }
+}
+
 /// State that the engine remembers about a cluster or gateway.
 #[data(Default, Eq)]
 pub struct ClusterMemory {

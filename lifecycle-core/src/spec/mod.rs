@@ -33,6 +33,7 @@ mod gateway;
 mod machine_pools;
 mod network;
 mod normalize;
+mod partial_validation;
 mod plan;
 mod pool;
 pub(crate) mod reader;
@@ -53,6 +54,8 @@ pub use machine_pools::{
 };
 pub use network::NetworkDocument;
 pub use normalize::{is_synchronised, pack_values, ssh_key, user_data, worker_pack_values};
+#[doc(hidden)]
+pub use partial_validation::validate_parsable_fields;
 pub use plan::{document_path, subnet_id};
 pub use pool::{
     Arch, ControlPlaneDocument, MachineRequirements, VIRTUAL_DISK_GB, WorkerPoolDocument,

@@ -4,6 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use async_trait::async_trait;
+use cluster_api::drain_rule::DrainRule;
 use lifecycle_core::spec::ClusterDocument;
 use maas_client::NodeStatus;
 use palette_client::Kubeconfig;
@@ -18,7 +19,6 @@ use super::rollout_stages::StagedChanges;
 use crate::cluster_manager::{ClusterManager, ManagedWorker, ManagedWorkers};
 use crate::inventory::vm_hosts::Guests;
 use crate::inventory::{IN_MAINTENANCE, reject_machines_in_maintenance, system_ids_in_maintenance};
-use crate::kubernetes::drain::DrainRule;
 use crate::problem::ignore_error_kinds;
 use crate::status::count;
 use crate::{Change, Problem};

@@ -1,12 +1,11 @@
 //! Untyped Kubernetes objects, and the kinds that make up a cluster.
 
+use cluster_api::drain_rule::Labels;
 use jiff::Timestamp;
 use lifecycle_core::Millis;
 use sdk_transport::{Error, ErrorKind};
 use serde::Deserialize;
 use serde_json::Value;
-
-use crate::kubernetes::drain::Labels;
 
 #[derive(Clone, Debug, Default, PartialEq, Deserialize)]
 #[serde(transparent)]

@@ -11,7 +11,6 @@
 
 mod error_hints;
 mod file;
-mod partial_validation;
 mod size_limits;
 mod yaml;
 
@@ -19,7 +18,9 @@ use std::borrow::Cow;
 use std::fmt;
 
 use lifecycle_core::spec::tree::{Node, Positions};
-use lifecycle_core::spec::{ClusterDocument, GatewayDocument, Located, PoolsDocument};
+use lifecycle_core::spec::{
+    ClusterDocument, GatewayDocument, Located, PoolsDocument, validate_parsable_fields,
+};
 use lifecycle_core::{Finding, Severity};
 use sdk_transport::{Error, ErrorKind, write_escaped};
 use serde::Serialize;
@@ -276,8 +277,7 @@ pub(crate) fn read_and_check<D>(
             (Some(document), findings)
         }
         Err(mut errors) => {
-            let partial_findings =
-                partial_validation::validate_parsable_fields(root, &errors, read, check);
+            let partial_findings = validate_parsable_fields(root, &errors, read, check);
             errors.extend(locate(partial_findings, &positions));
             (None, errors)
         }

@@ -2,9 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use lifecycle_core::{
-    ClusterObs, ClusterSpec, Decision, MachineMemory, Memory, Millis, PoolMemory, RolloutMemory,
-};
+use lifecycle_core::{ClusterObs, ClusterSpec, Decision, Memory, Millis};
 use maas_client::Machine;
 use sdk_transport::Error;
 
@@ -176,34 +174,14 @@ impl EngineMemory {
             return;
         }
         text.clone_into(&mut self.stored);
-        let Ok(theirs) = serde_json::from_str::<Memory>(text) else {
-            return;
-        };
-        for (id, theirs) in theirs.machines {
-            let own = self.memory.machines.entry(id).or_default();
-            own.quarantined_until_ms = own.quarantined_until_ms.max(theirs.quarantined_until_ms);
-            own.excluded = own.excluded.take().or(theirs.excluded);
-            own.failures.extend(theirs.failures);
-            own.failures.sort_unstable();
-            own.failures.dedup();
-        }
-        for (key, theirs) in theirs.pools {
-            let own = self.memory.pools.entry(key).or_default();
-            let known = own.rollout.as_ref().map(|it| (it.frozen_ms, it.failures));
-            let is_newer = |it: &RolloutMemory| Some((it.frozen_ms, it.failures)) > known;
-            if let Some(rollout) = theirs.rollout.filter(is_newer) {
-                own.rollout = Some(RolloutMemory {
-                    // Time without a running controller does not count as a lack of progress.
-                    last_progress_ms: snapshot.at_ms,
-                    ..rollout
-                });
-            }
+        if let Ok(theirs) = serde_json::from_str(text) {
+            self.memory.merge_persistent(theirs, snapshot.at_ms);
         }
     }
 
     /// Writes the memory to the oldest stable member, unless a stable member already has it.
     pub(crate) async fn save(&mut self, ctx: &Context, snapshot: &Snapshot) -> Result<(), Error> {
-        let persistent = failures_to_persist(&self.memory);
+        let persistent = self.memory.to_persistent();
         let text = serde_json::to_string(&persistent).unwrap_or_default();
         let is_known = if persistent == Memory::default() {
             self.stored.is_empty() || self.stored == text
@@ -229,37 +207,6 @@ impl EngineMemory {
             }
         }
         Ok(())
-    }
-}
-
-/// Returns the failures of machines and rolling updates. The engine can derive the rest of its memory from MAAS.
-fn failures_to_persist(memory: &Memory) -> Memory {
-    let machines = memory.machines.iter().filter_map(|(id, it)| {
-        let persistent = MachineMemory {
-            failures: it.failures.clone(),
-            quarantined_until_ms: it.quarantined_until_ms,
-            excluded: it.excluded.clone(),
-            ..MachineMemory::default()
-        };
-        (persistent != MachineMemory::default()).then(|| (id.clone(), persistent))
-    });
-    let pools = memory.pools.iter().filter_map(|(key, pool)| {
-        let fails = |it: &&RolloutMemory| it.failures > 0 || it.frozen_ms.is_some();
-        let rollout = pool.rollout.as_ref().filter(fails)?;
-        let rollout = RolloutMemory {
-            last_progress_ms: 0,
-            ..rollout.clone()
-        };
-        let pool = PoolMemory {
-            rollout: Some(rollout),
-            ..PoolMemory::default()
-        };
-        Some((key.clone(), pool))
-    });
-    Memory {
-        machines: machines.collect(),
-        pools: pools.collect(),
-        ..Memory::default()
     }
 }
 

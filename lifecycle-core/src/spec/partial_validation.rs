@@ -3,38 +3,34 @@
 //! Each unreadable value is removed, or replaced with a placeholder if it is required, until the document can be read.
 //! The result is validated as usual, and findings about placeholders are dropped.
 
-use std::collections::BTreeSet;
+use serde_json::json;
+use untrusted_text::without_value;
 
-use lifecycle_core::spec::Located;
-use lifecycle_core::spec::tree::{Entry, Node, Value};
-use lifecycle_core::{Code, Finding};
-use sdk_transport::text::without_value;
-
-use super::yaml;
-use crate::plan::diff::unescape_pointer;
+use super::Located;
+use super::tree::{Entry, Node, Value};
+use crate::prelude::*;
+use crate::{Code, Finding};
 
 /// Placeholders for required fields. They cause no findings elsewhere: sizes are minimal, there are no address ranges
 /// that could overlap, and the only host needs no proxy.
-const PLACEHOLDERS: &str = "
-schema_version: 1
-name: stand-in
-cluster_profile: {name: stand-in}
-cloud_account: {name: stand-in, gateway: stand-in}
-domain: localhost
-palette: {url: http://localhost, api_key: prompt}
-maas: {url: http://localhost/MAAS, api_key: prompt}
-image_registry: {name: stand-in, url: http://localhost}
-proxy: {http_proxy: http://localhost, https_proxy: http://localhost}
-control_plane:
-  size: 3
-  machines: &machines {resource_pool: stand-in, min_cpu: 1, min_memory_mib: 1}
-workers:
-  - name: stand-in
-    size: 1
-    machines: *machines
-size: 1
-machines: *machines
-";
+fn placeholders() -> Node {
+    let machines = json!({"resource_pool": "stand-in", "min_cpu": 1, "min_memory_mib": 1});
+    Node::from_json(&json!({
+        "schema_version": 1,
+        "name": "stand-in",
+        "cluster_profile": {"name": "stand-in"},
+        "cloud_account": {"name": "stand-in", "gateway": "stand-in"},
+        "domain": "localhost",
+        "palette": {"url": "http://localhost", "api_key": "prompt"},
+        "maas": {"url": "http://localhost/MAAS", "api_key": "prompt"},
+        "image_registry": {"name": "stand-in", "url": "http://localhost"},
+        "proxy": {"http_proxy": "http://localhost", "https_proxy": "http://localhost"},
+        "control_plane": {"size": 3, "machines": machines},
+        "workers": [{"name": "stand-in", "size": 1, "machines": machines}],
+        "size": 1,
+        "machines": machines,
+    }))
+}
 
 /// Each round fixes at least one value, and removing a value can only reveal a missing required field.
 const MAX_ROUNDS: usize = 16;
@@ -42,21 +38,20 @@ const MAX_ROUNDS: usize = 16;
 type ReadErrors = Vec<Located<Finding>>;
 
 /// Returns the findings of `check` for the readable part of `root`, which `read` rejected with `errors`.
-pub(super) fn validate_parsable_fields<D>(
+pub fn validate_parsable_fields<D>(
     root: &Node,
-    errors: &ReadErrors,
+    errors: &[Located<Finding>],
     read: impl Fn(&Node) -> Result<D, ReadErrors>,
     check: impl Fn(&D) -> Vec<Finding>,
 ) -> Vec<Finding> {
-    let Ok(placeholders) = yaml::parse_generated_file(PLACEHOLDERS) else {
-        return Vec::new();
-    };
+    let placeholders = placeholders();
     let mut root = root.clone();
     let mut patched = BTreeSet::new();
-    let mut remaining = errors.clone();
+    let mut remaining = errors.to_vec();
     for _ in 0..MAX_ROUNDS {
         for Located { item, .. } in &remaining {
-            let path: Vec<String> = item.path.split('/').skip(1).map(unescape_pointer).collect();
+            let unescape = |token: &str| token.replace("~1", "/").replace("~0", "~");
+            let path: Vec<String> = item.path.split('/').skip(1).map(unescape).collect();
             remove_or_stub_invalid_value(&mut root, &path, item.code, &placeholders);
             // An unknown field is not a path in the document, so it hides no findings.
             if item.code != Code::UnknownField {
