@@ -258,7 +258,7 @@ impl ActionTarget {
                 guard.power_on_if_off(machine).await?;
             }
             Action::ReturnToService { remove_label } => {
-                Box::pin(self.return_to_service(remove_label)).await?
+                Box::pin(self.return_to_service(remove_label)).await?;
             }
             Action::RemoveFromPool => Box::pin(self.remove_from_pool()).await?,
             Action::Release => {
@@ -268,7 +268,7 @@ impl ActionTarget {
                     machine,
                     report,
                 ))
-                .await?
+                .await?;
             }
             Action::Reserve => {
                 let options = AllocateOptions::new().system_id([machine.system_id.clone()]);

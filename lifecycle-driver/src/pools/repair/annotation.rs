@@ -98,7 +98,7 @@ pub(super) async fn store_incident(
         is_replaced(incident),
     ) {
         (false, true) if is_managed => {
-            updates.extend([(BROKEN, reason.to_owned()), (RETIRING, pool.to_owned())])
+            updates.extend([(BROKEN, reason.to_owned()), (RETIRING, pool.to_owned())]);
         }
         (false, true) => updates.extend([
             (BROKEN, reason.to_owned()),

@@ -183,7 +183,7 @@ impl Progress {
         match blocker {
             Blocker::TooManyUnhealthy | Blocker::NotInService => {}
             Blocker::OtherController | Blocker::RetryAt(_) => {
-                tick.report.report_step(format!("{name} waits: {blocker}"))
+                tick.report.report_step(format!("{name} waits: {blocker}"));
             }
             _ if is_labelled => {
                 let message = format!("{name}: {}, but {blocker}", plan.reason());
@@ -191,7 +191,7 @@ impl Progress {
                 create_node_event(tick, plan, &blocker.to_string()).await?;
             }
             Blocker::MaxParallel { .. } => {
-                tick.report.report_step(format!("{name} waits: {blocker}"))
+                tick.report.report_step(format!("{name} waits: {blocker}"));
             }
             _ => tick
                 .report

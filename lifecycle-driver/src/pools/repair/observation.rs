@@ -6,7 +6,7 @@ use std::time::Duration;
 use futures_util::future::join_all;
 use lifecycle_core::repair::{self, Blocker, Label, Membership, Policy, Step, Tests};
 use lifecycle_core::spec::{Repair, label_of};
-use maas_client::{Machine, NodeStatus};
+use maas_client::{Machine, NodeStatus, PowerState};
 use sdk_transport::Error;
 
 use super::annotation::{has_legacy_repair_job, read_history_from_last_release, read_incident};
@@ -22,7 +22,7 @@ use crate::pools::rolling_restart::preflight::{
     has_power_control, list_vm_host_ids, supports_graceful_shutdown,
 };
 use crate::pools::snapshot::{Retiring, Snapshot};
-use crate::status::repairs::REPAIR;
+use crate::status::repairs::{REPAIR, recorded_health_failure};
 
 /// An unreachable BMC must not delay the health checks of other machines for longer than this.
 const BMC_QUERY_TIMEOUT: Duration = Duration::from_secs(30);
@@ -165,12 +165,18 @@ impl<'a> MemberObserver<'a> {
             .tests_unsupported_reason
             .clone()
             .map(Blocker::Cluster);
+        // Without a readiness check, only the BMC can show that a machine has recovered.
+        let has_readiness_check = has_readiness_check(self.ctx, self.desired, snapshot, id);
+        let is_unknown = !has_readiness_check
+            && machine.power_state != PowerState::On
+            && has_power_control(machine);
+        let unrefuted_failure = recorded_health_failure(machine).filter(|_| is_unknown);
         repair::Machine {
             system_id: id.to_owned(),
             membership: snapshot.membership(machine),
             installation: machine.current_installation_result_id,
-            health_failure: snapshot.health_failure(machine),
-            has_readiness_check: has_readiness_check(self.ctx, self.desired, snapshot, id),
+            health_failure: snapshot.health_failure(machine).or(unrefuted_failure),
+            has_readiness_check,
             power: to_engine_machine(machine).power,
             tests: match machine.status {
                 NodeStatus::Testing => Tests::Running,

@@ -361,7 +361,16 @@ async fn each_machine_is_tested_once_even_if_the_run_is_killed_repeatedly() {
     workers.testbed.clock().set_speed(600.0).unwrap();
     let options = ServiceOptions::new().tests(["memtester"]);
     workers.testbed.history().clear();
-    let (mut seed, mut calls) = (372_u64, 0);
+    // Once all machines are done, the run removes their annotations, after which a new call starts again on purpose.
+    let are_all_machines_done = || {
+        let machines = workers.testbed.region().machines().into_iter();
+        let mut jobs =
+            machines.filter_map(|mut machine| machine.annotations.remove("palette-maas.service"));
+        let requests = workers.testbed.history().requests().into_iter();
+        requests.filter(|it| it.query.contains("op=test")).count() >= 5
+            && jobs.all(|job| job.contains("\"done\""))
+    };
+    let (mut seed, mut calls, mut may_kill) = (372_u64, 0, true);
     let serviced = 'calls: loop {
         calls += 1;
         assert!(calls < 100, "it does not come to an end");
@@ -371,7 +380,12 @@ async fn each_machine_is_tested_once_even_if_the_run_is_killed_repeatedly() {
         tokio::pin!(end);
         loop {
             tokio::select! {
-                () = &mut end => continue 'calls,
+                () = &mut end, if may_kill => {
+                    may_kill = !are_all_machines_done();
+                    if may_kill {
+                        continue 'calls;
+                    }
+                }
                 event = service.next() => {
                     let state = workers.kubernetes.state();
                     assert!(state.count_running_web_pods() >= state.min_available, "{event:?}");

@@ -283,3 +283,16 @@ async fn machine_with_a_dead_bmc_is_reported_as_stuck_and_blocks_no_other_repair
     let log = lab.run_for(watch, 20 * MINUTE).await;
     assert_eq!(lab.machine(&name).status, "Broken", "{log}");
 }
+
+/// MAAS forgets the power state of a machine whose BMC is unreachable.
+#[tokio::test]
+async fn powered_off_machine_with_a_dead_bmc_is_replaced_without_a_readiness_check() {
+    let (lab, file, name) =
+        RepairFixture::start_with_pool(Repair::new().restart_after_s(60), Some(600)).await;
+    lab.power_off(&name);
+    lab.testbed.clock().advance(10 * MINUTE).await;
+    lab.testbed.region().lose_power_controller(&name, true);
+    let driver = lifecycle_driver::PoolDriver::new(lab.client.clone());
+    let (repaired, events) = run_with_events(driver.repair(&file, &RepairOptions::new())).await;
+    assert_eq!(repaired.unwrap().replaced, [name], "{events:#?}");
+}
