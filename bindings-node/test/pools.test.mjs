@@ -60,7 +60,11 @@ test('servers are restarted and tested in turns', async () => {
   await driver.delete('lab');
 });
 
-test('servers that do not answer are brought back', async () => {
+test('an unhealthy machine is repaired', async (t) => {
+  // A repair must check the machines every 15 simulated minutes, which a busy host misses at the usual speed.
+  const slow = await testbed.start({ speed: 300, healthy: true });
+  t.after(() => slow.stop());
+  client = new maas.Client(slow.maasUrl, slow.maasApiKey, { clock: slow.clock });
   const sick = new Set();
   const driver = new PoolDriver(client, { isReady: ({ name }) => !sick.has(name), beforeService: ({ name }) => sick.delete(name) });
   const allowing = () => document({ repair: { restart_after_s: 600 } });

@@ -10,9 +10,9 @@ from palette_maas import maas, testbed
 
 
 @pytest.fixture
-def bed() -> Iterator[testbed.Testbed]:
-    """Simulated servers on which an hour takes a second or two."""
-    with testbed.start(speed=2000, healthy=True) as bed:
+def bed(request: pytest.FixtureRequest) -> Iterator[testbed.Testbed]:
+    """Simulated servers on which an hour takes a second or two, unless the test passes another speed."""
+    with testbed.start(speed=getattr(request, "param", 2000), healthy=True) as bed:
         yield bed
 
 

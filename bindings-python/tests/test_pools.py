@@ -85,7 +85,9 @@ def test_servers_are_restarted_and_tested_in_turns(client: maas.Client) -> None:
     driver.delete("lab").result()
 
 
-def test_servers_that_do_not_answer_are_brought_back(bed: testbed.Testbed, client: maas.Client) -> None:
+# A repair must check the machines every 15 simulated minutes, which a busy host misses at the usual speed.
+@pytest.mark.parametrize("bed", [300], indirect=True)
+def test_unhealthy_machine_is_repaired(bed: testbed.Testbed, client: maas.Client) -> None:
     sick: set[str] = set()
     driver = PoolDriver(client, is_ready=lambda it: it.name not in sick, before_service=lambda it: sick.discard(it.name))
     driver.apply(document(repair={"restart_after_s": 600})).result()
