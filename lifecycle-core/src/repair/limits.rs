@@ -43,7 +43,6 @@ impl<'a> Limits<'a> {
                 {
                     limits.idle_unavailable.insert(id);
                 }
-
                 (Membership::Releasing | Membership::Joining, _)
                     if is_being_redeployed(machine) =>
                 {

@@ -82,7 +82,6 @@ impl Member<'_, '_> {
             .incident
             .drop_expired(machine.installation, pool.now_ms);
         let has_attempt = self.decision.incident.attempt.is_some();
-
         match machine.membership {
             Membership::Joining | Membership::Releasing => return self.decide_outside_service(),
             Membership::FailedToJoin if !has_attempt => return self.decide_outside_service(),
@@ -237,6 +236,10 @@ impl Member<'_, '_> {
     fn track_shutdown(&mut self) -> Option<Trigger> {
         let (machine, now_ms) = (self.machine, self.pool.now_ms);
         let mut shutdown = self.decision.incident.shutdown.take()?;
+        if machine.outcome_since(Action::PowerOn, shutdown.at_ms) == Some(&Outcome::Done) {
+            // A concurrent write by another controller may have erased the record of this power-on.
+            (shutdown.is_complete, shutdown.has_tried_power_on) = (true, true);
+        }
         let is_back = shutdown.is_complete && machine.power == Power::On
             || machine.power != Power::Off
                 && machine.has_rebooted_since(shutdown.boot_id.as_deref());
@@ -263,7 +266,6 @@ impl Member<'_, '_> {
         shutdown.is_complete |= is_off;
         // Only the first power-on delays the next step, or a machine that stays off would never be replaced.
         if may_power_on && !shutdown.has_tried_power_on {
-            shutdown.has_tried_power_on = true;
             self.decision.incident.begin_boot_wait();
         }
         // A longer wait would last until the label's restart is repeated, and a one-shot run would never end.
@@ -286,6 +288,9 @@ impl Member<'_, '_> {
             .machine
             .outcome_since(Action::PowerOn, now_ms.saturating_sub(RETRY_INTERVAL_MS));
         if self.decision.incident.attempt.is_none() && last.is_none() {
+            if let Some(shutdown) = &mut self.decision.incident.shutdown {
+                shutdown.has_tried_power_on = true;
+            }
             self.decision.action = Some(Action::PowerOn);
             self.decision
                 .blocker
