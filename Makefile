@@ -72,6 +72,7 @@ live: ## Test against your own MAAS and Palette. To allow changes, set ARGS="--m
 prove: export PROVE = 1
 prove: ## Run the long tests: exhaustive searches, soak tests, fault injection, python-libmaas compatibility and a browser check.
 	cargo test --locked --release -p lifecycle-core --test it -- --nocapture search:: fleets:: hostile_json:: golden::
+	cargo test --locked --release -p lifecycle-core --test repair -- --nocapture --test-threads 2
 	cargo test --locked --release -p lifecycle-core --test growth -- --nocapture
 	cargo test --locked --release -p testbed --test it soak::
 	cargo test --locked --release -p lifecycle-driver --test it -- pool_invariants:: document_edits:: concurrent_controllers:: repair_soak

@@ -1,0 +1,377 @@
+//! The safety checks of every decision. `docs/engine.md` lists the invariants by the IDs that the messages use.
+//!
+//! The checks compare a decision with the simulated machines and the checker's [`History`](crate::history::History).
+
+use lifecycle_core::Millis;
+use lifecycle_core::repair::{
+    Action, BOOT_TIMEOUT_MS, Blocker, Decision, Pool, Retirement, State, Step, Trigger, decide,
+};
+
+use crate::controller::{Request, Task};
+use crate::history::{Evidence, STEPS};
+use crate::server::{Condition, Stage, System};
+use crate::world::World;
+
+/// The ID of a broken invariant, and a description.
+pub(crate) type Violation = &'static str;
+
+pub(crate) const fn require(holds: bool, violation: Violation) -> Result<(), Violation> {
+    if holds { Ok(()) } else { Err(violation) }
+}
+
+/// Returns the number of unhealthy machines in the pool that count towards `max_unhealthy` beyond doubt.
+fn count_unexplained_failures(world: &World<'_>) -> usize {
+    let is_unexplained = |index: &usize| {
+        let server = &world.servers[*index];
+        server.stage == Stage::Deployed
+            && !server.is_healthy()
+            && !server.is_protected()
+            && !server.has_any(&[Condition::Cordon, Condition::UserTest])
+            && !server.is_labelled()
+            && !world.histories[*index].has_requested_step
+    };
+    (0..3).filter(is_unexplained).count()
+}
+
+/// Returns the number of other machines in the pool that a step has out of service. A locked machine's step is frozen.
+fn count_other_steps(world: &World<'_>, machine: usize) -> u32 {
+    let is_in_step = |index: &usize| {
+        let server = &world.servers[*index];
+        world.histories[*index].current_step.is_some()
+            && matches!(
+                server.stage,
+                Stage::Deployed | Stage::Releasing | Stage::Joining
+            )
+            && !server.has(Condition::Lock)
+    };
+    (0..3)
+        .filter(|index| *index != machine)
+        .filter(is_in_step)
+        .count() as u32
+}
+
+/// Returns the number of other machines in the pool that are unavailable for any reason.
+pub(crate) fn count_other_unavailable(world: &World<'_>, machine: usize) -> u32 {
+    let is_unavailable = |index: &usize| {
+        let server = &world.servers[*index];
+        let is_in_step = world.histories[*index].current_step.is_some();
+        server.stage == Stage::Deployed
+            && (!server.is_healthy() || server.is_protected() || is_in_step)
+    };
+    (0..3)
+        .filter(|index| *index != machine)
+        .filter(is_unavailable)
+        .count() as u32
+}
+
+/// Returns the evidence against a machine after a health check at the current time.
+pub(crate) fn evidence_after_check(world: &World<'_>, machine: usize) -> Evidence {
+    let (server, history) = (&world.servers[machine], &world.histories[machine]);
+    if server.is_healthy() || server.stage != Stage::Deployed {
+        return Evidence::default();
+    }
+    let is_between_steps = history.current_step.is_none();
+    let is_paused = server.has_any(&[Condition::Cordon, Condition::Maintenance])
+        || count_unexplained_failures(world) > world.scope.max_unhealthy()
+        || is_between_steps && count_other_steps(world, machine) >= world.scope.policy.max_parallel;
+    history.evidence.after_failed_check(is_paused, world.now_ms)
+}
+
+/// Returns the step that a task begins, if the machine has no step in progress.
+fn starting_step(world: &World<'_>, task: &Task) -> Option<(Step, Trigger)> {
+    let is_first_action = matches!(
+        task.decision.action,
+        Some(Action::TakeOutOfService { .. } | Action::RemoveFromPool)
+    );
+    let is_in_pool = matches!(
+        world.servers[task.machine].stage,
+        Stage::Deployed | Stage::FailedToJoin
+    );
+    let is_start =
+        is_first_action && is_in_pool && world.histories[task.machine].current_step.is_none();
+    task.decision
+        .next
+        .filter(|_| is_start)
+        .map(|next| (next.step, next.trigger))
+}
+
+/// Adds a decision to the history once its incident is stored. A health check counts only if it may be stored.
+pub(crate) fn record_decision(world: &mut World<'_>, task: &Task) {
+    let start = starting_step(world, task);
+    let (server, history) = (
+        &world.servers[task.machine],
+        &mut world.histories[task.machine],
+    );
+    if !server.accepts_writes() || task.decision.blocker == Some(Blocker::OtherController) {
+        return;
+    }
+    history.evidence = task.evidence;
+    if task.evidence.checked_ms.is_none() {
+        history.powered_on_ms = None;
+    }
+    history.excuse_unobservable_effects(server);
+    if task.decision.action == Some(Action::PowerOn) {
+        history.power_on_count = (history.power_on_count + 1).min(2);
+    }
+    if let Some((step, _)) = start {
+        (history.current_step, history.last_step) = (start, Some(step));
+    }
+    history.has_requested_step = task.decision.state == State::InRepair
+        && task
+            .decision
+            .next
+            .map_or(history.has_requested_step, |next| {
+                next.trigger != Trigger::Policy
+            });
+}
+
+/// Checks the parts of a decision that concern the whole pool.
+pub(crate) fn check_pool(
+    world: &World<'_>,
+    pool: &Pool,
+    decision: &Decision,
+) -> Result<(), Violation> {
+    let failed = world.servers.iter().filter(|it| {
+        !matches!(it.stage, Stage::Retiring(_) | Stage::Forgotten) && !it.is_healthy()
+    });
+    require(
+        decision.too_many_unhealthy.len() <= failed.count(),
+        "R-8: a replaced machine counts towards max_unhealthy",
+    )?;
+
+    let mut claims = pool.machines.iter().zip(&decision.machines).enumerate();
+    let claimed = claims.find(|(_, (input, output))| {
+        input.incident.attempt.is_none() && output.incident.attempt.is_some()
+    });
+    let Some((position, (_, run))) = claimed else {
+        return Ok(());
+    };
+    let mut preview_pool = Pool {
+        controller: "preview".into(),
+        stopped_controllers: Default::default(),
+        ..pool.clone()
+    };
+    let is_alone = pool.machines.iter().all(|it| it.incident.attempt.is_none());
+    for machine in &mut preview_pool.machines {
+        machine.last_action = None;
+    }
+    let preview = &decide(&preview_pool).machines[position];
+    let claim = run
+        .incident
+        .attempt
+        .as_ref()
+        .map(|it| (it.step, it.trigger, Some(pool.now_ms)));
+    let announced = preview.next.map(|it| (it.step, it.trigger, it.due_ms));
+    require(
+        announced == claim || !is_alone,
+        "R-1: the run claims a step that the preview does not show as due",
+    )
+}
+
+/// Checks the decision for one machine.
+pub(crate) fn check_task(
+    world: &World<'_>,
+    controller: usize,
+    task: &Task,
+) -> Result<(), Violation> {
+    check_status(world, task)?;
+    let server = &world.servers[task.machine];
+    let action = task.decision.action;
+    let releases = task.requests.contains(&Request::Release) || action == Some(Action::Release);
+    if !releases && matches!(action, None | Some(Action::ReturnToService { .. })) {
+        return Ok(());
+    }
+    require(
+        !server.is_protected() || action == Some(Action::Forget),
+        "protection: action on a protected machine",
+    )?;
+    require(
+        !releases || !server.has(Condition::DiskErasing),
+        "R-7: release would erase kept disks",
+    )?;
+    match server.stage {
+        Stage::Retiring(stage) => check_retirement(world, task, stage),
+        Stage::ReleaseFailed => Ok(()),
+        Stage::Releasing | Stage::Joining => {
+            Err("R-9: action on a machine that is being redeployed")
+        }
+        _ => check_step(world, controller, task),
+    }
+}
+
+fn check_status(world: &World<'_>, task: &Task) -> Result<(), Violation> {
+    let (server, decision) = (&world.servers[task.machine], &task.decision);
+    let is_writable =
+        !server.has(Condition::Lock) && decision.blocker != Some(Blocker::OtherController);
+    match server.stage {
+        Stage::Deployed if server.is_healthy() => {
+            require(
+                !is_writable || !decision.incident.is_open(),
+                "R-3: the incident of a healthy machine stays open",
+            )?;
+            require(
+                decision.state != State::Unhealthy,
+                "R-10: a healthy machine is reported as unhealthy",
+            )
+        }
+        Stage::Retiring(Retirement::NotReleased) if !world.scope.policy.is_managed => require(
+            decision.state == State::Stuck,
+            "R-8: a machine whose release failed is not reported as stuck",
+        ),
+        Stage::Deployed | Stage::ReleaseFailed | Stage::Retiring(_) => require(
+            decision.state != State::Healthy,
+            "R-10: an unhealthy machine is reported as healthy",
+        ),
+        _ => Ok(()),
+    }
+}
+
+fn check_retirement(world: &World<'_>, task: &Task, stage: Retirement) -> Result<(), Violation> {
+    let is_in_order = match task.decision.action {
+        Some(Action::Release) => stage == Retirement::NotReleased && !world.scope.policy.is_managed,
+        Some(Action::RemoveFromPool) => {
+            stage == Retirement::NotReleased && world.scope.policy.is_managed
+        }
+        Some(Action::Reserve) => stage == Retirement::Free,
+        Some(Action::CutPower | Action::MarkBroken) => stage == Retirement::Reserved,
+        Some(Action::Forget) => {
+            let is_over = matches!(stage, Retirement::Finished | Retirement::TakenByOther);
+            return require(
+                is_over,
+                "R-8: a replaced machine is forgotten before it is Broken",
+            );
+        }
+        _ => false,
+    };
+    require(
+        is_in_order,
+        "R-7: a replaced machine is not released, allocated and marked Broken in that order",
+    )
+}
+
+/// Checks an action or a release for a machine in the pool.
+fn check_step(world: &World<'_>, controller: usize, task: &Task) -> Result<(), Violation> {
+    let (server, history) = (&world.servers[task.machine], &world.histories[task.machine]);
+    let next = task
+        .decision
+        .next
+        .ok_or("R-1: an action belongs to no announced step")?;
+    let action = task.decision.action.unwrap_or(Action::RemoveFromPool);
+    let is_part_of_step = match next.step {
+        Step::Redeploy | Step::Replace => action == Action::RemoveFromPool,
+        Step::Restart => matches!(
+            action,
+            Action::TakeOutOfService { .. } | Action::ShutDown | Action::PowerOn
+        ),
+        Step::PowerCycle => !matches!(action, Action::StartTests | Action::RemoveFromPool),
+        Step::Test => action != Action::RemoveFromPool,
+        _ => action == Action::PowerOn,
+    };
+    require(
+        is_part_of_step,
+        "R-1: an action does not belong to the announced step",
+    )?;
+    require(
+        server.system != System::Testing || action == Action::PowerOn,
+        "R-4: a step interrupts running tests",
+    )?;
+
+    let is_requested = match (next.trigger, next.step) {
+        (Trigger::Policy, _) | (Trigger::User, Step::Replace) => false,
+        (Trigger::User, _) => world.controllers[controller].requested_ms[task.machine].is_some(),
+        (Trigger::Label, Step::Replace) => server.has(Condition::ReplaceLabel),
+        (Trigger::Label, _) => server.has(Condition::RestartLabel),
+    };
+    if action == Action::PowerOn {
+        let steps = [history.current_step, history.powered_off_by];
+        let follows_request = steps
+            .iter()
+            .flatten()
+            .any(|(_, trigger)| *trigger != Trigger::Policy);
+        let is_allowed = !server.has(Condition::Cordon) || is_requested || follows_request;
+        return require(is_allowed, "R-4: a cordoned machine is powered on");
+    }
+    let is_start = starting_step(world, task).is_some();
+    require(
+        is_start || history.current_step.is_some(),
+        "R-9: a step continues after its installation has ended",
+    )?;
+
+    if is_start && server.stage == Stage::Deployed {
+        let mut unavailable = count_other_steps(world, task.machine);
+        if server.is_healthy() {
+            unavailable = unavailable.max(count_other_unavailable(world, task.machine));
+        }
+        require(
+            unavailable < world.scope.policy.max_parallel,
+            "max_parallel: a step starts without a free slot",
+        )?;
+    }
+    if next.trigger == Trigger::Policy {
+        return check_automatic_step(world, task, next.step, is_start);
+    }
+    require(
+        is_requested,
+        "R-4: a step continues after its request was withdrawn",
+    )?;
+    let is_feasible = next.step == Step::Replace || world.scope.can_restart(server, next.trigger);
+    require(is_feasible, "R-5: an impossible restart is begun")?;
+    let is_power_off = matches!(action, Action::ShutDown | Action::CutPower);
+    let has_pods = world.scope.equipment.has_node
+        && server.is_healthy()
+        && !server.is_drained
+        && !server.has(Condition::Cordon);
+    require(
+        !is_power_off || !has_pods,
+        "R-5: a healthy node is powered off without a drain",
+    )
+}
+
+fn check_automatic_step(
+    world: &World<'_>,
+    task: &Task,
+    step: Step,
+    is_start: bool,
+) -> Result<(), Violation> {
+    let (server, history) = (&world.servers[task.machine], &world.histories[task.machine]);
+    require(
+        !server.is_healthy(),
+        "R-3: an automatic step acts on a healthy machine",
+    )?;
+    require(
+        !server.has(Condition::Cordon),
+        "R-4: an automatic step acts on a cordoned machine",
+    )?;
+    require(
+        count_unexplained_failures(world) <= world.scope.max_unhealthy(),
+        "max_unhealthy: a step runs above the limit",
+    )?;
+    let delay_ms: Millis = world
+        .scope
+        .delay_ms(step)
+        .ok_or("R-2: the step is not configured")?;
+    // A failed deployment is evidence enough, and a test step was checked when it powered the machine off.
+    let needs_wait =
+        server.stage == Stage::Deployed && task.decision.action != Some(Action::StartTests);
+    require(
+        !needs_wait || task.evidence.unhealthy_ms >= delay_ms,
+        "R-2: a step runs before its wait has ended",
+    )?;
+    if !is_start {
+        return Ok(());
+    }
+    require(
+        !history.took_effect_today(step, world.now_ms),
+        "once a day: an automatic step is repeated",
+    )?;
+    let mut earlier = STEPS.iter().filter(|it| **it < step);
+    let skips_step = earlier.any(|it| world.scope.is_step_left(*it, server, history));
+    require(
+        !skips_step || server.stage == Stage::FailedToJoin,
+        "R-2: an earlier step was not tried",
+    )?;
+    let is_booting = history
+        .powered_on_ms
+        .is_some_and(|at_ms| world.now_ms - at_ms < BOOT_TIMEOUT_MS);
+    require(!is_booting, "R-2: the previous step did not have its time")
+}

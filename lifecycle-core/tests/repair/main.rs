@@ -1,0 +1,21 @@
+//! Verification of the repair state machine: an exhaustive search, and examples for inputs that it does not reach.
+//!
+//! `make test` searches each scope with a small number of faults. With `PROVE=1`, the number is larger.
+
+#![allow(clippy::unwrap_used, clippy::expect_used)]
+
+mod arbitrary_input;
+mod controller;
+mod history;
+mod invariants;
+mod liveness;
+mod preemption;
+mod scopes;
+mod search;
+mod server;
+mod state_key;
+mod stored_history;
+mod world;
+
+const MINUTE_MS: lifecycle_core::Millis = 60_000;
+const DAY_MS: lifecycle_core::Millis = 24 * 60 * MINUTE_MS;
