@@ -90,7 +90,11 @@ pub(super) async fn store_incident(
     if current.is_none_or(|current| current.locked || stored(&current) != stored(machine)) {
         return Ok(false);
     }
-    let mut updates = vec![to_annotation(incident)];
+    let mut updates = vec![to_annotation(&date_new_claim(
+        incident,
+        machine,
+        ctx.now_ms(),
+    ))];
     updates.extend(has_legacy_repair_job(machine).then(|| (SERVICE, String::new())));
     let is_replaced = |incident: &Incident| incident.leaving_step() == Some(Step::Replace);
     match (
@@ -110,6 +114,23 @@ pub(super) async fn store_incident(
     // The machine may have been released in the meantime.
     let written = ctx.annotate(&machine.system_id, updates).await;
     Ok(ignore_error_kinds(&[ErrorKind::StateConflict], written)?.is_some())
+}
+
+/// Dates a new claim at its write, so that its settling time is not shortened by the requests since the decision.
+fn date_new_claim(incident: &Incident, machine: &Machine, now_ms: Millis) -> Incident {
+    let (mut incident, stored) = (incident.clone(), read_incident(machine).attempt);
+    let is_new = |it: &&mut Attempt| {
+        stored
+            .as_ref()
+            .is_none_or(|stored| stored.claimed_ms != it.claimed_ms)
+    };
+    if let Some(attempt) = incident.attempt.as_mut().filter(is_new) {
+        attempt.claimed_ms = now_ms;
+        if attempt.phase == Phase::Claimed && stored.is_none() {
+            attempt.phase_ms = now_ms;
+        }
+    }
+    incident
 }
 
 /// Returns the history to put into the comment of a release, so that it applies to the next installation.

@@ -40,10 +40,6 @@ pub(crate) async fn execute_repairs(
     for warning in too_many_unhealthy_warnings(repairs) {
         reported.warn(warning, tick.report);
     }
-    // Claims are stored first, because their settling time began with the decision.
-    repairs
-        .plans
-        .sort_by_key(|plan| plan.decision.incident.attempt.is_none());
     for plan in &repairs.plans {
         let (id, decision) = (&plan.input.system_id, &plan.decision);
         let Some(machine) = tick.snapshot.machine_or_retiring(id) else {

@@ -55,21 +55,7 @@ pub(super) fn pool_policy(desired: &DesiredState, pool: &str, repair: Option<Rep
     }
 }
 
-pub(super) fn observe_retiring_machine(
-    Retiring { machine, stage, .. }: &Retiring,
-) -> repair::Machine {
-    repair::Machine {
-        system_id: machine.system_id.clone(),
-        membership: Membership::Retiring(*stage),
-        power: to_engine_machine(machine).power,
-        protection: machine.locked.then_some(Blocker::Locked),
-        restart_blocker: (!has_power_control(machine)).then_some(Blocker::NoPowerControl),
-        incident: read_incident(machine),
-        ..repair::Machine::default()
-    }
-}
-
-/// Observes the members of pools. Region-wide facts are read at most once, and only if a machine needs a repair.
+/// Observes the members of pools. Region-wide facts are read only if a machine needs a repair.
 pub(super) struct MemberObserver<'a> {
     ctx: &'a Context,
     desired: &'a DesiredState,
@@ -126,14 +112,9 @@ impl<'a> MemberObserver<'a> {
         {
             observed.protection.get_or_insert(Blocker::VmHost);
         }
-        let preserved = self
-            .desired
-            .templates
-            .get(pool)
-            .and_then(Template::preserved_disks);
-        if preserved.is_some() && region_erases_disks(ctx).await? {
-            observed.replace_blocker = Some(Blocker::RegionErasesDisks);
-        }
+        observed.replace_blocker = observed
+            .replace_blocker
+            .or(self.disk_erasing_blocker(pool).await?);
         if observed.tests == Tests::Failed {
             observed.health_failure = Some(describe_test_failure(ctx, machine).await?);
         }
@@ -144,6 +125,33 @@ impl<'a> MemberObserver<'a> {
                 .max();
         }
         Ok(observed)
+    }
+
+    pub(super) async fn observe_retiring_machine(
+        &self,
+        retiring: &Retiring,
+    ) -> Result<repair::Machine, Error> {
+        let machine = &retiring.machine;
+        Ok(repair::Machine {
+            system_id: machine.system_id.clone(),
+            membership: Membership::Retiring(retiring.stage),
+            power: to_engine_machine(machine).power,
+            protection: machine.locked.then_some(Blocker::Locked),
+            restart_blocker: (!has_power_control(machine)).then_some(Blocker::NoPowerControl),
+            replace_blocker: self.disk_erasing_blocker(&retiring.pool).await?,
+            incident: read_incident(machine),
+            ..repair::Machine::default()
+        })
+    }
+
+    async fn disk_erasing_blocker(&self, pool: &str) -> Result<Option<Blocker>, Error> {
+        let preserved = self
+            .desired
+            .templates
+            .get(pool)
+            .and_then(Template::preserved_disks);
+        let is_conflict = preserved.is_some() && region_erases_disks(self.ctx).await?;
+        Ok(is_conflict.then_some(Blocker::RegionErasesDisks))
     }
 
     fn convert_member(&self, machine: &Machine, policy: &Policy) -> repair::Machine {

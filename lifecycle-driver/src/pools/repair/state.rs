@@ -10,7 +10,7 @@ use sdk_transport::{Clock, Error};
 
 use super::actions::Actions;
 use super::execute::Progress;
-use super::observation::{MemberObserver, observe_retiring_machine, pool_policy};
+use super::observation::{MemberObserver, pool_policy};
 use super::options::RepairOptions;
 use super::retirement::Retirements;
 use crate::pools::context::Context;
@@ -158,10 +158,11 @@ impl Repairs {
                     ..observed.await?
                 });
             }
-            let retiring = snapshot.retiring.values().filter(|it| it.pool == *pool);
-            input
-                .machines
-                .extend(retiring.map(observe_retiring_machine));
+            for retiring in snapshot.retiring.values().filter(|it| it.pool == *pool) {
+                input
+                    .machines
+                    .push(observer.observe_retiring_machine(retiring).await?);
+            }
             for machine in &mut input.machines {
                 machine.last_action = self.actions.last_report(&machine.system_id);
                 let holder = machine
