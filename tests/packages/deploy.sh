@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# Checks what lies in deploy/: systemd reads the unit, and an API server of Kubernetes would take the manifest, also where only pods without
-# any rights are let in. Prometheus's own tool reads the metrics of the command that both run; COMMAND names one that is built already.
+# Validates the files in deploy/: the unit with systemd, the manifest with a Kubernetes API server that enforces the
+# restricted Pod Security Standard, and the alert rules and served metrics with promtool.
+# Set COMMAND to the path of an existing palette-maas binary to skip the build.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=tests/packages/platform.sh
@@ -16,6 +17,9 @@ finish() {
     rm -rf "$work"
 }
 trap finish EXIT
+
+promtool check rules deploy/prometheus-alerts.yaml
+promtool test rules deploy/prometheus-alerts.test.yaml
 
 # `true` stands for the command, which is not installed here.
 sed 's|/usr/local/bin/palette-maas|/bin/true|' deploy/palette-maas.service >"$work/palette-maas.service"
