@@ -17,6 +17,7 @@ use super::object::{
 use super::observe::{observe_existing_cluster, read_cluster_status};
 use super::stall_detection::find_rollout_stalls;
 use crate::problem::problems_to_error;
+use crate::status::repairs::add_quarantined_workers;
 use crate::{Look, Problem};
 
 pub(super) async fn export_document(ctx: &Context, name: &str) -> Result<ClusterDocument, Error> {
@@ -51,7 +52,9 @@ pub(super) async fn fetch_cluster_status(ctx: &Context, name: &str) -> Result<Lo
     for stall in find_rollout_stalls(&observed) {
         warn(&stall.to_warning(observed.at_ms).to_string());
     }
-    read_cluster_status(ctx, &observed, &Look::default()).await
+    let mut status = read_cluster_status(ctx, &observed, &Look::default()).await?;
+    add_quarantined_workers(&mut status, &ctx.maas).await?;
+    Ok(status)
 }
 
 pub(super) async fn read_kubeconfig(ctx: &Context, name: &str) -> Result<Kubeconfig, Error> {

@@ -15,6 +15,7 @@ use super::object::{
 use crate::inventory::{
     convert_machine_status, is_being_released, is_free, is_in_use, list_machines_by_filter,
 };
+use crate::status::repairs::add_cluster_repairs;
 use crate::status::{ConditionSeen, Look, MachineSeen, NodeSeen};
 
 pub(super) const DEPLOYMENT_LABEL: &str = "cluster.x-k8s.io/deployment-name";
@@ -394,6 +395,8 @@ pub(super) async fn read_cluster_status(
     let pools: BTreeMap<String, String> = earlier.chain(allocated.clone()).collect();
     let ids: Vec<String> = pools.keys().cloned().collect();
     let machines = list_machines_by_filter(MachineFilter::system_id, &ids, &ctx.maas).await?;
+    let mut status = observed.to_status(at_ms);
+    add_cluster_repairs(&mut status, &machines);
     let machines = machines.into_iter().map(|machine| {
         let status = convert_machine_status(machine.status);
         let is_taken = allocated.contains_key(&machine.system_id);
@@ -403,11 +406,8 @@ pub(super) async fn read_cluster_status(
         let pool = pools.get(&machine.system_id).cloned().unwrap_or_default();
         MachineSeen::from_summary(machine, pool, is_released, (before, at_ms))
     });
-    let machines = machines.collect();
-    Ok(Look {
-        machines,
-        ..observed.to_status(at_ms)
-    })
+    status.machines = machines.collect();
+    Ok(status)
 }
 
 pub(super) async fn observe_existing_cluster(

@@ -342,6 +342,14 @@ pub(crate) struct MachineSummary {
     pub(crate) owner: Option<String>,
     #[serde(default)]
     pub(crate) workload_annotations: Option<BTreeMap<String, String>>,
+    #[serde(default)]
+    pub(crate) power_state: Option<PowerState>,
+}
+
+impl MachineSummary {
+    pub(crate) fn annotation(&self, key: &str) -> Option<&String> {
+        self.workload_annotations.as_ref()?.get(key)
+    }
 }
 
 /// Maximum number of filter values in one request, whose request line is limited to 8 KiB.

@@ -24,7 +24,7 @@ use crate::cluster_manager::{ClusterManager, ManagedWorker, ManagedWorkers};
 use crate::inventory::vm_hosts::Guests;
 use crate::inventory::{reject_machines_in_maintenance, system_ids_in_maintenance};
 use crate::preflight::maas::{machines_matching_sent_constraints, pools_with_paths};
-use crate::{Look, MachineSeen, Problem};
+use crate::{Look, MachineSeen, NodeSeen, Problem};
 
 pub(crate) async fn check_not_in_maintenance(
     context: &Context,
@@ -204,7 +204,7 @@ impl ClusterManager for Context {
                 managed.busy_reason = Some(format!("{} is being replaced", machine.hostname));
             } else if managed.pools.contains_key(&machine.pool) && !machine.back {
                 managed.workers.push(ManagedWorker {
-                    is_joining: nodes().all(|node| node.state != MachineState::Running.as_str()),
+                    is_joining: !nodes().any(NodeSeen::has_joined),
                     is_cordoned: nodes().any(|node| node.cordoned),
                     system_id: machine.system_id,
                     pool: machine.pool,

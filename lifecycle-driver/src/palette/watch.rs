@@ -21,6 +21,7 @@ use crate::inventory::{
 };
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile, without_timeout};
 use crate::status::machine_tracking::{AllocationTracker, MachineFailures};
+use crate::status::repairs::add_cluster_repairs;
 use crate::status::{Look, MachineSeen, NodeSeen, cluster_timeout_error, count};
 use crate::{EventKind, Holder, Operation, Resource, WatchOptions};
 
@@ -113,7 +114,7 @@ impl<'a> ClusterWatch<'a> {
             self.pool_by_hostname
                 .insert(node.name.clone(), node.pool.clone());
         }
-        look.machines = self.fetch_machines(at_ms).await?;
+        self.add_machines(&mut look).await?;
         let is_deleting = deleted || state == ClusterState::Deleting;
         for machine in look.machines.iter_mut().filter(|_| !is_deleting) {
             // A live cluster may allocate a machine again after releasing it.
@@ -213,11 +214,13 @@ impl<'a> ClusterWatch<'a> {
         Ok(fresh)
     }
 
-    async fn fetch_machines(&mut self, at_ms: Millis) -> Result<Vec<MachineSeen>, Error> {
+    /// Adds the MAAS machines and their repair states to a status that has its nodes.
+    async fn add_machines(&mut self, look: &mut Look) -> Result<(), Error> {
         let names = self.pool_by_hostname.keys().filter(|name| !name.is_empty());
         let names: Vec<String> = names.cloned().collect();
         let found =
             list_machines_by_filter(MachineFilter::hostname, &names, &self.context.maas).await?;
+        add_cluster_repairs(look, &found);
         let ids = [self.uid.as_str(), self.name.as_str()];
         let annotations = found
             .iter()
@@ -226,7 +229,6 @@ impl<'a> ClusterWatch<'a> {
             self.cluster_annotations.insert(key.clone());
         }
         self.foreign.clear();
-        let mut machines = Vec::with_capacity(found.len());
         for mut machine in found {
             let status = convert_machine_status(machine.status);
             let annotations = machine.workload_annotations.take().unwrap_or_default();
@@ -246,10 +248,11 @@ impl<'a> ClusterWatch<'a> {
             let back = ownership.update_and_check_released(lost, status);
             let pool = self.pool_by_hostname.get(&machine.hostname).cloned();
             let pool = pool.unwrap_or_default();
-            let previous = (&self.last, at_ms);
-            machines.push(MachineSeen::from_summary(machine, pool, back, previous));
+            let previous = (&self.last, look.at_ms);
+            look.machines
+                .push(MachineSeen::from_summary(machine, pool, back, previous));
         }
-        Ok(machines)
+        Ok(())
     }
 
     pub(crate) fn timeout_error(&self) -> Error {

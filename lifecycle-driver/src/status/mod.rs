@@ -69,6 +69,7 @@ pub struct NodeSeen {
     /// The MAAS zone.
     pub zone: Option<String>,
     /// The state as Palette names it. For a machine in a machine pool, the MAAS status, or `Running` once it is ready.
+    /// An unhealthy node is never `Running`: in a cluster, it is `NotReady`, or `Unhealthy` if `ready` is still true.
     pub state: String,
     /// Whether the node is ready.
     pub ready: bool,

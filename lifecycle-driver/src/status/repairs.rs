@@ -2,11 +2,26 @@
 
 use call_definitions::data;
 use lifecycle_core::Millis;
-use lifecycle_core::repair::{self, Incident, Membership, State};
-use maas_client::Machine;
+use lifecycle_core::repair::{self, Incident, Membership, Retirement, State};
+use maas_client::{Client, Machine, MachineFilter, NodeStatus, PowerState};
+use sdk_transport::Error;
+
+use super::{Look, NodeSeen};
+use crate::inventory::{MachineSummary, list_machines_by_filter, list_resource_pools};
 
 /// The machine's [`Incident`], as JSON.
 pub(crate) const REPAIR: &str = "palette-maas.repair";
+/// The pool that a replaced machine belonged to.
+const RETIRING: &str = "palette-maas.retiring";
+/// The reason why a repair replaced the machine.
+const BROKEN: &str = "palette-maas.broken";
+/// Name prefix of the resource pools that hold replaced Cluster API workers.
+const QUARANTINE_PREFIX: &str = "palette-maas-repairs_";
+
+/// The state of a node that has joined its cluster and is not ready.
+const NOT_READY: &str = "NotReady";
+/// The state of a node that its cluster reports as ready, but whose machine is powered off or has an open incident.
+const UNHEALTHY: &str = "Unhealthy";
 
 /// A machine that is unhealthy, in repair or stuck.
 #[data(Eq)]
@@ -23,7 +38,10 @@ pub struct RepairStatus {
 
 /// Returns an empty incident if the annotation is missing or unreadable.
 pub(crate) fn stored_incident(machine: &Machine) -> Incident {
-    let text = machine.workload_annotations.get(REPAIR);
+    parse_incident(machine.workload_annotations.get(REPAIR))
+}
+
+fn parse_incident(text: Option<&String>) -> Incident {
     text.and_then(|text| serde_json::from_str(text).ok())
         .unwrap_or_default()
 }
@@ -34,35 +52,126 @@ pub(crate) fn recorded_health_failure(machine: &Machine) -> Option<String> {
     incident.is_open().then_some(incident.reason)
 }
 
-/// Returns the state that the repair state machine gives a machine, unless it is healthy.
+/// Returns the state that the repair state machine gives a machine of a machine pool, unless it is healthy.
 pub(crate) fn repair_status(
     (machine, pool): (&Machine, &str),
     membership: Membership,
     health_failure: Option<String>,
     now_ms: Millis,
 ) -> Option<RepairStatus> {
-    let incident = stored_incident(machine);
-    let reason = health_failure
-        .clone()
-        .unwrap_or_else(|| incident.reason.clone());
-    let machines = vec![repair::Machine {
+    let observed = repair::Machine {
         membership,
         health_failure,
-        incident,
-        ..Default::default()
-    }];
-    let input = repair::Pool {
-        now_ms,
-        observed_ms: now_ms,
-        machines,
+        incident: stored_incident(machine),
         ..Default::default()
     };
+    decide_repair_status((&machine.hostname, pool), observed, false, now_ms)
+}
+
+fn decide_repair_status(
+    (hostname, pool): (&str, &str),
+    machine: repair::Machine,
+    is_managed: bool,
+    now_ms: Millis,
+) -> Option<RepairStatus> {
+    let reason = machine
+        .health_failure
+        .as_ref()
+        .unwrap_or(&machine.incident.reason)
+        .clone();
+    let mut input = repair::Pool {
+        now_ms,
+        observed_ms: now_ms,
+        machines: vec![machine],
+        ..Default::default()
+    };
+    input.policy.is_managed = is_managed;
     let state = repair::decide(&input).machines.first()?.state;
-    let (name, pool) = (machine.hostname.clone(), pool.to_owned());
+    let (name, pool) = (hostname.to_owned(), pool.to_owned());
     (state != State::Healthy).then_some(RepairStatus {
         name,
         pool,
         state,
         reason,
     })
+}
+
+/// Fills [`Look::repairs`] for a cluster, and corrects the state of each unhealthy node that is reported as `Running`.
+///
+/// [`NodeSeen::ready`] keeps the value that the cluster reports, because rollouts wait for it.
+pub(crate) fn add_cluster_repairs(status: &mut Look, machines: &[MachineSummary]) {
+    for machine in machines {
+        status
+            .repairs
+            .extend(replaced_worker_status(machine, status.at_ms));
+    }
+    for node in status.nodes.iter_mut().filter(|node| node.has_joined()) {
+        let machine = machines.iter().find(|it| it.hostname == node.name);
+        let incident = parse_incident(machine.and_then(|it| it.annotation(REPAIR)));
+        let health_failure = if machine.is_some_and(|it| it.power_state == Some(PowerState::Off)) {
+            Some("it is powered off".to_owned())
+        } else if incident.is_open() {
+            Some(incident.reason.clone())
+        } else {
+            (!node.ready).then(|| format!("the node {} is not Ready", node.name))
+        };
+        if health_failure.is_some() {
+            node.state = if node.ready { UNHEALTHY } else { NOT_READY }.to_owned();
+        }
+        if !status.repairs.iter().any(|it| it.name == node.name) {
+            let observed = repair::Machine {
+                health_failure,
+                incident,
+                ..Default::default()
+            };
+            status.repairs.extend(decide_repair_status(
+                (&node.name, &node.pool),
+                observed,
+                true,
+                status.at_ms,
+            ));
+        }
+    }
+}
+
+/// Returns the state of a worker that a repair has asked its cluster to replace.
+fn replaced_worker_status(machine: &MachineSummary, now_ms: Millis) -> Option<RepairStatus> {
+    let pool = machine.annotation(RETIRING)?;
+    let stage = match machine.status {
+        NodeStatus::Broken => return None,
+        NodeStatus::Releasing | NodeStatus::DiskErasing => Retirement::Releasing,
+        _ => Retirement::NotReleased,
+    };
+    let observed = repair::Machine {
+        membership: Membership::Retiring(stage),
+        health_failure: machine.annotation(BROKEN).cloned(),
+        incident: parse_incident(machine.annotation(REPAIR)),
+        ..Default::default()
+    };
+    decide_repair_status((&machine.hostname, pool), observed, true, now_ms)
+}
+
+/// Adds the replaced workers that Cluster API no longer lists, and that MAAS has not released.
+pub(crate) async fn add_quarantined_workers(status: &mut Look, maas: &Client) -> Result<(), Error> {
+    let mut pools = list_resource_pools(maas).await?;
+    pools.retain(|name| name.starts_with(QUARANTINE_PREFIX));
+    let mut machines = list_machines_by_filter(MachineFilter::pool, &pools, maas).await?;
+    machines.retain(|machine| {
+        status
+            .machines
+            .iter()
+            .all(|it| it.system_id != machine.system_id)
+    });
+    let replaced = machines
+        .iter()
+        .filter_map(|it| replaced_worker_status(it, status.at_ms));
+    status.repairs.extend(replaced);
+    Ok(())
+}
+
+impl NodeSeen {
+    /// Whether the node has joined its cluster and is not being deleted.
+    pub(crate) fn has_joined(&self) -> bool {
+        ["Running", NOT_READY, UNHEALTHY].contains(&&*self.state)
+    }
 }

@@ -1,4 +1,4 @@
-//! Repair of Cluster API workers that are unreachable or have a repair label on their node.
+//! Repair and health status of Cluster API workers that are unreachable or have a repair label on their node.
 
 use std::time::Duration;
 
@@ -7,16 +7,27 @@ use lifecycle_driver::pools::RepairOptions;
 use serde_json::Value;
 
 use crate::support::event_collection::run_with_events;
-use crate::support::fake_management_cluster::start_cluster_with_one_worker;
+use crate::support::fake_management_cluster::start_one_worker_cluster_with_paused_clock;
 use crate::support::request_history::shut_down_hook;
+use crate::support::simulated_time::run_until;
+use crate::support::status_summary::{node_state, repair_states};
+
+const MINUTE: Duration = Duration::from_secs(60);
+const HOUR: Duration = Duration::from_secs(3600);
 
 fn options_with_policy(repair: Repair) -> RepairOptions {
     RepairOptions::new().allowed(repair)
 }
 
-#[tokio::test(flavor = "multi_thread")]
+fn watch_with_policy(repair: Repair) -> RepairOptions {
+    let mut options = options_with_policy(repair);
+    options.watch = true;
+    options
+}
+
+#[tokio::test]
 async fn unreachable_worker_is_restarted_and_its_pause_annotation_is_removed() {
-    let (management, kubernetes, worker) = start_cluster_with_one_worker().await;
+    let (management, kubernetes, worker) = start_one_worker_cluster_with_paused_clock().await;
     {
         let mut state = kubernetes.state();
         state.hung.insert(worker.clone());
@@ -45,9 +56,9 @@ async fn unreachable_worker_is_restarted_and_its_pause_annotation_is_removed() {
     assert!(is_paused.is_empty(), "{is_paused:#?}");
 }
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test]
 async fn terminate_node_label_replaces_the_worker_and_marks_it_broken() {
-    let (management, kubernetes, worker) = start_cluster_with_one_worker().await;
+    let (management, kubernetes, worker) = start_one_worker_cluster_with_paused_clock().await;
     {
         let mut state = kubernetes.state();
         let node = state.nodes.get_mut(&worker).unwrap();
@@ -64,48 +75,111 @@ async fn terminate_node_label_replaces_the_worker_and_marks_it_broken() {
         .driver
         .workers("edge")
         .shut_down(shut_down_hook(&management.testbed));
-    let mut watching = options_with_policy(Repair::new());
-    watching.watch = true;
-    let mut repair = workers.repair(&watching);
-    let mut log = String::new();
-    let deadline = tokio::time::sleep(Duration::from_secs(60));
-    tokio::pin!(deadline);
-    let mut is_released = false;
-    loop {
-        let machine = region.machine(&id).unwrap();
-        if machine.status == "Broken" && machine.pool == pool {
-            break;
-        }
-        // Release the machine, as the provider would.
-        if machines() == 0 && !is_released {
-            assert!(
-                machine.pool.starts_with("palette-maas-repairs_"),
-                "{machine:?}"
-            );
-            region.release(&id, false).unwrap();
-            is_released = true;
-        }
-        let pause = tokio::time::sleep(Duration::from_millis(20));
-        tokio::select! {
-            event = repair.next() => match event {
-                Some(event) => log.push_str(&format!("{event}\n")),
-                None => panic!("{log}: {:?}", repair.finish().await),
-            },
-            () = pause => {}
-            () = &mut deadline => panic!("{log}: {machine:?}"),
-        }
-    }
-    assert!(is_released, "{log}");
+    let mut repair = workers.repair(&watch_with_policy(Repair::new()));
+    let testbed = &management.testbed;
+    let mut log = run_until(testbed, &mut repair, HOUR, || machines() == 0).await;
+    let machine = region.machine(&id).unwrap();
+    assert!(
+        machine.pool.starts_with("palette-maas-repairs_"),
+        "{machine:?}\n{log}"
+    );
+    // Release the machine, as the provider would.
+    region.release(&id, false).unwrap();
+    log += &run_until(testbed, &mut repair, HOUR, || false).await;
+    let machine = region.machine(&id).unwrap();
+    assert_eq!((&*machine.status, machine.pool), ("Broken", pool), "{log}");
 }
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test]
 async fn preview_warns_if_a_machine_health_check_would_fire_before_the_repair() {
-    let (management, ..) = start_cluster_with_one_worker().await;
+    let (management, ..) = start_one_worker_cluster_with_paused_clock().await;
     let workers = management.driver.workers("edge");
     for (after_s, is_late) in [(600, false), (7200, true)] {
         let options = options_with_policy(Repair::new().restart_after_s(after_s));
         let preview = workers.preview_repair(&options).await.unwrap().to_string();
-        let warning = "W_REPLACED: the health check of edge replaces a silent server after 60 min";
+        let warning =
+            "W_REPLACED: the health check of edge replaces an unhealthy machine after 60 min";
         assert_eq!(preview.contains(warning), is_late, "{preview}");
+    }
+}
+
+#[tokio::test]
+async fn status_shows_a_worker_whose_node_is_not_ready_as_unhealthy() {
+    let (management, _kubernetes, worker) = start_one_worker_cluster_with_paused_clock().await;
+    assert_eq!(management.driver.status("edge").await.unwrap().repairs, []);
+    {
+        let mut objects = management.objects.lock().unwrap();
+        let machine = objects
+            .all
+            .values_mut()
+            .find(|it| it["status"]["nodeRef"]["name"] == *worker);
+        machine.unwrap()["status"]["conditions"] =
+            serde_json::json!([{"type": "Ready", "status": "False"}]);
+    }
+    let status = management.driver.status("edge").await.unwrap();
+    assert_eq!(repair_states(&status), [format!("{worker}: unhealthy")]);
+    assert_eq!(node_state(&status, &worker), Some("NotReady"));
+}
+
+#[tokio::test]
+async fn status_does_not_show_a_powered_off_worker_as_running() {
+    let (management, _kubernetes, worker) = start_one_worker_cluster_with_paused_clock().await;
+    let region = management.testbed.region();
+    region
+        .set_power(&region.machine_named(&worker).unwrap().system_id, false)
+        .unwrap();
+    let status = management.driver.status("edge").await.unwrap();
+    assert_eq!(repair_states(&status), [format!("{worker}: unhealthy")]);
+    assert_eq!(node_state(&status, &worker), Some("Unhealthy"));
+}
+
+#[tokio::test]
+async fn status_shows_a_worker_with_an_open_incident_as_unhealthy_until_it_recovers() {
+    let (management, kubernetes, worker) = start_one_worker_cluster_with_paused_clock().await;
+    kubernetes.state().hung.insert(worker.clone());
+    kubernetes.state().mark_unreachable(&worker);
+    let options = watch_with_policy(Repair::new().power_cycle_after_s(600));
+    let mut watch = management.driver.workers("edge").repair(&options);
+    let mut log = run_until(&management.testbed, &mut watch, 5 * MINUTE, || false).await;
+    let status = management.driver.status("edge").await.unwrap();
+    assert_eq!(
+        repair_states(&status),
+        [format!("{worker}: unhealthy")],
+        "{log}"
+    );
+    assert!(
+        status.repairs[0].reason.contains("is not Ready"),
+        "{status:#?}"
+    );
+    assert_eq!(node_state(&status, &worker), Some("Unhealthy"));
+
+    log += &run_until(&management.testbed, &mut watch, 30 * MINUTE, || false).await;
+    let status = management.driver.status("edge").await.unwrap();
+    assert_eq!(status.repairs, [], "{log}");
+    assert_eq!(node_state(&status, &worker), Some("Running"));
+}
+
+#[tokio::test]
+async fn status_shows_a_replaced_worker_as_stuck_if_it_is_never_released() {
+    let (management, kubernetes, worker) = start_one_worker_cluster_with_paused_clock().await;
+    kubernetes.state().nodes.get_mut(&worker).unwrap()["metadata"]["labels"]["nke.nvidia.com/terminate"] =
+        "requested-by-nvsentinel".into();
+    let mut watch = management
+        .driver
+        .workers("edge")
+        .repair(&watch_with_policy(Repair::new()));
+    for (time, state) in [(10 * MINUTE, "in repair"), (3 * HOUR, "stuck")] {
+        let log = run_until(&management.testbed, &mut watch, time, || false).await;
+        let status = management.driver.status("edge").await.unwrap();
+        assert_eq!(
+            repair_states(&status),
+            [format!("{worker}: {state}")],
+            "{log}"
+        );
+        assert_eq!(
+            status.repairs[0].reason,
+            "a node label requests its replacement"
+        );
+        assert_eq!(node_state(&status, &worker), None);
     }
 }

@@ -8,6 +8,7 @@ mod lifecycle;
 mod node_pools;
 mod preflight;
 mod projects;
+mod repair;
 mod repave_approval;
 mod rolling_restart;
 mod timeout;

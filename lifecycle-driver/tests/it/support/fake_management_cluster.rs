@@ -472,6 +472,12 @@ impl FakeManagementCluster {
 /// A running cluster with one worker: its management cluster, its workload cluster and the worker's hostname.
 pub(crate) async fn start_cluster_with_one_worker()
 -> (FakeManagementCluster, FakeKubernetes, String) {
+    let (management, kubernetes, hostname) = start_one_worker_cluster_with_paused_clock().await;
+    (management.with_running_clock(), kubernetes, hostname)
+}
+
+pub(crate) async fn start_one_worker_cluster_with_paused_clock()
+-> (FakeManagementCluster, FakeKubernetes, String) {
     let mut wanted = edge_cluster();
     wanted.workers[0].size = 1;
     let management = FakeManagementCluster::start_with_cluster(&wanted).await;
@@ -496,5 +502,5 @@ pub(crate) async fn start_cluster_with_one_worker()
     kubernetes.sync_with_power_state(&management.testbed);
     let worker = nodes.iter().find(|node| node.pool != "control-plane");
     let hostname = worker.unwrap().name.clone();
-    (management.with_running_clock(), kubernetes, hostname)
+    (management, kubernetes, hostname)
 }

@@ -12,3 +12,4 @@ pub(crate) mod real_management_cluster;
 pub(crate) mod request_history;
 pub(crate) mod sample_documents;
 pub(crate) mod simulated_time;
+pub(crate) mod status_summary;

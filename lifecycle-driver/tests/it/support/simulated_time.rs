@@ -1,9 +1,12 @@
 //! Testbed and clients whose time advances only while the driver sleeps. A simulated day takes only as long as its
 //! requests, and load on the test host has no effect.
 
+use std::future::poll_fn;
+use std::pin::pin;
+use std::task::Poll;
 use std::time::Duration;
 
-use lifecycle_driver::{Driver, WatchOptions};
+use lifecycle_driver::{Driver, Operation, WatchOptions};
 use sdk_transport::{Clock, RetryPolicy};
 use testbed::{Testbed, TestbedBuilder, Timings};
 
@@ -70,4 +73,27 @@ pub(crate) fn palette_driver(testbed: &Testbed) -> Driver {
     Driver::new(maas_client(testbed), palette_client(testbed))
         .account_credentials(testbed.maas_url(), testbed.maas_api_key())
         .watch(watch_options())
+}
+
+/// Polls an operation until it ends, `condition` holds or this much simulated time has passed. Returns its events, one
+/// per line.
+pub(crate) async fn run_until<T>(
+    testbed: &Testbed,
+    operation: &mut Operation<T>,
+    time: Duration,
+    condition: impl Fn() -> bool,
+) -> String {
+    let (clock, mut log) = (testbed.clock(), String::new());
+    let deadline = clock.now() + time;
+    loop {
+        let mut next = pin!(operation.next());
+        let event = poll_fn(|context| match condition() || clock.now() >= deadline {
+            true => Poll::Ready(None),
+            false => next.as_mut().poll(context),
+        });
+        match event.await {
+            Some(event) => log += &format!("{event}\n"),
+            None => return log,
+        }
+    }
 }

@@ -2,10 +2,7 @@
 
 use std::borrow::BorrowMut;
 use std::collections::BTreeMap;
-use std::future::poll_fn;
-use std::pin::pin;
 use std::sync::{Arc, Mutex};
-use std::task::Poll;
 use std::time::Duration;
 
 use lifecycle_core::spec::Repair;
@@ -18,7 +15,7 @@ use testbed::maas::MachineSummary;
 use crate::support::event_collection::{format_events, run_with_events};
 use crate::support::pools_fixture::{HOUR, storage_pool};
 use crate::support::request_history::write_requests;
-use crate::support::simulated_time::{maas_client, testbed_builder, watch_options};
+use crate::support::simulated_time::{maas_client, run_until, testbed_builder, watch_options};
 
 pub(super) const MINUTE: Duration = Duration::from_secs(60);
 
@@ -212,18 +209,6 @@ impl RepairFixture {
         time: Duration,
         condition: impl Fn() -> bool,
     ) -> String {
-        let (clock, mut log) = (self.testbed.clock(), String::new());
-        let deadline = clock.now() + time;
-        loop {
-            let mut next = pin!(operation.next());
-            let event = poll_fn(|context| match condition() || clock.now() >= deadline {
-                true => Poll::Ready(None),
-                false => next.as_mut().poll(context),
-            });
-            match event.await {
-                Some(event) => log += &format!("{event}\n"),
-                None => return log,
-            }
-        }
+        run_until(&self.testbed, operation, time, condition).await
     }
 }
