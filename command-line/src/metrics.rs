@@ -1,19 +1,19 @@
 //! Serves `/metrics` for Prometheus and `/healthz` during `--watch`.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeSet, VecDeque};
 use std::convert::Infallible;
 use std::net::SocketAddr;
 use std::sync::atomic::{AtomicI64, AtomicU64};
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use std::time::{Duration, Instant};
 
-use futures_util::future::BoxFuture;
 use http::{Request, Response, StatusCode, header};
 use http_body_util::Full;
 use hyper::body::{Bytes, Incoming};
 use hyper::service::service_fn;
 use hyper_util::rt::TokioIo;
-use lifecycle_driver::any::AnyDriver;
+use lifecycle_core::repair::State;
+use lifecycle_driver::any::{AnyDocument, AnyDriver};
 use lifecycle_driver::{Event, EventKind, Look};
 use prometheus_client::encoding::EncodeLabelSet;
 use prometheus_client::encoding::prometheus_text::{CONTENT_TYPE, encode};
@@ -32,7 +32,7 @@ use tokio::task::JoinHandle;
 const STALL_TIMEOUT: Duration = Duration::from_secs(900);
 
 /// Machines are recounted after this time even without an event, because another user may have changed them.
-const RECOUNT_INTERVAL: Duration = Duration::from_secs(600);
+const RECOUNT_INTERVAL: Duration = Duration::from_secs(300);
 
 /// Maximum time that a scrape waits for the recount. Prometheus times out after ten seconds, and the metrics matter
 /// most when MAAS is slow or unreachable.
@@ -50,7 +50,21 @@ const MAX_REQUEST_BYTES: usize = 64 << 10;
 /// The failure code for a machine that failed without a code of its own.
 const MACHINE_FAILED: &str = "MACHINE_FAILED";
 
-type StatusFn = dyn Fn() -> BoxFuture<'static, Result<Look, Error>> + Send + Sync;
+/// The API call that stores a machine's repair state. Not every change of that state has an event.
+const ANNOTATE_OPERATION: &str = "machine.set_workload_annotations";
+
+/// The cluster or machine pools whose machines are counted.
+struct CountedMachines {
+    driver: AnyDriver,
+    name: String,
+    /// These pools get their repair gauges even while they have no machine.
+    document_pools: Vec<String>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash, EncodeLabelSet)]
+struct PoolLabels {
+    pool: String,
+}
 
 /// The labels of the machine gauge. No label contains a hostname.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, EncodeLabelSet)]
@@ -74,13 +88,20 @@ struct CallLabels {
 pub(crate) struct Metrics {
     registry: Registry,
     machines: Family<MachineLabels, Gauge<i64, AtomicI64>>,
+    unhealthy: Family<PoolLabels, Gauge>,
+    in_repair: Family<PoolLabels, Gauge>,
+    stuck: Family<PoolLabels, Gauge>,
     failures: Family<FailureLabels, Counter>,
     calls: Family<CallLabels, Counter>,
     durations: Histogram,
     age: Gauge<f64, AtomicU64>,
     /// Set by [`Metrics::select_machines_to_count`].
-    fetch_status: OnceLock<Box<StatusFn>>,
-    /// When the machines were last counted, or `None` if an event has occurred since.
+    counted: OnceLock<CountedMachines>,
+    /// Held during a recount, so that a slow response cannot overwrite a newer count.
+    recount_lock: tokio::sync::Mutex<()>,
+    /// Held while the machine gauges are replaced or encoded. A missing series would reset a pending alert.
+    gauges_lock: Mutex<()>,
+    /// When the machines were last counted, or `None` if something has changed since.
     counted_at: Mutex<Option<Instant>>,
     /// When the last API call finished, and when the last successful call finished.
     last_call_at: Mutex<(Instant, Instant)>,
@@ -91,11 +112,16 @@ impl Metrics {
         let new = Self {
             registry: Registry::with_prefix("palette_maas"),
             machines: Family::default(),
+            unhealthy: Family::default(),
+            in_repair: Family::default(),
+            stuck: Family::default(),
             failures: Family::default(),
             calls: Family::default(),
             durations: Histogram::new(exponential_buckets(0.01, 4.0, 8)),
             age: Gauge::default(),
-            fetch_status: OnceLock::new(),
+            counted: OnceLock::new(),
+            recount_lock: tokio::sync::Mutex::default(),
+            gauges_lock: Mutex::default(),
             counted_at: Mutex::default(),
             last_call_at: Mutex::new((Instant::now(), Instant::now())),
         };
@@ -110,6 +136,12 @@ impl Metrics {
         let registry = &mut self.registry;
         let machines = "Machines by pool and state";
         registry.register("machines", machines, self.machines.clone());
+        let unhealthy = "Machines that fail their health check and have no repair step in progress";
+        registry.register("machines_unhealthy", unhealthy, self.unhealthy.clone());
+        let in_repair = "Machines with a repair step in progress";
+        registry.register("machines_in_repair", in_repair, self.in_repair.clone());
+        let stuck = "Replaced machines that cannot be released";
+        registry.register("machines_stuck", stuck, self.stuck.clone());
         let failures = "Failures and warnings by their code";
         registry.register("failures", failures, self.failures.clone());
         let calls = "Calls of MAAS and of other servers, by their outcome: ok or an error code";
@@ -122,39 +154,69 @@ impl Metrics {
     }
 
     /// Selects the cluster or machine pools whose machines are counted.
-    pub(crate) fn select_machines_to_count(&self, driver: &AnyDriver, name: &str) {
-        let (driver, name) = (driver.clone(), name.to_owned());
-        let fetch_status = move || -> BoxFuture<'static, Result<Look, Error>> {
-            let (driver, name) = (driver.clone(), name.clone());
-            Box::pin(async move { driver.status(&name).await })
-        };
-        let _ = self.fetch_status.set(Box::new(fetch_status));
+    pub(crate) fn select_machines_to_count(
+        &self,
+        driver: &AnyDriver,
+        name: &str,
+        document: Option<&AnyDocument>,
+    ) {
+        let _ = self.counted.set(CountedMachines {
+            driver: driver.clone(),
+            name: name.to_owned(),
+            document_pools: document.map(list_pool_names).unwrap_or_default(),
+        });
     }
 
-    /// Recounts the machines if an event has occurred or the count is older than [`RECOUNT_INTERVAL`].
+    /// Recounts the machines if something has changed or the count is older than [`RECOUNT_INTERVAL`].
     async fn recount_machines(self: Arc<Self>) {
+        let (Some(counted), Ok(_recounting)) = (self.counted.get(), self.recount_lock.try_lock())
+        else {
+            return;
+        };
         let counted_at = *self
             .counted_at
             .lock()
             .unwrap_or_else(PoisonError::into_inner);
-        let Some(fetch_status) = self.fetch_status.get() else {
-            return;
-        };
         if counted_at.is_some_and(|at| at.elapsed() < RECOUNT_INTERVAL) {
             return;
         }
         // Set this first, so that an event during the request triggers another recount.
         self.set_last_machine_count_time(Some(Instant::now()));
-        let Ok(status) = fetch_status().await else {
-            return self.set_last_machine_count_time(None);
-        };
+        match counted.driver.status(&counted.name).await {
+            Ok(status) => self.set_machine_gauges(&status, &counted.document_pools),
+            Err(_) => self.set_last_machine_count_time(None),
+        }
+    }
+
+    fn set_machine_gauges(&self, status: &Look, document_pools: &[String]) {
+        let _updating = self.gauges_lock.lock();
         self.machines.clear();
-        for node in status.nodes {
+        for node in &status.nodes {
             let labels = MachineLabels {
-                pool: node.pool,
-                state: node.state,
+                pool: node.pool.clone(),
+                state: node.state.clone(),
             };
             self.machines.get_or_create(&labels).inc();
+        }
+        let pools = status.nodes.iter().map(|node| &node.pool);
+        let pools = pools.chain(status.repairs.iter().map(|repair| &repair.pool));
+        let pools: BTreeSet<&String> = pools.chain(document_pools).collect();
+        for (state, gauges) in [
+            (State::Unhealthy, &self.unhealthy),
+            (State::InRepair, &self.in_repair),
+            (State::Stuck, &self.stuck),
+        ] {
+            gauges.clear();
+            for &pool in &pools {
+                let repairs = status.repairs.iter();
+                let count = repairs
+                    .filter(|it| it.pool == *pool && it.state == state)
+                    .count();
+                let labels = PoolLabels { pool: pool.clone() };
+                gauges
+                    .get_or_create(&labels)
+                    .set(i64::try_from(count).unwrap_or(i64::MAX));
+            }
         }
     }
 
@@ -195,6 +257,9 @@ impl Metrics {
         ) else {
             return;
         };
+        if operation == ANNOTATE_OPERATION {
+            self.set_last_machine_count_time(None);
+        }
         let code = text("code");
         let call = CallLabels {
             operation: operation.to_owned(),
@@ -231,6 +296,7 @@ impl Metrics {
             }
             "/metrics" => {
                 self.age.set(succeeded_at.elapsed().as_secs_f64());
+                let _encoding = self.gauges_lock.lock();
                 let mut text = String::new();
                 let is_written = encode(&mut text, &self.registry).is_ok();
                 let status = match is_written {
@@ -250,6 +316,24 @@ impl Metrics {
         let kind = header::HeaderValue::from_static(kind);
         response.headers_mut().insert(header::CONTENT_TYPE, kind);
         response
+    }
+}
+
+fn list_pool_names(document: &AnyDocument) -> Vec<String> {
+    match (document.pools(), document.cluster()) {
+        (Ok(file), _) => file
+            .document
+            .pools
+            .into_iter()
+            .map(|pool| pool.name)
+            .collect(),
+        (_, Ok(file)) => file
+            .document
+            .workers
+            .into_iter()
+            .map(|pool| pool.name)
+            .collect(),
+        _ => Vec::new(),
     }
 }
 

@@ -102,7 +102,7 @@ pub(crate) async fn reconcile_continuously(
     };
     let name = document.name().to_owned();
     if let Some(metrics) = invocation.metrics() {
-        metrics.select_machines_to_count(driver, &name);
+        metrics.select_machines_to_count(driver, &name, Some(document));
     }
     let on_event = move |event| {
         report.record_event(event);
@@ -241,11 +241,24 @@ fn build_pool_table_rows(name: &str, snapshot: &Look) -> Vec<PoolRow> {
     for node in &snapshot.nodes {
         pools.entry(&node.pool).or_default().push(node);
     }
+    // A pool may have nothing left but a stuck machine.
+    for repair in &snapshot.repairs {
+        pools.entry(&repair.pool).or_default();
+    }
     let rows = pools.into_iter().map(|(pool, nodes)| {
-        let ready = nodes.iter().filter(|node| node.ready).count();
-        let mut states: BTreeMap<&str, usize> = BTreeMap::new();
-        for node in nodes.iter().filter(|node| !node.ready) {
-            *states.entry(&node.state).or_default() += 1;
+        let repairs = || snapshot.repairs.iter().filter(|repair| repair.pool == pool);
+        let healthy = || {
+            nodes
+                .iter()
+                .filter(|node| repairs().all(|repair| repair.name != node.name))
+        };
+        let ready = healthy().filter(|node| node.ready).count();
+        let unready = healthy()
+            .filter(|node| !node.ready)
+            .map(|node| node.state.clone());
+        let mut states: BTreeMap<String, usize> = BTreeMap::new();
+        for state in unready.chain(repairs().map(|repair| repair.state.to_string())) {
+            *states.entry(state).or_default() += 1;
         }
         let states = states
             .into_iter()

@@ -92,6 +92,14 @@ pub(crate) async fn run(
     let (servers, preview) = if let Some(servers) = found {
         options.machines.push(name);
         let preview = servers.preview_repair(&options).await?;
+        if let Some(metrics) = invocation.metrics() {
+            let driver = PoolDriver::new(invocation.resolve_api_config()?.maas_client()?);
+            metrics.select_machines_to_count(
+                &AnyDriver::Pools(Box::new(driver)),
+                &preview.name,
+                None,
+            );
+        }
         (servers, preview)
     } else {
         let preview_repair = async |driver: &AnyDriver| {
@@ -113,7 +121,7 @@ pub(crate) async fn run(
         }
             })?;
         if let Some(metrics) = invocation.metrics() {
-            metrics.select_machines_to_count(&driver, &name);
+            metrics.select_machines_to_count(&driver, &name, document);
         }
         (driver.servers(&name, document)?, preview)
     };

@@ -1,7 +1,7 @@
 //! The table of a cluster's nodes, or of the machines in machine pools.
 
 use lifecycle_driver::any::AnyDriver;
-use lifecycle_driver::{Look, NodeSeen};
+use lifecycle_driver::{Look, NodeSeen, RepairStatus};
 use sdk_transport::Error;
 use sdk_transport::definition::Type;
 use sdk_transport::text::into_one_line;
@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 
 use crate::output::columns;
 use crate::output::format::OutputArgs;
-use crate::output::table::TableWriter;
+use crate::output::table::{TableWriter, align_columns};
 
 const CLUSTER_COLUMNS: &str = "NODE:.name,POOL:.pool,STATE:.state,READY:.ready,ZONE:.zone,MACHINE:.machine,ADDRESSES:.addresses";
 const POOL_COLUMNS: &str =
@@ -20,6 +20,7 @@ pub(crate) struct NodeTable {
     headline: Option<String>,
     pub(crate) columns: &'static str,
     pub(crate) rows: Vec<Value>,
+    repairs: Vec<RepairStatus>,
 }
 
 impl NodeTable {
@@ -48,10 +49,11 @@ impl NodeTable {
             headline,
             columns,
             rows,
+            repairs: snapshot.repairs.clone(),
         }
     }
 
-    /// Renders the headline and the sorted table.
+    /// Renders the headline, the sorted table and the repair states. `--no-headers` leaves only the rows.
     pub(crate) fn render(mut self, output_args: &OutputArgs) -> Result<String, Error> {
         let mut table_writer = TableWriter::new(
             output_args,
@@ -62,9 +64,25 @@ impl NodeTable {
         let headline = self.headline.filter(|_| !output_args.no_headers);
         let headline = headline.map(into_one_line);
         let table = (!self.rows.is_empty()).then(|| table_writer.render(&self.rows));
-        let parts: Vec<String> = headline.into_iter().chain(table).collect();
+        let shows_repairs = !self.repairs.is_empty() && !output_args.no_headers;
+        let repairs = shows_repairs.then(|| render_repairs(self.repairs));
+        let parts: Vec<String> = headline.into_iter().chain(table).chain(repairs).collect();
         Ok(parts.join("\n\n"))
     }
+}
+
+/// Renders the table of machines that are unhealthy, in repair or stuck.
+fn render_repairs(repairs: Vec<RepairStatus>) -> String {
+    let titles = ["MACHINE", "POOL", "HEALTH", "REASON"].map(str::to_owned);
+    let rows = repairs.into_iter().map(|repair| {
+        let reason = match &*repair.reason {
+            "" => "its repair was requested".to_owned(),
+            _ => repair.reason,
+        };
+        vec![repair.name, repair.pool, repair.state.to_string(), reason]
+    });
+    let lines: Vec<Vec<String>> = [titles.to_vec()].into_iter().chain(rows).collect();
+    align_columns(&lines, &mut Vec::new())
 }
 
 fn node_to_table_row(node: &NodeSeen, snapshot: &Look) -> Value {

@@ -9,5 +9,6 @@ mod documented_commands;
 mod input;
 mod metrics;
 mod output;
+mod repair_states;
 mod shell_examples;
 mod support;

@@ -14,7 +14,7 @@ use testbed::{Fault, FaultKind, Testbed};
 use crate::support::{cli_for, run};
 
 /// Returns the raw HTTP response, or `None` if the server is not listening.
-fn http_get(port: u16, path: &str) -> Option<String> {
+pub(crate) fn http_get(port: u16, path: &str) -> Option<String> {
     let mut stream = TcpStream::connect(("127.0.0.1", port)).ok()?;
     write!(
         stream,

@@ -17,7 +17,7 @@ async fn repair_restarts_a_machine_by_hostname() {
     assert_eq!(palette_maas("apply pools.yaml --yes").await.0, 0);
     let (code, out, err) = palette_maas("repair pools.yaml").await;
     assert!(
-        code == 0 && err.contains("all servers of lab answer"),
+        code == 0 && err.contains("All machines of lab are healthy"),
         "{out}{err}"
     );
 
@@ -44,7 +44,7 @@ async fn repair_restarts_a_machine_by_hostname() {
     );
     let (code, _, err) = palette_maas("repair pools.yaml --machine node99 --yes").await;
     assert!(
-        code == 1 && err.contains("lab has no server node99"),
+        code == 1 && err.contains("lab has no machine node99"),
         "{err}"
     );
 }
