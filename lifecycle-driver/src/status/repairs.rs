@@ -108,7 +108,10 @@ pub(crate) fn add_cluster_repairs(status: &mut Look, machines: &[MachineSummary]
     for node in status.nodes.iter_mut().filter(|node| node.has_joined()) {
         let machine = machines.iter().find(|it| it.hostname == node.name);
         let incident = parse_incident(machine.and_then(|it| it.annotation(REPAIR)));
-        let health_failure = if machine.is_some_and(|it| it.power_state == Some(PowerState::Off)) {
+        let is_off = |it: &MachineSummary| {
+            it.status == NodeStatus::Deployed && it.power_state == Some(PowerState::Off)
+        };
+        let health_failure = if machine.is_some_and(is_off) {
             Some("it is powered off".to_owned())
         } else if incident.is_open() {
             Some(incident.reason.clone())
