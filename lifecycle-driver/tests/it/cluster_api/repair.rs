@@ -7,6 +7,7 @@ use lifecycle_driver::pools::RepairOptions;
 use serde_json::Value;
 
 use crate::support::event_collection::run_with_events;
+use crate::support::fake_kubernetes::FakeKubernetes;
 use crate::support::fake_management_cluster::start_one_worker_cluster_with_paused_clock;
 use crate::support::request_history::shut_down_hook;
 use crate::support::simulated_time::run_until;
@@ -23,6 +24,12 @@ fn watch_with_policy(repair: Repair) -> RepairOptions {
     let mut options = options_with_policy(repair);
     options.watch = true;
     options
+}
+
+fn request_replacement(kubernetes: &FakeKubernetes, worker: &str) {
+    let mut state = kubernetes.state();
+    let node = state.nodes.get_mut(worker).unwrap();
+    node["metadata"]["labels"]["nke.nvidia.com/terminate"] = "requested-by-nvsentinel".into();
 }
 
 #[tokio::test]
@@ -59,11 +66,7 @@ async fn unreachable_worker_is_restarted_and_its_pause_annotation_is_removed() {
 #[tokio::test]
 async fn terminate_node_label_replaces_the_worker_and_marks_it_broken() {
     let (management, kubernetes, worker) = start_one_worker_cluster_with_paused_clock().await;
-    {
-        let mut state = kubernetes.state();
-        let node = state.nodes.get_mut(&worker).unwrap();
-        node["metadata"]["labels"]["nke.nvidia.com/terminate"] = "requested-by-nvsentinel".into();
-    }
+    request_replacement(&kubernetes, &worker);
     let region = management.testbed.region();
     let id = region.machine_named(&worker).unwrap().system_id;
     let (pool, machines) = (region.machine(&id).unwrap().pool, || {
@@ -162,8 +165,7 @@ async fn status_shows_a_worker_with_an_open_incident_as_unhealthy_until_it_recov
 #[tokio::test]
 async fn status_shows_a_replaced_worker_as_stuck_if_it_is_never_released() {
     let (management, kubernetes, worker) = start_one_worker_cluster_with_paused_clock().await;
-    kubernetes.state().nodes.get_mut(&worker).unwrap()["metadata"]["labels"]["nke.nvidia.com/terminate"] =
-        "requested-by-nvsentinel".into();
+    request_replacement(&kubernetes, &worker);
     let mut watch = management
         .driver
         .workers("edge")
@@ -182,4 +184,18 @@ async fn status_shows_a_replaced_worker_as_stuck_if_it_is_never_released() {
         );
         assert_eq!(node_state(&status, &worker), None);
     }
+}
+
+#[tokio::test]
+async fn next_run_marks_a_worker_broken_that_an_interrupted_run_replaced() {
+    let (management, kubernetes, worker) = start_one_worker_cluster_with_paused_clock().await;
+    request_replacement(&kubernetes, &worker);
+    let (testbed, workers) = (&management.testbed, management.driver.workers("edge"));
+    let options = watch_with_policy(Repair::new());
+    let mut log = run_until(testbed, &mut workers.repair(&options), 5 * MINUTE, || false).await;
+    let region = testbed.region();
+    let id = region.machine_named(&worker).unwrap().system_id;
+    region.release(&id, false).unwrap();
+    log += &run_until(testbed, &mut workers.repair(&options), HOUR, || false).await;
+    assert_eq!(region.machine(&id).unwrap().status, "Broken", "{log}");
 }
