@@ -66,7 +66,7 @@ tests:
     input_series:
       - series: 'palette_maas_last_good_answer_age_seconds{instance="lab:9090"}'
         values: 30x40
-      - series: 'palette_maas_calls_total{instance="lab:9090", operation="machines.list", outcome="ok"}'
+      - series: 'palette_maas_calls_total{instance="lab:9090", operation="machine.list", outcome="ok"}'
         values: 1x4 2x4 3x4 4x4 5x4 6x4 7x4 8x4
       - series: 'up{job="palette-maas"}'
         values: 1x40
@@ -79,7 +79,7 @@ tests:
     input_series:
       - series: 'palette_maas_last_good_answer_age_seconds{instance="lab:9090"}'
         values: 0+60x40
-      - series: 'palette_maas_calls_total{instance="lab:9090", operation="machines.list", outcome="ok"}'
+      - series: 'palette_maas_calls_total{instance="lab:9090", operation="machine.list", outcome="ok"}'
         values: 7x40
     alert_rule_test:
       - {eval_time: 4m, alertname: PaletteMaasCannotReachMaas, exp_alerts: []}
@@ -115,9 +115,9 @@ tests:
     input_series:
       - series: 'palette_maas_last_good_answer_age_seconds{instance="lab:9090"}'
         values: 30x40
-      - series: 'palette_maas_calls_total{instance="lab:9090", operation="machines.list", outcome="ok"}'
+      - series: 'palette_maas_calls_total{instance="lab:9090", operation="machine.list", outcome="ok"}'
         values: 1+1x10 11x30
-      - series: 'palette_maas_calls_total{instance="lab:9090", operation="machines.list", outcome="E_CONNECTION"}'
+      - series: 'palette_maas_calls_total{instance="lab:9090", operation="machine.list", outcome="E_CONNECTION"}'
         values: 0x10 1+1x30
     alert_rule_test:
       - {eval_time: 28m, alertname: PaletteMaasCannotReachMaas, exp_alerts: []}

@@ -44,7 +44,7 @@ groups:
           palette_maas_last_good_answer_age_seconds > 900
           or
           sum without (operation, outcome) (
-          increase(palette_maas_calls_total{operation="machines.list", outcome="ok"}[15m])
+          increase(palette_maas_calls_total{operation="machine.list", outcome="ok"}[15m])
           ) == 0
         for: 5m
         labels:

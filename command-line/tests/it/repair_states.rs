@@ -223,6 +223,9 @@ async fn gauges_follow_a_machine_that_fails_and_recovers() {
             lab.wait_for_incident(&machines[0], !is_on).await;
             watch.wait_for_samples(&[&running, &unhealthy]).await;
         }
+        // The metrics recognize a stored incident by this operation name.
+        let annotations = "calls_total{operation=\"machine.set_workload_annotations\"";
+        watch.wait_for_samples(&[annotations]).await;
     }
 }
 
@@ -265,7 +268,7 @@ async fn every_metric_in_the_alert_rules_is_served() {
         .filter_map(|it| it.strip_prefix("palette_maas_"))
         .collect();
     assert!(samples.contains(&"machines_stuck"), "{samples:?}");
-    let selector = "calls_total{operation=\"machines.list\",outcome=\"ok\"}";
+    let selector = "calls_total{operation=\"machine.list\",outcome=\"ok\"}";
     assert!(ALERT_RULES.replace(", ", ",").contains(selector));
     samples.push(selector);
     let metrics = lab
