@@ -131,7 +131,7 @@ pub struct Leftover {
 
 impl fmt::Display for Leftover {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        let removal = self.resource.how_to_remove_leftover();
+        let removal = self.resource.leftover_removal_hint();
         write_escaped!(f, "{}: {}; {removal}", self.resource, self.detail)
     }
 }

@@ -24,7 +24,7 @@
 
 pub mod any;
 mod cluster_api;
-mod cluster_manager;
+mod cluster_worker_access;
 mod deletion;
 #[doc(hidden)]
 pub mod doctor;

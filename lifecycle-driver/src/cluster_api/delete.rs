@@ -82,9 +82,9 @@ async fn delete_cluster(
     let permit = ctx.limits.authorize_request(&needed, None)?;
     let resource = Resource::cluster(name, Some(cluster.uid().to_owned()));
     let resource = resource.in_namespace(&ctx.namespace);
-    report.update_created(|created| created.put(resource.clone()));
+    report.update_created_resources(|created| created.put(resource.clone()));
     AllocationTracker::default().track_allocations(&before, machine_as_created_resource, report);
-    report.report_now(format!("deleting {name}")).await;
+    report.announce_step(format!("deleting {name}")).await;
     clear_remediation_holds(ctx, observed).await?;
     report.set_resume_hint(format!(
         "Cluster API goes on deleting {name}: {} again waits for it",

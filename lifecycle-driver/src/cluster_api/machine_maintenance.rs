@@ -16,7 +16,7 @@ use super::describe::read_kubeconfig;
 use super::object::{DRAIN_RULE, Kind, MAAS_MACHINE, MACHINE, MACHINE_HEALTH_CHECK, Object};
 use super::observe::{Snapshot, observe_cluster, observe_existing_cluster, pool_name};
 use super::rollout_stages::StagedChanges;
-use crate::cluster_manager::{ClusterManager, ManagedWorker, ManagedWorkers};
+use crate::cluster_worker_access::{ClusterManager, ManagedWorker, ManagedWorkers};
 use crate::inventory::vm_hosts::Guests;
 use crate::inventory::{IN_MAINTENANCE, reject_machines_in_maintenance, system_ids_in_maintenance};
 use crate::problem::ignore_error_kinds;
@@ -31,7 +31,7 @@ const SKIP_REMEDIATION: &str = "cluster.x-k8s.io/skip-remediation";
 /// The prefix of both annotations' values when this driver has set them.
 const HOLD_PREFIX: &str = "palette-maas ";
 
-fn has_our_remediation_hold(object: &Object, key: &str) -> bool {
+fn is_remediation_paused_by_us(object: &Object, key: &str) -> bool {
     let value = object.annotation(key);
     value.is_some_and(|value| value.starts_with(HOLD_PREFIX))
 }
@@ -55,7 +55,7 @@ fn list_worker_machines(observed: &Snapshot, rules: &[DrainRule]) -> ManagedWork
         if system_id.is_empty() || !pools.contains_key(pool) {
             continue;
         }
-        let is_held = has_our_remediation_hold(maas_machine, PAUSED);
+        let is_held = is_remediation_paused_by_us(maas_machine, PAUSED);
         let is_leaving = machine.is_deleting();
         if is_leaving && !is_held {
             continue;
@@ -103,7 +103,9 @@ pub(super) async fn clear_remediation_holds(
 ) -> Result<(), Error> {
     for machine in &observed.machines {
         let maas_machine = observed.maas_machine(machine);
-        if let Some(maas_machine) = maas_machine.filter(|it| has_our_remediation_hold(it, PAUSED)) {
+        if let Some(maas_machine) =
+            maas_machine.filter(|it| is_remediation_paused_by_us(it, PAUSED))
+        {
             clear_remediation_hold(ctx, machine, maas_machine).await?;
         }
     }
@@ -169,7 +171,7 @@ async fn set_remediation_annotation(
     key: &str,
     value: Option<&str>,
 ) -> Result<(), Error> {
-    if object.annotation(key).is_some() && !has_our_remediation_hold(object, key) {
+    if object.annotation(key).is_some() && !is_remediation_paused_by_us(object, key) {
         return Ok(());
     }
     let value = value.map(|value| format!("{HOLD_PREFIX}{value}"));
@@ -207,7 +209,7 @@ impl ClusterManager for Context {
         self.delete(machine, permit).await
     }
 
-    async fn set_remediation_hold(
+    async fn set_remediation_pause(
         &self,
         cluster: &str,
         system_id: &str,
@@ -246,7 +248,7 @@ pub(super) async fn check_not_in_maintenance(
 }
 
 /// Returns a problem if a change may release a machine that is in maintenance or hosts virtual machines.
-pub(super) async fn check_machines_to_release(
+pub(super) async fn check_release_spares_protected_machines(
     ctx: &Context,
     document: &ClusterDocument,
     staged: &StagedChanges,

@@ -15,7 +15,7 @@ use super::diff::{
     ObjectDiff, Templates, list_cluster_changes, pools_leaving_on_delete_strategy,
     pools_needing_rollout, rewrite_as_field_diffs,
 };
-use super::machine_maintenance::check_machines_to_release;
+use super::machine_maintenance::check_release_spares_protected_machines;
 use super::object::{
     CONFIG_MAP, KUBEADM_TEMPLATE, Kind, MAAS_CLUSTER, MACHINE_DEPLOYMENT, MACHINE_HEALTH_CHECK,
     MACHINE_TEMPLATE, Object, RESOURCE_SET, SECRET, is_control_plane, is_worker_pool,
@@ -151,7 +151,7 @@ pub(super) async fn plan_changes(
             target.add_to_pool_change(&mut staged.changes);
         }
     }
-    for problem in check_machines_to_release(ctx, &document, &staged).await? {
+    for problem in check_release_spares_protected_machines(ctx, &document, &staged).await? {
         match problem.is_error() {
             true => staged.blockers.push(problem),
             false => staged.warnings.push(problem),

@@ -105,7 +105,7 @@ impl<'a> ApplyReconciler<'a> {
         report: &Reporter,
     ) -> Result<(), Error> {
         let (ctx, name) = (self.ctx, self.source.name());
-        report.report_now(stage.description).await;
+        report.announce_step(stage.description).await;
         let pending = Resource::cluster(name, None).in_namespace(&ctx.namespace);
         let exists = !self.uid.is_empty();
         if !exists {
@@ -241,7 +241,7 @@ impl Reconciler for ApplyReconciler<'_> {
             Step::Remove(surplus, permit) => {
                 let names: Vec<&str> = surplus.iter().map(Object::name).collect();
                 let message = format!("removing {}", names.join(", "));
-                report.report_now(message).await;
+                report.announce_step(message).await;
                 for object in &surplus {
                     self.ctx.delete(object, permit).await?;
                 }
@@ -355,7 +355,9 @@ async fn approve_node_replacement(
     if !is_approved && !options.approve_repave && !ctx.limits.plan_approves_replacement() {
         return Err(approval_missing_error(name, &nodes));
     }
-    report.report_now(describe_replacement(name, &nodes)).await;
+    report
+        .announce_step(describe_replacement(name, &nodes))
+        .await;
     if !is_approved {
         let annotation = replacement.to_string();
         let result = ctx.set_approval_annotation(name, Some(&annotation)).await;

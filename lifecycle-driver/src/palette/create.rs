@@ -198,7 +198,7 @@ async fn ensure_cloud_account(
         .labels([(CREATED_FOR_LABEL, document.name.as_str())]);
     let resource = Resource::cloud_account(&desired.name, None);
     report
-        .report_now(format!("creating the cloud account {}", desired.name))
+        .announce_step(format!("creating the cloud account {}", desired.name))
         .await;
     report.add_pending_resource(&resource);
     let outcome = context.palette.cloud_accounts().create(&options).await;
@@ -228,7 +228,7 @@ async fn send_create_cluster(
 ) -> Result<String, Error> {
     let (clusters, resource) = (context.palette.clusters(), Resource::cluster(name, None));
     report
-        .report_now(format!("creating the cluster {name}"))
+        .announce_step(format!("creating the cluster {name}"))
         .await;
     report.add_pending_resource(&resource);
     let outcome = permit.create_cluster(&clusters, options).await;

@@ -214,12 +214,14 @@ async fn delete_existing_cluster(
         fail_if_hosts_vms(context, &before, &consequence).await?;
     }
     // Record the affected resources first, so that they are reported even if the request fails.
-    report.update_created(|created| created.put(Resource::cluster(name, Some(found.uid.clone()))));
+    report.update_created_resources(|created| {
+        created.put(Resource::cluster(name, Some(found.uid.clone())));
+    });
     watch.record_held_machines(report);
     let account_uid = stored.as_ref().and_then(|it| it.account_uid.as_deref());
     let account = find_driver_created_cloud_account(context, name, account_uid).await?;
     if let Some(account) = &account {
-        report.update_created(|created| created.put(account.clone()));
+        report.update_created_resources(|created| created.put(account.clone()));
     }
     let required = saved_plan_for_delete(context, name, &found.uid, &before, account.as_ref());
     let permit = authorize_deletion(context, &required)?;
@@ -228,7 +230,7 @@ async fn delete_existing_cluster(
         DeletionMode::Abort => format!("aborting {name}"),
         DeletionMode::Force { reason } => format!("force-deleting {name}: {reason}"),
     };
-    report.report_now(message).await;
+    report.announce_step(message).await;
     report.set_resume_hint(format!(
         "Palette goes on deleting {name}: {} again waits for it and removes what is left",
         Suggestion::Delete
@@ -377,9 +379,9 @@ async fn delete_unused_cloud_account(
     permit: Permit,
     report: &Reporter,
 ) -> Result<Option<Leftover>, Error> {
-    report.update_created(|created| created.put(account.clone()));
+    report.update_created_resources(|created| created.put(account.clone()));
     report
-        .report_now(format!("deleting the cloud account {}", account.name))
+        .announce_step(format!("deleting the cloud account {}", account.name))
         .await;
     let uid = account.uid.as_deref().unwrap_or_default();
     let handle = context.palette.cloud_account(uid);

@@ -321,8 +321,8 @@ impl UpdateSender<'_> {
     }
 
     /// Reports the next request, and how to resume if the operation is interrupted.
-    pub(crate) async fn report_now(&self, message: impl Into<String>) {
-        self.report.report_now(message).await;
+    pub(crate) async fn announce_step(&self, message: impl Into<String>) {
+        self.report.announce_step(message).await;
         let name = &self.document.name;
         let call = match is_gateway_cluster(self.document) {
             true => Suggestion::InstallGateway,

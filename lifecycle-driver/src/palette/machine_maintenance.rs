@@ -20,7 +20,7 @@ use super::sections::node_pools::may_be_removed_by_scale_down;
 use super::sections::packs::parse_yaml_or_null;
 use super::stored_cluster::{ClusterState, StoredCluster, fetch_cluster, is_deletion_started};
 use super::watch::poll_status_once;
-use crate::cluster_manager::{ClusterManager, ManagedWorker, ManagedWorkers};
+use crate::cluster_worker_access::{ClusterManager, ManagedWorker, ManagedWorkers};
 use crate::inventory::vm_hosts::Guests;
 use crate::inventory::{reject_machines_in_maintenance, system_ids_in_maintenance};
 use crate::preflight::maas::{machines_matching_sent_constraints, pools_with_paths};
@@ -102,7 +102,7 @@ impl<'l> OutgoingMachines<'l> {
         Some(Problem::from_error(&refusal.err()?).into_warning())
     }
 
-    pub(crate) fn check_vm_guests(
+    pub(crate) fn check_for_hosted_vms(
         &self,
         guests: &Guests,
         document: &ClusterDocument,
@@ -221,7 +221,7 @@ impl ClusterManager for Context {
     }
 
     /// Does nothing: a restarted machine stays Deployed, and Palette cannot suspend remediation for one machine.
-    async fn set_remediation_hold(&self, _: &str, _: &str, _: Option<&str>) -> Result<(), Error> {
+    async fn set_remediation_pause(&self, _: &str, _: &str, _: Option<&str>) -> Result<(), Error> {
         Ok(())
     }
 }

@@ -229,7 +229,7 @@ fn diff_cluster(
     reject_kubernetes_downgrade(&mut changes, &stored, named, profile.as_ref());
     let outgoing = OutgoingMachines::new(&changes, &stored, &scaled, &look);
     let maintenance_warning = outgoing.maintenance_warning(&observed.in_maintenance);
-    let guest_problem = outgoing.check_vm_guests(&observed.guests, &scaled);
+    let guest_problem = outgoing.check_for_hosted_vms(&observed.guests, &scaled);
     changes.problems.extend(guest_problem);
     let mut pool_warnings = ignored_constraint_warnings(document, &observed.machines);
     let allocatable =

@@ -127,7 +127,7 @@ pub(crate) async fn report_and_save_approval(
         return;
     }
     report
-        .report_now(describe_replacement(&diff.stored.name, &approval.nodes))
+        .announce_step(describe_replacement(&diff.stored.name, &approval.nodes))
         .await;
     let is_saved = diff.is_replacement_approved(&approval.replacement);
     if approval.is_stored_in_annotation() && approval.options.approve_repave && !is_saved {
@@ -206,7 +206,9 @@ pub(crate) async fn approve_pending_repave_if_allowed(
         ));
         return Ok(true);
     }
-    report.report_now("approving that nodes are replaced").await;
+    report
+        .announce_step("approving that nodes are replaced")
+        .await;
     match permit.approve_repave(&cluster).await {
         // The next poll shows whether the approval arrived. If not, it is sent again.
         Err(error) if error.kind() == ErrorKind::OutcomeUnknown => Ok(false),

@@ -244,13 +244,13 @@ impl Agreement {
         u32::try_from(named).map_or(u32::MAX, |named| named.saturating_add(chosen))
     }
 
-    pub(crate) fn lists_resource(&self, now: &Lost) -> bool {
+    pub(crate) fn lists_affected_resource(&self, now: &Lost) -> bool {
         let mut named = self.lost.iter().chain(&self.unfinished);
         named.any(|then| then.is_same_resource(now))
     }
 
     pub(crate) fn allows_releasing(&self, now: &Lost) -> bool {
-        self.lists_resource(now) && !self.staying.contains(&now.uid)
+        self.lists_affected_resource(now) && !self.staying.contains(&now.uid)
     }
 
     /// Fails unless the plan is intact and was made for the same operation, endpoints and document as `wanted`.

@@ -10,15 +10,15 @@ use sdk_transport::{Error, ErrorKind};
 
 use super::context::Context;
 use super::guarded_requests::Guard;
-use super::observe::read_members_and_log_foreign;
+use super::observe::read_members_and_log_other_owners;
 use super::same_machine::remove_from_pool_tag;
 use super::store::annotations::{
-    BROKEN, EXCLUSION_MS, PAUSED, READMITTED, REMOVED, REPAIR, RESUMED, pause_tag,
+    BROKEN, EXCLUSION_MS, PAUSED, READMITTED, REMOVED, REPAIR, RESUMED, pause_tag_name,
 };
 use super::store::ownership::check_unlocked;
 use super::store::{annotate_machines, remove_from_tag, update_tag};
 use crate::problem::ignore_error_kinds;
-use crate::status::repairs::stored_incident;
+use crate::status::repairs::repair_incident;
 
 /// Identifies the maintenance tag, and the free machines that were marked broken, as the driver's work.
 const MAINTENANCE_COMMENT: &str = "Somebody works on these machines: they are left alone";
@@ -26,7 +26,7 @@ const MAINTENANCE_COMMENT: &str = "Somebody works on these machines: they are le
 const MAINTENANCE_AGENT: &str = "palette-maas-maintenance";
 
 pub(super) async fn remove_machine(ctx: &Context, name: &str, machine: &str) -> Result<(), Error> {
-    let snapshot = read_members_and_log_foreign(ctx, name).await?;
+    let snapshot = read_members_and_log_other_owners(ctx, name).await?;
     snapshot.check_owner("it stays")?;
     let is_match = |it: &Machine| it.system_id == machine || it.hostname == machine;
     let Some(found) = snapshot.member_machines().find(|it| is_match(it)) else {
@@ -38,19 +38,19 @@ pub(super) async fn remove_machine(ctx: &Context, name: &str, machine: &str) -> 
     check_unlocked([found], "it stays")?;
     let mut updates = vec![(REMOVED, ctx.now_ms().to_string())];
     // A repair would cancel its own replacement, and with it this removal, if the machine recovered.
-    if stored_incident(found).leaving_step().is_some() {
+    if repair_incident(found).leaving_step().is_some() {
         updates.push((REPAIR, String::new()));
     }
-    ctx.annotate(&found.system_id, updates).await?;
+    ctx.annotate_machine(&found.system_id, updates).await?;
     remove_from_pool_tag(ctx, name, found).await
 }
 
 pub(super) async fn readmit_machine(ctx: &Context, name: &str, machine: &str) -> Result<(), Error> {
     let selector = MachineSet::Machine(machine.to_owned());
     let found = select_machines(ctx, &selector).await?;
-    let snapshot = read_members_and_log_foreign(ctx, name).await?;
+    let snapshot = read_members_and_log_other_owners(ctx, name).await?;
     snapshot.check_owner("nothing is readmitted")?;
-    snapshot.require_members()?;
+    snapshot.member_hostnames_or_error()?;
     let is_leaving = |machine: &&Machine| {
         found.contains(machine) && machine.workload_annotations.contains_key(REMOVED)
     };
@@ -77,7 +77,7 @@ pub(super) async fn begin_maintenance(
     let ids = found.iter().map(|machine| machine.system_id.clone());
     let options = UpdateTagNodes::new().add(ids.collect::<Vec<_>>());
     update_tag(ctx, tag, MAINTENANCE_COMMENT, &options).await?;
-    let interrupted = list_allocated_for_maintenance(ctx, &found).await?;
+    let interrupted = list_machines_in_unfinished_maintenance_setup(ctx, &found).await?;
     let free = found.iter().filter(|it| it.status == NodeStatus::Ready);
     let mark_broken = |machine| mark_free_machine_broken(ctx, machine, MAINTENANCE_COMMENT);
     try_join_all(interrupted.iter().chain(free).map(mark_broken)).await?;
@@ -100,7 +100,7 @@ pub(super) async fn end_maintenance(
         handle.mark_fixed(None).await
     });
     try_join_all(fixed).await?;
-    for machine in list_allocated_for_maintenance(ctx, &found).await? {
+    for machine in list_machines_in_unfinished_maintenance_setup(ctx, &found).await? {
         let options = ReleaseOptions::new();
         Guard::new(ctx).release(&machine, &options).await?;
     }
@@ -143,7 +143,7 @@ async fn mark_free_machine_broken(
 }
 
 /// Returns the machines that an interrupted call allocated but did not mark broken.
-async fn list_allocated_for_maintenance(
+async fn list_machines_in_unfinished_maintenance_setup(
     ctx: &Context,
     machines: &[Machine],
 ) -> Result<Vec<Machine>, Error> {
@@ -180,7 +180,7 @@ async fn select_machines(ctx: &Context, machines: &MachineSet) -> Result<Vec<Mac
 }
 
 pub(super) async fn pause_pools(ctx: &Context, name: &str) -> Result<(), Error> {
-    let snapshot = read_members_and_log_foreign(ctx, name).await?;
+    let snapshot = read_members_and_log_other_owners(ctx, name).await?;
     let targets = snapshot.annotatable_members("nothing is paused")?;
     let updates = [(PAUSED, ctx.now_ms().to_string())];
     if annotate_machines(ctx, &targets, &updates).await? {
@@ -189,17 +189,17 @@ pub(super) async fn pause_pools(ctx: &Context, name: &str) -> Result<(), Error> 
     // No machine can hold the annotation, so a tag records the pause.
     let comment = "These pools are paused: nobody changes them";
     let tag = CreateTag::new().comment(comment);
-    let created = ctx.maas.tags().create(&pause_tag(name), &tag).await;
+    let created = ctx.maas.tags().create(&pause_tag_name(name), &tag).await;
     ignore_error_kinds(&[ErrorKind::AlreadyExists], created).map(drop)
 }
 
 pub(super) async fn resume_pools(ctx: &Context, name: &str) -> Result<(), Error> {
-    let snapshot = read_members_and_log_foreign(ctx, name).await?;
+    let snapshot = read_members_and_log_other_owners(ctx, name).await?;
     let is_paused = |machine: &&Machine| machine.workload_annotations.contains_key(PAUSED);
     let paused = snapshot.member_machines().filter(is_paused);
     check_unlocked(paused, "the pause goes on")?;
     let targets = snapshot.annotatable_members("nothing is resumed")?;
-    let deleted = ctx.maas.tags().delete(&pause_tag(name)).await;
+    let deleted = ctx.maas.tags().delete(&pause_tag_name(name)).await;
     // Only an administrator could have created the tag.
     ignore_error_kinds(&[ErrorKind::Forbidden], deleted)?;
     let now = ctx.now_ms();

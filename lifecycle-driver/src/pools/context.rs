@@ -81,7 +81,7 @@ impl Context {
         Place::for_maas(&self.maas)
     }
 
-    pub(super) async fn annotate(
+    pub(super) async fn annotate_machine(
         &self,
         system_id: &str,
         updates: Vec<(&str, String)>,

@@ -13,13 +13,13 @@ use super::desired_state::{DesiredState, PoolsFile};
 use super::nodes::check_cluster_access;
 use super::observe::FULL_POLL_INTERVAL;
 use super::preflight::{
-    check_preconditions, missing_images, resolve_images_and_sizes, undeclared_pools_problem,
+    check_preconditions, missing_images, resolve_images_and_sizes, undeclared_pools_error,
 };
 use super::preview::{preview_apply, skipped_machine_warnings};
 use super::reconcile_state::ReconcileState;
 use super::reconciler::{
     TickPlan, cancel_vetoed_drains, execute_plan, persist_state, plan_next_actions,
-    sleep_until_next_poll, sync_state,
+    sleep_until_next_poll, sync_annotations,
 };
 use super::release_limit::plan_without_repairs;
 use super::repair::state::Repairs;
@@ -133,8 +133,8 @@ impl ContinuousReconciler<'_> {
     }
 
     /// Returns the value of a phase that succeeded. A failure is reported, and ends the tick.
-    fn report_if_failed<T>(&mut self, result: Result<T, Error>, report: &Reporter) -> Option<T> {
-        let record = |error| self.record_failure(&error, report);
+    fn report_if_error<T>(&mut self, result: Result<T, Error>, report: &Reporter) -> Option<T> {
+        let record = |error| self.warn_and_reset_after_failure(&error, report);
         result.map_err(record).ok()
     }
 
@@ -146,10 +146,10 @@ impl ContinuousReconciler<'_> {
         check_user_data_size(file)?;
         let mut snapshot = check_preconditions(ctx, file).await?;
         let mut problems = missing_images(ctx, file).await?;
-        problems.extend(undeclared_pools_problem(file, &snapshot));
+        problems.extend(undeclared_pools_error(file, &snapshot));
         problems.extend(check_cluster_access(file, &mut snapshot).await?);
         let has_had_members = self.state.observer.has_had_members();
-        problems.extend(snapshot.other_owner_blocker().filter(|_| !has_had_members));
+        problems.extend(snapshot.other_owner_error().filter(|_| !has_had_members));
         problems.extend(user_data_blockers(ctx, file).await?);
         if !problems.is_empty() {
             return Err(problems_to_error(&problems));
@@ -232,7 +232,7 @@ impl ContinuousReconciler<'_> {
         }
     }
 
-    fn record_failure(&mut self, error: &Error, report: &Reporter) {
+    fn warn_and_reset_after_failure(&mut self, error: &Error, report: &Reporter) {
         self.warn_once(error, "it is tried again", report);
         // Load the referenced files again, because they may have been corrected.
         self.desired = None;
@@ -282,7 +282,7 @@ impl Reconciler for ContinuousReconciler<'_> {
             self.reload_document(report);
         }
         let result = Box::pin(self.begin_iteration(report)).await;
-        self.report_if_failed(result, report);
+        self.report_if_error(result, report);
         Ok(())
     }
 
@@ -291,7 +291,7 @@ impl Reconciler for ContinuousReconciler<'_> {
             return Ok(None);
         };
         let result = Box::pin(self.state.observer.read_snapshot(self.ctx, desired)).await;
-        Ok(self.report_if_failed(result, report).map(Box::new))
+        Ok(self.report_if_error(result, report).map(Box::new))
     }
 
     async fn sync(
@@ -302,9 +302,9 @@ impl Reconciler for ContinuousReconciler<'_> {
         let (Some(mut snapshot), Some(desired)) = (snapshot, &self.desired) else {
             return Ok(None);
         };
-        let syncing = sync_state(self.ctx, desired, &mut snapshot, &mut self.state, report);
+        let syncing = sync_annotations(self.ctx, desired, &mut snapshot, &mut self.state, report);
         let result = Box::pin(syncing).await;
-        Ok(self.report_if_failed(result, report).map(|()| snapshot))
+        Ok(self.report_if_error(result, report).map(|()| snapshot))
     }
 
     fn plan(&mut self, snapshot: Self::Observation) -> Result<Next<Self::Step>, Error> {
@@ -327,7 +327,7 @@ impl Reconciler for ContinuousReconciler<'_> {
         let result = Box::pin(persist_state(self.ctx, desired, plan, state, report)).await;
         self.has_pool_size_changed = result.is_ok() && plan.has_pool_size_changed(desired);
         Ok(self
-            .report_if_failed(result, report)
+            .report_if_error(result, report)
             .map_or(Next::Wait, |()| next))
     }
 
@@ -339,7 +339,7 @@ impl Reconciler for ContinuousReconciler<'_> {
         if let Some(desired) = &self.desired {
             let executing = execute_plan(self.ctx, desired, &mut plan, &mut self.state, report);
             if let Err(error) = Box::pin(executing).await {
-                self.record_failure(&error, report);
+                self.warn_and_reset_after_failure(&error, report);
                 return Ok(Requeue::AfterInterval);
             }
         }

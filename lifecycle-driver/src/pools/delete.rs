@@ -63,13 +63,13 @@ impl fmt::Display for ReleasedPools {
     }
 }
 
-pub(super) async fn release_document_machines(
+pub(super) async fn release_pool_machines(
     ctx: &Context,
     file: &PoolsFile,
     report: &Reporter,
 ) -> Result<ReleasedPools, Error> {
     if file.document.kubernetes.is_some() {
-        drain_and_release(ctx, &scaled_to_zero(file), report).await
+        drain_and_release(ctx, &zero_pool_sizes(file), report).await
     } else {
         release_all_machines(ctx, &file.document.name, report).await
     }
@@ -80,15 +80,15 @@ pub(super) async fn preview_delete(
     name: &str,
     file: Option<&PoolsFile>,
 ) -> Result<DeletionPreview, Error> {
-    let snapshot = read_snapshot(ctx, name, None).await?.or_other_users();
-    let members = snapshot.require_members();
+    let snapshot = read_snapshot(ctx, name, None).await?.or_other_users_pools();
+    let members = snapshot.member_hostnames_or_error();
     let releasable = members.and_then(|_| snapshot.check_none_in_maintenance());
     let mut blockers = Vec::from_iter(releasable.err().iter().map(Problem::from_error));
     let owned = snapshot.check_owner(NOT_RELEASED);
     let unlocked = owned.and_then(|()| check_unlocked(snapshot.member_machines(), NOT_RELEASED));
     blockers.extend(unlocked.err().iter().map(Problem::from_error));
     if let Some(file) = file.filter(|file| file.document.kubernetes.is_some()) {
-        blockers.extend(preview_apply(ctx, &scaled_to_zero(file)).await?.blockers);
+        blockers.extend(preview_apply(ctx, &zero_pool_sizes(file)).await?.blockers);
     }
     let agreement = saved_plan_for_deletion(ctx, &snapshot).sort_and_compute_id();
     Ok(DeletionPreview::new(agreement, blockers))
@@ -115,10 +115,10 @@ pub(super) async fn release_all_machines(
     let needed = saved_plan_for_deletion(ctx, &snapshot).sort_and_compute_id();
     ctx.limits.check(&needed, needed.machines_lost(), None)?;
     let drift = SavedPlanDrift::compare(ctx.limits.agreement.as_deref(), &needed, &snapshot);
-    let mut spec = snapshot.to_zero_size_spec();
+    let mut spec = snapshot.to_spec_with_empty_pools();
     spec.delete_requested_ms = Some(started);
     let step = format!("giving back the machines of {name}");
-    report.report_now(step).await;
+    report.announce_step(step).await;
     report.set_resume_hint(format!("machines of {name} may be left: {Retry} goes on"));
     // It does not matter for a deletion whether the pools were ever complete.
     let mut state = ReconcileState::default();
@@ -127,7 +127,7 @@ pub(super) async fn release_all_machines(
     state.limiter.ignore_document_max_lost();
     let desired = DesiredState {
         fingerprint: DELETION_FINGERPRINT.to_owned(),
-        ..DesiredState::without_document(spec)
+        ..DesiredState::from_cluster_spec(spec)
     };
     let mut reconciler = PoolsReconciler::new(ctx, &desired, state);
     reconciler.run(report).await?;
@@ -146,7 +146,7 @@ async fn machines_to_release(
 ) -> Result<Option<Vec<String>>, Error> {
     let name = &snapshot.name;
     snapshot.check_owner(NOT_RELEASED)?;
-    let machines = match snapshot.require_members() {
+    let machines = match snapshot.member_hostnames_or_error() {
         Err(_) if delete_pool_tags(ctx, name).await? => return Ok(None),
         members => members?,
     };
@@ -176,7 +176,7 @@ async fn drain_and_release(
     Ok(ReleasedPools::new(name, machines, applied.duration_s))
 }
 
-fn scaled_to_zero(file: &PoolsFile) -> PoolsFile {
+fn zero_pool_sizes(file: &PoolsFile) -> PoolsFile {
     let mut file = file.clone();
     for pool in &mut file.document.pools {
         pool.size = 0;

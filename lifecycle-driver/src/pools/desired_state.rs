@@ -14,7 +14,7 @@ use serde_json::{Value, json};
 
 use super::store::annotations::pool_tag;
 use crate::Problem;
-use crate::cluster_manager::ClusterManager;
+use crate::cluster_worker_access::ClusterManager;
 use crate::document::{ReferencedFiles, read_checked_pools, read_file};
 use crate::kubernetes::ApiServer;
 
@@ -141,7 +141,7 @@ impl DesiredState {
         self.templates.get(owner.pool.as_ref()?)
     }
 
-    pub(super) fn without_document(spec: ClusterSpec) -> Self {
+    pub(super) fn from_cluster_spec(spec: ClusterSpec) -> Self {
         Self {
             spec,
             fingerprint: String::new(),

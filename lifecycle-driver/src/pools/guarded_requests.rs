@@ -41,20 +41,20 @@ impl<'a> Guard<'a> {
     /// Whether the saved plan, if there is one, allows deploying, releasing or powering off this machine.
     ///
     /// A machine allocated under the plan is covered only until it has been ready: the plan lists no loss for it.
-    fn saved_plan_covers(&self, machine: &Machine, has_been_ready: bool) -> bool {
+    fn is_in_saved_plan(&self, machine: &Machine, has_been_ready: bool) -> bool {
         let Some(approved) = self.approved else {
             return true;
         };
         if has_been_ready {
-            return approved.allows_releasing(&to_affected_resource(machine, None));
+            return approved.allows_releasing(&to_saved_plan_entry(machine, None));
         }
         let annotations = &machine.workload_annotations;
         // The process that allocated it stopped before it wrote the annotations.
         let is_unannotated =
             machine.status == NodeStatus::Allocated && !annotations.contains_key(NODE_ANNOTATION);
         is_unannotated
-            || is_allocated_by_plan(machine, approved)
-            || approved.lists_resource(&to_affected_resource(machine, None))
+            || was_allocated_by_saved_plan(machine, approved)
+            || approved.lists_affected_resource(&to_saved_plan_entry(machine, None))
     }
 
     async fn reload_and_check_owner(&self, machine: &Machine) -> Result<Machine, Error> {
@@ -75,8 +75,8 @@ impl<'a> Guard<'a> {
         let now = self.reload_and_check_owner(machine).await?;
         let has_joined = now.workload_annotations.contains_key(JOINED);
         match self.approved {
-            Some(approved) if !self.saved_plan_covers(machine, has_joined) => {
-                let excess = [to_affected_resource(machine, None).describe_removal()];
+            Some(approved) if !self.is_in_saved_plan(machine, has_joined) => {
+                let excess = [to_saved_plan_entry(machine, None).describe_removal()];
                 let consequence = "it stays as it is";
                 Err(plan_changed_error(&approved.name, &excess, consequence))
             }
@@ -175,7 +175,7 @@ pub(super) fn ids_to_release<'a>(
     ids.collect()
 }
 
-fn is_allocated_by_plan(machine: &Machine, approved: &Agreement) -> bool {
+fn was_allocated_by_saved_plan(machine: &Machine, approved: &Agreement) -> bool {
     machine.workload_annotations.get(SAVED_PLAN_ID) == Some(&approved.id)
 }
 
@@ -195,7 +195,7 @@ pub(super) fn is_in_service(machine: &Machine) -> bool {
         || has_joined && !RELEASE_STATUSES.contains(&machine.status)
 }
 
-fn to_affected_resource(machine: &Machine, pool: Option<&String>) -> Lost {
+fn to_saved_plan_entry(machine: &Machine, pool: Option<&String>) -> Lost {
     let (name, uid) = (&machine.hostname, &machine.system_id);
     Lost {
         pool: pool.cloned(),
@@ -212,7 +212,7 @@ pub(super) fn add_members_to_saved_plan(
     is_affected: impl Fn(&Machine) -> bool,
 ) -> Agreement {
     for (machine, owner) in snapshot.members() {
-        let resource = to_affected_resource(machine, owner.pool.as_ref());
+        let resource = to_saved_plan_entry(machine, owner.pool.as_ref());
         if !is_in_service(machine) {
             // The machine has no installation to identify yet.
             let installation = None;
@@ -322,9 +322,9 @@ impl SavedPlanDrift {
                     format!("another machine for {pool}")
                 }
                 (_, Some(machine))
-                    if !guard.saved_plan_covers(machine, has_been_ready(machine, snapshot)) =>
+                    if !guard.is_in_saved_plan(machine, has_been_ready(machine, snapshot)) =>
                 {
-                    to_affected_resource(machine, Some(&pool.to_owned())).describe_removal()
+                    to_saved_plan_entry(machine, Some(&pool.to_owned())).describe_removal()
                 }
                 (Verb::Allocate { .. }, _) => {
                     count.allocated += 1;
@@ -395,8 +395,8 @@ fn count_machines_by_pool(
             && !RELEASE_STATUSES.contains(&machine.status)
             && machine.status != NodeStatus::FailedDeployment;
         count.present += u32::from(is_staying);
-        let resource = to_affected_resource(machine, None);
-        if is_allocated_by_plan(machine, approved) {
+        let resource = to_saved_plan_entry(machine, None);
+        if was_allocated_by_saved_plan(machine, approved) {
             count.allocated += u32::from(is_staying);
         } else if approved
             .lost

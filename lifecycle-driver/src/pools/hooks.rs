@@ -180,7 +180,7 @@ impl HookRuns {
     }
 
     /// Returns whether the hook has succeeded for this machine. Starts the hook if it is due.
-    pub(super) fn start_unless_succeeded(
+    pub(super) fn start_hook_unless_succeeded(
         &mut self,
         hook: Hook,
         hooks: &Hooks,
@@ -197,7 +197,7 @@ impl HookRuns {
             Some(HookState::Failed { failures, .. }) => *failures,
             _ => 0,
         };
-        report.report_detail(format!("calling {hook} for {}", machine.name));
+        report.report_minor_step(format!("calling {hook} for {}", machine.name));
         let (result, name) = (hook_fn(machine.clone()), machine.name.clone());
         let running = HookState::Running { failures };
         self.runs.insert(key.clone(), running);
@@ -225,12 +225,11 @@ impl HookRuns {
         });
     }
 
-    pub(super) fn take_blocked_releases(&mut self) -> Vec<String> {
+    pub(super) fn take_releases_vetoed_by_hooks(&mut self) -> Vec<String> {
         std::mem::take(&mut self.refused)
     }
 
-    /// Drives the running hooks until `sleep` completes or a hook finishes.
-    pub(super) async fn drive_during_sleep(
+    pub(super) async fn run_hooks_during_sleep(
         &mut self,
         sleep: impl Future<Output = ()>,
         report: &Reporter,
@@ -241,11 +240,11 @@ impl HookRuns {
         if let Either::Right((Some((key, name, outcome)), _)) =
             select(pin!(sleep), self.running.next()).await
         {
-            self.record_result(key, &name, outcome, report);
+            self.store_hook_result(key, &name, outcome, report);
         }
     }
 
-    fn record_result(
+    fn store_hook_result(
         &mut self,
         key: HookKey,
         name: &str,

@@ -2,10 +2,10 @@
 //!
 //! All state is stored in MAAS, in agent names and workload annotations, so any process can resume an operation.
 
-mod addresses;
 mod admin_commands;
 mod apply;
-mod candidates;
+mod auto_ips;
+mod candidate_machines;
 mod context;
 mod continuous;
 mod delete;
@@ -32,8 +32,8 @@ mod status_queries;
 mod store;
 mod user_data;
 
-pub use self::addresses::addresses_of;
 pub use self::apply::AppliedPools;
+pub use self::auto_ips::addresses_of;
 pub use self::continuous::PoolsSource;
 pub use self::delete::ReleasedPools;
 pub use self::desired_state::PoolsFile;
@@ -69,11 +69,11 @@ use self::admin_commands::{
 use self::apply::run_apply;
 use self::context::Context;
 use self::continuous::run_continuously;
-use self::delete::{preview_delete, release_all_machines, release_document_machines};
+use self::delete::{preview_delete, release_all_machines, release_pool_machines};
 use self::hooks::{Hook, Hooks, hook_setters};
 use self::preview::{check_document, preview_apply};
 use self::repair::state::Repairs;
-use self::rolling_restart::targets::targets_for_machine;
+use self::rolling_restart::targets::find_pools_or_cluster_of_machine;
 use self::scale::scale_pool;
 use self::status_queries::{
     check_pools_exist, export_document, follow_status, list_pools, read_existing_status,
@@ -258,7 +258,7 @@ impl PoolDriver {
     pub fn give_back(&self, file: &PoolsFile) -> Operation<ReleasedPools> {
         let (ctx, file) = (self.context.clone(), file.clone());
         Operation::start(ctx.clock.clone(), |report| async move {
-            release_document_machines(&ctx, &file, &report).await
+            release_pool_machines(&ctx, &file, &report).await
         })
     }
 
@@ -453,7 +453,7 @@ impl PoolDriver {
         &'a self,
         hostname: &'a str,
     ) -> BoxFuture<'a, Result<ServiceTargets, Error>> {
-        Box::pin(targets_for_machine(&self.context, hostname))
+        Box::pin(find_pools_or_cluster_of_machine(&self.context, hostname))
     }
 
     pub(crate) fn service_targets(&self, file: &PoolsFile) -> ServiceTargets {

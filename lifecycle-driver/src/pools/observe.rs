@@ -14,7 +14,7 @@ use super::nodes::read_worker_nodes;
 use super::snapshot::Snapshot;
 use super::store::annotations::{BROKEN, JOINED, agent_name, parse_owner, pool_tag};
 use super::store::ownership::{RELEASE_STATUSES, deduplicate_node_names};
-use crate::cluster_manager::ClusterManager;
+use crate::cluster_worker_access::ClusterManager;
 use crate::reconcile::Reporter;
 use crate::status::count;
 use crate::{EventKind, Look, NodeEventState};
@@ -117,7 +117,7 @@ async fn list_machines_into_snapshot(
 }
 
 /// Reads the members for a call that has no event stream, and logs a warning about foreign machines.
-pub(super) async fn read_members_and_log_foreign(
+pub(super) async fn read_members_and_log_other_owners(
     ctx: &Context,
     name: &str,
 ) -> Result<Snapshot, Error> {
@@ -305,7 +305,7 @@ impl Observer {
         machines_with_new_events(maas, &mut self.last_event_id).await
     }
 
-    pub(super) fn take_former_members(&mut self, snapshot: &Snapshot) -> Hosts {
+    pub(super) fn take_machines_that_left_pools(&mut self, snapshot: &Snapshot) -> Hosts {
         let previous = self.last_status.machines.iter();
         let mut departed = std::mem::take(&mut self.initial_machines);
         departed.extend(previous.map(|it| (it.system_id.clone(), it.hostname.clone())));
@@ -313,7 +313,7 @@ impl Observer {
         departed
     }
 
-    pub(super) fn remember_if_members_exist(&mut self, snapshot: &Snapshot) {
+    pub(super) fn update_has_had_members(&mut self, snapshot: &Snapshot) {
         self.has_had_members |= !snapshot.owners.is_empty();
     }
 

@@ -20,7 +20,7 @@ use super::store::annotations::{
 use super::store::ownership::{RELEASE_STATUSES, is_running};
 use crate::inventory::to_engine_machine;
 use crate::status::count;
-use crate::status::repairs::stored_incident;
+use crate::status::repairs::repair_incident;
 
 const REMOVED_BY_OPERATOR: &str = "an operator has removed it";
 
@@ -51,7 +51,7 @@ pub(super) fn build_planning_input(
         let mut observed = to_engine_machine(machine);
         observed.owner = snapshot.owners.get(&machine.system_id).cloned();
         if observed.owner.is_some() {
-            observed.excluded = reallocation_ban(snapshot, machine);
+            observed.excluded = reallocation_exclusion(snapshot, machine);
         }
         world.observed.machines.push(observed);
     }
@@ -85,7 +85,7 @@ pub(super) fn build_planning_input(
 }
 
 /// Returns why the pools must not allocate a departing machine again, and until when.
-fn reallocation_ban(snapshot: &Snapshot, machine: &Machine) -> Option<Exclusion> {
+fn reallocation_exclusion(snapshot: &Snapshot, machine: &Machine) -> Option<Exclusion> {
     let exclusion = |reason: String, since: Millis| Exclusion {
         why: reason,
         until_ms: since.saturating_add(EXCLUSION_MS),
@@ -111,7 +111,7 @@ fn to_engine_node(
     node.system_id = Some(machine.system_id.clone());
     let unready = snapshot.unready.get(&machine.system_id);
     let overdue = unready.filter(|it| it.must_be_replaced(snapshot.at_ms));
-    let incident = stored_incident(machine);
+    let incident = repair_incident(machine);
     node.must_go = if annotations.contains_key(REMOVED) {
         Some(removal_reason(annotations))
     } else if incident.leaving_step().is_some() {
@@ -162,7 +162,7 @@ fn to_engine_node(
             started_ms: Some(since),
             ..Drain::default()
         };
-        let blocker = state.drains.blocker_for_machine(&machine.system_id);
+        let blocker = state.drains.drain_blocker_for_machine(&machine.system_id);
         let drain = workers.map(|it| it.drain_status(&machine.system_id, since, blocker));
         node.drain = drain.unwrap_or_else(done);
     } else {
@@ -174,7 +174,7 @@ fn to_engine_node(
 }
 
 /// Extends each pool to its current size and zones, so that the engine only replaces missing machines.
-pub(super) fn spec_without_scaling(desired: &DesiredState, snapshot: &Snapshot) -> ClusterSpec {
+pub(super) fn spec_at_current_size(desired: &DesiredState, snapshot: &Snapshot) -> ClusterSpec {
     let mut spec = desired.spec.clone();
     for pool in &mut spec.workers {
         let machines = snapshot.members().filter(|(machine, owner)| {

@@ -15,7 +15,7 @@ use super::observe::read_snapshot;
 use super::rolling_restart::preflight::check_repair_tests;
 use super::scale::load_size_overrides;
 use super::snapshot::{Snapshot, paused_error};
-use super::store::annotations::pause_tag;
+use super::store::annotations::pause_tag_name;
 use crate::deletion::ERASE_ON_RELEASE_SETTING;
 use crate::inventory::list_images;
 use crate::{Problem, inventory};
@@ -116,7 +116,7 @@ fn field_requiring_admin(pool: &MachinePool) -> Option<&'static str> {
 }
 
 /// Runs [`check_maas_support`] for a preview, which reports its error as a blocker.
-pub(super) async fn maas_support_blocker(
+pub(super) async fn unsupported_maas_feature_error(
     ctx: &Context,
     document: &PoolsDocument,
 ) -> Result<Option<Problem>, Error> {
@@ -219,7 +219,7 @@ async fn check_test_scripts(ctx: &Context, document: &PoolsDocument) -> Result<(
 }
 
 pub(super) async fn check_not_paused_by_tag(ctx: &Context, name: &str) -> Result<(), Error> {
-    match ctx.maas.tags().get(&pause_tag(name)).await {
+    match ctx.maas.tags().get(&pause_tag_name(name)).await {
         Err(error) if error.kind() == ErrorKind::NotFound => Ok(()),
         Err(error) => Err(error),
         Ok(_) => Err(paused_error(name, "")),
@@ -227,7 +227,7 @@ pub(super) async fn check_not_paused_by_tag(ctx: &Context, name: &str) -> Result
 }
 
 /// Reports pools with members that the document lacks. They may belong to another document with the same name.
-pub(super) fn undeclared_pools_problem(file: &PoolsFile, snapshot: &Snapshot) -> Option<Problem> {
+pub(super) fn undeclared_pools_error(file: &PoolsFile, snapshot: &Snapshot) -> Option<Problem> {
     let name = &file.document.name;
     let is_listed = |pool: &String| file.document.pools.iter().any(|it| it.name == *pool);
     let members = snapshot.members();

@@ -22,7 +22,8 @@ use super::nodes::drain::{drain_permission_warnings, unmanaged_pods_warning};
 use super::observe::{add_just_allocated_members, read_snapshot};
 use super::planning_input::build_planning_input;
 use super::preflight::{
-    maas_support_blocker, missing_images, resolve_images_and_sizes, undeclared_pools_problem,
+    missing_images, resolve_images_and_sizes, undeclared_pools_error,
+    unsupported_maas_feature_error,
 };
 use super::reconcile_state::ReconcileState;
 use super::release_limit::plan_without_repairs;
@@ -73,7 +74,7 @@ pub struct PoolsPreview {
 }
 
 impl PoolsPreview {
-    pub(super) fn headline(&self) -> String {
+    pub(super) fn summary_line(&self) -> String {
         let name = &self.name;
         match (self.feasible, self.steps.is_empty()) {
             (false, _) => format!("{name} cannot be made like this"),
@@ -111,7 +112,7 @@ impl PoolsPreview {
 /// Shows the totals and the estimated time. Long lists of machines and steps are shown only with `{:#}`.
 impl fmt::Display for PoolsPreview {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write_escaped!(f, "{}", self.headline())?;
+        write_escaped!(f, "{}", self.summary_line())?;
         if self.feasible {
             f.write_str(&format_duration_estimate(&self.plan))?;
         }
@@ -161,17 +162,17 @@ pub(super) fn preview_with_options<'a>(
         let missing = missing_images(ctx, file).await?;
         let mut snapshot = read_snapshot(ctx, &spec.id, Some(&spec)).await?;
         add_just_allocated_members(ctx, &file.document, &mut snapshot).await?;
-        let mut snapshot = snapshot.or_other_users();
+        let mut snapshot = snapshot.or_other_users_pools();
         let no_access = check_cluster_access(file, &mut snapshot).await?;
-        let foreign = snapshot.other_owner_blocker();
-        let unsupported = maas_support_blocker(ctx, &file.document).await?;
+        let foreign = snapshot.other_owner_error();
+        let unsupported = unsupported_maas_feature_error(ctx, &file.document).await?;
         let before = snapshot.to_status(None);
         let mut state = ReconcileState::default();
         let recovery = &mut state.recovery;
         let restoring = recovery.restore_annotations(ctx, &mut snapshot, &spec, false);
         restoring.await?;
-        snapshot.normalize_revisions(&file.document.revisions(&texts));
-        snapshot.mark_wrong_images_outdated(&file.document);
+        snapshot.unify_equivalent_revisions(&file.document.revisions(&texts));
+        snapshot.mark_machines_with_wrong_image_outdated(&file.document);
         state.memory.load(&snapshot);
         let (document, candidates) = (&file.document, &mut state.candidates);
         candidates
@@ -182,7 +183,7 @@ pub(super) fn preview_with_options<'a>(
         pin_tagged_machines(document, &mut world, false);
         state
             .candidates
-            .hide_unusable(document, &snapshot, &mut world);
+            .hide_unusable_machines(document, &snapshot, &mut world);
         let mut plan = preview(&world, None, &options);
         let decision = decide(&world);
         let released = ids_to_release(plan.steps.iter().flat_map(|step| &step.actions));
@@ -227,7 +228,7 @@ pub(super) fn preview_with_options<'a>(
         let blockers = plan.blockers.iter().cloned().map(Problem::from);
         let missing = missing.into_iter().chain(unsupported).chain(no_access);
         let missing = missing.chain(foreign).chain(unusable);
-        let missing = missing.chain(undeclared_pools_problem(file, &snapshot));
+        let missing = missing.chain(undeclared_pools_error(file, &snapshot));
         let mut blockers: Vec<Problem> = missing.chain(lost).chain(blockers).collect();
         state.candidates.add_unusable_reasons(&mut blockers);
         let feasible = plan.feasible && blockers.is_empty();
@@ -254,7 +255,7 @@ pub(super) async fn check_document(ctx: &Context, file: &PoolsFile) -> Preflight
     let checks = match preview_apply(ctx, file).await {
         Ok(preview) => {
             let got_by = preview.got_by.iter().map(|got_by| format!("; {got_by}"));
-            let headline = preview.headline() + &got_by.collect::<String>();
+            let headline = preview.summary_line() + &got_by.collect::<String>();
             let mut problems = preview.blockers;
             problems.extend(preview.warnings);
             vec![Check::new(CheckName::Plan, headline, problems)]
@@ -315,7 +316,7 @@ mod tests {
 
     use super::*;
 
-    fn plan_step(number: u32, actions: Vec<Action>) -> Step {
+    fn build_preview_step(number: u32, actions: Vec<Action>) -> Step {
         Step {
             at_ms: i64::from(number) * 60_000,
             actions,
@@ -346,8 +347,8 @@ mod tests {
         let steps = rounds.flat_map(|first| {
             let numbers = first..first + at_a_time;
             [
-                plan_step(2 * first, numbers.clone().map(deploy).collect()),
-                plan_step(2 * first + 1, numbers.map(release).collect()),
+                build_preview_step(2 * first, numbers.clone().map(deploy).collect()),
+                build_preview_step(2 * first + 1, numbers.map(release).collect()),
             ]
         });
         let plan = Plan {

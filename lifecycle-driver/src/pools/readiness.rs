@@ -116,7 +116,7 @@ pub(super) async fn run_hook_if_due(
         }
     }
     let node = snapshot.to_node_status(machine, owner);
-    runs.start_unless_succeeded(hook, &ctx.hooks, &node, report)
+    runs.start_hook_unless_succeeded(hook, &ctx.hooks, &node, report)
 }
 
 /// Runs the port check and the `is_ready` hook. Returns the reason if either fails.
@@ -167,7 +167,7 @@ pub(super) async fn machine_unready_reason(
 }
 
 /// Runs the ready checks of all members, for an operation that does not wait for new machines.
-pub(super) async fn check_members_once(
+pub(super) async fn run_ready_checks_once(
     ctx: &Context,
     desired: &DesiredState,
     snapshot: &mut Snapshot,

@@ -2,7 +2,7 @@
 
 use lifecycle_core::{Decision, Millis, Verdict};
 
-use super::candidates::Candidates;
+use super::candidate_machines::Candidates;
 use super::context::{Context, ReportOnce};
 use super::execute::release::Releases;
 use super::guarded_requests::SavedPlanDrift;
@@ -13,7 +13,7 @@ use super::readiness::Readiness;
 use super::release_limit::ReleaseLimiter;
 use super::repair::state::Repairs;
 use super::store::lease::Lease;
-use super::store::recovery::{EngineMemory, Recovery};
+use super::store::state_recovery::{EngineMemory, Recovery};
 
 /// The state of one operation. It may be lost at any time, because MAAS stores all that is needed to resume.
 #[derive(Default)]
@@ -44,10 +44,10 @@ impl ReconcileState {
     /// Whether the operation is waiting for something that ends without intervention.
     pub(super) fn has_pending_work(&self, ctx: &Context, now: Millis) -> bool {
         self.readiness.is_waiting_for_any_machine(now)
-            || self.lease.may_annotate_new_machines(now)
+            || self.lease.may_other_controller_be_allocating(now)
             || self.hooks.has_pending_hooks(now)
             || self.releases.has_pending_retry(now)
-            || self.repairs.is_busy()
+            || self.repairs.is_step_in_progress()
             || !ctx.is_continuous() && self.repairs.is_pending()
     }
 

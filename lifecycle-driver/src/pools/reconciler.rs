@@ -11,10 +11,12 @@ use super::context::{Context, is_worth_retrying};
 use super::desired_state::DesiredState;
 use super::error_codes::STUCK;
 use super::execute::Executor;
-use super::execute::release::{drop_drain_lease, release_own_allocations, renew_drain_leases};
+use super::execute::release::{
+    drop_drain_lease, release_machines_of_deleted_pools, renew_drain_leases,
+};
 use super::guarded_requests::Guard;
 use super::observe::Tick;
-use super::planning_input::{build_planning_input, spec_without_scaling};
+use super::planning_input::{build_planning_input, spec_at_current_size};
 use super::reconcile_state::ReconcileState;
 use super::release_limit::ReleaseLimiter;
 use super::repair::count_missing_machines;
@@ -24,8 +26,8 @@ use super::repair::state::Repairs;
 use super::same_machine::{is_member_being_released, pin_tagged_machines};
 use super::scale::{apply_size_overrides, save_size_overrides};
 use super::snapshot::Snapshot;
-use super::store::annotations::to_resource_holder;
-use super::store::lease::find_releases_by_others;
+use super::store::annotations::to_resource_owner;
+use super::store::lease::find_releases_by_other_controllers;
 use super::user_data::skip_bad_user_data_actions;
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile};
 use crate::status::count;
@@ -80,7 +82,7 @@ pub(super) async fn cancel_vetoed_drains(
 ) {
     state.lease.set_document_hash(&desired.fingerprint);
     state.repairs.load_policies(desired);
-    for system_id in state.hooks.take_blocked_releases() {
+    for system_id in state.hooks.take_releases_vetoed_by_hooks() {
         // If this fails, the engine checks again whether the machine may be released.
         drop(drop_drain_lease(ctx, &system_id, &mut state.lease, report).await);
     }
@@ -96,10 +98,10 @@ async fn restore_annotations_and_revisions(
     if let Some(document) = &desired.document {
         let recovery = &mut state.recovery;
         Box::pin(recovery.restore_annotations(ctx, snapshot, &desired.spec, true)).await?;
-        snapshot.normalize_revisions(&desired.revisions);
-        snapshot.mark_wrong_images_outdated(document);
+        snapshot.unify_equivalent_revisions(&desired.revisions);
+        snapshot.mark_machines_with_wrong_image_outdated(document);
         if state.repairs.is_repair_only() {
-            snapshot.assume_up_to_date(&desired.spec);
+            snapshot.treat_members_as_up_to_date(&desired.spec);
         }
     }
     state.lease.track_unannotated_machines(snapshot);
@@ -107,7 +109,7 @@ async fn restore_annotations_and_revisions(
 }
 
 /// The `sync` phase: restores annotations, detects other controllers, renews leases and completes the snapshot.
-pub(super) async fn sync_state(
+pub(super) async fn sync_annotations(
     ctx: &Context,
     desired: &DesiredState,
     snapshot: &mut Snapshot,
@@ -118,7 +120,7 @@ pub(super) async fn sync_state(
         ctx, desired, snapshot, state,
     ))
     .await?;
-    state.observer.remember_if_members_exist(snapshot);
+    state.observer.update_has_had_members(snapshot);
     for warning in snapshot.foreign.warnings(&snapshot.name) {
         state.reported.warn(warning, report);
     }
@@ -129,9 +131,9 @@ pub(super) async fn sync_state(
         }
     }
     // This read follows the recovery, which determines the members.
-    let mut departed = state.observer.take_former_members(snapshot);
+    let mut departed = state.observer.take_machines_that_left_pools(snapshot);
     departed.retain(|(id, _)| !state.releases.forget_released_machine(id));
-    let releases = Box::pin(find_releases_by_others(ctx, snapshot, departed)).await?;
+    let releases = Box::pin(find_releases_by_other_controllers(ctx, snapshot, departed)).await?;
     let lease = &mut state.lease;
     lease.detect_other_controllers(desired, snapshot, releases, report)?;
     let tick = Tick::new(ctx, desired, snapshot, report);
@@ -203,7 +205,7 @@ pub(super) fn plan_next_actions(
     state.repairs.plan(desired, &snapshot);
     let (document, is_repair_only) = (desired.document.as_ref(), state.repairs.is_repair_only());
     let spec = match is_repair_only {
-        true => spec_without_scaling(desired, &snapshot),
+        true => spec_at_current_size(desired, &snapshot),
         false => desired.spec.clone(),
     };
     let mut world = build_planning_input(&snapshot, ctx, spec, state);
@@ -212,7 +214,7 @@ pub(super) fn plan_next_actions(
         pin_tagged_machines(document, &mut world, true);
         state
             .candidates
-            .hide_unusable(document, &snapshot, &mut world);
+            .hide_unusable_machines(document, &snapshot, &mut world);
     }
     let up_to_date = count(world.observed.nodes.iter().filter(|node| {
         let pool = desired.spec.pool(&node.pool);
@@ -233,9 +235,9 @@ pub(super) fn plan_next_actions(
     let is_reached = match document {
         Some(_) if is_repair_only => {
             count_missing_machines(desired, &snapshot, &state.repairs) == 0
-                && is_settled(&snapshot, state)
+                && are_pools_converged(&snapshot, state)
         }
-        Some(_) => is_running && is_settled(&snapshot, state),
+        Some(_) => is_running && are_pools_converged(&snapshot, state),
         None => status.machines.is_empty() && snapshot.retiring.is_empty(),
     };
     let is_done = is_reached && !state.limiter.is_exceeded();
@@ -258,11 +260,11 @@ pub(super) fn plan_next_actions(
 }
 
 /// Whether all members are ready, and no hook, repair or Node deletion is outstanding.
-fn is_settled(snapshot: &Snapshot, state: &ReconcileState) -> bool {
+fn are_pools_converged(snapshot: &Snapshot, state: &ReconcileState) -> bool {
     let is_ready = snapshot.members().all(|(machine, owner)| {
         let is_settled = match state.repairs.is_repair_only() {
             // The repair state machine decides whether an unhealthy machine is worth waiting for.
-            true => snapshot.membership(machine) == Membership::InService,
+            true => snapshot.pool_membership_state(machine) == Membership::InService,
             false => snapshot.to_node_status(machine, owner).ready,
         };
         is_settled
@@ -289,8 +291,8 @@ pub(super) async fn persist_state(
     for (machine, owner) in plan.snapshot.members().filter(|_| !ctx.is_continuous()) {
         let id = Some(machine.system_id.clone());
         let resource =
-            Resource::machine(&machine.hostname, id).with_owner(to_resource_holder(owner));
-        report.update_created(|created| created.put(resource.clone()));
+            Resource::machine(&machine.hostname, id).with_owner(to_resource_owner(owner));
+        report.update_created_resources(|created| created.put(resource.clone()));
     }
     state.observer.report_changes(&plan.status, report);
     Ok(())
@@ -350,7 +352,7 @@ pub(super) async fn sleep_until_next_poll(
             let sleep = state
                 .repairs
                 .sleep(&ctx.clock, ctx.watch.poll_interval() / checks);
-            state.hooks.drive_during_sleep(sleep, report).await;
+            state.hooks.run_hooks_during_sleep(sleep, report).await;
             if must_poll && !awaits_redeploy {
                 return;
             }
@@ -392,7 +394,7 @@ impl<'a> PoolsReconciler<'a> {
         let outcome = Box::pin(reconcile(self, &ctx.clock, &ctx.watch, report)).await;
         if outcome.is_err() && self.state.lease.are_pools_deleted_by_other() {
             let (lease, releases) = (&mut self.state.lease, &mut self.state.releases);
-            let cleanup = release_own_allocations(ctx, desired, lease, releases, report);
+            let cleanup = release_machines_of_deleted_pools(ctx, desired, lease, releases, report);
             if let Err(error) = Box::pin(cleanup).await {
                 report.report_poll_failure(&error);
             }
@@ -432,7 +434,7 @@ impl Reconciler for PoolsReconciler<'_> {
         report: &Reporter,
     ) -> Result<Box<Snapshot>, Error> {
         let (ctx, desired, state) = (self.ctx, self.desired, &mut self.state);
-        Box::pin(sync_state(ctx, desired, &mut snapshot, state, report)).await?;
+        Box::pin(sync_annotations(ctx, desired, &mut snapshot, state, report)).await?;
         Ok(snapshot)
     }
 
@@ -464,7 +466,7 @@ impl Reconciler for PoolsReconciler<'_> {
         let (ctx, desired, state) = (self.ctx, self.desired, &mut self.state);
         Box::pin(execute_plan(ctx, desired, &mut plan, state, report)).await?;
         // A repair would wait forever for a replacement that cannot be deployed.
-        let is_blocked = plan.user_data_error.is_some() && !state.repairs.is_busy();
+        let is_blocked = plan.user_data_error.is_some() && !state.repairs.is_step_in_progress();
         let drift = state.drift.to_error(&desired.spec.id);
         let error = drift.or_else(|| plan.take_blocking_error(&mut state.limiter));
         if let Some(error) = error.filter(|_| is_blocked || !plan.is_progressing) {

@@ -26,7 +26,7 @@ struct Change {
 }
 
 impl Change {
-    fn from_desired(desired: &DesiredState) -> Self {
+    fn from_desired_state(desired: &DesiredState) -> Self {
         let pools = desired.spec.pools();
         Self {
             document: desired.fingerprint.clone(),
@@ -111,7 +111,7 @@ impl ReleaseLimiter {
         };
         // Omitting the actions is not enough: a machine that may not leave would keep the slot that a repair needs.
         let actual = world.clone();
-        self.freeze_rollout(snapshot, world);
+        self.pin_spec_to_current_members(snapshot, world);
         let mut decision = decide(world);
         self.drop_actions_over_limit(limits, desired, snapshot, &actual, &mut decision.actions);
         self.error = Some(error);
@@ -119,7 +119,7 @@ impl ReleaseLimiter {
     }
 
     /// Makes the desired state match the members that have to stay: their revision, their number and their zones.
-    fn freeze_rollout(&self, snapshot: &Snapshot, world: &mut World) {
+    fn pin_spec_to_current_members(&self, snapshot: &Snapshot, world: &mut World) {
         let stays = |node: &Node| {
             let system_id = node.system_id.as_deref();
             let machine = system_id.and_then(|id| snapshot.machine(id));
@@ -157,8 +157,8 @@ impl ReleaseLimiter {
         world: &World,
         actions: &mut Vec<Action>,
     ) {
-        self.reset_if_spec_changed(Change::from_desired(desired), snapshot);
-        let members = self.classify_members(&desired.spec, snapshot, world, actions);
+        self.reset_if_spec_changed(Change::from_desired_state(desired), snapshot);
+        let members = self.classify_members_for_limit(&desired.spec, snapshot, world, actions);
         self.forget_cancelled_drains(&members);
         let mut pending = Pending::default();
         let pools: BTreeSet<&str> = members.iter().map(|member| member.pool).collect();
@@ -207,7 +207,7 @@ impl ReleaseLimiter {
         };
     }
 
-    fn classify_members<'a>(
+    fn classify_members_for_limit<'a>(
         &self,
         spec: &ClusterSpec,
         snapshot: &'a Snapshot,
@@ -287,7 +287,8 @@ impl ReleaseLimiter {
             } else if surplus > 0 {
                 surplus -= 1;
                 true
-            } else if is_failing(member) || usable > size && self.consume_recovered_member(&members)
+            } else if is_failing(member)
+                || usable > size && self.excuse_surplus_from_recovery(&members)
             {
                 false
             } else {
@@ -315,7 +316,7 @@ impl ReleaseLimiter {
     }
 
     /// Whether a member has recovered, which excuses one surplus machine.
-    fn consume_recovered_member(&mut self, members: &[&Member<'_>]) -> bool {
+    fn excuse_surplus_from_recovery(&mut self, members: &[&Member<'_>]) -> bool {
         let mut ready = members.iter().filter(|member| member.is_ready);
         ready.any(|member| self.were_unhealthy.remove(&member.allocation))
     }

@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 
 use super::context::{Context, is_worth_retrying};
 use super::desired_state::{DesiredState, DocumentSizes, PoolsFile};
-use super::observe::{read_members_and_log_foreign, read_snapshot};
+use super::observe::{read_members_and_log_other_owners, read_snapshot};
 use super::snapshot::Snapshot;
 use super::status_queries::check_pools_exist;
 use super::store::annotations::SIZES;
@@ -33,7 +33,7 @@ struct SizeOverride {
 /// By pool name.
 type SizeOverrides = BTreeMap<String, SizeOverride>;
 
-fn format_overrides(sizes: &SizeOverrides) -> String {
+fn serialize_size_overrides(sizes: &SizeOverrides) -> String {
     match sizes.is_empty() {
         true => String::new(),
         false => serde_json::to_string(sizes).unwrap_or_default(),
@@ -55,7 +55,7 @@ fn size_overrides(snapshot: &Snapshot) -> SizeOverrides {
     latest
 }
 
-pub(super) fn size_bounds(snapshot: &Snapshot, pool: &str) -> Option<(u32, u32)> {
+pub(super) fn pool_min_and_max_size(snapshot: &Snapshot, pool: &str) -> Option<(u32, u32)> {
     let entry = size_overrides(snapshot).remove(pool)?;
     Some((entry.min, entry.max))
 }
@@ -90,7 +90,7 @@ pub(super) async fn scale_pool(
     size: u32,
 ) -> Result<String, Error> {
     check_pools_exist(ctx, name).await?;
-    let snapshot = read_members_and_log_foreign(ctx, name).await?;
+    let snapshot = read_members_and_log_other_owners(ctx, name).await?;
     snapshot.check_owner("nothing is scaled")?;
     let mut sizes = size_overrides(&snapshot);
     let pool = match pool {
@@ -108,7 +108,7 @@ pub(super) async fn scale_pool(
         Some(entry) => (entry.size, entry.at_ms) = (Some(size), now),
     }
     let targets = snapshot.annotatable_members("nothing is scaled")?;
-    let updates = [(SIZES, format_overrides(&sizes))];
+    let updates = [(SIZES, serialize_size_overrides(&sizes))];
     if annotate_machines(ctx, &targets, &updates).await? {
         return Ok(pool);
     }
@@ -157,8 +157,8 @@ pub(super) async fn save_size_overrides(
         };
         Some((pool.name.clone(), unchanged.unwrap_or(changed)))
     });
-    let wanted = format_overrides(&wanted.collect());
-    for machine in snapshot.writable_members() {
+    let wanted = serialize_size_overrides(&wanted.collect());
+    for machine in snapshot.modifiable_member_machines() {
         let stored = machine.workload_annotations.get(SIZES);
         if stored.map_or("", |text| text) != wanted {
             let updates = vec![(SIZES, wanted.clone())];

@@ -8,7 +8,7 @@ use lifecycle_core::{Action, ClusterSpec, Code, Millis, Owner, PoolSpec, Rev, Ve
 use maas_client::{Machine, NodeStatus};
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
-use super::addresses;
+use super::auto_ips;
 use super::context::Context;
 use super::error_codes::UNCLEAR_MACHINE;
 use super::nodes::workers::Workers;
@@ -19,12 +19,12 @@ use super::store::annotations::{
 };
 use super::store::ownership::{
     Caller, ForeignMachines, RELEASE_STATUSES, annotated_owner, check_unlocked,
-    deduplicate_node_names, has_left_pool, is_in_use, is_running, is_writable_and_not_leaving,
-    runs_other_image,
+    deduplicate_node_names, has_left_pool, is_in_use, is_modifiable_and_staying_in_pool,
+    is_running, runs_other_image,
 };
-use crate::cluster_manager::ManagedWorkers;
+use crate::cluster_worker_access::ManagedWorkers;
 use crate::inventory::convert_machine_status;
-use crate::status::repairs::{recorded_health_failure, repair_status, stored_incident};
+use crate::status::repairs::{last_stored_health_check_failure, repair_incident, repair_status};
 use crate::{Look, MachineSeen, NodeSeen, Problem, inventory};
 
 /// The members of one document's pools, and the free machines that those pools could allocate.
@@ -53,14 +53,14 @@ pub(super) struct Snapshot {
     pub(super) cluster: ManagedWorkers,
     /// Machines of other MAAS users that claim to be members. They are never changed.
     pub(super) foreign: ForeignMachines,
-    /// Whether the foreign machines are shown as members: see [`Snapshot::or_other_users`].
+    /// Whether the foreign machines are shown as members: see [`Snapshot::or_other_users_pools`].
     pub(super) shows_foreign: bool,
     maintenance_tag: String,
 }
 
 impl Snapshot {
     /// For read-only calls: if the caller owns no member, shows the machines of other users instead.
-    pub(super) fn or_other_users(mut self) -> Self {
+    pub(super) fn or_other_users_pools(mut self) -> Self {
         if self.belongs_to_other_user() {
             self.shows_foreign = true;
             for machine in self.foreign.clone().machines() {
@@ -87,7 +87,7 @@ impl Snapshot {
         }
     }
 
-    pub(super) fn other_owner_blocker(&self) -> Option<Problem> {
+    pub(super) fn other_owner_error(&self) -> Option<Problem> {
         let checked = self.check_owner("nothing of these pools can be changed");
         checked.err().as_ref().map(Problem::from_error)
     }
@@ -109,7 +109,7 @@ impl Snapshot {
     }
 
     /// Treats machines that do not run their pool's image as outdated, regardless of their revision annotation.
-    pub(super) fn mark_wrong_images_outdated(&mut self, document: &PoolsDocument) {
+    pub(super) fn mark_machines_with_wrong_image_outdated(&mut self, document: &PoolsDocument) {
         for machine in &mut self.machines {
             let owner = self.owners.get(&machine.system_id);
             let pool = owner.and_then(|owner| owner.pool.as_ref());
@@ -122,7 +122,7 @@ impl Snapshot {
     }
 
     /// Treats all members as up to date, so that a repair starts no rolling update.
-    pub(super) fn assume_up_to_date(&mut self, spec: &ClusterSpec) {
+    pub(super) fn treat_members_as_up_to_date(&mut self, spec: &ClusterSpec) {
         for machine in &mut self.machines {
             let owner = self.owners.get(&machine.system_id);
             let pool = owner.and_then(|owner| spec.pool(owner.pool.as_ref()?));
@@ -134,7 +134,7 @@ impl Snapshot {
     }
 
     /// Replaces equivalent revisions with the current one. `revisions` comes from [`PoolsDocument::revisions`].
-    pub(super) fn normalize_revisions(&mut self, revisions: &BTreeMap<Rev, Rev>) {
+    pub(super) fn unify_equivalent_revisions(&mut self, revisions: &BTreeMap<Rev, Rev>) {
         let machines = self.machines.iter_mut();
         for revision in machines.filter_map(|it| it.workload_annotations.get_mut(REVISION)) {
             if let Some(current) = revisions.get(revision) {
@@ -173,7 +173,7 @@ impl Snapshot {
             } else if is_released || annotations.contains_key(RETIRING) {
                 let (id, stage) = (
                     machine.system_id.clone(),
-                    Retiring::stage_before_ready(&machine),
+                    Retiring::release_stage_from_status(&machine),
                 );
                 let (pool, reason) = (owner.pool.unwrap_or_default(), reason.unwrap_or_default());
                 self.retiring.insert(
@@ -198,12 +198,12 @@ impl Snapshot {
         }
         // The tag makes the engine skip a machine that a rolling restart or a repair step is using.
         if is_restart_or_test_running(&machine.workload_annotations)
-            || stored_incident(&machine).is_out_of_service()
+            || repair_incident(&machine).is_out_of_service()
         {
             machine.tag_names.push(self.maintenance_tag.clone());
         }
         // A machine whose status changes between two requests can be in both responses.
-        if self.machine_or_retiring(&machine.system_id).is_none() {
+        if self.member_or_replaced(&machine.system_id).is_none() {
             self.owners
                 .extend(owner.map(|owner| (machine.system_id.clone(), owner)));
             self.machines.push(machine);
@@ -214,13 +214,13 @@ impl Snapshot {
         self.machines.iter().find(|it| it.system_id == system_id)
     }
 
-    pub(super) fn machine_or_retiring(&self, system_id: &str) -> Option<&Machine> {
+    pub(super) fn member_or_replaced(&self, system_id: &str) -> Option<&Machine> {
         let retiring = self.retiring.get(system_id).map(|it| &it.machine);
         retiring.or_else(|| self.machine(system_id))
     }
 
     /// Returns a member's relation to its pool, in the terms of the repair state machine.
-    pub(super) fn membership(&self, machine: &Machine) -> Membership {
+    pub(super) fn pool_membership_state(&self, machine: &Machine) -> Membership {
         let (id, annotations) = (&machine.system_id, &machine.workload_annotations);
         let has = |key| annotations.contains_key(key);
         let has_node = self.workers.as_ref().is_some_and(|it| it.has_node(id));
@@ -250,7 +250,7 @@ impl Snapshot {
             _ if is_joining => Membership::Joining,
             _ if has(LEAVING)
                 || has(REMOVED)
-                || stored_incident(machine).leaving_step().is_some() =>
+                || repair_incident(machine).leaving_step().is_some() =>
             {
                 Membership::Leaving
             }
@@ -271,7 +271,7 @@ impl Snapshot {
                 .unready
                 .get(&machine.system_id)
                 .map(|it| it.reason.clone()),
-            false => recorded_health_failure(machine),
+            false => last_stored_health_check_failure(machine),
         }
     }
 
@@ -289,9 +289,9 @@ impl Snapshot {
         members.filter_map(move |(it, owner)| (owner.pool.as_deref() == Some(pool)).then_some(it))
     }
 
-    pub(super) fn writable_members(&self) -> impl Iterator<Item = &Machine> {
+    pub(super) fn modifiable_member_machines(&self) -> impl Iterator<Item = &Machine> {
         self.member_machines()
-            .filter(|it| is_writable_and_not_leaving(it))
+            .filter(|it| is_modifiable_and_staying_in_pool(it))
     }
 
     pub(super) fn member(&self, system_id: &str) -> Option<(&Machine, &Owner)> {
@@ -321,7 +321,7 @@ impl Snapshot {
         }
     }
 
-    pub(super) fn to_zero_size_spec(&self) -> ClusterSpec {
+    pub(super) fn to_spec_with_empty_pools(&self) -> ClusterSpec {
         let pools = self.members().filter_map(|(_, owner)| owner.pool.as_ref());
         let pools: BTreeSet<&String> = pools.collect();
         let mut spec = ClusterSpec::new(&self.name);
@@ -357,7 +357,7 @@ impl Snapshot {
             );
             status.repairs.extend(repair_status(
                 (machine, pool),
-                self.membership(machine),
+                self.pool_membership_state(machine),
                 failure,
                 self.at_ms,
             ));
@@ -403,11 +403,11 @@ impl Snapshot {
                 || annotations.contains_key(REMOVED)
                 || self.is_in_maintenance(machine),
             created_ms: parse_timestamp(annotations, CREATED),
-            addresses: addresses::addresses_of(machine),
+            addresses: auto_ips::addresses_of(machine),
         }
     }
 
-    pub(super) fn require_members(&self) -> Result<Vec<String>, Error> {
+    pub(super) fn member_hostnames_or_error(&self) -> Result<Vec<String>, Error> {
         let machines = self
             .member_machines()
             .chain(self.retiring.values().map(|it| &it.machine));
@@ -494,7 +494,7 @@ impl Snapshot {
     /// Treats new and unhealthy machines that started during the ready checks as unready until the next tick.
     pub(super) fn mark_unchecked_machines_unready(&mut self, checked: &BTreeSet<String>) {
         let was_ready = |it: &Machine| {
-            it.workload_annotations.contains_key(JOINED) && !stored_incident(it).is_open()
+            it.workload_annotations.contains_key(JOINED) && !repair_incident(it).is_open()
         };
         let new = self.members().filter(|(machine, _)| {
             is_running(machine) && !was_ready(machine) && !checked.contains(&machine.system_id)
@@ -525,7 +525,7 @@ pub(super) struct Retiring {
 }
 
 impl Retiring {
-    pub(super) const fn stage_before_ready(machine: &Machine) -> Retirement {
+    pub(super) const fn release_stage_from_status(machine: &Machine) -> Retirement {
         match machine.status {
             NodeStatus::Releasing | NodeStatus::DiskErasing => Retirement::Releasing,
             NodeStatus::Broken | NodeStatus::New => Retirement::Finished,

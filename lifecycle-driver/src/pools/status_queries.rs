@@ -14,12 +14,12 @@ use serde_json::{Value, json};
 use super::context::{Context, ReportOnce};
 use super::desired_state::pool_fields_from_machine;
 use super::observe::{
-    FULL_POLL_INTERVAL, machines_with_new_events, read_members_and_log_foreign, read_snapshot,
+    FULL_POLL_INTERVAL, machines_with_new_events, read_members_and_log_other_owners, read_snapshot,
 };
 use super::preflight::check_not_paused_by_tag;
 use super::same_machine::list_pool_tags;
 use super::same_machine::preserved_disks::parse_disk_lists;
-use super::scale::size_bounds;
+use super::scale::pool_min_and_max_size;
 use super::snapshot::Snapshot;
 use super::store::annotations::{ERASE, LEAVING, REVISION, parse_owner, pool_tag};
 use super::store::ownership::RELEASE_STATUSES;
@@ -42,8 +42,8 @@ const MEMBER_STATUSES: [NodeStatus; 11] = [
 ];
 
 pub(super) async fn read_status(ctx: &Context, name: &str) -> Result<Look, Error> {
-    let snapshot = read_members_and_log_foreign(ctx, name).await?;
-    Ok(snapshot.or_other_users().to_status_with_pause())
+    let snapshot = read_members_and_log_other_owners(ctx, name).await?;
+    Ok(snapshot.or_other_users_pools().to_status_with_pause())
 }
 
 pub(super) async fn list_pools(ctx: &Context) -> Result<BTreeMap<String, Look>, Error> {
@@ -60,7 +60,7 @@ pub(super) async fn list_pools(ctx: &Context) -> Result<BTreeMap<String, Look>, 
     let statuses = by_name.into_iter().map(|(name, machines)| {
         let mut snapshot = Snapshot::empty(ctx, &name);
         snapshot.classify_annotated_machines(machines, &caller);
-        (name, snapshot.or_other_users().to_status_with_pause())
+        (name, snapshot.or_other_users_pools().to_status_with_pause())
     });
     Ok(statuses.collect())
 }
@@ -71,9 +71,10 @@ pub(super) async fn read_existing_status(ctx: &Context, name: &str) -> Result<Lo
 }
 
 pub(super) async fn check_pools_exist(ctx: &Context, name: &str) -> Result<(), Error> {
-    let snapshot = read_snapshot(ctx, name, None).await?.or_other_users();
+    let snapshot = read_snapshot(ctx, name, None).await?.or_other_users_pools();
     // After an interrupted deletion, only the tags may remain.
-    if snapshot.require_members().is_ok() || !list_pool_tags(ctx, name).await?.is_empty() {
+    if snapshot.member_hostnames_or_error().is_ok() || !list_pool_tags(ctx, name).await?.is_empty()
+    {
         return Ok(());
     }
     let (names, is_paused) = tokio::join!(list_pools(ctx), check_not_paused_by_tag(ctx, name));
@@ -90,9 +91,9 @@ pub(super) async fn check_pools_exist(ctx: &Context, name: &str) -> Result<(), E
 }
 
 pub(super) async fn export_document(ctx: &Context, name: &str) -> Result<PoolsDocument, Error> {
-    let snapshot = read_members_and_log_foreign(ctx, name)
+    let snapshot = read_members_and_log_other_owners(ctx, name)
         .await?
-        .or_other_users();
+        .or_other_users_pools();
     let mut pools: BTreeMap<&str, Vec<&Machine>> = BTreeMap::new();
     for (machine, Owner { pool, .. }) in snapshot.members() {
         let is_staying = !machine.workload_annotations.contains_key(LEAVING)
@@ -111,7 +112,7 @@ pub(super) async fn export_document(ctx: &Context, name: &str) -> Result<PoolsDo
         let tag = pool_tag(name, pool);
         let disks = preserved_disk_names(ctx, &tag, machines).await?;
         let mut entry = infer_pool_fields(pool, machines, disks);
-        if let Some((min, max)) = size_bounds(&snapshot, pool) {
+        if let Some((min, max)) = pool_min_and_max_size(&snapshot, pool) {
             (entry["min_size"], entry["max_size"]) = (min.into(), max.into());
         }
         fields.push(entry);
@@ -119,7 +120,7 @@ pub(super) async fn export_document(ctx: &Context, name: &str) -> Result<PoolsDo
     let fields = json!({"schema_version": 1, "name": name, "pools": fields});
     let mut document = pools_of(&fields, &Positions::default())?;
     for (pool, machines) in document.pools.iter_mut().zip(pools.values()) {
-        adjust_to_deployed_revision(pool, machines[0]);
+        match_pool_spec_to_deployed_machine(pool, machines[0]);
     }
     warn(
         "MAAS does not know conditions for machines, their tests, ready checks, rolling updates, limits and the Kubernetes cluster of these pools: add what you need",
@@ -163,7 +164,7 @@ fn infer_pool_fields(name: &str, machines: &[&Machine], preserved: Option<Vec<St
 }
 
 /// Adjusts the image's spelling or adds a `user_data` file, so that the machine does not become outdated.
-fn adjust_to_deployed_revision(pool: &mut MachinePool, machine: &Machine) {
+fn match_pool_spec_to_deployed_machine(pool: &mut MachinePool, machine: &Machine) {
     let annotated = machine.workload_annotations.get(REVISION);
     let found = pool.image.clone();
     for image in [&found, &machine.distro_series] {
@@ -231,7 +232,7 @@ impl Reconciler for StatusFollower<'_> {
         }
         let mut status = match self.follows_own {
             Some(true) => snapshot.to_status_with_pause(),
-            _ => snapshot.or_other_users().to_status_with_pause(),
+            _ => snapshot.or_other_users_pools().to_status_with_pause(),
         };
         // The status of pools that are not paused has no state.
         status.state.get_or_insert_with(|| "Active".to_owned());

@@ -30,8 +30,8 @@ pub(super) fn check_user_data(
             user_data_problems(text)
                 .iter()
                 .map(|detail| match is_fatal {
-                    true => problem_with_position(file, index, detail),
-                    false => problem_with_position(file, index, detail).into_warning(),
+                    true => user_data_error_with_file_position(file, index, detail),
+                    false => user_data_error_with_file_position(file, index, detail).into_warning(),
                 }),
         );
     }
@@ -49,7 +49,7 @@ pub(super) fn check_user_data_size(file: &PoolsFile) -> Result<(), Error> {
         .filter(|(_, pool)| pool.size > 0)
         .filter_map(|(index, pool)| {
             let detail = user_data_size_error(texts.get(&pool.name)?.as_bytes())?;
-            Some(problem_with_position(file, index, &detail))
+            Some(user_data_error_with_file_position(file, index, &detail))
         });
     match &*problems.collect::<Vec<_>>() {
         [] => Ok(()),
@@ -87,7 +87,7 @@ pub(super) fn skip_bad_user_data_actions(
     (!problems.is_empty()).then(|| problems_to_error(&problems))
 }
 
-fn problem_with_position(file: &PoolsFile, index: usize, detail: &str) -> Problem {
+fn user_data_error_with_file_position(file: &PoolsFile, index: usize, detail: &str) -> Problem {
     user_data_problem(&file.document.pools[index].name, index, detail)
         .with_position(&file.positions)
 }

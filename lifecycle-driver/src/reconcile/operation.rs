@@ -377,19 +377,19 @@ impl Reporter {
     }
 
     /// Reports a step and yields, so that the consumer receives the event before the change is made.
-    pub(crate) async fn report_now(&self, message: impl Into<String>) {
+    pub(crate) async fn announce_step(&self, message: impl Into<String>) {
         self.report_step(message);
         tokio::task::yield_now().await;
     }
 
     /// Like [`Reporter::report_step`], for a step whose result gets its own event.
-    pub(crate) fn report_detail(&self, message: String) {
+    pub(crate) fn report_minor_step(&self, message: String) {
         self.send_event(EventKind::Step { message }, true);
     }
 
-    /// Like [`Reporter::report_now`], for a step whose result gets its own event.
-    pub(crate) async fn report_detail_now(&self, message: String) {
-        self.report_detail(message);
+    /// Like [`Reporter::announce_step`], for a step whose result gets its own event.
+    pub(crate) async fn announce_minor_step(&self, message: String) {
+        self.report_minor_step(message);
         tokio::task::yield_now().await;
     }
 
@@ -400,11 +400,11 @@ impl Reporter {
 
     /// Records a resource before the request that creates it is sent.
     pub(crate) fn add_pending_resource(&self, resource: &Resource) {
-        self.update_created(|created| created.put(resource.clone()));
+        self.update_created_resources(|created| created.put(resource.clone()));
     }
 
     pub(crate) fn add_created_resource(&self, resource: Resource) {
-        self.update_created(|created| created.put(resource.clone()));
+        self.update_created_resources(|created| created.put(resource.clone()));
         self.emit(EventKind::Created { resource });
     }
 
@@ -420,14 +420,14 @@ impl Reporter {
     }
 
     pub(crate) fn forget_uncreated_resource(&self, resource: &Resource) {
-        self.update_created(|created| created.remove(resource));
+        self.update_created_resources(|created| created.remove(resource));
     }
 
     pub(crate) fn created(&self) -> Created {
         lock_leftover_state(&self.remainder).created.clone()
     }
 
-    pub(crate) fn update_created(&self, change: impl FnOnce(&mut Created)) {
+    pub(crate) fn update_created_resources(&self, change: impl FnOnce(&mut Created)) {
         change(&mut lock_leftover_state(&self.remainder).created);
     }
 }

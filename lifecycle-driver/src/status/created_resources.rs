@@ -164,7 +164,7 @@ impl Resource {
         }
     }
 
-    pub(crate) fn how_to_remove_leftover(&self) -> String {
+    pub(crate) fn leftover_removal_hint(&self) -> String {
         let (ResourceKind::Machine, Some(id)) = (self.kind, &self.uid) else {
             return self.how_to_remove();
         };
@@ -310,7 +310,7 @@ mod tests {
             assert!(!text.contains('`') && !text.contains("release"), "{text}");
         }
         // The cluster of a leftover is deleted, so releasing the machine is safe.
-        let leftover = machine().how_to_remove_leftover();
+        let leftover = machine().leftover_removal_hint();
         assert!(leftover.ends_with("machine release p77gwg"), "{leftover}");
     }
 }

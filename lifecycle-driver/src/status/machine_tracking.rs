@@ -200,7 +200,7 @@ impl AllocationTracker {
     ) {
         for machine in &look.machines {
             let resource = resource_of(machine);
-            report.update_created(|created| {
+            report.update_created_resources(|created| {
                 if machine.back {
                     created.remove(&resource);
                 } else if !self.initial_machines.contains(&machine.system_id)

@@ -37,7 +37,7 @@ pub struct RepairStatus {
 }
 
 /// Returns an empty incident if the annotation is missing or unreadable.
-pub(crate) fn stored_incident(machine: &Machine) -> Incident {
+pub(crate) fn repair_incident(machine: &Machine) -> Incident {
     parse_incident(machine.workload_annotations.get(REPAIR))
 }
 
@@ -47,8 +47,8 @@ fn parse_incident(text: Option<&String>) -> Incident {
 }
 
 /// Returns the result of the last recorded health check, for a caller that cannot run the checks itself.
-pub(crate) fn recorded_health_failure(machine: &Machine) -> Option<String> {
-    let incident = stored_incident(machine);
+pub(crate) fn last_stored_health_check_failure(machine: &Machine) -> Option<String> {
+    let incident = repair_incident(machine);
     incident.is_open().then_some(incident.reason)
 }
 
@@ -62,7 +62,7 @@ pub(crate) fn repair_status(
     let observed = repair::Machine {
         membership,
         health_failure,
-        incident: stored_incident(machine),
+        incident: repair_incident(machine),
         ..Default::default()
     };
     decide_repair_status((&machine.hostname, pool), observed, false, now_ms)

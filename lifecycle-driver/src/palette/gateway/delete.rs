@@ -86,10 +86,10 @@ async fn run_gateway_deletion(
         let mut watch = ClusterWatch::for_cluster(context, name, &stored);
         hosts = stored.api_hosts;
         watch.poll_initial_status().await?;
-        report.update_created(|created| created.put(resource.clone()));
+        report.update_created_resources(|created| created.put(resource.clone()));
         watch.record_held_machines(report);
         report
-            .report_now(format!("giving back the machines of {name}"))
+            .announce_step(format!("giving back the machines of {name}"))
             .await;
         report.set_resume_hint(format!(
             "Palette goes on giving back the machines of {name}: {Retry} waits for it"
@@ -100,7 +100,7 @@ async fn run_gateway_deletion(
         (machines, leftovers) = (look.machines, watch.unreleased_machines());
     }
     report
-        .report_now(format!("deleting the gateway {name}"))
+        .announce_step(format!("deleting the gateway {name}"))
         .await;
     none_if_not_found(permit.delete_gateway(&handle).await)?;
     report.mark_resource_removed(&resource);

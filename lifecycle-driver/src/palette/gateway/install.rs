@@ -121,7 +121,7 @@ async fn run_gateway_install(
     let mut handle = context.palette.gateway(&gateway.metadata.uid);
     if gateway.spec.cloud_account_uid.is_empty() {
         report
-            .report_now("creating the gateway's cloud account")
+            .announce_step("creating the gateway's cloud account")
             .await;
         let maas = document.maas.as_ref();
         let options = GatewayAccountOptions::new()
@@ -156,7 +156,7 @@ async fn run_gateway_install(
         }
         // Registration allocates no machines, so the permit is needed only from here on.
         let permit = context.limits.authorize_request(&required, None)?;
-        report.report_now("creating the gateway's cluster").await;
+        report.announce_step("creating the gateway's cluster").await;
         let profile = ProfileOptions::new(&profile.metadata.uid).packs(packs);
         let config = gateway_config(document, profile);
         let result = permit.install_gateway(&handle, &config).await;
@@ -293,7 +293,9 @@ async fn register_gateway(
     for other in &waiting {
         report.warn(other_unconfigured_gateway_warning(name, other));
     }
-    report.report_now("asking Palette for a pairing code").await;
+    report
+        .announce_step("asking Palette for a pairing code")
+        .await;
     let code = gateways.pairing_code().await?;
     let text = gateways.manifest(&code).await?;
     let new = parse_gateway_uid(text.expose());

@@ -67,7 +67,7 @@ pub(crate) fn add_metadata_to_request(
 
 pub(crate) async fn send_metadata_update(sender: &UpdateSender<'_>) -> Result<(), Error> {
     let document = sender.document;
-    sender.report_now("changing tags and description").await;
+    sender.announce_step("changing tags and description").await;
     let cluster = sender.cluster();
     cluster.set_tags(&document.tags).await?;
     let description = document.description.as_deref().unwrap_or_default();
@@ -119,7 +119,7 @@ pub(crate) async fn send_ssh_and_ntp_update(sender: &UpdateSender<'_>) -> Result
         (true, false) => "having no more VM hosts made of the servers",
         _ => "changing SSH keys and NTP servers",
     };
-    sender.report_now(message).await;
+    sender.announce_step(message).await;
     let options = current.to_options();
     let options = options
         .ssh_keys(&document.ssh_keys)

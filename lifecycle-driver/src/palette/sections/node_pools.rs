@@ -221,7 +221,9 @@ pub(crate) async fn upsert_pool(
     let (stored, palette) = (&sender.diff.stored, &sender.context.palette);
     let name = &pool.name;
     let Some(current) = stored.pool(name) else {
-        sender.report_now(format!("creating the pool {name}")).await;
+        sender
+            .announce_step(format!("creating the pool {name}"))
+            .await;
         let config = palette.cloud_config(&stored.config_uid);
         let options = pool.to_palette_request(NodePoolOptions::default());
         return match sender.permit.create_pool(&config, &options).await {
@@ -233,7 +235,9 @@ pub(crate) async fn upsert_pool(
             created => created.map(drop),
         };
     };
-    sender.report_now(format!("changing the pool {name}")).await;
+    sender
+        .announce_step(format!("changing the pool {name}"))
+        .await;
     let handle = palette.node_pool(&stored.config_uid, name);
     let mut pool = pool.clone();
     if let Some(bounds) = desired_autoscaling_bounds(&pool, current) {
@@ -260,7 +264,9 @@ pub(crate) async fn delete_removed_pools(
 ) -> Result<(), Error> {
     let config_uid = &diff.stored.config_uid;
     for pool in &diff.changes.removed_pools() {
-        report.report_now(format!("removing the pool {pool}")).await;
+        report
+            .announce_step(format!("removing the pool {pool}"))
+            .await;
         let pool = context.palette.node_pool(config_uid, pool);
         permit.delete_pool(&pool).await?;
     }

@@ -246,7 +246,7 @@ pub(crate) async fn send_profile_update(sender: &UpdateSender<'_>) -> Result<(),
     };
     let (name, version) = (&profile.metadata.name, &profile.spec.version);
     let message = format!("changing the profile to {name} {version}");
-    sender.report_now(message).await;
+    sender.announce_step(message).await;
     let cluster = sender.cluster();
     match sender.permit.update_profiles(&cluster, &options).await {
         Err(error) if error.kind() == ErrorKind::OutcomeUnknown => {
@@ -477,7 +477,9 @@ fn changed_profile_variables(
 }
 
 pub(crate) async fn send_profile_variables(sender: &UpdateSender<'_>) -> Result<(), Error> {
-    sender.report_now("changing the profile's variables").await;
+    sender
+        .announce_step("changing the profile's variables")
+        .await;
     let profile = sender.document.cluster_profile.as_ref();
     let desired = profile.map(|profile| &profile.variables);
     let mut profiles: Vec<ProfileValuesOptions> = Vec::new();

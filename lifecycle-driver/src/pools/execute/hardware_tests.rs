@@ -60,20 +60,21 @@ pub(super) async fn ensure_tests_passed(
         }
     }
     let message = format!("testing {}: {}", machine.hostname, tests.join(", "));
-    tick.report.report_now(message).await;
+    tick.report.announce_step(message).await;
     // The machine may have changed its owner in the meantime.
     let now = ctx.maas.machine(id).get().await?;
     if now.status != NodeStatus::Allocated || !is_same_allocation(machine, &now) {
         return Ok(false);
     }
-    ctx.annotate(id, vec![(TESTED, now_ms.to_string())]).await?;
+    ctx.annotate_machine(id, vec![(TESTED, now_ms.to_string())])
+        .await?;
     let options = TestOptions::new().testing_scripts(tests.to_vec());
     Guard::new(ctx).run_tests(&now, &options).await?;
     Ok(false)
 }
 
 /// Whether MAAS accepts this result. It skips a script if the machine lacks the hardware to test.
-pub(crate) fn is_passed_or_skipped(status: ScriptStatus) -> bool {
+pub(crate) fn is_test_passed_or_skipped(status: ScriptStatus) -> bool {
     matches!(
         status,
         ScriptStatus::Passed | ScriptStatus::Skipped | ScriptStatus::Degraded
@@ -113,7 +114,7 @@ pub(crate) async fn has_passed_tests_since(
     let sets = test_results(ctx, system_id).await?;
     Ok(sets.iter().any(|set| {
         let ended_ms = set.ended.map(jiff::Timestamp::as_millisecond);
-        is_passed_or_skipped(set.status) && ended_ms.is_some_and(|at| at >= since_ms)
+        is_test_passed_or_skipped(set.status) && ended_ms.is_some_and(|at| at >= since_ms)
     }))
 }
 

@@ -11,8 +11,8 @@ use self::hardware_tests::{
     describe_test_failure, ensure_tests_passed, has_failed_predeploy_tests,
 };
 use self::release::{acquire_drain_lease, cancel_drain, release_machine};
-use super::addresses;
-use super::candidates::is_deploy_rejected;
+use super::auto_ips;
+use super::candidate_machines::is_deploy_rejected;
 use super::context::{Context, is_worth_retrying};
 use super::desired_state::Template;
 use super::error_codes::TESTS_FAILED;
@@ -22,7 +22,7 @@ use super::observe::Tick;
 use super::readiness::run_hook_if_due;
 use super::reconcile_state::ReconcileState;
 use super::same_machine::preserved_disks::{
-    check_disks_unregistered, reregister_disks, unregister_preserved_disks,
+    check_disks_unregistered, restore_disks_in_maas, unregister_preserved_disks,
 };
 use super::same_machine::{add_to_pool_tag, check_disks_identifiable};
 use super::snapshot::Snapshot;
@@ -52,22 +52,22 @@ impl<'a> Executor<'a> {
     /// Handles members that have failed hardware tests, which the engine skips.
     pub(super) async fn handle_failed_tests(&mut self) -> Result<(), Error> {
         self.mark_test_failures_broken().await?;
-        Box::pin(self.reserve_released_member_ips()).await
+        Box::pin(self.reserve_unassigned_member_ips()).await
     }
 
-    async fn reserve_released_member_ips(&mut self) -> Result<(), Error> {
+    async fn reserve_unassigned_member_ips(&mut self) -> Result<(), Error> {
         let (ctx, snapshot) = (self.tick.ctx, self.tick.snapshot);
         let at_risk = snapshot.member_machines().filter(|machine| {
             matches!(
                 machine.status,
                 NodeStatus::Deployed | NodeStatus::FailedTesting
             ) && !machine.locked
-                && !addresses::released_ips_to_reserve(machine).is_empty()
+                && !auto_ips::unassigned_ips_to_reserve(machine).is_empty()
         });
         for machine in at_risk {
             if let Some(now) = reload_if_owned(ctx, snapshot, machine).await?
                 && let Err(error) =
-                    addresses::reserve_released_ips(ctx, &now, self.tick.report).await
+                    auto_ips::reserve_unassigned_ips(ctx, &now, self.tick.report).await
             {
                 self.warn(Problem::from_error(&error));
             }
@@ -110,7 +110,7 @@ impl<'a> Executor<'a> {
         for action in &decision.actions {
             let target = snapshot.machine_for_action(action);
             let has_changed =
-                target.is_some_and(|it| self.state.repairs.is_changing_step(&it.system_id));
+                target.is_some_and(|it| self.state.repairs.is_repair_step_changing(&it.system_id));
             if has_changed || guard_holds(world, action).is_err() {
                 continue;
             }
@@ -132,9 +132,9 @@ impl<'a> Executor<'a> {
             if let Some(message) = describe_action(snapshot, action) {
                 match action.verb {
                     Verb::Allocate { .. } | Verb::Release { .. } => {
-                        report.report_detail_now(message).await;
+                        report.announce_minor_step(message).await;
                     }
-                    _ => report.report_now(message).await,
+                    _ => report.announce_step(message).await,
                 }
                 self.state.drift.mark_action_executed();
                 acted = true;
@@ -243,9 +243,9 @@ impl<'a> Executor<'a> {
         if handle.query_power_state().await? != PowerState::Off {
             return Ok(());
         }
-        addresses::reserve_released_ips(ctx, &now, self.tick.report).await?;
+        auto_ips::reserve_unassigned_ips(ctx, &now, self.tick.report).await?;
         let step = format!("switching {} on", now.hostname);
-        self.tick.report.report_now(step).await;
+        self.tick.report.announce_step(step).await;
         self.state.drift.mark_action_executed();
         Guard::new(ctx).power_on_if_off(&now).await.map(drop)
     }
@@ -261,7 +261,7 @@ impl<'a> Executor<'a> {
             RecordField::JoinedMs => {
                 if let Some(machine) = node.and_then(|node| snapshot.machine_for_node(node)) {
                     let mut updates = vec![(JOINED, at_ms.to_string())];
-                    updates.extend(addresses::auto_addresses_annotation(machine));
+                    updates.extend(auto_ips::auto_addresses_annotation(machine));
                     if self.tick.desired.kubernetes.is_some() {
                         updates.push((WORKER, "yes".to_owned()));
                     }
@@ -275,7 +275,7 @@ impl<'a> Executor<'a> {
                     annotate_if_owned(ctx, snapshot, machine, updates).await?;
                 }
             }
-            RecordField::UpdateStartedMs => self.state.memory.set_update_started(at_ms),
+            RecordField::UpdateStartedMs => self.state.memory.set_update_start_time(at_ms),
             _ => {}
         }
         Ok(())
@@ -296,7 +296,7 @@ impl<'a> Executor<'a> {
             .state
             .repairs
             .retirements
-            .adopt_if_retiring(ctx, system_id)
+            .track_if_due_to_be_marked_broken(ctx, system_id)
             .await?
         {
             return Ok(());
@@ -330,7 +330,7 @@ impl<'a> Executor<'a> {
             && !did_allocation_succeed(ctx, system_id, agent_name.clone(), &error).await?
         {
             return Err(match &hidden {
-                Some(disks) => reregister_disks(ctx, disks, &agent_name, error).await,
+                Some(disks) => restore_disks_in_maas(ctx, disks, &agent_name, error).await,
                 None => error,
             });
         }
@@ -341,9 +341,9 @@ impl<'a> Executor<'a> {
         if tag.is_some() && hidden.is_none() {
             updates.push((NOTHING_KEPT, "yes".to_owned()));
         }
-        let complete = self.state.memory.provisioned_ms();
+        let complete = self.state.memory.provisioned_time_ms();
         updates.extend(complete.map(|at| (COMPLETE, at.to_string())));
-        ctx.annotate(system_id, updates).await
+        ctx.annotate_machine(system_id, updates).await
     }
 
     /// Deploys an allocated machine. Writes its revision only afterwards, because another controller may deploy it
@@ -360,7 +360,7 @@ impl<'a> Executor<'a> {
             return Ok(());
         }
         let step = format!("deploying {}", now.hostname);
-        self.tick.report.report_detail_now(step).await;
+        self.tick.report.announce_minor_step(step).await;
         // The event consumer may block, so check ownership again.
         let now = reload_if_owned(ctx, snapshot, machine).await?;
         let Some(now) = now.filter(is_allocated) else {
@@ -380,7 +380,7 @@ impl<'a> Executor<'a> {
         Guard::new(ctx).deploy(&now, &options).await?;
         let started = ctx.now_ms().to_string();
         let updates = vec![(REVISION, record.revision), (STARTED, started)];
-        ctx.annotate(&machine.system_id, updates).await
+        ctx.annotate_machine(&machine.system_id, updates).await
     }
 }
 

@@ -7,15 +7,15 @@ use maas_client::{Machine, NodeStatus, ReleaseOptions};
 use sdk_transport::{Error, ErrorKind};
 
 use crate::inventory::{self, convert_machine_status};
-use crate::pools::addresses;
+use crate::pools::auto_ips;
 use crate::pools::context::Context;
 use crate::pools::desired_state::{DesiredState, Template};
 use crate::pools::guarded_requests::Guard;
 use crate::pools::hooks::{Hook, HookRuns};
 use crate::pools::observe::{Tick, read_snapshot};
 use crate::pools::preflight::{erase_conflict_error, region_erases_disks};
-use crate::pools::repair::annotation::history_for_release_comment;
-use crate::pools::repair::retirement::Intent;
+use crate::pools::repair::annotation::encode_repair_history_comment;
+use crate::pools::repair::replaced_machines::Intent;
 use crate::pools::same_machine::preserved_disks::parse_disk_lists;
 use crate::pools::store::annotations::{
     BROKEN, BY, ERASE, JOINED, LEAVING, NEW, NODE_ANNOTATION, RENEWED, RETIRING, annotated_pool,
@@ -26,7 +26,7 @@ use crate::pools::store::ownership::is_same_allocation;
 use crate::pools::store::{read_tag_comment, reload_if_owned, remove_from_tag};
 use crate::reconcile::Reporter;
 use crate::status::count;
-use crate::status::repairs::stored_incident;
+use crate::status::repairs::repair_incident;
 
 /// The delay after the first failure. It doubles with each further failure.
 const INITIAL_BACKOFF_MS: Millis = 30_000;
@@ -152,7 +152,7 @@ pub(super) async fn acquire_drain_lease(
     let now_ms = report.now_ms();
     // Another controller may have started or cancelled a repair step since the snapshot.
     let step = |it: &Machine| {
-        stored_incident(it)
+        repair_incident(it)
             .attempt
             .map(|attempt| (attempt.step, attempt.phase))
     };
@@ -176,7 +176,7 @@ pub(super) async fn acquire_drain_lease(
     }
     let mut updates = vec![(LEAVING, since.to_string()), (RENEWED, now_ms.to_string())];
     updates.extend(identity);
-    ctx.annotate(&machine.system_id, updates).await?;
+    ctx.annotate_machine(&machine.system_id, updates).await?;
     Ok(true)
 }
 
@@ -211,7 +211,7 @@ pub(super) async fn cancel_drain(
     if tick.ctx.hooks.is_registered(Hook::AfterDeploy) {
         updates.push((JOINED, String::new()));
     }
-    tick.ctx.annotate(&machine.system_id, updates).await
+    tick.ctx.annotate_machine(&machine.system_id, updates).await
 }
 
 /// Releases a member. `described` is absent if its pool is being deleted or is not in the document.
@@ -226,7 +226,7 @@ pub(super) async fn release_machine(
     let annotations = &machine.workload_annotations;
     // Another controller may have just allocated the machine, and be about to annotate it.
     if !annotations.contains_key(NODE_ANNOTATION)
-        && lease.is_just_allocated(&machine.system_id, report.now_ms())
+        && lease.is_newly_allocated(&machine.system_id, report.now_ms())
     {
         return Ok(());
     }
@@ -321,11 +321,11 @@ async fn send_release_request(
     if annotations.contains_key(BROKEN) || annotations.contains_key(RETIRING) {
         comment.extend(Intent::from_annotations(machine, name).to_annotations());
         if !annotations.contains_key(RETIRING) {
-            ctx.annotate(&machine.system_id, vec![(RETIRING, pool.clone())])
+            ctx.annotate_machine(&machine.system_id, vec![(RETIRING, pool.clone())])
                 .await?;
         }
     } else {
-        comment.extend(history_for_release_comment(machine, report.now_ms()));
+        comment.extend(encode_repair_history_comment(machine, report.now_ms()));
     }
     let options = options.comment(encode_event_comment(&comment));
     let released = Guard::new(ctx).release(machine, &options).await?;
@@ -335,7 +335,7 @@ async fn send_release_request(
         handle.abort(None).await?;
         return Err(erase_conflict_error(&pool));
     }
-    addresses::free_reserved_ips(ctx, machine, report).await;
+    auto_ips::free_reserved_ips(ctx, machine, report).await;
     Ok(())
 }
 
@@ -370,7 +370,7 @@ pub(crate) async fn drop_drain_lease(
         return Ok(());
     }
     let updates = vec![(LEAVING, String::new()), (RENEWED, String::new())];
-    ctx.annotate(system_id, updates).await
+    ctx.annotate_machine(system_id, updates).await
 }
 
 /// Whether MAAS is releasing the machine. A failed release needs a new request.
@@ -382,7 +382,7 @@ fn is_releasing(machine: &Machine) -> bool {
 }
 
 /// Releases the machines allocated while another controller deleted the pools, which no other process would find.
-pub(crate) async fn release_own_allocations(
+pub(crate) async fn release_machines_of_deleted_pools(
     ctx: &Context,
     desired: &DesiredState,
     lease: &mut Lease,

@@ -7,7 +7,7 @@ use lifecycle_core::{Decision, Millis, Verb, ms_of};
 use sdk_transport::{Error, ErrorKind};
 
 use super::workers::{DrainBlocker, Worker, Workers, cordon_patch, is_cordoned_by_driver};
-use super::{GRANT_HINT, forces_drain, read_worker_nodes};
+use super::{GRANT_HINT, forces_drain_after_timeout, read_worker_nodes};
 use crate::Problem;
 use crate::inventory::convert_machine_status;
 use crate::kubernetes::core_v1::Pod;
@@ -37,7 +37,7 @@ pub(crate) struct Drains {
 }
 
 impl Drains {
-    pub(crate) fn blocker_for_machine(&self, system_id: &str) -> Option<&DrainBlocker> {
+    pub(crate) fn drain_blocker_for_machine(&self, system_id: &str) -> Option<&DrainBlocker> {
         self.blocked.get(system_id)
     }
 
@@ -74,7 +74,7 @@ impl Drains {
         }
         self.blocked.retain(|id, _| workers.has_node(id));
         self.initial_pods.retain(|id, _| workers.has_node(id));
-        workers.ignore_pods_after_cordon(&mut self.initial_pods);
+        workers.ignore_pods_scheduled_after_cordon(&mut self.initial_pods);
         Ok(Some(workers))
     }
 
@@ -116,9 +116,9 @@ impl Drains {
             {
                 if is_leaving {
                     let step = format!("cordoning and draining {name}");
-                    report.report_now(step).await;
+                    report.announce_step(step).await;
                 } else if is_cordoned_by_driver(&worker.node) {
-                    report.report_now(format!("uncordoning {name}")).await;
+                    report.announce_step(format!("uncordoning {name}")).await;
                 }
                 workers.api.patch_node(&worker.node, &change).await?;
             }
@@ -129,7 +129,7 @@ impl Drains {
             let spec = desired.spec.pool(pool);
             let deadline_ms = spec.map_or(0, |spec| ms_of(spec.drain_deadline_s));
             let is_late = since.is_some_and(|since| snapshot.at_ms - since >= deadline_ms);
-            let is_forced = is_late && forces_drain(Some(document), owner);
+            let is_forced = is_late && forces_drain_after_timeout(Some(document), owner);
             is_progressing |= !is_late || is_forced || tick.ctx.is_continuous();
             if worker.pods.is_empty() && worker.volumes > 0 {
                 let waiting = drain::describe_attached_volumes(worker.volumes);
@@ -187,7 +187,7 @@ pub(crate) async fn drain_before_restart(
     ) else {
         return Ok(None);
     };
-    let is_forced = forces_drain(desired.document.as_ref(), owner);
+    let is_forced = forces_drain_after_timeout(desired.document.as_ref(), owner);
     let pods = workers.api.list_pods_on_node(&worker.node).await?;
     let rules = load_drain_rules(snapshot, workers, system_id).await?;
     let uids = || pods.iter().map(|pod| pod.metadata.uid.clone()).collect();
@@ -290,7 +290,7 @@ pub(crate) async fn drain_permission_warnings(
     let mut warnings = Vec::new();
     if let Some(reason) = &snapshot.cluster.drain_rules_error {
         let hint = "grant `list` on machinedrainrules in the group cluster.x-k8s.io to it";
-        warnings.push(forbidden_warning(reason.clone(), hint));
+        warnings.push(missing_permission_warning(reason.clone(), hint));
     }
     let mut managed = snapshot.cluster.workers.iter();
     let has_rules = managed.any(|it| !it.is_stranded && !it.drain_rules.is_empty());
@@ -304,12 +304,12 @@ pub(crate) async fn drain_permission_warnings(
         let (file, missing) = (&workers.api.file, missing.join(", "));
         let message =
             format!("the user of {file} may not list {missing}: servers are drained without them");
-        warnings.push(forbidden_warning(message, GRANT_HINT));
+        warnings.push(missing_permission_warning(message, GRANT_HINT));
     }
     Ok(warnings)
 }
 
-fn forbidden_warning(message: String, hint: &str) -> Problem {
+fn missing_permission_warning(message: String, hint: &str) -> Problem {
     let error = Error::new(ErrorKind::Forbidden, message).with_hint(hint);
     Problem::from_error(&error).into_warning()
 }

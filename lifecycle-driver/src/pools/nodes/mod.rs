@@ -16,7 +16,7 @@ use maas_client::Machine;
 use sdk_transport::{Error, ErrorKind};
 
 use self::workers::{Worker, Workers};
-use super::addresses::addresses_of;
+use super::auto_ips::addresses_of;
 use super::desired_state::{PoolsFile, load_kubernetes_client};
 use super::error_codes::OTHER_CLUSTER;
 use super::snapshot::Snapshot;
@@ -57,7 +57,7 @@ fn find_pool_in_document<'d>(
     pools.find(|pool| Some(&pool.name) == owner.pool.as_ref())
 }
 
-pub(super) fn forces_drain(document: Option<&PoolsDocument>, owner: &Owner) -> bool {
+pub(super) fn forces_drain_after_timeout(document: Option<&PoolsDocument>, owner: &Owner) -> bool {
     find_pool_in_document(document, owner)
         .is_some_and(|pool| pool.on_drain_deadline == OnDrainDeadline::Force)
 }
@@ -102,7 +102,7 @@ pub(super) async fn read_worker_nodes(
             };
             // An unreachable kubelet never confirms that a pod has terminated.
             let awaits_termination =
-                node.is_ready() != Tri::Unknown && !forces_drain(document, owner);
+                node.is_ready() != Tri::Unknown && !forces_drain_after_timeout(document, owner);
             let rules = PodRules::default();
             let (pods, staying): (Vec<Pod>, Vec<Pod>) = pods
                 .into_iter()
@@ -193,7 +193,7 @@ fn node_addresses(node: &Node) -> Vec<IpAddr> {
     addresses.filter_map(|it| it.address.parse().ok()).collect()
 }
 
-fn has_machine_name(node: &Node, machine: &Machine) -> bool {
+fn is_node_named_after_machine(node: &Node, machine: &Machine) -> bool {
     [&machine.hostname, &machine.fqdn].contains(&&node.metadata.name)
 }
 
@@ -239,19 +239,19 @@ impl NodeMatches {
                 matched.others.push(node);
             }
         }
-        matched.match_nodes_by(machines, &mut unmatched, |machine, node| {
+        matched.match_nodes_to_machines_by(machines, &mut unmatched, |machine, node| {
             let known = machine_addresses(machine);
             node_addresses(node).iter().any(|it| known.contains(it))
         });
-        matched.match_nodes_by(machines, &mut unmatched, |machine, node| {
+        matched.match_nodes_to_machines_by(machines, &mut unmatched, |machine, node| {
             let has_none = node_addresses(node).is_empty() || machine_addresses(machine).is_empty();
-            has_none && has_machine_name(node, machine)
+            has_none && is_node_named_after_machine(node, machine)
         });
         matched.others.append(&mut unmatched);
         matched
     }
 
-    fn match_nodes_by(
+    fn match_nodes_to_machines_by(
         &mut self,
         machines: &[Machine],
         nodes: &mut Vec<Node>,
@@ -282,7 +282,7 @@ impl NodeMatches {
         let missing: Vec<&&Machine> = joined.iter().filter(lacks_node).collect();
         let mismatch = missing.iter().find_map(|machine| {
             let mut others = self.others.iter();
-            let node = others.find(|node| has_machine_name(node, machine))?;
+            let node = others.find(|node| is_node_named_after_machine(node, machine))?;
             Some(format!(
                 "the node {} of {kubeconfig} runs on another machine than {} ({}) of {}: {}",
                 node.metadata.name,

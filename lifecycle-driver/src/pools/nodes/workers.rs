@@ -51,7 +51,7 @@ pub(crate) struct Workers {
 
 impl Workers {
     /// Ignores pods that were scheduled after the cordon. They tolerate it, so they would return after every eviction.
-    pub(super) fn ignore_pods_after_cordon(
+    pub(super) fn ignore_pods_scheduled_after_cordon(
         &mut self,
         initial_pods: &mut BTreeMap<String, BTreeSet<String>>,
     ) {

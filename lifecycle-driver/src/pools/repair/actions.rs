@@ -12,10 +12,10 @@ use lifecycle_core::spec::{Repair, label_of};
 use maas_client::{AllocateOptions, Machine, NodeStatus, PowerOffOptions, PowerState, TestOptions};
 use sdk_transport::{Error, ErrorKind};
 
-use super::retirement::{Intent, move_into_quarantine, move_out_of_quarantine};
+use super::replaced_machines::{Intent, move_into_quarantine, move_out_of_quarantine};
 use super::state::MachinePlan;
 use crate::Problem;
-use crate::pools::addresses;
+use crate::pools::auto_ips;
 use crate::pools::context::{Context, is_worth_retrying};
 use crate::pools::desired_state::DesiredState;
 use crate::pools::error_codes::{LEFT_ALONE, NOT_SERVICED, STUCK};
@@ -25,7 +25,7 @@ use crate::pools::hooks::Hook;
 use crate::pools::nodes::drain::drain_before_restart;
 use crate::pools::observe::{Tick, read_snapshot_with_nodes};
 use crate::pools::rolling_restart::job::{
-    call_hook_if_owned, request_shutdown, set_service_cordon,
+    call_hook_if_machine_owned, request_shutdown, set_node_cordon_for_restart,
 };
 use crate::pools::same_machine::{add_to_pool_tag, remove_from_pool_tag};
 use crate::pools::store::annotations::encode_event_comment;
@@ -63,11 +63,11 @@ pub(super) struct Actions {
 }
 
 impl Actions {
-    pub(super) fn last_report(&self, system_id: &str) -> Option<ActionReport> {
+    pub(super) fn last_action_result(&self, system_id: &str) -> Option<ActionReport> {
         self.last.get(system_id).map(|(report, _)| report.clone())
     }
 
-    pub(super) fn take_has_new_outcome(&mut self) -> bool {
+    pub(super) fn take_action_finished_flag(&mut self) -> bool {
         std::mem::take(&mut self.has_new_outcome)
     }
 
@@ -98,30 +98,28 @@ impl Actions {
         }));
     }
 
-    /// Gives the actions that have just started time to finish.
-    pub(super) async fn wait_briefly(&mut self) -> Result<(), Error> {
+    pub(super) async fn wait_briefly_for_completion(&mut self) -> Result<(), Error> {
         if std::mem::take(&mut self.has_started) {
             let deadline = tokio::time::Instant::now() + FOREGROUND_TIME;
             while let Ok(Some(finished)) =
                 tokio::time::timeout_at(deadline, self.running.next()).await
             {
-                self.record_result(finished);
+                self.store_action_result(finished);
             }
         }
         self.fatal_error.take().map_or(Ok(()), Err)
     }
 
-    /// Runs the actions until `sleep` completes or an action finishes.
-    pub(super) async fn run_during(&mut self, sleep: impl Future<Output = ()>) {
+    pub(super) async fn run_actions_during_sleep(&mut self, sleep: impl Future<Output = ()>) {
         if self.running.is_empty() {
             return sleep.await;
         }
         if let Either::Left((Some(finished), _)) = select(self.running.next(), pin!(sleep)).await {
-            self.record_result(finished);
+            self.store_action_result(finished);
         }
     }
 
-    fn record_result(&mut self, (mut target, result): FinishedAction) {
+    fn store_action_result(&mut self, (mut target, result): FinishedAction) {
         let Some((report, memory)) = self.last.get_mut(&target.machine.system_id) else {
             return;
         };
@@ -223,7 +221,7 @@ impl ActionTarget {
             }
             Action::ShutDown => {
                 if is_first_try {
-                    report.report_now(format!("restarting {name}")).await;
+                    report.announce_step(format!("restarting {name}")).await;
                 }
                 let snapshot = read_snapshot_with_nodes(ctx, &self.desired);
                 Box::pin(request_shutdown(
@@ -238,7 +236,7 @@ impl ActionTarget {
             Action::CutPower => {
                 if is_first_try {
                     report
-                        .report_now(format!("cutting the power of {name}"))
+                        .announce_step(format!("cutting the power of {name}"))
                         .await;
                 }
                 if ctx
@@ -253,8 +251,8 @@ impl ActionTarget {
             }
             Action::StartTests => Box::pin(self.start_tests()).await?,
             Action::PowerOn => {
-                addresses::reserve_released_ips(ctx, machine, report).await?;
-                report.report_now(format!("powering {name} on")).await;
+                auto_ips::reserve_unassigned_ips(ctx, machine, report).await?;
+                report.announce_step(format!("powering {name} on")).await;
                 guard.power_on_if_off(machine).await?;
             }
             Action::ReturnToService { remove_label } => {
@@ -301,10 +299,10 @@ impl ActionTarget {
         let (id, name) = (&self.machine.system_id, &self.machine.hostname);
         if !self.memory.is_out_of_service {
             report
-                .report_detail_now(format!("taking {name} out of service"))
+                .announce_minor_step(format!("taking {name} out of service"))
                 .await;
             self.call_hook(Hook::BeforeService).await?;
-            self.set_remediation_hold(true).await?;
+            self.set_remediation_pause(true).await?;
             self.memory.is_out_of_service = true;
         }
         if !drain || desired.kubernetes.is_none() {
@@ -318,7 +316,7 @@ impl ActionTarget {
         {
             self.memory.initial_pods = None;
         }
-        set_service_cordon(&snapshot, id, true).await?;
+        set_node_cordon_for_restart(&snapshot, id, true).await?;
         let since_ms = self
             .attempt
             .as_ref()
@@ -347,11 +345,11 @@ impl ActionTarget {
     async fn start_tests(&self) -> Result<(), Error> {
         let (guard, tests) = (Guard::new(&self.ctx), &self.policy.tests);
         self.report
-            .report_now(format!("testing {}: {}", self.name(), tests.join(", ")))
+            .announce_step(format!("testing {}: {}", self.name(), tests.join(", ")))
             .await;
         // Otherwise MAAS would make the machine Ready once its tests pass.
         self.override_failed_tests().await?;
-        addresses::annotate_auto_ips(&self.ctx, &self.machine).await?;
+        auto_ips::annotate_auto_ips(&self.ctx, &self.machine).await?;
         let options = TestOptions::new().testing_scripts(tests.clone());
         guard.run_tests(&self.machine, &options).await.map(drop)
     }
@@ -371,18 +369,18 @@ impl ActionTarget {
                 None => Ok(()),
             };
         }
-        if let Err(error) = addresses::reserve_released_ips(ctx, machine, &self.report).await {
+        if let Err(error) = auto_ips::reserve_unassigned_ips(ctx, machine, &self.report).await {
             self.report.warn(Problem::from_error(&error));
         }
         if desired.kubernetes.is_some() {
             let snapshot = read_snapshot_with_nodes(ctx, desired).await?;
-            set_service_cordon(&snapshot, id, false).await?;
+            set_node_cordon_for_restart(&snapshot, id, false).await?;
             let label = label_of(&self.policy.restart_label).filter(|_| remove_label);
             if let Some(((key, _), workers)) = label.zip(snapshot.workers) {
                 workers.remove_label(id, key).await?;
             }
         }
-        self.set_remediation_hold(false).await?;
+        self.set_remediation_pause(false).await?;
         if self.is_healthy
             && let Err(error) = self.call_hook(Hook::AfterService).await
         {
@@ -414,7 +412,7 @@ impl ActionTarget {
             return Ok(());
         }
         let snapshot = read_snapshot_with_nodes(&self.ctx, &self.desired).await?;
-        call_hook_if_owned(&self.ctx, &snapshot, &self.machine.system_id, hook).await
+        call_hook_if_machine_owned(&self.ctx, &snapshot, &self.machine.system_id, hook).await
     }
 
     async fn override_failed_tests(&self) -> Result<(), Error> {
@@ -426,13 +424,13 @@ impl ActionTarget {
         Ok(())
     }
 
-    async fn set_remediation_hold(&self, is_held: bool) -> Result<(), Error> {
+    async fn set_remediation_pause(&self, is_held: bool) -> Result<(), Error> {
         let Some(manager) = &self.desired.manager else {
             return Ok(());
         };
         let holder = is_held.then_some(&*self.controller);
         manager
-            .set_remediation_hold(&self.intent.document, &self.machine.system_id, holder)
+            .set_remediation_pause(&self.intent.document, &self.machine.system_id, holder)
             .await
     }
 }

@@ -9,13 +9,13 @@ use crate::pools::context::Context;
 use crate::pools::observe::Tick;
 use crate::pools::rolling_restart::annotation::{self as service, JobProgress, SERVICE};
 use crate::pools::store::annotations::{BROKEN, REMOVED, RETIRING, parse_event_comment};
-use crate::pools::store::{RELEASE_EVENTS, last_event_by_caller, reload_if_owned};
+use crate::pools::store::{RELEASE_EVENTS, last_event_by_current_user, reload_if_owned};
 use crate::problem::{ignore_error_kinds, none_if_not_found};
-use crate::status::repairs::{REPAIR, stored_incident};
+use crate::status::repairs::{REPAIR, repair_incident};
 
 /// Returns the stored incident. Earlier releases recorded a step in progress in the service annotation.
-pub(crate) fn read_incident(machine: &Machine) -> Incident {
-    let mut incident = stored_incident(machine);
+pub(crate) fn read_repair_incident(machine: &Machine) -> Incident {
+    let mut incident = repair_incident(machine);
     let job = JobProgress::parse(&machine.workload_annotations);
     let Some((step, job)) = job.and_then(|job| Some((job.job.repair?, job))) else {
         return incident;
@@ -56,7 +56,7 @@ pub(crate) fn read_incident(machine: &Machine) -> Incident {
     incident
 }
 
-pub(super) fn has_legacy_repair_job(machine: &Machine) -> bool {
+pub(super) fn has_old_format_repair_annotation(machine: &Machine) -> bool {
     JobProgress::parse(&machine.workload_annotations).is_some_and(|it| it.job.repair.is_some())
 }
 
@@ -90,15 +90,15 @@ pub(super) async fn store_incident(
     if current.is_none_or(|current| current.locked || stored(&current) != stored(machine)) {
         return Ok(false);
     }
-    let mut updates = vec![to_annotation(&date_new_claim(
+    let mut updates = vec![to_annotation(&timestamp_new_repair_claim(
         incident,
         machine,
         ctx.now_ms(),
     ))];
-    updates.extend(has_legacy_repair_job(machine).then(|| (SERVICE, String::new())));
+    updates.extend(has_old_format_repair_annotation(machine).then(|| (SERVICE, String::new())));
     let is_replaced = |incident: &Incident| incident.leaving_step() == Some(Step::Replace);
     match (
-        is_replaced(&stored_incident(machine)),
+        is_replaced(&repair_incident(machine)),
         is_replaced(incident),
     ) {
         (false, true) if is_managed => {
@@ -112,13 +112,13 @@ pub(super) async fn store_incident(
         _ => {}
     }
     // The machine may have been released in the meantime.
-    let written = ctx.annotate(&machine.system_id, updates).await;
+    let written = ctx.annotate_machine(&machine.system_id, updates).await;
     Ok(ignore_error_kinds(&[ErrorKind::StateConflict], written)?.is_some())
 }
 
 /// Dates a new claim at its write, so that its settling time is not shortened by the requests since the decision.
-fn date_new_claim(incident: &Incident, machine: &Machine, now_ms: Millis) -> Incident {
-    let (mut incident, stored) = (incident.clone(), read_incident(machine).attempt);
+fn timestamp_new_repair_claim(incident: &Incident, machine: &Machine, now_ms: Millis) -> Incident {
+    let (mut incident, stored) = (incident.clone(), read_repair_incident(machine).attempt);
     let is_new = |it: &&mut Attempt| {
         stored
             .as_ref()
@@ -134,19 +134,19 @@ fn date_new_claim(incident: &Incident, machine: &Machine, now_ms: Millis) -> Inc
 }
 
 /// Returns the history to put into the comment of a release, so that it applies to the next installation.
-pub(crate) fn history_for_release_comment(
+pub(crate) fn encode_repair_history_comment(
     machine: &Machine,
     now_ms: Millis,
 ) -> Option<(&'static str, String)> {
-    let history = stored_incident(machine).history_after_release(now_ms);
+    let history = repair_incident(machine).history_after_release(now_ms);
     (history != Incident::default()).then(|| to_annotation(&history))
 }
 
-pub(super) async fn read_history_from_last_release(
+pub(super) async fn read_repair_history_from_release_event(
     ctx: &Context,
     machine: &Machine,
 ) -> Result<Incident, Error> {
-    let event = last_event_by_caller(ctx, &machine.system_id, &RELEASE_EVENTS).await?;
+    let event = last_event_by_current_user(ctx, &machine.system_id, &RELEASE_EVENTS).await?;
     let text = event.and_then(|event| parse_event_comment(&event.description, REPAIR));
     Ok(text
         .and_then(|text| serde_json::from_str(&text).ok())

@@ -42,11 +42,11 @@ pub(crate) async fn execute_repairs(
     }
     for plan in &repairs.plans {
         let (id, decision) = (&plan.input.system_id, &plan.decision);
-        let Some(machine) = tick.snapshot.machine_or_retiring(id) else {
+        let Some(machine) = tick.snapshot.member_or_replaced(id) else {
             continue;
         };
         let reason: String = plan.reason().chars().take(MAX_REASON_CHARS).collect();
-        if plan.needs_write()
+        if plan.has_incident_changed()
             && !store_incident(tick, (machine, &plan.pool), &decision.incident, &reason).await?
         {
             continue;
@@ -65,10 +65,10 @@ pub(crate) async fn execute_repairs(
             repairs.actions.start(target, action, input.now_ms);
         }
         if decision.action == Some(Action::Forget) {
-            repairs.retirements.forget(id);
+            repairs.retirements.untrack_machine(id);
         }
     }
-    repairs.actions.wait_briefly().await
+    repairs.actions.wait_briefly_for_completion().await
 }
 
 impl Progress {
@@ -106,7 +106,7 @@ impl Progress {
             Some(Step::Replace) => {
                 self.replaced.insert(name.clone());
                 report
-                    .report_now(format!("replacing {name}: {reason}"))
+                    .announce_step(format!("replacing {name}: {reason}"))
                     .await;
             }
             Some(_) => report.report_step(format!("{name} needs a redeployment: {reason}")),

@@ -8,7 +8,7 @@ pub(super) mod execute;
 pub(super) mod observation;
 pub(super) mod options;
 mod preview;
-pub(super) mod retirement;
+pub(super) mod replaced_machines;
 pub(super) mod state;
 
 use std::convert::Infallible;
@@ -16,18 +16,18 @@ use std::convert::Infallible;
 use lifecycle_core::repair::{Incident, Membership, State};
 use sdk_transport::{Clock, Error, ErrorKind, Suggestion::Retry, message};
 
-use self::annotation::{read_incident, store_incident};
+use self::annotation::{read_repair_incident, store_incident};
 use self::execute::execute_repairs;
 use self::observation::refresh_power_states;
 use self::options::{RepairOptions, RepairPreview, RepairedServers};
-use self::preview::{plan_first_tick, to_preview, too_many_unhealthy_warnings};
+use self::preview::{plan_next_repair_steps, to_preview, too_many_unhealthy_warnings};
 use self::state::{MachinePlan, Repairs};
 use super::context::{Context, ReportOnce};
 use super::continuous::run_continuously;
 use super::desired_state::{DesiredState, PoolsFile};
 use super::error_codes::STUCK;
 use super::observe::{Tick, read_snapshot_with_nodes};
-use super::readiness::check_members_once;
+use super::readiness::run_ready_checks_once;
 use super::reconcile_state::ReconcileState;
 use super::reconciler::PoolsReconciler;
 use super::rolling_restart::annotation::is_restart_or_test_running;
@@ -47,8 +47,8 @@ pub(super) async fn preview_repairs(
 ) -> Result<RepairPreview, Error> {
     let mut snapshot = read_snapshot_with_nodes(ctx, desired)
         .await?
-        .or_other_users();
-    let repairs = Box::pin(plan_first_tick(ctx, desired, &mut snapshot, options)).await?;
+        .or_other_users_pools();
+    let repairs = Box::pin(plan_next_repair_steps(ctx, desired, &mut snapshot, options)).await?;
     Ok(to_preview(desired, &snapshot, &repairs))
 }
 
@@ -69,12 +69,13 @@ pub(super) async fn run_repair(
             report,
         )
         .await?;
-        return to_result(desired, &Repairs::default(), report);
+        return summarize_repairs_or_fail(desired, &Repairs::default(), report);
     }
     report.report_step(format!("checking the machines of {}", desired.spec.id));
     let mut snapshot = read_snapshot_with_nodes(ctx, desired).await?;
     snapshot.check_owner("nothing is repaired")?;
-    let mut repairs = Box::pin(plan_first_tick(ctx, desired, &mut snapshot, options)).await?;
+    let mut repairs =
+        Box::pin(plan_next_repair_steps(ctx, desired, &mut snapshot, options)).await?;
     let mut reported = ReportOnce::default();
     let preview = to_preview(desired, &snapshot, &repairs);
     preview
@@ -112,11 +113,11 @@ pub(super) async fn run_repair(
         Box::pin(reconcile(&mut reconciler, &ctx.clock, &watch, report)).await?;
         repairs = reconciler.repairs;
     }
-    to_result(desired, &repairs, report)
+    summarize_repairs_or_fail(desired, &repairs, report)
 }
 
 /// Fails if a machine is still unhealthy after a step of this run, or if too many machines are unhealthy.
-fn to_result(
+fn summarize_repairs_or_fail(
     desired: &DesiredState,
     repairs: &Repairs,
     report: &Reporter,
@@ -162,7 +163,7 @@ async fn observe_and_plan(
     repairs: &mut Repairs,
 ) -> Result<(), Error> {
     refresh_power_states(ctx, snapshot).await;
-    check_members_once(ctx, desired, snapshot).await;
+    run_ready_checks_once(ctx, desired, snapshot).await;
     repairs.observe(ctx, desired, snapshot).await?;
     repairs.plan(desired, snapshot);
     Ok(())
@@ -177,7 +178,7 @@ pub(super) async fn end_incidents_of_healthy_machines(
 ) -> Result<(), Error> {
     if !snapshot
         .member_machines()
-        .any(|machine| read_incident(machine).is_open())
+        .any(|machine| read_repair_incident(machine).is_open())
     {
         return Ok(());
     }
@@ -188,7 +189,7 @@ pub(super) async fn end_incidents_of_healthy_machines(
     for plan in repairs
         .plans
         .into_iter()
-        .filter(|it| it.needs_write() && is_idle(&it.decision.incident))
+        .filter(|it| it.has_incident_changed() && is_idle(&it.decision.incident))
     {
         if let Some(machine) = snapshot.machine(&plan.input.system_id) {
             store_incident(tick, (machine, &plan.pool), &plan.decision.incident, "").await?;
@@ -249,7 +250,7 @@ impl Reconciler for RepairReconciler<'_> {
         report: &Reporter,
     ) -> Result<Box<Snapshot>, Error> {
         let tick = Tick::new(self.ctx, self.desired, &snapshot, report);
-        Box::pin(clear_holds_of_deleted_workers(tick)).await?;
+        Box::pin(resume_remediation_of_deleted_workers(tick)).await?;
         Box::pin(execute_repairs(tick, &mut self.repairs, &mut self.reported)).await?;
         Ok(snapshot)
     }
@@ -285,7 +286,7 @@ impl Reconciler for RepairReconciler<'_> {
 }
 
 /// Lets the cluster release workers that it deleted during a repair step.
-async fn clear_holds_of_deleted_workers(tick: Tick<'_>) -> Result<(), Error> {
+async fn resume_remediation_of_deleted_workers(tick: Tick<'_>) -> Result<(), Error> {
     let Some(manager) = &tick.desired.manager else {
         return Ok(());
     };
@@ -297,11 +298,11 @@ async fn clear_holds_of_deleted_workers(tick: Tick<'_>) -> Result<(), Error> {
         .filter(|it| it.is_stranded)
     {
         let machine = tick.ctx.maas.machine(&worker.system_id).get().await?;
-        if read_incident(&machine).attempt.is_some()
+        if read_repair_incident(&machine).attempt.is_some()
             || !is_restart_or_test_running(&machine.workload_annotations)
         {
             manager
-                .set_remediation_hold(&tick.snapshot.name, &worker.system_id, None)
+                .set_remediation_pause(&tick.snapshot.name, &worker.system_id, None)
                 .await?;
         }
     }

@@ -9,7 +9,9 @@ use lifecycle_core::spec::{Repair, label_of};
 use maas_client::{Machine, NodeStatus, PowerState};
 use sdk_transport::Error;
 
-use super::annotation::{has_legacy_repair_job, read_history_from_last_release, read_incident};
+use super::annotation::{
+    has_old_format_repair_annotation, read_repair_history_from_release_event, read_repair_incident,
+};
 use crate::inventory::to_engine_machine;
 use crate::pools::context::Context;
 use crate::pools::desired_state::{DesiredState, Template};
@@ -22,7 +24,7 @@ use crate::pools::rolling_restart::preflight::{
     has_power_control, list_vm_host_ids, supports_graceful_shutdown,
 };
 use crate::pools::snapshot::{Retiring, Snapshot};
-use crate::status::repairs::{REPAIR, recorded_health_failure};
+use crate::status::repairs::{REPAIR, last_stored_health_check_failure};
 
 /// An unreachable BMC must not delay the health checks of other machines for longer than this.
 const BMC_QUERY_TIMEOUT: Duration = Duration::from_secs(30);
@@ -32,7 +34,7 @@ pub(crate) async fn refresh_power_states(ctx: &Context, snapshot: &mut Snapshot)
     let in_repair = snapshot
         .machines
         .iter_mut()
-        .filter(|it| read_incident(it).needs_power_query());
+        .filter(|it| read_repair_incident(it).needs_power_query());
     let queries = in_repair.map(async |machine| {
         let handle = ctx.maas.machine(&machine.system_id);
         if let Ok(Ok(state)) =
@@ -83,7 +85,7 @@ impl<'a> MemberObserver<'a> {
         policy: &Policy,
         is_requested: bool,
     ) -> Result<repair::Machine, Error> {
-        let (ctx, mut observed) = (self.ctx, self.convert_member(machine, policy));
+        let (ctx, mut observed) = (self.ctx, self.to_repair_planner_input(machine, policy));
         let is_labelled = matches!(observed.label, Label::Restart | Label::Replace);
         let is_unhealthy =
             observed.health_failure.is_some() && observed.membership != Membership::Joining;
@@ -92,7 +94,7 @@ impl<'a> MemberObserver<'a> {
             && !policy.is_managed
             && !machine.workload_annotations.contains_key(REPAIR)
         {
-            observed.incident = read_history_from_last_release(ctx, machine).await?;
+            observed.incident = read_repair_history_from_release_event(ctx, machine).await?;
         }
         let step = observed
             .incident
@@ -114,7 +116,7 @@ impl<'a> MemberObserver<'a> {
         }
         observed.replace_blocker = observed
             .replace_blocker
-            .or(self.disk_erasing_blocker(pool).await?);
+            .or(self.preserved_disk_erasure_blocker(pool).await?);
         if observed.tests == Tests::Failed {
             observed.health_failure = Some(describe_test_failure(ctx, machine).await?);
         }
@@ -127,7 +129,7 @@ impl<'a> MemberObserver<'a> {
         Ok(observed)
     }
 
-    pub(super) async fn observe_retiring_machine(
+    pub(super) async fn observe_replaced_machine(
         &self,
         retiring: &Retiring,
     ) -> Result<repair::Machine, Error> {
@@ -138,13 +140,13 @@ impl<'a> MemberObserver<'a> {
             power: to_engine_machine(machine).power,
             protection: machine.locked.then_some(Blocker::Locked),
             restart_blocker: (!has_power_control(machine)).then_some(Blocker::NoPowerControl),
-            replace_blocker: self.disk_erasing_blocker(&retiring.pool).await?,
-            incident: read_incident(machine),
+            replace_blocker: self.preserved_disk_erasure_blocker(&retiring.pool).await?,
+            incident: read_repair_incident(machine),
             ..repair::Machine::default()
         })
     }
 
-    async fn disk_erasing_blocker(&self, pool: &str) -> Result<Option<Blocker>, Error> {
+    async fn preserved_disk_erasure_blocker(&self, pool: &str) -> Result<Option<Blocker>, Error> {
         let preserved = self
             .desired
             .templates
@@ -154,7 +156,7 @@ impl<'a> MemberObserver<'a> {
         Ok(is_conflict.then_some(Blocker::RegionErasesDisks))
     }
 
-    fn convert_member(&self, machine: &Machine, policy: &Policy) -> repair::Machine {
+    fn to_repair_planner_input(&self, machine: &Machine, policy: &Policy) -> repair::Machine {
         let (snapshot, id) = (self.snapshot, &*machine.system_id);
         let node = snapshot
             .workers
@@ -178,10 +180,10 @@ impl<'a> MemberObserver<'a> {
         let is_unknown = !has_readiness_check
             && machine.power_state != PowerState::On
             && has_power_control(machine);
-        let unrefuted_failure = recorded_health_failure(machine).filter(|_| is_unknown);
+        let unrefuted_failure = last_stored_health_check_failure(machine).filter(|_| is_unknown);
         repair::Machine {
             system_id: id.to_owned(),
-            membership: snapshot.membership(machine),
+            membership: snapshot.pool_membership_state(machine),
             installation: machine.current_installation_result_id,
             health_failure: snapshot.health_failure(machine).or(unrefuted_failure),
             has_readiness_check,
@@ -191,7 +193,7 @@ impl<'a> MemberObserver<'a> {
                 NodeStatus::FailedTesting => Tests::Failed,
                 _ => Tests::Idle,
             },
-            protection: self.protection_reason(machine),
+            protection: self.find_reason_not_to_repair(machine),
             restart_blocker: match has_power_control(machine) {
                 true => machine.osystem.is_empty().then_some(Blocker::UnknownSystem),
                 false => Some(Blocker::NoPowerControl),
@@ -210,15 +212,15 @@ impl<'a> MemberObserver<'a> {
                 Some(_) => Label::Absent,
                 None => Label::Unknown,
             },
-            incident: read_incident(machine),
+            incident: read_repair_incident(machine),
             ..repair::Machine::default()
         }
     }
 
-    fn protection_reason(&self, machine: &Machine) -> Option<Blocker> {
+    fn find_reason_not_to_repair(&self, machine: &Machine) -> Option<Blocker> {
         use NodeStatus::{Deployed, FailedTesting, Testing};
         let worker = self.snapshot.cluster.find_worker(&machine.system_id);
-        let is_in_service = self.snapshot.membership(machine) == Membership::InService;
+        let is_in_service = self.snapshot.pool_membership_state(machine) == Membership::InService;
         Some(if machine.locked {
             Blocker::Locked
         } else if self
@@ -228,7 +230,7 @@ impl<'a> MemberObserver<'a> {
         {
             Blocker::InMaintenance
         } else if is_restart_or_test_running(&machine.workload_annotations)
-            && !has_legacy_repair_job(machine)
+            && !has_old_format_repair_annotation(machine)
         {
             Blocker::BeingServiced
         } else if is_in_service && !matches!(machine.status, Deployed | Testing | FailedTesting) {

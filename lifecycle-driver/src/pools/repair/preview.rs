@@ -16,7 +16,7 @@ use crate::pools::snapshot::Snapshot;
 use crate::pools::store::annotations::WORKER;
 
 /// Checks that the repair is possible, and makes its first decision without executing it.
-pub(super) async fn plan_first_tick(
+pub(super) async fn plan_next_repair_steps(
     ctx: &Context,
     desired: &DesiredState,
     snapshot: &mut Snapshot,
@@ -29,7 +29,7 @@ pub(super) async fn plan_first_tick(
     let mut repairs = Repairs::from_options(options);
     repairs.load_policies(desired);
     super::observe_and_plan(ctx, desired, snapshot, &mut repairs).await?;
-    let known = snapshot.require_members()?;
+    let known = snapshot.member_hostnames_or_error()?;
     for name in &options.machines {
         let Some(machine) = snapshot.member_machines().find(|it| it.hostname == *name) else {
             let message = format!("{} has no machine {name}", snapshot.name);
@@ -55,7 +55,7 @@ pub(super) fn to_preview(
     repairs: &Repairs,
 ) -> RepairPreview {
     let mut warnings = snapshot.other_user_warnings();
-    warnings.extend(snapshot.other_owner_blocker());
+    warnings.extend(snapshot.other_owner_error());
     let covered = repairs
         .plans
         .iter()
@@ -65,7 +65,7 @@ pub(super) fn to_preview(
         warnings.extend(reason.map(|reason| skipped_machine_warning(machine, &reason)));
     }
     warnings.extend(too_many_unhealthy_warnings(repairs));
-    warnings.extend(preemption_warning(snapshot, repairs));
+    warnings.extend(early_auto_remediation_warning(snapshot, repairs));
     RepairPreview {
         name: snapshot.name.clone(),
         machines: repairs
@@ -114,7 +114,7 @@ pub(super) fn too_many_unhealthy_warnings(repairs: &Repairs) -> Vec<Problem> {
 }
 
 /// Warns if the cluster's own health check could replace a machine before a repair step has finished.
-fn preemption_warning(snapshot: &Snapshot, repairs: &Repairs) -> Option<Problem> {
+fn early_auto_remediation_warning(snapshot: &Snapshot, repairs: &Repairs) -> Option<Problem> {
     let (timeout_s, can_suspend) = (
         snapshot.cluster.remediation_timeout_s?,
         snapshot.cluster.can_suspend_remediation,

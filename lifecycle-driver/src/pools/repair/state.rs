@@ -12,7 +12,7 @@ use super::actions::Actions;
 use super::execute::Progress;
 use super::observation::{MemberObserver, pool_policy};
 use super::options::RepairOptions;
-use super::retirement::Retirements;
+use super::replaced_machines::Retirements;
 use crate::pools::context::Context;
 use crate::pools::desired_state::DesiredState;
 use crate::pools::snapshot::Snapshot;
@@ -31,7 +31,7 @@ pub(super) struct MachinePlan {
 }
 
 impl MachinePlan {
-    pub(super) fn needs_write(&self) -> bool {
+    pub(super) fn has_incident_changed(&self) -> bool {
         self.decision.incident != self.input.incident
     }
 
@@ -124,7 +124,7 @@ impl Repairs {
         self.retirements
             .observe(ctx, snapshot, desired.manager.is_some())
             .await?;
-        self.close_requests_for_replaced_machines(snapshot);
+        self.fail_repair_requests_of_replaced_machines(snapshot);
         let register = || ActiveController::register(snapshot.at_ms);
         let controller = self.controller.get_or_insert_with(register).id.to_string();
         let new_input = |pool: &str| repair::Pool {
@@ -161,17 +161,17 @@ impl Repairs {
             for retiring in snapshot.retiring.values().filter(|it| it.pool == *pool) {
                 input
                     .machines
-                    .push(observer.observe_retiring_machine(retiring).await?);
+                    .push(observer.observe_replaced_machine(retiring).await?);
             }
             for machine in &mut input.machines {
-                machine.last_action = self.actions.last_report(&machine.system_id);
+                machine.last_action = self.actions.last_action_result(&machine.system_id);
                 let holder = machine
                     .incident
                     .attempt
                     .as_ref()
                     .map(|attempt| attempt.holder.clone());
                 let has_stopped =
-                    |id: &String| ControllerId::parse(id).is_none_or(|id| id.has_ended());
+                    |id: &String| ControllerId::parse(id).is_none_or(|id| id.has_ended_locally());
                 input.stopped_controllers.extend(holder.filter(has_stopped));
             }
         }
@@ -183,7 +183,7 @@ impl Repairs {
     }
 
     /// A request concerns one installation, so it fails if the machine leaves its pool or is redeployed.
-    fn close_requests_for_replaced_machines(&mut self, snapshot: &Snapshot) {
+    fn fail_repair_requests_of_replaced_machines(&mut self, snapshot: &Snapshot) {
         self.requests.retain(|hostname, request| {
             let member = snapshot
                 .member_machines()
@@ -224,7 +224,7 @@ impl Repairs {
                     (decision.incident, decision.action) = (machine.incident.clone(), None);
                     (decision.is_pending, decision.next, decision.ended) = (false, None, None);
                 }
-                let found = snapshot.machine_or_retiring(&machine.system_id);
+                let found = snapshot.member_or_replaced(&machine.system_id);
                 let hostname = found.map(|it| it.hostname.clone()).unwrap_or_default();
                 self.plans.push(MachinePlan {
                     hostname,
@@ -269,7 +269,7 @@ impl Repairs {
     }
 
     /// Whether a step begins, ends or changes its phase in this tick, so that the engine's view is out of date.
-    pub(crate) fn is_changing_step(&self, system_id: &str) -> bool {
+    pub(crate) fn is_repair_step_changing(&self, system_id: &str) -> bool {
         let phase = |incident: &Incident| {
             incident
                 .attempt
@@ -287,11 +287,11 @@ impl Repairs {
     pub(crate) fn is_pending(&self) -> bool {
         self.plans
             .iter()
-            .any(|plan| plan.decision.is_pending || plan.needs_write())
+            .any(|plan| plan.decision.is_pending || plan.has_incident_changed())
     }
 
     /// Whether a step is in progress, as opposed to being due later.
-    pub(crate) fn is_busy(&self) -> bool {
+    pub(crate) fn is_step_in_progress(&self) -> bool {
         self.plans.iter().any(|MachinePlan { decision, .. }| {
             let has_attempt = decision
                 .incident
@@ -327,7 +327,7 @@ impl Repairs {
             .iter()
             .filter_map(|plan| plan.decision.check_at_ms)
             .min();
-        let wait_ms = match self.actions.take_has_new_outcome() {
+        let wait_ms = match self.actions.take_action_finished_flag() {
             true => Some(0),
             false => due_ms
                 .map(|at_ms| at_ms - now_ms)
@@ -338,6 +338,8 @@ impl Repairs {
                 .unsigned_abs()
         });
         let interval = limit.map_or(interval, |ms| interval.min(Duration::from_millis(ms)));
-        self.actions.run_during(clock.sleep(interval)).await;
+        self.actions
+            .run_actions_during_sleep(clock.sleep(interval))
+            .await;
     }
 }

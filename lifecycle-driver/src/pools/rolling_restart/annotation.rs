@@ -166,7 +166,7 @@ mod tests {
 
     use super::*;
 
-    fn parameters(version: &str) -> Parameters {
+    fn fake_params(version: &str) -> Parameters {
         let values = json!({"fw": {
             "login": "hunter2", "api_token": "hunter3", "version": version,
             "image": "https://ada:hunter4@files.test/fw.bin?signature=hunter5",
@@ -178,12 +178,12 @@ mod tests {
     fn masked_parameters_hide_secrets_and_still_match_the_originals() {
         let script = json!({"name": "fw", "parameters": {"login": {"type": "password"}}});
         let scripts = [serde_json::from_value(script).unwrap()];
-        let masked = mask_parameters(&parameters("2.19"), &scripts);
+        let masked = mask_parameters(&fake_params("2.19"), &scripts);
         assert!(!format!("{masked:?}").contains("hunter"), "{masked:?}");
         assert_eq!(masked["fw"]["image"], "https://files.test/fw.bin");
-        assert!(parameters_match(&masked, &parameters("2.19")));
-        assert!(parameters_match(&parameters("2.19"), &masked));
-        assert!(!parameters_match(&masked, &parameters("2.20")));
+        assert!(parameters_match(&masked, &fake_params("2.19")));
+        assert!(parameters_match(&fake_params("2.19"), &masked));
+        assert!(!parameters_match(&masked, &fake_params("2.20")));
         assert!(!parameters_match(&masked, &Parameters::new()));
     }
 }

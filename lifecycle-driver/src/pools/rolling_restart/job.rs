@@ -11,9 +11,9 @@ use sdk_transport::{Error, ErrorKind, Suggestion::Retry, WaitOptions, message};
 use tokio::sync::Mutex;
 
 use super::annotation::{JobProgress, Phase, SERVICE};
-use super::preflight::{needs_power_cut, power_cut_error};
+use super::preflight::{hard_power_off_error, needs_hard_power_off};
 use super::{RESTART_TIMEOUT_S, ServiceRun, clear_job_annotation};
-use crate::pools::addresses;
+use crate::pools::auto_ips;
 use crate::pools::context::Context;
 use crate::pools::error_codes::{NOT_SERVICED, OTHER_PROGRAM};
 use crate::pools::execute::hardware_tests::has_passed_tests_since;
@@ -81,28 +81,28 @@ impl<'a> ServiceJob<'a> {
             Some(record) => record,
             None => {
                 let message = format!("taking {name} out of service");
-                self.report.report_detail_now(message).await;
+                self.report.announce_minor_step(message).await;
                 self.call_hook(Hook::BeforeService).await?;
                 self.service.set_out_of_service(name, true);
-                self.save_phase(Phase::Draining, None).await?;
-                self.set_remediation_hold(true).await?;
+                self.save_job_phase(Phase::Draining, None).await?;
+                self.set_remediation_pause(true).await?;
                 self.drain().await?;
                 let boot_id = self.boot_id().await?;
-                let record = self.save_phase(Phase::Working, boot_id).await?;
+                let record = self.save_job_phase(Phase::Working, boot_id).await?;
                 self.start_restart_or_tests().await?;
                 record
             }
         };
         self.wait_for_restart_or_tests(&working).await?;
         if !self.wait_until_ready(&working).await? {
-            self.set_remediation_hold(false).await?;
+            self.set_remediation_pause(false).await?;
             return Err(self.machine_replaced_error().await);
         }
         self.set_cordoned(false).await?;
-        self.set_remediation_hold(false).await?;
+        self.set_remediation_pause(false).await?;
         self.service.set_out_of_service(name, false);
         self.call_hook(Hook::AfterService).await?;
-        self.save_phase(Phase::Done, None).await?;
+        self.save_job_phase(Phase::Done, None).await?;
         self.report
             .report_step(format!("{name} is in service again"));
         Ok(())
@@ -114,16 +114,16 @@ impl<'a> ServiceJob<'a> {
 
     async fn call_hook(&self, hook: Hook) -> Result<(), Error> {
         let snapshot = self.service.read_snapshot().await?;
-        call_hook_if_owned(self.ctx, &snapshot, &self.system_id, hook).await
+        call_hook_if_machine_owned(self.ctx, &snapshot, &self.system_id, hook).await
     }
 
-    async fn set_remediation_hold(&self, is_held: bool) -> Result<(), Error> {
+    async fn set_remediation_pause(&self, is_held: bool) -> Result<(), Error> {
         let Some(manager) = &self.service.desired.manager else {
             return Ok(());
         };
         let cluster = &self.service.desired.spec.id;
         let holder = is_held.then_some(&*self.service.holder);
-        let held = manager.set_remediation_hold(cluster, &self.system_id, holder);
+        let held = manager.set_remediation_pause(cluster, &self.system_id, holder);
         held.await
     }
 
@@ -135,7 +135,7 @@ impl<'a> ServiceJob<'a> {
         };
         let (name, newest_ms) = (&self.hostname, AtomicI64::new(record.renewed_ms));
         let poll = async || {
-            if other.has_ended() {
+            if other.has_ended_locally() {
                 return Ok(ControlFlow::Break(()));
             }
             let machine = self.maas_handle().get().await?;
@@ -157,7 +157,7 @@ impl<'a> ServiceJob<'a> {
         self.service.poll_until(poll).await
     }
 
-    async fn save_phase(
+    async fn save_job_phase(
         &self,
         phase: Phase,
         boot_id: Option<String>,
@@ -173,7 +173,9 @@ impl<'a> ServiceJob<'a> {
             boot_id,
         };
         let annotations = vec![record.to_annotation()];
-        self.ctx.annotate(&self.system_id, annotations).await?;
+        self.ctx
+            .annotate_machine(&self.system_id, annotations)
+            .await?;
         *current_record = Some(record.clone());
         Ok(record)
     }
@@ -189,7 +191,11 @@ impl<'a> ServiceJob<'a> {
         record.holder.clone_from(&self.service.holder);
         record.renewed_ms = self.report.now_ms();
         let annotations = vec![record.to_annotation()];
-        match self.ctx.annotate(&self.system_id, annotations).await {
+        match self
+            .ctx
+            .annotate_machine(&self.system_id, annotations)
+            .await
+        {
             // The next renewal retries. A released machine is detected by the step that waits for it.
             Err(error) if is_transient(&error) || error.kind() == ErrorKind::StateConflict => {
                 Ok(())
@@ -202,7 +208,7 @@ impl<'a> ServiceJob<'a> {
     async fn start_restart_or_tests(&self) -> Result<(), Error> {
         if self.service.options.tests.is_empty() {
             let message = format!("restarting {}", self.hostname);
-            self.report.report_now(message).await;
+            self.report.announce_step(message).await;
             return self.request_shutdown().await;
         }
         self.shut_down().await?;
@@ -213,7 +219,7 @@ impl<'a> ServiceJob<'a> {
     async fn start_tests(&self) -> Result<(), Error> {
         let tests = &self.service.job.tests;
         let message = format!("testing {}: {}", self.hostname, tests.join(", "));
-        self.report.report_now(message).await;
+        self.report.announce_step(message).await;
         let mut options = TestOptions::new().testing_scripts(tests.clone());
         for (script, values) in self.service.options.parameters.clone() {
             for (name, value) in values {
@@ -221,7 +227,7 @@ impl<'a> ServiceJob<'a> {
             }
         }
         let machine = self.maas_handle().get().await?;
-        addresses::annotate_auto_ips(self.ctx, &machine).await?;
+        auto_ips::annotate_auto_ips(self.ctx, &machine).await?;
         let guard = Guard::new(self.ctx);
         guard.run_tests(&machine, &options).await.map(drop)
     }
@@ -237,7 +243,7 @@ impl<'a> ServiceJob<'a> {
             self.ctx.clock.sleep(remaining).await;
         }
         if record.job.tests.is_empty() {
-            let current = query_power_and_reload(&machine).await?;
+            let current = refresh_machine_power_state(&machine).await?;
             // A machine that has rebooted in the meantime needs no further restart.
             let has_rebooted = record.boot_id.is_some() && self.boot_id().await? != record.boot_id;
             if current.power_state != PowerState::Off && !has_rebooted {
@@ -255,7 +261,7 @@ impl<'a> ServiceJob<'a> {
             let guard = Guard::new(self.ctx);
             current = guard.override_failed_testing(&current).await?;
         }
-        addresses::reserve_released_ips(self.ctx, &current, self.report).await?;
+        auto_ips::reserve_unassigned_ips(self.ctx, &current, self.report).await?;
         if has_failed {
             // Only MAAS's test system can be running, so no shutdown is needed.
             self.start_tests().await?;
@@ -269,7 +275,7 @@ impl<'a> ServiceJob<'a> {
         if tested.is_ok() {
             return self.wait_for_post_test_power_off().await;
         }
-        if let Err(error) = Box::pin(self.keep_ips_after_failed_test()).await {
+        if let Err(error) = Box::pin(self.reserve_ips_after_failed_test()).await {
             self.report.warn(Problem::from_error(&error));
         }
         tested.map(drop).map_err(|error| match error.kind() {
@@ -358,7 +364,7 @@ impl<'a> ServiceJob<'a> {
 
     async fn set_cordoned(&self, is_cordoned: bool) -> Result<(), Error> {
         let snapshot = self.service.read_snapshot().await?;
-        set_service_cordon(&snapshot, &self.system_id, is_cordoned).await
+        set_node_cordon_for_restart(&snapshot, &self.system_id, is_cordoned).await
     }
 
     /// Drains the node. If the drain deadline passes, returns the machine to service and fails.
@@ -382,7 +388,7 @@ impl<'a> ServiceJob<'a> {
             return Ok(());
         };
         self.set_cordoned(false).await?;
-        self.set_remediation_hold(false).await?;
+        self.set_remediation_pause(false).await?;
         clear_job_annotation(self.ctx, id).await?;
         self.service.set_out_of_service(name, false);
         let message = format!("{name} cannot be taken out of service: {reason}");
@@ -428,16 +434,16 @@ impl<'a> ServiceJob<'a> {
     }
 
     /// Prevents MAAS from assigning the automatic addresses of a machine that failed its tests to another machine.
-    async fn keep_ips_after_failed_test(&self) -> Result<(), Error> {
+    async fn reserve_ips_after_failed_test(&self) -> Result<(), Error> {
         let machine = self.maas_handle().get().await?;
-        if machine.status != NodeStatus::FailedTesting || !addresses::has_ip_annotation(&machine) {
+        if machine.status != NodeStatus::FailedTesting || !auto_ips::has_ip_annotation(&machine) {
             return Ok(());
         }
         // A Deployed machine keeps its addresses when it powers off. If this fails, the addresses are reserved below.
         drop(Guard::new(self.ctx).override_failed_testing(&machine).await);
         self.wait_for_post_test_power_off().await?;
         let machine = self.maas_handle().get().await?;
-        addresses::reserve_released_ips(self.ctx, &machine, self.report).await
+        auto_ips::reserve_unassigned_ips(self.ctx, &machine, self.report).await
     }
 
     /// Builds the error for a machine that its cluster replaced, including the cluster's remediation limit.
@@ -465,13 +471,13 @@ impl<'a> ServiceJob<'a> {
 }
 
 /// Reads a machine after querying its BMC, because the power state that MAAS stores can be five minutes old.
-async fn query_power_and_reload(machine: &MachineHandle) -> Result<Machine, Error> {
+async fn refresh_machine_power_state(machine: &MachineHandle) -> Result<Machine, Error> {
     machine.query_power_state().await?;
     machine.get().await
 }
 
 /// Calls a hook with the machine's current status, unless the machine now has another owner.
-pub(crate) async fn call_hook_if_owned(
+pub(crate) async fn call_hook_if_machine_owned(
     ctx: &Context,
     snapshot: &Snapshot,
     system_id: &str,
@@ -488,7 +494,7 @@ pub(crate) async fn call_hook_if_owned(
 }
 
 /// Cordons a machine's node and disables its scale-down by the autoscaler, or reverts both.
-pub(crate) async fn set_service_cordon(
+pub(crate) async fn set_node_cordon_for_restart(
     snapshot: &Snapshot,
     system_id: &str,
     is_cordoned: bool,
@@ -513,28 +519,28 @@ pub(crate) async fn request_shutdown(
     may_cut_power: bool,
     report: &Reporter,
 ) -> Result<(), Error> {
-    let machine = query_power_and_reload(&ctx.maas.machine(system_id)).await?;
+    let machine = refresh_machine_power_state(&ctx.maas.machine(system_id)).await?;
     if machine.power_state == PowerState::Off {
         return Ok(());
     }
     let (name, has_hook) = (&machine.hostname, ctx.hooks.is_registered(Hook::ShutDown));
-    if needs_power_cut(&machine) && !has_hook && !may_cut_power {
-        return Err(power_cut_error(name));
+    if needs_hard_power_off(&machine) && !has_hook && !may_cut_power {
+        return Err(hard_power_off_error(name));
     }
-    report.report_now(format!("shutting {name} down")).await;
-    if needs_power_cut(&machine) && has_hook {
-        return call_hook_if_owned(ctx, &snapshot.await?, system_id, Hook::ShutDown).await;
+    report.announce_step(format!("shutting {name} down")).await;
+    if needs_hard_power_off(&machine) && has_hook {
+        return call_hook_if_machine_owned(ctx, &snapshot.await?, system_id, Hook::ShutDown).await;
     }
     // The response is unreliable: only the power state shows whether the shutdown worked.
     let soft = PowerOffOptions::new().stop_mode("soft");
     match Guard::new(ctx).power_off(&machine, &soft).await {
-        Err(error) if may_still_power_off(&error) => Ok(()),
+        Err(error) if may_power_off_despite_error(&error) => Ok(()),
         result => result.map(drop),
     }
 }
 
 /// Whether a power-off may still be in progress. MAAS responds once the machine is off, or fails after some minutes.
-fn may_still_power_off(error: &Error) -> bool {
+fn may_power_off_despite_error(error: &Error) -> bool {
     matches!(
         error.kind(),
         ErrorKind::OutcomeUnknown

@@ -77,5 +77,5 @@ const RESTART_TIMEOUT_S: u32 = 3600;
 
 async fn clear_job_annotation(ctx: &Context, system_id: &str) -> Result<(), Error> {
     let annotations = vec![(SERVICE, String::new())];
-    ctx.annotate(system_id, annotations).await
+    ctx.annotate_machine(system_id, annotations).await
 }

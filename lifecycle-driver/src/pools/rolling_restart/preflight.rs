@@ -16,7 +16,7 @@ use crate::pools::context::Context;
 use crate::pools::desired_state::DesiredState;
 use crate::pools::error_codes::{LEFT_ALONE, NOT_SERVICED, POWER_CUT, REPLACED};
 use crate::pools::execute::hardware_tests::{
-    is_passed_or_skipped, list_test_scripts, test_results, unknown_test_names,
+    is_test_passed_or_skipped, list_test_scripts, test_results, unknown_test_names,
 };
 use crate::pools::guarded_requests::add_members_to_saved_plan;
 use crate::pools::hooks::Hook;
@@ -25,7 +25,7 @@ use crate::pools::observe::read_snapshot_with_nodes;
 use crate::pools::snapshot::Snapshot;
 use crate::pools::store::ownership::is_running;
 use crate::problem::problems_to_error;
-use crate::status::repairs::stored_incident;
+use crate::status::repairs::repair_incident;
 use crate::{Agreement, Problem, Purpose};
 
 /// Estimated maximum time for a machine to drain, restart and become ready.
@@ -57,11 +57,11 @@ pub(super) async fn plan_restarts_or_tests(
     let name = &desired.spec.id;
     let snapshot = read_snapshot_with_nodes(ctx, desired)
         .await?
-        .or_other_users();
-    snapshot.require_members()?;
+        .or_other_users_pools();
+    snapshot.member_hostnames_or_error()?;
     snapshot.check_not_paused()?;
     let mut blockers = unknown_pool_blockers(desired, options);
-    blockers.extend(snapshot.other_owner_blocker());
+    blockers.extend(snapshot.other_owner_error());
     let mut job = JobSpec::from_options(options);
     let scripts = list_test_scripts(ctx, &job.tests).await?;
     secret_parameters(&options.parameters, &scripts).for_each(|secret| ctx.maas.mask(secret));
@@ -69,14 +69,14 @@ pub(super) async fn plan_restarts_or_tests(
     blockers.extend(test_script_blockers(&job.tests, &scripts));
     if job.tests.is_empty() && options.older_than_s.is_some() {
         let message = "only tests leave results in MAAS by which older ones are known".to_owned();
-        blockers.push(service_blocker(
+        blockers.push(restart_blocked_error(
             message,
             "name tests, or service all servers",
         ));
     }
     let (cluster, has_tests) = (&snapshot.cluster, !job.tests.is_empty());
     if has_tests && let Some(reason) = &cluster.tests_unsupported_reason {
-        blockers.push(service_blocker(
+        blockers.push(restart_blocked_error(
             reason.clone(),
             "its servers can be restarted",
         ));
@@ -134,7 +134,8 @@ pub(super) async fn plan_restarts_or_tests(
             blockers.push(unsafe_to_restart_problem(machine, &reason));
         }
         let is_working = phase == Some(Phase::Working);
-        if needs_power_cut(machine) && !is_working && !ctx.hooks.is_registered(Hook::ShutDown) {
+        if needs_hard_power_off(machine) && !is_working && !ctx.hooks.is_registered(Hook::ShutDown)
+        {
             power_cuts.push(&*machine.hostname);
         }
         pending.push(PendingJob {
@@ -146,9 +147,9 @@ pub(super) async fn plan_restarts_or_tests(
     if !power_cuts.is_empty() {
         let names = power_cuts.join(", ");
         if options.allow_power_cut {
-            warnings.push(power_cut_warning(&names));
+            warnings.push(hard_power_off_warning(&names));
         } else {
-            blockers.push(Problem::from_error(&power_cut_error(&names)));
+            blockers.push(Problem::from_error(&hard_power_off_error(&names)));
         }
     }
     let remediation = cluster.remediation_warning.iter();
@@ -255,7 +256,8 @@ async fn has_passed_tests_recently(
             let mut results = set.results.iter().filter(|it| it.name == script.name);
             let is_passed = |result: &ScriptResult| {
                 let ended = result.ended.map(Timestamp::as_millisecond);
-                is_passed_or_skipped(result.status) && ended.is_some_and(|ended| ended >= since_ms)
+                is_test_passed_or_skipped(result.status)
+                    && ended.is_some_and(|ended| ended >= since_ms)
             };
             results.next().is_some_and(is_passed) && results.all(is_passed)
         })
@@ -275,7 +277,7 @@ fn script_is_inapplicable(script: &Script, tests: &[String], sets: &[ScriptSet])
         && sets.iter().any(|set| set.started > created)
 }
 
-fn service_blocker(message: String, hint: impl Into<Message>) -> Problem {
+fn restart_blocked_error(message: String, hint: impl Into<Message>) -> Problem {
     Problem::from_error(&Error::refused(NOT_SERVICED, message).with_hint(hint))
 }
 
@@ -287,10 +289,10 @@ fn unknown_pool_blockers(desired: &DesiredState, options: &ServiceOptions) -> Ve
         if desired.manager.is_some() && *name == "control-plane" {
             let message = format!("the control plane of {} is not serviced", desired.spec.id);
             let hint = "etcd could lose its majority with each server of it";
-            return service_blocker(message, hint);
+            return restart_blocked_error(message, hint);
         }
         let message = format!("{} has no pool {name}", desired.spec.id);
-        service_blocker(message, format!("it has {}", known.join(", ")))
+        restart_blocked_error(message, format!("it has {}", known.join(", ")))
     });
     problems.collect()
 }
@@ -300,7 +302,7 @@ fn test_script_blockers(tests: &[String], scripts: &[Script]) -> Vec<Problem> {
     let missing = unknown_test_names(tests, scripts).map(|test| {
         let message = format!("MAAS has no testing script {test}");
         let hint = "`palette-maas maas scripts list` shows all of them";
-        service_blocker(message, hint)
+        restart_blocked_error(message, hint)
     });
     let unsafe_scripts = scripts.iter().filter_map(|script| {
         let reason = match (script.destructive, script.apply_configured_networking) {
@@ -309,7 +311,7 @@ fn test_script_blockers(tests: &[String], scripts: &[Script]) -> Vec<Problem> {
             _ => return None,
         };
         let message = format!("the script {} cannot be run: {reason}", script.name);
-        Some(service_blocker(
+        Some(restart_blocked_error(
             message,
             "test with it before a server is deployed",
         ))
@@ -342,7 +344,7 @@ fn unsafe_to_restart_reason(
 fn unsafe_to_restart_problem(machine: &Machine, reason: &str) -> Problem {
     let message = format!("{} cannot be serviced: {reason}", machine.hostname);
     let hint = "`palette-maas pools maintenance` has it left out; it counts as away then";
-    service_blocker(message, hint)
+    restart_blocked_error(message, hint)
 }
 
 fn max_parallel_blocker(unavailable: &[String], parallelism: usize) -> Option<Problem> {
@@ -357,7 +359,7 @@ fn max_parallel_blocker(unavailable: &[String], parallelism: usize) -> Option<Pr
         format!("end that first, or let {needed} be away with "),
         Suggestion::Option("max_parallel")
     ];
-    Some(service_blocker(message, hint))
+    Some(restart_blocked_error(message, hint))
 }
 
 pub(crate) fn machine_skip_reason(snapshot: &Snapshot, machine: &Machine) -> Option<String> {
@@ -413,7 +415,7 @@ pub(super) fn machine_unavailable_reason(
     let is_same_job = record.as_ref().is_some_and(|it| it.job.is_same_as(&job));
     if machine.locked {
         Some("it is locked".to_owned())
-    } else if stored_incident(machine).attempt.is_some() {
+    } else if repair_incident(machine).attempt.is_some() {
         Some("it is being repaired".to_owned())
     } else if !is_restart_or_test_running(annotations) {
         let in_maintenance = snapshot.is_in_maintenance(machine);
@@ -442,11 +444,11 @@ pub(crate) fn supports_graceful_shutdown(machine: &Machine) -> bool {
 }
 
 /// Whether the machine is running and MAAS can only stop it by cutting its power.
-pub(super) fn needs_power_cut(machine: &Machine) -> bool {
+pub(super) fn needs_hard_power_off(machine: &Machine) -> bool {
     is_running(machine) && !supports_graceful_shutdown(machine)
 }
 
-pub(super) fn power_cut_error(names: &str) -> Error {
+pub(super) fn hard_power_off_error(names: &str) -> Error {
     let message = format!("MAAS would cut the power of {names}: {POWER_CUT_REASON}");
     Error::refused(NOT_SERVICED, message).with_hint(message![
         Suggestion::Option("shut_down"),
@@ -456,7 +458,7 @@ pub(super) fn power_cut_error(names: &str) -> Error {
     ])
 }
 
-fn power_cut_warning(names: &str) -> Problem {
+fn hard_power_off_warning(names: &str) -> Problem {
     let message = format!("MAAS cuts the power of {names}: {POWER_CUT_REASON}");
     Problem::warning(POWER_CUT, message).hint(message![
         Suggestion::Option("shut_down"),
@@ -471,7 +473,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn script_for_other_hardware_is_not_required_to_pass() {
+    fn test_script_for_other_hardware_is_not_required_to_pass() {
         let script = |created: &str| -> Script {
             let history = json!([{"created": created}]);
             let script = json!({"name": "bios-r740", "tags": ["firmware"], "for_hardware": ["pci:8086:1918"], "history": history});

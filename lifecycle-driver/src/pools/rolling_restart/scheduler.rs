@@ -61,7 +61,9 @@ pub(super) async fn run_restarts_or_tests(
     }
     if let Some(manager) = &desired.manager {
         for system_id in &plan.stranded {
-            manager.set_remediation_hold(&name, system_id, None).await?;
+            manager
+                .set_remediation_pause(&name, system_id, None)
+                .await?;
         }
     }
     report.set_resume_hint(resume_hint(desired));
@@ -205,7 +207,7 @@ async fn wait_for_parallel_slot(
     let pause_ms = paused_until_ms.saturating_sub(service.report.now_ms());
     let pause = Duration::from_millis(pause_ms.max(0).unsigned_abs());
     service.ctx.clock.sleep(pause).await;
-    wait_for_other_machines(service, next, running_ids).await
+    wait_for_other_machines_ready(service, next, running_ids).await
 }
 
 /// Removes the annotations of finished machines, so that the next identical call starts from the beginning.
@@ -234,7 +236,7 @@ async fn clear_finished_job_annotations(
 }
 
 /// Returns the reason to skip a machine that has left its pool or become unavailable since the call started.
-fn recheck_skip_reason(
+fn find_new_reason_to_skip_machine(
     service: &ServiceRun<'_>,
     snapshot: &Snapshot,
     next: &PendingJob,
@@ -248,7 +250,7 @@ fn recheck_skip_reason(
 }
 
 /// Waits until a slot is free and the other machines are ready. Returns a reason if `next` must be skipped.
-async fn wait_for_other_machines(
+async fn wait_for_other_machines_ready(
     service: &ServiceRun<'_>,
     next: &PendingJob,
     running_ids: &[String],
@@ -256,19 +258,20 @@ async fn wait_for_other_machines(
     let since_ms = AtomicI64::new(service.report.now_ms());
     let poll = async || {
         let snapshot = read_snapshot_with_nodes(service.ctx, service.desired).await?;
-        if let Some(reason) = recheck_skip_reason(service, &snapshot, next) {
+        if let Some(reason) = find_new_reason_to_skip_machine(service, &snapshot, next) {
             return Ok(ControlFlow::Break(Some(reason)));
         }
         let now_ms = service.report.now_ms();
-        let (pool, reason) = match find_delay_reason(service, &snapshot, next, running_ids).await {
-            DelayReason::None => return Ok(ControlFlow::Break(None)),
-            // A slot frees up when a job finishes, however long that takes, so the deadline restarts.
-            DelayReason::NoFreeSlot => {
-                since_ms.store(now_ms, Ordering::Relaxed);
-                return Ok(ControlFlow::Continue(String::new()));
-            }
-            DelayReason::NotReady(pool, reason) => (pool, reason),
-        };
+        let (pool, reason) =
+            match find_reason_to_delay_restart(service, &snapshot, next, running_ids).await {
+                DelayReason::None => return Ok(ControlFlow::Break(None)),
+                // A slot frees up when a job finishes, however long that takes, so the deadline restarts.
+                DelayReason::NoFreeSlot => {
+                    since_ms.store(now_ms, Ordering::Relaxed);
+                    return Ok(ControlFlow::Continue(String::new()));
+                }
+                DelayReason::NotReady(pool, reason) => (pool, reason),
+            };
         let ready = service.desired.templates.get(&pool).map(|it| &it.ready);
         let within_s = ready.unwrap_or(&ReadyCheck::default()).within_s;
         if now_ms.saturating_sub(since_ms.load(Ordering::Relaxed)) >= ms_of(within_s) {
@@ -287,7 +290,7 @@ async fn wait_for_other_machines(
     service.poll_until(poll).await
 }
 
-async fn find_delay_reason(
+async fn find_reason_to_delay_restart(
     service: &ServiceRun<'_>,
     snapshot: &Snapshot,
     next: &PendingJob,

@@ -11,7 +11,7 @@ use tokio::sync::mpsc::UnboundedReceiver;
 use super::options::{ServiceOptions, ServicePreview, ServicedPools};
 use super::preflight::plan_restarts_or_tests;
 use super::scheduler::run_restarts_or_tests;
-use crate::cluster_manager::ClusterManager;
+use crate::cluster_worker_access::ClusterManager;
 use crate::kubernetes::ApiServer;
 use crate::plan::safety_limits::OperationLimits;
 use crate::pools::context::Context;
@@ -144,8 +144,12 @@ impl ServiceTargets {
             }
             TargetKind::Cluster(cluster, manager) => (cluster, manager),
             TargetKind::PoolsByName(name) => {
-                let snapshot = read_snapshot(&self.ctx, name, None).await?.or_other_users();
-                return Ok(DesiredState::without_document(snapshot.to_zero_size_spec()));
+                let snapshot = read_snapshot(&self.ctx, name, None)
+                    .await?
+                    .or_other_users_pools();
+                return Ok(DesiredState::from_cluster_spec(
+                    snapshot.to_spec_with_empty_pools(),
+                ));
             }
         };
         let workers = manager.workers(cluster).await?;
@@ -160,7 +164,7 @@ impl ServiceTargets {
         Ok(DesiredState {
             kubernetes: Some(api_server),
             manager: Some(manager.clone()),
-            ..DesiredState::without_document(spec)
+            ..DesiredState::from_cluster_spec(spec)
         })
     }
 
@@ -201,7 +205,7 @@ impl ServiceTargets {
     }
 }
 
-pub(crate) async fn targets_for_machine(
+pub(crate) async fn find_pools_or_cluster_of_machine(
     ctx: &Context,
     hostname: &str,
 ) -> Result<ServiceTargets, Error> {

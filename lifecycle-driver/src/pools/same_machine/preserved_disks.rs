@@ -243,7 +243,7 @@ fn ambiguous_disks_error(
     ))
 }
 
-fn set_or_clear_text(text: String) -> Patch<String> {
+fn text_to_field_patch(text: String) -> Patch<String> {
     match text.is_empty() {
         true => Patch::Clear,
         false => Patch::Set(text),
@@ -274,7 +274,7 @@ pub(crate) async fn unregister_preserved_disks(
     let description = remove_disk_list(&machine.description, preserved.tag, system_id);
     if description != machine.description {
         let mut options = MachineUpdate::new();
-        options.description = set_or_clear_text(description);
+        options.description = text_to_field_patch(description);
         handle.update(&options).await?;
     }
     handle.forget_disks(&selection.listed).await?;
@@ -285,7 +285,7 @@ pub(crate) async fn unregister_preserved_disks(
 
 /// Adds hidden disks to MAAS again after a failed allocation, and returns the error to report. The disks of the pool's
 /// own machines stay hidden, which protects them from being wiped.
-pub(crate) async fn reregister_disks(
+pub(crate) async fn restore_disks_in_maas(
     ctx: &Context,
     selection: &DiskSelection,
     agent_name: &str,
@@ -400,7 +400,8 @@ async fn delete_disk_list_from_tag(ctx: &Context, record: &DiskList) -> Result<(
         return Ok(());
     };
     let mut options = UpdateTag::new();
-    options.comment = set_or_clear_text(remove_disk_list(&comment, &record.pool, &record.machine));
+    options.comment =
+        text_to_field_patch(remove_disk_list(&comment, &record.pool, &record.machine));
     ctx.maas.tags().update(&record.pool, &options).await?;
     Ok(())
 }

@@ -135,7 +135,7 @@ pub(crate) fn parse_timestamp(annotations: &BTreeMap<String, String>, key: &str)
     annotations.get(key)?.parse().ok()
 }
 
-pub(crate) fn to_resource_holder(owner: &Owner) -> Holder {
+pub(crate) fn to_resource_owner(owner: &Owner) -> Holder {
     let mut parts = vec![owner.cluster.as_str()];
     parts.extend(owner.pool.iter().chain(&owner.node).map(String::as_str));
     Holder {
@@ -155,7 +155,7 @@ pub(crate) fn annotated_pool(machine: &Machine) -> String {
 }
 
 /// Returns the tag that pauses pools which have no machine to annotate.
-pub(crate) fn pause_tag(name: &str) -> String {
+pub(crate) fn pause_tag_name(name: &str) -> String {
     format!("palette-maas-paused_{name}")
 }
 

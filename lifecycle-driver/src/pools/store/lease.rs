@@ -14,7 +14,7 @@ use sdk_transport::Error;
 use super::annotations::{
     BY, CREATED, DOCUMENT, LEAVING, RENEWED, REVISION, parse_event_comment, parse_timestamp,
 };
-use super::{RELEASE_EVENTS, last_event_by_caller};
+use super::{RELEASE_EVENTS, last_event_by_current_user};
 use crate::Problem;
 use crate::pools::context::Context;
 use crate::pools::desired_state::DesiredState;
@@ -49,13 +49,13 @@ impl ControllerId {
     }
 
     /// Whether this is a finished operation of the current process. For other processes, only lease expiry shows that.
-    pub(crate) fn has_ended(&self) -> bool {
+    pub(crate) fn has_ended_locally(&self) -> bool {
         let Some((instance, number)) = self.instance.rsplit_once('.') else {
             return false;
         };
         let active = ACTIVE.lock().unwrap_or_else(PoisonError::into_inner);
         let is_active = number.parse().is_ok_and(|number| active.contains(&number));
-        instance == process_name() && !is_active
+        instance == unique_process_id() && !is_active
     }
 }
 
@@ -82,7 +82,7 @@ impl ActiveController {
         let number = NUMBER.fetch_add(1, Ordering::Relaxed);
         let mut active = ACTIVE.lock().unwrap_or_else(PoisonError::into_inner);
         active.insert(number);
-        let instance = format!("{}.{number}", process_name());
+        let instance = format!("{}.{number}", unique_process_id());
         Self {
             id: ControllerId { since_ms, instance },
             _registration: Arc::new(Registration(number)),
@@ -91,7 +91,7 @@ impl ActiveController {
 }
 
 /// Returns the host, the process ID and a random number, because containers can share the first two.
-fn process_name() -> String {
+fn unique_process_id() -> String {
     static RANDOM: LazyLock<u64> =
         LazyLock::new(|| RandomState::new().hash_one(()) % 1_000_000_000);
     let file = std::fs::read_to_string("/etc/hostname").ok();
@@ -116,7 +116,7 @@ pub(crate) fn other_lease_holder(
     let since = parse_timestamp(annotations, LEAVING)?;
     let other = ControllerId::parse(annotations.get(BY)?)?;
     let renewed = parse_timestamp(annotations, RENEWED).map_or(since, |renewed| renewed.max(since));
-    let is_alive = now.saturating_sub(renewed) < LEASE_MS && !other.has_ended();
+    let is_alive = now.saturating_sub(renewed) < LEASE_MS && !other.has_ended_locally();
     (other != *own && is_alive).then_some(other)
 }
 
@@ -156,14 +156,14 @@ impl ForeignWrite {
 }
 
 /// Finds the controllers that released the `departed` machines. For a Ready machine, only the event log shows that.
-pub(crate) async fn find_releases_by_others(
+pub(crate) async fn find_releases_by_other_controllers(
     ctx: &Context,
     snapshot: &Snapshot,
     departed: Hosts,
 ) -> Result<Vec<ForeignWrite>, Error> {
     let mut writes = Vec::new();
     for (id, hostname) in departed {
-        let Some(event) = last_event_by_caller(ctx, &id, &RELEASE_EVENTS).await? else {
+        let Some(event) = last_event_by_current_user(ctx, &id, &RELEASE_EVENTS).await? else {
             continue;
         };
         let by = parse_event_comment(&event.description, BY);
@@ -210,9 +210,9 @@ impl Lease {
     }
 
     /// Whether another controller may be about to annotate any machine that it has allocated.
-    pub(crate) fn may_annotate_new_machines(&self, now: Millis) -> bool {
+    pub(crate) fn may_other_controller_be_allocating(&self, now: Millis) -> bool {
         let mut ids = self.just_allocated.keys();
-        ids.any(|id| self.is_just_allocated(id, now))
+        ids.any(|id| self.is_newly_allocated(id, now))
     }
 
     /// Sets the start time by which concurrent controllers are ordered.
@@ -231,7 +231,7 @@ impl Lease {
     }
 
     /// Whether another controller may be about to annotate this machine.
-    pub(crate) fn is_just_allocated(&self, system_id: &str, now: Millis) -> bool {
+    pub(crate) fn is_newly_allocated(&self, system_id: &str, now: Millis) -> bool {
         let since = self.just_allocated.get(system_id);
         since.is_none_or(|since| now.saturating_sub(*since) < ANNOTATION_GRACE_MS)
     }
@@ -301,11 +301,11 @@ mod tests {
     #[test]
     fn other_process_with_same_hostname_and_pid_is_not_assumed_dead() {
         let own = ActiveController::register(0).id;
-        assert!(own.has_ended());
+        assert!(own.has_ended_locally());
         let (process, _) = own.instance.rsplit_once('.').unwrap();
         let (host_and_id, random) = process.rsplit_once('.').unwrap();
         assert!(host_and_id.ends_with(&format!("/{}", std::process::id())));
         let instance = format!("{host_and_id}.1{random}.{}", u32::MAX);
-        assert!(!ControllerId { instance, ..own }.has_ended());
+        assert!(!ControllerId { instance, ..own }.has_ended_locally());
     }
 }

@@ -3,7 +3,7 @@
 pub(super) mod annotations;
 pub(super) mod lease;
 pub(super) mod ownership;
-pub(super) mod recovery;
+pub(super) mod state_recovery;
 
 use maas_client::{CreateTag, Event, EventFilter, Machine, MachineFilter, UpdateTagNodes};
 use sdk_transport::{Error, ErrorKind};
@@ -52,7 +52,7 @@ pub(super) async fn annotate_if_owned(
     updates: Vec<(&str, String)>,
 ) -> Result<(), Error> {
     match reload_if_owned(ctx, snapshot, machine).await? {
-        Some(now) if !now.locked => ctx.annotate(&machine.system_id, updates).await,
+        Some(now) if !now.locked => ctx.annotate_machine(&machine.system_id, updates).await,
         _ => Ok(()),
     }
 }
@@ -61,7 +61,7 @@ pub(super) async fn remove_annotations(ctx: &Context, machine: &Machine) -> Resu
     let keys = machine.workload_annotations.keys();
     let own_keys = keys.filter(|key| key.starts_with(PREFIX));
     let emptied = own_keys.map(|key| (&**key, String::new())).collect();
-    ctx.annotate(&machine.system_id, emptied).await
+    ctx.annotate_machine(&machine.system_id, emptied).await
 }
 
 /// Annotates several machines. Returns whether at least one of them will keep the annotations.
@@ -72,7 +72,9 @@ pub(super) async fn annotate_machines(
 ) -> Result<bool, Error> {
     let mut is_stored = false;
     for machine in machines {
-        let result = ctx.annotate(&machine.system_id, updates.to_vec()).await;
+        let result = ctx
+            .annotate_machine(&machine.system_id, updates.to_vec())
+            .await;
         // The machine may have been released since the snapshot.
         let is_written = ignore_error_kinds(&[ErrorKind::StateConflict], result)?.is_some();
         is_stored |= is_written && !RELEASE_STATUSES.contains(&machine.status);
@@ -121,7 +123,7 @@ pub(super) async fn list_machine_events(
     Ok(ctx.maas.events().query(&filter).await?.events)
 }
 
-pub(super) async fn last_event_by_caller(
+pub(super) async fn last_event_by_current_user(
     ctx: &Context,
     system_id: &str,
     kinds: &[&str],

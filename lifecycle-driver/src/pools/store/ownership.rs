@@ -235,7 +235,7 @@ pub(crate) fn has_left_pool(machine: &Machine) -> bool {
     }
 }
 
-pub(crate) fn is_writable_and_not_leaving(machine: &Machine) -> bool {
+pub(crate) fn is_modifiable_and_staying_in_pool(machine: &Machine) -> bool {
     let annotations: &BTreeMap<String, String> = &machine.workload_annotations;
     let is_allocated = matches!(
         machine.status,

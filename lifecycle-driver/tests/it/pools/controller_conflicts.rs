@@ -35,7 +35,7 @@ async fn find_event<T>(operation: &mut Operation<T>, needle: &str) -> Option<Str
 
 /// An announced step is dropped if another client allocates the machine before the event is consumed.
 #[tokio::test(flavor = "multi_thread")]
-async fn machine_reallocated_by_another_client_just_before_a_step_is_not_touched() {
+async fn machine_just_reallocated_by_another_client_is_not_modified() {
     for act in ["taking", "deploying", "is next to go", "giving"] {
         let (testbed, driver, client) = start_region().await;
         if act == "is next to go" || act == "giving" {

@@ -124,7 +124,7 @@ async fn maas_admin_can_read_but_not_change_another_users_pools() {
 
 /// The other user gets the machine between the decision and the request, and copies its annotations exactly.
 #[tokio::test(flavor = "multi_thread")]
-async fn machine_that_changes_owner_before_a_step_is_not_touched() {
+async fn machine_that_changes_owner_during_an_operation_is_not_modified() {
     for (step, is_service) in [("giving", false), ("restarting", true)] {
         let fixture = PoolsFixture::start_running().await;
         let file = lab_document(2, "jammy", "");

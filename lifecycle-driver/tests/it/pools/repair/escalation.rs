@@ -163,7 +163,7 @@ async fn repair_policy_with_a_destructive_hardware_test_is_rejected_before_any_s
 }
 
 #[tokio::test]
-async fn last_machine_to_return_after_an_outage_is_not_touched() {
+async fn repair_delay_starts_again_when_a_pool_wide_outage_ends() {
     let (lab, file, slowest) =
         RepairFixture::start_with_pool(restart_then_power_cycle(), Some(4000)).await;
     let names = lab.hostnames();
@@ -188,7 +188,7 @@ async fn last_machine_to_return_after_an_outage_is_not_touched() {
 }
 
 #[tokio::test]
-async fn failed_test_that_a_user_ran_does_not_shorten_the_wait_for_replacement() {
+async fn hardware_test_failure_outside_a_repair_does_not_hasten_replacement() {
     let (lab, file, name) =
         RepairFixture::start_with_pool(Repair::new().restart_after_s(600), Some(3600)).await;
     lab.testbed
@@ -248,7 +248,7 @@ async fn machine_that_fails_its_repair_tests_stays_off() {
 }
 
 #[tokio::test]
-async fn machine_is_powered_on_after_a_shutdown_that_outlasts_its_step() {
+async fn machine_is_powered_on_if_its_shutdown_finishes_after_the_repair_step_timeout() {
     let (lab, file, _) =
         RepairFixture::start_with_pool(Repair::new().restart_after_s(60), None).await;
     let name = lab.hostname_without_ipmi().await;

@@ -78,7 +78,7 @@ async fn restart_happens_once_despite_a_crash_after_any_write() {
 }
 
 #[tokio::test]
-async fn short_runs_from_a_five_minute_timer_escalate_to_a_replacement() {
+async fn repair_run_every_five_minutes_escalates_to_machine_replacement() {
     let policy = Repair::new().restart_after_s(600).power_cycle_after_s(1200);
     let (lab, file, name) = RepairFixture::start_with_pool(policy, Some(1800)).await;
     lab.make_unreachable(&name, 100);
@@ -107,7 +107,7 @@ struct StoredRepair {
 }
 
 #[tokio::test]
-async fn repair_annotations_of_an_earlier_release_are_read() {
+async fn repair_annotations_written_by_an_older_version_are_understood() {
     let text = include_str!("../../../../../tests/fixtures/repair-c788ab80/annotations.json");
     for stored in serde_json::from_str::<Vec<StoredRepair>>(text).unwrap() {
         let start = jiff::Timestamp::from_millisecond(stored.at_ms).unwrap();

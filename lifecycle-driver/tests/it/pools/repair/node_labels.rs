@@ -158,7 +158,7 @@ async fn worker_is_not_restarted_without_a_kubeconfig_to_drain_it() {
 }
 
 #[tokio::test]
-async fn preview_names_the_steps_that_labels_request() {
+async fn preview_lists_the_repair_steps_requested_by_node_labels() {
     let (lab, cluster, file) = start_workers(restart_then_power_cycle()).await;
     let name = &lab.hostnames()[1];
     for (key, step) in [(RESTART, "restart"), (REPLACE, "replace")] {
@@ -198,7 +198,7 @@ async fn machine_that_a_user_cordoned_and_shut_down_stays_off_until_it_is_uncord
 }
 
 #[tokio::test]
-async fn withdrawn_label_cancels_the_step_and_removes_the_cordon() {
+async fn removing_the_node_label_cancels_the_repair_and_uncordons_the_node() {
     let (lab, cluster, file) = start_workers(restart_then_power_cycle()).await;
     let name = &lab.hostnames()[1];
     cluster.add_protected_pods();

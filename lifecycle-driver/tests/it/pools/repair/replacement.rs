@@ -178,7 +178,7 @@ async fn machine_with_preserved_disks_is_not_released_once_the_region_erases_dis
 }
 
 #[tokio::test]
-async fn allocation_by_another_client_between_release_and_marking_is_reported() {
+async fn allocation_by_another_client_before_a_machine_is_marked_broken_is_reported() {
     let (lab, file, name) = RepairFixture::start_with_pool(Repair::new(), Some(60)).await;
     lab.make_unreachable(&name, 100);
     lab.watch_until(&file, || lab.machine(&name).status != "Deployed")
@@ -199,7 +199,7 @@ async fn allocation_by_another_client_between_release_and_marking_is_reported() 
 }
 
 #[tokio::test]
-async fn pool_of_another_document_does_not_allocate_a_machine_that_awaits_its_marking() {
+async fn other_pools_do_not_allocate_a_machine_that_is_about_to_be_marked_broken() {
     let lab = RepairFixture::start().await;
     create_store_resource_pool(&lab.client, 2).await;
     let mut file = pool_with_repair_policy(1, Repair::new(), Some(60));

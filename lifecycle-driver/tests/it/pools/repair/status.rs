@@ -25,7 +25,7 @@ async fn unhealthy_machine_is_not_counted_as_running() {
 }
 
 #[tokio::test]
-async fn incident_that_apply_has_ended_does_not_shorten_the_next_incident() {
+async fn failure_resolved_during_apply_does_not_hasten_repair_of_the_next_failure() {
     let (lab, file, name) = RepairFixture::start_with_pool(restart_then_power_cycle(), None).await;
     lab.testbed.history().clear();
     for _ in 0..2 {
@@ -40,7 +40,7 @@ async fn incident_that_apply_has_ended_does_not_shorten_the_next_incident() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn rolling_restart_ends_the_incident_of_a_healthy_machine() {
+async fn rolling_restart_closes_the_repair_incident_of_a_recovered_machine() {
     let (lab, file, name) = RepairFixture::start_with_pool(restart_then_power_cycle(), None).await;
     lab.make_unreachable(&name, 1);
     lab.run_for(lab.driver.keep(file.clone()), 5 * MINUTE).await;

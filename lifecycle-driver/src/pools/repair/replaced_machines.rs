@@ -17,7 +17,7 @@ use crate::pools::snapshot::{Retiring, Snapshot};
 use crate::pools::store::annotations::{BROKEN, RETIRING, annotated_pool, parse_event_comment};
 use crate::pools::store::{DEPLOYMENT_EVENT, RELEASE_EVENTS, list_machine_events};
 use crate::problem::{ignore_error_kinds, none_if_not_found};
-use crate::status::repairs::stored_incident;
+use crate::status::repairs::repair_incident;
 
 /// Name prefix of quarantine resource pools. The rest of the name is the machine's original resource pool.
 const QUARANTINE_PREFIX: &str = "palette-maas-repairs_";
@@ -82,7 +82,7 @@ impl Retirements {
         if !self.has_searched {
             let mut found = match is_managed {
                 true => list_quarantined_machines(ctx, &snapshot.name).await?,
-                false => list_unfinished_intents(ctx, EventFilter::new().limit(1000)).await?,
+                false => list_machines_to_mark_broken(ctx, EventFilter::new().limit(1000)).await?,
             };
             found.retain(|_, intent| intent.document == snapshot.name);
             (self.tracked, self.has_searched) = (found, true);
@@ -95,22 +95,22 @@ impl Retirements {
             } else if !is_quarantined(machine)
                 && !snapshot.retiring.contains_key(&machine.system_id)
             {
-                self.forget(&machine.system_id);
+                self.untrack_machine(&machine.system_id);
             }
         }
         for (id, intent) in self.tracked.clone() {
             let found = match snapshot.member(&id) {
                 // The provider has allocated the machine again, because its pool names no resource pool.
-                Some((machine, _)) if is_managed && stored_incident(machine).attempt.is_none() => {
+                Some((machine, _)) if is_managed && repair_incident(machine).attempt.is_none() => {
                     Some((machine.clone(), Retirement::TakenByOther))
                 }
                 None if !snapshot.retiring.contains_key(&id) => {
-                    read_retirement_stage(ctx, &id).await?
+                    read_mark_broken_progress(ctx, &id).await?
                 }
                 _ => continue,
             };
             let Some((machine, stage)) = found else {
-                self.forget(&id);
+                self.untrack_machine(&id);
                 continue;
             };
             snapshot.machines.retain(|it| it.system_id != id);
@@ -130,7 +130,7 @@ impl Retirements {
 
     /// Returns whether a free machine is about to be marked Broken, by the repair of any document. If so, this
     /// operation takes over the marking.
-    pub(crate) async fn adopt_if_retiring(
+    pub(crate) async fn track_if_due_to_be_marked_broken(
         &mut self,
         ctx: &Context,
         system_id: &str,
@@ -138,24 +138,24 @@ impl Retirements {
         let filter = EventFilter::new()
             .system_id([system_id.to_owned()])
             .limit(20);
-        let found = list_unfinished_intents(ctx, filter).await?;
+        let found = list_machines_to_mark_broken(ctx, filter).await?;
         if found.is_empty() {
             return Ok(false);
         }
         let is_free = matches!(
-            read_retirement_stage(ctx, system_id).await?,
+            read_mark_broken_progress(ctx, system_id).await?,
             Some((_, Retirement::Free))
         );
         self.tracked.extend(found.into_iter().filter(|_| is_free));
         Ok(is_free)
     }
 
-    pub(super) fn forget(&mut self, system_id: &str) {
+    pub(super) fn untrack_machine(&mut self, system_id: &str) {
         self.tracked.remove(system_id);
     }
 }
 
-fn changes_allocation(event: &Event) -> bool {
+fn event_changes_allocation(event: &Event) -> bool {
     let kinds = [
         RELEASE_EVENTS,
         MARKING_EVENTS,
@@ -165,7 +165,7 @@ fn changes_allocation(event: &Event) -> bool {
 }
 
 /// Returns the machines for which the caller's latest request carried an intent.
-async fn list_unfinished_intents(
+async fn list_machines_to_mark_broken(
     ctx: &Context,
     filter: EventFilter,
 ) -> Result<BTreeMap<String, Intent>, Error> {
@@ -174,14 +174,14 @@ async fn list_unfinished_intents(
     let mut machines = BTreeSet::new();
     let latest = events
         .iter()
-        .filter(|event| changes_allocation(event) && machines.insert(&event.node));
+        .filter(|event| event_changes_allocation(event) && machines.insert(&event.node));
     Ok(latest
         .filter_map(|event| Some((event.node.clone(), Intent::from_event(event)?)))
         .collect())
 }
 
 /// Reads a replaced machine, and what has happened to it since the intent was stored.
-async fn read_retirement_stage(
+async fn read_mark_broken_progress(
     ctx: &Context,
     system_id: &str,
 ) -> Result<Option<(Machine, Retirement)>, Error> {
@@ -192,7 +192,7 @@ async fn read_retirement_stage(
         list_machine_events(ctx, system_id).await?,
         ctx.identity.username().await?,
     );
-    events.retain(changes_allocation);
+    events.retain(event_changes_allocation);
     let intent = events
         .iter()
         .position(|it| it.username == caller && Intent::from_event(it).is_some());
@@ -216,7 +216,7 @@ async fn read_retirement_stage(
         NodeStatus::Ready => Retirement::Free,
         NodeStatus::Allocated if is_reserved => Retirement::Reserved,
         NodeStatus::Allocated | NodeStatus::Deploying => Retirement::TakenByOther,
-        _ if is_replaced => Retiring::stage_before_ready(&machine),
+        _ if is_replaced => Retiring::release_stage_from_status(&machine),
         _ => Retirement::Finished,
     };
     Ok(Some((machine, stage)))

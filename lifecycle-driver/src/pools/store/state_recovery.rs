@@ -11,7 +11,7 @@ use super::annotations::{
     parse_timestamp,
 };
 use super::ownership::{is_in_use, node_name};
-use super::{DEPLOYMENT_EVENT, annotate_if_owned, last_event_by_caller};
+use super::{DEPLOYMENT_EVENT, annotate_if_owned, last_event_by_current_user};
 use crate::pools::context::{Context, is_worth_retrying};
 use crate::pools::snapshot::Snapshot;
 
@@ -93,7 +93,7 @@ async fn read_deploy_comment(
     ctx: &Context,
     system_id: &str,
 ) -> Result<Option<DeployComment>, Error> {
-    let last = last_event_by_caller(ctx, system_id, &[DEPLOYMENT_EVENT]).await?;
+    let last = last_event_by_current_user(ctx, system_id, &[DEPLOYMENT_EVENT]).await?;
     Ok(last.and_then(|event| DeployComment::from_event(&event.description)))
 }
 
@@ -124,7 +124,7 @@ impl EngineMemory {
     }
 
     /// Returns when all pools were first complete.
-    pub(crate) const fn provisioned_ms(&self) -> Option<Millis> {
+    pub(crate) const fn provisioned_time_ms(&self) -> Option<Millis> {
         self.record.provisioned_ms
     }
 
@@ -138,7 +138,7 @@ impl EngineMemory {
         self.record.provisioned_ms = self.record.provisioned_ms.or(annotated);
     }
 
-    pub(crate) fn set_update_started(&mut self, at_ms: Millis) {
+    pub(crate) fn set_update_start_time(&mut self, at_ms: Millis) {
         self.record.update_started_ms = Some(at_ms);
     }
 
@@ -187,7 +187,7 @@ impl EngineMemory {
             self.stored.is_empty() || self.stored == text
         } else {
             let mut annotations = snapshot
-                .writable_members()
+                .modifiable_member_machines()
                 .filter_map(read_state_annotation);
             annotations.any(|(_, stored)| stored == text)
         };
@@ -198,7 +198,7 @@ impl EngineMemory {
             let created = parse_timestamp(&it.workload_annotations, CREATED);
             (created, it.system_id.clone())
         };
-        if let Some(machine) = snapshot.writable_members().min_by_key(oldest) {
+        if let Some(machine) = snapshot.modifiable_member_machines().min_by_key(oldest) {
             let updates = vec![(MEMORY, format!("{} {text}", snapshot.at_ms))];
             match annotate_if_owned(ctx, snapshot, machine, updates).await {
                 Err(error) if !is_worth_retrying(&error) => return Err(error),

@@ -29,7 +29,8 @@ async fn write_ip_annotation(
         return Ok(());
     }
     let value = Vec::from_iter(addresses).join(" ");
-    ctx.annotate(&machine.system_id, vec![(key, value)]).await
+    ctx.annotate_machine(&machine.system_id, vec![(key, value)])
+        .await
 }
 
 /// Returns the IP addresses that a machine's installed system uses.
@@ -42,14 +43,14 @@ pub fn addresses_of(machine: &Machine) -> Vec<String> {
     reserved.map(str::to_owned).chain(assigned).collect()
 }
 
-fn auto_assign_links(machine: &Machine) -> impl Iterator<Item = &Link> {
+fn auto_assign_ip_links(machine: &Machine) -> impl Iterator<Item = &Link> {
     let links = machine.interface_set.iter().flat_map(|it| &it.links);
     links.filter(|link| link.mode == LinkMode::Auto)
 }
 
 fn auto_assigned_addresses(machine: &Machine) -> BTreeSet<&str> {
     let mut addresses = read_ip_annotation(machine, ADDRESSES);
-    addresses.extend(auto_assign_links(machine).filter_map(|link| link.ip_address.as_deref()));
+    addresses.extend(auto_assign_ip_links(machine).filter_map(|link| link.ip_address.as_deref()));
     addresses
 }
 
@@ -71,8 +72,8 @@ pub(super) fn has_ip_annotation(machine: &Machine) -> bool {
 /// Returns the recorded addresses that MAAS has released and that are not reserved yet.
 ///
 /// If every automatic link has an address, the network configuration was changed on purpose.
-pub(super) fn released_ips_to_reserve(machine: &Machine) -> Vec<&str> {
-    if auto_assign_links(machine).all(|link| link.ip_address.is_some()) {
+pub(super) fn unassigned_ips_to_reserve(machine: &Machine) -> Vec<&str> {
+    if auto_assign_ip_links(machine).all(|link| link.ip_address.is_some()) {
         return Vec::new();
     }
     let current = addresses_of(machine);
@@ -85,14 +86,14 @@ pub(super) fn released_ips_to_reserve(machine: &Machine) -> Vec<&str> {
 ///
 /// # Errors
 /// [`StateConflict`](ErrorKind::StateConflict) if an address cannot be reserved. The machine must then stay off.
-pub(super) async fn reserve_released_ips(
+pub(super) async fn reserve_unassigned_ips(
     ctx: &Context,
     machine: &Machine,
     report: &Reporter,
 ) -> Result<(), Error> {
     let name = &machine.hostname;
     let mut reserved = read_ip_annotation(machine, RESERVED_ADDRESSES);
-    for address in released_ips_to_reserve(machine) {
+    for address in unassigned_ips_to_reserve(machine) {
         reserve_ip(ctx, machine, address).await?;
         reserved.insert(address);
         write_ip_annotation(ctx, machine, RESERVED_ADDRESSES, reserved.clone()).await?;

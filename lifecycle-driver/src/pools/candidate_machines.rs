@@ -82,7 +82,7 @@ impl Candidates {
         self.deploy_errors.retain(|id, _| is_member(id));
     }
 
-    /// Reads the data that [`Self::hide_unusable`] needs. Makes no request unless a pool may need another machine.
+    /// Reads the data for [`Self::hide_unusable_machines`]. Makes no request unless a pool may need another machine.
     pub(super) async fn load_deploy_requirements(
         &mut self,
         ctx: &Context,
@@ -109,7 +109,7 @@ impl Candidates {
         Ok(())
     }
 
-    pub(super) fn hide_unusable(
+    pub(super) fn hide_unusable_machines(
         &mut self,
         document: &PoolsDocument,
         snapshot: &Snapshot,

@@ -16,7 +16,7 @@ pub(crate) trait ClusterManager: fmt::Debug + Send + Sync {
     async fn workers(&self, cluster: &str) -> Result<ManagedWorkers, Error>;
 
     /// Suspends remediation of a machine while `run` has it out of service. `None` resumes remediation.
-    async fn set_remediation_hold(
+    async fn set_remediation_pause(
         &self,
         cluster: &str,
         system_id: &str,
