@@ -829,9 +829,12 @@ export class Driver {
     });
   }
 
-  /** Lists the unreachable workers and the steps that {@link Driver.repair} would take. Changes nothing. */
+  /** Lists the unhealthy workers and the steps that {@link Driver.repair} would take. Changes nothing. */
   async previewRepair(cluster: string | ClusterFields, what: ClusterRepairOptions = {}, options?: OperationOptions): Promise<RepairPreview> {
-    return this.#ask('preview_repair', 'RepairPreview', [nameOf(cluster), clusterRepairOf(what).repair], options);
+    return new Operation<RepairPreview>(this.#native, 'preview_repair', 'RepairPreview', () => {
+      const { repair, hooks } = clusterRepairOf(what);
+      return { given: [nameOf(cluster), repair], options, known: LIMITS, hooks };
+    });
   }
 
   /**

@@ -303,12 +303,12 @@ export class PoolDriver {
   }
 
   /**
-   * Lists the unreachable machines and the steps that {@link PoolDriver.repair} would take.
+   * Lists the unhealthy machines and the steps that {@link PoolDriver.repair} would take.
    *
-   * Changes nothing, and does not call the `isReady` hook.
+   * Changes nothing, and calls no hook other than `isReady`.
    */
   async previewRepair(document: PoolsFields, what: RepairOptions = {}, options?: OperationOptions): Promise<RepairPreview> {
-    return this.#ask('preview_repair', 'RepairPreview', [written(document), optionsOf(what)], options);
+    return new Operation<RepairPreview>(this.#native, 'preview_repair', 'RepairPreview', () => ({ given: [written(document), optionsOf(what)], options, known: LIMITS, hooks: this.#hooks }));
   }
 
   /**

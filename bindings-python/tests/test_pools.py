@@ -94,6 +94,7 @@ def test_unhealthy_machine_is_repaired(bed: testbed.Testbed, client: maas.Client
     assert driver.preview_repair(document()).machines == []
     first = driver.preview_service(document(), allow_power_cut=True).machines[0]
     sick.add(first)
+    assert [(it.name, it.next) for it in driver.preview_repair(document(repair={"restart_after_s": 600})).machines] == [(first, "restart")]
     repaired = driver.repair(document(repair={"restart_after_s": 600})).result()
     assert repaired.machines == [first], repaired
     assert driver.preview_repair(document(), machines=[first]).machines[0].next == "restart"

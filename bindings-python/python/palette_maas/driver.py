@@ -916,10 +916,11 @@ class Driver(_Driver):
         return given(ServicePreview, self._native.ask("preview_service", [_name_of(cluster), options, ["shut_down"] if shut_down else []]))
 
     def preview_repair(
-        self, cluster: str | Document, *, machines: Sequence[str] = (), allowed: Mapping[str, Any] | None = None
+        self, cluster: str | Document, *, machines: Sequence[str] = (), allowed: Mapping[str, Any] | None = None, shut_down: Hook | None = None
     ) -> RepairPreview:
-        """Lists the unreachable workers and the steps that `repair()` would take. Changes nothing."""
-        return given(RepairPreview, self._native.ask("preview_repair", [_name_of(cluster), _repair(machines, allowed, False)]))
+        """Lists the unhealthy workers and the steps that `repair()` would take. Changes nothing and calls no hook."""
+        hooks = {"shut_down": shut_down} if shut_down else {}
+        return self._begin("preview_repair", [_name_of(cluster), _repair(machines, allowed, False)], RepairPreview, {}, hooks).result()
 
     def preview_update(self, document: Document) -> UpdatePreview:
         """Returns the differences between the cluster and the document, and the update plan. Changes nothing."""
@@ -1058,10 +1059,11 @@ class AsyncDriver(_Driver):
         return given(ServicePreview, await self._native.ask("preview_service", [_name_of(cluster), options, ["shut_down"] if shut_down else []]))
 
     async def preview_repair(
-        self, cluster: str | Document, *, machines: Sequence[str] = (), allowed: Mapping[str, Any] | None = None
+        self, cluster: str | Document, *, machines: Sequence[str] = (), allowed: Mapping[str, Any] | None = None, shut_down: Hook | None = None
     ) -> RepairPreview:
-        """Lists the unreachable workers and the steps that `repair()` would take. Changes nothing."""
-        return given(RepairPreview, await self._native.ask("preview_repair", [_name_of(cluster), _repair(machines, allowed, False)]))
+        """Lists the unhealthy workers and the steps that `repair()` would take. Changes nothing and calls no hook."""
+        hooks = {"shut_down": shut_down} if shut_down else {}
+        return await self._begin("preview_repair", [_name_of(cluster), _repair(machines, allowed, False)], RepairPreview, {}, hooks)
 
     async def preview_update(self, document: Document) -> UpdatePreview:
         """Returns the differences between the cluster and the document, and the update plan. Changes nothing."""

@@ -330,11 +330,11 @@ class PoolDriver(_PoolDriver):
         return given(DeletionPreview, self._native.ask("preview_delete", _written(pools) if isinstance(pools, Mapping) else _name_of(pools)))
 
     def preview_repair(self, document: Pools, *, machines: Sequence[str] = ()) -> RepairPreview:
-        """Lists the unreachable machines and the steps that `repair()` would take.
+        """Lists the unhealthy machines and the steps that `repair()` would take.
 
-        Changes nothing, and does not call the `is_ready` hook.
+        Changes nothing, and calls no hook other than `is_ready`.
         """
-        return given(RepairPreview, self._native.ask("preview_repair", [_written(document), _repair(machines, None, False)]))
+        return self._begin("preview_repair", [_written(document), _repair(machines, None, False)], RepairPreview, {}).result()
 
     def preview_service(
         self,
@@ -450,11 +450,11 @@ class AsyncPoolDriver(_PoolDriver):
         return given(DeletionPreview, await self._native.ask("preview_delete", _written(pools) if isinstance(pools, Mapping) else _name_of(pools)))
 
     async def preview_repair(self, document: Pools, *, machines: Sequence[str] = ()) -> RepairPreview:
-        """Lists the unreachable machines and the steps that `repair()` would take.
+        """Lists the unhealthy machines and the steps that `repair()` would take.
 
-        Changes nothing, and does not call the `is_ready` hook.
+        Changes nothing, and calls no hook other than `is_ready`.
         """
-        return given(RepairPreview, await self._native.ask("preview_repair", [_written(document), _repair(machines, None, False)]))
+        return await self._begin("preview_repair", [_written(document), _repair(machines, None, False)], RepairPreview, {})
 
     async def preview_service(
         self,

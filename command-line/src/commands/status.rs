@@ -82,13 +82,11 @@ pub(crate) async fn fetch_status(
     name: &str,
     document: Option<&AnyDocument>,
 ) -> Result<Look, Error> {
-    match driver {
-        AnyDriver::Clusters(driver)
-            if document.is_some_and(|document| document.gateway().is_ok()) =>
-        {
-            driver.gateway_status(name).await
-        }
-        driver => driver.status(name).await,
+    let is_gateway = document.is_some_and(|document| document.gateway().is_ok());
+    match (driver, document.map(AnyDocument::pools)) {
+        (AnyDriver::Clusters(driver), _) if is_gateway => driver.gateway_status(name).await,
+        (AnyDriver::Pools(driver), Some(Ok(file))) => driver.status_with_checks(&file).await,
+        _ => driver.status(name).await,
     }
 }
 

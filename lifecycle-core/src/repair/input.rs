@@ -46,6 +46,8 @@ pub struct Machine {
     pub system_id: String,
     /// The machine's relation to its pool.
     pub membership: Membership,
+    /// The time since which a leaving machine has been waiting for its drain to begin. Absent once it has begun.
+    pub awaiting_drain_ms: Option<Millis>,
     /// The ID of the current installation in MAAS, if known.
     pub installation: Option<i64>,
     /// The reason why the latest health check failed. Absent if the machine is healthy.

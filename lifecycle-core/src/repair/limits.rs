@@ -4,6 +4,7 @@ use super::decision::{Blocker, Step};
 use super::incident::Phase;
 use super::input::{Machine, Membership, Pool};
 use super::retirement::is_draining_in_cluster;
+use super::timing::{AWAITING_DRAIN_MS, is_within};
 use crate::Millis;
 use crate::prelude::*;
 
@@ -16,7 +17,7 @@ pub(super) struct Limits<'a> {
     in_progress: BTreeSet<&'a str>,
     /// Machines whose step is claimed and has not begun, each with the time of its claim.
     claims: BTreeMap<&'a str, Millis>,
-    /// Other machines that are unhealthy, locked or in maintenance.
+    /// Other machines that are unhealthy, locked, in maintenance or have long been waiting for their drain.
     idle_unavailable: BTreeSet<&'a str>,
 }
 
@@ -32,6 +33,9 @@ impl<'a> Limits<'a> {
         for machine in &pool.machines {
             let (id, attempt) = (&*machine.system_id, machine.incident.attempt.as_ref());
             let is_serviced = machine.protection == Some(Blocker::BeingServiced);
+            let is_drain_overdue = machine
+                .awaiting_drain_ms
+                .is_some_and(|at_ms| !is_within(at_ms, AWAITING_DRAIN_MS, pool.now_ms));
             match (&machine.membership, attempt) {
                 (Membership::Retiring(_), _) if is_draining_in_cluster(pool, machine) => {
                     limits.in_progress.insert(id);
@@ -47,6 +51,9 @@ impl<'a> Limits<'a> {
                     if is_being_redeployed(machine) =>
                 {
                     limits.in_progress.insert(id);
+                }
+                (Membership::Leaving | Membership::FailedToJoin, _) if is_drain_overdue => {
+                    limits.idle_unavailable.insert(id);
                 }
                 (Membership::InService, _) if is_serviced => drop(limits.in_progress.insert(id)),
                 (Membership::InService, Some(attempt)) if attempt.phase == Phase::Claimed => {

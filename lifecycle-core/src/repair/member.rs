@@ -62,10 +62,9 @@ fn needs_write(stored: &Incident, updated: &Incident, now_ms: Millis) -> bool {
             .checked_ms
             .is_none_or(|at_ms| is_old(at_ms, check_interval_ms))
             && updated.checked_ms.is_some()
-        || stored
-            .attempt
-            .as_ref()
-            .is_some_and(|it| is_old(it.renewed_ms, RENEW_INTERVAL_MS))
+        || stored.attempt.as_ref().is_some_and(|it| {
+            it.phase != Phase::Leaving && is_old(it.renewed_ms, RENEW_INTERVAL_MS)
+        })
 }
 
 struct Member<'a, 'b> {

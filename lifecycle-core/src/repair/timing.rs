@@ -31,6 +31,9 @@ pub(super) const LABEL_RETRY_MS: Millis = 60 * MINUTE_MS;
 pub(super) const SHUTDOWN_WAIT_MS: Millis = 120 * MINUTE_MS;
 /// Time after which a redeployment whose release fails counts as failed.
 pub(super) const REDEPLOY_RELEASE_MS: Millis = 15 * MINUTE_MS;
+/// How long a machine that waits for its drain counts as work in progress. Its drain may be waiting for a spare
+/// machine, or for the repair of another machine.
+pub(super) const AWAITING_DRAIN_MS: Millis = 20 * MINUTE_MS;
 /// Time after which a replaced worker that its cluster has not released counts as stuck.
 pub(super) const CLUSTER_RELEASE_MS: Millis = 60 * MINUTE_MS;
 

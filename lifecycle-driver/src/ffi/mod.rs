@@ -46,6 +46,7 @@ impl AnyDriver {
     /// `install_gateway` (document, manifest path). Machine pools also have `watch` (document or path).
     ///
     /// Operations on machine pools, `service` and `repair` send the caller a request for each hook named in `hooks`.
+    /// For that reason, `preview_repair` is available as an operation too.
     ///
     /// # Errors
     /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for an unknown name, invalid arguments or an invalid

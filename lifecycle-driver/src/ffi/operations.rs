@@ -32,6 +32,7 @@ enum OperationRequest {
     // Machine pools, or the workers of a cluster.
     Service(Target, ServiceOptions),
     Repair(Target, RepairOptions),
+    PreviewRepair(Target, RepairOptions),
 }
 
 /// The timeout and limits of one operation. JavaScript's field names are accepted too, so that errors quote the name
@@ -91,6 +92,14 @@ pub(super) fn start_operation(
             let (targets, requests, replies) = target.machines(driver)?.forward_hooks(hooks)?;
             (targets.repair(&options).into_json(), requests, replies)
         }
+        (_, OperationRequest::PreviewRepair(target, options)) => {
+            let (targets, requests, replies) = target.machines(driver)?.forward_hooks(hooks)?;
+            (
+                targets.start_repair_preview(options).into_json(),
+                requests,
+                replies,
+            )
+        }
         (AnyDriver::Pools(driver), request) => {
             let (driver, requests, replies) = driver.as_ref().clone().forward_hooks(hooks)?;
             let driver = AnyDriver::Pools(Box::new(driver));
@@ -149,6 +158,10 @@ fn dispatch(
         OperationRequest::Repair(target, options) => {
             target.machines(driver)?.repair(&options).into_json()
         }
+        OperationRequest::PreviewRepair(target, options) => target
+            .machines(driver)?
+            .start_repair_preview(options)
+            .into_json(),
         OperationRequest::Watch(source) => {
             let source: PoolsSource = match source {
                 WatchSource::File(path) => path.into(),

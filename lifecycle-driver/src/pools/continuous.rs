@@ -364,7 +364,8 @@ impl Reconciler for ContinuousReconciler<'_> {
     async fn sleep(&mut self, clock: &Clock, options: &WatchOptions, report: &Reporter) {
         let Some(plan) = self.last.take() else {
             let delay = options.poll_interval() * 2_u32.pow(self.failures.saturating_sub(1));
-            return clock.sleep(delay.min(MAX_BACKOFF)).await;
+            let sleep = clock.sleep(delay.min(MAX_BACKOFF));
+            return self.state.repairs.run_actions_until(sleep).await;
         };
         let state = &mut self.state;
         if plan.is_progressing && !plan.is_done {

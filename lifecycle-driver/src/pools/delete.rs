@@ -172,6 +172,14 @@ async fn drain_and_release(
         Err(error) if error.code() == STUCK => return Err(error.with_hint(hint)),
         applied => applied?,
     };
+    if let Some(stuck) = applied.look.repairs.first() {
+        let message = format!(
+            "cannot delete {name}: MAAS has failed to release {}",
+            stuck.name
+        );
+        return Err(Error::refused(STUCK, message)
+            .with_hint(message!["check its BMC, then repeat ", Retry]));
+    }
     delete_pool_tags(ctx, name).await?;
     Ok(ReleasedPools::new(name, machines, applied.duration_s))
 }

@@ -16,7 +16,7 @@ use super::snapshot::Snapshot;
 use super::store::annotations::{
     CREATED, JOINED, LEAVING, NODE_ANNOTATION, SAVED_PLAN_ID, parse_timestamp,
 };
-use super::store::ownership::{Identity, RELEASE_STATUSES};
+use super::store::ownership::{Identity, RELEASE_STATUSES, is_retiring};
 use crate::ResourceKind;
 use crate::plan::saved_plan::{Agreement, Lost, plan_changed_error};
 
@@ -73,7 +73,7 @@ impl<'a> Guard<'a> {
     /// Returns the handle of a machine that the caller owns and the saved plan covers.
     async fn check_owner_and_saved_plan(&self, machine: &Machine) -> Result<MachineHandle, Error> {
         let now = self.reload_and_check_owner(machine).await?;
-        let has_joined = now.workload_annotations.contains_key(JOINED);
+        let has_joined = now.workload_annotations.contains_key(JOINED) && !is_retiring(machine);
         match self.approved {
             Some(approved) if !self.is_in_saved_plan(machine, has_joined) => {
                 let excess = [to_saved_plan_entry(machine, None).describe_removal()];
@@ -227,6 +227,10 @@ pub(super) fn add_members_to_saved_plan(
             agreement.lost.push(resource);
         }
     }
+    let retiring = snapshot.retiring.values();
+    agreement
+        .unfinished
+        .extend(retiring.map(|it| to_affected_resource(&it.machine, Some(&it.pool))));
     agreement
 }
 

@@ -424,6 +424,16 @@ impl PoolDriver {
         self.service_targets(file).service(options)
     }
 
+    /// Returns the status of a document's pools after running their ready checks, whereas [`status`](Self::status) shows
+    /// the last recorded result of those checks.
+    ///
+    /// # Errors
+    /// [`NotFound`](sdk_transport::ErrorKind::NotFound) if the pools do not exist, or the error of a failed request.
+    pub async fn status_with_checks(&self, file: &PoolsFile) -> Result<Look, Error> {
+        check_pools_exist(&self.context, &file.document.name).await?;
+        Box::pin(status_queries::read_checked_status(&self.context, file)).await
+    }
+
     /// Lists the unhealthy machines and the next step that [`repair`](Self::repair) would take. Changes nothing.
     ///
     /// # Errors

@@ -12,7 +12,7 @@ use super::context::Context;
 use super::desired_state::DesiredState;
 use super::nodes::read_worker_nodes;
 use super::snapshot::Snapshot;
-use super::store::annotations::{BROKEN, JOINED, agent_name, parse_owner, pool_tag};
+use super::store::annotations::{JOINED, REMOVED, agent_name, parse_owner, pool_tag};
 use super::store::ownership::{RELEASE_STATUSES, deduplicate_node_names};
 use crate::cluster_worker_access::ClusterManager;
 use crate::reconcile::Reporter;
@@ -272,7 +272,7 @@ impl Observer {
         // A machine whose release fails loses its agent name too, and returns to the status Deployed.
         self.failed_releases
             .retain(|id| snapshot.owners.contains_key(id));
-        let is_replaced = |it: &&Machine| it.workload_annotations.contains_key(BROKEN);
+        let is_replaced = |it: &&Machine| it.workload_annotations.contains_key(REMOVED);
         let replaced = snapshot
             .member_machines()
             .filter(is_replaced)

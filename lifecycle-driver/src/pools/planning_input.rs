@@ -1,7 +1,5 @@
 //! Converts a snapshot to the engine's input. Performs no I/O.
 
-use std::collections::BTreeMap;
-
 use lifecycle_core::{
     ClusterSpec, Desired, Drain, DrainBy, DrainState, Exclusion, Millis, Node, Owner, Timings, Tri,
     World, cluster_pool_key,
@@ -14,20 +12,13 @@ use super::nodes::workers::Workers;
 use super::reconcile_state::ReconcileState;
 use super::snapshot::{Snapshot, Unready};
 use super::store::annotations::{
-    BROKEN, COMPLETE, CREATED, EXCLUSION_MS, JOINED, LEAVING, REMOVED, RESUMED, REVISION, STARTED,
-    parse_timestamp,
+    COMPLETE, CREATED, EXCLUSION_MS, JOINED, LEAVING, REMOVED, RESUMED, REVISION, STARTED,
+    parse_timestamp, removal_reason,
 };
 use super::store::ownership::{RELEASE_STATUSES, is_running};
 use crate::inventory::to_engine_machine;
 use crate::status::count;
 use crate::status::repairs::repair_incident;
-
-const REMOVED_BY_OPERATOR: &str = "an operator has removed it";
-
-fn removal_reason(annotations: &BTreeMap<String, String>) -> String {
-    let reason = annotations.get(BROKEN).cloned();
-    reason.unwrap_or_else(|| REMOVED_BY_OPERATOR.to_owned())
-}
 
 fn unready_reason(unready: &Unready) -> String {
     format!("it is not ready: {}", unready.reason)

@@ -14,13 +14,13 @@ use super::error_codes::UNCLEAR_MACHINE;
 use super::nodes::workers::Workers;
 use super::rolling_restart::annotation::is_restart_or_test_running;
 use super::store::annotations::{
-    BROKEN, CREATED, JOINED, LEAVING, NODE_ANNOTATION, PAUSED, READMITTED, REMOVED, RETIRING,
-    REVISION, parse_owner, parse_timestamp,
+    CREATED, JOINED, LEAVING, NODE_ANNOTATION, PAUSED, READMITTED, REMOVED, REVISION, parse_owner,
+    parse_timestamp, removal_reason,
 };
 use super::store::ownership::{
-    Caller, ForeignMachines, RELEASE_STATUSES, annotated_owner, check_unlocked,
-    deduplicate_node_names, has_left_pool, is_in_use, is_modifiable_and_staying_in_pool,
-    is_running, runs_other_image,
+    Caller, ForeignMachines, annotated_owner, check_unlocked, deduplicate_node_names,
+    has_failed_release, has_left_pool, is_in_use, is_retiring, is_running,
+    is_modifiable_and_staying_in_pool, runs_other_image,
 };
 use crate::cluster_worker_access::ManagedWorkers;
 use crate::inventory::convert_machine_status;
@@ -165,17 +165,15 @@ impl Snapshot {
             if owner.cluster != self.name || has_left_pool(&machine) {
                 continue;
             }
-            let annotations = &machine.workload_annotations;
-            let reason = annotations.get(BROKEN).cloned();
-            let is_released = reason.is_some() && RELEASE_STATUSES.contains(&machine.status);
             if !caller.owns(&machine) {
                 self.foreign.insert(machine);
-            } else if is_released || annotations.contains_key(RETIRING) {
+            } else if is_retiring(&machine) {
                 let (id, stage) = (
                     machine.system_id.clone(),
                     Retiring::release_stage_from_status(&machine),
                 );
-                let (pool, reason) = (owner.pool.unwrap_or_default(), reason.unwrap_or_default());
+                let reason = removal_reason(&machine.workload_annotations);
+                let pool = owner.pool.unwrap_or_default();
                 self.retiring.insert(
                     id,
                     Retiring {
@@ -237,13 +235,7 @@ impl Snapshot {
             NodeStatus::Releasing | NodeStatus::DiskErasing | NodeStatus::Ready => {
                 Membership::Releasing
             }
-            NodeStatus::FailedReleasing | NodeStatus::FailedDiskErasing => {
-                Membership::ReleaseFailed
-            }
-            // MAAS restores the status if it cannot power the machine off, but not the operating system.
-            NodeStatus::Deployed if has(LEAVING) && machine.osystem.is_empty() => {
-                Membership::ReleaseFailed
-            }
+            _ if has_failed_release(machine) => Membership::ReleaseFailed,
             NodeStatus::FailedDeployment => Membership::FailedToJoin,
             NodeStatus::Allocated | NodeStatus::Deploying => Membership::Joining,
             _ if is_joining && is_overdue => Membership::FailedToJoin,
@@ -266,13 +258,14 @@ impl Snapshot {
                 machine.status_name, machine.power_state
             ));
         }
-        match self.has_ready_results {
-            true => self
-                .unready
-                .get(&machine.system_id)
-                .map(|it| it.reason.clone()),
-            false => last_stored_health_check_failure(machine),
+        if has_failed_release(machine) {
+            return Some("MAAS has failed to release it".to_owned());
         }
+        let failure = self
+            .unready
+            .get(&machine.system_id)
+            .map(|it| it.reason.clone());
+        failure.or_else(|| last_stored_health_check_failure(machine).filter(|_| !self.has_ready_results))
     }
 
     pub(super) fn members(&self) -> impl Iterator<Item = (&Machine, &Owner)> {

@@ -12,11 +12,13 @@ use sdk_transport::{Clock, Error, ErrorKind};
 use serde_json::{Value, json};
 
 use super::context::{Context, ReportOnce};
-use super::desired_state::pool_fields_from_machine;
+use super::desired_state::{DesiredState, PoolsFile, pool_fields_from_machine};
+use super::nodes::read_worker_nodes;
 use super::observe::{
     FULL_POLL_INTERVAL, machines_with_new_events, read_members_and_log_other_owners, read_snapshot,
 };
 use super::preflight::check_not_paused_by_tag;
+use super::readiness::check_members_once;
 use super::same_machine::list_pool_tags;
 use super::same_machine::preserved_disks::parse_disk_lists;
 use super::scale::pool_min_and_max_size;
@@ -44,6 +46,26 @@ const MEMBER_STATUSES: [NodeStatus; 11] = [
 pub(super) async fn read_status(ctx: &Context, name: &str) -> Result<Look, Error> {
     let snapshot = read_members_and_log_other_owners(ctx, name).await?;
     Ok(snapshot.or_other_users_pools().to_status_with_pause())
+}
+
+/// Reads the status, and runs the document's ready checks. A failure that another process has recorded counts too.
+pub(super) async fn read_checked_status(ctx: &Context, file: &PoolsFile) -> Result<Look, Error> {
+    let mut snapshot = read_members_and_log_foreign(ctx, &file.document.name)
+        .await?
+        .or_other_users();
+    let checks = async {
+        let desired = DesiredState::from_file(file)?;
+        if let Some(api) = &desired.kubernetes {
+            snapshot.workers = Some(read_worker_nodes(api, &snapshot, Some(&file.document)).await?);
+        }
+        check_members_once(ctx, &desired, &mut snapshot).await;
+        snapshot.has_ready_results = false;
+        Ok::<(), Error>(())
+    };
+    if let Err(error) = checks.await {
+        warn(&format!("cannot run the ready checks: {}", error.message()));
+    }
+    Ok(snapshot.to_status_with_pause())
 }
 
 pub(super) async fn list_pools(ctx: &Context) -> Result<BTreeMap<String, Look>, Error> {

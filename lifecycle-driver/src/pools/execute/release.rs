@@ -18,8 +18,8 @@ use crate::pools::repair::annotation::encode_repair_history_comment;
 use crate::pools::repair::replaced_machines::Intent;
 use crate::pools::same_machine::preserved_disks::parse_disk_lists;
 use crate::pools::store::annotations::{
-    BROKEN, BY, ERASE, JOINED, LEAVING, NEW, NODE_ANNOTATION, RENEWED, RETIRING, annotated_pool,
-    encode_event_comment, parse_timestamp, pool_tag,
+    BROKEN, BY, ERASE, JOINED, LEAVING, NEW, NODE_ANNOTATION, REMOVED, RENEWED, RETIRING,
+    annotated_pool, encode_event_comment, parse_timestamp, pool_tag,
 };
 use crate::pools::store::lease::{Lease, RENEW_INTERVAL_MS, other_lease_holder};
 use crate::pools::store::ownership::is_same_allocation;
@@ -350,7 +350,8 @@ async fn preserves_disks(
         return Ok(template.preserved_disks().is_some());
     }
     let tag = pool_tag(name, &annotated_pool(machine));
-    if !machine.tag_names.contains(&tag) {
+    // A removed machine has already lost its tag.
+    if !machine.tag_names.contains(&tag) && !machine.workload_annotations.contains_key(REMOVED) {
         return Ok(false);
     }
     let comment = read_tag_comment(ctx, &tag).await?.unwrap_or_default();

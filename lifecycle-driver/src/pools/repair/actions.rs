@@ -1,10 +1,9 @@
 //! The requests and hooks behind each repair action. Slow actions continue in the background.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::pin::pin;
 use std::time::Duration;
 
-use futures_util::future::{BoxFuture, Either, select};
+use futures_util::future::BoxFuture;
 use futures_util::stream::{FuturesUnordered, StreamExt};
 use lifecycle_core::Millis;
 use lifecycle_core::repair::{self, Action, ActionReport, Attempt, Outcome, Retirement, Step};
@@ -110,13 +109,14 @@ impl Actions {
         self.fatal_error.take().map_or(Ok(()), Err)
     }
 
-    pub(super) async fn run_actions_during_sleep(&mut self, sleep: impl Future<Output = ()>) {
-        if self.running.is_empty() {
-            return sleep.await;
+    /// Runs the actions until `sleep` completes or an action finishes. Returns whether `sleep` has completed.
+    pub(super) async fn run_actions_during_sleep(&mut self, sleep: impl Future<Output = ()>) -> bool {
+        tokio::select! {
+            biased;
+            Some(finished) = self.running.next() => self.store_action_result(finished),
+            () = sleep => return true,
         }
-        if let Either::Left((Some(finished), _)) = select(self.running.next(), pin!(sleep)).await {
-            self.store_action_result(finished);
-        }
+        false
     }
 
     fn store_action_result(&mut self, (mut target, result): FinishedAction) {

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use futures_util::future::join_all;
-use lifecycle_core::repair::{self, Blocker, Label, Membership, Policy, Step, Tests};
+use lifecycle_core::repair::{self, Blocker, Label, Membership, Phase, Policy, Step, Tests};
 use lifecycle_core::spec::{Repair, label_of};
 use maas_client::{Machine, NodeStatus, PowerState};
 use sdk_transport::Error;
@@ -24,6 +24,7 @@ use crate::pools::rolling_restart::preflight::{
     has_power_control, list_vm_host_ids, supports_graceful_shutdown,
 };
 use crate::pools::snapshot::{Retiring, Snapshot};
+use crate::pools::store::annotations::{LEAVING, REMOVED, parse_timestamp};
 use crate::status::repairs::{REPAIR, last_stored_health_check_failure};
 
 /// An unreachable BMC must not delay the health checks of other machines for longer than this.
@@ -134,11 +135,15 @@ impl<'a> MemberObserver<'a> {
         retiring: &Retiring,
     ) -> Result<repair::Machine, Error> {
         let machine = &retiring.machine;
+        let in_maintenance = self.snapshot.is_in_maintenance(machine);
         Ok(repair::Machine {
             system_id: machine.system_id.clone(),
             membership: Membership::Retiring(retiring.stage),
             power: to_engine_machine(machine).power,
-            protection: machine.locked.then_some(Blocker::Locked),
+            protection: machine
+                .locked
+                .then_some(Blocker::Locked)
+                .or(in_maintenance.then_some(Blocker::InMaintenance)),
             restart_blocker: (!has_power_control(machine)).then_some(Blocker::NoPowerControl),
             replace_blocker: self.preserved_disk_erasure_blocker(&retiring.pool).await?,
             incident: read_repair_incident(machine),
@@ -175,6 +180,12 @@ impl<'a> MemberObserver<'a> {
             .tests_unsupported_reason
             .clone()
             .map(Blocker::Cluster);
+        let (annotations, incident) = (&machine.workload_annotations, read_repair_incident(machine));
+        let leaving = incident
+            .attempt
+            .as_ref()
+            .filter(|it| it.phase == Phase::Leaving);
+        let marked_ms = parse_timestamp(annotations, REMOVED).or(leaving.map(|it| it.phase_ms));
         // Without a readiness check, only the BMC can show that a machine has recovered.
         let has_readiness_check = has_readiness_check(self.ctx, self.desired, snapshot, id);
         let is_unknown = !has_readiness_check
@@ -184,6 +195,7 @@ impl<'a> MemberObserver<'a> {
         repair::Machine {
             system_id: id.to_owned(),
             membership: snapshot.pool_membership_state(machine),
+            awaiting_drain_ms: marked_ms.filter(|_| !annotations.contains_key(LEAVING)),
             installation: machine.current_installation_result_id,
             health_failure: snapshot.health_failure(machine).or(unrefuted_failure),
             has_readiness_check,
@@ -212,7 +224,7 @@ impl<'a> MemberObserver<'a> {
                 Some(_) => Label::Absent,
                 None => Label::Unknown,
             },
-            incident: read_repair_incident(machine),
+            incident,
             ..repair::Machine::default()
         }
     }

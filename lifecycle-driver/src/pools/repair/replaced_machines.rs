@@ -22,7 +22,8 @@ use crate::status::repairs::repair_incident;
 /// Name prefix of quarantine resource pools. The rest of the name is the machine's original resource pool.
 const QUARANTINE_PREFIX: &str = "palette-maas-repairs_";
 const ALLOCATION_EVENT: &str = "User acquiring node";
-const MARKING_EVENTS: [&str; 2] = ["User marking node broken", "User marking node fixed"];
+/// The type of the event that ends a retirement. MAAS logs "User marking node broken" even if that request fails.
+const FIXED_EVENT: &str = "User marking node fixed";
 const DAY_MS: i64 = 86_400_000;
 
 /// The intent to mark a machine Broken.
@@ -109,7 +110,9 @@ impl Retirements {
                 }
                 _ => continue,
             };
-            let Some((machine, stage)) = found else {
+            let has_work =
+                |(it, stage): &(Machine, _)| *stage != Retirement::Finished || is_quarantined(it);
+            let Some((machine, stage)) = found.filter(has_work) else {
                 self.untrack_machine(&id);
                 continue;
             };
@@ -156,12 +159,9 @@ impl Retirements {
 }
 
 fn event_changes_allocation(event: &Event) -> bool {
-    let kinds = [
-        RELEASE_EVENTS,
-        MARKING_EVENTS,
-        [ALLOCATION_EVENT, DEPLOYMENT_EVENT],
-    ];
-    kinds.as_flattened().contains(&&*event.kind)
+    let kind = &*event.kind;
+    RELEASE_EVENTS.contains(&kind)
+        || [ALLOCATION_EVENT, DEPLOYMENT_EVENT, FIXED_EVENT].contains(&kind)
 }
 
 /// Returns the machines for which the caller's latest request carried an intent.
@@ -188,6 +188,9 @@ async fn read_mark_broken_progress(
     let Some(machine) = none_if_not_found(ctx.maas.machine(system_id).get().await)? else {
         return Ok(None);
     };
+    if machine.status == NodeStatus::Broken {
+        return Ok(Some((machine, Retirement::Finished)));
+    }
     let (mut events, caller) = (
         list_machine_events(ctx, system_id).await?,
         ctx.identity.username().await?,
@@ -205,13 +208,11 @@ async fn read_mark_broken_progress(
             .created
             .is_none_or(|at| ctx.now_ms() - at.as_millisecond() < DAY_MS)
     };
-    let is_marked = later
-        .iter()
-        .any(|event| MARKING_EVENTS.contains(&&*event.kind));
+    let is_fixed = later.iter().any(|event| event.kind == FIXED_EVENT);
     let is_replaced =
         is_quarantined(&machine) || machine.workload_annotations.contains_key(RETIRING);
     let stage = match machine.status {
-        _ if is_marked || allocation.is_some_and(|event| !is_recent(event)) => Retirement::Finished,
+        _ if is_fixed || allocation.is_some_and(|event| !is_recent(event)) => Retirement::Finished,
         _ if allocation.is_some() => Retirement::TakenByOther,
         NodeStatus::Ready => Retirement::Free,
         NodeStatus::Allocated if is_reserved => Retirement::Reserved,

@@ -1,6 +1,7 @@
 //! The repair state of one operation: its settings, the user's requests, and the latest decisions.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::pin::pin;
 use std::time::Duration;
 
 use lifecycle_core::repair::{self, Blocker, Incident, MachineDecision, Membership, Phase};
@@ -285,9 +286,7 @@ impl Repairs {
 
     /// Whether a one-shot run must continue.
     pub(crate) fn is_pending(&self) -> bool {
-        self.plans
-            .iter()
-            .any(|plan| plan.decision.is_pending || plan.has_incident_changed())
+        self.plans.iter().any(|plan| plan.decision.is_pending)
     }
 
     /// Whether a step is in progress, as opposed to being due later.
@@ -317,6 +316,12 @@ impl Repairs {
                 ) => None,
                 Some(blocker) => Some(format!("{} is not repaired: {blocker}", plan.hostname)),
             })
+    }
+
+    /// Runs the actions until `sleep` completes, however many of them finish.
+    pub(crate) async fn run_actions_until(&mut self, sleep: impl Future<Output = ()>) {
+        let mut sleep = pin!(sleep);
+        while !self.actions.run_actions_during_sleep(&mut sleep).await {}
     }
 
     /// Sleeps while actions run, for `interval` or until the next decision is due.

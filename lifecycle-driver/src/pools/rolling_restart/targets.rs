@@ -182,6 +182,13 @@ impl ServiceTargets {
         )
     }
 
+    /// Runs [`Self::preview_repair`] as an operation, so that the bindings can answer its hook calls.
+    pub(crate) fn start_repair_preview(self, options: RepairOptions) -> Operation<RepairPreview> {
+        Operation::start(self.ctx.clock.clone(), |_| async move {
+            self.preview_repair(&options).await
+        })
+    }
+
     /// Repairs unhealthy machines step by step, until all are ready or no step is left.
     ///
     /// Only steps that the document or `options` allow are run. In machine pools, a machine that does not recover is

@@ -131,6 +131,12 @@ pub fn rename_annotations(
     renamed
 }
 
+/// Returns the reason why a machine with the annotation [`REMOVED`] leaves its pool.
+pub(crate) fn removal_reason(annotations: &BTreeMap<String, String>) -> String {
+    let reason = annotations.get(BROKEN).cloned();
+    reason.unwrap_or_else(|| "an operator has removed it".to_owned())
+}
+
 pub(crate) fn parse_timestamp(annotations: &BTreeMap<String, String>, key: &str) -> Option<Millis> {
     annotations.get(key)?.parse().ok()
 }

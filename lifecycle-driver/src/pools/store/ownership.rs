@@ -13,7 +13,8 @@ use maas_client::{Client, Event, Machine, NodeStatus, PowerState};
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
 use super::annotations::{
-    CREATED, LEAVING, NODE_ANNOTATION, REMOVED, STARTED, agent_name, parse_owner, parse_timestamp,
+    BROKEN, CREATED, LEAVING, NODE_ANNOTATION, REMOVED, RETIRING, STARTED, agent_name, parse_owner,
+    parse_timestamp,
 };
 use crate::Problem;
 use crate::pools::error_codes::OTHER_USER;
@@ -166,6 +167,29 @@ impl ForeignMachines {
 
 pub(crate) fn is_running(machine: &Machine) -> bool {
     machine.status == NodeStatus::Deployed && machine.power_state != PowerState::Off
+}
+
+/// Whether MAAS failed to release a departing machine. If it cannot power the machine off, it restores the status
+/// Deployed but not the operating system. A machine that was marked fixed has lost its installation as well.
+pub(crate) fn has_failed_release(machine: &Machine) -> bool {
+    let is_restored = machine.status == NodeStatus::Deployed
+        && machine.osystem.is_empty()
+        && machine.current_installation_result_id.is_some()
+        && machine.workload_annotations.contains_key(LEAVING);
+    is_restored
+        || matches!(
+            machine.status,
+            NodeStatus::FailedReleasing | NodeStatus::FailedDiskErasing
+        )
+}
+
+/// Whether a machine has left its pool although MAAS still holds it: a repair has requested its release, or the
+/// release of a removed machine has failed.
+pub(crate) fn is_retiring(machine: &Machine) -> bool {
+    let has = |key| machine.workload_annotations.contains_key(key);
+    has(RETIRING)
+        || has(BROKEN) && RELEASE_STATUSES.contains(&machine.status)
+        || has(REMOVED) && has_failed_release(machine)
 }
 
 /// Whether two reads of a machine show the same allocation. It may have been released and allocated again in between.

@@ -2,13 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use lifecycle_core::Pct;
+use lifecycle_core::spec::Repair;
+use lifecycle_core::{Pct, Strategy};
 use lifecycle_driver::pools::RepairOptions;
 use testbed::{Fault, FaultKind};
 
 use super::fixture::{RepairFixture, pool_with_repair_policy, restart_then_power_cycle};
 use crate::support::fault_injection::inject_fault;
-use crate::support::pools_fixture::HOUR;
+use crate::support::pools_fixture::{HOUR, create_store_resource_pool};
 
 #[tokio::test]
 async fn no_machine_is_repaired_if_too_many_are_unhealthy() {
@@ -116,4 +117,41 @@ async fn concurrent_repairs_stay_within_the_unavailability_limit() {
     }
     assert_eq!(repair.finish().await.unwrap().machines, names[..2]);
     assert_eq!(deadline, 1);
+}
+
+/// The drain of the removed machine waits for the unhealthy machine, which must not wait for that drain in turn.
+#[tokio::test]
+async fn removed_machine_that_cannot_be_drained_yet_does_not_block_a_repair() {
+    let (lab, file, name) = RepairFixture::start_with_pool(restart_then_power_cycle(), None).await;
+    let removed = lab.hostnames().remove(0);
+    lab.driver.remove("lab", &removed).await.unwrap();
+    lab.make_unreachable(&name, 1);
+    let (repaired, log) = lab.repair(&file).await;
+    assert_eq!(repaired.machines, [name], "{log}");
+    assert_eq!(lab.machine(&removed).status, "Ready", "{log}");
+}
+
+#[tokio::test]
+async fn replacement_without_a_spare_machine_ends_the_run_and_blocks_no_other_repair() {
+    let lab = RepairFixture::start().await;
+    create_store_resource_pool(&lab.client, 3).await;
+    let policy = Repair::new()
+        .restart_after_s(60)
+        .max_unhealthy(Pct::Percent(100));
+    let mut file = pool_with_repair_policy(3, policy, Some(120));
+    let pool = &mut file.document.pools[0];
+    (pool.machines.resource_pool, pool.rolling_update) =
+        ("store".to_owned(), Strategy::ExpandFirst);
+    lab.driver.apply(&file).await.unwrap();
+    let names = lab.hostnames();
+    lab.make_unreachable(&names[0], 100);
+    let error = lab
+        .driver
+        .repair(&file, &RepairOptions::new())
+        .await
+        .unwrap_err();
+    assert_eq!(error.code(), "E_STUCK", "{error}");
+    lab.power_off(&names[1]);
+    let log = lab.run_for(lab.driver.keep(file), HOUR).await;
+    assert_eq!(lab.machine(&names[1]).power_state, "on", "{log}");
 }

@@ -7,3 +7,4 @@ mod limits;
 mod node_labels;
 mod replacement;
 mod status;
+mod stuck_machines;

@@ -56,3 +56,22 @@ async fn rolling_restart_closes_the_repair_incident_of_a_recovered_machine() {
         .unwrap();
     assert_eq!(repair_states(&lab).await, []);
 }
+
+#[tokio::test]
+async fn status_with_checks_finds_an_unhealthy_machine_before_any_repair_has_run() {
+    let (lab, file, name) = RepairFixture::start_with_pool(restart_then_power_cycle(), None).await;
+    lab.make_unreachable(&name, 1);
+    let status = lab.driver.status_with_checks(&file).await.unwrap();
+    assert_eq!(
+        (&status.repairs[0].name, status.repairs[0].state),
+        (&name, State::Unhealthy)
+    );
+    assert_eq!(
+        status
+            .nodes
+            .iter()
+            .filter(|it| it.state == "Running")
+            .count(),
+        3
+    );
+}
