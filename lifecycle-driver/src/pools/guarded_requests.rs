@@ -230,7 +230,7 @@ pub(super) fn add_members_to_saved_plan(
     let retiring = snapshot.retiring.values();
     agreement
         .unfinished
-        .extend(retiring.map(|it| to_affected_resource(&it.machine, Some(&it.pool))));
+        .extend(retiring.map(|it| to_saved_plan_entry(&it.machine, Some(&it.pool))));
     agreement
 }
 

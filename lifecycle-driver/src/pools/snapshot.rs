@@ -19,8 +19,8 @@ use super::store::annotations::{
 };
 use super::store::ownership::{
     Caller, ForeignMachines, annotated_owner, check_unlocked, deduplicate_node_names,
-    has_failed_release, has_left_pool, is_in_use, is_retiring, is_running,
-    is_modifiable_and_staying_in_pool, runs_other_image,
+    has_failed_release, has_left_pool, is_in_use, is_modifiable_and_staying_in_pool, is_retiring,
+    is_running, runs_other_image,
 };
 use crate::cluster_worker_access::ManagedWorkers;
 use crate::inventory::convert_machine_status;
@@ -265,7 +265,9 @@ impl Snapshot {
             .unready
             .get(&machine.system_id)
             .map(|it| it.reason.clone());
-        failure.or_else(|| last_stored_health_check_failure(machine).filter(|_| !self.has_ready_results))
+        failure.or_else(|| {
+            last_stored_health_check_failure(machine).filter(|_| !self.has_ready_results)
+        })
     }
 
     pub(super) fn members(&self) -> impl Iterator<Item = (&Machine, &Owner)> {

@@ -11,12 +11,12 @@ use crate::inventory::{MachineSummary, list_machines_by_filter, list_resource_po
 
 /// The machine's [`Incident`], as JSON.
 pub(crate) const REPAIR: &str = "palette-maas.repair";
-/// The pool that a replaced machine belonged to.
-const RETIRING: &str = "palette-maas.retiring";
+/// The pool that a replaced machine has left. It is written just before the release.
+pub(crate) const RETIRING: &str = "palette-maas.retiring";
 /// The reason why a repair replaced the machine.
-const BROKEN: &str = "palette-maas.broken";
-/// Name prefix of the resource pools that hold replaced Cluster API workers.
-const QUARANTINE_PREFIX: &str = "palette-maas-repairs_";
+pub(crate) const BROKEN: &str = "palette-maas.broken";
+/// Name prefix of the resource pools that hold replaced Cluster API workers. The rest is the original name.
+pub(crate) const QUARANTINE_PREFIX: &str = "palette-maas-repairs_";
 
 /// The state of a node that has joined its cluster and is not ready.
 const NOT_READY: &str = "NotReady";

@@ -110,7 +110,10 @@ impl Actions {
     }
 
     /// Runs the actions until `sleep` completes or an action finishes. Returns whether `sleep` has completed.
-    pub(super) async fn run_actions_during_sleep(&mut self, sleep: impl Future<Output = ()>) -> bool {
+    pub(super) async fn run_actions_during_sleep(
+        &mut self,
+        sleep: impl Future<Output = ()>,
+    ) -> bool {
         tokio::select! {
             biased;
             Some(finished) = self.running.next() => self.store_action_result(finished),
@@ -166,7 +169,7 @@ pub(super) struct ActionTarget {
     report: Reporter,
     machine: Machine,
     /// The pool of the machine and, once it is retiring, the reason.
-    intent: Intent,
+    pub(super) intent: Intent,
     stage: Option<Retirement>,
     policy: Repair,
     controller: String,

@@ -62,10 +62,15 @@ pub(crate) async fn execute_repairs(
         }
         if let Some((action, input)) = decision.action.zip(repairs.inputs.get(&plan.pool)) {
             let target = ActionTarget::new(tick, machine, plan, input);
+            match action {
+                // A cluster's worker leaves the snapshot at once, before its annotations have been observed.
+                Action::RemoveFromPool if input.policy.is_managed => {
+                    repairs.retirements.track_machine(id, target.intent.clone())
+                }
+                Action::Forget => repairs.retirements.untrack_machine(id),
+                _ => {}
+            }
             repairs.actions.start(target, action, input.now_ms);
-        }
-        if decision.action == Some(Action::Forget) {
-            repairs.retirements.untrack_machine(id);
         }
     }
     repairs.actions.wait_briefly_for_completion().await

@@ -180,7 +180,8 @@ impl<'a> MemberObserver<'a> {
             .tests_unsupported_reason
             .clone()
             .map(Blocker::Cluster);
-        let (annotations, incident) = (&machine.workload_annotations, read_repair_incident(machine));
+        let (annotations, incident) =
+            (&machine.workload_annotations, read_repair_incident(machine));
         let leaving = incident
             .attempt
             .as_ref()

@@ -6,6 +6,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use lifecycle_core::Millis;
 use lifecycle_core::repair::Retirement;
 use maas_client::{
     CreateResourcePool, Event, EventFilter, Machine, MachineFilter, MachineUpdate, NodeStatus,
@@ -17,14 +18,13 @@ use crate::pools::snapshot::{Retiring, Snapshot};
 use crate::pools::store::annotations::{BROKEN, RETIRING, annotated_pool, parse_event_comment};
 use crate::pools::store::{DEPLOYMENT_EVENT, RELEASE_EVENTS, list_machine_events};
 use crate::problem::{ignore_error_kinds, none_if_not_found};
-use crate::status::repairs::repair_incident;
+use crate::status::repairs::{QUARANTINE_PREFIX, repair_incident};
 
-/// Name prefix of quarantine resource pools. The rest of the name is the machine's original resource pool.
-const QUARANTINE_PREFIX: &str = "palette-maas-repairs_";
 const ALLOCATION_EVENT: &str = "User acquiring node";
 /// The type of the event that ends a retirement. MAAS logs "User marking node broken" even if that request fails.
 const FIXED_EVENT: &str = "User marking node fixed";
-const DAY_MS: i64 = 86_400_000;
+const DAY_MS: Millis = 86_400_000;
+const SEARCH_INTERVAL_MS: Millis = 3_600_000;
 
 /// The intent to mark a machine Broken.
 #[derive(Clone, Debug)]
@@ -68,8 +68,8 @@ impl Intent {
 pub(crate) struct Retirements {
     /// The machines that are being replaced or may need marking, by system ID.
     tracked: BTreeMap<String, Intent>,
-    /// Whether the machines that earlier processes left unfinished have been looked for.
-    has_searched: bool,
+    /// When to look again for machines that other processes have left unfinished.
+    next_search_ms: Millis,
 }
 
 impl Retirements {
@@ -80,13 +80,14 @@ impl Retirements {
         snapshot: &mut Snapshot,
         is_managed: bool,
     ) -> Result<(), Error> {
-        if !self.has_searched {
+        if snapshot.at_ms >= self.next_search_ms {
             let mut found = match is_managed {
                 true => list_quarantined_machines(ctx, &snapshot.name).await?,
                 false => list_machines_to_mark_broken(ctx, EventFilter::new().limit(1000)).await?,
             };
             found.retain(|_, intent| intent.document == snapshot.name);
-            (self.tracked, self.has_searched) = (found, true);
+            found.append(&mut self.tracked);
+            (self.tracked, self.next_search_ms) = (found, snapshot.at_ms + SEARCH_INTERVAL_MS);
         }
         let retiring = snapshot.retiring.values().map(|it| &it.machine);
         for machine in snapshot.member_machines().chain(retiring) {
@@ -151,6 +152,10 @@ impl Retirements {
         );
         self.tracked.extend(found.into_iter().filter(|_| is_free));
         Ok(is_free)
+    }
+
+    pub(super) fn track_machine(&mut self, system_id: &str, intent: Intent) {
+        self.tracked.insert(system_id.to_owned(), intent);
     }
 
     pub(super) fn untrack_machine(&mut self, system_id: &str) {

@@ -9,7 +9,7 @@ use crate::pools::rolling_restart::annotation::masked_job_annotation;
 use crate::status::created_resources::Holder;
 
 pub(crate) use crate::status::created_resources::NODE_ANNOTATION;
-pub(crate) use crate::status::repairs::REPAIR;
+pub(crate) use crate::status::repairs::{BROKEN, REPAIR, RETIRING};
 
 pub(super) const PREFIX: &str = "palette-maas.";
 /// The revision of the pool's template that was deployed.
@@ -60,10 +60,6 @@ pub(crate) const RESERVED_ADDRESSES: &str = "palette-maas.reserved-addresses";
 pub(super) const MEMORY: &str = "palette-maas.memory";
 /// The initial comment of a pool's tag.
 pub(crate) const POOL_COMMENT: &str = "These machines belong to a pool, and come back to it";
-/// The reason for marking the machine broken once it has left its pool.
-pub(crate) const BROKEN: &str = "palette-maas.broken";
-/// The pool that a replaced machine has left. It is written just before the release.
-pub(crate) const RETIRING: &str = "palette-maas.retiring";
 /// How long the pools do not allocate a removed machine again.
 pub(crate) const EXCLUSION_MS: Millis = 7 * 86_400_000;
 /// The annotations that hold the state of machine pools. None of them holds a value from a parameter or from user data.
