@@ -45,7 +45,7 @@ const MEMBER_STATUSES: [NodeStatus; 11] = [
 
 pub(super) async fn read_status(ctx: &Context, name: &str) -> Result<Look, Error> {
     let snapshot = read_members_and_log_other_owners(ctx, name).await?;
-    Ok(snapshot.or_other_users_pools_pools().to_status_with_pause())
+    Ok(snapshot.or_other_users_pools().to_status_with_pause())
 }
 
 /// Reads the status, and runs the document's ready checks. A failure that another process has recorded counts too.
@@ -82,10 +82,7 @@ pub(super) async fn list_pools(ctx: &Context) -> Result<BTreeMap<String, Look>, 
     let statuses = by_name.into_iter().map(|(name, machines)| {
         let mut snapshot = Snapshot::empty(ctx, &name);
         snapshot.classify_annotated_machines(machines, &caller);
-        (
-            name,
-            snapshot.or_other_users_pools_pools().to_status_with_pause(),
-        )
+        (name, snapshot.or_other_users_pools().to_status_with_pause())
     });
     Ok(statuses.collect())
 }
@@ -96,9 +93,7 @@ pub(super) async fn read_existing_status(ctx: &Context, name: &str) -> Result<Lo
 }
 
 pub(super) async fn check_pools_exist(ctx: &Context, name: &str) -> Result<(), Error> {
-    let snapshot = read_snapshot(ctx, name, None)
-        .await?
-        .or_other_users_pools_pools();
+    let snapshot = read_snapshot(ctx, name, None).await?.or_other_users_pools();
     // After an interrupted deletion, only the tags may remain.
     if snapshot.member_hostnames_or_error().is_ok() || !list_pool_tags(ctx, name).await?.is_empty()
     {
@@ -120,7 +115,7 @@ pub(super) async fn check_pools_exist(ctx: &Context, name: &str) -> Result<(), E
 pub(super) async fn export_document(ctx: &Context, name: &str) -> Result<PoolsDocument, Error> {
     let snapshot = read_members_and_log_other_owners(ctx, name)
         .await?
-        .or_other_users_pools_pools();
+        .or_other_users_pools();
     let mut pools: BTreeMap<&str, Vec<&Machine>> = BTreeMap::new();
     for (machine, Owner { pool, .. }) in snapshot.members() {
         let is_staying = !machine.workload_annotations.contains_key(LEAVING)
@@ -259,7 +254,7 @@ impl Reconciler for StatusFollower<'_> {
         }
         let mut status = match self.follows_own {
             Some(true) => snapshot.to_status_with_pause(),
-            _ => snapshot.or_other_users_pools_pools().to_status_with_pause(),
+            _ => snapshot.or_other_users_pools().to_status_with_pause(),
         };
         // The status of pools that are not paused has no state.
         status.state.get_or_insert_with(|| "Active".to_owned());
