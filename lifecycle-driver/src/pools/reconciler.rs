@@ -116,10 +116,8 @@ pub(super) async fn sync_annotations(
     state: &mut ReconcileState,
     report: &Reporter,
 ) -> Result<(), Error> {
-    Box::pin(restore_annotations_and_revisions(
-        ctx, desired, snapshot, state,
-    ))
-    .await?;
+    let restore = restore_annotations_and_revisions(ctx, desired, snapshot, state);
+    Box::pin(restore).await?;
     state.observer.update_has_had_members(snapshot);
     for warning in snapshot.foreign.warnings(&snapshot.name) {
         state.reported.warn(warning, report);
@@ -152,12 +150,8 @@ pub(super) async fn sync_annotations(
         let (mut spec, repairs) = (desired.spec.clone(), &state.repairs);
         spec.workers
             .retain(|pool| repairs.is_pool_in_scope(Some(&pool.id)));
-        Box::pin(
-            state
-                .candidates
-                .load_deploy_requirements(ctx, document, &spec, snapshot),
-        )
-        .await?;
+        let candidates = &mut state.candidates;
+        Box::pin(candidates.load_deploy_requirements(ctx, document, &spec, snapshot)).await?;
     }
     Ok(())
 }
@@ -181,10 +175,8 @@ async fn observe_readiness(
     if report.now_ms() - started_ms > STALE_SNAPSHOT_MS {
         let fresh = Box::pin(state.observer.read_snapshot(ctx, desired)).await?;
         let stale = std::mem::replace(snapshot, fresh);
-        Box::pin(restore_annotations_and_revisions(
-            ctx, desired, snapshot, state,
-        ))
-        .await?;
+        let restore = restore_annotations_and_revisions(ctx, desired, snapshot, state);
+        Box::pin(restore).await?;
         let checked = stale.running_ids();
         (snapshot.unready, snapshot.workers) = (stale.unready, stale.workers);
         if desired.document.is_some() {
@@ -311,12 +303,8 @@ pub(super) async fn execute_plan(
     if desired.document.is_some() {
         Box::pin(Executor::new(tick, state).handle_failed_tests()).await?;
     }
-    Box::pin(execute_repairs(
-        tick,
-        &mut state.repairs,
-        &mut state.reported,
-    ))
-    .await?;
+    let (repairs, reported) = (&mut state.repairs, &mut state.reported);
+    Box::pin(execute_repairs(tick, repairs, reported)).await?;
     let (drift, actions) = (&mut state.drift, &mut decision.actions);
     drift.drop_unapproved_actions(actions, Guard::new(ctx), snapshot, &desired.spec);
     if state.repairs.is_repair_only() {
@@ -349,9 +337,8 @@ pub(super) async fn sleep_until_next_poll(
         let has_work = state.has_pending_work(ctx, report.now_ms()) || state.repairs.is_pending();
         let must_poll = has_work || !is_waiting_for_maas;
         for _ in 0..checks {
-            let sleep = state
-                .repairs
-                .sleep(&ctx.clock, ctx.watch.poll_interval() / checks);
+            let interval = ctx.watch.poll_interval() / checks;
+            let sleep = state.repairs.sleep(&ctx.clock, interval);
             state.hooks.run_hooks_during_sleep(sleep, report).await;
             if must_poll && !awaits_redeploy {
                 return;

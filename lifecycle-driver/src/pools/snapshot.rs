@@ -168,21 +168,14 @@ impl Snapshot {
             if !caller.owns(&machine) {
                 self.foreign.insert(machine);
             } else if is_retiring(&machine) {
-                let (id, stage) = (
-                    machine.system_id.clone(),
-                    Retiring::release_stage_from_status(&machine),
-                );
-                let reason = removal_reason(&machine.workload_annotations);
-                let pool = owner.pool.unwrap_or_default();
-                self.retiring.insert(
-                    id,
-                    Retiring {
-                        machine,
-                        pool,
-                        reason,
-                        stage,
-                    },
-                );
+                let retiring = Retiring {
+                    pool: owner.pool.unwrap_or_default(),
+                    reason: removal_reason(&machine.workload_annotations),
+                    stage: Retiring::release_stage_from_status(&machine),
+                    machine,
+                };
+                let id = retiring.machine.system_id.clone();
+                self.retiring.insert(id, retiring);
             } else {
                 self.add_machine(machine, Some(owner));
             }
@@ -222,15 +215,10 @@ impl Snapshot {
         let (id, annotations) = (&machine.system_id, &machine.workload_annotations);
         let has = |key| annotations.contains_key(key);
         let has_node = self.workers.as_ref().is_some_and(|it| it.has_node(id));
-        let is_joining = !has(JOINED)
-            || self
-                .cluster
-                .find_worker(id)
-                .is_some_and(|it| it.is_joining && !has_node);
-        let is_overdue = self
-            .unready
-            .get(id)
-            .is_some_and(|it| it.is_overdue(self.at_ms));
+        let worker = self.cluster.find_worker(id);
+        let is_joining = !has(JOINED) || worker.is_some_and(|it| it.is_joining && !has_node);
+        let unready = self.unready.get(id);
+        let is_overdue = unready.is_some_and(|it| it.is_overdue(self.at_ms));
         match machine.status {
             NodeStatus::Releasing | NodeStatus::DiskErasing | NodeStatus::Ready => {
                 Membership::Releasing
@@ -253,21 +241,16 @@ impl Snapshot {
     /// Returns the reason why a member is unhealthy.
     pub(super) fn health_failure(&self, machine: &Machine) -> Option<String> {
         if !is_running(machine) {
-            return Some(format!(
-                "it is {} and {}",
-                machine.status_name, machine.power_state
-            ));
+            let (status, power) = (&machine.status_name, &machine.power_state);
+            return Some(format!("it is {status} and {power}"));
         }
         if has_failed_release(machine) {
             return Some("MAAS has failed to release it".to_owned());
         }
-        let failure = self
-            .unready
-            .get(&machine.system_id)
-            .map(|it| it.reason.clone());
-        failure.or_else(|| {
-            last_stored_health_check_failure(machine).filter(|_| !self.has_ready_results)
-        })
+        match self.unready.get(&machine.system_id) {
+            Some(unready) => Some(unready.reason.clone()),
+            None => last_stored_health_check_failure(machine).filter(|_| !self.has_ready_results),
+        }
     }
 
     pub(super) fn members(&self) -> impl Iterator<Item = (&Machine, &Owner)> {
@@ -346,31 +329,18 @@ impl Snapshot {
                 back: false,
             });
             status.nodes.push(self.to_node_status(machine, owner));
-            let (pool, failure) = (
-                owner.pool.as_deref().unwrap_or_default(),
-                self.health_failure(machine),
-            );
-            status.repairs.extend(repair_status(
-                (machine, pool),
-                self.pool_membership_state(machine),
-                failure,
-                self.at_ms,
-            ));
+            let pool = owner.pool.as_deref().unwrap_or_default();
+            let membership = self.pool_membership_state(machine);
+            let failure = self.health_failure(machine);
+            let repair = repair_status((machine, pool), membership, failure, self.at_ms);
+            status.repairs.extend(repair);
         }
-        for Retiring {
-            machine,
-            pool,
-            reason,
-            stage,
-        } in self.retiring.values()
-        {
-            let (membership, reason) = (Membership::Retiring(*stage), Some(reason.clone()));
-            status.repairs.extend(repair_status(
-                (machine, pool),
-                membership,
-                reason,
-                self.at_ms,
-            ));
+        for retiring in self.retiring.values() {
+            let (machine, pool) = (&retiring.machine, &retiring.pool);
+            let membership = Membership::Retiring(retiring.stage);
+            let reason = Some(retiring.reason.clone());
+            let repair = repair_status((machine, pool), membership, reason, self.at_ms);
+            status.repairs.extend(repair);
         }
         status
     }
@@ -403,9 +373,8 @@ impl Snapshot {
     }
 
     pub(super) fn member_hostnames_or_error(&self) -> Result<Vec<String>, Error> {
-        let machines = self
-            .member_machines()
-            .chain(self.retiring.values().map(|it| &it.machine));
+        let retiring = self.retiring.values().map(|it| &it.machine);
+        let machines = self.member_machines().chain(retiring);
         let machines: Vec<String> = machines.map(|it| it.hostname.clone()).collect();
         if machines.is_empty() {
             let message = format!("no machine belongs to {}", self.name);

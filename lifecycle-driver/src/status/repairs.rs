@@ -74,11 +74,8 @@ fn decide_repair_status(
     is_managed: bool,
     now_ms: Millis,
 ) -> Option<RepairStatus> {
-    let reason = machine
-        .health_failure
-        .as_ref()
-        .unwrap_or(&machine.incident.reason)
-        .clone();
+    let failure = machine.health_failure.as_ref();
+    let reason = failure.unwrap_or(&machine.incident.reason).clone();
     let mut input = repair::Pool {
         now_ms,
         observed_ms: now_ms,
@@ -101,9 +98,8 @@ fn decide_repair_status(
 /// [`NodeSeen::ready`] keeps the value that the cluster reports, because rollouts wait for it.
 pub(crate) fn add_cluster_repairs(status: &mut Look, machines: &[MachineSummary]) {
     for machine in machines {
-        status
-            .repairs
-            .extend(replaced_worker_status(machine, status.at_ms));
+        let replaced = replaced_worker_status(machine, status.at_ms);
+        status.repairs.extend(replaced);
     }
     for node in status.nodes.iter_mut().filter(|node| node.has_joined()) {
         let machine = machines.iter().find(|it| it.hostname == node.name);
@@ -127,12 +123,9 @@ pub(crate) fn add_cluster_repairs(status: &mut Look, machines: &[MachineSummary]
                 incident,
                 ..Default::default()
             };
-            status.repairs.extend(decide_repair_status(
-                (&node.name, &node.pool),
-                observed,
-                true,
-                status.at_ms,
-            ));
+            let repair =
+                decide_repair_status((&node.name, &node.pool), observed, true, status.at_ms);
+            status.repairs.extend(repair);
         }
     }
 }
@@ -159,12 +152,8 @@ pub(crate) async fn add_quarantined_workers(status: &mut Look, maas: &Client) ->
     let mut pools = list_resource_pools(maas).await?;
     pools.retain(|name| name.starts_with(QUARANTINE_PREFIX));
     let mut machines = list_machines_by_filter(MachineFilter::pool, &pools, maas).await?;
-    machines.retain(|machine| {
-        status
-            .machines
-            .iter()
-            .all(|it| it.system_id != machine.system_id)
-    });
+    let listed = &status.machines;
+    machines.retain(|machine| listed.iter().all(|it| it.system_id != machine.system_id));
     let replaced = machines
         .iter()
         .filter_map(|it| replaced_worker_status(it, status.at_ms));

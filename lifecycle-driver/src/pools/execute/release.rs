@@ -151,11 +151,7 @@ pub(super) async fn acquire_drain_lease(
     let own = lease.controller_id(report).clone();
     let now_ms = report.now_ms();
     // Another controller may have started or cancelled a repair step since the snapshot.
-    let step = |it: &Machine| {
-        repair_incident(it)
-            .attempt
-            .map(|attempt| (attempt.step, attempt.phase))
-    };
+    let step = |it: &Machine| repair_incident(it).attempt.map(|it| (it.step, it.phase));
     if is_releasing(&now)
         || step(&now) != step(machine)
         || other_lease_holder(&now, &own, now_ms).is_some()
@@ -222,7 +218,7 @@ pub(super) async fn release_machine(
     machine: &Machine,
     described: Option<(&Template, Erase)>,
 ) -> Result<(), Error> {
-    let (ctx, report) = (tick.ctx, tick.report);
+    let (ctx, name, report) = (tick.ctx, &tick.snapshot.name, tick.report);
     let annotations = &machine.workload_annotations;
     // Another controller may have just allocated the machine, and be about to annotate it.
     if !annotations.contains_key(NODE_ANNOTATION)
@@ -243,15 +239,7 @@ pub(super) async fn release_machine(
         Err(error) => return Err(error),
     }
     let comment = lease.holder_annotations(report).to_vec();
-    send_release_request(
-        ctx,
-        &tick.snapshot.name,
-        machine,
-        described,
-        comment,
-        report,
-    )
-    .await?;
+    send_release_request(ctx, name, machine, described, comment, report).await?;
     releases.mark_released(&machine.system_id);
     releases.record_attempt(machine, None, report.now_ms());
     Ok(())
@@ -269,15 +257,8 @@ pub(crate) async fn repeat_release_of_replaced_machine(
     if !is_same_allocation(machine, &ctx.maas.machine(&machine.system_id).get().await?) {
         return Ok(());
     }
-    send_release_request(
-        ctx,
-        &desired.spec.id,
-        machine,
-        described,
-        Vec::new(),
-        report,
-    )
-    .await
+    let name = &desired.spec.id;
+    send_release_request(ctx, name, machine, described, Vec::new(), report).await
 }
 
 /// Releases a machine of the document `name`. `comment` has annotations to keep in the event log.

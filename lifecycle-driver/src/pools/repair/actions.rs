@@ -83,10 +83,8 @@ impl Actions {
             outcome: Outcome::Running,
         };
         let previous = self.last.insert(id, (report, ActionMemory::default()));
-        let claimed_ms = target
-            .attempt
-            .as_ref()
-            .map_or(started_ms, |attempt| attempt.claimed_ms);
+        let attempt = target.attempt.as_ref();
+        let claimed_ms = attempt.map_or(started_ms, |attempt| attempt.claimed_ms);
         if let Some((_, memory)) = previous.filter(|(report, _)| report.started_ms >= claimed_ms) {
             target.memory = memory;
         }
@@ -127,11 +125,8 @@ impl Actions {
             return;
         };
         let errors = &mut target.memory.transient_errors;
-        *errors = if result.as_ref().is_err_and(is_transient) {
-            *errors + 1
-        } else {
-            0
-        };
+        let has_transient_error = result.as_ref().is_err_and(is_transient);
+        *errors = if has_transient_error { *errors + 1 } else { 0 };
         let is_repeated = target.attempt.is_some() && (1..=MAX_TRANSIENT_ERRORS).contains(errors);
         let is_cleanup = matches!(
             report.action,
@@ -144,14 +139,10 @@ impl Actions {
                 target.report.report_poll_failure(&error);
             } else {
                 if target.attempt.is_none() {
-                    let message = format!(
-                        "cannot finish the repair of {}: {}",
-                        target.name(),
-                        error.message()
-                    );
-                    target
-                        .report
-                        .warn(Problem::warning(STUCK, message).hint("check its BMC"));
+                    let (name, reason) = (target.name(), error.message());
+                    let message = format!("cannot finish the repair of {name}: {reason}");
+                    let warning = Problem::warning(STUCK, message).hint("check its BMC");
+                    target.report.warn(warning);
                 }
                 return Outcome::Failed(error.message().to_owned());
             }
@@ -187,6 +178,7 @@ impl ActionTarget {
     ) -> Box<Self> {
         let retiring = tick.snapshot.retiring.get(&machine.system_id);
         let reason = retiring.map_or_else(|| plan.reason(), |it| it.reason.clone());
+        let attempt = &plan.decision.incident.attempt;
         Box::new(Self {
             ctx: tick.ctx.clone(),
             desired: tick.desired.clone(),
@@ -200,12 +192,7 @@ impl ActionTarget {
             stage: retiring.map(|it| it.stage),
             policy: input.policy.repair.clone().unwrap_or_default(),
             controller: input.controller.clone(),
-            attempt: plan
-                .decision
-                .incident
-                .attempt
-                .clone()
-                .filter(|_| retiring.is_none()),
+            attempt: attempt.clone().filter(|_| retiring.is_none()),
             is_healthy: plan.input.health_failure.is_none(),
             memory: ActionMemory::default(),
         })
@@ -217,6 +204,7 @@ impl ActionTarget {
 
     async fn execute(&mut self, action: Action) -> Result<Outcome, Error> {
         let (ctx, machine, report, name) = (&self.ctx, &self.machine, &self.report, self.name());
+        let (desired, id) = (&self.desired, &machine.system_id);
         let (guard, is_first_try) = (Guard::new(ctx), self.memory.transient_errors == 0);
         match action {
             Action::TakeOutOfService { drain } => {
@@ -226,15 +214,8 @@ impl ActionTarget {
                 if is_first_try {
                     report.announce_step(format!("restarting {name}")).await;
                 }
-                let snapshot = read_snapshot_with_nodes(ctx, &self.desired);
-                Box::pin(request_shutdown(
-                    ctx,
-                    snapshot,
-                    &machine.system_id,
-                    true,
-                    report,
-                ))
-                .await?;
+                let snapshot = read_snapshot_with_nodes(ctx, desired);
+                Box::pin(request_shutdown(ctx, snapshot, id, true, report)).await?;
             }
             Action::CutPower => {
                 if is_first_try {
@@ -242,13 +223,7 @@ impl ActionTarget {
                         .announce_step(format!("cutting the power of {name}"))
                         .await;
                 }
-                if ctx
-                    .maas
-                    .machine(&machine.system_id)
-                    .query_power_state()
-                    .await?
-                    != PowerState::Off
-                {
+                if ctx.maas.machine(id).query_power_state().await? != PowerState::Off {
                     guard.power_off(machine, &PowerOffOptions::new()).await?;
                 }
             }
@@ -263,13 +238,8 @@ impl ActionTarget {
             }
             Action::RemoveFromPool => Box::pin(self.remove_from_pool()).await?,
             Action::Release => {
-                Box::pin(repeat_release_of_replaced_machine(
-                    ctx,
-                    &self.desired,
-                    machine,
-                    report,
-                ))
-                .await?;
+                let release = repeat_release_of_replaced_machine(ctx, desired, machine, report);
+                Box::pin(release).await?;
             }
             Action::Reserve => {
                 let options = AllocateOptions::new().system_id([machine.system_id.clone()]);
@@ -312,27 +282,15 @@ impl ActionTarget {
             return Ok(Outcome::Done);
         }
         let snapshot = read_snapshot_with_nodes(ctx, desired).await?;
-        if snapshot
-            .workers
-            .as_ref()
-            .is_some_and(|workers| workers.is_schedulable(id))
-        {
+        let workers = snapshot.workers.as_ref();
+        if workers.is_some_and(|workers| workers.is_schedulable(id)) {
             self.memory.initial_pods = None;
         }
         set_node_cordon_for_restart(&snapshot, id, true).await?;
-        let since_ms = self
-            .attempt
-            .as_ref()
-            .map_or(snapshot.at_ms, |attempt| attempt.phase_ms);
-        match drain_before_restart(
-            &snapshot,
-            desired,
-            id,
-            since_ms,
-            &mut self.memory.initial_pods,
-        )
-        .await?
-        {
+        let attempt = self.attempt.as_ref();
+        let since_ms = attempt.map_or(snapshot.at_ms, |attempt| attempt.phase_ms);
+        let initial_pods = &mut self.memory.initial_pods;
+        match drain_before_restart(&snapshot, desired, id, since_ms, initial_pods).await? {
             None => Ok(Outcome::Done),
             Some(wait) if wait.is_late => Err(Error::refused(NOT_SERVICED, wait.reason)),
             Some(wait) => {
@@ -358,12 +316,8 @@ impl ActionTarget {
     }
 
     async fn return_to_service(&self, remove_label: bool) -> Result<(), Error> {
-        let (ctx, desired, machine, id) = (
-            &self.ctx,
-            &self.desired,
-            &self.machine,
-            &self.machine.system_id,
-        );
+        let (ctx, desired, machine) = (&self.ctx, &self.desired, &self.machine);
+        let id = &machine.system_id;
         let step = self.attempt.as_ref().map(|attempt| attempt.step);
         if matches!(step, Some(Step::Redeploy | Step::Replace)) {
             let template = desired.templates.get(&self.intent.pool);
@@ -399,11 +353,7 @@ impl ActionTarget {
         if let Some(manager) = &self.desired.manager {
             move_into_quarantine(ctx, machine).await?;
             manager.replace_machine(name, &machine.system_id).await
-        } else if self
-            .attempt
-            .as_ref()
-            .is_some_and(|attempt| attempt.step == Step::Replace)
-        {
+        } else if self.attempt.as_ref().map(|attempt| attempt.step) == Some(Step::Replace) {
             remove_from_pool_tag(ctx, name, machine).await
         } else {
             Ok(())

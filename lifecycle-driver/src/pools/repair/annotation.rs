@@ -25,10 +25,8 @@ pub(crate) fn read_repair_incident(machine: &Machine) -> Incident {
         incident.tried.remove(&step);
     }
     let (step, at_ms) = (Step::from(step), job.since_ms);
-    let trigger = incident
-        .label_restart
-        .as_ref()
-        .map_or(Trigger::Policy, |_| Trigger::Label);
+    let label_restart = incident.label_restart.as_ref();
+    let trigger = label_restart.map_or(Trigger::Policy, |_| Trigger::Label);
     let phase = match job.phase {
         service::Phase::Draining => Phase::Draining,
         service::Phase::Working if step == Step::Test => Phase::StartingTests,
@@ -63,11 +61,8 @@ pub(super) fn has_old_format_repair_annotation(machine: &Machine) -> bool {
 /// An empty incident has an empty value, which removes the annotation.
 fn to_annotation(incident: &Incident) -> (&'static str, String) {
     let text = serde_json::to_string(incident).ok();
-    (
-        REPAIR,
-        text.filter(|_| *incident != Incident::default())
-            .unwrap_or_default(),
-    )
+    let text = text.filter(|_| *incident != Incident::default());
+    (REPAIR, text.unwrap_or_default())
 }
 
 /// Stores an incident unless the machine's annotations have changed since the snapshot. Returns whether it did.
@@ -90,17 +85,12 @@ pub(super) async fn store_incident(
     if current.is_none_or(|current| current.locked || stored(&current) != stored(machine)) {
         return Ok(false);
     }
-    let mut updates = vec![to_annotation(&timestamp_new_repair_claim(
-        incident,
-        machine,
-        ctx.now_ms(),
-    ))];
+    let timestamped = timestamp_new_repair_claim(incident, machine, ctx.now_ms());
+    let mut updates = vec![to_annotation(&timestamped)];
     updates.extend(has_old_format_repair_annotation(machine).then(|| (SERVICE, String::new())));
     let is_replaced = |incident: &Incident| incident.leaving_step() == Some(Step::Replace);
-    match (
-        is_replaced(&repair_incident(machine)),
-        is_replaced(incident),
-    ) {
+    let was_replaced = is_replaced(&repair_incident(machine));
+    match (was_replaced, is_replaced(incident)) {
         (false, true) if is_managed => {
             updates.extend([(BROKEN, reason.to_owned()), (RETIRING, pool.to_owned())]);
         }
@@ -119,11 +109,8 @@ pub(super) async fn store_incident(
 /// Dates a new claim at its write, so that its settling time is not shortened by the requests since the decision.
 fn timestamp_new_repair_claim(incident: &Incident, machine: &Machine, now_ms: Millis) -> Incident {
     let (mut incident, stored) = (incident.clone(), read_repair_incident(machine).attempt);
-    let is_new = |it: &&mut Attempt| {
-        stored
-            .as_ref()
-            .is_none_or(|stored| stored.claimed_ms != it.claimed_ms)
-    };
+    let stored_claim_ms = stored.as_ref().map(|stored| stored.claimed_ms);
+    let is_new = |it: &&mut Attempt| stored_claim_ms != Some(it.claimed_ms);
     if let Some(attempt) = incident.attempt.as_mut().filter(is_new) {
         attempt.claimed_ms = now_ms;
         if attempt.phase == Phase::Claimed && stored.is_none() {

@@ -52,11 +52,9 @@ pub(crate) async fn execute_repairs(
             continue;
         }
         let has_policy = repairs.policies.contains_key(&plan.pool);
-        repairs
-            .progress
-            .report_changes(tick, plan, has_policy)
-            .await?;
-        repairs.progress.report_blocker(tick, plan).await?;
+        let progress = &mut repairs.progress;
+        progress.report_changes(tick, plan, has_policy).await?;
+        progress.report_blocker(tick, plan).await?;
         if decision.closes_request {
             repairs.requests.remove(&plan.hostname);
         }
@@ -65,7 +63,7 @@ pub(crate) async fn execute_repairs(
             match action {
                 // A cluster's worker leaves the snapshot at once, before its annotations have been observed.
                 Action::RemoveFromPool if input.policy.is_managed => {
-                    repairs.retirements.track_machine(id, target.intent.clone())
+                    repairs.retirements.track_machine(id, target.intent.clone());
                 }
                 Action::Forget => repairs.retirements.untrack_machine(id),
                 _ => {}
@@ -87,27 +85,18 @@ impl Progress {
         let (before, after) = (&plan.input.incident, &plan.decision.incident);
         // The ready checks of machine pools report their own failures.
         let is_reported = tick.desired.document.is_some() && plan.input.power != Power::Off;
-        if has_policy
-            && !is_reported
-            && !before.is_open()
-            && after.is_open()
-            && after.attempt.is_none()
-        {
+        let has_opened = !before.is_open() && after.is_open() && after.attempt.is_none();
+        let has_closed = before.is_open() && !after.is_open() && after.attempt.is_none();
+        if has_policy && !is_reported && has_opened {
             report.report_step(format!("{name} of {pool} is unhealthy: {reason}"));
-        } else if before.is_open()
-            && !after.is_open()
-            && after.attempt.is_none()
-            && plan.input.health_failure.is_none()
-        {
+        } else if has_closed && plan.input.health_failure.is_none() {
             report.report_step(format!("{name} is healthy again"));
             // A step of this operation worked, although only after its timeout.
             self.recovered
                 .extend(self.failed.remove(name).map(|_| name.clone()));
         }
-        match after
-            .leaving_step()
-            .filter(|step| before.leaving_step() != Some(*step))
-        {
+        let leaving_step = after.leaving_step();
+        match leaving_step.filter(|step| before.leaving_step() != Some(*step)) {
             Some(Step::Replace) => {
                 self.replaced.insert(name.clone());
                 report
@@ -117,11 +106,8 @@ impl Progress {
             Some(_) => report.report_step(format!("{name} needs a redeployment: {reason}")),
             None => {}
         }
-        if after
-            .attempt
-            .as_ref()
-            .is_some_and(|it| it.phase == Phase::Leaving)
-        {
+        let attempt = after.attempt.as_ref();
+        if attempt.is_some_and(|it| it.phase == Phase::Leaving) {
             self.failed.remove(name);
         }
         if plan.decision.state == State::Stuck && self.stuck.insert(name.clone()) {
@@ -146,10 +132,8 @@ impl Progress {
                 }
             }
             Some((step, trigger, Ending::Failed(reason))) => {
-                report.warn(Problem::warning(
-                    NOT_SERVICED,
-                    format!("the step {step} of {name} failed: {reason}"),
-                ));
+                let message = format!("the step {step} of {name} failed: {reason}");
+                report.warn(Problem::warning(NOT_SERVICED, message));
                 match trigger {
                     Trigger::Label => create_node_event(tick, plan, reason).await?,
                     _ => drop(self.failed.insert(name.clone(), reason.clone())),
@@ -162,12 +146,9 @@ impl Progress {
 
     /// Reports a blocker once. If it blocks a label's request, the node gets an event too, and the label stays.
     async fn report_blocker(&mut self, tick: Tick<'_>, plan: &MachinePlan) -> Result<(), Error> {
-        let (name, decision) = (&plan.hostname, &plan.decision);
-        let Some(blocker) = decision
-            .blocker
-            .as_ref()
-            .filter(|it| **it != Blocker::NoPolicy)
-        else {
+        let (report, name, decision) = (tick.report, &plan.hostname, &plan.decision);
+        let blocker = decision.blocker.as_ref();
+        let Some(blocker) = blocker.filter(|it| **it != Blocker::NoPolicy) else {
             self.blockers.remove(name);
             return Ok(());
         };
@@ -184,19 +165,15 @@ impl Progress {
         match blocker {
             Blocker::TooManyUnhealthy | Blocker::NotInService => {}
             Blocker::OtherController | Blocker::RetryAt(_) => {
-                tick.report.report_step(format!("{name} waits: {blocker}"));
+                report.report_step(format!("{name} waits: {blocker}"));
             }
             _ if is_labelled => {
                 let message = format!("{name}: {}, but {blocker}", plan.reason());
-                tick.report.warn(Problem::warning(NOT_SERVICED, message));
+                report.warn(Problem::warning(NOT_SERVICED, message));
                 create_node_event(tick, plan, &blocker.to_string()).await?;
             }
-            Blocker::MaxParallel { .. } => {
-                tick.report.report_step(format!("{name} waits: {blocker}"));
-            }
-            _ => tick
-                .report
-                .report_step(format!("{name} is not repaired: {blocker}")),
+            Blocker::MaxParallel { .. } => report.report_step(format!("{name} waits: {blocker}")),
+            _ => report.report_step(format!("{name} is not repaired: {blocker}")),
         }
         Ok(())
     }
@@ -208,12 +185,9 @@ async fn create_node_event(tick: Tick<'_>, plan: &MachinePlan, message: &str) ->
     } else {
         "NotRestarted"
     };
-    match &tick.snapshot.workers {
-        Some(workers) => {
-            workers
-                .create_event(&plan.input.system_id, reason, message, tick.snapshot.at_ms)
-                .await
-        }
-        None => Ok(()),
-    }
+    let Some(workers) = &tick.snapshot.workers else {
+        return Ok(());
+    };
+    let (id, at_ms) = (&plan.input.system_id, tick.snapshot.at_ms);
+    workers.create_event(id, reason, message, at_ms).await
 }

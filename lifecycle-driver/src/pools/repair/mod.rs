@@ -14,6 +14,7 @@ pub(super) mod state;
 use std::convert::Infallible;
 
 use lifecycle_core::repair::{Incident, Membership, State};
+use maas_client::Machine;
 use sdk_transport::{Clock, Error, ErrorKind, Suggestion::Retry, message};
 
 use self::annotation::{read_repair_incident, store_incident};
@@ -62,13 +63,8 @@ pub(super) async fn run_repair(
 ) -> Result<RepairedServers, Error> {
     if let Some(file) = file.filter(|_| options.watch) {
         report.set_resume_hint(resume_hint(desired));
-        run_continuously(
-            ctx,
-            &file.clone().into(),
-            Repairs::from_options(options),
-            report,
-        )
-        .await?;
+        let repairs = Repairs::from_options(options);
+        run_continuously(ctx, &file.clone().into(), repairs, report).await?;
         return summarize_repairs_or_fail(desired, &Repairs::default(), report);
     }
     report.report_step(format!("checking the machines of {}", desired.spec.id));
@@ -78,15 +74,12 @@ pub(super) async fn run_repair(
         Box::pin(plan_next_repair_steps(ctx, desired, &mut snapshot, options)).await?;
     let mut reported = ReportOnce::default();
     let preview = to_preview(desired, &snapshot, &repairs);
-    preview
-        .warnings
-        .into_iter()
-        .for_each(|warning| reported.warn(warning, report));
-    let without_step = preview
-        .machines
-        .iter()
-        .filter(|machine| machine.next.is_none());
-    without_step.for_each(|machine| report.report_step(machine.to_string()));
+    for warning in preview.warnings {
+        reported.warn(warning, report);
+    }
+    for machine in preview.machines.iter().filter(|it| it.next.is_none()) {
+        report.report_step(machine.to_string());
+    }
     let is_leaving = |plan: &MachinePlan| plan.input.membership != Membership::InService;
     let has_work =
         repairs.is_pending() || preview.allocations > 0 || repairs.plans.iter().any(is_leaving);
@@ -130,17 +123,13 @@ fn summarize_repairs_or_fail(
         let message = format!("cannot repair {hostname}: {reason}");
         return Err(Error::new(ErrorKind::FailedState, message).with_hint(hint));
     }
-    if let Some(warning) = too_many_unhealthy_warnings(repairs)
-        .pop()
-        .filter(|_| desired.manager.is_none())
+    if desired.manager.is_none()
+        && let Some(warning) = too_many_unhealthy_warnings(repairs).pop()
     {
         return Err(Error::refused(STUCK, warning.message).with_hint(warning.hint));
     }
     let hostnames_in = |state: State| {
-        let plans = repairs
-            .plans
-            .iter()
-            .filter(|plan| plan.decision.state == state);
+        let plans = repairs.plans.iter().filter(|it| it.decision.state == state);
         let mut hostnames: Vec<String> = plans.map(|plan| plan.hostname.clone()).collect();
         hostnames.sort();
         hostnames
@@ -176,22 +165,18 @@ pub(super) async fn end_incidents_of_healthy_machines(
     snapshot: &mut Snapshot,
     report: &Reporter,
 ) -> Result<(), Error> {
-    if !snapshot
-        .member_machines()
-        .any(|machine| read_repair_incident(machine).is_open())
-    {
+    let has_open_incident = |machine: &Machine| read_repair_incident(machine).is_open();
+    if !snapshot.member_machines().any(has_open_incident) {
         return Ok(());
     }
     let mut repairs = Repairs::default();
     observe_and_plan(ctx, desired, snapshot, &mut repairs).await?;
     let tick = Tick::new(ctx, desired, snapshot, report);
     let is_idle = |incident: &Incident| !incident.is_open() && incident.attempt.is_none();
-    for plan in repairs
-        .plans
-        .into_iter()
-        .filter(|it| it.has_incident_changed() && is_idle(&it.decision.incident))
-    {
-        if let Some(machine) = snapshot.machine(&plan.input.system_id) {
+    for plan in repairs.plans.iter().filter(|it| it.has_incident_changed()) {
+        if is_idle(&plan.decision.incident)
+            && let Some(machine) = snapshot.machine(&plan.input.system_id)
+        {
             store_incident(tick, (machine, &plan.pool), &plan.decision.incident, "").await?;
         }
     }
@@ -204,14 +189,11 @@ pub(super) fn count_missing_machines(
     snapshot: &Snapshot,
     repairs: &Repairs,
 ) -> u32 {
-    let pools = desired
-        .spec
-        .pools()
-        .filter(|pool| repairs.has_policy_for(&pool.id));
-    let missing = pools.map(|pool| {
-        let staying = snapshot
-            .pool_members(&pool.id)
-            .filter(|it| !it.workload_annotations.contains_key(REMOVED));
+    let pools = desired.spec.pools();
+    let repaired_pools = pools.filter(|pool| repairs.has_policy_for(&pool.id));
+    let missing = repaired_pools.map(|pool| {
+        let members = snapshot.pool_members(&pool.id);
+        let staying = members.filter(|it| !it.workload_annotations.contains_key(REMOVED));
         pool.size.saturating_sub(count(staying))
     });
     missing.sum()
@@ -231,15 +213,9 @@ impl Reconciler for RepairReconciler<'_> {
     type Step = Infallible;
 
     async fn observe(&mut self, _: &Reporter) -> Result<Box<Snapshot>, Error> {
-        let mut snapshot =
-            Box::new(Box::pin(read_snapshot_with_nodes(self.ctx, self.desired)).await?);
-        Box::pin(observe_and_plan(
-            self.ctx,
-            self.desired,
-            &mut snapshot,
-            &mut self.repairs,
-        ))
-        .await?;
+        let (ctx, desired, repairs) = (self.ctx, self.desired, &mut self.repairs);
+        let mut snapshot = Box::new(Box::pin(read_snapshot_with_nodes(ctx, desired)).await?);
+        Box::pin(observe_and_plan(ctx, desired, &mut snapshot, repairs)).await?;
         Ok(snapshot)
     }
 
@@ -277,10 +253,8 @@ impl Reconciler for RepairReconciler<'_> {
     }
 
     fn timeout_error(&self) -> Error {
-        let message = format!(
-            "the repair of {} has not finished yet",
-            self.desired.spec.id
-        );
+        let name = &self.desired.spec.id;
+        let message = format!("the repair of {name} has not finished yet");
         Error::new(ErrorKind::Timeout, message).with_hint(message![Retry, " resumes it"])
     }
 }
@@ -290,13 +264,8 @@ async fn resume_remediation_of_deleted_workers(tick: Tick<'_>) -> Result<(), Err
     let Some(manager) = &tick.desired.manager else {
         return Ok(());
     };
-    for worker in tick
-        .snapshot
-        .cluster
-        .workers
-        .iter()
-        .filter(|it| it.is_stranded)
-    {
+    let workers = &tick.snapshot.cluster.workers;
+    for worker in workers.iter().filter(|it| it.is_stranded) {
         let machine = tick.ctx.maas.machine(&worker.system_id).get().await?;
         if read_repair_incident(&machine).attempt.is_some()
             || !is_restart_or_test_running(&machine.workload_annotations)

@@ -32,10 +32,8 @@ const BMC_QUERY_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Queries the BMCs of machines in repair, because the power state that MAAS stores can be five minutes old.
 pub(crate) async fn refresh_power_states(ctx: &Context, snapshot: &mut Snapshot) {
-    let in_repair = snapshot
-        .machines
-        .iter_mut()
-        .filter(|it| read_repair_incident(it).needs_power_query());
+    let machines = snapshot.machines.iter_mut();
+    let in_repair = machines.filter(|it| read_repair_incident(it).needs_power_query());
     let queries = in_repair.map(async |machine| {
         let handle = ctx.maas.machine(&machine.system_id);
         if let Ok(Ok(state)) =
@@ -97,22 +95,15 @@ impl<'a> MemberObserver<'a> {
         {
             observed.incident = read_repair_history_from_release_event(ctx, machine).await?;
         }
-        let step = observed
-            .incident
-            .attempt
-            .as_ref()
-            .map(|attempt| attempt.step);
+        let step = observed.incident.attempt.as_ref().map(|it| it.step);
         if !(is_due_for_repair || is_requested || is_labelled || step.is_some()) {
             return Ok(observed);
         }
         if self.vm_hosts.is_none() {
             self.vm_hosts = Some(list_vm_host_ids(ctx).await?);
         }
-        if self
-            .vm_hosts
-            .as_ref()
-            .is_some_and(|hosts| hosts.contains(&machine.system_id))
-        {
+        let vm_hosts = self.vm_hosts.as_ref();
+        if vm_hosts.is_some_and(|hosts| hosts.contains(&machine.system_id)) {
             observed.protection.get_or_insert(Blocker::VmHost);
         }
         observed.replace_blocker = observed
@@ -152,40 +143,27 @@ impl<'a> MemberObserver<'a> {
     }
 
     async fn preserved_disk_erasure_blocker(&self, pool: &str) -> Result<Option<Blocker>, Error> {
-        let preserved = self
-            .desired
-            .templates
-            .get(pool)
-            .and_then(Template::preserved_disks);
+        let template = self.desired.templates.get(pool);
+        let preserved = template.and_then(Template::preserved_disks);
         let is_conflict = preserved.is_some() && region_erases_disks(self.ctx).await?;
         Ok(is_conflict.then_some(Blocker::RegionErasesDisks))
     }
 
     fn to_repair_planner_input(&self, machine: &Machine, policy: &Policy) -> repair::Machine {
         let (snapshot, id) = (self.snapshot, &*machine.system_id);
-        let node = snapshot
-            .workers
-            .as_ref()
-            .filter(|workers| workers.has_node(id));
+        let node = snapshot.workers.as_ref().filter(|it| it.has_node(id));
         let has_label = |label: &str| {
             let found = label_of(label).zip(node);
             found.is_some_and(|((key, value), node)| node.node_label(id, key) == Some(value))
         };
-        let in_palette_maintenance = snapshot
-            .cluster
-            .find_worker(id)
-            .is_some_and(|it| it.is_cordoned);
-        let cluster_blocker = snapshot
-            .cluster
-            .tests_unsupported_reason
-            .clone()
-            .map(Blocker::Cluster);
+        let cluster = &snapshot.cluster;
+        let in_palette_maintenance = cluster.find_worker(id).is_some_and(|it| it.is_cordoned);
+        let unsupported_reason = cluster.tests_unsupported_reason.clone();
+        let cluster_blocker = unsupported_reason.map(Blocker::Cluster);
         let (annotations, incident) =
             (&machine.workload_annotations, read_repair_incident(machine));
-        let leaving = incident
-            .attempt
-            .as_ref()
-            .filter(|it| it.phase == Phase::Leaving);
+        let attempt = incident.attempt.as_ref();
+        let leaving = attempt.filter(|it| it.phase == Phase::Leaving);
         let marked_ms = parse_timestamp(annotations, REMOVED).or(leaving.map(|it| it.phase_ms));
         // Without a readiness check, only the BMC can show that a machine has recovered.
         let has_readiness_check = has_readiness_check(self.ctx, self.desired, snapshot, id);
@@ -232,15 +210,12 @@ impl<'a> MemberObserver<'a> {
 
     fn find_reason_not_to_repair(&self, machine: &Machine) -> Option<Blocker> {
         use NodeStatus::{Deployed, FailedTesting, Testing};
-        let worker = self.snapshot.cluster.find_worker(&machine.system_id);
-        let is_in_service = self.snapshot.pool_membership_state(machine) == Membership::InService;
+        let (snapshot, id) = (self.snapshot, &machine.system_id);
+        let worker = snapshot.cluster.find_worker(id);
+        let is_in_service = snapshot.pool_membership_state(machine) == Membership::InService;
         Some(if machine.locked {
             Blocker::Locked
-        } else if self
-            .snapshot
-            .tagged_for_maintenance
-            .contains(&machine.system_id)
-        {
+        } else if snapshot.tagged_for_maintenance.contains(id) {
             Blocker::InMaintenance
         } else if is_restart_or_test_running(&machine.workload_annotations)
             && !has_old_format_repair_annotation(machine)

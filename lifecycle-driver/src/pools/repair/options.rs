@@ -98,11 +98,8 @@ impl fmt::Display for RepairPreview {
             }
         }
         if self.allocations > 0 {
-            write_line!(
-                f,
-                "{} to allocate",
-                format_count(self.allocations as usize, "missing machine")
-            )?;
+            let missing = format_count(self.allocations as usize, "missing machine");
+            write_line!(f, "{missing} to allocate")?;
         }
         write_notices(f, '!', self.warnings.iter().map(Notice::from))
     }

@@ -66,13 +66,10 @@ pub(super) fn to_preview(
     }
     warnings.extend(too_many_unhealthy_warnings(repairs));
     warnings.extend(early_auto_remediation_warning(snapshot, repairs));
+    let plans = repairs.plans.iter();
     RepairPreview {
         name: snapshot.name.clone(),
-        machines: repairs
-            .plans
-            .iter()
-            .filter_map(|plan| describe_plan(plan, snapshot))
-            .collect(),
+        machines: plans.filter_map(|it| describe_plan(it, snapshot)).collect(),
         allocations: super::count_missing_machines(desired, snapshot, repairs),
         warnings,
     }
@@ -83,14 +80,12 @@ fn describe_plan(plan: &MachinePlan, snapshot: &Snapshot) -> Option<SilentServer
     let is_requested =
         input.requested_ms.is_some() || matches!(input.label, Label::Restart | Label::Replace);
     let retiring = snapshot.retiring.get(&input.system_id);
+    let stored_since_ms = input.incident.since_ms;
     (is_requested || decision.state != State::Healthy).then(|| SilentServer {
         name: plan.hostname.clone(),
         pool: plan.pool.clone(),
         why: retiring.map_or_else(|| plan.reason(), |it| it.reason.clone()),
-        since_ms: input
-            .incident
-            .since_ms
-            .filter(|since| decision.incident.since_ms == Some(*since)),
+        since_ms: stored_since_ms.filter(|since| decision.incident.since_ms == Some(*since)),
         next: decision.next.map(|next| next.step.to_string()),
         next_ms: decision.next.and_then(|next| next.due_ms),
         blocker: decision.blocker.as_ref().map(Blocker::to_string),
@@ -115,20 +110,13 @@ pub(super) fn too_many_unhealthy_warnings(repairs: &Repairs) -> Vec<Problem> {
 
 /// Warns if the cluster's own health check could replace a machine before a repair step has finished.
 fn early_auto_remediation_warning(snapshot: &Snapshot, repairs: &Repairs) -> Option<Problem> {
-    let (timeout_s, can_suspend) = (
-        snapshot.cluster.remediation_timeout_s?,
-        snapshot.cluster.can_suspend_remediation,
-    );
+    let timeout_s = snapshot.cluster.remediation_timeout_s?;
+    let can_suspend = snapshot.cluster.can_suspend_remediation;
     let step = repairs.inputs.values().find_map(|input| {
-        let is_requested = |it: &lifecycle_core::repair::Machine| {
-            it.requested_ms.is_some() || it.label == Label::Restart
-        };
-        first_preempted_step(
-            &input.policy,
-            input.machines.iter().any(is_requested),
-            timeout_s,
-            can_suspend,
-        )
+        let mut machines = input.machines.iter();
+        let has_request =
+            machines.any(|it| it.requested_ms.is_some() || it.label == Label::Restart);
+        first_preempted_step(&input.policy, has_request, timeout_s, can_suspend)
     })?;
     let (name, timeout) = (&snapshot.name, duration_text(timeout_s));
     let message = format!(

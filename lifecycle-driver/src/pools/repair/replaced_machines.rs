@@ -118,16 +118,13 @@ impl Retirements {
                 continue;
             };
             snapshot.machines.retain(|it| it.system_id != id);
-            let (pool, reason) = (intent.pool, intent.reason);
-            snapshot.retiring.insert(
-                id,
-                Retiring {
-                    machine,
-                    pool,
-                    reason,
-                    stage,
-                },
-            );
+            let retiring = Retiring {
+                machine,
+                pool: intent.pool,
+                reason: intent.reason,
+                stage,
+            };
+            snapshot.retiring.insert(id, retiring);
         }
         Ok(())
     }
@@ -146,10 +143,8 @@ impl Retirements {
         if found.is_empty() {
             return Ok(false);
         }
-        let is_free = matches!(
-            read_mark_broken_progress(ctx, system_id).await?,
-            Some((_, Retirement::Free))
-        );
+        let progress = read_mark_broken_progress(ctx, system_id).await?;
+        let is_free = matches!(progress, Some((_, Retirement::Free)));
         self.tracked.extend(found.into_iter().filter(|_| is_free));
         Ok(is_free)
     }
@@ -196,10 +191,8 @@ async fn read_mark_broken_progress(
     if machine.status == NodeStatus::Broken {
         return Ok(Some((machine, Retirement::Finished)));
     }
-    let (mut events, caller) = (
-        list_machine_events(ctx, system_id).await?,
-        ctx.identity.username().await?,
-    );
+    let mut events = list_machine_events(ctx, system_id).await?;
+    let caller = ctx.identity.username().await?;
     events.retain(event_changes_allocation);
     let intent = events
         .iter()
@@ -258,18 +251,12 @@ pub(super) async fn move_into_quarantine(ctx: &Context, machine: &Machine) -> Re
         return Ok(());
     }
     let quarantine = format!("{QUARANTINE_PREFIX}{}", resource_pool_name(machine));
-    let created = ctx
-        .maas
-        .resource_pools()
-        .create(&quarantine, &CreateResourcePool::new())
-        .await;
+    let pools = ctx.maas.resource_pools();
+    let created = pools.create(&quarantine, &CreateResourcePool::new()).await;
     ignore_error_kinds(&[ErrorKind::AlreadyExists, ErrorKind::BadRequest], created)?;
     let update = MachineUpdate::new().pool(quarantine);
-    ctx.maas
-        .machine(&machine.system_id)
-        .update(&update)
-        .await
-        .map(drop)
+    ctx.maas.machine(&machine.system_id).update(&update).await?;
+    Ok(())
 }
 
 pub(super) async fn move_out_of_quarantine(ctx: &Context, machine: &Machine) -> Result<(), Error> {

@@ -39,10 +39,8 @@ impl MachinePlan {
     /// The reason why the machine needs a repair.
     pub(super) fn reason(&self) -> String {
         let stored = Some(&self.decision.incident.reason).filter(|it| !it.is_empty());
-        match (
-            self.input.label,
-            self.input.health_failure.as_ref().or(stored),
-        ) {
+        let reason = self.input.health_failure.as_ref().or(stored);
+        match (self.input.label, reason) {
             (repair::Label::Replace, _) => "a node label requests its replacement".to_owned(),
             (repair::Label::Restart, _) => "a node label requests its restart".to_owned(),
             (_, Some(reason)) => reason.clone(),
@@ -90,13 +88,10 @@ impl Repairs {
     }
 
     pub(super) fn from_options(options: &RepairOptions) -> Self {
+        let hostnames = options.machines.iter();
         Self {
             allowed: options.allowed.clone(),
-            requests: options
-                .machines
-                .iter()
-                .map(|name| (name.clone(), None))
-                .collect(),
+            requests: hostnames.map(|name| (name.clone(), None)).collect(),
             is_repair_only: true,
             ..Self::enabled()
         }
@@ -106,10 +101,8 @@ impl Repairs {
     pub(crate) fn load_policies(&mut self, desired: &DesiredState) {
         let pools = desired.spec.pools().filter(|_| self.is_enabled);
         let policies = pools.filter_map(|pool| {
-            let own = desired
-                .templates
-                .get(&pool.id)
-                .and_then(|it| it.repair.as_ref());
+            let template = desired.templates.get(&pool.id);
+            let own = template.and_then(|it| it.repair.as_ref());
             Some((pool.id.clone(), own.or(self.allowed.as_ref())?.clone()))
         });
         self.policies = policies.collect();
@@ -135,23 +128,15 @@ impl Repairs {
             ..repair::Pool::default()
         };
         let retiring = snapshot.retiring.values().map(|it| &it.pool);
-        let pools: BTreeSet<&String> = snapshot
-            .owners
-            .values()
-            .flat_map(|it| &it.pool)
-            .chain(retiring)
-            .collect();
-        self.inputs = pools
-            .into_iter()
-            .map(|pool| (pool.clone(), new_input(pool)))
-            .collect();
+        let member_pools = snapshot.owners.values().flat_map(|it| &it.pool);
+        let pools: BTreeSet<&String> = member_pools.chain(retiring).collect();
+        let inputs = pools.into_iter().map(|it| (it.clone(), new_input(it)));
+        self.inputs = inputs.collect();
         let mut observer = MemberObserver::new(ctx, desired, snapshot);
         for (pool, input) in &mut self.inputs {
             for machine in snapshot.pool_members(pool) {
-                let requested_ms = self
-                    .requests
-                    .get(&machine.hostname)
-                    .and_then(|it| Some(it.as_ref()?.0));
+                let request = self.requests.get(&machine.hostname);
+                let requested_ms = request.and_then(|it| Some(it.as_ref()?.0));
                 let observed =
                     observer.observe_member((machine, pool), &input.policy, requested_ms.is_some());
                 input.machines.push(repair::Machine {
@@ -160,17 +145,13 @@ impl Repairs {
                 });
             }
             for retiring in snapshot.retiring.values().filter(|it| it.pool == *pool) {
-                input
-                    .machines
-                    .push(observer.observe_replaced_machine(retiring).await?);
+                let observed = observer.observe_replaced_machine(retiring).await?;
+                input.machines.push(observed);
             }
             for machine in &mut input.machines {
                 machine.last_action = self.actions.last_action_result(&machine.system_id);
-                let holder = machine
-                    .incident
-                    .attempt
-                    .as_ref()
-                    .map(|attempt| attempt.holder.clone());
+                let attempt = machine.incident.attempt.as_ref();
+                let holder = attempt.map(|attempt| attempt.holder.clone());
                 let has_stopped =
                     |id: &String| ControllerId::parse(id).is_none_or(|id| id.has_ended_locally());
                 input.stopped_controllers.extend(holder.filter(has_stopped));
@@ -271,16 +252,8 @@ impl Repairs {
 
     /// Whether a step begins, ends or changes its phase in this tick, so that the engine's view is out of date.
     pub(crate) fn is_repair_step_changing(&self, system_id: &str) -> bool {
-        let phase = |incident: &Incident| {
-            incident
-                .attempt
-                .as_ref()
-                .map(|it| (it.step, it.phase.clone()))
-        };
-        let plan = self
-            .plans
-            .iter()
-            .find(|plan| plan.input.system_id == system_id);
+        let phase = |incident: &Incident| incident.attempt.clone().map(|it| (it.step, it.phase));
+        let plan = self.plans.iter().find(|it| it.input.system_id == system_id);
         plan.is_some_and(|plan| phase(&plan.input.incident) != phase(&plan.decision.incident))
     }
 
@@ -292,11 +265,8 @@ impl Repairs {
     /// Whether a step is in progress, as opposed to being due later.
     pub(crate) fn is_step_in_progress(&self) -> bool {
         self.plans.iter().any(|MachinePlan { decision, .. }| {
-            let has_attempt = decision
-                .incident
-                .attempt
-                .as_ref()
-                .is_some_and(|it| it.phase != Phase::Leaving);
+            let attempt = decision.incident.attempt.as_ref();
+            let has_attempt = attempt.is_some_and(|it| it.phase != Phase::Leaving);
             decision.is_pending
                 && (has_attempt || decision.action.is_some() || decision.next.is_none())
         })
@@ -327,11 +297,8 @@ impl Repairs {
     /// Sleeps while actions run, for `interval` or until the next decision is due.
     pub(crate) async fn sleep(&mut self, clock: &Clock, interval: Duration) {
         let now_ms = clock.now().as_millisecond();
-        let due_ms = self
-            .plans
-            .iter()
-            .filter_map(|plan| plan.decision.check_at_ms)
-            .min();
+        let plans = self.plans.iter();
+        let due_ms = plans.filter_map(|plan| plan.decision.check_at_ms).min();
         let wait_ms = match self.actions.take_action_finished_flag() {
             true => Some(0),
             false => due_ms
