@@ -33,7 +33,7 @@ use crate::commands::{
     ansible_inventory, apply, completion, delete, describe, doctor, gateway, init, login,
     manifests, plan, pools, region_snapshot, repair, scale, service_machines, simulate, status,
 };
-use crate::input::secret_arguments;
+use crate::input::argument_masking;
 use crate::invocation::{ExitReason, Invocation};
 use crate::output::Output;
 use crate::output::format::{Format, OutputArgs};
@@ -46,7 +46,7 @@ use crate::output::shell_exports_and_hooks::Shell;
 /// it.
 #[must_use]
 pub fn run(program: Vec<OsString>, arguments: Vec<OsString>) -> u8 {
-    secret_arguments::register_secrets_for_masking(&arguments);
+    argument_masking::register_secrets_for_masking(&arguments);
     let words = std::iter::once(OsString::from("palette-maas")).chain(arguments);
     let words = aliases::expand_top_level_aliases(words.collect());
     let mut arguments = match Arguments::try_parse_from(&words) {
@@ -128,8 +128,8 @@ pub(crate) fn print_usage_error(error: &clap::Error) -> u8 {
     } else {
         log!(
             "palette-maas: {}",
-            join_clap_error_lines(&secret_arguments::mask_registered_secrets(
-                &secret_arguments::format_masked_usage_error(error)
+            join_clap_error_lines(&argument_masking::mask_registered_secrets(
+                &argument_masking::format_masked_usage_error(error)
             ))
         );
     }

@@ -14,7 +14,7 @@ use sdk_transport::{Error, input};
 use serde_json::{Map, Value, json};
 
 use crate::api::file_arguments;
-use crate::input::secret_arguments::mask_value_of_invalid_argument;
+use crate::input::argument_masking::mask_value_of_invalid_argument;
 
 /// Maximum size of a file whose bytes are sent unchanged. Images are streamed and have no limit.
 const MAX_CONTENT_BYTES: usize = 256 << 20;

@@ -29,7 +29,7 @@ use serde::Serialize;
 use serde_json::{Value, json};
 use tokio::time::timeout;
 
-use crate::input::secret_arguments;
+use crate::input::argument_masking;
 use crate::invocation::ExitReason;
 use format::{Format, OutputArgs};
 use secret_masking::mask_url_passwords;
@@ -165,7 +165,7 @@ pub(crate) fn are_json_logs_enabled() -> bool {
 
 /// Writes a message to standard error, with secrets masked. Write errors are ignored.
 pub(crate) fn write_log(text: &str) {
-    let text = &secret_arguments::mask_registered_secrets(text);
+    let text = &argument_masking::mask_registered_secrets(text);
     let shown = mask_url_passwords(text);
     let shown = shown.as_deref().unwrap_or(text);
     let shown = match are_json_logs_enabled() {

@@ -26,7 +26,7 @@ mod release_limit;
 mod repair;
 mod rolling_restart;
 mod same_machine;
-mod scale;
+mod size_overrides;
 mod snapshot;
 mod status_queries;
 mod store;
@@ -74,7 +74,7 @@ use self::hooks::{Hook, Hooks, hook_setters};
 use self::preview::{check_document, preview_apply};
 use self::repair::state::Repairs;
 use self::rolling_restart::targets::find_pools_or_cluster_of_machine;
-use self::scale::scale_pool;
+use self::size_overrides::scale_pool;
 use self::status_queries::{
     check_pools_exist, export_document, follow_status, list_pools, read_existing_status,
     read_status,

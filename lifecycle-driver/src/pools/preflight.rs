@@ -13,7 +13,7 @@ use super::error_codes::{NOT_MENTIONED, NOT_SERVICED};
 use super::execute::hardware_tests::{list_test_scripts, unknown_test_names};
 use super::observe::read_snapshot;
 use super::rolling_restart::preflight::check_repair_tests;
-use super::scale::load_size_overrides;
+use super::size_overrides::load_size_overrides;
 use super::snapshot::{Snapshot, paused_error};
 use super::store::annotations::pause_tag_name;
 use crate::deletion::ERASE_ON_RELEASE_SETTING;

@@ -24,7 +24,7 @@ use super::repair::execute::execute_repairs;
 use super::repair::observation::refresh_power_states;
 use super::repair::state::Repairs;
 use super::same_machine::{is_member_being_released, pin_tagged_machines};
-use super::scale::{apply_size_overrides, save_size_overrides};
+use super::size_overrides::{apply_size_overrides, save_size_overrides};
 use super::snapshot::Snapshot;
 use super::store::annotations::to_resource_owner;
 use super::store::lease::find_releases_by_other_controllers;

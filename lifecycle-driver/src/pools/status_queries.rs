@@ -21,7 +21,7 @@ use super::preflight::check_not_paused_by_tag;
 use super::readiness::run_ready_checks_once;
 use super::same_machine::list_pool_tags;
 use super::same_machine::preserved_disks::parse_disk_lists;
-use super::scale::pool_min_and_max_size;
+use super::size_overrides::pool_min_and_max_size;
 use super::snapshot::Snapshot;
 use super::store::annotations::{ERASE, LEAVING, REVISION, parse_owner, pool_tag};
 use super::store::ownership::RELEASE_STATUSES;

@@ -463,7 +463,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn unfinished_operation_lists_pending_resources() {
+    async fn created_resources_include_a_resource_whose_creation_is_unconfirmed() {
         let resource = Resource::cluster("prod", None);
         let pending = resource.clone();
         let mut operation = Operation::<()>::start(test_clock(), move |report| async move {

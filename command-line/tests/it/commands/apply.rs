@@ -272,7 +272,7 @@ async fn send_signal_after_log_line(
 
 #[cfg(unix)]
 #[tokio::test(flavor = "multi_thread")]
-async fn ctrl_c_exits_with_a_list_of_the_created_resources() {
+async fn ctrl_c_exits_with_status_130_and_prints_delete_and_resume_commands() {
     let testbed = Testbed::builder().speed(300.0).start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     run(cli_for(
