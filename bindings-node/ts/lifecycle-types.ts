@@ -1292,6 +1292,8 @@ export interface Look {
   machines: MachineSeen[];
   /** The nodes. */
   nodes: NodeSeen[];
+  /** The machines that are unhealthy, in repair or stuck. A stuck machine has left its pool, and is not in `nodes`. */
+  repairs?: RepairStatus[];
   /** Whether replacing nodes is waiting for approval. */
   repave_pending: boolean;
   /** The state as Palette names it. Absent if it is not reported. `Deleted` also if the cluster no longer exists. */
@@ -1768,7 +1770,10 @@ export interface NodeSeen {
   pool: string;
   /** Whether the node is ready. */
   ready: boolean;
-  /** The state as Palette names it. For a machine in a machine pool, the MAAS status, or `Running` once it is ready. */
+  /**
+   * The state as Palette names it. For a machine in a machine pool, the MAAS status, or `Running` once it is ready.
+   * An unhealthy node is never `Running`: in a cluster, it is `NotReady`, or `Unhealthy` if `ready` is still true.
+   */
   state: string;
   /** The machine's UID in Palette, or the MAAS system ID of a machine in a machine pool. */
   uid: string;
@@ -2390,7 +2395,8 @@ export interface ReleasedPools {
  * Repair steps to try on an unreachable in-use machine before `ready.replace_after_s` replaces it.
  *
  * Steps run in order until the machine recovers, and a step without a delay is skipped. You can also request a restart
- * or a replacement at any time by labeling the Kubernetes node.
+ * or a replacement at any time by labeling the Kubernetes node. The delays count only time in which a step could be
+ * tried.
  */
 export interface Repair {
   /**
@@ -2428,7 +2434,9 @@ export interface Repair {
 
 /** The planned steps of `repair`. */
 export interface RepairPreview {
-  /** The unhealthy machines, and the machines that were requested by hostname. */
+  /** The number of machines that the repair allocates now, because pools with a repair policy are too small. */
+  allocations: number;
+  /** The machines that are unhealthy or in repair, or whose repair was requested by hostname or by a node label. */
   machines: SilentServer[];
   /** The name of the cluster or machine pools document. */
   name: string;
@@ -2436,6 +2444,21 @@ export interface RepairPreview {
   warnings: Problem[];
   /** What it says, in words. */
   toString(): string;
+}
+
+/** The state of a machine with regard to repair. */
+export type RepairState = 'healthy' | 'unhealthy' | 'in_repair' | 'stuck';
+
+/** A machine that is unhealthy, in repair or stuck. */
+export interface RepairStatus {
+  /** The machine's hostname. */
+  name: string;
+  /** The pool that the machine belongs or belonged to. */
+  pool: string;
+  /** The reason why the machine is unhealthy or was replaced. Empty for a requested restart. */
+  reason: string;
+  /** `unhealthy`, `in_repair`, or `stuck` if a replaced machine cannot be released. */
+  state: RepairState;
 }
 
 /** The result of a repair. */
@@ -2450,6 +2473,8 @@ export interface RepairedServers {
   replaced: string[];
   /** Hostnames of the unhealthy machines for which the policy allowed no step. */
   silent: string[];
+  /** Hostnames of the replaced machines that could not be released or marked Broken. Every later run tries again. */
+  stuck: string[];
   /** What it says, in words. */
   toString(): string;
 }
@@ -2657,13 +2682,23 @@ export interface ServicedPools {
 /** Whether a finding is an error or a warning. */
 export type Severity = 'error' | 'warning';
 
-/** A machine that is unhealthy, or whose repair was requested by hostname. */
+/** A machine that is unhealthy or in repair, or whose repair was requested. */
 export interface SilentServer {
+  /** The reason why the machine gets no step now. */
+  blocker?: string | null;
+  /** Whether a repair has replaced the machine, but cannot release it or mark it Broken. */
+  is_stuck: boolean;
   /** The machine's hostname. */
   name: string;
-  /** The next step: `restart`, `power_cycle`, `test` or `replace`. Absent if the policy allows no further step. */
+  /**
+   * The step that is in progress or comes next: `restart`, `power_cycle`, `test`, `redeploy` or `replace`. Work that
+   * an earlier step left unfinished is `power_on`, `release` or `mark_broken`. Absent if no step is possible.
+   */
   next?: string | null;
-  /** The time at which the next step is due, in milliseconds since the Unix epoch. */
+  /**
+   * The time at which the next step is due, in milliseconds since the Unix epoch. Absent while it waits for other
+   * machines.
+   */
   next_ms?: number | null;
   /** The name of the machine's pool. */
   pool: string;

@@ -1546,6 +1546,8 @@ class Look(Data):
     """The MAAS machines that back the nodes, or did so earlier in this operation."""
     nodes: list[NodeSeen]
     """The nodes."""
+    repairs: list[RepairStatus] = default([])
+    """The machines that are unhealthy, in repair or stuck. A stuck machine has left its pool, and is not in `nodes`."""
     repave_pending: bool
     """Whether replacing nodes is waiting for approval."""
     state: str | None = None
@@ -2003,7 +2005,9 @@ class NodeSeen(Data):
     ready: bool
     """Whether the node is ready."""
     state: str
-    """The state as Palette names it. For a machine in a machine pool, the MAAS status, or `Running` once it is ready."""
+    """The state as Palette names it. For a machine in a machine pool, the MAAS status, or `Running` once it is ready.
+    An unhealthy node is never `Running`: in a cluster, it is `NotReady`, or `Unhealthy` if `ready` is still true.
+    """
     uid: str
     """The machine's UID in Palette, or the MAAS system ID of a machine in a machine pool."""
     zone: str | None = None
@@ -2588,7 +2592,8 @@ class Repair(Data):
     """Repair steps to try on an unreachable in-use machine before `ready.replace_after_s` replaces it.
 
     Steps run in order until the machine recovers, and a step without a delay is skipped. You can also request a restart
-    or a replacement at any time by labeling the Kubernetes node.
+    or a replacement at any time by labeling the Kubernetes node. The delays count only time in which a step could be
+    tried.
     """
 
     max_unhealthy: Pct = '40%'
@@ -2622,12 +2627,27 @@ class Repair(Data):
 class RepairPreview(Data):
     """The planned steps of `repair`."""
 
+    allocations: int
+    """The number of machines that the repair allocates now, because pools with a repair policy are too small."""
     machines: list[SilentServer]
-    """The unhealthy machines, and the machines that were requested by hostname."""
+    """The machines that are unhealthy or in repair, or whose repair was requested by hostname or by a node label."""
     name: str
     """The name of the cluster or machine pools document."""
     warnings: list[Problem]
     """Warnings, such as skipped machines or a pool with too many unhealthy machines to repair."""
+
+
+class RepairStatus(Data):
+    """A machine that is unhealthy, in repair or stuck."""
+
+    name: str
+    """The machine's hostname."""
+    pool: str
+    """The pool that the machine belongs or belonged to."""
+    reason: str
+    """The reason why the machine is unhealthy or was replaced. Empty for a requested restart."""
+    state: RepairState
+    """`unhealthy`, `in_repair`, or `stuck` if a replaced machine cannot be released."""
 
 
 class RepairedServers(Data):
@@ -2643,6 +2663,8 @@ class RepairedServers(Data):
     """Hostnames of the machines that did not recover and were replaced."""
     silent: list[str]
     """Hostnames of the unhealthy machines for which the policy allowed no step."""
+    stuck: list[str]
+    """Hostnames of the replaced machines that could not be released or marked Broken. Every later run tries again."""
 
 
 class RequestAbort(TypedDict):
@@ -2904,14 +2926,22 @@ class ServicedPools(Data):
 
 
 class SilentServer(Data):
-    """A machine that is unhealthy, or whose repair was requested by hostname."""
+    """A machine that is unhealthy or in repair, or whose repair was requested."""
 
+    blocker: str | None = None
+    """The reason why the machine gets no step now."""
+    is_stuck: bool
+    """Whether a repair has replaced the machine, but cannot release it or mark it Broken."""
     name: str
     """The machine's hostname."""
     next: str | None = None
-    """The next step: `restart`, `power_cycle`, `test` or `replace`. Absent if the policy allows no further step."""
+    """The step that is in progress or comes next: `restart`, `power_cycle`, `test`, `redeploy` or `replace`. Work that
+    an earlier step left unfinished is `power_on`, `release` or `mark_broken`. Absent if no step is possible.
+    """
     next_ms: int | None = None
-    """The time at which the next step is due, in milliseconds since the Unix epoch."""
+    """The time at which the next step is due, in milliseconds since the Unix epoch. Absent while it waits for other
+    machines.
+    """
     pool: str
     """The name of the machine's pool."""
     since_ms: int | None = None
@@ -3266,6 +3296,8 @@ Purpose = Literal['apply', 'delete', 'service']
 """The operation that a saved plan is for."""
 RecordField = Literal['joined_ms', 'provisioned_ms', 'update_started_ms', 'requested_ms']
 """Identifies which timestamp a `Record` action stores."""
+RepairState = Literal['healthy', 'unhealthy', 'in_repair', 'stuck']
+"""The state of a machine with regard to repair."""
 Repave = Literal['approved', 'pending', 'reverted']
 """Approval state of a repave, which is a change that replaces nodes."""
 Request = Union["RequestCreate", "RequestUpdate", "RequestDelete", "RequestAbort", "RequestForceDelete", "RequestPause", "RequestResume", "RequestApproveRepave", "RequestRevertRepave", "RequestBeginMaintenance", "RequestEndMaintenance", "RequestConfirmOff", "RequestCreatePcg", "RequestResizePcg", "RequestUpgradePcg", "RequestDeletePcg"]
