@@ -47,19 +47,19 @@ impl WorkerCluster {
 
     fn set_request_label(&self, hostname: &str, key: &str) {
         self.edit_node(hostname, |node| {
-            node["metadata"]["labels"][key] = "requested-by-nvsentinel".into()
+            node["metadata"]["labels"][key] = "requested-by-nvsentinel".into();
         });
     }
 
     fn remove_labels(&self, hostname: &str) {
         self.edit_node(hostname, |node| {
-            node["metadata"]["labels"] = serde_json::json!({})
+            node["metadata"]["labels"] = serde_json::json!({});
         });
     }
 
     fn set_cordoned(&self, hostname: &str, is_cordoned: bool) {
         self.edit_node(hostname, |node| {
-            node["spec"]["unschedulable"] = is_cordoned.into()
+            node["spec"]["unschedulable"] = is_cordoned.into();
         });
     }
 
