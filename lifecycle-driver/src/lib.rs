@@ -64,8 +64,7 @@ pub use reconcile::event::{Difference, Event, EventKind, Figure};
 pub use reconcile::operation::{Operation, Remainder};
 pub use reconcile::options::WatchOptions;
 pub use status::created_resources::{Created, Holder, Resource, ResourceKind};
-pub use status::repairs::RepairStatus;
-pub use status::{ConditionSeen, Look, MachineSeen, NodeSeen};
+pub use status::{ConditionSeen, Look, MachineSeen, NodeSeen, RepairStatus};
 
 // Former names, which existing code may still use.
 #[doc(hidden)]

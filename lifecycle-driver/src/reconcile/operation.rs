@@ -107,8 +107,9 @@ impl<T> Operation<T> {
         let shared = Arc::clone(&remainder);
         let wrapped = async move {
             starter.started_ms();
-            drop(starter);
             let outcome = work.await;
+            // The event stream ends with the last reporter, so one must outlive work that reports nothing.
+            drop(starter);
             lock_leftover_state(&shared).goes_on = None;
             outcome.map_err(|error| {
                 add_created_resources_to_error(error, &lock_leftover_state(&shared).created)

@@ -8,11 +8,11 @@ pub(crate) mod repairs;
 use std::collections::BTreeMap;
 
 use call_definitions::data;
+use lifecycle_core::repair::State;
 use lifecycle_core::{MachineStatus, Millis, Timings, ms_of};
 use sdk_transport::{Error, ErrorKind};
 use serde::{Deserialize, Serialize};
 
-use self::repairs::RepairStatus;
 use crate::EventKind;
 use crate::inventory::{MachineSummary, convert_machine_status};
 
@@ -41,6 +41,19 @@ pub struct Look {
     /// The machines that are unhealthy, in repair or stuck. A stuck machine has left its pool, and is not in `nodes`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub repairs: Vec<RepairStatus>,
+}
+
+/// A machine that is unhealthy, in repair or stuck.
+#[data(Eq)]
+pub struct RepairStatus {
+    /// The machine's hostname.
+    pub name: String,
+    /// The pool that the machine belongs or belonged to.
+    pub pool: String,
+    /// `unhealthy`, `in_repair`, or `stuck` if a replaced machine cannot be released.
+    pub state: State,
+    /// The reason why the machine is unhealthy or was replaced. Empty for a requested restart.
+    pub reason: String,
 }
 
 /// A provisioning condition.

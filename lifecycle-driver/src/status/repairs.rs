@@ -1,12 +1,11 @@
 //! The repair state of machines, as the status of a cluster or machine pools shows it.
 
-use call_definitions::data;
 use lifecycle_core::Millis;
 use lifecycle_core::repair::{self, Incident, Membership, Retirement, State};
 use maas_client::{Client, Machine, MachineFilter, NodeStatus, PowerState};
 use sdk_transport::Error;
 
-use super::{Look, NodeSeen};
+use super::{Look, NodeSeen, RepairStatus};
 use crate::inventory::{MachineSummary, list_machines_by_filter, list_resource_pools};
 
 /// The machine's [`Incident`], as JSON.
@@ -22,19 +21,6 @@ pub(crate) const QUARANTINE_PREFIX: &str = "palette-maas-repairs_";
 const NOT_READY: &str = "NotReady";
 /// The state of a node that its cluster reports as ready, but whose machine is powered off or has an open incident.
 const UNHEALTHY: &str = "Unhealthy";
-
-/// A machine that is unhealthy, in repair or stuck.
-#[data(Eq)]
-pub struct RepairStatus {
-    /// The machine's hostname.
-    pub name: String,
-    /// The pool that the machine belongs or belonged to.
-    pub pool: String,
-    /// `unhealthy`, `in_repair`, or `stuck` if a replaced machine cannot be released.
-    pub state: State,
-    /// The reason why the machine is unhealthy or was replaced. Empty for a requested restart.
-    pub reason: String,
-}
 
 /// Returns an empty incident if the annotation is missing or unreadable.
 pub(crate) fn repair_incident(machine: &Machine) -> Incident {

@@ -230,9 +230,11 @@ impl Repairs {
             .is_some_and(|policy| self.is_repair_only || powers_on(policy))
     }
 
-    /// Whether the operation covers a pool. A repair-only operation skips pools that allow no repairs.
+    /// Whether the operation covers a pool. A repair-only operation skips pools that allow no repairs. A machine
+    /// without a pool may be a replacement that an interrupted repair allocated.
     pub(crate) fn is_pool_in_scope(&self, pool: Option<&String>) -> bool {
-        !self.is_repair_only || pool.is_some_and(|pool| self.has_policy_for(pool))
+        !self.is_repair_only
+            || pool.map_or(!self.policies.is_empty(), |pool| self.has_policy_for(pool))
     }
 
     pub(crate) fn hide_out_of_scope_pools(&self, world: &mut World) {
