@@ -244,9 +244,23 @@ async fn dry_run_objects<'o>(
                 _ => return Err(error),
             },
         };
-        pairs.push(ObjectDiff { before, after });
+        pairs.push(ignore_concurrent_write(ctx, ObjectDiff { before, after }).await?);
     }
     Ok(pairs)
+}
+
+/// Reads an object again if a controller wrote it between the read and the dry run, for example to set the cluster's
+/// endpoint. That write would otherwise appear as a change of the document.
+async fn ignore_concurrent_write(ctx: &Context, pair: ObjectDiff) -> Result<ObjectDiff, Error> {
+    const VERSION: &str = "/metadata/resourceVersion";
+    let is_outdated = |before: &Object| before.str_at(VERSION) != pair.after.str_at(VERSION);
+    if !pair.before.as_ref().is_some_and(is_outdated) || !pair.has_changes() {
+        return Ok(pair);
+    }
+    let (kind, after) = (Kind::for_object(&pair.after)?, pair.after.clone());
+    let before = ctx.get_object(kind, after.name()).await?;
+    let fresh = ObjectDiff { before, after };
+    Ok(if fresh.has_changes() { pair } else { fresh })
 }
 
 async fn fetch_templates(
