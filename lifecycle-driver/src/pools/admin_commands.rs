@@ -12,6 +12,8 @@ use super::context::Context;
 use super::guarded_requests::Guard;
 use super::observe::read_members_and_log_other_owners;
 use super::same_machine::remove_from_pool_tag;
+use super::size_overrides::write_size_override;
+use super::status_queries::check_pools_exist;
 use super::store::annotations::{
     BROKEN, EXCLUSION_MS, PAUSED, READMITTED, REMOVED, REPAIR, RESUMED, pause_tag_name,
 };
@@ -205,4 +207,14 @@ pub(super) async fn resume_pools(ctx: &Context, name: &str) -> Result<(), Error>
     let now = ctx.now_ms();
     let updates = [(PAUSED, String::new()), (RESUMED, now.to_string())];
     annotate_machines(ctx, &targets, &updates).await.map(drop)
+}
+
+pub(super) async fn scale_pool(
+    ctx: &Context,
+    name: &str,
+    pool: Option<&str>,
+    size: u32,
+) -> Result<String, Error> {
+    check_pools_exist(ctx, name).await?;
+    write_size_override(ctx, name, pool, size).await
 }

@@ -65,6 +65,7 @@ use tokio::sync::mpsc::UnboundedReceiver;
 
 use self::admin_commands::{
     begin_maintenance, end_maintenance, pause_pools, readmit_machine, remove_machine, resume_pools,
+    scale_pool,
 };
 use self::apply::run_apply;
 use self::context::Context;
@@ -74,7 +75,6 @@ use self::hooks::{Hook, Hooks, hook_setters};
 use self::preview::{check_document, preview_apply};
 use self::repair::state::Repairs;
 use self::rolling_restart::targets::find_pools_or_cluster_of_machine;
-use self::size_overrides::scale_pool;
 use self::status_queries::{
     check_pools_exist, export_document, follow_status, list_pools, read_existing_status,
     read_status,

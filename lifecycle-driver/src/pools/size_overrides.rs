@@ -12,7 +12,6 @@ use super::context::{Context, is_worth_retrying};
 use super::desired_state::{DesiredState, DocumentSizes, PoolsFile};
 use super::observe::{read_members_and_log_other_owners, read_snapshot};
 use super::snapshot::Snapshot;
-use super::status_queries::check_pools_exist;
 use super::store::annotations::SIZES;
 use super::store::{annotate_if_owned, annotate_machines};
 
@@ -83,13 +82,12 @@ pub(super) fn apply_size_overrides(
     is_scaled
 }
 
-pub(super) async fn scale_pool(
+pub(super) async fn write_size_override(
     ctx: &Context,
     name: &str,
     pool: Option<&str>,
     size: u32,
 ) -> Result<String, Error> {
-    check_pools_exist(ctx, name).await?;
     let snapshot = read_members_and_log_other_owners(ctx, name).await?;
     snapshot.check_owner("nothing is scaled")?;
     let mut sizes = size_overrides(&snapshot);

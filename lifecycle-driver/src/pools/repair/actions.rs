@@ -11,8 +11,8 @@ use lifecycle_core::spec::{Repair, label_of};
 use maas_client::{AllocateOptions, Machine, NodeStatus, PowerOffOptions, PowerState, TestOptions};
 use sdk_transport::{Error, ErrorKind};
 
+use super::machine_plan::MachinePlan;
 use super::replaced_machines::{Intent, move_into_quarantine, move_out_of_quarantine};
-use super::state::MachinePlan;
 use crate::Problem;
 use crate::pools::auto_ips;
 use crate::pools::context::{Context, is_worth_retrying};

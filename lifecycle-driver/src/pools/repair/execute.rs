@@ -1,7 +1,6 @@
 //! Executes the decisions of the repair state machine: stores incidents, reports changes and starts actions.
 
-use std::collections::{BTreeMap, BTreeSet};
-use std::mem::{Discriminant, discriminant};
+use std::mem::discriminant;
 
 use lifecycle_core::Power;
 use lifecycle_core::repair::{Action, Blocker, Ending, Label, Phase, State, Step, Trigger};
@@ -9,8 +8,9 @@ use sdk_transport::Error;
 
 use super::actions::ActionTarget;
 use super::annotation::store_incident;
+use super::machine_plan::MachinePlan;
 use super::preview::too_many_unhealthy_warnings;
-use super::state::{MachinePlan, Repairs};
+use super::state::{Progress, Repairs};
 use crate::Problem;
 use crate::pools::context::ReportOnce;
 use crate::pools::error_codes::{NOT_SERVICED, STUCK};
@@ -18,19 +18,6 @@ use crate::pools::observe::Tick;
 
 /// The reason for a replacement must fit into the text that MAAS stores.
 const MAX_REASON_CHARS: usize = 200;
-
-/// The results of an operation's repairs so far, by hostname.
-#[derive(Default)]
-pub(super) struct Progress {
-    pub(super) recovered: BTreeSet<String>,
-    pub(super) replaced: BTreeSet<String>,
-    /// The machines whose last step or whose request failed, with the reason.
-    pub(super) failed: BTreeMap<String, String>,
-    /// The kind of the blocker that was last reported for each machine.
-    blockers: BTreeMap<String, Discriminant<Blocker>>,
-    /// The machines that have been reported as stuck.
-    stuck: BTreeSet<String>,
-}
 
 pub(crate) async fn execute_repairs(
     tick: Tick<'_>,

@@ -5,6 +5,7 @@
 mod actions;
 pub(super) mod annotation;
 pub(super) mod execute;
+mod machine_plan;
 pub(super) mod observation;
 pub(super) mod options;
 mod preview;
@@ -19,27 +20,24 @@ use sdk_transport::{Clock, Error, ErrorKind, Suggestion::Retry, message};
 
 use self::annotation::{read_repair_incident, store_incident};
 use self::execute::execute_repairs;
-use self::observation::refresh_power_states;
+use self::machine_plan::MachinePlan;
 use self::options::{RepairOptions, RepairPreview, RepairedServers};
 use self::preview::{plan_next_repair_steps, to_preview, too_many_unhealthy_warnings};
-use self::state::{MachinePlan, Repairs};
+use self::state::{Repairs, observe_and_plan};
 use super::context::{Context, ReportOnce};
 use super::continuous::run_continuously;
 use super::desired_state::{DesiredState, PoolsFile};
 use super::error_codes::STUCK;
 use super::observe::{Tick, read_snapshot_with_nodes};
-use super::readiness::run_ready_checks_once;
 use super::reconcile_state::ReconcileState;
 use super::reconciler::PoolsReconciler;
 use super::rolling_restart::annotation::is_restart_or_test_running;
 use super::rolling_restart::resume_hint;
 use super::snapshot::Snapshot;
-use super::store::annotations::REMOVED;
 use crate::WatchOptions;
 use crate::reconcile::{
     Next, Reconciler, Reporter, Requeue, is_transient, reconcile, without_timeout,
 };
-use crate::status::count;
 
 pub(super) async fn preview_repairs(
     ctx: &Context,
@@ -144,20 +142,6 @@ fn summarize_repairs_or_fail(
     })
 }
 
-/// Runs the health checks and the state machine, for an operation that does not use the rollout engine.
-async fn observe_and_plan(
-    ctx: &Context,
-    desired: &DesiredState,
-    snapshot: &mut Snapshot,
-    repairs: &mut Repairs,
-) -> Result<(), Error> {
-    refresh_power_states(ctx, snapshot).await;
-    run_ready_checks_once(ctx, desired, snapshot).await;
-    repairs.observe(ctx, desired, snapshot).await?;
-    repairs.plan(desired, snapshot);
-    Ok(())
-}
-
 /// Ends the open incidents of machines that are healthy now, for an operation that starts no repair.
 pub(super) async fn end_incidents_of_healthy_machines(
     ctx: &Context,
@@ -181,22 +165,6 @@ pub(super) async fn end_incidents_of_healthy_machines(
         }
     }
     Ok(())
-}
-
-/// Returns how many machines the pools with a repair policy lack. A repair allocates them.
-pub(super) fn count_missing_machines(
-    desired: &DesiredState,
-    snapshot: &Snapshot,
-    repairs: &Repairs,
-) -> u32 {
-    let pools = desired.spec.pools();
-    let repaired_pools = pools.filter(|pool| repairs.has_policy_for(&pool.id));
-    let missing = repaired_pools.map(|pool| {
-        let members = snapshot.pool_members(&pool.id);
-        let staying = members.filter(|it| !it.workload_annotations.contains_key(REMOVED));
-        pool.size.saturating_sub(count(staying))
-    });
-    missing.sum()
 }
 
 /// Repairs without the rollout engine: the workers of a cluster, or machine pools that need no machine deployed.

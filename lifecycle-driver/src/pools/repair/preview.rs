@@ -4,8 +4,9 @@ use lifecycle_core::duration_text;
 use lifecycle_core::repair::{Blocker, Label, State, first_preempted_step};
 use sdk_transport::{Error, ErrorKind};
 
+use super::machine_plan::MachinePlan;
 use super::options::{RepairOptions, RepairPreview, SilentServer};
-use super::state::{MachinePlan, Repairs};
+use super::state::{Repairs, count_missing_machines, observe_and_plan};
 use crate::Problem;
 use crate::pools::context::Context;
 use crate::pools::desired_state::DesiredState;
@@ -28,7 +29,7 @@ pub(super) async fn plan_next_repair_steps(
     }
     let mut repairs = Repairs::from_options(options);
     repairs.load_policies(desired);
-    super::observe_and_plan(ctx, desired, snapshot, &mut repairs).await?;
+    observe_and_plan(ctx, desired, snapshot, &mut repairs).await?;
     let known = snapshot.member_hostnames_or_error()?;
     for name in &options.machines {
         let Some(machine) = snapshot.member_machines().find(|it| it.hostname == *name) else {
@@ -70,7 +71,7 @@ pub(super) fn to_preview(
     RepairPreview {
         name: snapshot.name.clone(),
         machines: plans.filter_map(|it| describe_plan(it, snapshot)).collect(),
-        allocations: super::count_missing_machines(desired, snapshot, repairs),
+        allocations: count_missing_machines(desired, snapshot, repairs),
         warnings,
     }
 }

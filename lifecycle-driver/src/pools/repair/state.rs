@@ -1,52 +1,43 @@
 //! The repair state of one operation: its settings, the user's requests, and the latest decisions.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::mem::Discriminant;
 use std::pin::pin;
 use std::time::Duration;
 
-use lifecycle_core::repair::{self, Blocker, Incident, MachineDecision, Membership, Phase};
+use lifecycle_core::repair::{self, Blocker, Incident, Membership, Phase};
 use lifecycle_core::spec::Repair;
 use lifecycle_core::{Millis, Owner, World};
 use sdk_transport::{Clock, Error};
 
 use super::actions::Actions;
-use super::execute::Progress;
-use super::observation::{MemberObserver, pool_policy};
+use super::machine_plan::MachinePlan;
+use super::observation::{MemberObserver, pool_policy, refresh_power_states};
 use super::options::RepairOptions;
 use super::replaced_machines::Retirements;
 use crate::pools::context::Context;
 use crate::pools::desired_state::DesiredState;
+use crate::pools::readiness::run_ready_checks_once;
 use crate::pools::snapshot::Snapshot;
+use crate::pools::store::annotations::REMOVED;
 use crate::pools::store::lease::{ActiveController, ControllerId};
+use crate::status::count;
 
 /// Maximum time between two health checks during a repair, whatever the poll interval is.
 const MAX_POLL_INTERVAL_MS: Millis = 120_000;
 const MIN_POLL_INTERVAL_MS: Millis = 1000;
 
-/// The state machine's input and output for one machine.
-pub(super) struct MachinePlan {
-    pub(super) hostname: String,
-    pub(super) pool: String,
-    pub(super) input: repair::Machine,
-    pub(super) decision: MachineDecision,
-}
-
-impl MachinePlan {
-    pub(super) fn has_incident_changed(&self) -> bool {
-        self.decision.incident != self.input.incident
-    }
-
-    /// The reason why the machine needs a repair.
-    pub(super) fn reason(&self) -> String {
-        let stored = Some(&self.decision.incident.reason).filter(|it| !it.is_empty());
-        let reason = self.input.health_failure.as_ref().or(stored);
-        match (self.input.label, reason) {
-            (repair::Label::Replace, _) => "a node label requests its replacement".to_owned(),
-            (repair::Label::Restart, _) => "a node label requests its restart".to_owned(),
-            (_, Some(reason)) => reason.clone(),
-            (_, None) => "its repair was requested".to_owned(),
-        }
-    }
+/// The results of an operation's repairs so far, by hostname.
+#[derive(Default)]
+pub(super) struct Progress {
+    pub(super) recovered: BTreeSet<String>,
+    pub(super) replaced: BTreeSet<String>,
+    /// The machines whose last step or whose request failed, with the reason.
+    pub(super) failed: BTreeMap<String, String>,
+    /// The kind of the blocker that was last reported for each machine.
+    pub(super) blockers: BTreeMap<String, Discriminant<Blocker>>,
+    /// The machines that have been reported as stuck.
+    pub(super) stuck: BTreeSet<String>,
 }
 
 #[derive(Default)]
@@ -316,4 +307,34 @@ impl Repairs {
             .run_actions_during_sleep(clock.sleep(interval))
             .await;
     }
+}
+
+/// Runs the health checks and the state machine, for an operation that does not use the rollout engine.
+pub(super) async fn observe_and_plan(
+    ctx: &Context,
+    desired: &DesiredState,
+    snapshot: &mut Snapshot,
+    repairs: &mut Repairs,
+) -> Result<(), Error> {
+    refresh_power_states(ctx, snapshot).await;
+    run_ready_checks_once(ctx, desired, snapshot).await;
+    repairs.observe(ctx, desired, snapshot).await?;
+    repairs.plan(desired, snapshot);
+    Ok(())
+}
+
+/// Returns how many machines the pools with a repair policy lack. A repair allocates them.
+pub(crate) fn count_missing_machines(
+    desired: &DesiredState,
+    snapshot: &Snapshot,
+    repairs: &Repairs,
+) -> u32 {
+    let pools = desired.spec.pools();
+    let repaired_pools = pools.filter(|pool| repairs.has_policy_for(&pool.id));
+    let missing = repaired_pools.map(|pool| {
+        let members = snapshot.pool_members(&pool.id);
+        let staying = members.filter(|it| !it.workload_annotations.contains_key(REMOVED));
+        pool.size.saturating_sub(count(staying))
+    });
+    missing.sum()
 }
