@@ -188,7 +188,7 @@ async fn concurrent_controllers_restart_a_machine_once() {
 #[tokio::test]
 async fn repair_soak_recovers_machines_or_marks_them_broken() {
     let (size, rounds, machines) = match std::env::var("PROVE") {
-        Ok(_) => (60, 180_u32, 250),
+        Ok(_) => (60, 180_u32, 400),
         Err(_) => (12, 12, 80),
     };
     let lab = RepairFixture::on(
