@@ -56,7 +56,7 @@ pub struct Machine {
     pub has_readiness_check: bool,
     /// The power state. It must come from the BMC if [`Incident::needs_power_query`] is true.
     pub power: Power,
-    /// The state of the machine's hardware tests, whoever started them.
+    /// The state of the machine's hardware tests, including tests that a user started.
     pub tests: Tests,
     /// The time at which the machine's latest hardware tests ended. Needed only during a test step.
     pub tests_ended_ms: Option<Millis>,
