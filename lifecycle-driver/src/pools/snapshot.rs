@@ -475,7 +475,11 @@ impl Snapshot {
             let is_leftover = |it: &Machine| {
                 convert_machine_status(it.status).is_returning() && workers.has_node(&it.system_id)
             };
-            !workers.left_over.is_empty() || self.member_machines().any(is_leftover)
+            // MAAS is read again after slow ready checks, so a release can end after the Nodes were listed.
+            let mut system_ids = workers.system_ids();
+            !workers.left_over.is_empty()
+                || self.member_machines().any(is_leftover)
+                || system_ids.any(|system_id| !self.owners.contains_key(system_id))
         })
     }
 }

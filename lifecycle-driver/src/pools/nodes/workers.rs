@@ -83,6 +83,11 @@ impl Workers {
         })
     }
 
+    /// Returns the members that had a Node when the Nodes were listed.
+    pub(crate) fn system_ids(&self) -> impl Iterator<Item = &str> {
+        self.by_machine.keys().map(String::as_str)
+    }
+
     pub(crate) fn has_node(&self, system_id: &str) -> bool {
         self.by_machine.contains_key(system_id)
     }

@@ -13,6 +13,7 @@ mod power_and_ip_recovery;
 mod preserved_disks;
 mod repair;
 mod restarts_and_hardware_tests;
+mod slow_ready_checks;
 mod stable_revision_hashes;
 mod upgrade_compatibility;
 mod user_data;
