@@ -126,7 +126,7 @@ impl Invocation {
             Ok(()) => 0,
             Err(ExitReason::Exit(code)) => code,
             Err(ExitReason::Failed(error)) => {
-                log_lines!("palette-maas: {error}");
+                log_lines!("{}", error.report());
                 1
             }
         }

@@ -57,7 +57,7 @@ pub use plan::safety_limits::TOO_MANY_LOST;
 pub use plan::saved_plan::{Agreement, Lost, PLAN_CHANGED, Place, Purpose};
 pub use pools::{PoolDriver, PoolsFile};
 pub use preflight::{Check, CheckName, CheckOutcome, Preflight};
-pub use problem::Problem;
+pub use problem::{Evidence, Problem};
 #[doc(hidden)]
 pub use reconcile::event::NodeEventState;
 pub use reconcile::event::{Difference, Event, EventKind, Figure};

@@ -7,7 +7,7 @@ use call_definitions::data;
 use lifecycle_core::spec::Located;
 use lifecycle_core::spec::tree::{Position, Positions};
 use lifecycle_core::{Args, Code, Finding, Plan, Refusal, Severity};
-use sdk_transport::{Error, ErrorKind, Message, message, write_escaped};
+use sdk_transport::{Error, ErrorKind, Message, Report, message, write_escaped};
 use strsim::normalized_damerau_levenshtein;
 
 /// An error or warning with a stable code and, if it concerns the document, a position.
@@ -24,16 +24,28 @@ pub struct Problem {
     pub path: String,
     /// The description of the problem.
     pub message: String,
+    /// The facts that support the message, such as the requirements that no machine meets.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub evidence: Vec<Evidence>,
     /// The suggested fix.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub hint: String,
     /// The values that the message mentions, by name.
     #[serde(default, skip_serializing_if = "Args::is_empty")]
     pub args: Args,
-    /// Copies of `message` and `hint` with their typed suggestions, if they have any.
+    /// Copies of the texts above with their typed suggestions, if they have any.
     #[doc(hidden)]
     #[serde(skip)]
     pub typed_texts: Vec<Message>,
+}
+
+/// A fact that supports the message of a [`Problem`]. It is printed as the line `label: value`.
+#[data(Eq)]
+pub struct Evidence {
+    /// What the value is, such as `requires`. The wording can change between releases.
+    pub label: String,
+    /// The fact, such as `4 CPUs, 8192 MiB memory`.
+    pub value: String,
 }
 
 impl Problem {
@@ -55,11 +67,15 @@ impl Problem {
             position: None,
             path: String::new(),
             message: String::new(),
+            evidence: Vec::new(),
             hint: String::new(),
             args: Args::new(),
             typed_texts: Vec::new(),
         };
         problem.message = problem.store_suggestions(message![prefix.unwrap_or_default(), message]);
+        for (label, value) in error.evidence() {
+            problem = problem.with_evidence(label, value.clone());
+        }
         problem.hint(error.hint_message().cloned().unwrap_or_default())
     }
 
@@ -97,6 +113,15 @@ impl Problem {
         self
     }
 
+    /// Adds the line `label: value`, unless the value is empty.
+    pub(crate) fn with_evidence(mut self, label: &str, value: impl Into<Message>) -> Self {
+        let (label, value) = (label.to_owned(), self.store_suggestions(value.into()));
+        if !value.is_empty() {
+            self.evidence.push(Evidence { label, value });
+        }
+        self
+    }
+
     pub(crate) fn arg(mut self, name: &str, value: impl Into<serde_json::Value>) -> Self {
         self.args.insert(name.to_owned(), value.into());
         self
@@ -107,6 +132,22 @@ impl Problem {
             self.position = positions.locate(&self.path);
         }
         self
+    }
+
+    /// Returns the problem on separate lines, for a person to read. `Display` gives one line, for logs.
+    #[must_use]
+    pub fn report(&self) -> Report {
+        let message = self.to_message(&self.message);
+        let mut report = match self.is_error() {
+            true => Report::error(&self.code, message),
+            false => Report::warning(&self.code, message),
+        };
+        for Evidence { label, value } in &self.evidence {
+            report = report.with_evidence(label, self.to_message(value));
+        }
+        let location = self.position.map(|position| position.to_string());
+        let report = report.at(location.as_ref().unwrap_or(&self.path));
+        report.with_hint(self.to_message(&self.hint))
     }
 
     /// Returns whether this is an error, which you must fix before the operation can start.
@@ -133,6 +174,7 @@ impl From<Finding> for Problem {
             position: None,
             path: finding.path,
             message: finding.message,
+            evidence: Vec::new(),
             hint: finding.hint,
             args: finding.args,
             typed_texts: Vec::new(),
@@ -149,6 +191,9 @@ impl fmt::Display for Problem {
             None => {}
         }
         write_escaped!(f, "{}: {}", self.code, self.to_message(&self.message))?;
+        for Evidence { label, value } in &self.evidence {
+            write_escaped!(f, "; {label}: {}", self.to_message(value))?;
+        }
         if !self.hint.is_empty() {
             write_escaped!(f, " ({})", self.to_message(&self.hint))?;
         }
@@ -183,8 +228,9 @@ pub(crate) fn problems_from_error(error: &Error) -> Vec<Problem> {
         return vec![Problem::from_error(error)];
     };
     for problem in &mut problems {
-        let is_own =
-            |typed: &&Message| typed.as_str() == problem.message || typed.as_str() == problem.hint;
+        let evidence = problem.evidence.iter().map(|it| &it.value);
+        let texts = evidence.chain([&problem.message, &problem.hint]);
+        let is_own = |typed: &&Message| texts.clone().any(|text| text == typed.as_str());
         let typed_texts = error.detail_messages().iter().filter(is_own);
         problem.typed_texts = typed_texts.cloned().collect();
     }
@@ -209,8 +255,12 @@ pub(crate) fn problems_to_error(problems: &[Problem]) -> Error {
     if errors.len() > 1 {
         let lines = errors.iter().map(|problem| format!("  {problem}"));
         let heading = format!("{} findings:", errors.len());
-        error.with_lines(std::iter::once(heading).chain(lines))
-    } else if first.hint.is_empty() {
+        return error.with_lines(std::iter::once(heading).chain(lines));
+    }
+    let error = first.evidence.iter().fold(error, |error, evidence| {
+        error.with_evidence(&evidence.label, first.to_message(&evidence.value))
+    });
+    if first.hint.is_empty() {
         error
     } else {
         error.with_hint(first.to_message(&first.hint))

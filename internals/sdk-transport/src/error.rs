@@ -5,7 +5,7 @@ use std::{borrow::Cow, collections::BTreeMap, error::Error as StdError, fmt, tim
 use serde_json::Value;
 
 use crate::text::{OneLine, into_one_line};
-use crate::{Message, Suggestion};
+use crate::{Message, Report, Suggestion};
 
 /// Maximum size of the response body stored in an error, in bytes.
 pub const MAX_STORED_BODY: usize = 64 * 1024;
@@ -105,6 +105,7 @@ struct Inner {
     kind: ErrorKind,
     code: Option<Cow<'static, str>>,
     message: Message,
+    evidence: Vec<(String, Message)>,
     hint: Option<Message>,
     operation: Option<String>,
     server_code: Option<String>,
@@ -129,6 +130,7 @@ impl Error {
             kind,
             code: None,
             message: message.into().into_one_line(),
+            evidence: Vec::new(),
             hint: None,
             operation: None,
             server_code: None,
@@ -173,6 +175,18 @@ impl Error {
     pub fn with_lines(mut self, lines: impl IntoIterator<Item: fmt::Display>) -> Self {
         let lines = lines.into_iter().map(|line| OneLine(line).to_string());
         self.0.message = lines.collect::<Vec<_>>().join("\n").into();
+        self
+    }
+
+    /// Adds a fact that supports the message, which [`report`](Self::report) shows as the line `label: value`.
+    ///
+    /// An empty value is ignored.
+    #[must_use]
+    pub fn with_evidence(mut self, label: impl Into<String>, value: impl Into<Message>) -> Self {
+        let (label, value) = (into_one_line(label.into()), value.into().into_one_line());
+        if !value.as_str().is_empty() {
+            self.0.evidence.push((label, value));
+        }
         self
     }
 
@@ -304,6 +318,27 @@ impl Error {
         &self.0.message
     }
 
+    /// Returns the labels and values of the facts that support the message.
+    pub fn evidence(&self) -> &[(String, Message)] {
+        &self.0.evidence
+    }
+
+    /// Returns the error on separate lines, for a person to read. `Display` gives one line, for logs.
+    pub fn report(&self) -> Report {
+        let inner = &*self.0;
+        let mut report = Report::error(self.code(), inner.message.clone());
+        for (label, value) in &inner.evidence {
+            report = report.with_evidence(label, value.clone());
+        }
+        let status = inner.status.map(|status| format!("HTTP {status}"));
+        let attempts = (inner.attempts > 1).then(|| format!("{} attempts", inner.attempts));
+        let request = [inner.operation.clone(), status, attempts];
+        let request: Vec<String> = request.into_iter().flatten().collect();
+        report
+            .with_evidence("operation", request.join(", "))
+            .with_hint(inner.hint.clone().unwrap_or_default())
+    }
+
     /// Returns a suggestion for fixing the problem.
     pub fn hint(&self) -> Option<&str> {
         self.0.hint.as_ref().map(Message::as_str)
@@ -317,7 +352,8 @@ impl Error {
     /// Returns the calls, options and other actions that the message and the hint refer to.
     pub fn suggestions(&self) -> impl Iterator<Item = &Suggestion> {
         let hint = self.0.hint.iter().flat_map(Message::suggestions);
-        self.0.message.suggestions().chain(hint)
+        let evidence = self.0.evidence.iter().flat_map(|(_, it)| it.suggestions());
+        self.0.message.suggestions().chain(evidence).chain(hint)
     }
 
     /// Returns the name of the operation that failed, such as `machine.deploy`.
@@ -386,6 +422,9 @@ impl fmt::Display for Error {
             (Some(status), _) => write!(f, " (HTTP {status})")?,
             (None, attempts) if attempts > 1 => write!(f, " ({attempts} attempts)")?,
             (None, _) => {}
+        }
+        for (label, value) in &inner.evidence {
+            write!(f, "; {label}: {value}")?;
         }
         if let Some(hint) = &inner.hint {
             write!(f, "; {hint}")?;

@@ -57,6 +57,7 @@ pub mod record;
 #[cfg(feature = "client")]
 pub mod recorded;
 pub mod redact;
+mod report;
 #[cfg(feature = "reqwest")]
 pub mod reqwest_transport;
 pub mod retry;
@@ -83,6 +84,7 @@ pub use error::{Error, ErrorKind};
 pub use list::List;
 pub use patch::Patch;
 pub use redact::{Redactor, Secret};
+pub use report::Report;
 #[cfg(feature = "reqwest")]
 pub use reqwest_transport::ReqwestTransport;
 pub use retry::{Decision, Outcome, RetryPolicy};
