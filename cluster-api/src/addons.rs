@@ -15,43 +15,48 @@ pub(crate) const SECRET_TYPE: &str = "addons.cluster.x-k8s.io/resource-set";
 
 /// Maximum JSON size of a part for client-side `kubectl apply`, which copies each object into an annotation of at most
 /// 256 KiB.
-const EASY: usize = 250_000;
+const MAX_CLIENT_SIDE_BYTES: usize = 250_000;
 /// Maximum size of a part. A ConfigMap or Secret is limited to 1 MiB, including its metadata.
-const MOST: usize = 1_000_000;
+const MAX_PART_BYTES: usize = 1_000_000;
 /// Maximum number of resources in a ClusterResourceSet.
-const MOST_PARTS: usize = 100;
+const MAX_PARTS: usize = 100;
 
 /// Returns the objects that hold the addons, and any findings about them.
 pub(crate) fn objects(document: &ClusterDocument, options: &Options) -> (Vec<Value>, Vec<Finding>) {
     let (mut objects, mut references, mut findings) = (Vec::new(), Vec::new(), Vec::new());
     if document.addons.is_empty() {
-        let message = "without a network plugin the nodes are never ready, and nothing in the manifests installs one";
-        findings.push(Finding::new(Code::LeftOut, "/addons", message).hint(
-            "name its manifest in `addons`, such as `addons: [calico.yaml]`, or install it once the API server answers",
-        ));
+        let message =
+            "no CNI plugin is configured, so nodes will stay NotReady until you install one";
+        findings.push(
+            Finding::new(Code::LeftOut, "/addons", message)
+                .hint("add the plugin's manifest to `addons`, such as `addons: [calico.yaml]`"),
+        );
     }
     for (index, text) in document.addons.iter().enumerate() {
         let path = format!("/addons/{index}");
         if !text.trim_end().contains('\n') {
             let message =
-                format!("addons[{index}] is one line: a file is read before manifests are written");
-            let hint = "read the document from its file, beside which the addon lies, or write the text with `|`";
+                format!("`addons[{index}]` looks like a file name, but the file was not loaded");
+            let hint =
+                "load the document from a file, or inline the manifest as a YAML block (`|`)";
             findings.push(Finding::new(Code::Invalid, path, message).hint(hint));
             continue;
         }
         for part in parts(text) {
-            if part.len() > MOST {
+            if part.len() > MAX_PART_BYTES {
                 let message = format!(
-                    "one object of addons[{index}] has {} bytes: a ConfigMap takes 1 MiB",
+                    "an object in `addons[{index}]` is too large for a ConfigMap: {} bytes, maximum {MAX_PART_BYTES}",
                     part.len()
                 );
-                let hint = "install it once the API server answers";
+                let hint =
+                    "remove the object from `addons`, and apply it after the cluster is running";
                 findings.push(Finding::new(Code::Limit, &path, message).hint(hint));
                 continue;
             }
-            if written(part) > EASY {
-                let message =
-                    format!("addons[{index}] has an object that is too large for `kubectl apply`");
+            if json_length(part) > MAX_CLIENT_SIDE_BYTES {
+                let message = format!(
+                    "an object in `addons[{index}]` is too large for client-side `kubectl apply`"
+                );
                 findings.push(
                     Finding::new(Code::LeftOut, &path, message)
                         .hint("apply the manifests with `kubectl apply --server-side`"),
@@ -74,21 +79,21 @@ pub(crate) fn objects(document: &ClusterDocument, options: &Options) -> (Vec<Val
             objects.push(holder);
         }
     }
-    if objects.len() > MOST_PARTS {
+    if objects.len() > MAX_PARTS {
         let message = format!(
-            "the addons need {} ConfigMaps: a cluster takes {MOST_PARTS}",
+            "`addons` needs {} ConfigMaps, but a ClusterResourceSet allows only {MAX_PARTS}",
             objects.len()
         );
         findings.push(
             Finding::new(Code::Limit, "/addons", message)
-                .hint("install some of them once the API server answers"),
+                .hint("remove some addons, and apply them after the cluster is running"),
         );
     }
     if !objects.is_empty() {
         let spec = json!({
             "clusterSelector": {"matchLabels": {CLUSTER_LABEL: document.name}},
             "resources": references,
-            // What changes here changes in the cluster, too.
+            // Reapply the addons to the cluster whenever they change.
             "strategy": "Reconcile",
         });
         let set = name(&[&document.name, "addons"]);
@@ -113,32 +118,32 @@ fn holds_secret(text: &str) -> bool {
     }
     match Yaml::load_from_str(text) {
         Ok(objects) => objects.iter().any(is_secret),
-        // What cannot be read does no harm in a Secret.
+        // If the YAML is invalid, err on the side of storing it in a Secret.
         Err(_) => text.contains("Secret"),
     }
 }
 
 /// Returns the length of the text as a JSON string.
-fn written(text: &str) -> usize {
+fn json_length(text: &str) -> usize {
     Value::from(text).to_string().len()
 }
 
 /// Splits multi-document YAML at document boundaries, into parts that are small enough for `kubectl apply`.
 fn parts(text: &str) -> Vec<&str> {
     let mut cuts = vec![0];
-    let mut place = 0;
+    let mut offset = 0;
     for line in text.split_inclusive('\n') {
-        if place > 0 && line.trim_end() == "---" {
-            cuts.push(place);
+        if offset > 0 && line.trim_end() == "---" {
+            cuts.push(offset);
         }
-        place += line.len();
+        offset += line.len();
     }
     cuts.push(text.len());
     let mut parts = Vec::new();
     let (mut start, mut length) = (0, 0);
     for ends in cuts.windows(2) {
-        let next = written(&text[ends[0]..ends[1]]);
-        if length > 0 && length + next > EASY {
+        let next = json_length(&text[ends[0]..ends[1]]);
+        if length > 0 && length + next > MAX_CLIENT_SIDE_BYTES {
             parts.push(&text[start..ends[0]]);
             (start, length) = (ends[0], 0);
         }
@@ -151,13 +156,13 @@ fn parts(text: &str) -> Vec<&str> {
 /// Returns the ClusterResourceSets that select the cluster, and their ConfigMaps and Secrets.
 pub(crate) fn read_objects<'v>(objects: &[&'v Value], cluster: &Value) -> Vec<&'v Value> {
     let labels = cluster.pointer("/metadata/labels");
-    let is_meant = |set: &&&Value| {
+    let selects_cluster = |set: &&&Value| {
         let selected = set.pointer("/spec/clusterSelector/matchLabels");
         let mut selected = selected.and_then(Value::as_object).into_iter().flatten();
         kind_of(set) == "ClusterResourceSet"
             && selected.all(|(key, value)| labels.and_then(|labels| labels.get(key)) == Some(value))
     };
-    let sets = objects.iter().filter(is_meant);
+    let sets = objects.iter().filter(selects_cluster);
     sets.flat_map(|set| {
         let resources = set.pointer("/spec/resources").and_then(Value::as_array);
         let resources = resources.into_iter().flatten().filter_map(|resource| {
@@ -182,7 +187,7 @@ pub(crate) fn read(objects: &[&Value], cluster: &Value) -> Vec<String> {
         for (key, text) in data.chain(plain) {
             let text = text.unwrap_or_default();
             match texts.last_mut() {
-                // The parts of one addon have one key.
+                // All parts of an addon share a key.
                 Some((last, whole)) if last == key && key.starts_with("addon-") => {
                     whole.push_str(&text);
                 }
@@ -190,7 +195,7 @@ pub(crate) fn read(objects: &[&Value], cluster: &Value) -> Vec<String> {
             }
         }
     }
-    // One line would be the name of a file.
+    // A document treats a single line as a file name.
     let several_lines = |text: String| match text.trim_end().contains('\n') {
         true => text,
         false => format!("---\n{text}"),

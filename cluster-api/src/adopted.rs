@@ -9,7 +9,7 @@ use serde_json::{Map, Value};
 use crate::names::{POOL_LABEL, hash};
 use crate::objects::{kind_of, name_of, text};
 use crate::read::in_use;
-use crate::{Options, described};
+use crate::{Options, generate_objects};
 
 /// Annotation in which `kubectl` stores the last applied configuration.
 const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
@@ -17,9 +17,9 @@ const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 /// An existing object of the cluster.
 pub(crate) struct InUse {
     /// The object as it exists.
-    pub(crate) given: Value,
+    pub(crate) existing: Value,
     /// The object as generated from the imported document.
-    pub(crate) said: Value,
+    pub(crate) generated: Value,
     /// Key that matches the object to its generated counterpart.
     pub(crate) role: String,
 }
@@ -59,13 +59,13 @@ pub(crate) fn objects(document: &ClusterDocument, options: &Options) -> Option<V
         namespace: options.namespace.clone(),
         ..Options::default()
     };
-    let there = in_use(&options.earlier, &plain)?;
-    let wanted = described(document, &plain);
+    let current = in_use(&options.earlier, &plain)?;
+    let desired = generate_objects(document, &plain);
     let mut names = BTreeMap::new();
-    let mut objects = Vec::with_capacity(wanted.len());
-    for object in &wanted {
-        let role = role(object, &wanted);
-        let Some(same) = there.iter().find(|it| it.role == role) else {
+    let mut objects = Vec::with_capacity(desired.len());
+    for object in &desired {
+        let role = role(object, &desired);
+        let Some(same) = current.iter().find(|it| it.role == role) else {
             objects.push(object.clone());
             continue;
         };
@@ -75,20 +75,20 @@ pub(crate) fn objects(document: &ClusterDocument, options: &Options) -> Option<V
         objects.push(kept);
     }
     for object in &mut objects {
-        refer(&mut object["spec"], &names);
+        rename_references(&mut object["spec"], &names);
     }
     Some(objects)
 }
 
 impl InUse {
     /// Returns the existing object with the document's changes merged in.
-    fn with(&self, wanted: &Value) -> Value {
+    fn with(&self, desired: &Value) -> Value {
         let part = |object: &Value, at: &str| object.pointer(at).cloned().unwrap_or_default();
         let merged = |at: &str| {
-            let parts = [&self.said, &self.given, wanted].map(|object| part(object, at));
+            let parts = [&self.generated, &self.existing, desired].map(|object| part(object, at));
             merge(&parts[0], &parts[1], &parts[2])
         };
-        let mut object = wanted.clone();
+        let mut object = desired.clone();
         object["spec"] = merged("/spec");
         for field in ["labels", "annotations"] {
             let mut own = merged(&format!("/metadata/{field}"));
@@ -104,35 +104,36 @@ impl InUse {
                 }
             }
         }
-        if let Some(namespace) = self.given.pointer("/metadata/namespace") {
+        if let Some(namespace) = self.existing.pointer("/metadata/namespace") {
             object["metadata"]["namespace"] = namespace.clone();
         }
-        // Nobody may change a template: another one takes its place.
-        let is_new = kind_of(wanted).ends_with("Template") && object["spec"] != self.given["spec"];
-        object["metadata"]["name"] = match (is_new, name_of(wanted).rsplit_once('-')) {
+        // Templates are immutable, so a changed template needs a new name.
+        let is_new =
+            kind_of(desired).ends_with("Template") && object["spec"] != self.existing["spec"];
+        object["metadata"]["name"] = match (is_new, name_of(desired).rsplit_once('-')) {
             (true, Some((start, _))) => format!("{start}-{}", hash(&object["spec"])).into(),
-            _ => self.given["metadata"]["name"].clone(),
+            _ => self.existing["metadata"]["name"].clone(),
         };
         object
     }
 }
 
-/// Three-way merge: applies the changes from `said` to `wanted` onto `there`.
-fn merge(said: &Value, there: &Value, wanted: &Value) -> Value {
-    if said == wanted {
-        return there.clone();
+/// Three-way merge: applies the changes from `base` to `desired` onto `current`.
+fn merge(base: &Value, current: &Value, desired: &Value) -> Value {
+    if base == desired {
+        return current.clone();
     }
-    match (there, wanted) {
+    match (current, desired) {
         (Value::Object(others), Value::Object(fields)) => {
             let names: BTreeSet<&String> = others.keys().chain(fields.keys()).collect();
             let merged = names.into_iter().filter_map(|name| {
-                let (said, other) = (said.get(name), others.get(name));
+                let (base, other) = (base.get(name), others.get(name));
                 let value = match (other, fields.get(name)) {
-                    // What was said without need stays unsaid.
-                    (None, Some(value)) => (said != Some(value)).then(|| value.clone()),
-                    (Some(other), None) => said.is_none().then(|| other.clone()),
+                    // Do not add an unchanged field that the existing object omits.
+                    (None, Some(value)) => (base != Some(value)).then(|| value.clone()),
+                    (Some(other), None) => base.is_none().then(|| other.clone()),
                     (Some(other), Some(value)) => {
-                        Some(merge(said.unwrap_or(&Value::Null), other, value))
+                        Some(merge(base.unwrap_or(&Value::Null), other, value))
                     }
                     (None, None) => None,
                 };
@@ -141,14 +142,14 @@ fn merge(said: &Value, there: &Value, wanted: &Value) -> Value {
             Value::Object(merged.collect::<Map<_, _>>())
         }
         (Value::Array(others), Value::Array(items)) => {
-            merge_named(said, others, items).unwrap_or_else(|| wanted.clone())
+            merge_named(base, others, items).unwrap_or_else(|| desired.clone())
         }
-        _ => wanted.clone(),
+        _ => desired.clone(),
     }
 }
 
 /// Merges lists whose items have a `name`, such as command-line arguments.
-fn merge_named(said: &Value, others: &[Value], items: &[Value]) -> Option<Value> {
+fn merge_named(base: &Value, others: &[Value], items: &[Value]) -> Option<Value> {
     let name = |item: &Value| item.get("name").and_then(Value::as_str).map(str::to_owned);
     let by_name = |items: &[Value]| -> Option<Vec<(String, Value)>> {
         items
@@ -157,12 +158,12 @@ fn merge_named(said: &Value, others: &[Value], items: &[Value]) -> Option<Value>
             .collect()
     };
     let (mut merged, items) = (by_name(others)?, by_name(items)?);
-    let said = by_name(said.as_array().map_or(&[], Vec::as_slice))?;
+    let base = by_name(base.as_array().map_or(&[], Vec::as_slice))?;
     let is_in = |list: &[(String, Value)], name: &String| list.iter().any(|(it, _)| it == name);
-    merged.retain(|(name, _)| is_in(&items, name) || !is_in(&said, name));
+    merged.retain(|(name, _)| is_in(&items, name) || !is_in(&base, name));
     for (name, item) in items {
         match merged.iter_mut().find(|(it, _)| *it == name) {
-            Some((_, there)) => *there = item,
+            Some((_, current)) => *current = item,
             None => merged.push((name, item)),
         }
     }
@@ -170,7 +171,7 @@ fn merge_named(said: &Value, others: &[Value], items: &[Value]) -> Option<Value>
 }
 
 /// Rewrites references to use the objects' final names.
-fn refer(value: &mut Value, names: &BTreeMap<(String, String), String>) {
+fn rename_references(value: &mut Value, names: &BTreeMap<(String, String), String>) {
     let Value::Object(fields) = value else { return };
     let text = |name: &str| fields.get(name).and_then(Value::as_str).map(str::to_owned);
     if let (Some(kind), Some(name)) = (text("kind"), text("name"))
@@ -178,5 +179,7 @@ fn refer(value: &mut Value, names: &BTreeMap<(String, String), String>) {
     {
         fields.insert("name".to_owned(), now.as_str().into());
     }
-    fields.values_mut().for_each(|value| refer(value, names));
+    fields
+        .values_mut()
+        .for_each(|value| rename_references(value, names));
 }

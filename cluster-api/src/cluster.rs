@@ -18,7 +18,7 @@ pub(crate) fn infrastructure(document: &ClusterDocument, options: &Options) -> V
     let spec = fields([
         ("dnsDomain", Some(json!(document.domain))),
         ("failureDomains", (!zones.is_empty()).then(|| json!(zones))),
-        // All else of it is the provider's.
+        // The other LXD settings keep the provider's defaults.
         (
             "lxdConfig",
             document.vm_hosts.then(|| json!({"enabled": true})),

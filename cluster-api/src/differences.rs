@@ -5,10 +5,10 @@ use serde_json::Value;
 
 use crate::flux::SUBSTITUTE_ANNOTATION;
 use crate::names::{APPROVED_ANNOTATION, POOL_LABEL};
-use crate::objects::called;
+use crate::objects::display_name;
 
 /// Fields that only link objects, or that controllers fill in.
-const CONNECTIONS: [&str; 8] = [
+const IGNORED_FIELDS: [&str; 8] = [
     "/apiVersion",
     "/kind",
     "/status",
@@ -32,34 +32,40 @@ const DEFAULTS: [(&str, &str); 9] = [
     ("/spec/lxdConfig/skipNetworkUpdate", "true"),
 ];
 
-/// Reports each field of `given` that is missing or different in `ours`.
-pub(crate) fn unheld(given: &Value, ours: &Value) -> Vec<Finding> {
-    let mut places = Vec::new();
-    compare(given, Some(ours), "", &mut places);
-    let finding = |place: String| {
-        let field = place
+/// Reports each field of `given` that is missing or different in `generated`.
+pub(crate) fn unsupported_fields(given: &Value, generated: &Value) -> Vec<Finding> {
+    let mut paths = Vec::new();
+    compare(given, Some(generated), "", &mut paths);
+    let finding = |path: String| {
+        let field = path
             .trim_start_matches('/')
             .replace('/', ".")
             .replace("~1", "/");
-        let message = format!("{}: {field} has no place in a document", called(given));
+        let message = format!(
+            "ignoring `{field}` of {}: cluster documents do not support this field",
+            display_name(given)
+        );
         Finding::new(Code::LeftOut, "", message)
-            .hint("keep it beside the document, for instance as a patch of Kustomize")
-            .arg("object", called(given))
-            .arg("field", place)
+            .hint("add the field to the generated manifests, for example with a Kustomize patch")
+            .arg("object", display_name(given))
+            .arg("field", path)
     };
-    places.into_iter().map(finding).collect()
+    paths.into_iter().map(finding).collect()
 }
 
 /// Reports an object that a document cannot express at all.
-pub(crate) fn foreign(object: &Value) -> Finding {
-    let message = format!("{} has no place in a document", called(object));
+pub(crate) fn unsupported_object(object: &Value) -> Finding {
+    let message = format!(
+        "ignoring {}: cluster documents do not support this object",
+        display_name(object)
+    );
     Finding::new(Code::LeftOut, "", message)
-        .hint("keep it beside the document")
-        .arg("object", called(object))
+        .hint("keep the object in a separate manifest, and apply it with `kubectl`")
+        .arg("object", display_name(object))
 }
 
-fn compare(given: &Value, ours: Option<&Value>, path: &str, places: &mut Vec<String>) {
-    if says_nothing(given) || CONNECTIONS.contains(&path) || ours == Some(given) {
+fn compare(given: &Value, generated: Option<&Value>, path: &str, paths: &mut Vec<String>) {
+    if is_unset(given) || IGNORED_FIELDS.contains(&path) || generated == Some(given) {
         return;
     }
     let plain = given
@@ -68,45 +74,52 @@ fn compare(given: &Value, ours: Option<&Value>, path: &str, places: &mut Vec<Str
     if DEFAULTS.contains(&(path, plain.as_str())) {
         return;
     }
-    // Each label is somebody's own, also where ours has none.
+    // Report labels and annotations individually, even if the generated object has none.
     let is_metadata = ["/metadata", "/labels", "/annotations"]
         .iter()
         .any(|end| path.ends_with(end));
-    match (given, ours) {
-        (Value::Object(fields), ours) if is_metadata || ours.is_some_and(Value::is_object) => {
+    match (given, generated) {
+        (Value::Object(fields), generated)
+            if is_metadata || generated.is_some_and(Value::is_object) =>
+        {
             for (name, value) in fields {
                 let path = format!("{path}/{}", name.replace('~', "~0").replace('/', "~1"));
-                if is_metadata_of_others(&path, name) || is_connection(name, value) {
+                if is_system_metadata(&path, name) || is_object_reference(name, value) {
                     continue;
                 }
-                compare(value, ours.and_then(|ours| ours.get(name)), &path, places);
+                compare(
+                    value,
+                    generated.and_then(|generated| generated.get(name)),
+                    &path,
+                    paths,
+                );
             }
         }
         _ if path.ends_with("/preKubeadmCommands") => {
             let commands = given.as_array().into_iter().flatten();
             let mut commands = commands.filter_map(Value::as_str);
             if !commands.all(prepares_kubeadm) {
-                places.push(path.to_owned());
+                paths.push(path.to_owned());
             }
         }
-        _ => places.push(path.to_owned()),
+        _ => paths.push(path.to_owned()),
     }
 }
 
 /// Returns whether a value is null, false, 0 or empty, which the CRDs treat like a missing field.
-fn says_nothing(value: &Value) -> bool {
+fn is_unset(value: &Value) -> bool {
     match value {
         Value::Null => true,
         Value::Bool(value) => !value,
         Value::Number(number) => number.as_i64() == Some(0),
         Value::String(text) => text.is_empty(),
         Value::Array(items) => items.is_empty(),
-        Value::Object(fields) => fields.values().all(says_nothing),
+        Value::Object(fields) => fields.values().all(is_unset),
     }
 }
 
 /// Returns whether a metadata field is system-managed. Only custom labels and annotations count as user data.
-fn is_metadata_of_others(path: &str, name: &str) -> bool {
+fn is_system_metadata(path: &str, name: &str) -> bool {
     let parent = path.rsplit_once('/').map_or("", |(parent, _)| parent);
     match parent.rsplit('/').next() {
         Some("metadata") => !matches!(name, "labels" | "annotations"),
@@ -119,7 +132,7 @@ fn is_metadata_of_others(path: &str, name: &str) -> bool {
     }
 }
 
-fn is_connection(name: &str, value: &Value) -> bool {
+fn is_object_reference(name: &str, value: &Value) -> bool {
     let is_reference = value.get("kind").is_some() && value.get("name").is_some();
     is_reference && matches!(name, "configRef" | "infrastructureRef" | "controlPlaneRef")
 }

@@ -24,18 +24,21 @@ const HOSTNAME: &str = "{{ v1.local_hostname }}";
 
 /// Commands that run before kubeadm: wait for containerd, and disable swap, which the kubelet rejects. The wait has a
 /// timeout, so that kubeadm can report a missing containerd.
-const BEFORE: [&str; 3] = [
+const PRE_KUBEADM_COMMANDS: [&str; 3] = [
     "timeout 300 sh -c 'until [ -S /var/run/containerd/containerd.sock ]; do sleep 1; done'",
     "swapoff -a",
     r"sed -i '/[[:space:]]swap[[:space:]]/d' /etc/fstab",
 ];
 
-pub(crate) fn of_control_plane(document: &ClusterDocument, pool: &ControlPlaneDocument) -> Value {
+pub(crate) fn control_plane_config(
+    document: &ClusterDocument,
+    pool: &ControlPlaneDocument,
+) -> Value {
     let own = json!({"key": OWN_TAINT, "effect": "NoSchedule"});
     let others = pool.taints.iter().filter(|taint| taint.key != OWN_TAINT);
     let mut taints: Vec<Value> = others.map(taint).collect();
     let taints = match (pool.allow_workloads, taints.is_empty()) {
-        // What kubeadm does by itself.
+        // kubeadm adds the control plane taint by default.
         (false, true) => None,
         (true, _) => Some(json!(taints)),
         (false, false) => {
@@ -47,7 +50,7 @@ pub(crate) fn of_control_plane(document: &ClusterDocument, pool: &ControlPlaneDo
     let mask = document.network.node_mask.map(|mask| {
         json!({"controllerManager": {"extraArgs": [{"name": NODE_MASK, "value": mask.to_string()}]}})
     });
-    let mut settings = of_every_node(document);
+    let mut settings = common_config(document);
     if let Some(configuration) = mask {
         settings["clusterConfiguration"] = configuration;
     }
@@ -56,23 +59,23 @@ pub(crate) fn of_control_plane(document: &ClusterDocument, pool: &ControlPlaneDo
     settings
 }
 
-pub(crate) fn of_workers(document: &ClusterDocument, pool: &WorkerPoolDocument) -> Value {
+pub(crate) fn worker_config(document: &ClusterDocument, pool: &WorkerPoolDocument) -> Value {
     let taints: Vec<Value> = pool.taints.iter().map(taint).collect();
     let taints = (!taints.is_empty()).then(|| json!(taints));
-    let mut settings = of_every_node(document);
+    let mut settings = common_config(document);
     settings["joinConfiguration"] =
         json!({ "nodeRegistration": registration(&pool.labels, taints) });
     settings
 }
 
-fn of_every_node(document: &ClusterDocument) -> Value {
+fn common_config(document: &ClusterDocument) -> Value {
     let (ntp, keys) = (&document.ntp_servers, &document.ssh_keys);
     fields([
         (
             "ntp",
             (!ntp.is_empty()).then(|| json!({"enabled": true, "servers": ntp})),
         ),
-        ("preKubeadmCommands", Some(json!(BEFORE))),
+        ("preKubeadmCommands", Some(json!(PRE_KUBEADM_COMMANDS))),
         (
             "users",
             (!keys.is_empty()).then(|| json!([{"name": DEFAULT_USER, "sshAuthorizedKeys": keys}])),

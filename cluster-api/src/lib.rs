@@ -143,8 +143,8 @@ impl std::error::Error for Refused {}
 /// MAAS provider cannot enforce.
 pub fn manifests(document: &ClusterDocument, options: &Options) -> Result<Manifests, Refused> {
     let mut findings = unsupported::check(document, options);
-    let (addons, said) = addons::objects(document, options);
-    findings.extend(said);
+    let (addons, addon_findings) = addons::objects(document, options);
+    findings.extend(addon_findings);
     let (errors, warnings): (Vec<Finding>, Vec<Finding>) = findings
         .into_iter()
         .partition(|finding| finding.severity == Severity::Error);
@@ -152,23 +152,23 @@ pub fn manifests(document: &ClusterDocument, options: &Options) -> Result<Manife
         return Err(Refused { findings: errors });
     }
     let adopted = adopted::objects(document, options);
-    let mut objects = adopted.unwrap_or_else(|| described(document, options));
+    let mut objects = adopted.unwrap_or_else(|| generate_objects(document, options));
     // The Cluster stays last.
-    let place = objects.len().saturating_sub(1);
-    objects.splice(place..place, addons);
+    let index = objects.len().saturating_sub(1);
+    objects.splice(index..index, addons);
     let objects = objects.into_iter().map(flux::unchanged).collect();
     Ok(Manifests { objects, warnings })
 }
 
 /// Generates the cluster's objects without addons and without validating the document.
-fn described(document: &ClusterDocument, options: &Options) -> Vec<Value> {
+fn generate_objects(document: &ClusterDocument, options: &Options) -> Vec<Value> {
     let mut objects = vec![cluster::infrastructure(document, options)];
     objects.extend(pools::control_plane(document, options));
     for pool in &document.workers {
         objects.extend(pools::workers(document, pool, options));
     }
     objects.push(cluster::cluster(document, options));
-    // A worker pool called like the control plane shares its machine template if both are alike.
+    // A worker pool with the control plane's name and the same requirements shares its machine template.
     let mut unique: Vec<Value> = Vec::with_capacity(objects.len());
     for object in objects {
         let object = stable_names::object(object, options);

@@ -24,7 +24,7 @@ pub(crate) const ADDONS: &str = "addons.cluster.x-k8s.io/v1beta2";
 pub(crate) const INFRASTRUCTURE: &str = "infrastructure.cluster.x-k8s.io/v1beta1";
 
 /// Maximum length of a label value. Object names become labels on their machines, so it also limits names.
-const MOST: usize = 63;
+const MAX_NAME_LENGTH: usize = 63;
 
 /// Joins the parts into an object name. A name that is too long or has invalid characters is shortened and gets a hash
 /// suffix.
@@ -35,11 +35,11 @@ pub(crate) fn name(parts: &[&str]) -> String {
         .chars()
         .map(|c| if c.is_ascii_alphanumeric() { c } else { '-' })
         .collect();
-    if plain == whole && plain.len() <= MOST {
+    if plain == whole && plain.len() <= MAX_NAME_LENGTH {
         return plain;
     }
     let hash = hash(&json!(parts));
-    let room = MOST - hash.len() - 1;
+    let room = MAX_NAME_LENGTH - hash.len() - 1;
     let start = &plain[..plain.len().min(room)];
     format!("{}-{hash}", start.trim_end_matches('-'))
 }
@@ -85,10 +85,10 @@ pub(crate) fn reference(api_version: &str, kind: &str, name: &str) -> Value {
 
 /// Builds a JSON object that omits missing values and empty objects, which the CRDs reject.
 pub(crate) fn fields<const N: usize>(fields: [(&str, Option<Value>); N]) -> Value {
-    let said = fields.into_iter().filter_map(|(name, value)| {
+    let present = fields.into_iter().filter_map(|(name, value)| {
         let value = value?;
         let is_empty = value.as_object().is_some_and(Map::is_empty);
         (!is_empty).then(|| (name.to_owned(), value))
     });
-    Value::Object(said.collect())
+    Value::Object(present.collect())
 }

@@ -56,17 +56,17 @@ pub(crate) fn outdated(objects: &[&Value]) -> Vec<Finding> {
         .map(|object| {
             let version = text(object, "/apiVersion").unwrap_or_default();
             let message = format!(
-                "{} is written as {version}: v1beta2 and v1beta1 are read",
-                called(object)
+                "{} uses {version}, but only v1beta1 and v1beta2 are supported",
+                display_name(object)
             );
-            let hint = "apply it, and read what `kubectl get -o yaml` writes: that is v1beta2";
+            let hint = "export the object from an up-to-date management cluster with `kubectl get -o yaml`";
             Finding::new(Code::Unsupported, "", message).hint(hint)
         })
         .collect()
 }
 
 /// Returns an object's kind and name for messages, such as `KubeadmControlPlane edge-control-plane`.
-pub(crate) fn called(object: &Value) -> String {
+pub(crate) fn display_name(object: &Value) -> String {
     format!("{} {}", kind_of(object), name_of(object))
 }
 
@@ -80,14 +80,17 @@ pub(crate) fn variables(objects: &[&Value]) -> Option<Finding> {
         return None;
     }
     let names: Vec<String> = names.into_iter().collect();
-    let message = format!("this is a template: {} have no value", names.join(", "));
-    let hint = "fill it in first, with `clusterctl generate yaml` or `envsubst`";
+    let message = format!(
+        "the manifests contain unsubstituted variables: {}",
+        names.join(", ")
+    );
+    let hint = "substitute the variables with `clusterctl generate yaml` or `envsubst`";
     let finding = Finding::new(Code::Invalid, "", message).hint(hint);
     Some(finding.arg("variables", names))
 }
 
 fn collect(value: &Value, names: &mut BTreeSet<String>) {
-    // Scripts have variables of their own.
+    // In these fields, `${…}` is a shell variable or literal data.
     const SCRIPTS: [&str; 7] = [
         "preKubeadmCommands",
         "postKubeadmCommands",

@@ -9,7 +9,7 @@ use lifecycle_core::{OnDrainDeadline, Pct, Strategy};
 use serde::Serialize;
 use serde_json::{Map, Value, json};
 
-use crate::kubeadm::{of_control_plane, of_workers};
+use crate::kubeadm::{control_plane_config, worker_config};
 use crate::names::{
     BOOTSTRAP, CLUSTER, CONTROL_PLANE, INFRASTRUCTURE, POOL_LABEL, fields, name, object, reference,
 };
@@ -23,7 +23,7 @@ pub(crate) const MAX_SIZE: &str = "cluster.x-k8s.io/cluster-api-autoscaler-node-
 
 /// Health check timeout for node startup and recovery: one hour. Bare metal boots slowly, and replacing a machine loses
 /// the data on its disks.
-const HEALTH_S: u32 = 3600;
+const HEALTH_TIMEOUT_S: u32 = 3600;
 
 /// Key of the virtual machine settings in a MaasMachineTemplate.
 pub(crate) const VIRTUAL: &str = "lxd";
@@ -67,7 +67,10 @@ pub(crate) fn control_plane(document: &ClusterDocument, options: &Options) -> Ve
                 json!({"metadata": {"labels": labels(&pool.name, &pool.labels)}, "spec": machine}),
             ),
         ),
-        ("kubeadmConfigSpec", Some(of_control_plane(document, pool))),
+        (
+            "kubeadmConfigSpec",
+            Some(control_plane_config(document, pool)),
+        ),
         ("rollout", Some(rolling(&json!({ "maxSurge": surge })))),
     ]);
     let mut control_plane = object(
@@ -99,7 +102,7 @@ pub(crate) fn workers(
         options,
     );
     let kind = "KubeadmConfigTemplate";
-    let spec = json!({"template": {"spec": of_workers(document, pool)}});
+    let spec = json!({"template": {"spec": worker_config(document, pool)}});
     let (kubeadm_name, spec) =
         stable_names::template(kind, &document.name, &pool.name, spec, options);
     let kubeadm = object(BOOTSTRAP, kind, &kubeadm_name, options, &spec);
@@ -126,7 +129,7 @@ pub(crate) fn workers(
         ]);
         let spec = fields([
             ("clusterName", Some(json!(document.name))),
-            // An autoscaler's number is not set back by the next `kubectl apply`.
+            // Omit `replicas` for an autoscaled pool, so that `kubectl apply` does not reset it.
             ("replicas", bounds.is_none().then(|| json!(size))),
             ("rollout", Some(rollout(pool))),
             (
@@ -137,32 +140,31 @@ pub(crate) fn workers(
             ),
         ]);
         let mut group = object(CLUSTER, "MachineDeployment", &name(&parts), options, &spec);
-        // The webhook fills in labels of its own.
+        // The Cluster API webhook fills in the selector.
         group["spec"]["selector"] = json!({});
         group["metadata"]["labels"] = json!({ POOL_LABEL: pool.name });
-        if let Some((least, most)) = bounds {
+        if let Some((min, max)) = bounds {
             let mut annotations = capacity(pool);
-            annotations.insert(MIN_SIZE.to_owned(), json!(least.to_string()));
-            annotations.insert(MAX_SIZE.to_owned(), json!(most.to_string()));
+            annotations.insert(MIN_SIZE.to_owned(), json!(min.to_string()));
+            annotations.insert(MAX_SIZE.to_owned(), json!(max.to_string()));
             group["metadata"]["annotations"] = annotations.into();
         }
         field_map::write(pool, field_map::WORKER_FIELDS, &mut group);
         group
     };
-    // Between equal bounds an autoscaler has nothing to choose.
+    // Equal bounds mean a fixed size.
     let (size, bounds) = match pool.bounds() {
-        Some((least, most)) if least == most => (least, None),
+        Some((min, max)) if min == max => (min, None),
         bounds => (pool.size, bounds),
     };
     let groups: Vec<Value> = if zones.is_empty() {
         vec![group(None, size, bounds)]
     } else {
-        let bounds =
-            bounds.map(|(least, most)| (zone_sizes(least, zones), zone_sizes(most, zones)));
+        let bounds = bounds.map(|(min, max)| (zone_sizes(min, zones), zone_sizes(max, zones)));
         let each = zones.iter().zip(zone_sizes(size, zones)).enumerate();
         each.map(|(index, (zone, size))| {
             let bounds = bounds.as_ref();
-            let bounds = bounds.map(|(least, most)| (least[index], most[index]));
+            let bounds = bounds.map(|(min, max)| (min[index], max[index]));
             group(Some(zone), size, bounds)
         })
         .collect()
@@ -187,7 +189,7 @@ fn capacity(pool: &WorkerPoolDocument) -> Map<String, Value> {
         format!("{}{value}:{}", taint.key, taint.effect)
     });
     let machines = &machines.of_nodes(pool.on_vm_hosts);
-    // Without a tag the provider takes servers with smaller disks, too.
+    // Without a tag, the provider may allocate machines with smaller disks.
     let is_certain = pool.on_vm_hosts || !machines.tags.is_empty();
     let disk =
         (machines.min_disk_gb > 0 && is_certain).then(|| format!("{}G", machines.min_disk_gb));
@@ -208,7 +210,7 @@ fn capacity(pool: &WorkerPoolDocument) -> Map<String, Value> {
 fn machine_template(
     document: &ClusterDocument,
     pool: &str,
-    described: &impl Serialize,
+    settings: &impl Serialize,
     machines: &MachineRequirements,
     on_vm_hosts: bool,
     options: &Options,
@@ -216,10 +218,10 @@ fn machine_template(
     let image = document.image.as_ref();
     let mut machine = fields([("image", image.map(|image| json!(image)))]);
     field_map::write(machines, field_map::MACHINE_FIELDS, &mut machine);
-    field_map::write(described, field_map::POOL_FIELDS, &mut machine);
+    field_map::write(settings, field_map::POOL_FIELDS, &mut machine);
     if on_vm_hosts {
         let disk = machines.of_nodes(on_vm_hosts).min_disk_gb;
-        // The API server would add `autoStart`, and nobody may change a template.
+        // Set `autoStart` explicitly: the API server would default it, and templates are immutable.
         machine[VIRTUAL] =
             json!({"enabled": true, "vmConfig": {"diskSize": disk, "autoStart": true}});
     }
@@ -245,8 +247,8 @@ fn version(document: &ClusterDocument) -> Option<Value> {
 }
 
 /// Returns the Machine labels: the pool's name, and the labels that Cluster API syncs to nodes.
-fn labels(pool: &str, of_nodes: &BTreeMap<String, String>) -> Map<String, Value> {
-    let synchronised = of_nodes.iter().filter(|(key, _)| is_synchronised(key));
+fn labels(pool: &str, node_labels: &BTreeMap<String, String>) -> Map<String, Value> {
+    let synchronised = node_labels.iter().filter(|(key, _)| is_synchronised(key));
     let synchronised = synchronised.map(|(key, value)| (key.clone(), json!(value)));
     core::iter::once((POOL_LABEL.to_owned(), json!(pool)))
         .chain(synchronised)
@@ -256,7 +258,7 @@ fn labels(pool: &str, of_nodes: &BTreeMap<String, String>) -> Map<String, Value>
 /// Returns the drain and volume detach timeouts, or `None` to wait indefinitely. Both are set, because volumes of
 /// unevicted pods would also block the deletion.
 fn deletion(then: OnDrainDeadline, deadline_s: u32) -> Option<Value> {
-    // Cluster API takes 0 for "without end".
+    // Cluster API treats 0 as no timeout.
     let seconds = deadline_s.max(1);
     (then == OnDrainDeadline::Force).then(
         || json!({"nodeDrainTimeoutSeconds": seconds, "nodeVolumeDetachTimeoutSeconds": seconds}),
@@ -305,12 +307,13 @@ fn health_check(
     if is_never && find(&all(&options.earlier), kind, &own_name).is_none() {
         return None;
     }
-    let lost = ["False", "Unknown"]
-        .map(|status| json!({"type": "Ready", "status": status, "timeoutSeconds": HEALTH_S}));
+    let unhealthy_conditions = ["False", "Unknown"].map(
+        |status| json!({"type": "Ready", "status": status, "timeoutSeconds": HEALTH_TIMEOUT_S}),
+    );
     let spec = json!({
         "clusterName": document.name,
         "selector": {"matchLabels": {POOL_LABEL: pool}},
-        "checks": {"nodeStartupTimeoutSeconds": HEALTH_S, "unhealthyNodeConditions": lost},
+        "checks": {"nodeStartupTimeoutSeconds": HEALTH_TIMEOUT_S, "unhealthyNodeConditions": unhealthy_conditions},
         "remediation": {"triggerIf": {"unhealthyLessThanOrEqualTo": share(max_unhealthy)}},
     });
     Some(object(CLUSTER, kind, &own_name, options, &spec))

@@ -9,12 +9,12 @@ use serde_json::{Map, Value, json};
 
 use crate::adopted::{InUse, role};
 use crate::cluster::DESCRIPTION;
-use crate::differences::{foreign, unheld};
+use crate::differences::{unsupported_fields, unsupported_object};
 use crate::kubeadm::{DEFAULT_USER, NODE_LABELS, NODE_MASK, OWN_TAINT};
 use crate::names::{POOL_LABEL, TAGS_ANNOTATION};
-use crate::objects::{all, called, find, kind_of, name_of, outdated, text, variables};
+use crate::objects::{all, display_name, find, kind_of, name_of, outdated, text, variables};
 use crate::pools::{MAX_SIZE, MIN_SIZE};
-use crate::{Options, Refused, addons, described, field_map, v1beta1};
+use crate::{Options, Refused, addons, field_map, generate_objects, v1beta1};
 
 /// A cluster document that was imported from Cluster API manifests, with any warnings.
 #[derive(Clone, Debug, PartialEq)]
@@ -84,10 +84,13 @@ struct Lookup<'v> {
 impl<'v> Lookup<'v> {
     fn get(&mut self, from: &'v Value, reference: &str, kind: &str) -> Option<&'v Value> {
         let reference = from.pointer(reference);
-        let meant = reference.and_then(|reference| text(reference, "/kind"));
+        let referenced_kind = reference.and_then(|reference| text(reference, "/kind"));
         let name = reference.and_then(|reference| text(reference, "/name"));
-        if let Some(other) = meant.filter(|meant| *meant != kind) {
-            let message = format!("{} refers to a {other}: only {kind} is read", called(from));
+        if let Some(other) = referenced_kind.filter(|referenced_kind| *referenced_kind != kind) {
+            let message = format!(
+                "{} refers to a {other}, but only {kind} is supported",
+                display_name(from)
+            );
             self.missing
                 .push(Finding::new(Code::Unsupported, "", message));
             return None;
@@ -96,13 +99,13 @@ impl<'v> Lookup<'v> {
         let found = find(self.objects, kind, name);
         if found.is_none() {
             let message = match name {
-                "" => format!("{} names no {kind}", called(from)),
+                "" => format!("{} has no reference to a {kind}", display_name(from)),
                 name => format!(
-                    "{} refers to {kind} {name}, which is not there",
-                    called(from)
+                    "{} refers to {kind} {name}, which is not in the manifests",
+                    display_name(from)
                 ),
             };
-            let hint = "give all manifests of the cluster at once";
+            let hint = "include all of the cluster's manifests in the input";
             self.missing
                 .push(Finding::new(Code::NotFound, "", message).hint(hint));
         }
@@ -122,13 +125,16 @@ impl<'v> Read<'v> {
             let names: Vec<&str> = clusters.iter().map(|cluster| name_of(cluster)).collect();
             let (message, hint) = if names.is_empty() {
                 (
-                    "there is no Cluster among the objects".to_owned(),
-                    "give all manifests of the cluster at once",
+                    "the manifests contain no Cluster object".to_owned(),
+                    "include all of the cluster's manifests in the input",
                 )
             } else {
                 (
-                    format!("there are several clusters: {}", names.join(", ")),
-                    "give the manifests of one cluster",
+                    format!(
+                        "the manifests contain more than one Cluster: {}",
+                        names.join(", ")
+                    ),
+                    "include the manifests of only one cluster",
                 )
             };
             return Err(refused(vec![
@@ -141,11 +147,11 @@ impl<'v> Read<'v> {
         ) {
             let class = text(topology, "/classRef/name").or(text(topology, "/class"));
             let message = format!(
-                "{} is made from the ClusterClass {} (`topology`), for which a document has no place",
-                called(cluster),
+                "{} uses ClusterClass {} (`spec.topology`), which cluster documents do not support",
+                display_name(cluster),
                 class.unwrap_or_default()
             );
-            let hint = "give the objects that Cluster API has made from it, as `kubectl get -o yaml` writes them";
+            let hint = "export the objects that Cluster API generated with `kubectl get -o yaml`, and import those";
             let finding = Finding::new(Code::Unsupported, "", message).hint(hint);
             return Err(refused(vec![finding]));
         }
@@ -235,7 +241,7 @@ impl<'v> Read<'v> {
         });
         let tags = text(self.cluster, &annotation(TAGS_ANNOTATION));
         let tags = tags.and_then(|tags| serde_json::from_str::<Value>(tags).ok());
-        said([
+        object_without_nulls([
             ("schema_version", Some(json!(1))),
             ("name", Some(json!(name_of(self.cluster)))),
             ("managed_by", Some(json!("cluster_api"))),
@@ -269,7 +275,7 @@ impl<'v> Read<'v> {
             ),
             (
                 "network",
-                Some(said([
+                Some(object_without_nulls([
                     ("pod_cidr", network("pods")),
                     ("service_cidr", network("services")),
                     ("node_mask", mask.map(|mask| json!(mask))),
@@ -305,8 +311,8 @@ impl<'v> Read<'v> {
         let zones = self.infrastructure.pointer("/spec/failureDomains");
         let zones = zones
             .and_then(Value::as_array)
-            .map(|zones| each_once(zones));
-        let mut fields = said([
+            .map(|zones| deduplicated(zones));
+        let mut fields = object_without_nulls([
             ("name", label(object, POOL_LABEL).map(|name| json!(name))),
             (
                 "size",
@@ -336,7 +342,7 @@ impl<'v> Read<'v> {
                 Some(self.max_unhealthy(label(object, POOL_LABEL).unwrap_or("control-plane"))),
             ),
         ]);
-        of_template(self.machines, &mut fields);
+        read_template_settings(self.machines, &mut fields);
         drain(
             &mut fields,
             object.pointer("/spec/machineTemplate/spec/deletion"),
@@ -355,18 +361,18 @@ impl<'v> Read<'v> {
         let sum = |of: &dyn Fn(&Group<'_>) -> Option<u64>| {
             pool.groups.iter().map(of).sum::<Option<u64>>()
         };
-        let least = sum(&|group| group.bound(MIN_SIZE));
-        let most = sum(&|group| group.bound(MAX_SIZE));
-        let size = least.or_else(|| sum(&|group| Some(group.replicas())));
+        let min = sum(&|group| group.bound(MIN_SIZE));
+        let max = sum(&|group| group.bound(MAX_SIZE));
+        let size = min.or_else(|| sum(&|group| Some(group.replicas())));
         let registration = first
             .kubeadm
             .pointer("/spec/template/spec/joinConfiguration/nodeRegistration");
         let registration = registration.unwrap_or(&Value::Null);
-        let mut fields = said([
+        let mut fields = object_without_nulls([
             ("name", Some(json!(pool.name))),
             ("size", size.map(|size| json!(size))),
-            ("min_size", least.map(|size| json!(size))),
-            ("max_size", most.map(|size| json!(size))),
+            ("min_size", min.map(|size| json!(size))),
+            ("max_size", max.map(|size| json!(size))),
             ("machines", Some(machine_fields(first.machines, zones))),
             ("max_unhealthy", Some(self.max_unhealthy(&pool.name))),
             (
@@ -379,7 +385,7 @@ impl<'v> Read<'v> {
             ("taints", registration.get("taints").cloned()),
         ]);
         field_map::read(first.deployment, field_map::WORKER_FIELDS, &mut fields);
-        of_template(first.machines, &mut fields);
+        read_template_settings(first.machines, &mut fields);
         rollout(
             &mut fields,
             first.deployment.pointer("/spec/rollout/strategy"),
@@ -410,17 +416,17 @@ impl<'v> Read<'v> {
 
     /// Reports differences between the input and the manifests that the imported document would generate.
     fn warnings(&self, document: &ClusterDocument) -> Vec<Finding> {
-        let ours = described(document, &Options::default());
-        let pairs = self.pairs(document, &ours);
-        let differing = pairs
-            .iter()
-            .flat_map(|(given, ours)| unheld(given, ours.unwrap_or(&Value::Null)));
+        let generated = generate_objects(document, &Options::default());
+        let pairs = self.pairs(document, &generated);
+        let differing = pairs.iter().flat_map(|(existing, generated)| {
+            unsupported_fields(existing, generated.unwrap_or(&Value::Null))
+        });
         let mut findings: Vec<Finding> = differing.collect();
         let read = addons::read_objects(self.objects, self.cluster);
-        let is_read = |object: &Value| pairs.iter().any(|(given, _)| *given == object);
+        let is_read = |object: &Value| pairs.iter().any(|(existing, _)| *existing == object);
         let others = self.objects.iter().copied();
         let others = others.filter(|object| !is_read(object) && !read.contains(object));
-        findings.extend(others.map(foreign));
+        findings.extend(others.map(unsupported_object));
         findings
     }
 
@@ -428,19 +434,24 @@ impl<'v> Read<'v> {
     fn pairs<'o>(
         &self,
         document: &ClusterDocument,
-        ours: &'o [Value],
+        generated: &'o [Value],
     ) -> Vec<(&'v Value, Option<&'o Value>)> {
-        let ours: Vec<&'o Value> = ours.iter().collect();
+        let generated: Vec<&'o Value> = generated.iter().collect();
         let mut pairs: Vec<(&'v Value, Option<&'o Value>)> = Vec::new();
-        let mut pair = |given: &'v Value, ours: Option<&'o Value>| {
-            if pairs.iter().all(|(known, _)| *known != given) {
-                pairs.push((given, ours));
+        let mut pair = |existing: &'v Value, generated: Option<&'o Value>| {
+            if pairs.iter().all(|(known, _)| *known != existing) {
+                pairs.push((existing, generated));
             }
         };
-        let first = |kind: &str| ours.iter().copied().find(|object| kind_of(object) == kind);
+        let first = |kind: &str| {
+            generated
+                .iter()
+                .copied()
+                .find(|object| kind_of(object) == kind)
+        };
         let template = |from: Option<&Value>, reference: &str, kind: &str| {
             let name = text(from?, &format!("{reference}/name"))?.to_owned();
-            find(&ours, kind, &name)
+            find(&generated, kind, &name)
         };
         pair(self.cluster, first("Cluster"));
         pair(self.infrastructure, first("MaasCluster"));
@@ -456,7 +467,7 @@ impl<'v> Read<'v> {
             pools.push(&pool.name);
             for group in &pool.groups {
                 let zone = "/spec/template/spec/failureDomain";
-                let same = ours.iter().copied().find(|object| {
+                let same = generated.iter().copied().find(|object| {
                     kind_of(object) == "MachineDeployment"
                         && label(object, POOL_LABEL) == Some(&pool.name)
                         && object.pointer(zone) == group.zone()
@@ -475,12 +486,12 @@ impl<'v> Read<'v> {
             }
         }
         for pool in pools {
-            if let Some(given) = self.health_check(pool) {
+            if let Some(existing) = self.health_check(pool) {
                 let selected = format!("/spec/selector/matchLabels/{}", escaped(POOL_LABEL));
-                let same = ours.iter().copied().find(|object| {
+                let same = generated.iter().copied().find(|object| {
                     kind_of(object) == "MachineHealthCheck" && text(object, &selected) == Some(pool)
                 });
-                pair(given, same);
+                pair(existing, same);
             }
         }
         pairs
@@ -496,14 +507,14 @@ pub(crate) fn in_use(objects: &[Value], options: &Options) -> Option<Vec<InUse>>
         return None;
     }
     let document = ClusterDocument::read(&Node::from_json(&read.fields())).ok()?;
-    let said = described(&document, options);
-    let pairs = read.pairs(&document, &said).into_iter();
-    let in_use = pairs.filter_map(|(given, said_of_it)| {
-        let said_of_it = said_of_it?;
+    let all_generated = generate_objects(&document, options);
+    let pairs = read.pairs(&document, &all_generated).into_iter();
+    let in_use = pairs.filter_map(|(existing, generated)| {
+        let generated = generated?;
         Some(InUse {
-            given: given.clone(),
-            said: said_of_it.clone(),
-            role: role(said_of_it, &said),
+            existing: existing.clone(),
+            generated: generated.clone(),
+            role: role(generated, &all_generated),
         })
     });
     Some(in_use.collect())
@@ -512,9 +523,9 @@ pub(crate) fn in_use(objects: &[Value], options: &Options) -> Option<Vec<InUse>>
 impl<'v> Group<'v> {
     /// Returns the failure domain of the machine template, or else of the MachineDeployment.
     fn zone(&self) -> Option<&'v Value> {
-        let of_template = self.machines.pointer("/spec/template/spec/failureDomain");
-        let of_machines = self.deployment.pointer("/spec/template/spec/failureDomain");
-        of_template.or(of_machines)
+        let template_zone = self.machines.pointer("/spec/template/spec/failureDomain");
+        let from_machines = self.deployment.pointer("/spec/template/spec/failureDomain");
+        template_zone.or(from_machines)
     }
 
     fn bound(&self, name: &str) -> Option<u64> {
@@ -540,14 +551,14 @@ fn label<'v>(object: &'v Value, name: &str) -> Option<&'v str> {
 }
 
 /// Builds a JSON object that omits missing and null values.
-fn said<const N: usize>(fields: [(&str, Option<Value>); N]) -> Value {
+fn object_without_nulls<const N: usize>(fields: [(&str, Option<Value>); N]) -> Value {
     let fields = fields
         .into_iter()
         .filter_map(|(name, value)| Some((name.to_owned(), value?)));
     Value::Object(fields.filter(|(_, value)| !value.is_null()).collect())
 }
 
-fn each_once(items: &[Value]) -> Value {
+fn deduplicated(items: &[Value]) -> Value {
     let mut unique: Vec<&Value> = Vec::new();
     for item in items {
         if !unique.contains(&item) {
@@ -569,11 +580,11 @@ fn argument<'v>(arguments: &'v Value, name: &str) -> Option<&'v str> {
 }
 
 /// Copies pool-level settings from a MaasMachineTemplate to the pool.
-fn of_template(template: &Value, pool: &mut Value) {
+fn read_template_settings(template: &Value, pool: &mut Value) {
     if let Some(machine) = template.pointer("/spec/template/spec") {
         field_map::read(machine, field_map::POOL_FIELDS, pool);
         if machine.pointer("/lxd/enabled") == Some(&Value::Bool(true)) {
-            // The provider takes the larger one.
+            // The provider uses the larger of the two sizes.
             let sizes = ["/minDiskSize", "/lxd/vmConfig/diskSize"];
             let sizes = sizes.map(|at| machine.pointer(at).and_then(count));
             pool["on_vm_hosts"] = json!(true);
@@ -585,8 +596,8 @@ fn of_template(template: &Value, pool: &mut Value) {
 }
 
 fn machine_fields(template: &Value, zones: Option<Value>) -> Value {
-    // Without one the provider takes machines of any resource pool.
-    let mut fields = said([
+    // Without a resource pool, the provider allocates from any pool.
+    let mut fields = object_without_nulls([
         ("resource_pool", Some(json!(""))),
         ("availability_zones", zones),
     ]);
@@ -597,14 +608,17 @@ fn machine_fields(template: &Value, zones: Option<Value>) -> Value {
 }
 
 /// Returns the node labels: those in the kubelet arguments, and those that Cluster API syncs from the Machine.
-fn labels(registration: &Value, of_machines: Option<&Value>) -> Value {
+fn labels(registration: &Value, from_machines: Option<&Value>) -> Value {
     let arguments = registration.get("kubeletExtraArgs");
     let own = arguments.and_then(|arguments| argument(arguments, NODE_LABELS));
     let own = own.unwrap_or_default().split(',');
     let own = own.filter_map(|label| label.split_once('='));
     let own = own.map(|(key, value)| (key.to_owned(), json!(value)));
-    let of_machines = of_machines.and_then(Value::as_object).into_iter().flatten();
-    let synchronised = of_machines.filter(|(key, _)| is_synchronised(key));
+    let from_machines = from_machines
+        .and_then(Value::as_object)
+        .into_iter()
+        .flatten();
+    let synchronised = from_machines.filter(|(key, _)| is_synchronised(key));
     let synchronised = synchronised.map(|(key, value)| (key.clone(), value.clone()));
     let all: BTreeMap<String, Value> = own.chain(synchronised).collect();
     Value::Object(all.into_iter().collect::<Map<_, _>>())

@@ -49,21 +49,21 @@ fn check_names(document: &ClusterDocument, options: &Options, findings: &mut Vec
     let named = [("/name".to_owned(), &document.name), control_plane];
     for (path, name) in named.into_iter().chain(workers) {
         if !has_no_outer_dash(name) {
-            let message = format!("Kubernetes takes no name like {name}");
-            let hint = "begin and end it with a letter or a digit";
+            let message = format!("\"{name}\" is not a valid Kubernetes name");
+            let hint = "start and end the name with a letter or a digit";
             findings.push(Finding::new(Code::Invalid, path, message).hint(hint));
         }
     }
     if document.domain.is_empty() {
-        let message = "domain is empty: the cluster's endpoint gets its name there";
-        let hint = "write the DNS domain of the machines in MAAS, such as `domain: maas`";
+        let message = "`domain` is required for the DNS name of the cluster's API server";
+        let hint = "set it to a MAAS DNS domain, such as `domain: maas`";
         findings.push(Finding::new(Code::Required, "/domain", message).hint(hint));
     }
     if let Some(namespace) = &options.namespace
         && !(lifecycle_core::is_id(namespace) && has_no_outer_dash(namespace))
     {
-        let message = format!("{namespace:?} cannot be a namespace");
-        let hint = "use 1 to 63 lower-case letters, digits and dashes";
+        let message = format!("{namespace:?} is not a valid namespace name");
+        let hint = "use 1 to 63 lowercase letters, digits and dashes, with no dash at either end";
         findings.push(Finding::new(Code::Invalid, "", message).hint(hint));
     }
 }
@@ -72,29 +72,29 @@ fn check_palette_fields(document: &ClusterDocument, findings: &mut Vec<Finding>)
     if document.cluster_profile.is_some() {
         findings.push(ignored_field(
             "/cluster_profile",
-            "cluster_profile is left out: nothing that its packs install comes to the cluster",
-            "name an image with Kubernetes in `image`, and manifests of network plugin and storage in `addons`",
+            "`cluster_profile` is ignored: Cluster API does not install Palette packs",
+            "list the manifests of your CNI and storage plugins in `addons`",
         ));
     }
     if document.cloud_account.is_some() {
         findings.push(ignored_field(
             "/cloud_account",
-            "cloud_account is left out: the provider has one MAAS for all clusters",
-            "its address and key are in the Secret capmaas-manager-bootstrap-credentials of the management cluster",
+            "`cloud_account` is ignored: the MAAS provider uses the same credentials for all clusters",
+            "set the MAAS URL and API key in the management cluster's Secret `capmaas-manager-bootstrap-credentials`",
         ));
     }
     if document.max_lost.is_some() {
         findings.push(ignored_field(
             "/max_lost",
-            "max_lost is left out: whoever applies the manifests replaces as many machines as they say",
-            "`palette-maas apply` keeps to it",
+            "`max_lost` is ignored: manifests cannot limit how many machines are replaced",
+            "use `palette-maas apply`, which enforces the limit",
         ));
     }
     if !document.update_order.is_empty() {
         findings.push(ignored_field(
             "/update_order",
-            "update_order is left out: all worker pools get a new version at the same time, after the control plane",
-            "for an order, set `skip_update` of the pools that are to wait",
+            "`update_order` is ignored: Cluster API updates all worker pools at the same time",
+            "set `skip_update: true` on the pools that should be updated later",
         ));
     }
 }
@@ -104,28 +104,30 @@ fn check_palette_fields(document: &ClusterDocument, findings: &mut Vec<Finding>)
 fn check_software(document: &ClusterDocument, findings: &mut Vec<Finding>) {
     let image = document.image.as_deref().unwrap_or_default();
     if image.is_empty() {
-        let message = "image is required: Cluster API has no profile that says it";
-        let hint = "name an image in MAAS that contains containerd, kubelet and kubeadm, such as `image: custom/u-2204-0-k-1335-0`";
+        let message = "`image` is required for Cluster API";
+        let hint = "use a MAAS image that contains containerd, kubelet and kubeadm, such as `image: custom/u-2204-0-k-1335-0`";
         findings.push(Finding::new(Code::Required, "/image", message).hint(hint));
     }
     let Some(version) = document.kubernetes_version else {
-        let message = "kubernetes_version is required: Cluster API has no profile that says it";
-        let hint =
-            "write the version that the image contains, such as `kubernetes_version: \"1.33.5\"`";
+        let message = "`kubernetes_version` is required for Cluster API";
+        let hint = "set it to the version in the image, such as `kubernetes_version: \"1.33.5\"`";
         findings.push(Finding::new(Code::Required, "/kubernetes_version", message).hint(hint));
         return;
     };
     if is_plain_ubuntu(image) {
         findings.push(ignored_field(
             "/image",
-            format!("{image} has no Kubernetes: machines are deployed with it, but never become nodes"),
-            "name an image that contains containerd, kubelet and kubeadm, such as custom/u-2204-0-k-1335-0",
+            format!("image \"{image}\" does not include Kubernetes, so machines will never join the cluster"),
+            "use a MAAS image that contains containerd, kubelet and kubeadm, such as `image: custom/u-2204-0-k-1335-0`",
         ));
     }
     if let Some(contained) = kubernetes_of_image(image).filter(|contained| *contained != version) {
-        let message = format!("by its name {image} contains Kubernetes {contained}, not {version}");
-        let hint =
-            "kubeadm installs only the version that the image contains: change one of the two";
+        let message = format!(
+            "`kubernetes_version` is {version}, but the name of image \"{image}\" indicates {contained}"
+        );
+        let hint = format!(
+            "set `kubernetes_version: \"{contained}\"`, or use an image with Kubernetes {version}"
+        );
         findings.push(
             Finding::new(Code::Invalid, "/image", message)
                 .hint(hint)
@@ -140,22 +142,22 @@ fn check_network(document: &ClusterDocument, findings: &mut Vec<Finding>) {
     if network.vip.is_some() {
         findings.push(ignored_field(
             "/network/vip",
-            "network.vip is left out: the API server is reached by a DNS name with the addresses of all control-plane nodes",
-            "what reaches it has to ask MAAS's DNS",
+            "`network.vip` is ignored: the API server endpoint is a DNS name for all control plane nodes",
+            "make sure that clients can resolve names through the MAAS DNS server",
         ));
     }
     if network.machine_subnet.is_some() {
         findings.push(ignored_field(
             "/network/machine_subnet",
-            "network.machine_subnet is left out: a node has the first address that its machine has in MAAS",
-            "where machines are in several subnets, mark fitting ones with a tag in MAAS, and name it in `tags`",
+            "`network.machine_subnet` is ignored: each node uses its machine's first IP address",
+            "tag the machines of that subnet in MAAS, and add the tag to `machines.tags`",
         ));
     }
     if network.pod_cidr.is_none() {
         findings.push(ignored_field(
             "/network/pod_cidr",
-            "without network.pod_cidr nodes get no part of a range for their pods: Calico and Cilium do without, Flannel does not",
-            "write the range that the network plugin uses, such as `pod_cidr: 10.244.0.0/16`",
+            "`network.pod_cidr` is not set: Flannel requires it, but Calico and Cilium do not",
+            "set it to the range that your CNI plugin uses, such as `pod_cidr: 10.244.0.0/16`",
         ));
     }
 }
@@ -203,10 +205,10 @@ fn check_pools(document: &ClusterDocument, findings: &mut Vec<Finding>) {
             findings.push(ignored_field(
                 format!("{}/erase", pool.path),
                 format!(
-                    "erase of {} is left out: MAAS erases disks only if its own settings say so",
+                    "`erase` of pool \"{}\" is ignored: only the global MAAS setting controls disk erasure",
                     pool.name
                 ),
-                "in MAAS, switch on erasing before release (enable_disk_erasing_on_release)",
+                "turn on `enable_disk_erasing_on_release` in the MAAS settings",
             ));
         }
     }
@@ -215,18 +217,18 @@ fn check_pools(document: &ClusterDocument, findings: &mut Vec<Finding>) {
         if !pool.remove_first.is_empty() {
             findings.push(ignored_field(
                 format!("{path}/remove_first"),
-                format!("remove_first of {} is left out: Cluster API chooses the machines that go", pool.name),
-                "give their Machines the annotation cluster.x-k8s.io/delete-machine before the pool gets smaller",
+                format!("`remove_first` of pool \"{}\" is ignored: Cluster API chooses which machines to remove", pool.name),
+                "annotate those Machines with `cluster.x-k8s.io/delete-machine` before you scale down",
             ));
         }
-        if pool.bounds().is_some_and(|(least, _)| least != pool.size) {
+        if pool.bounds().is_some_and(|(min, _)| min != pool.size) {
             findings.push(ignored_field(
                 format!("{path}/size"),
                 format!(
-                    "size of {} is left out: an autoscaled pool begins with min_size",
+                    "`size` of pool \"{}\" is ignored: an autoscaled pool starts at `min_size`",
                     pool.name
                 ),
-                "the autoscaler decides from then on",
+                "set `size` to the same value as `min_size`",
             ));
         }
     }
@@ -235,23 +237,22 @@ fn check_pools(document: &ClusterDocument, findings: &mut Vec<Finding>) {
 fn check_machines(pool: &Pool<'_>, findings: &mut Vec<Finding>) {
     let Pool { name, machines, .. } = pool;
     let path = format!("{}/machines", pool.path);
-    const MARK: &str = "mark fitting machines with a tag in MAAS, and name it in `tags`";
+    const TAG_HINT: &str = "tag the suitable machines in MAAS, and add the tag to `machines.tags`";
     // For VM hosts, the provider compares all tags itself.
     if machines.tags.len() > 1 && !pool.on_vm_hosts {
         let message = format!(
-            "{name} asks for {} tags: the provider would ask MAAS for the last one only",
+            "pool \"{name}\" requires {} tags, but the MAAS provider supports only one",
             machines.tags.len()
         );
-        let hint =
-            "give the machines that have all of them one more tag in MAAS, and name that alone";
+        let hint = "add a new MAAS tag to the machines that have all of these tags, and list only that tag";
         findings.push(Finding::new(Code::Unsupported, format!("{path}/tags"), message).hint(hint));
     }
     for (index, zone) in machines.availability_zones.iter().enumerate() {
         if machines.availability_zones[..index].contains(zone) {
-            let message = format!("zone {zone} is named twice");
+            let message = format!("zone \"{zone}\" is listed more than once");
             let path = format!("{path}/availability_zones/{index}");
             findings.push(
-                Finding::new(Code::DuplicateField, path, message).hint("name each zone once"),
+                Finding::new(Code::DuplicateField, path, message).hint("remove the duplicate"),
             );
         }
     }
@@ -260,19 +261,27 @@ fn check_machines(pool: &Pool<'_>, findings: &mut Vec<Finding>) {
         return;
     }
     if machines.arch != Arch::Amd64 {
-        let message =
-            format!("{name} wants arm64 machines, and the provider takes any architecture");
-        findings.push(Finding::new(Code::Unsupported, format!("{path}/arch"), message).hint(MARK));
+        let message = format!(
+            "pool \"{name}\" requires arm64, but the MAAS provider cannot select by architecture"
+        );
+        findings
+            .push(Finding::new(Code::Unsupported, format!("{path}/arch"), message).hint(TAG_HINT));
     }
     if machines.min_disk_gb > 0 {
         let message = format!(
-            "min_disk_gb of {name} is left out: machines with smaller disks are taken, too"
+            "`min_disk_gb` of pool \"{name}\" is ignored: the MAAS provider cannot select by disk size"
         );
-        findings.push(ignored_field(format!("{path}/min_disk_gb"), message, MARK));
+        findings.push(ignored_field(
+            format!("{path}/min_disk_gb"),
+            message,
+            TAG_HINT,
+        ));
     }
     if machines.spread_by.is_some() {
-        let message = format!("spread_by of {name} is left out: nodes are spread over zones only");
-        let hint = "make a zone in MAAS of each of these places";
+        let message = format!(
+            "`spread_by` of pool \"{name}\" is ignored: Cluster API spreads nodes only across zones"
+        );
+        let hint = "create a MAAS zone for each failure domain, and list the zones in `availability_zones`";
         findings.push(ignored_field(format!("{path}/spread_by"), message, hint));
     }
 }
@@ -287,10 +296,10 @@ fn check_spare(pool: &Pool<'_>, findings: &mut Vec<Finding>) {
     };
     if needs_spare && pool.on_no_spare != OnNoSpare::Wait {
         let message = format!(
-            "{} would wait without end where no machine is free: Cluster API knows nothing else",
+            "`on_no_spare` of pool \"{}\" is not supported: Cluster API always waits for a spare machine",
             pool.name
         );
-        let hint = "write `rolling_update: contract_first`, which needs no spare machine, or `on_no_spare: wait`";
+        let hint = "set `on_no_spare: wait`, or `rolling_update: contract_first`, which needs no spare machine";
         let path = format!("{}/on_no_spare", pool.path);
         findings.push(Finding::new(Code::Unsupported, path, message).hint(hint));
     }
@@ -300,8 +309,8 @@ fn check_labels(pool: &Pool<'_>, findings: &mut Vec<Finding>) {
     let path = format!("{}/labels", pool.path);
     for key in pool.labels.keys().filter(|key| is_refused_by_kubelet(key)) {
         let message =
-            format!("a node cannot give itself the label {key}: its kubelet would not start");
-        let hint = "labels of node.cluster.x-k8s.io, node-restriction.kubernetes.io and node-role.kubernetes.io are set from outside";
+            format!("label \"{key}\" is reserved by Kubernetes: the kubelet would fail to start");
+        let hint = "use your own prefix, or `node.cluster.x-k8s.io/`, `node-restriction.kubernetes.io/` or `node-role.kubernetes.io/`";
         let mut finding = Finding::new(Code::Unsupported, path.clone(), message).hint(hint);
         finding.path = format!("{path}/{}", key.replace('~', "~0").replace('/', "~1"));
         findings.push(finding);
@@ -310,11 +319,11 @@ fn check_labels(pool: &Pool<'_>, findings: &mut Vec<Finding>) {
     let length: usize = own.map(|(key, value)| key.len() + value.len() + 2).sum();
     if length > MAX_ARGUMENT_LENGTH {
         let message = format!(
-            "the labels of {} have {length} letters: the kubelet's argument {} takes {MAX_ARGUMENT_LENGTH}",
+            "the labels of pool \"{}\" total {length} characters; the kubelet's `--{}` is limited to {MAX_ARGUMENT_LENGTH}",
             pool.name,
             kubeadm::NODE_LABELS
         );
-        let hint = "put some of them under node.cluster.x-k8s.io/";
+        let hint = "give some labels the prefix `node.cluster.x-k8s.io/`, which does not count toward the limit";
         findings.push(Finding::new(Code::Limit, path, message).hint(hint));
     }
 }
@@ -325,24 +334,24 @@ fn check_features(document: &ClusterDocument, findings: &mut Vec<Finding>) {
         (
             "machine_management",
             features.machine_management.is_some(),
-            "the operating system of running nodes is not patched",
-            "change to a newer image: the nodes are replaced one after the other",
+            "Cluster API does not patch running nodes",
+            "set `image` to a newer image to replace the nodes in a rolling update",
         ),
         (
             "scan_policy",
             features.scan_policy.is_some(),
-            "nothing scans the cluster",
+            "Cluster API does not run compliance scans",
             "run kube-bench or Sonobuoy as a CronJob in the cluster",
         ),
         (
             "backup_policy",
             features.backup_policy.is_some(),
-            "nothing backs the cluster up",
-            "install Velero, for instance by `addons`",
+            "Cluster API does not run backups",
+            "install Velero, for example through `addons`",
         ),
     ];
-    for (name, _, missing, hint) in named.into_iter().filter(|(_, is_given, ..)| *is_given) {
-        let message = format!("features.{name} is left out: {missing}");
+    for (name, _, reason, hint) in named.into_iter().filter(|(_, is_given, ..)| *is_given) {
+        let message = format!("`features.{name}` is ignored: {reason}");
         findings.push(ignored_field(format!("/features/{name}"), message, hint));
     }
 }

@@ -60,10 +60,10 @@ fn references(value: &mut Value) {
 }
 
 fn control_plane(object: &mut Value) {
-    shift(object, "/spec/rolloutStrategy", "/spec/rollout/strategy");
+    move_field(object, "/spec/rolloutStrategy", "/spec/rollout/strategy");
     let template = "/spec/machineTemplate";
     let reference = format!("{template}/infrastructureRef");
-    shift(
+    move_field(
         object,
         &reference,
         &format!("{template}/spec/infrastructureRef"),
@@ -74,9 +74,9 @@ fn control_plane(object: &mut Value) {
 
 fn machine_deployment(object: &mut Value) {
     let machine = "/spec/template/spec";
-    shift(object, "/spec/strategy", "/spec/rollout/strategy");
+    move_field(object, "/spec/strategy", "/spec/rollout/strategy");
     let ready = format!("{machine}/minReadySeconds");
-    shift(object, "/spec/minReadySeconds", &ready);
+    move_field(object, "/spec/minReadySeconds", &ready);
     deletion(object, machine, machine);
 }
 
@@ -87,27 +87,27 @@ fn deletion(object: &mut Value, from: &str, to: &str) {
         "nodeDeletionTimeout",
     ] {
         let to = format!("{to}/deletion/{name}Seconds");
-        shift_seconds(object, &format!("{from}/{name}"), &to);
+        move_duration(object, &format!("{from}/{name}"), &to);
     }
 }
 
 fn health_check(object: &mut Value) {
     let limit = "/spec/remediation/triggerIf/unhealthyLessThanOrEqualTo";
-    shift(object, "/spec/maxUnhealthy", limit);
+    move_field(object, "/spec/maxUnhealthy", limit);
     let startup = "/spec/checks/nodeStartupTimeoutSeconds";
-    shift_seconds(object, "/spec/nodeStartupTimeout", startup);
+    move_duration(object, "/spec/nodeStartupTimeout", startup);
     let conditions = "/spec/checks/unhealthyNodeConditions";
-    shift(object, "/spec/unhealthyConditions", conditions);
+    move_field(object, "/spec/unhealthyConditions", conditions);
     let conditions = object.pointer_mut(conditions).and_then(Value::as_array_mut);
     for condition in conditions.into_iter().flatten() {
-        shift_seconds(condition, "/timeout", "/timeoutSeconds");
+        move_duration(condition, "/timeout", "/timeoutSeconds");
     }
 }
 
 fn kubeadm(settings: Option<&mut Value>) {
     let Some(settings) = settings else { return };
-    for place in ARGUMENTS {
-        if let Some(arguments) = settings.pointer_mut(place)
+    for target in ARGUMENTS {
+        if let Some(arguments) = settings.pointer_mut(target)
             && let Value::Object(map) = arguments
         {
             let each = map
@@ -119,7 +119,7 @@ fn kubeadm(settings: Option<&mut Value>) {
 }
 
 /// Moves a field to another path, if it is present.
-fn shift(object: &mut Value, from: &str, to: &str) {
+fn move_field(object: &mut Value, from: &str, to: &str) {
     let Some((group, name)) = from.rsplit_once('/') else {
         return;
     };
@@ -127,21 +127,21 @@ fn shift(object: &mut Value, from: &str, to: &str) {
     let Some(value) = group.and_then(|group| group.remove(name)) else {
         return;
     };
-    let mut place = object;
+    let mut target = object;
     for part in to.split('/').skip(1) {
-        if !place.is_object() {
-            *place = Value::Object(Map::new());
+        if !target.is_object() {
+            *target = Value::Object(Map::new());
         }
-        place = &mut place[part];
+        target = &mut target[part];
     }
-    *place = value;
+    *target = value;
 }
 
 /// Moves a duration field, and converts a value such as `10m0s` to seconds. A value that cannot be parsed stays in
 /// place.
-fn shift_seconds(object: &mut Value, from: &str, to: &str) {
+fn move_duration(object: &mut Value, from: &str, to: &str) {
     if let Some(seconds) = text(object, from).and_then(seconds) {
-        shift(object, from, to);
+        move_field(object, from, to);
         if let Some(length) = object.pointer_mut(to) {
             *length = seconds.into();
         }

@@ -13,7 +13,7 @@ use serde_json::ser::{CharEscape, CompactFormatter, Formatter, Serializer};
 /// Serializes objects to multi-document YAML, separated by `---`.
 #[must_use]
 pub fn to_yaml(objects: &[Value]) -> String {
-    // A JSON value has nothing that could not be written.
+    // Serializing a JSON value cannot fail.
     let texts = objects.iter().map(|it| yaml_of(it).unwrap_or_default());
     texts.collect::<Vec<_>>().join("---\n")
 }
@@ -83,9 +83,9 @@ impl Layout {
         });
     }
 
-    fn end<W: ?Sized + Write>(&mut self, to: &mut W, nothing: &str) -> Result<()> {
+    fn end<W: ?Sized + Write>(&mut self, to: &mut W, empty: &str) -> Result<()> {
         match self.open.pop() {
-            Some(Open { is_empty: true, .. }) => self.value(to, nothing),
+            Some(Open { is_empty: true, .. }) => self.value(to, empty),
             _ => Ok(()),
         }
     }
@@ -172,7 +172,7 @@ impl Formatter for Layout {
         let text = self.text.take().unwrap_or_default();
         if self.is_name {
             let name = scalar(&text);
-            if name.len() < LONGEST_NAME {
+            if name.len() < MAX_KEY_LENGTH {
                 return write!(to, "{name}:");
             }
             return write!(to, "? {name}\n{:1$}:", "", self.column());
@@ -224,14 +224,14 @@ impl Formatter for Layout {
 }
 
 /// Maximum length of an implicit key. YAML parsers look at most 1024 characters ahead for the colon.
-const LONGEST_NAME: usize = 1000;
+const MAX_KEY_LENGTH: usize = 1000;
 
 /// Formats a number for YAML 1.1, which requires a decimal point and a signed exponent in scientific notation.
 fn number(digits: &str) -> String {
     let Some((value, exponent)) = digits.split_once('e') else {
         return digits.to_owned();
     };
-    // `true` and `false` come here, too.
+    // `true` and `false` also contain an `e`.
     if !value.ends_with(|last: char| last.is_ascii_digit()) {
         return digits.to_owned();
     }
@@ -303,21 +303,21 @@ fn scalar(text: &str) -> String {
 /// Returns whether a string is safe without quotes: no parser reads it as syntax, a number, a boolean or a timestamp.
 fn is_bare(text: &str) -> bool {
     const WORDS: [&str; 9] = ["y", "n", "yes", "no", "on", "off", "true", "false", "null"];
-    let may_stand = |c: char| c.is_alphanumeric() || " .-_/:@+=%()".contains(c);
-    // Numbers in all notations and times consist of the others.
-    let is_of_words = |c: char| {
-        let is_of_numbers = "abcdefoptxz".contains(c.to_ascii_lowercase());
-        c == '/' || c == '%' || c.is_alphabetic() && !is_of_numbers
+    let is_allowed = |c: char| c.is_alphanumeric() || " .-_/:@+=%()".contains(c);
+    // These characters never occur in a YAML number or timestamp.
+    let is_non_numeric = |c: char| {
+        let occurs_in_numbers = "abcdefoptxz".contains(c.to_ascii_lowercase());
+        c == '/' || c == '%' || c.is_alphabetic() && !occurs_in_numbers
     };
-    let begins_well = match text.chars().next() {
-        Some('0'..='9') => text.contains(is_of_words),
-        // Some take `e1` for a number.
+    let has_safe_start = match text.chars().next() {
+        Some('0'..='9') => text.contains(is_non_numeric),
+        // Some parsers read `e1` as a number.
         Some('e' | 'E') => text.len() == 1 || text[1..].contains(|c: char| c.is_alphabetic()),
         Some(first) => first == '/' || first.is_alphabetic(),
         None => false,
     };
-    begins_well
-        && text.chars().all(may_stand)
+    has_safe_start
+        && text.chars().all(is_allowed)
         && !text.contains(": ")
         && !text.ends_with([' ', ':'])
         && !WORDS.contains(&text.to_ascii_lowercase().as_str())

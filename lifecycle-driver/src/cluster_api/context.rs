@@ -65,8 +65,10 @@ impl Context {
         };
         let date = response.headers().get(header::DATE);
         let date = date.and_then(|date| rfc2822::parse(date.to_str().ok()?).ok());
-        let object = serde_json::from_slice(response.body())
-            .map_err(|error| Error::decode(format!("{} {name}: {error}", kind.name())))?;
+        let object = serde_json::from_slice(response.body()).map_err(|error| {
+            Error::decode(format!("cannot parse {} \"{name}\"", kind.name()))
+                .with_evidence("cause", error.to_string())
+        })?;
         let now_ms = date.map(|date| date.timestamp().as_millisecond());
         Ok((Some(object), now_ms))
     }
@@ -118,7 +120,7 @@ impl Context {
         let path = format!("{path}/{}?{query}", object.name());
         let call = self.api.build_apply_call(&path, &object.0);
         let response = self.api.fetch_json(&call?).await;
-        response.map_err(|error| add_object_name_to_error(&error, object))
+        response.map_err(|error| add_object_name_to_error(&error, object, &self.namespace))
     }
 
     /// Applies an object, and retries while its webhook is unavailable. Without a permit, this is a dry run.
@@ -205,17 +207,19 @@ impl Context {
         let versions: Vec<&str> = versions.filter_map(|it| it["version"].as_str()).collect();
         let file = &self.api.file;
         if versions.is_empty() {
-            let message = format!("the cluster of {file} has no {group}: {component} is missing");
-            return Error::new(ErrorKind::NotFound, message).with_hint(
-                "give the kubeconfig of the management cluster, or make this cluster one: `clusterctl init --infrastructure maas`",
-            );
+            let message = format!("{component} is not installed in the management cluster");
+            let hint = "use the management cluster's kubeconfig, or run `clusterctl init --infrastructure maas`";
+            return Error::new(ErrorKind::NotFound, message)
+                .with_evidence("kubeconfig", file)
+                .with_evidence("missing API group", group)
+                .with_hint(hint);
         }
-        let message = format!(
-            "the cluster of {file} has {group} as {}, not as {version}: {component} is needed",
-            versions.join(" and ")
-        );
+        let message = format!("the management cluster does not serve {group}/{version}");
         Error::new(ErrorKind::ServerTooOld, message)
-            .with_hint("`clusterctl upgrade plan` says how to get there")
+            .with_evidence("kubeconfig", file)
+            .with_evidence("served versions", versions.join(", "))
+            .with_evidence("requires", component)
+            .with_hint("run `clusterctl upgrade plan` to see the available upgrades")
     }
 
     /// Creates the namespace if it is missing, and returns whether it did.
@@ -230,9 +234,9 @@ impl Context {
         };
         if let Some(found) = found {
             if found.is_deleting() || found.str_at("/status/phase") == "Terminating" {
-                let message = format!("the namespace {name} is being deleted");
+                let message = format!("namespace \"{name}\" is being deleted");
                 return Err(Error::new(ErrorKind::StateConflict, message)
-                    .with_hint("apply the document again when it is gone, or choose another one"));
+                    .with_hint("wait until the deletion finishes, or use another namespace"));
             }
             return Ok(false);
         }
@@ -252,8 +256,8 @@ fn is_webhook_unavailable(error: &Error) -> bool {
 }
 
 /// Adds the object's name to an error and, for a conflict, the managers of the conflicting fields.
-fn add_object_name_to_error(error: &Error, object: &Object) -> Error {
-    let label = format!("{} {}", object.kind(), object.name());
+fn add_object_name_to_error(error: &Error, object: &Object, namespace: &str) -> Error {
+    let label = format!("{} \"{}\"", object.kind(), object.name());
     let mut conflicts = Vec::new();
     for (field, messages) in error.fields() {
         let owners = messages
@@ -263,22 +267,26 @@ fn add_object_name_to_error(error: &Error, object: &Object) -> Error {
         conflicts.extend(owners.map(|owner| (field.trim_start_matches('.'), owner)));
     }
     if error.kind() != ErrorKind::StateConflict || conflicts.is_empty() {
-        let message = format!("{label}: {}", error.message());
-
-        let named = Error::new(error.kind(), message).with_retryable(error.is_retryable());
+        let message = format!("cannot apply {label}: {}", error.message());
+        let mut named = Error::new(error.kind(), message).with_retryable(error.is_retryable());
+        for (label, value) in error.evidence() {
+            named = named.with_evidence(label, value.clone());
+        }
         return match error.hint_message() {
             Some(hint) => named.with_hint(hint.clone()),
             None => named,
         };
     }
     let owners: BTreeSet<&str> = conflicts.iter().map(|(_, owner)| &**owner).collect();
-    let owners = owners.into_iter().collect::<Vec<_>>().join(" and ");
+    let owners = owners.into_iter().collect::<Vec<_>>().join(", ");
     let fields: Vec<&str> = conflicts.iter().map(|(field, _)| &**field).collect();
-    let message = format!("{label}: {owners} keeps {}", fields.join(", "));
+    let message = format!("cannot apply {label}: another field manager owns the changed fields");
     let hint = format!(
-        "change it there, or take the fields over: `palette-maas manifests cluster.yaml | kubectl apply --server-side --force-conflicts --field-manager={FIELD_MANAGER} -f -`"
+        "make the change with that tool, or take ownership with `palette-maas manifests FILE --namespace {namespace} | kubectl apply --server-side --force-conflicts --field-manager={FIELD_MANAGER} -f -`"
     );
     Error::new(ErrorKind::StateConflict, message)
+        .with_evidence("fields", fields.join(", "))
+        .with_evidence("owned by", owners)
         .with_hint(hint)
         .with_details(json!({ "conflicts": conflicts }))
 }

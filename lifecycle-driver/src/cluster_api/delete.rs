@@ -45,7 +45,7 @@ pub(super) async fn preview_deletion(ctx: &Context, name: &str) -> Result<Deleti
     let before = read_cluster_status(ctx, observed, &Look::default()).await?;
     let held = before.unreleased_machines();
     let held = held.map(|machine| &*machine.system_id).collect();
-    let consequence = format!("{name} is not deleted");
+    let consequence = format!("cluster \"{name}\" cannot be deleted");
     let outcomes = [
         check_cluster_deletable(ctx, name, cluster, observed).await,
         check_not_in_maintenance(ctx, observed, &held, &consequence).await,
@@ -53,9 +53,9 @@ pub(super) async fn preview_deletion(ctx: &Context, name: &str) -> Result<Deleti
     ];
     let blockers = outcomes.into_iter().filter_map(Result::err);
     let blockers = blockers.map(|error| Problem::from_error(&error)).collect();
-    let needed =
+    let required =
         build_deletion_saved_plan(observed, name, cluster, ctx.management_cluster_id().await?);
-    Ok(DeletionPreview::new(needed, blockers))
+    Ok(DeletionPreview::new(required, blockers))
 }
 
 async fn delete_cluster(
@@ -63,7 +63,7 @@ async fn delete_cluster(
     name: &str,
     report: &Reporter,
 ) -> Result<DeletedCluster, Error> {
-    report.report_step(format!("looking at {name}"));
+    report.report_step(format!("{name} (cluster): reading current state"));
     let (observed, cluster) = &observe_existing_cluster(ctx, name).await?;
     if !cluster.is_deleting() {
         check_cluster_deletable(ctx, name, cluster, observed).await?;
@@ -72,22 +72,25 @@ async fn delete_cluster(
     if !cluster.is_deleting() {
         let held = before.unreleased_machines();
         let held = held.map(|machine| &*machine.system_id).collect();
-        let consequence = format!("{name} is not deleted");
+        let consequence = format!("cluster \"{name}\" cannot be deleted");
         check_not_in_maintenance(ctx, observed, &held, &consequence).await?;
         check_no_guest_vms(&ctx.maas, &held, &consequence).await?;
     }
-    let needed =
+    let required =
         build_deletion_saved_plan(observed, name, cluster, ctx.management_cluster_id().await?);
-    ctx.limits.check(&needed, needed.machines_lost(), None)?;
-    let permit = ctx.limits.authorize_request(&needed, None)?;
+    ctx.limits
+        .check(&required, required.machines_lost(), None)?;
+    let permit = ctx.limits.authorize_request(&required, None)?;
     let resource = Resource::cluster(name, Some(cluster.uid().to_owned()));
     let resource = resource.in_namespace(&ctx.namespace);
     report.update_created_resources(|created| created.put(resource.clone()));
     AllocationTracker::default().track_allocations(&before, machine_as_created_resource, report);
-    report.announce_step(format!("deleting {name}")).await;
+    report
+        .announce_step(format!("{name} (cluster): deleting"))
+        .await;
     clear_remediation_holds(ctx, observed).await?;
     report.set_resume_hint(format!(
-        "Cluster API goes on deleting {name}: {} again waits for it",
+        "Cluster API is still deleting cluster \"{name}\"; run {} again to wait for it",
         Suggestion::Delete
     ));
     let backend = ClusterDeletion {
@@ -99,7 +102,7 @@ async fn delete_cluster(
     let deletion = DeletionReconciler::new(backend, false);
     let look = deletion.run(&ctx.clock, &ctx.watch, report).await?;
     report.mark_resource_removed(&resource);
-    report.report_step(format!("the namespace {} stays", ctx.namespace));
+    report.report_step(format!("{} (namespace): kept", ctx.namespace));
     let host = cluster.str_at("/spec/controlPlaneEndpoint/host");
     Ok(DeletedCluster {
         name: name.to_owned(),
@@ -139,20 +142,23 @@ async fn check_cluster_deletable(
     let managers = cluster.field_managers();
     let mut tools = GITOPS_MANAGERS.iter();
     if let Some((_, tool)) = tools.find(|(manager, _)| managers.contains(manager)) {
-        let message = format!("{tool} keeps {name} as its repository says");
-        return Err(refused(message).with_hint("delete it there, or it comes back"));
+        let message =
+            format!("cannot delete cluster \"{name}\": {tool} manages it and would recreate it");
+        return Err(refused(message).with_hint(format!(
+            "remove the cluster from the repository that {tool} syncs"
+        )));
     }
     if !managers.contains(&FIELD_MANAGER) && cluster.label(::cluster_api::CLUSTER_LABEL).is_none() {
-        let by = managers.join(" and ");
-        let message = format!("{name} was not made from a document, but by {by}");
-        let hint = "whoever made it can delete it, with its machines and their data";
-        return Err(refused(message).with_hint(hint));
+        let message =
+            format!("cannot delete cluster \"{name}\": it was not created by palette-maas");
+        let error = refused(message).with_evidence("field managers", managers.join(", "));
+        return Err(error.with_hint("delete the cluster with the tool that created it"));
     }
     if hosts_management_cluster(ctx, observed).await? {
         return Err(refused(format!(
-            "the controllers of Cluster API run on {name} itself: it cannot delete itself to the end"
+            "cannot delete cluster \"{name}\": it is its own management cluster"
         ))
-        .with_hint("move its objects to another management cluster first: `clusterctl move`"));
+        .with_hint("move its objects to another management cluster with `clusterctl move`"));
     }
     Ok(())
 }
@@ -178,16 +184,16 @@ async fn find_leftover_objects(ctx: &Context, name: &str) -> Result<Vec<Leftover
         &SECRET,
     ];
     let found = ctx.list_by_kinds(&kinds, name).await?.into_iter();
-    let stays = |object: &Object| {
+    let is_leftover = |object: &Object| {
         object.field_managers().contains(&FIELD_MANAGER)
             && !object.is_deleting()
             && object.0.pointer("/metadata/ownerReferences").is_none()
     };
-    let leftovers = found.filter(stays).map(|object| {
+    let leftovers = found.filter(is_leftover).map(|object| {
         let label = format!("{}/{}", object.kind().to_lowercase(), object.name());
         Leftover {
             resource: Resource::object(label, object.uid()).in_namespace(&ctx.namespace),
-            detail: "nothing refers to it any more".to_owned(),
+            detail: "no longer in use".to_owned(),
         }
     });
     Ok(leftovers.collect())
@@ -211,7 +217,8 @@ impl DeletionBackend for ClusterDeletion<'_> {
             && self.stages.insert(deleting.reason.to_owned())
             && !deleting.message.is_empty()
         {
-            report.report_step(format!("waiting: {}", flatten_message(deleting.message)));
+            let (name, stage) = (self.cluster.name(), flatten_message(deleting.message));
+            report.report_step(format!("{name} (cluster): deleting: {stage}"));
         }
         let mut look = self.watch.last.clone();
         if cluster.is_some_and(|it| it.uid() != self.cluster.uid()) {
@@ -236,7 +243,7 @@ fn build_deletion_saved_plan(
     cluster: &Object,
     place: Place,
 ) -> Agreement {
-    let mut needed = Agreement::for_delete(ResourceKind::Cluster, name, cluster.uid(), place);
-    needed.add_removed_nodes(&observed.nodes_with_maas_machine());
-    needed.sort_and_compute_id()
+    let mut required = Agreement::for_delete(ResourceKind::Cluster, name, cluster.uid(), place);
+    required.add_removed_nodes(&observed.nodes_with_maas_machine());
+    required.sort_and_compute_id()
 }

@@ -63,13 +63,17 @@ pub(super) async fn read_kubeconfig(ctx: &Context, name: &str) -> Result<Kubecon
         .await?;
     let Some(secret) = secret else {
         observe_existing_cluster(ctx, name).await?;
-        let message = format!("{name} has no kubeconfig yet");
+        let message = format!("cluster \"{name}\" has no kubeconfig yet");
         return Err(Error::new(ErrorKind::NotFound, message)
-            .with_hint("Cluster API writes it as soon as the address of the API server is known"));
+            .with_hint("try again when the cluster has a control plane endpoint"));
     };
     let text = STANDARD.decode(secret.str_at("/data/value"));
     let text = text.ok().and_then(|bytes| String::from_utf8(bytes).ok());
     let text = text.filter(|text| !text.is_empty());
-    let text = text.ok_or_else(|| Error::decode(format!("the kubeconfig of {name} is no text")))?;
+    let text = text.ok_or_else(|| {
+        Error::decode(format!(
+            "the Secret \"{name}-kubeconfig\" does not contain a valid kubeconfig"
+        ))
+    })?;
     Ok(Kubeconfig::new(text))
 }

@@ -70,7 +70,8 @@ fn list_worker_machines(observed: &Snapshot, rules: &[DrainRule]) -> ManagedWork
             is_stranded: is_leaving,
             is_joining: machine.str_at("/status/nodeRef/name").is_empty(),
             is_cordoned: false,
-            skip_reason: is_paused.then(|| format!("somebody has set {PAUSED} on its MaasMachine")),
+            skip_reason: is_paused
+                .then(|| format!("its MaasMachine has the annotation `{PAUSED}`")),
             drain_rules: rules.cloned().collect(),
         });
     }
@@ -90,10 +91,10 @@ fn describe_active_rollout(observed: &Snapshot) -> Option<String> {
     if let Some(name) = leaving.or_else(|| outdated.into_iter().next()) {
         return Some(format!("{name} is being replaced"));
     }
-    let (actual, wanted) = (observed.machines.len(), observed.desired_replicas());
+    let (actual, desired) = (observed.machines.len(), observed.desired_replicas());
     let is_allocated = |machine: &Object| observed.has_maas_machine(machine.uid());
-    let is_complete = actual == wanted as usize && machines.iter().all(is_allocated);
-    (!is_complete).then(|| format!("not all of its {wanted} machines are there"))
+    let is_complete = actual == desired as usize && machines.iter().all(is_allocated);
+    (!is_complete).then(|| "the cluster is still scaling to its desired size".to_owned())
 }
 
 /// Clears all holds of a cluster, so that its machines can be released.
@@ -121,7 +122,7 @@ async fn list_drain_rules(ctx: &Context) -> Result<(Vec<DrainRule>, Option<Strin
         Err(error) if error.kind() == ErrorKind::Forbidden => {
             let (file, namespace) = (&ctx.api.file, &ctx.namespace);
             let reason = format!(
-                "the user of {file} may not list {}s in {namespace}: servers are drained as if there were none",
+                "drains will ignore {}s: the user in {file} cannot list them in namespace \"{namespace}\"",
                 DRAIN_RULE.name()
             );
             return Ok((Vec::new(), Some(reason)));
@@ -140,9 +141,10 @@ async fn min_remediation_timeout_s(ctx: &Context, cluster: &str) -> Result<Optio
     let checks: Vec<Value> = checks.unwrap_or_default();
     let checks = checks.iter();
     let ours = checks.filter(|check| check["spec"]["clusterName"] == *cluster);
-    let lost = ours.filter_map(|it| it["spec"]["checks"]["unhealthyNodeConditions"].as_array());
-    let lost = lost.flatten().filter(|it| it["type"] == "Ready");
-    let times = lost.filter_map(|it| u32::try_from(it["timeoutSeconds"].as_u64()?).ok());
+    let conditions =
+        ours.filter_map(|it| it["spec"]["checks"]["unhealthyNodeConditions"].as_array());
+    let conditions = conditions.flatten().filter(|it| it["type"] == "Ready");
+    let times = conditions.filter_map(|it| u32::try_from(it["timeoutSeconds"].as_u64()?).ok());
     Ok(times.min())
 }
 
@@ -265,7 +267,7 @@ pub(super) async fn check_release_spares_protected_machines(
         released.extend(id);
         leaving.extend(id.filter(|_| leaves || !document.vm_hosts));
     }
-    let consequence = "Cluster API would give it back";
+    let consequence = "this change may release machines that are in maintenance";
     let in_maintenance = match check_not_in_maintenance(ctx, observed, &released, consequence).await
     {
         Err(error) if error.code() == IN_MAINTENANCE => Some(Problem::from_error(&error)),

@@ -185,15 +185,15 @@ kinds! {
 #[rustfmt::skip]
 pub(super) const REQUIRED_APIS: [(&str, &str, &str, &str); 4] = [
     ("cluster.x-k8s.io", "v1beta2", "clusters", "Cluster API 1.11 or newer"),
-    ("controlplane.cluster.x-k8s.io", "v1beta2", "kubeadmcontrolplanes", "Cluster API's kubeadm control plane"),
-    ("bootstrap.cluster.x-k8s.io", "v1beta2", "kubeadmconfigtemplates", "Cluster API's kubeadm bootstrap"),
-    ("infrastructure.cluster.x-k8s.io", "v1beta1", "maasclusters", "Cluster API's provider for MAAS"),
+    ("controlplane.cluster.x-k8s.io", "v1beta2", "kubeadmcontrolplanes", "the kubeadm control plane provider"),
+    ("bootstrap.cluster.x-k8s.io", "v1beta2", "kubeadmconfigtemplates", "the kubeadm bootstrap provider"),
+    ("infrastructure.cluster.x-k8s.io", "v1beta1", "maasclusters", "the Cluster API provider for MAAS"),
 ];
 
 impl Kind {
     pub(super) fn for_object(object: &Object) -> Result<&'static Self, Error> {
         let name = object.kind();
-        let message = || format!("{name} is no kind of a cluster");
+        let message = || format!("unexpected Kubernetes object kind \"{name}\"");
         let kind = ALL.iter().find(|kind| kind.name == name);
         kind.ok_or_else(|| Error::new(ErrorKind::Internal, message()))
     }

@@ -50,10 +50,13 @@ fn check_manifest_conversion(document: &ClusterDocument) -> Check {
     document.addons.clear();
     let refused = cluster_api::manifests(&document, &Options::new()).err();
     let problems = refused.into_iter().flat_map(|refused| refused.findings);
-    let pools = 1 + document.workers.len();
+    let pools = match document.workers.len() {
+        0 => "1 pool".to_owned(),
+        workers => format!("{} pools", workers + 1),
+    };
     Check::new(
         CheckName::Document,
-        format!("{}: {pools} pools", document.name),
+        format!("{}: {pools}", document.name),
         problems.map(Problem::from).collect(),
     )
 }
@@ -63,10 +66,11 @@ fn check_maas_key_is_admin(inventory: &MaasInventory) -> Check {
         return Check::passed(CheckName::MaasKey, inventory.describe_user());
     }
     let message = format!(
-        "{} is no administrator of MAAS: the provider could not make the cluster's DNS record",
+        "MAAS user \"{}\" is not an admin, so Cluster API cannot create the cluster's DNS record",
         inventory.user.username
     );
-    let hint = "use an administrator's key here, and in the provider's Secret capmaas-manager-bootstrap-credentials";
+    let hint =
+        "use an admin API key, both here and in the Secret `capmaas-manager-bootstrap-credentials`";
     let problem = Problem::new(Code::ForbiddenRole, "", message).hint(hint);
     Check::failed(CheckName::MaasKey, inventory.describe_user(), problem)
 }
@@ -117,12 +121,12 @@ fn check_machines(document: &ClusterDocument, inventory: &MaasInventory, now_ms:
         Err(error) => return Check::from_error(NAME, "cannot be read", error),
     };
     let groups = split_pools_by_zone(&document.plan());
-    let mut wanted = ClusterSpec::new(document.name.clone());
-    wanted.workers = groups.iter().map(|group| group.spec.clone()).collect();
+    let mut desired = ClusterSpec::new(document.name.clone());
+    desired.workers = groups.iter().map(|group| group.spec.clone()).collect();
     let mut world = World::new(now_ms);
     world.observed.as_of_ms = now_ms;
     world.observed.machines.clone_from(machines);
-    let report = check_capacity(&wanted, &world);
+    let report = check_capacity(&desired, &world);
     let found = groups.iter().zip(&report.pools);
     let mut problems: Vec<Problem> = found
         .clone()
@@ -133,9 +137,9 @@ fn check_machines(document: &ClusterDocument, inventory: &MaasInventory, now_ms:
     let workers = document.workers.iter();
     let pools = workers.map(|pool| (&pool.name, pool.in_memory));
     let mut pools = pools.chain([(&control_plane.name, control_plane.in_memory)]);
-    let from_memory = pools.find(|(_, in_memory)| *in_memory);
-    let too_old =
-        from_memory.and_then(|(pool, _)| check_in_memory_support(&inventory.version, pool).err());
+    let in_memory_pool = pools.find(|(_, in_memory)| *in_memory);
+    let too_old = in_memory_pool
+        .and_then(|(pool, _)| check_in_memory_support(&inventory.version, pool).err());
     problems.extend(too_old.as_ref().map(Problem::from_error));
     problems.extend(maas::undeployable_warnings(inventory));
     let unknown_power = machines.iter().filter(|machine| {
@@ -145,27 +149,29 @@ fn check_machines(document: &ClusterDocument, inventory: &MaasInventory, now_ms:
     });
     problems.extend(unknown_power.map(|machine| {
         let message = format!(
-            "MAAS does not know whether {} is on: if it is taken, it never becomes ready",
+            "the power state of {} is unknown: if Cluster API allocates it, it will never become ready",
             machine.hostname
         );
-        let hint = "set its power type in MAAS, or keep it out with a tag or a resource pool";
+        let hint = "configure the machine's power type in MAAS, or move it to another resource pool";
         Problem::new(Code::MachineUnfit, "", message)
             .hint(hint)
             .arg("machine", machine.hostname.clone())
     }));
     let summary = found.map(|(group, found)| {
         let (need, fitting) = (found.need, found.fitting);
-        format!("{} need {need}, {fitting} fit", group.display_name())
+        format!(
+            "{}{}: need {need}, found {fitting}",
+            group.pool,
+            group.zone_suffix()
+        )
     });
-    Check::new(NAME, summary.collect::<Vec<_>>().join(", "), problems)
+    Check::new(NAME, summary.collect::<Vec<_>>().join("; "), problems)
 }
 
 impl ZoneGroup {
-    fn display_name(&self) -> String {
-        match self.spec.azs.first() {
-            Some(zone) => format!("{} in zone {zone}", self.pool),
-            None => self.pool.clone(),
-        }
+    fn zone_suffix(&self) -> String {
+        let zone = self.spec.azs.first();
+        zone.map_or_else(String::new, |zone| format!(" in zone {zone}"))
     }
 
     fn check_capacity(&self, found: &PoolCapacity, inventory: &MaasInventory) -> Option<Problem> {
@@ -175,20 +181,22 @@ impl ZoneGroup {
         let (min_cpu, min_mem_mib) = (self.spec.min_cpu, self.spec.min_mem_mib);
         let tags = match self.spec.tags.as_slice() {
             [] => String::new(),
-            tags => format!(" with the tag {}", tags.join(", ")),
+            tags => format!(", tag \"{}\"", tags.join("\", \"")),
         };
-        let kind = format!(
-            "machines with {min_cpu} CPUs and {min_mem_mib} MiB{tags} in {}",
+        let cpus = if min_cpu == 1 { "CPU" } else { "CPUs" };
+        let requirements = format!(
+            "{min_cpu} {cpus}, {min_mem_mib} MiB memory{tags}, {}",
             self.spec.source()
         );
+        let group = format!("pool \"{}\"{}", self.pool, self.zone_suffix());
         if found.missing() > 0 {
             let message = format!(
-                "{} needs {} {kind}: {} missing. Cluster API would wait for them without end",
-                self.display_name(),
+                "not enough machines for {group}: need {}, found {}",
                 found.need,
-                found.missing()
+                found.need.saturating_sub(found.missing())
             );
             let problem = Problem::new(Code::Capacity, format!("{}/size", self.path), message)
+                .with_evidence("requires", requirements)
                 .hint(maas::machine_shortage_hint(&self.spec, found, inventory))
                 .arg("pool", self.pool.clone())
                 .arg("need", found.need);
@@ -197,13 +205,13 @@ impl ZoneGroup {
         let needs_spare = self.spec.strategy == Strategy::ExpandFirst && self.spec.size > 0;
         (needs_spare && found.spare == 0).then(|| {
             let message = format!(
-                "{} has no spare one of the {kind}: a new version would wait for one without end",
-                self.display_name()
+                "{group} has no spare machine, so a rolling update would wait indefinitely"
             );
             let place = format!("{}/rolling_update", self.path);
             Problem::new(Code::NoSpare, place, message)
                 .into_warning()
-                .hint("add a machine, or choose contract_first")
+                .with_evidence("requires", requirements)
+                .hint("add a matching machine, or set `rolling_update: contract_first`")
         })
     }
 }

@@ -10,6 +10,9 @@ use crate::plan::safety_limits::OperationLimits;
 use crate::plan::saved_plan::{Place, normalize_url};
 use crate::status::planning_input::EngineInput;
 
+pub(crate) const SELECT_PROJECT_HINT: &str =
+    "select a project with PALETTE_PROJECT or the Palette client's `project` setting";
+
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Project {
     /// The scope of the client, whose project name may be unknown.
@@ -40,10 +43,9 @@ impl Project {
         let Self::Ambiguous(names) = self else {
             return None;
         };
-        let names = names.join(", ");
-        let message = format!("Palette has several projects, and none is named: {names}");
-        let hint = "set PALETTE_PROJECT to one of them, or give it to the client as `project`";
-        Some(Error::new(ErrorKind::Scope, message).with_hint(hint))
+        let error = Error::new(ErrorKind::Scope, "no Palette project is selected")
+            .with_evidence("projects", names.join(", "));
+        Some(error.with_hint(SELECT_PROJECT_HINT))
     }
 }
 
@@ -85,8 +87,12 @@ impl Context {
     pub(crate) fn maas_credentials(&self) -> Result<MaasCredentials, Error> {
         match &self.account {
             Some((endpoint, key)) => Ok(MaasCredentials::new(endpoint.clone(), key.clone())),
-            None => Err(Error::invalid_input("the cloud account has to be created, and how the gateway reaches MAAS is not known")
-                .with_hint("give the driver the API key with which the gateway is to reach MAAS, or create the account in Palette")),
+            None => Err(Error::invalid_input(
+                "cannot create the cloud account without a MAAS API key",
+            )
+            .with_hint(
+                "pass a MAAS API key to the driver, or create the cloud account in the Palette UI",
+            )),
         }
     }
 
@@ -101,9 +107,9 @@ impl Context {
             Some((endpoint, _)) => endpoint.clone(),
             None => self.maas.base_url().to_string(),
         };
-        let theirs = &account.spec.api_endpoint;
-        if normalize_maas_endpoint(theirs) != normalize_maas_endpoint(&endpoint) {
-            return Some(("MAAS", theirs.clone()));
+        let actual = &account.spec.api_endpoint;
+        if normalize_maas_endpoint(actual) != normalize_maas_endpoint(&endpoint) {
+            return Some(("MAAS URL", actual.clone()));
         }
         match account.gateway_uid() {
             Some(uid) if uid == gateway_uid => None,

@@ -9,6 +9,7 @@ use palette_client::{CloudAccount, CloudAccountOptions, ClusterOptions, NodePool
 use sdk_transport::{Error, ErrorKind, Suggestion, write_escaped};
 
 use super::context::Context;
+use super::counted;
 use super::guarded_requests::saved_plan_for_create;
 use super::inventory::{PaletteInventory, ProfileLookup, list_cloud_accounts};
 use super::plan::{fail_if_plan_has_blockers, new_cluster_planning_input};
@@ -36,7 +37,7 @@ pub(crate) const CREATED_FOR_LABEL: &str = "palette-maas-created-for";
 /// The result of creating a cluster.
 #[data]
 pub struct CreatedCluster {
-    /// The gateway name.
+    /// The cluster name.
     pub name: String,
     /// The cluster's UID in Palette.
     pub uid: String,
@@ -50,10 +51,11 @@ pub struct CreatedCluster {
 
 impl fmt::Display for CreatedCluster {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (time, nodes) = (duration_text(self.duration_s), self.look.nodes.len());
+        let time = duration_text(self.duration_s);
+        let nodes = counted(self.look.nodes.len(), "node");
         write_escaped!(
             f,
-            "{} is running and healthy after {time}: {nodes} nodes",
+            "{} is running and healthy after {time}: {nodes}",
             self.name
         )
     }
@@ -68,11 +70,11 @@ pub(crate) struct CreationPlan {
 
 impl CreationPlan {
     pub(crate) fn preview(self, name: &str) -> Result<ClusterPreview, Error> {
-        let (refusal, plan, _) = self.planned?;
+        let (rejection, plan, _) = self.planned?;
         let problems = self.preflight.problems().cloned();
         let (mut blockers, warnings): (Vec<_>, Vec<_>) = problems.partition(Problem::is_error);
-        if let Some(refusal) = refusal.filter(|_| blockers.is_empty()) {
-            blockers = problems_from_error(&refusal);
+        if let Some(rejection) = rejection.filter(|_| blockers.is_empty()) {
+            blockers = problems_from_error(&rejection);
         }
         if blockers.is_empty() {
             blockers = plan_blocking_problems(&plan);
@@ -125,9 +127,9 @@ pub(crate) async fn plan_creation(context: &Context, source: DocumentRef<'_>) ->
         let palette = palette?;
         let world = new_cluster_planning_input(context, maas, &palette)?;
         let request = Request::create(document.plan());
-        let refusal = admit(&request, &world).err().map(plan_rejection_to_error);
+        let rejection = admit(&request, &world).err().map(plan_rejection_to_error);
         let plan = preview(&world, Some(&request), &PreviewOptions::default());
-        Ok((refusal, plan, palette))
+        Ok((rejection, plan, palette))
     });
     CreationPlan { preflight, planned }
 }
@@ -138,14 +140,17 @@ pub(crate) async fn submit_new_cluster(
     despite_blockers: bool,
     report: &Reporter,
 ) -> Result<String, Error> {
-    report.report_step("looking at what MAAS and Palette hold");
+    report.report_step(format!(
+        "{} (cluster): running preflight checks",
+        source.name()
+    ));
     let (document, creation) = (source.document, plan_creation(context, source).await);
     for problem in creation.preflight.problems().filter(|it| !it.is_error()) {
         report.warn(problem.clone());
     }
     creation.preflight.into_result()?;
-    let (refusal, plan, mut palette) = creation.planned?;
-    refusal.map_or(Ok(()), Err)?;
+    let (rejection, plan, mut palette) = creation.planned?;
+    rejection.map_or(Ok(()), Err)?;
     let required = saved_plan_for_create(context, document);
     context.limits.check(&required, 0, None)?;
     let permit = context.limits.authorize_request(&required, None)?;
@@ -177,11 +182,10 @@ async fn ensure_cloud_account(
     inventory: &PaletteInventory,
     report: &Reporter,
 ) -> Result<String, Error> {
-    let missing = |what: &str| Error::invalid_input(format!("the document names no {what}"));
     let desired = document
         .cloud_account
         .as_ref()
-        .ok_or_else(|| missing("cloud account"))?;
+        .ok_or_else(|| Error::invalid_input("`cloud_account` is required"))?;
     let reused = |account: &CloudAccount| {
         let uid = account.metadata.uid.clone();
         report.report_reused_resource(Resource::cloud_account(&desired.name, Some(uid.clone())));
@@ -190,15 +194,15 @@ async fn ensure_cloud_account(
     if let Some(account) = inventory.find_cloud_account(&desired.name) {
         return reused(account);
     }
-    let gateway = inventory
-        .find_gateway(&desired.gateway)
-        .ok_or_else(|| missing("gateway that exists"))?;
+    let gateway = inventory.find_gateway(&desired.gateway).ok_or_else(|| {
+        Error::invalid_input(format!("gateway \"{}\" not found", desired.gateway))
+    })?;
     let credentials = context.maas_credentials()?;
     let options = CloudAccountOptions::new(&desired.name, &gateway.metadata.uid, credentials)
         .labels([(CREATED_FOR_LABEL, document.name.as_str())]);
     let resource = Resource::cloud_account(&desired.name, None);
     report
-        .announce_step(format!("creating the cloud account {}", desired.name))
+        .announce_step(format!("{} (cloud account): creating", desired.name))
         .await;
     report.add_pending_resource(&resource);
     let outcome = context.palette.cloud_accounts().create(&options).await;
@@ -228,14 +232,14 @@ async fn send_create_cluster(
 ) -> Result<String, Error> {
     let (clusters, resource) = (context.palette.clusters(), Resource::cluster(name, None));
     report
-        .announce_step(format!("creating the cluster {name}"))
+        .announce_step(format!("{name} (cluster): creating"))
         .await;
     report.add_pending_resource(&resource);
     let outcome = permit.create_cluster(&clusters, options).await;
     let uid = recover_uid_if_response_lost(context, outcome, &resource, report).await?;
     report.add_created_resource(Resource::cluster(name, Some(uid.clone())));
     report.set_resume_hint(format!(
-        "Palette goes on creating {name}: {} with the same document waits for it",
+        "Palette is still creating cluster \"{name}\"; run {} with the same document to wait for it",
         Suggestion::Update
     ));
     Ok(uid)
@@ -259,7 +263,9 @@ async fn recover_uid_if_response_lost(
     let Resource { kind, name, .. } = resource;
     report.emit(EventKind::LookFailed {
         code: error.code().to_owned(),
-        message: format!("the answer got lost; looking for the {kind} {name} by name"),
+        message: format!(
+            "no response to the create request; checking whether {kind} \"{name}\" exists"
+        ),
     });
     // Palette may still be processing the request.
     let should_retry = |found: &Result<Option<String>, Error>| match found {
@@ -272,9 +278,10 @@ async fn recover_uid_if_response_lost(
         Err(error) if !error.is_retryable() => return Err(error),
         _ => {}
     }
-    let removal = resource.how_to_remove();
-    let hint = format!("no {kind} {name} was found since, but it may still appear: {removal}");
-    Err(error.with_hint(hint))
+    let status = format!("{kind} \"{name}\" does not exist yet, but Palette may still create it");
+    Err(error
+        .with_evidence("current state", status)
+        .with_hint("wait a few minutes, then apply the document again"))
 }
 
 pub(crate) async fn find_resource_uid(

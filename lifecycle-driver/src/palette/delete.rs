@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use lifecycle_core::{Code, Request, Role, admit};
-use sdk_transport::{Error, ErrorKind, Suggestion};
+use lifecycle_core::{Code, FORCE_DELETE_AFTER_MS, Request, Role, admit, moment_text};
+use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
 use super::context::Context;
 use super::create::{CREATED_FOR_LABEL, find_resource_uid};
@@ -50,7 +50,7 @@ pub(crate) async fn drop_already_deleted_resources(
         None => select_project_for_new_cluster(context).await?,
     };
     let mut exists = Created::default();
-    let mut back = BTreeSet::new();
+    let mut released = BTreeSet::new();
     for resource in created.resources() {
         let Some(uid) = find_resource_uid(&scoped, resource).await? else {
             continue;
@@ -60,14 +60,15 @@ pub(crate) async fn drop_already_deleted_resources(
                 let (_, watch) = observe_before_deletion(&scoped, &resource.name, &uid).await?;
                 for machine in &watch.last.machines {
                     if machine.back {
-                        back.insert(machine.system_id.clone());
+                        released.insert(machine.system_id.clone());
                     } else {
                         exists.put(watch.machine_as_created_resource(machine));
                     }
                 }
             }
             ResourceKind::Machine
-                if back.contains(&uid) || is_machine_released(&scoped, resource, &uid).await? =>
+                if released.contains(&uid)
+                    || is_machine_released(&scoped, resource, &uid).await? =>
             {
                 continue;
             }
@@ -115,7 +116,7 @@ pub(crate) async fn preview_deletion(
     let account = find_driver_created_cloud_account(&scoped, name, account).await?;
     let mode = DeletionMode::Delete;
     let admission = check_deletion_allowed(&scoped, name, &mode, Role::Other, stored, &before);
-    let consequence = format!("{name} is not deleted");
+    let consequence = format!("cluster \"{name}\" cannot be deleted");
     let maintenance = check_not_in_maintenance(&scoped, &before, &consequence).await;
     let has_no_guests = fail_if_hosts_vms(&scoped, &before, &consequence).await;
     let outcomes = [admission, maintenance, has_no_guests];
@@ -156,7 +157,7 @@ async fn run_deletion(
     mode: DeletionMode,
     report: &Reporter,
 ) -> Result<DeletedCluster, Error> {
-    report.report_step(format!("looking at {name}"));
+    report.report_step(format!("{name} (cluster): reading current state"));
     let error = match find_cluster_or_fail(context, name).await {
         Ok((scoped, found)) => {
             let removing = delete_existing_cluster(&scoped, name, found, mode, report);
@@ -209,7 +210,7 @@ async fn delete_existing_cluster(
     check_deletion_allowed(context, name, &mode, role, stored.as_ref(), &before)?;
     // A forced deletion releases no machines.
     if !is_forced {
-        let consequence = format!("{name} is not deleted");
+        let consequence = format!("cluster \"{name}\" cannot be deleted");
         check_not_in_maintenance(context, &before, &consequence).await?;
         fail_if_hosts_vms(context, &before, &consequence).await?;
     }
@@ -226,23 +227,26 @@ async fn delete_existing_cluster(
     let required = saved_plan_for_delete(context, name, &found.uid, &before, account.as_ref());
     let permit = authorize_deletion(context, &required)?;
     let message = match &mode {
-        DeletionMode::Delete => format!("deleting {name}"),
-        DeletionMode::Abort => format!("aborting {name}"),
-        DeletionMode::Force { reason } => format!("force-deleting {name}: {reason}"),
+        DeletionMode::Delete => format!("{name} (cluster): deleting"),
+        DeletionMode::Abort => format!("{name} (cluster): aborting provisioning"),
+        DeletionMode::Force { reason } => {
+            format!("{name} (cluster): force-deleting (reason: {reason})")
+        }
     };
     report.announce_step(message).await;
     report.set_resume_hint(format!(
-        "Palette goes on deleting {name}: {} again waits for it and removes what is left",
+        "Palette is still deleting cluster \"{name}\"; run {} again to wait for it and clean up",
         Suggestion::Delete
     ));
 
-    let look = delete_and_wait(&mut watch, Some(permit), is_forced, report).await?;
-    report.mark_resource_removed(&Resource::cluster(name, Some(found.uid.clone())));
+    let cluster = Resource::cluster(name, Some(found.uid.clone()));
+    let look = delete_and_wait(&mut watch, &cluster, Some(permit), is_forced, report).await?;
+    report.mark_resource_removed(&cluster);
     let mut leftovers = Vec::new();
     if let Some(account) = &account {
         leftovers.extend(delete_unused_cloud_account(context, account, permit, report).await?);
     }
-    report.report_step("looking for anything that is left over");
+    report.report_step(format!("{name} (cluster): checking for leftover resources"));
     leftovers.extend(find_undeleted_cluster(context, name).await?);
     leftovers.extend(watch.unreleased_machines());
     let hosts = stored.map(|stored| stored.api_hosts).unwrap_or_default();
@@ -310,7 +314,7 @@ fn check_deletion_allowed(
     if matches!(mode, DeletionMode::Force { .. })
         && ClusterState::from_status(look) == ClusterState::Deleted
     {
-        let message = format!("{name} is deleted: there is nothing to force");
+        let message = format!("cluster \"{name}\" is already deleted");
         return Err(Error::refused(Code::Deleted.as_str(), message));
     }
     admit(&request, &world).map_err(plan_rejection_to_error)?;
@@ -320,6 +324,7 @@ fn check_deletion_allowed(
 /// Requests the deletion, and waits until MAAS has released the machines. Without a permit, it only waits.
 pub(crate) async fn delete_and_wait(
     watch: &mut ClusterWatch<'_>,
+    resource: &Resource,
     permit: Option<Permit>,
     is_forced: bool,
     report: &Reporter,
@@ -331,6 +336,7 @@ pub(crate) async fn delete_and_wait(
     }
     let cluster = ClusterDeletion {
         watch,
+        resource,
         is_forced,
         permit,
     };
@@ -362,10 +368,10 @@ async fn find_driver_created_cloud_account(
 ) -> Result<Option<Resource>, Error> {
     let accounts = list_cloud_accounts(&context.palette).await?;
     let ours = accounts.into_iter().find(|account| {
-        let made_for = account.metadata.labels.get(CREATED_FOR_LABEL);
+        let created_for = account.metadata.labels.get(CREATED_FOR_LABEL);
         match uid {
-            Some(uid) => made_for.is_some() && account.metadata.uid == uid,
-            None => made_for.is_some_and(|name| name == cluster),
+            Some(uid) => created_for.is_some() && account.metadata.uid == uid,
+            None => created_for.is_some_and(|name| name == cluster),
         }
     });
     Ok(ours
@@ -381,7 +387,7 @@ async fn delete_unused_cloud_account(
 ) -> Result<Option<Leftover>, Error> {
     report.update_created_resources(|created| created.put(account.clone()));
     report
-        .announce_step(format!("deleting the cloud account {}", account.name))
+        .announce_step(format!("{} (cloud account): deleting", account.name))
         .await;
     let uid = account.uid.as_deref().unwrap_or_default();
     let handle = context.palette.cloud_account(uid);
@@ -394,7 +400,8 @@ async fn delete_unused_cloud_account(
         Err(error) if error.server_code() == Some("DeletionResourceInUseError") => {
             report.forget_uncreated_resource(account);
             report.report_step(format!(
-                "{account} stays: another cluster uses it, and takes it along when it is deleted"
+                "{} (cloud account): kept until the last cluster that uses it is deleted",
+                account.name
             ));
         }
         Err(error) => {
@@ -413,12 +420,14 @@ async fn find_undeleted_cluster(context: &Context, name: &str) -> Result<Option<
     let leftover = found.filter(|found| found.state() != ClusterState::Deleted);
     Ok(leftover.map(|found| Leftover {
         resource: Resource::cluster(name, Some(found.uid)),
-        detail: format!("it is still there, in state {}", found.state),
+        detail: format!("still exists in state {}", found.state),
     }))
 }
 
 struct ClusterDeletion<'w, 'a> {
     watch: &'w mut ClusterWatch<'a>,
+    /// The cluster, or the gateway that runs on it.
+    resource: &'w Resource,
     is_forced: bool,
     /// `None` if the caller only waits for a deletion that was already requested.
     permit: Option<Permit>,
@@ -445,6 +454,86 @@ impl DeletionBackend for ClusterDeletion<'_, '_> {
     }
 
     fn timeout_error(&self) -> Error {
-        self.watch.timeout_error()
+        deletion_timeout_error(self.resource, &self.watch.last, self.is_forced)
+    }
+}
+
+/// Describes a deletion that did not finish in time and, for a cluster, when it can be force-deleted.
+fn deletion_timeout_error(resource: &Resource, last: &Look, is_forced: bool) -> Error {
+    let Resource { kind, name, .. } = resource;
+    let machines = last.unreleased_machines();
+    let machines: Vec<String> = machines
+        .map(|it| format!("{} ({})", it.hostname, it.label))
+        .collect();
+    let message = format!("timed out waiting for Palette to delete {kind} \"{name}\"");
+    let error = Error::new(ErrorKind::Timeout, message)
+        .with_evidence("state", last.describe())
+        .with_evidence("not released", machines.join(", "));
+    let keep_waiting = message!["repeat ", Suggestion::Retry, " to keep waiting"];
+    let can_force = *kind == ResourceKind::Cluster && !is_forced;
+    let started_ms = last.deletion_started_ms.or(last.abort_started_ms);
+    let Some(started_ms) = started_ms.filter(|_| can_force) else {
+        return error.with_hint(keep_waiting);
+    };
+    let force_delete = Suggestion::Method("force_delete");
+    let available_ms = started_ms.saturating_add(FORCE_DELETE_AFTER_MS);
+    let (available, hint) = match last.at_ms >= available_ms {
+        true => (
+            "now".to_owned(),
+            message![
+                "force-delete the cluster with ",
+                force_delete,
+                ", then release its machines in MAAS"
+            ],
+        ),
+        false => (
+            format!("from {}", moment_text(available_ms)),
+            message![keep_waiting, "; if it stays stuck, use ", force_delete],
+        ),
+    };
+    error
+        .with_evidence("deletion started", moment_text(started_ms))
+        .with_evidence(
+            "force delete",
+            format!("available {available} to tenant and project admins"),
+        )
+        .with_hint(hint)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn deleting_for(minutes: i64) -> Look {
+        Look {
+            at_ms: minutes * 60_000,
+            state: Some("Deleting".to_owned()),
+            deletion_started_ms: Some(0),
+            ..Look::default()
+        }
+    }
+
+    #[test]
+    fn deletion_timeout_says_when_force_delete_is_available() {
+        let cluster = Resource::cluster("edge", None);
+        for (minutes, available) in [
+            (14, "available from 1970-01-01 00:15:00 UTC"),
+            (15, "available now"),
+        ] {
+            let error = deletion_timeout_error(&cluster, &deleting_for(minutes), false);
+            assert!(error.to_string().contains(available), "{error}");
+            assert!(error.hint().unwrap().contains("`force_delete`"), "{error}");
+        }
+    }
+
+    #[test]
+    fn force_delete_is_not_suggested_for_a_gateway_or_after_a_force_delete() {
+        for (resource, is_forced) in [
+            (Resource::gateway("edge", None), false),
+            (Resource::cluster("edge", None), true),
+        ] {
+            let error = deletion_timeout_error(&resource, &deleting_for(20), is_forced);
+            assert!(!error.to_string().contains("force"), "{error}");
+        }
     }
 }

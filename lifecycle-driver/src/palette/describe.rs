@@ -35,7 +35,7 @@ pub(crate) async fn export_document(
         list_gateways(&scoped.palette),
     )?;
     if let Some(problem) = details.unreadable.first() {
-        return Err(unreadable_field_error(problem));
+        return Err(unreadable_field_error(name, problem));
     }
     let look = poll_status_once(&scoped, name, &stored).await?;
     let attached = stored.infra_profile();
@@ -91,9 +91,10 @@ pub(crate) async fn fetch_kubeconfig(context: &Context, name: &str) -> Result<Ku
     let kubeconfig = scoped.palette.cluster(&found.uid).admin_kubeconfig().await;
     kubeconfig.map_err(|error| match error.kind() {
         ErrorKind::NotFound if found.state() != ClusterState::Running => {
-            let message = format!("{name} has no kubeconfig yet: it is {}", found.state);
+            let message = format!("cluster \"{name}\" has no kubeconfig yet");
             Error::new(ErrorKind::NotFound, message)
-                .with_hint("Palette has one as soon as the API server answers; try again then")
+                .with_evidence("state", &found.state)
+                .with_hint("try again when the cluster's API server is running")
         }
         _ => error,
     })
@@ -183,8 +184,12 @@ fn remove_empty_values(value: Value) -> Value {
 }
 
 /// An incomplete document is an error, because applying it would remove the missing settings from the cluster.
-fn unreadable_field_error(problem: &Problem) -> Error {
-    let message = format!("the cluster cannot be described: {}", problem.message);
-    Error::refused(problem.code.clone(), message)
-        .with_hint("use a key that may read all of the cluster")
+fn unreadable_field_error(cluster: &str, problem: &Problem) -> Error {
+    let field = problem.path.trim_start_matches('/').replace('/', ".");
+    let message = format!("cannot read `{field}` of cluster \"{cluster}\" from Palette");
+    let mut error = Error::refused(problem.code.clone(), message);
+    for evidence in &problem.evidence {
+        error = error.with_evidence(&evidence.label, &evidence.value);
+    }
+    error.with_hint("use a Palette API key that can read all of the cluster's settings")
 }

@@ -1,5 +1,8 @@
-//! The Palette requests that allocate or release machines, and the agreements that an operation needs for a [`Permit`].
-#![expect(clippy::disallowed_methods, reason = "everybody else has to pass here")]
+//! The Palette requests that allocate or release machines, and the saved plans that a [`Permit`] requires.
+#![expect(
+    clippy::disallowed_methods,
+    reason = "the only module that may send these requests"
+)]
 
 use std::sync::Arc;
 

@@ -30,7 +30,7 @@ pub(crate) struct PaletteInventory {
 pub(crate) fn format_palette_user(user: &User) -> String {
     match user.org_name.as_str() {
         "" => format!("accepted: user {}", user.user_uid),
-        org => format!("accepted: user {} of {org}", user.user_uid),
+        org => format!("accepted: user {} in organization {org}", user.user_uid),
     }
 }
 
@@ -186,12 +186,12 @@ fn version_sort_key(version: &str) -> (Vec<u64>, String) {
 }
 
 pub(crate) fn missing_profile_problem(desired: &ProfileDocument, found: &ProfileLookup) -> Problem {
-    let called = desired.name.as_ref().or(desired.uid.as_ref());
-    let called = called.cloned().unwrap_or_default();
+    let name = desired.name.as_ref().or(desired.uid.as_ref());
+    let name = name.cloned().unwrap_or_default();
     let (path, message, wrong, known) = match found {
         ProfileLookup::UnknownVersion(known) => {
             let version = desired.version.clone().unwrap_or_default();
-            let message = format!("the cluster profile {called} has no version {version}");
+            let message = format!("cluster profile \"{name}\" has no version {version}");
             ("/cluster_profile/version", message, version, &**known)
         }
         found => {
@@ -203,8 +203,8 @@ pub(crate) fn missing_profile_problem(desired: &ProfileDocument, found: &Profile
                 ProfileLookup::UnknownName(known) => &**known,
                 _ => &[],
             };
-            let message = format!("there is no cluster profile {called}");
-            (path, message, called, known)
+            let message = format!("cluster profile \"{name}\" not found");
+            (path, message, name, known)
         }
     };
     let known = known.iter().map(String::as_str);
@@ -212,7 +212,7 @@ pub(crate) fn missing_profile_problem(desired: &ProfileDocument, found: &Profile
 }
 
 pub(crate) fn unknown_backup_location(policy: &BackupPolicy, known: &[BackupLocation]) -> Problem {
-    let message = format!("there is no backup location named {}", policy.location);
+    let message = format!("backup location \"{}\" not found", policy.location);
     let known = known.iter().map(|location| location.name.as_str());
     Problem::new(Code::NotFound, "/features/backup_policy/location", message)
         .hint(did_you_mean_hint(&policy.location, known))

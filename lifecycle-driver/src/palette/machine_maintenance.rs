@@ -9,7 +9,7 @@ use jiff::SignedDuration;
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::{Code, Machine, MachineStatus};
 use palette_client::{Kubeconfig, MachineHealthConfig, MachineState, NodePool};
-use sdk_transport::Error;
+use sdk_transport::{Error, Suggestion, message};
 use serde_json::Value;
 
 use super::context::Context;
@@ -50,22 +50,29 @@ pub(crate) fn warn_if_maintenance_machines_allocatable(
     let is_free_and_tagged =
         |it: &&Machine| it.status == MachineStatus::Ready && it.tags.contains(tag);
     let plan = document.plan();
-    let pools = pools_with_paths(&plan).into_iter().filter_map(|(path, pool)| {
-        let fitting = machines_matching_sent_constraints(pool, machines).filter(is_free_and_tagged);
-        let names: Vec<&str> = fitting.map(|machine| &*machine.hostname).collect();
-        let first = names.first()?;
-        let message = format!(
-            "pool {} may get {}, though in maintenance: Palette chooses among all free machines",
-            pool.id,
-            names.join(" or ")
-        );
-        let hint = format!(
-            "`palette-maas maas machine mark-broken {first}` keeps it from everybody until `mark-fixed`"
-        );
-        let place = format!("{path}/machines");
-        let problem = Problem::new(Code::WouldWait, place, message).hint(hint);
-        Some(problem.arg("pool", pool.id.clone()))
-    });
+    let pools = pools_with_paths(&plan)
+        .into_iter()
+        .filter_map(|(path, pool)| {
+            let fitting =
+                machines_matching_sent_constraints(pool, machines).filter(is_free_and_tagged);
+            let names: Vec<&str> = fitting.map(|machine| &*machine.hostname).collect();
+            if names.is_empty() {
+                return None;
+            }
+            let message = format!(
+                "Palette may allocate a machine that is in maintenance to pool \"{}\"",
+                pool.id
+            );
+            let hint = message![
+                "prevent the allocation by marking each machine as broken with ",
+                Suggestion::call_on("machine", "mark_broken")
+            ];
+            let place = format!("{path}/machines");
+            let problem = Problem::new(Code::WouldWait, place, message)
+                .with_evidence("in maintenance", names.join(", "))
+                .hint(hint);
+            Some(problem.arg("pool", pool.id.clone()))
+        });
     pools.collect()
 }
 
@@ -97,8 +104,10 @@ impl<'l> OutgoingMachines<'l> {
         let machines = self.0.iter().map(|(machine, _)| machine);
         let machines = machines.filter(|machine| in_maintenance.contains(&machine.system_id));
         let hostnames = machines.map(|machine| &*machine.hostname).collect();
-        let refusal =
-            reject_machines_in_maintenance(hostnames, "Palette would replace it or give it back");
+        let refusal = reject_machines_in_maintenance(
+            hostnames,
+            "this change may release machines that are in maintenance",
+        );
         Some(Problem::from_error(&refusal.err()?).into_warning())
     }
 
@@ -145,8 +154,8 @@ fn describe_auto_remediation<'a>(
     let shortest: Option<SignedDuration> = durations.min();
     let shortest_s = shortest.and_then(|time| u32::try_from(time.as_secs()).ok());
     let description = format!(
-        "Palette replaces a server whose node is not ready for {}, one after the other up to {} of the nodes: for servers that take longer to start, first set \
-         a longer time in `health_check_configuration` of the node pool",
+        "Palette replaces nodes that are NotReady for {} (maxUnhealthy: {}); if a restart takes longer, first \
+         increase the timeout in the node pool's `health_check_configuration`",
         format_value_per_pool(&times),
         format_value_per_pool(&counts)
     );
@@ -180,7 +189,8 @@ impl ClusterManager for Context {
         let mut managed = ManagedWorkers {
             pools: pools.collect(),
             tests_unsupported_reason: Some(
-                "Palette would replace a server that MAAS tests".to_owned(),
+                "cannot run hardware tests in a Palette cluster: Palette would replace the machine"
+                    .to_owned(),
             ),
             ..ManagedWorkers::default()
         };
@@ -216,7 +226,9 @@ impl ClusterManager for Context {
     }
 
     async fn replace_machine(&self, cluster: &str, _: &str) -> Result<(), Error> {
-        let message = format!("Palette itself replaces the servers of {cluster}");
+        let message = format!(
+            "cannot replace machines of cluster \"{cluster}\": Palette manages their replacement"
+        );
         Err(Error::refused("E_UNSUPPORTED", message))
     }
 

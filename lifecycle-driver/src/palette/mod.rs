@@ -31,6 +31,12 @@ pub use self::update::UpdatedCluster;
 
 use self::context::Context;
 
+/// Formats a count with a regular noun, such as `1 node` or `3 nodes`.
+fn counted(count: usize, noun: &str) -> String {
+    let plural = if count == 1 { "" } else { "s" };
+    format!("{count} {noun}{plural}")
+}
+
 /// Checks, creates, updates and deletes Palette clusters on the machines of one MAAS region.
 ///
 /// Describe the cluster in a document and read it with [`ClusterFile`](crate::ClusterFile). Then call

@@ -3,9 +3,10 @@
 use lifecycle_core::Code;
 use lifecycle_core::spec::ClusterDocument;
 use palette_client::{Pack, PackLayer};
-use sdk_transport::Error;
+use sdk_transport::{Error, Suggestion, message};
 
 use super::context::Context;
+use super::counted;
 use super::inventory::{
     PaletteInventory, ProfileLookup, format_palette_user, missing_profile_problem,
     unknown_backup_location,
@@ -77,7 +78,7 @@ pub(crate) async fn run_preflight_checks(
                 Name,
                 Backups,
             ];
-            checks.extend(skipped.map(|name| Check::skipped(name, "Palette could not be asked")));
+            checks.extend(skipped.map(|name| Check::skipped(name, "requires access to Palette")));
         }
     }
     if let Ok(inventory) = maas {
@@ -107,7 +108,8 @@ fn check_cluster_document(document: &ClusterDocument) -> Check {
         .collect();
     let nodes: u32 = document.plan().pools().map(|pool| pool.size).sum();
     let pools = 1 + document.workers.len();
-    let summary = format!("{}: {nodes} nodes in {pools} pools", document.name);
+    let (nodes, pools) = (counted(nodes as usize, "node"), counted(pools, "pool"));
+    let summary = format!("{}: {nodes} in {pools}", document.name);
     Check::new(CheckName::Document, summary, problems)
 }
 
@@ -121,15 +123,14 @@ async fn run_palette_checks(
         match &inventory.accounts {
             Ok(accounts) => {
                 let place = context.project.name().map(|name| match name {
-                    "" => "outside all projects; ".to_owned(),
+                    "" => "tenant scope; ".to_owned(),
                     name => format!("{name}; "),
                 });
                 let place = place.unwrap_or_default();
-                let count = accounts.len();
-                let summary = format!("{place}MAAS cloud accounts that are visible: {count}");
+                let summary = format!("{place}{}", counted(accounts.len(), "MAAS cloud account"));
                 Check::passed(CheckName::Project, summary)
             }
-            Err(error) => Check::from_error(CheckName::Project, "cannot be worked in", error),
+            Err(error) => Check::from_error(CheckName::Project, "not accessible", error),
         },
         check_gateway_running(document, inventory),
         check_cloud_account(context, document, inventory).await,
@@ -142,7 +143,7 @@ async fn run_palette_checks(
         for check in &mut checks {
             let is_same = check.problems.iter().any(|it| it.code == error.code());
             if is_same && check.name != CheckName::Project {
-                *check = Check::skipped(check.name, "the project cannot be worked in");
+                *check = Check::skipped(check.name, "requires access to the project");
             }
         }
     }
@@ -154,9 +155,9 @@ async fn warn_if_tenant_account_not_shared(context: &Context, name: &str) -> Opt
     // There is no warning if the API key cannot read the tenant's accounts.
     accounts.find(name).await.ok()?;
     let message = format!(
-        "the tenant has an account {name}, which it does not share with projects: another one is made"
+        "tenant cloud account \"{name}\" is not shared with projects, so a second one will be created"
     );
-    let hint = "share that one in Palette, or choose another name";
+    let hint = "share the tenant's account in the Palette UI, or change `cloud_account.name`";
     let path = "/cloud_account/name";
     Some(build_warning(Code::NameTaken, path, message, hint))
 }
@@ -170,11 +171,11 @@ async fn check_cluster_profile(
     let desired = document.cluster_profile.clone().unwrap_or_default();
     let profile = match &inventory.profile {
         Err(error) => return Check::from_error(NAME, "cannot be read", error),
-        Ok(ProfileLookup::Unspecified) => return Check::skipped(NAME, "the document names none"),
+        Ok(ProfileLookup::Unspecified) => return Check::skipped(NAME, "not set in the document"),
         Ok(ProfileLookup::Profile(profile)) => profile,
         Ok(missing) => {
             let problem = missing_profile_problem(&desired, missing);
-            return Check::failed(NAME, "not there", problem);
+            return Check::failed(NAME, "not found", problem);
         }
     };
     let handle = context.palette.cluster_profile(&profile.metadata.uid);
@@ -186,7 +187,7 @@ async fn check_cluster_profile(
     let is_known = |name: &str| variables.iter().any(|variable| variable.name == name);
     let mut problems = validate_document_against_profile(document, profile);
     for name in desired.variables.keys().filter(|name| !is_known(name)) {
-        let message = format!("the profile has no variable named {name}");
+        let message = format!("the cluster profile has no variable \"{name}\"");
         let place = format!("/cluster_profile/variables/{}", escape_pointer(name));
         let hint = did_you_mean_hint(name, known.clone());
         problems.push(Problem::new(Code::NotFound, place, message).hint(hint));
@@ -196,9 +197,9 @@ async fn check_cluster_profile(
         .filter(|it| it.required && it.default_value.is_empty());
     let required = required.map(|variable| &variable.name);
     for name in required.filter(|name| !desired.variables.contains_key(*name)) {
-        let message = format!("the profile needs a value for its variable {name}");
+        let message = format!("required profile variable \"{name}\" has no value");
         let problem = Problem::new(Code::Required, "/cluster_profile/variables", message);
-        problems.push(problem.hint(format!("add `{name}:` under `variables:`")));
+        problems.push(problem.hint(format!("set `{name}` in `cluster_profile.variables`")));
     }
     let packs = published_packs(profile);
     problems.extend(image_mismatch_warning(document, packs));
@@ -216,28 +217,29 @@ async fn check_cloud_account(
 ) -> Check {
     const NAME: CheckName = CheckName::CloudAccount;
     let Some(desired) = &document.cloud_account else {
-        return Check::skipped(NAME, "the document names none");
+        return Check::skipped(NAME, "not set in the document");
     };
     if let Err(error) = &inventory.accounts {
         return Check::from_error(NAME, "cannot be read", error);
     }
     let Some(gateway) = inventory.find_gateway(&desired.gateway) else {
-        return Check::skipped(NAME, "its gateway is not there");
+        return Check::skipped(NAME, "requires an existing gateway");
     };
     let name = &desired.name;
     if let Some(account) = inventory.find_cloud_account(name) {
-        let Some((field, theirs)) =
+        let Some((field, actual)) =
             context.find_cloud_account_mismatch(account, &gateway.metadata.uid)
         else {
-            return Check::passed(NAME, format!("{name} exists and is used"));
+            return Check::passed(NAME, format!("{name} exists and will be reused"));
         };
-        let message = format!("the account {name} exists and has another {field}: {theirs}");
+        let message = format!("cloud account \"{name}\" already exists with a different {field}");
         let problem = Problem::new(Code::NameTaken, "/cloud_account/name", message)
-            .hint("choose another name for the account");
-        return Check::failed(NAME, "is another one", problem);
+            .with_evidence(&format!("existing {field}"), actual)
+            .hint("change `cloud_account.name` to create a separate account");
+        return Check::failed(NAME, "name already in use", problem);
     }
     if !gateway.is_running() {
-        return Check::skipped(NAME, "its gateway does not run");
+        return Check::skipped(NAME, "requires a running gateway");
     }
     let credentials = match context.maas_credentials() {
         Ok(credentials) => credentials,
@@ -245,9 +247,9 @@ async fn check_cloud_account(
     };
     let gateway = context.palette.gateway(&gateway.metadata.uid);
     if let Err(error) = gateway.validate_account(&credentials).await {
-        return Check::from_error(NAME, "the gateway does not reach MAAS", &error);
+        return Check::from_error(NAME, "the gateway cannot connect to MAAS", &error);
     }
-    let summary = format!("{name} will be created; the gateway reaches MAAS");
+    let summary = format!("{name} will be created; the gateway can connect to MAAS");
     let unshared = warn_if_tenant_account_not_shared(context, name).await;
     Check::new(NAME, summary, Vec::from_iter(unshared))
 }
@@ -255,30 +257,36 @@ async fn check_cloud_account(
 fn check_cluster_name(document: &ClusterDocument, inventory: &PaletteInventory) -> Check {
     const NAME: CheckName = CheckName::Name;
     let name = &document.name;
-    let taken = |message: String| Problem::new(Code::NameTaken, "/name", message);
+    let name_in_use = |message: String| Problem::new(Code::NameTaken, "/name", message);
     let problem = match &inventory.cluster {
         Ok(None) if inventory.find_gateway(name).is_none() => {
-            return Check::passed(NAME, format!("{name} is free"));
+            return Check::passed(NAME, format!("{name} is available"));
         }
-        Ok(None) => taken(format!("there is a gateway named {name}"))
-            .hint("choose another name: clusters and gateways share one set"),
+        Ok(None) => name_in_use(format!("the name \"{name}\" is already used by a gateway"))
+            .hint("choose another name for the cluster"),
         Ok(Some(cluster)) => {
-            let message = format!("a cluster named {name} exists in state {}", cluster.state);
-            let hint = "choose another name; `update` waits for the cluster that there is and makes it as described, `delete` removes it";
-            taken(message).hint(hint).arg("uid", cluster.uid.clone())
+            let hint = message![
+                "choose another name, or use ",
+                Suggestion::Update,
+                " to update the existing cluster"
+            ];
+            name_in_use(format!("cluster \"{name}\" already exists"))
+                .with_evidence("state", &cluster.state)
+                .hint(hint)
+                .arg("uid", cluster.uid.clone())
         }
         Err(error) => {
             let problem = Problem::from_error(error).with_path("/name");
             return Check::failed(NAME, "cannot be used", problem);
         }
     };
-    Check::failed(NAME, "taken", problem)
+    Check::failed(NAME, "already in use", problem)
 }
 
 fn check_gateway_running(document: &ClusterDocument, inventory: &PaletteInventory) -> Check {
     const NAME: CheckName = CheckName::Gateway;
     let Some(account) = &document.cloud_account else {
-        return Check::skipped(NAME, "the document names none");
+        return Check::skipped(NAME, "not set in the document");
     };
     let gateways = match &inventory.gateways {
         Ok(gateways) => gateways,
@@ -287,9 +295,9 @@ fn check_gateway_running(document: &ClusterDocument, inventory: &PaletteInventor
     let (path, name) = ("/cloud_account/gateway", &account.gateway);
     let Some(gateway) = inventory.find_gateway(name) else {
         let hint = did_you_mean_hint(name, gateways.iter().map(|it| it.metadata.name.as_str()));
-        let message = format!("there is no gateway named {name}");
+        let message = format!("gateway \"{name}\" not found");
         let problem = Problem::new(Code::PcgMissing, path, message).hint(hint);
-        return Check::failed(NAME, "not there", problem);
+        return Check::failed(NAME, "not found", problem);
     };
     let (status, state) = (&gateway.status, &gateway.status.state);
     if gateway.is_running() {
@@ -301,38 +309,38 @@ fn check_gateway_running(document: &ClusterDocument, inventory: &PaletteInventor
     }
     let not = |is_so: bool| if is_so { "" } else { "not " };
     let (active, ready) = (not(status.is_active), not(status.is_ready));
-    let message =
-        format!("the gateway {name} does not run: state {state}, {active}active, {ready}ready");
-    let hint = "clusters can be created and deleted only while the gateway runs; look at its events in Palette";
-    let problem = Problem::new(Code::PcgUnhealthy, path, message).hint(hint);
-    Check::failed(NAME, "does not run", problem)
+    let message = format!("gateway \"{name}\" is not running");
+    let problem = Problem::new(Code::PcgUnhealthy, path, message)
+        .with_evidence("state", format!("{state}, {active}active, {ready}ready"))
+        .hint("check the gateway's events in the Palette UI");
+    Check::failed(NAME, "not running", problem)
 }
 
 fn image_mismatch_warning(document: &ClusterDocument, packs: &[Pack]) -> Option<Problem> {
     let image = document.image.as_ref()?;
     let pack = find_pack_by_layer(packs, &PackLayer::Os)?;
-    let (desired, theirs) = (ubuntu_release_of_image(image)?, pack_ubuntu_release(pack)?);
+    let (desired, provided) = (ubuntu_release_of_image(image)?, pack_ubuntu_release(pack)?);
     let message = format!(
-        "the profile's OS pack {} is Ubuntu {theirs}, and the document's image {image} is Ubuntu {desired}: the profile decides",
+        "`image: {image}` is ignored: the profile's OS pack \"{}\" deploys Ubuntu {provided}",
         pack.name
     );
-    let hint = "leave the image out, or name the one of the profile";
-    (desired != theirs).then(|| build_warning(Code::Invalid, "/image", message, hint))
+    let hint = format!("remove `image`, or use a cluster profile with Ubuntu {desired}");
+    (desired != provided).then(|| build_warning(Code::Invalid, "/image", message, hint))
 }
 
 fn check_backup_location(document: &ClusterDocument, inventory: &PaletteInventory) -> Check {
     const NAME: CheckName = CheckName::Backups;
     let Some(policy) = &document.features.backup_policy else {
-        return Check::skipped(NAME, "the document wants none");
+        return Check::skipped(NAME, "not set in the document");
     };
     match &inventory.locations {
         Err(error) => Check::from_error(NAME, "cannot be read", error),
         Ok(_) if inventory.find_backup_location(&policy.location).is_some() => {
-            Check::passed(NAME, format!("to {}", policy.location))
+            Check::passed(NAME, format!("location {}", policy.location))
         }
         Ok(locations) => {
             let problem = unknown_backup_location(policy, locations);
-            Check::failed(NAME, "not there", problem)
+            Check::failed(NAME, "not found", problem)
         }
     }
 }

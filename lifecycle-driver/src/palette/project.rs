@@ -6,7 +6,7 @@
 use palette_client::{Client, ClusterFilter, ClusterSummary};
 use sdk_transport::{Error, ErrorKind, List};
 
-use super::context::{Context, Project};
+use super::context::{Context, Project, SELECT_PROJECT_HINT};
 use super::inventory::list_gateways;
 use super::stored_cluster::ClusterMatch;
 use crate::problem::ignore_error_kinds;
@@ -58,9 +58,9 @@ pub(crate) async fn find_cluster_or_fail(
         let place = place.map_or_else(String::new, |place| format!(" {place}"));
         Error::new(
             ErrorKind::NotFound,
-            format!("there is no cluster named {name}{place}"),
+            format!("cluster \"{name}\" not found{place}"),
         )
-        .with_hint("look at its name and at the project, or create it first")
+        .with_hint("check the cluster name and the Palette project")
     })?;
     Ok((scoped, found))
 }
@@ -139,15 +139,15 @@ fn reject_ambiguous_clusters(
     let places = found.iter().map(|cluster| {
         let uid = &cluster.metadata.uid;
         match project_uid_and_name(cluster) {
-            Some((_, project)) => format!("{uid} in the project {project}"),
-            None => format!("{uid} outside all projects"),
+            Some((_, project)) => format!("{uid} in project \"{project}\""),
+            None => format!("{uid} at tenant scope"),
         }
     });
     let places = places.collect::<Vec<_>>().join(", ");
     let name = &found[0].metadata.name;
-    let message = format!("there are several clusters named {name}: {places}");
-    let hint = "name the project that is meant: set PALETTE_PROJECT, or give it to the client as `project`; calls of the client take a uid, too";
-    Err(Error::invalid_input(message).with_hint(hint))
+    let message = format!("{} clusters are named \"{name}\"", found.len());
+    let error = Error::invalid_input(message).with_evidence("found", places);
+    Err(error.with_hint(SELECT_PROJECT_HINT))
 }
 
 /// Matches the exact name, and ignores deleted and nested clusters.

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::iter::once;
 
 use lifecycle_core::{ClusterSpec, MachineStatus, Millis, Timings};
-use sdk_transport::Error;
+use sdk_transport::{Error, message};
 
 use super::context::Context;
 use super::diff::{ClusterDiff, PendingRepave, UpdateRequest, UpdateSender};
@@ -27,7 +27,7 @@ use crate::plan::safety_limits::{ClusterLosses, Permit};
 use crate::problem::{plan_blocking_problems, problems_from_error};
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, is_transient, reconcile};
 use crate::status::{Look, NodeSeen, count};
-use crate::{Change, DocumentRef};
+use crate::{Change, DocumentRef, Problem};
 
 /// The interval between routine comparisons with the document. Each comparison takes about a dozen requests.
 const DRIFT_CHECK_INTERVAL_MS: Millis = 2 * 60_000;
@@ -208,10 +208,9 @@ impl<'a> UpdateReconciler<'a> {
             let error = concurrent_change_error(name, drifted);
             return Err(match &plan.outcome {
                 Ok(_) => error,
-                Err(refusal) => error.with_hint(format!(
-                    "make the document say what the cluster has, as `describe` does: {}",
-                    refusal.message()
-                )),
+                Err(rejection) => error
+                    .with_evidence("cannot be reverted", rejection.message())
+                    .with_hint("edit the document to match the cluster's current settings"),
             });
         }
         let ignores_blockers = self.approval.options.despite_blockers || look.repave_pending;
@@ -224,13 +223,19 @@ impl<'a> UpdateReconciler<'a> {
         if self.blocked_count < MAX_BLOCKED_CHECKS {
             return Ok(());
         }
-        let reasons: Vec<String> = blockers.iter().map(ToString::to_string).collect();
-        let error = self
-            .watch
-            .failure_error(&format!("it cannot be finished: {}", reasons.join("; ")));
+        let mut error = self.watch.failure_error("the operation is blocked");
+        for blocker in &blockers {
+            let problem = Problem {
+                hint: String::new(),
+                ..blocker.clone()
+            };
+            error = error.with_evidence("blocked by", problem.to_string());
+        }
+        let fix = blockers.iter().find(|it| !it.hint.is_empty());
+        let hint = fix.map_or_else(|| "fix the cause".into(), |it| it.to_message(&it.hint));
         Err(error
             .with_details(serde_json::json!({ "problems": blockers }))
-            .with_hint("remove the cause and apply the document again: Palette goes on by itself meanwhile"))
+            .with_hint(message![hint, "; then apply the document again"]))
     }
 
     fn check_plan_and_approval(&self, final_diff: &ClusterDiff) -> Result<Permit, Error> {
@@ -349,7 +354,9 @@ impl Reconciler for UpdateReconciler<'_> {
         let look = &observation.look;
         match ClusterState::from_status(look) {
             ClusterState::Deleting | ClusterState::Deleted => {
-                return Err(self.watch.failure_error("somebody deletes the cluster"));
+                return Err(self
+                    .watch
+                    .failure_error("another user or process deleted the cluster"));
             }
             // Palette retries failed conditions indefinitely, but never leaves this state.
             ClusterState::Error => {
@@ -409,10 +416,16 @@ impl Reconciler for UpdateReconciler<'_> {
         self.next_drift_check_ms = observed_ms.saturating_add(DRIFT_CHECK_INTERVAL_MS);
         match step {
             UpdateStep::HandleRepave(permit) => {
-                let (uid, approval) = (&self.watch.uid, &self.approval);
-                self.is_repave_handled =
-                    approve_pending_repave_if_allowed(self.context, uid, approval, permit, report)
-                        .await?;
+                let (name, uid, approval) = (self.source.name(), &self.watch.uid, &self.approval);
+                self.is_repave_handled = approve_pending_repave_if_allowed(
+                    self.context,
+                    name,
+                    uid,
+                    approval,
+                    permit,
+                    report,
+                )
+                .await?;
                 if !self.approval.options.approve_repave {
                     // The user must approve the repave in Palette.
                     return Ok(Requeue::AfterInterval);
@@ -441,8 +454,8 @@ impl Reconciler for UpdateReconciler<'_> {
         self.has_reported_waiting = true;
         let name = self.source.name();
         report.report_step(match self.is_created {
-            true => format!("waiting until {name} is running and healthy"),
-            false => format!("waiting until {name} is as described"),
+            true => format!("{name} (cluster): waiting until it is running and healthy"),
+            false => format!("{name} (cluster): waiting for the update to finish"),
         });
     }
 

@@ -176,6 +176,7 @@ pub(crate) async fn save_palette_ui_approval(context: &Context, uid: &str, appro
 /// Reports a pending repave and approves it if allowed. Returns false if the outcome of the request is unknown.
 pub(crate) async fn approve_pending_repave_if_allowed(
     context: &Context,
+    name: &str,
     uid: &str,
     approval: &Approval,
     permit: Permit,
@@ -192,22 +193,27 @@ pub(crate) async fn approve_pending_repave_if_allowed(
     });
     let options = &approval.options;
     if !options.approve_repave && options.unapproved == ApprovalPolicy::Fail {
-        let message = "nodes have to be replaced, and nobody has approved that";
-        return Err(Error::refused(APPROVAL_NEEDED, message).with_hint(message![
-            "the change is with Palette: apply the document again with ",
+        let message =
+            format!("the profile change replaces nodes of cluster \"{name}\" and needs approval");
+        let error = Error::refused(APPROVAL_NEEDED, message).with_evidence(
+            "current state",
+            "Palette has the change, and the repave is pending",
+        );
+        return Err(error.with_hint(message![
+            "apply the document again with ",
             Suggestion::Option("approve_repave"),
-            ", or approve it in Palette"
+            ", or approve the repave in the Palette UI"
         ]));
     }
     if !options.approve_repave {
         report.report_step(format!(
-            "waiting until somebody approves it in Palette, or makes this call with {}",
+            "{name} (cluster): waiting for repave approval (approve in the Palette UI, or rerun with {})",
             Suggestion::Option("approve_repave")
         ));
         return Ok(true);
     }
     report
-        .announce_step("approving that nodes are replaced")
+        .announce_step(format!("{name} (cluster): approving the repave"))
         .await;
     match permit.approve_repave(&cluster).await {
         // The next poll shows whether the approval arrived. If not, it is sent again.

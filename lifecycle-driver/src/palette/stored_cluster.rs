@@ -119,7 +119,7 @@ pub(crate) async fn fetch_cluster(context: &Context, uid: &str) -> Result<Stored
     let config_uid = cluster.cloud_config_uid().unwrap_or_default().to_owned();
     if config_uid.is_empty() {
         return Err(Error::new(ErrorKind::StateConflict, NO_CLOUD_CONFIG)
-            .with_hint("it was created a moment ago; try again"));
+            .with_hint("wait a few seconds for Palette to create it, then try again"));
     }
     let config = context.palette.cloud_config(&config_uid).get().await?;
     let account = config.spec.cloud_account_ref.unwrap_or_default();
@@ -190,7 +190,7 @@ fn is_update_deferred(status: &ApplyStatus) -> bool {
     status.action_type == Some(ApplyAction::Later) && !is_applied
 }
 
-const NO_CLOUD_CONFIG: &str = "the cluster has no cloud configuration yet";
+const NO_CLOUD_CONFIG: &str = "Palette has not created the cluster's cloud configuration yet";
 
 /// Returns whether the cluster is so new that Palette has not yet created its cloud configuration.
 pub(crate) fn is_missing_cloud_config_error(error: &Error) -> bool {
@@ -242,7 +242,7 @@ pub(crate) fn describe_unmet_conditions(look: &Look) -> String {
     });
     let open: Vec<String> = open.collect();
     if open.is_empty() {
-        "Palette gives no reason".to_owned()
+        "Palette reports no reason".to_owned()
     } else {
         open.join("; ")
     }
@@ -297,12 +297,12 @@ pub(crate) async fn fetch_optional_cluster_field(
         Err(error) if is_unset(&error) => Ok(Ok(Value::Null)),
         Err(error) if error.is_retryable() || error.kind() == ErrorKind::Unauthorized => Err(error),
         Err(error) => {
-            let message = format!(
-                "what the cluster has cannot be read, so that an edit is not seen: {}",
-                error.message()
-            );
-            let hint = "look at it in Palette, at the cluster's settings";
-            Ok(Err(build_warning(Code::Unsupported, field, message, hint)))
+            let name = field.trim_start_matches('/').replace('/', ".");
+            let message =
+                format!("cannot read `{name}` from Palette, so changes to it are not detected");
+            let hint = "check this setting in the Palette UI";
+            let warning = build_warning(Code::Unsupported, field, message, hint);
+            Ok(Err(warning.with_evidence("cause", error.message())))
         }
     }
 }

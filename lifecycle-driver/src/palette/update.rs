@@ -52,7 +52,10 @@ pub(crate) fn start_update(
 ) -> Operation<UpdatedCluster> {
     let (context, (document, positions)) = (context.clone(), source.into_owned());
     Operation::start(context.clock.clone(), |report| async move {
-        report.report_step(format!("looking at {}", document.name));
+        report.report_step(format!(
+            "{} (cluster): reading current state",
+            document.name
+        ));
         let (context, found) = find_cluster_or_fail(&context, &document.name).await?;
         let source = (&document, &positions).into();
         update_cluster(&context, source, &found.uid, &options, &report).await
@@ -224,7 +227,7 @@ async fn apply_as_update(
     if found.state() == ClusterState::Deleting {
         return Err(crate::deletion::cluster_deleting_error(name));
     }
-    report.report_step(format!("looking at {name}"));
+    report.report_step(format!("{name} (cluster): reading current state"));
     let mut changed = update_cluster(context, source, &found.uid, options, report).await;
     if matches!(&changed, Err(error) if error.code() == Code::UpdateWhileProvisioning.as_str()) {
         let diff = build_update_plan(context, source, &found.uid).await?.diff;
@@ -265,10 +268,10 @@ impl fmt::Display for UpdatedCluster {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let waited_s = self.comparison.observed.duration_s;
         if self.changes.is_empty() && waited_s == 0 {
-            write_escaped!(f, "{} was as described already", self.name)?;
+            write_escaped!(f, "{} is already up to date", self.name)?;
         } else {
             let time = duration_text(waited_s);
-            write_escaped!(f, "{} is as described after {time}", self.name)?;
+            write_escaped!(f, "{} is up to date after {time}", self.name)?;
         }
         append_lines(f, "  ", &self.changes)?;
         let machines = self.look.machines.iter();

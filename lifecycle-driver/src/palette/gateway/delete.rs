@@ -33,7 +33,7 @@ pub(crate) async fn preview_gateway_deletion(
     Ok(DeletionPreview::new(required, blockers))
 }
 
-/// Returns the agreement that deleting the gateway requires, and the blocker if there is one.
+/// Returns the saved plan that deleting the gateway requires, and the blocker if there is one.
 async fn plan_gateway_deletion(
     context: &Context,
     gateway: &Gateway,
@@ -47,18 +47,19 @@ async fn plan_gateway_deletion(
     let clusters = context.palette.gateway(uid).clusters().await?.into_iter();
     let clusters: Vec<String> = clusters.map(|cluster| cluster.metadata.name).collect();
     if !clusters.is_empty() {
-        let message = format!("clusters need the gateway: {}", clusters.join(", "));
-        let error = Error::new(ErrorKind::StateConflict, message).with_hint(message![
-            "hand them to another gateway with ",
-            Suggestion::call("migrate"),
-            "; once no cluster needs it, it can go"
-        ]);
+        let message = format!("cannot delete gateway \"{name}\" while clusters use it");
+        let error = Error::new(ErrorKind::StateConflict, message)
+            .with_evidence("used by", clusters.join(", "))
+            .with_hint(message![
+                "delete the clusters, or move them to another gateway with ",
+                Suggestion::call_on("gateways", "migrate")
+            ]);
         return Ok((required.sort_and_compute_id(), Some(error)));
     }
     let stored = fetch_cluster(context, cluster_uid).await?;
     let before = poll_status_once(context, name, &stored).await?;
     required.add_removed_nodes(&before.nodes);
-    let consequence = format!("{name} is not deleted");
+    let consequence = format!("gateway \"{name}\" cannot be deleted");
     let checked = check_not_in_maintenance(context, &before, &consequence).await;
     Ok((required.sort_and_compute_id(), checked.err()))
 }
@@ -68,7 +69,7 @@ async fn run_gateway_deletion(
     name: &str,
     report: &Reporter,
 ) -> Result<DeletedCluster, Error> {
-    report.report_step(format!("looking at the gateway {name}"));
+    report.report_step(format!("{name} (gateway): reading current state"));
     let gateway = context.palette.gateways().find(name).await?;
     let (required, blocker) = plan_gateway_deletion(context, &gateway).await?;
     if let Some(error) = blocker {
@@ -89,18 +90,18 @@ async fn run_gateway_deletion(
         report.update_created_resources(|created| created.put(resource.clone()));
         watch.record_held_machines(report);
         report
-            .announce_step(format!("giving back the machines of {name}"))
+            .announce_step(format!("{name} (gateway): releasing machines"))
             .await;
         report.set_resume_hint(format!(
-            "Palette goes on giving back the machines of {name}: {Retry} waits for it"
+            "Palette is still releasing the machines of gateway \"{name}\"; repeat {Retry} to finish the deletion"
         ));
         // Reset first: Palette does not release the machines of a gateway that is already deleted.
         permit.reset_gateway(&handle).await?;
-        let look = delete_and_wait(&mut watch, None, false, report).await?;
+        let look = delete_and_wait(&mut watch, &resource, None, false, report).await?;
         (machines, leftovers) = (look.machines, watch.unreleased_machines());
     }
     report
-        .announce_step(format!("deleting the gateway {name}"))
+        .announce_step(format!("{name} (gateway): deleting"))
         .await;
     none_if_not_found(permit.delete_gateway(&handle).await)?;
     report.mark_resource_removed(&resource);

@@ -42,7 +42,7 @@ use crate::{Change, Created, EventKind, Operation, Problem, Resource, stored_fil
 pub struct InstalledGateway {
     /// The gateway name.
     pub name: String,
-    /// The cluster's UID in Palette.
+    /// The gateway's UID in Palette.
     pub uid: String,
     /// The UID of the cluster that runs the gateway.
     pub cluster_uid: String,
@@ -60,7 +60,7 @@ pub struct InstalledGateway {
 impl fmt::Display for InstalledGateway {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let time = duration_text(self.duration_s);
-        write_escaped!(f, "the gateway {} runs after {time}", self.name)?;
+        write_escaped!(f, "gateway {} is running after {time}", self.name)?;
         append_lines(f, "  ", &self.changes)
     }
 }
@@ -88,7 +88,8 @@ async fn run_gateway_install(
     options: &UpdateOptions,
     report: &Reporter,
 ) -> Result<InstalledGateway, Error> {
-    report.report_step("looking at what MAAS and Palette hold");
+    let name = &document.name;
+    report.report_step(format!("{name} (gateway): reading current state"));
     let found = find_gateway(&context.palette, &document.name).await?;
     let size = match &found {
         Some(found) => gateway_node_count(context, found).await?,
@@ -121,7 +122,7 @@ async fn run_gateway_install(
     let mut handle = context.palette.gateway(&gateway.metadata.uid);
     if gateway.spec.cloud_account_uid.is_empty() {
         report
-            .announce_step("creating the gateway's cloud account")
+            .announce_step(format!("{name} (cloud account): creating"))
             .await;
         let maas = document.maas.as_ref();
         let options = GatewayAccountOptions::new()
@@ -156,13 +157,14 @@ async fn run_gateway_install(
         }
         // Registration allocates no machines, so the permit is needed only from here on.
         let permit = context.limits.authorize_request(&required, None)?;
-        report.announce_step("creating the gateway's cluster").await;
+        report
+            .announce_step(format!("{name} (gateway): creating its cluster"))
+            .await;
         let profile = ProfileOptions::new(&profile.metadata.uid).packs(packs);
         let config = gateway_config(document, profile);
         let result = permit.install_gateway(&handle, &config).await;
         report.set_resume_hint(format!(
-            "Palette goes on installing {}: {Retry} waits for it",
-            document.name
+            "Palette is still installing gateway \"{name}\"; repeat {Retry} to wait for it"
         ));
         gateway = handle.get().await?;
         // Ignore the error if a concurrent installation has just created the cluster.
@@ -210,8 +212,8 @@ async fn wait_until_gateway_running(
 /// Replaces the manifest file with one that only its owner can read.
 fn write_gateway_manifest(path: &Path, text: &Secret) -> Result<(), Error> {
     let result = stored_file::replace(path, text.expose().as_bytes(), Readers::Owner);
-    let message = format!("the manifest cannot be written to {}", path.display());
-    result.map_err(|error| Error::invalid_input(format!("{message}: {error}")))
+    let message = format!("cannot write the gateway manifest to {}", path.display());
+    result.map_err(|error| Error::invalid_input(message).with_evidence("cause", error.to_string()))
 }
 
 fn gateway_config(document: &GatewayDocument, profile: ProfileOptions) -> GatewayConfigOptions {
@@ -248,9 +250,9 @@ fn network_pack_overrides(
             ("noProxy", proxy.no_proxy.join(",")),
         ]);
     }
-    let has_place = |name: &str| packs.iter().any(|it| has_yaml_key_line(&it.values, name));
+    let is_supported = |name: &str| packs.iter().any(|it| has_yaml_key_line(&it.values, name));
     let names = desired.iter().map(|(name, _)| *name);
-    let unset: Vec<&str> = names.filter(|name| !has_place(name)).collect();
+    let unset: Vec<&str> = names.filter(|name| !is_supported(name)).collect();
     let changed = packs.iter().filter_map(|pack| {
         let values = replace_yaml_value_lines(&pack.values, &desired);
         (values != pack.values).then(|| PackOptions::new(&pack.name, values))
@@ -258,11 +260,11 @@ fn network_pack_overrides(
     let changed = changed.collect();
     let problem = (!unset.is_empty()).then(|| {
         let message = format!(
-            "the gateway's profile has no place for {}",
+            "cannot set {}: the gateway's cluster profile has no such pack value",
             unset.join(", ")
         );
         let hint = message![
-            "the vendor's own installer sets it: ",
+            "install the gateway with Spectro Cloud's installer instead: ",
             Suggestion::VendorInstaller
         ];
         build_warning(Code::Unsupported, "/proxy", message, hint)
@@ -294,7 +296,7 @@ async fn register_gateway(
         report.warn(other_unconfigured_gateway_warning(name, other));
     }
     report
-        .announce_step("asking Palette for a pairing code")
+        .announce_step(format!("{name} (gateway): requesting a pairing code"))
         .await;
     let code = gateways.pairing_code().await?;
     let text = gateways.manifest(&code).await?;
@@ -306,7 +308,7 @@ async fn register_gateway(
         file: manifest.display().to_string(),
     });
     report.set_resume_hint(format!(
-        "the manifest can still be applied: {Retry} goes on with the gateway that registers"
+        "the gateway manifest is still valid; apply it, then repeat {Retry} to resume"
     ));
     let before: Vec<String> = waiting.into_iter().map(|it| it.metadata.uid).collect();
     let check = async || {
@@ -325,11 +327,15 @@ async fn register_gateway(
             return Err(ambiguous_gateway_error(name, &waiting));
         }
         if report.is_timed_out(&context.watch) {
-            let message = "no gateway has registered with the manifest";
-            let error = Error::new(ErrorKind::Timeout, message).with_hint(format!(
-                "apply {} to a cluster that reaches Palette, and repeat the call",
-                manifest.display()
-            ));
+            let message =
+                format!("timed out waiting for gateway \"{name}\" to register with Palette");
+            let error = Error::new(ErrorKind::Timeout, message).with_hint(message![
+                format!(
+                    "run `kubectl apply -f {}` on a cluster that can reach Palette, then repeat ",
+                    manifest.display()
+                ),
+                Retry
+            ]);
             return Ok(ControlFlow::Break(Err(error)));
         }
         Ok(ControlFlow::Continue(String::new()))
@@ -362,34 +368,38 @@ fn gateways_without_cloud_account(mut gateways: Vec<Gateway>) -> Vec<Gateway> {
 
 fn ambiguous_gateway_error(name: &str, waiting: &[Gateway]) -> Error {
     let uids: Vec<&str> = waiting.iter().map(|it| &*it.metadata.uid).collect();
-    let uids = uids.join(", ");
     let message = format!(
-        "the manifest does not say which gateway is {name}; without an account are: {uids}"
+        "cannot tell which registered gateway is \"{name}\": the manifest has no gateway UID"
     );
-    let hint = format!(
-        "call `rename({name:?})` of the gateway that was installed for it, and repeat the call"
-    );
-    Error::new(ErrorKind::StateConflict, message).with_hint(hint)
+    Error::new(ErrorKind::StateConflict, message)
+        .with_evidence("unconfigured gateways", uids.join(", "))
+        .with_hint(message![
+            format!("rename the correct gateway to \"{name}\" with "),
+            Suggestion::call_on("gateway", "rename"),
+            ", then repeat ",
+            Retry
+        ])
 }
 
 fn gateway_taken_by_other_install_error(name: &str, gateway: &Gateway) -> Error {
     let (uid, other) = (&gateway.metadata.uid, &gateway.metadata.name);
     let message = format!(
-        "the gateway {uid} was installed for {name}, and somebody else has made it {other}"
+        "another user or process configured the new gateway as \"{other}\" instead of \"{name}\""
     );
     Error::new(ErrorKind::StateConflict, message)
-        .with_hint("repeat the call to install another one")
+        .with_evidence("gateway UID", uid)
+        .with_hint(message!["repeat ", Retry, " to install a new gateway"])
 }
 
 fn other_unconfigured_gateway_warning(name: &str, gateway: &Gateway) -> Problem {
     let uid = &gateway.metadata.uid;
-    let message = format!(
-        "the gateway {uid} has registered and has no account yet; it is not of this manifest, and stays as it is"
-    );
-    let hint = format!(
-        "if it is of an earlier attempt whose manifest is lost, stop this one, and call `rename({name:?})` of that gateway"
-    );
-    build_warning(Code::NameTaken, "/name", message, &hint)
+    let message =
+        format!("ignoring unconfigured gateway {uid}, which registered with a different manifest");
+    let hint = message![
+        format!("to reuse it, stop this installation and rename that gateway to \"{name}\" with "),
+        Suggestion::call_on("gateway", "rename")
+    ];
+    build_warning(Code::NameTaken, "/name", message, hint)
 }
 
 #[cfg(test)]

@@ -79,22 +79,28 @@ pub(crate) fn context_for_gateway(
     let Some(access) = &gateway.palette else {
         return Ok(context.clone());
     };
-    let ours = context.palette.base_url();
-    let is_ours =
-        Url::parse(&access.url).is_ok_and(|theirs| is_same_palette_instance(&theirs, ours));
+    let current = context.palette.base_url();
+    let is_current = Url::parse(&access.url)
+        .is_ok_and(|configured| is_same_palette_instance(&configured, current));
     let key = access.api_key.as_ref();
     let Some(key) = key.filter(|key| !refers_to_current_api_key(key, "PALETTE_API_KEY")) else {
-        if is_ours {
+        if is_current {
             return Ok(context.clone());
         }
-        let theirs = &access.url;
-        let message = format!("the document names {theirs}, and the key is one for {ours}");
-        let hint = "correct the address, connect to that Palette, or name a variable of its own for its key";
-        let problem = Problem::new(Code::Invalid, "/palette/url", message);
-        return Err(Box::new(problem.hint(hint)));
+        let message = "`palette.url` differs from the Palette URL that the current API key is for";
+        let hint = "correct `palette.url`, or set `palette.api_key` to a file or a variable other than PALETTE_API_KEY";
+        let problem = Problem::new(Code::Invalid, "/palette/url", message)
+            .with_evidence("document", &access.url)
+            .with_evidence("current", current.as_str())
+            .hint(hint);
+        return Err(Box::new(problem));
     };
-    let url = if is_ours { ours.as_str() } else { &access.url };
-    let palette = read_secret("palette/api_key", key).and_then(|key| {
+    let url = if is_current {
+        current.as_str()
+    } else {
+        &access.url
+    };
+    let palette = read_secret("`palette.api_key`", key).and_then(|key| {
         Client::builder(url)
             .api_key(key)
             .clock(context.palette.clock().clone())
@@ -146,7 +152,7 @@ pub(crate) fn gateway_maas_credentials(
     let own = context.account.as_ref();
     let key = match own.filter(|_| refers_to_current_api_key(&maas.api_key, "MAAS_API_KEY")) {
         Some((_, key)) => key.clone(),
-        None => read_secret("maas/api_key", &maas.api_key)?,
+        None => read_secret("`maas.api_key`", &maas.api_key)?,
     };
     let subnets = maas.preferred_subnets.iter().map(ToString::to_string);
     Ok(MaasCredentials::new(&maas.url, key).preferred_subnets(subnets))
@@ -158,16 +164,16 @@ pub(crate) fn gateway_maas_credentials(
 /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if the secret is missing or empty. [`SecretSource::Prompt`]
 /// always fails, because only the caller can prompt the user.
 pub fn read_secret(name: &str, source: &SecretSource) -> Result<Secret, Error> {
-    let (text, place) = match source {
+    let (text, origin) = match source {
         SecretSource::Env(variable) => (
-            environment::text(variable).ok_or_else(|| "it is not set".to_owned()),
+            environment::text(variable).ok_or_else(|| "the variable is not set".to_owned()),
             // Do not print a name that may be the secret itself, given by mistake.
             match variable
                 .chars()
                 .all(|it| matches!(it, 'A'..='Z' | '0'..='9' | '_'))
             {
-                true => format!("the variable {variable}"),
-                false => "the given variable".to_owned(),
+                true => format!("environment variable {variable}"),
+                false => "the given environment variable".to_owned(),
             },
         ),
         SecretSource::File(path) => (
@@ -175,23 +181,26 @@ pub fn read_secret(name: &str, source: &SecretSource) -> Result<Secret, Error> {
                 .map_err(|error| error.to_string())
                 .and_then(|text| decode(&text, path).map_err(|error| error.message().to_owned())),
             match looks_like_path(path) || Path::new(path).exists() {
-                true => format!("the file {path}"),
+                true => format!("file {path}"),
                 false => "the given file".to_owned(),
             },
         ),
         SecretSource::Prompt => {
-            return Err(Error::invalid_input(format!("{name} has to be asked for"))
-                .with_hint("give it to the driver, or name a variable or a file in the document"));
+            return Err(Error::invalid_input(format!("cannot prompt for {name}"))
+                .with_hint("set its source to `env: VARIABLE` or `file: PATH` in the document"));
         }
     };
     // A value that a shell read from a file may start with an invisible byte order mark.
     let text = text.as_deref();
     match text.map(|text| text.trim_start_matches('\u{feff}').trim()) {
-        Ok("") => Err(Error::invalid_input(format!("{name}: {place} is empty"))),
-        Ok(text) => Ok(text.to_owned().into()),
-        Err(reason) => Err(Error::invalid_input(format!(
-            "{name} cannot be read from {place}: {reason}"
+        Ok("") => Err(Error::invalid_input(format!(
+            "cannot read {name}: {origin} is empty"
         ))),
+        Ok(text) => Ok(text.to_owned().into()),
+        Err(reason) => Err(
+            Error::invalid_input(format!("cannot read {name} from {origin}"))
+                .with_evidence("cause", reason),
+        ),
     }
 }
 

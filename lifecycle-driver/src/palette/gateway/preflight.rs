@@ -6,7 +6,7 @@ use jiff::Timestamp;
 use jiff::fmt::rfc2822;
 use lifecycle_core::spec::tree::Positions;
 use lifecycle_core::spec::{GatewayDocument, fingerprint};
-use lifecycle_core::{Code, ManagedBy};
+use lifecycle_core::{Code, ManagedBy, duration_text};
 use palette_client::{Client, Gateway};
 use sdk_transport::{Error, ErrorKind, ResponseLog, RetryPolicy};
 use tokio::net::lookup_host;
@@ -18,6 +18,7 @@ use super::{
 };
 use crate::inventory::MaasInventory;
 use crate::palette::context::Context;
+use crate::palette::counted;
 use crate::palette::guarded_requests::saved_plan_for_create;
 use crate::palette::inventory::format_palette_user;
 use crate::palette::preflight::{failed_maas_login_checks, failed_palette_login_checks};
@@ -41,7 +42,7 @@ pub(crate) async fn preflight_gateway(
     let machines = &mut cluster.control_plane.machines;
     machines.min_disk_gb = machines.min_disk_gb.max(gib_to_gb(MIN_DISK_GIB));
     let (maas_log, palette_log) = (ResponseLog::default(), ResponseLog::default());
-    let began = context.clock.now();
+    let started = context.clock.now();
     let maas = context.maas.with_response_log(maas_log.clone());
     // `check_gateway_endpoints` reports an invalid URL or key.
     let scoped = context_for_gateway(context, gateway).unwrap_or_else(|_| context.clone());
@@ -76,13 +77,13 @@ pub(crate) async fn preflight_gateway(
         }
         Err(error) => {
             checks.extend(failed_palette_login_checks(error));
-            let reason = "Palette could not be asked";
+            let reason = "requires access to Palette";
             checks.push(Check::skipped(CheckName::Name, reason));
         }
     }
     checks.push(dns);
     let logs = [("MAAS", &maas_log), ("Palette", &palette_log)];
-    checks.push(check_clock_skew(&logs, began, ended));
+    checks.push(check_clock_skew(&logs, started, ended));
     match &maas {
         Ok(inventory) => checks.extend([
             maas::check_domain(&cluster, inventory),
@@ -91,7 +92,7 @@ pub(crate) async fn preflight_gateway(
         ]),
         Err(_) => checks.extend(
             [CheckName::Domain, CheckName::Placement, CheckName::Machines]
-                .map(|name| Check::skipped(name, "MAAS could not be asked")),
+                .map(|name| Check::skipped(name, "requires access to MAAS")),
         ),
     }
     cluster.control_plane.size = gateway.size;
@@ -136,13 +137,13 @@ fn check_maas_api_key(
 ) -> Check {
     const NAME: CheckName = CheckName::MaasKey;
     if existing.is_some_and(|existing| existing.has_account) {
-        return Check::passed(NAME, "the gateway has one");
+        return Check::passed(NAME, "already stored in the gateway's cloud account");
     }
     let key = gateway_maas_credentials(context, gateway)
         .and_then(|credentials| credentials.api_key.expose().parse::<maas_client::ApiKey>());
     if let Err(error) = key {
         let problem = Problem::from_error(&error).with_path("/maas/api_key");
-        return Check::failed(NAME, "the gateway has none", problem);
+        return Check::failed(NAME, "missing or invalid", problem);
     }
     Check::passed(NAME, inventory.describe_user())
 }
@@ -150,21 +151,22 @@ fn check_maas_api_key(
 async fn check_gateway_endpoints(context: &Context, gateway: &GatewayDocument) -> Vec<Check> {
     let mut checks = Vec::new();
     if let Err(problem) = context_for_gateway(context, gateway) {
-        let summary = "cannot be reached as the document says";
+        let summary = "cannot connect with the document's settings";
         checks.push(Check::failed(CheckName::PaletteServer, summary, *problem));
     }
-    let theirs = gateway.maas.as_ref().map(|maas| maas.url.as_str());
-    let ours = context.maas.base_url();
-    if let Some(theirs) = theirs
-        && Url::parse(theirs).is_ok_and(|theirs| theirs.origin() != ours.origin())
+    let configured = gateway.maas.as_ref().map(|maas| maas.url.as_str());
+    let current = context.maas.base_url();
+    if let Some(configured) = configured
+        && Url::parse(configured).is_ok_and(|configured| configured.origin() != current.origin())
     {
-        let client = maas_client::Client::builder(theirs).retry(RetryPolicy::never());
+        let client = maas_client::Client::builder(configured).retry(RetryPolicy::never());
         let version = async { client.build()?.version().await };
         if let Err(error) = version.await {
-            let message = format!("no MAAS answers here at {theirs}: {}", error.message());
-            let hint = "the gateway's nodes must reach it there";
-            let problem = build_warning(Code::Invalid, "/maas/url", message, hint);
-            let summary = "is another one";
+            let message = format!("cannot connect to MAAS at {configured} from this host");
+            let hint = "check that the gateway's nodes can reach `maas.url`";
+            let problem = build_warning(Code::Invalid, "/maas/url", message, hint)
+                .with_evidence("cause", error.message());
+            let summary = "`maas.url` is unreachable from this host";
             checks.push(Check::new(CheckName::MaasServer, summary, vec![problem]));
         }
     }
@@ -172,32 +174,38 @@ async fn check_gateway_endpoints(context: &Context, gateway: &GatewayDocument) -
 }
 
 async fn check_endpoint_dns(context: &Context, gateway: &GatewayDocument) -> Check {
-    let of_gateway = gateway
+    let gateway_maas_url = gateway
         .maas
         .as_ref()
         .and_then(|maas| Url::parse(&maas.url).ok());
     let urls = [
         context.palette.base_url().clone(),
-        of_gateway.unwrap_or_else(|| context.maas.base_url().clone()),
+        gateway_maas_url.unwrap_or_else(|| context.maas.base_url().clone()),
     ];
-    let (mut known, mut problems) = (Vec::new(), Vec::new());
+    let (mut resolved, mut problems) = (Vec::new(), Vec::new());
     for url in urls {
         let Some(url::Host::Domain(host)) = url.host() else {
             continue;
         };
         match lookup_host((host, 443)).await {
-            Ok(_) => known.push(host.to_owned()),
+            Ok(_) => resolved.push(host.to_owned()),
             Err(error) => {
-                let message = format!("DNS does not know {host}: {error}");
-                let hint = "the gateway's nodes need the name, too: add it to their DNS server";
-                problems.push(Problem::new(Code::NotFound, "", message).hint(hint));
+                let message = format!("cannot resolve {host}");
+                let hint =
+                    "add the hostname to the DNS servers of this host and of the gateway's nodes";
+                let problem = Problem::new(Code::NotFound, "", message)
+                    .with_evidence("cause", error.to_string())
+                    .hint(hint);
+                problems.push(problem);
             }
         }
     }
-    let summary = match known.len() {
-        0 if problems.is_empty() => "both servers are named by their addresses".to_owned(),
-        0 => "not known".to_owned(),
-        _ => format!("known: {}", known.join(", ")),
+    let summary = match resolved.len() {
+        0 if problems.is_empty() => {
+            "not needed: the MAAS and Palette URLs use IP addresses".to_owned()
+        }
+        0 => "lookup failed".to_owned(),
+        _ => format!("resolved {}", resolved.join(", ")),
     };
     Check::new(CheckName::Dns, summary, problems)
 }
@@ -217,7 +225,11 @@ fn check_gateway_document(gateway: &GatewayDocument) -> Check {
     let is_for_engine = gateway.managed_by == ManagedBy::Engine;
     let problems =
         problems.chain(check_managed_by_palette(gateway.managed_by).filter(|_| is_for_engine));
-    let summary = format!("{}: a gateway of {}", gateway.name, gateway.size);
+    let summary = format!(
+        "{}: gateway with {}",
+        gateway.name,
+        counted(gateway.size as usize, "node")
+    );
     Check::new(CheckName::Document, summary, problems.collect())
 }
 
@@ -225,24 +237,33 @@ fn check_gateway_name(gateway: &GatewayDocument, existing: Option<ExistingGatewa
     const NAME: CheckName = CheckName::Name;
     let name = &gateway.name;
     match existing {
-        None => Check::passed(NAME, format!("{name} is free")),
+        None => Check::passed(NAME, format!("{name} is available")),
         Some(ExistingGateway { size, .. }) if size > gateway.size => {
-            let message = format!("{name} has {size} nodes and cannot be made smaller");
+            let message = format!(
+                "cannot scale gateway \"{name}\" down from {size} to {}",
+                gateway.size
+            );
             let problem = Problem::new(Code::PcgShrink, "/size", message).hint(format!(
-                "write `size: {size}`, or install a smaller one beside it, under another name"
+                "set `size: {size}`, or install a smaller gateway with a different name"
             ));
-            Check::failed(NAME, "it exists", problem)
+            Check::failed(NAME, "already exists", problem)
         }
         Some(_) => {
-            let message = format!("there is a gateway named {name}: it is made as described");
-            let hint = "choose another name if a new one is meant";
+            let message = format!(
+                "gateway \"{name}\" already exists and will be updated to match the document"
+            );
+            let hint = "to install a second gateway, change `name`";
             let problem = build_warning(Code::NameTaken, "/name", message, hint);
-            Check::new(NAME, "it exists", vec![problem])
+            Check::new(NAME, "already exists", vec![problem])
         }
     }
 }
 
-fn check_clock_skew(servers: &[(&str, &ResponseLog)], began: Timestamp, ended: Timestamp) -> Check {
+fn check_clock_skew(
+    servers: &[(&str, &ResponseLog)],
+    started: Timestamp,
+    ended: Timestamp,
+) -> Check {
     let mut problems = Vec::new();
     let mut compared = Vec::new();
     for (server, log) in servers {
@@ -253,21 +274,23 @@ fn check_clock_skew(servers: &[(&str, &ResponseLog)], began: Timestamp, ended: T
         };
         compared.push(*server);
         let date = date.timestamp();
-        let skew = date.duration_since(date.clamp(began, ended)).unsigned_abs();
+        let skew = date
+            .duration_since(date.clamp(started, ended))
+            .unsigned_abs();
         if skew > MAX_CLOCK_SKEW {
             let message = format!(
-                "{server}'s clock and this one are {} s apart",
-                skew.as_secs()
+                "the local clock differs from the {server} clock by {}",
+                duration_text(u32::try_from(skew.as_secs()).unwrap_or(u32::MAX))
             );
             let error = Error::new(ErrorKind::ClockSkew, message)
-                .with_hint("set both by NTP: certificates and signed requests depend on it");
+                .with_hint("synchronize both clocks with NTP");
             problems.push(Problem::from_error(&error));
         }
     }
     match compared.as_slice() {
-        [] => Check::skipped(CheckName::Clocks, "no server tells its time"),
+        [] => Check::skipped(CheckName::Clocks, "no response had a Date header"),
         compared => {
-            let summary = format!("this one and those of {}", compared.join(" and "));
+            let summary = format!("local clock compared with {}", compared.join(" and "));
             Check::new(CheckName::Clocks, summary, problems)
         }
     }

@@ -48,7 +48,7 @@ impl VendorInstaller {
 
     fn optional(&mut self, prompt: &'static str, answer: Option<impl ToString>) {
         let answer = answer.map(|it| it.to_string()).filter(|it| !it.is_empty());
-        self.answer(prompt, answer.as_deref().unwrap_or("(leave it blank)"));
+        self.answer(prompt, answer.as_deref().unwrap_or("(leave blank)"));
     }
 
     fn yes_no(&mut self, prompt: &'static str, is_yes: bool) {
@@ -57,9 +57,9 @@ impl VendorInstaller {
 
     fn secret(&mut self, prompt: &'static str, source: Option<&SecretSource>) {
         let answer = source.map(|source| match source {
-            SecretSource::Env(name) => format!("what {name} holds"),
-            SecretSource::File(path) => format!("what the file {path} holds"),
-            SecretSource::Prompt => "(type it)".to_owned(),
+            SecretSource::Env(name) => format!("(the value of ${name})"),
+            SecretSource::File(path) => format!("(the contents of {path})"),
+            SecretSource::Prompt => "(enter the secret)".to_owned(),
         });
         self.optional(prompt, answer);
     }
@@ -91,7 +91,7 @@ pub fn vendor_installers(gateway: &GatewayDocument) -> [VendorInstaller; 2] {
 
 fn cli_install_guide(gateway: &GatewayDocument) -> VendorInstaller {
     let commands = vec!["palette login".to_owned(), "palette pcg install".to_owned()];
-    let title = "With Palette's command line, on Linux with Docker:";
+    let title = "With the Palette CLI (requires Linux and Docker):";
     let mut guide = VendorInstaller::new(title, commands);
     guide.answer("Management Plane Type", "Palette");
     guide.yes_no("Enable Ubuntu Pro", gateway.ubuntu_pro_token.is_some());
@@ -130,7 +130,7 @@ fn container_install_guide(gateway: &GatewayDocument) -> VendorInstaller {
         format!("{RUN} -o true"),
         format!("{RUN} -s true -c /opt/spectrocloud/NAME-OF-THE-RUN/pcg.yaml"),
     ];
-    let title = "With the installer of 2021, on a machine with Docker:";
+    let title = "With the legacy installer from 2021 (requires Docker):";
     let mut guide = VendorInstaller::new(title, commands);
     guide.answer("Install Type", "Private Cloud Gateway");
     guide.answer("Cloud Type", "MAAS");
@@ -139,10 +139,7 @@ fn container_install_guide(gateway: &GatewayDocument) -> VendorInstaller {
     guide.optional("Endpoint", palette.map(|it| &it.url));
     guide.optional("Username", palette.and_then(|it| it.user.as_ref()));
     guide.secret("Password", palette.and_then(|it| it.password.as_ref()));
-    guide.answer(
-        "Private Cloud Gateway",
-        "the pairing code that Palette gives",
-    );
+    guide.answer("Private Cloud Gateway", "(the pairing code from Palette)");
     guide.answer_network_and_account(gateway);
     guide.answer_placement(gateway);
     guide

@@ -18,6 +18,7 @@ use crate::Problem;
 use crate::document::read_and_check;
 use crate::inventory::{list_resource_pools, list_subnet_cidrs, list_zones, to_engine_machine};
 use crate::palette::context::Context;
+use crate::palette::counted;
 use crate::palette::diff::is_under_json_path;
 use crate::palette::sections::node_pool_spec::gib_to_gb;
 
@@ -130,7 +131,7 @@ async fn fetch_answer_choices_and_default(
             SecretSource::File(format!("/run/secrets/{}", name.to_ascii_lowercase())),
             SecretSource::Prompt,
         ];
-        let details = ["an environment variable", "a file", "asked for each time"];
+        let details = ["an environment variable", "a file", "a prompt on each run"];
         let choices = sources.iter().zip(details);
         Vec::from_iter(choices.map(|(source, detail)| one(json!(source), detail.to_owned())))
     };
@@ -157,7 +158,10 @@ async fn fetch_answer_choices_and_default(
             let domains = context.maas.domains().list().await?.complete()?;
             let default = domains.iter().find(|domain| domain.is_default);
             let choices = domains.iter().map(|domain| {
-                let detail = format!("{} names", domain.resource_record_count);
+                let detail = counted(
+                    usize::try_from(domain.resource_record_count).unwrap_or_default(),
+                    "DNS record",
+                );
                 one(json!(domain.name), detail)
             });
             (choices.collect(), json!(default.map(|domain| &domain.name)))
@@ -185,8 +189,14 @@ async fn fetch_answer_choices_and_default(
         "/size" => {
             let fit = list_usable_machines(context, document).await?.len();
             let choices = [1, 3].map(|size| match fit.checked_sub(size) {
-                Some(spare) => one(json!(size), format!("{spare} machines to spare")),
-                None => one(json!(size), format!("only {fit} machines fit")),
+                Some(spare) => one(
+                    json!(size),
+                    format!("leaves {}", counted(spare, "spare machine")),
+                ),
+                None => one(
+                    json!(size),
+                    format!("only {}", counted(fit, "matching machine")),
+                ),
             });
             (choices.to_vec(), json!(if fit >= 3 { 3 } else { 1 }))
         }
@@ -251,10 +261,7 @@ const SERVICE_CIDR_CANDIDATES: &[&str] = &["10.96.0.0/12", "172.24.0.0/16", "100
 
 /// Offers a zone or resource pool that has `fitting` usable machines.
 fn placement_choice(name: &str, fitting: usize) -> Choice {
-    let detail = match fitting {
-        1 => "1 machine fits".to_owned(),
-        count => format!("{count} machines fit"),
-    };
+    let detail = counted(fitting, "matching machine");
     let value = json!(name);
     Choice { value, detail }
 }
@@ -335,7 +342,7 @@ pub enum AnswerKind {
 pub struct Choice {
     /// The value to submit as the answer.
     pub value: Value,
-    /// Additional information, such as `5 machines fit`.
+    /// Additional information, such as `5 matching machines`.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub detail: String,
 }
@@ -395,146 +402,146 @@ const QUESTIONS: &[QuestionTemplate] = &[
         "/ubuntu_pro_token",
         AnswerKind::Secret,
         "Ubuntu Pro token",
-        "Attaches the nodes to Ubuntu Pro. Leave it empty without a subscription.",
+        "Attaches the nodes to Ubuntu Pro. Leave empty if you have no subscription.",
     ),
     define_question(
         "/image_registry/url",
         AnswerKind::Text,
-        "Registry of your own for images",
-        "Empty: the images come from Palette's registry. Give an address where the nodes cannot reach that.",
+        "Private image registry URL",
+        "Needed if the nodes cannot reach Palette's registry. Leave empty to use Palette's registry.",
     ),
     define_question(
         "/image_registry/name",
         AnswerKind::Text,
-        "Name of the registry",
-        "How Palette lists it.",
+        "Registry name",
+        "The name that Palette shows for this registry.",
     )
     .ask_only_if_field_set("/image_registry/url"),
     define_question(
         "/image_registry/base_path",
         AnswerKind::Text,
-        "Path of the images in the registry",
-        "Empty if they lie at its root.",
+        "Registry base path",
+        "The path that contains the images. Leave empty if they are at the root of the registry.",
     )
     .ask_only_if_field_set("/image_registry/url"),
     define_question(
         "/image_registry/user",
         AnswerKind::Text,
-        "User of the registry",
-        "Empty if it asks for none.",
+        "Registry username",
+        "Leave empty if the registry does not require authentication.",
     )
     .ask_only_if_field_set("/image_registry/url"),
     define_question(
         "/image_registry/password",
         AnswerKind::Secret,
-        "Password of that user",
-        "Where it is read from; the document does not hold it.",
+        "Registry password",
+        "Choose where to read the password from. It is not stored in the document.",
     )
     .ask_only_if_field_set("/image_registry/user"),
     define_question(
         "/maas/share_with_projects",
         AnswerKind::YesNo,
         "Share the cloud account with all projects",
-        "An account for MAAS is made with the gateway. Without sharing, accounts for projects are created one by one.",
+        "A MAAS cloud account is created with the gateway. If it is not shared, each project needs its own.",
     ),
     define_question(
         "/name",
         AnswerKind::Text,
-        "Name of the gateway",
-        "Lower-case letters, digits and dashes. Cluster documents name the gateway by it.",
+        "Gateway name",
+        "Use lowercase letters, digits and dashes. Cluster documents refer to the gateway by this name.",
     ),
     define_question(
         "/proxy/https_proxy",
         AnswerKind::Text,
-        "Proxy for HTTPS",
-        "Empty if the nodes reach the internet directly. The gateway and all clusters behind it use it.",
+        "HTTPS proxy",
+        "Used by the gateway and all of its clusters. Leave empty if the nodes have direct internet access.",
     ),
     define_question(
         "/proxy/http_proxy",
         AnswerKind::Text,
-        "Proxy for HTTP",
-        "Both are needed, and often are the same.",
+        "HTTP proxy",
+        "Required with an HTTPS proxy. It is usually the same URL.",
     )
     .ask_only_if_field_set("/proxy/https_proxy"),
     define_question(
         "/proxy/no_proxy",
         AnswerKind::Texts,
-        "What is reached without the proxy",
-        "MAAS, the machines, pods and services must be among it: hosts, domains or ranges.",
+        "Proxy exceptions (no_proxy)",
+        "Hosts, domains or CIDRs that bypass the proxy. Include MAAS and the machine, pod and service networks.",
     )
     .ask_only_if_field_set("/proxy/https_proxy"),
     define_question(
         "/proxy/ca_certificate",
         AnswerKind::Text,
-        "File with the proxy's certificate authority",
-        "Empty if the proxy does not look into encrypted connections.",
+        "Proxy CA certificate file",
+        "Leave empty if the proxy does not intercept TLS connections.",
     )
     .ask_only_if_field_set("/proxy/https_proxy"),
     define_question(
         "/network/pod_cidr",
         AnswerKind::Text,
-        "Addresses of pods",
-        "A range that nothing else in the data centre uses: pods could not reach what lies in it.",
+        "Pod CIDR",
+        "The IP range for pods. It must not overlap any other network that pods need to reach.",
     ),
     define_question(
         "/network/service_cidr",
         AnswerKind::Text,
-        "Addresses of services",
-        "Another such range, between /28 and /12.",
+        "Service CIDR",
+        "The IP range for Kubernetes services, from /12 to /28. It must not overlap other networks.",
     ),
     define_question(
         "/maas/api_key",
         AnswerKind::Secret,
         "MAAS API key",
-        "Where the key is read from that the gateway will use: it deploys and releases machines with it.",
+        "Choose where to read the key from. The gateway uses it to deploy and release machines.",
     ),
     define_question(
         "/maas/url",
         AnswerKind::Text,
-        "Address of MAAS",
-        "As the gateway's nodes see it, ending in /MAAS.",
+        "MAAS URL",
+        "The URL at which the gateway's nodes reach MAAS. It ends in /MAAS.",
     ),
     define_question(
         "/domain",
         AnswerKind::One,
-        "DNS domain of the machines",
-        "The names of the gateway's nodes and of its API server stand in it.",
+        "MAAS DNS domain",
+        "The domain for the DNS names of the gateway's nodes and API server.",
     ),
     define_question(
         "/machine_management/patch_on_boot",
         AnswerKind::YesNo,
-        "Patch the operating system when a node first boots",
-        "Installs security updates before the node joins; it takes some minutes more.",
+        "Patch the OS on first boot",
+        "Installs security updates before a node joins the cluster. This adds a few minutes.",
     ),
     define_question(
         "/machine_management/reboot_if_required",
         AnswerKind::YesNo,
-        "Reboot after patching if a patch needs it",
-        "Otherwise such patches wait for the next reboot.",
+        "Reboot after patching if required",
+        "Otherwise, patches that require a reboot take effect at the next reboot.",
     )
     .ask_only_if_field_set("/machine_management/patch_on_boot"),
     define_question(
         "/machines/availability_zones",
         AnswerKind::Several,
         "Availability zones",
-        "Three nodes in three zones survive the loss of one. None chosen: any zone.",
+        "Three nodes in three zones tolerate the loss of one zone. Leave empty to allow any zone.",
     ),
     define_question(
         "/machines/resource_pool",
         AnswerKind::One,
         "Resource pool",
-        "Machines are taken from it only.",
+        "The gateway's machines are allocated from this MAAS resource pool.",
     ),
     define_question(
         "/size",
         AnswerKind::One,
         "Number of nodes",
-        "1 to try it, 3 for production: a gateway of 3 survives the loss of a node. 1 can grow to 3, 3 cannot shrink.",
+        "Use 1 for evaluation, or 3 to tolerate a node failure. You can scale up later, but not down.",
     ),
     define_question(
         "/node_affinity",
         AnswerKind::YesNo,
-        "Keep Palette's own pods on control-plane nodes",
-        "Leaves the other nodes to what you run.",
+        "Run Palette's pods on control plane nodes",
+        "Sets node affinity, which keeps the other nodes free for your workloads.",
     ),
 ];

@@ -20,12 +20,12 @@ pub(crate) fn check_managed_by_palette(managed_by: ManagedBy) -> Option<Problem>
     let (message, hint) = match managed_by {
         ManagedBy::Palette => return None,
         ManagedBy::ClusterApi => (
-            "this cluster is carried out by Cluster API, not by Palette",
-            "`palette-maas manifests` writes what Cluster API needs; for Palette leave managed_by out",
+            "the document has `managed_by: cluster_api`, but this operation uses Palette",
+            "remove `managed_by` to manage the cluster with Palette",
         ),
         ManagedBy::Engine => (
-            "the engine plans clusters, and nothing here carries them out straight on MAAS",
-            "for Palette leave managed_by out; without Palette write `managed_by: cluster_api`, or describe pools of machines, which need MAAS alone",
+            "a cluster with `managed_by: engine` cannot be applied",
+            "remove `managed_by` to use Palette, or set `managed_by: cluster_api`",
         ),
     };
     Some(Problem::new(Code::Unsupported, "/managed_by", message).hint(hint))
@@ -67,7 +67,7 @@ pub(crate) fn add_metadata_to_request(
 
 pub(crate) async fn send_metadata_update(sender: &UpdateSender<'_>) -> Result<(), Error> {
     let document = sender.document;
-    sender.announce_step("changing tags and description").await;
+    sender.announce_update("tags and description").await;
     let cluster = sender.cluster();
     cluster.set_tags(&document.tags).await?;
     let description = document.description.as_deref().unwrap_or_default();
@@ -114,12 +114,11 @@ pub(crate) async fn send_ssh_and_ntp_update(sender: &UpdateSender<'_>) -> Result
     let palette = &sender.context.palette;
     let config = palette.cloud_config(&sender.diff.stored.config_uid);
     let current = config.get().await?.spec.cluster_config;
-    let message = match (current.enable_lxd_vm, document.vm_hosts) {
-        (false, true) => "having VM hosts made of the servers",
-        (true, false) => "having no more VM hosts made of the servers",
-        _ => "changing SSH keys and NTP servers",
+    let setting = match current.enable_lxd_vm == document.vm_hosts {
+        true => "SSH keys and NTP servers",
+        false => "the VM host setting",
     };
-    sender.announce_step(message).await;
+    sender.announce_update(setting).await;
     let options = current.to_options();
     let options = options
         .ssh_keys(&document.ssh_keys)

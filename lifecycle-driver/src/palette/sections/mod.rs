@@ -99,6 +99,15 @@ pub(crate) async fn fetch_cluster_details(
     })
 }
 
+impl UpdateSender<'_> {
+    /// Reports that a cluster-wide setting is about to be updated.
+    async fn announce_update(&self, setting: &str) {
+        let name = &self.document.name;
+        self.announce_step(format!("{name} (cluster): updating {setting}"))
+            .await;
+    }
+}
+
 /// Sends one change. Each request sets its whole section, so it is safe to repeat.
 pub(crate) async fn send_update_request(
     sender: &UpdateSender<'_>,
@@ -163,9 +172,12 @@ pub(crate) fn compute_changes(sources: &DiffSources<'_>, document: &ClusterDocum
         compare(&comparison, &mut changes);
     }
     if stored.is_paused && !changes.steps.is_empty() {
-        let message = format!("Palette leaves {} alone: it is paused", stored.name);
+        let message = format!(
+            "cannot update cluster \"{}\" while it is paused",
+            stored.name
+        );
         let hint = message![
-            "take that back first, with ",
+            "resume the cluster by setting `paused` to false with ",
             Suggestion::ClusterCall("set_paused")
         ];
         let problem = Problem::new(Code::Unsupported, "", message);
@@ -218,8 +230,8 @@ pub(crate) fn reject_kubernetes_downgrade(
     if (desired.major, desired.minor) >= (running.major, running.minor) {
         return;
     }
-    let message = format!("the cluster has Kubernetes {running} and cannot go back to {desired}");
-    let hint = format!("name a version of the profile with Kubernetes {running} or a later one");
+    let message = format!("cannot downgrade Kubernetes from {running} to {desired}");
+    let hint = format!("use a profile version with Kubernetes {running} or later");
     // Drop the advice to write the older version into the document, which would not help.
     changes
         .problems

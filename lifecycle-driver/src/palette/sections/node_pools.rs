@@ -77,11 +77,11 @@ fn compare_pools(comparison: &FieldComparison<'_>, are_skipping: bool, changes: 
         }
         if let Some(current) = current.filter(|it| it.is_control_plane && pool.size < it.size) {
             let message = format!(
-                "{name} has {} nodes, and Palette never makes a control plane smaller",
-                current.size
+                "Palette cannot scale the control plane down from {} to {}",
+                current.size, pool.size
             );
             let problem = Problem::new(Code::Unsupported, "/control_plane/size", message);
-            let hint = "leave its size, or create another cluster";
+            let hint = format!("keep `control_plane.size` at {}", current.size);
             changes.problems.push(problem.hint(hint));
         }
         let Some(current) = current else {
@@ -105,14 +105,14 @@ fn compare_pools(comparison: &FieldComparison<'_>, are_skipping: bool, changes: 
             select_nodes_to_remove(&pool, current.size, pool.size, comparison.sources.look);
         if !removed.is_empty() {
             let names: Vec<&str> = removed.iter().map(|node| node.name.as_str()).collect();
-            fields.push(format!("without {}", names.join(", ")));
+            fields.push(format!("remove {}", names.join(", ")));
         }
         if !unknown.is_empty() {
             let message = format!(
-                "{name} has no node {}: Palette chooses which one goes",
+                "pool \"{name}\" has no node {}, so Palette chooses which node to remove",
                 unknown.join(", ")
             );
-            let hint = "name nodes of this pool by their host names";
+            let hint = "list hostnames of this pool's nodes in `remove_first`";
             changes.add_warning(&format!("{place}remove_first"), message, hint);
         }
         let changes_machines =
@@ -222,7 +222,7 @@ pub(crate) async fn upsert_pool(
     let name = &pool.name;
     let Some(current) = stored.pool(name) else {
         sender
-            .announce_step(format!("creating the pool {name}"))
+            .announce_step(format!("{name} (pool): creating"))
             .await;
         let config = palette.cloud_config(&stored.config_uid);
         let options = pool.to_palette_request(NodePoolOptions::default());
@@ -236,7 +236,7 @@ pub(crate) async fn upsert_pool(
         };
     };
     sender
-        .announce_step(format!("changing the pool {name}"))
+        .announce_step(format!("{name} (pool): updating"))
         .await;
     let handle = palette.node_pool(&stored.config_uid, name);
     let mut pool = pool.clone();
@@ -265,7 +265,7 @@ pub(crate) async fn delete_removed_pools(
     let config_uid = &diff.stored.config_uid;
     for pool in &diff.changes.removed_pools() {
         report
-            .announce_step(format!("removing the pool {pool}"))
+            .announce_step(format!("{pool} (pool): deleting"))
             .await;
         let pool = context.palette.node_pool(config_uid, pool);
         permit.delete_pool(&pool).await?;
@@ -292,12 +292,15 @@ pub(crate) fn keep_current_autoscaled_sizes(
             continue;
         }
         let message = format!(
-            "size {desired} changes nothing: pool {} has {} nodes, and the autoscaler decides between {} and {}",
-            pool.name, current.size, bounds.0, bounds.1
+            "`size: {desired}` has no effect because pool \"{}\" is autoscaled",
+            pool.name
         );
-        let hint = "change min_size and max_size, or end autoscaling of this pool in Palette";
+        let hint = "set `min_size` and `max_size` to control the size of this pool";
         let path = format!("/workers/{index}/size");
-        warnings.push(build_warning(Code::Unsupported, &path, message, hint));
+        let warning = build_warning(Code::Unsupported, &path, message, hint)
+            .with_evidence("current size", current.size.to_string())
+            .with_evidence("autoscaling range", format!("{} to {}", bounds.0, bounds.1));
+        warnings.push(warning);
     }
     (scaled, warnings)
 }

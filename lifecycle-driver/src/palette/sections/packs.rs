@@ -23,42 +23,48 @@ pub(crate) fn validate_document_against_profile(
 ) -> Vec<Problem> {
     let packs = published_packs(profile);
     let overrides = document.cluster_profile.iter().flat_map(|p| &p.packs);
+    let name = &profile.metadata.name;
     let mut problems = Vec::new();
     for (index, over) in overrides.enumerate() {
         if !packs.iter().any(|pack| pack.name == over.name) {
             let hint = did_you_mean_hint(&over.name, packs.iter().map(|pack| pack.name.as_str()));
-            let message = format!("the profile has no pack named {}", over.name);
-            let place = format!("/cluster_profile/packs/{index}/name");
-            problems.push(Problem::new(Code::NotFound, place, message).hint(hint));
+            let message = format!("cluster profile \"{name}\" has no pack \"{}\"", over.name);
+            let path = format!("/cluster_profile/packs/{index}/name");
+            problems.push(Problem::new(Code::NotFound, path, message).hint(hint));
         }
     }
     let kubernetes = find_pack_by_layer(packs, &PackLayer::Kubernetes);
     let published = profile.spec.published.as_ref();
-    let mut reject = |message: &str, hint: Message| {
+    let mut reject = |reason: &str, hint: Message| {
+        let message = format!("cluster profile \"{name}\" {reason}");
         problems.push(Problem::new(Code::Invalid, "/cluster_profile", message).hint(hint));
     };
     match published.map_or("", |published| published.cloud_type.as_str()) {
         _ if packs.is_empty() => {
             let publish = Suggestion::call("publish");
-            let hint = message!["publish it in Palette, or with ", publish];
-            reject("the profile has no published packs", hint);
+            let hint = message!["publish the profile in the Palette UI, or with ", publish];
+            reject("has no published packs", hint);
         }
         "" | "all" | "maas" if kubernetes.is_some() => {}
         "" | "all" | "maas" => reject(
-            "the profile brings no Kubernetes: it only adds to others",
-            "name one of the type cluster or infra".into(),
+            "has no Kubernetes pack",
+            "use a full or infrastructure profile, not an add-on profile".into(),
         ),
         cloud => reject(
-            &format!("the profile is for the cloud {cloud}, not for MAAS"),
-            "name one for maas".into(),
+            &format!("is for cloud type \"{cloud}\", not for MAAS"),
+            "use a profile with cloud type \"maas\"".into(),
         ),
     }
     if let (Some(desired), Some(pack)) = (document.kubernetes_version, kubernetes)
-        && let Ok(theirs) = pack.version.parse::<lifecycle_core::Version>()
-        && theirs != desired
+        && let Ok(provided) = pack.version.parse::<lifecycle_core::Version>()
+        && provided != desired
     {
-        let message = format!("the profile holds Kubernetes {theirs}, the document says {desired}");
-        let hint = format!("write \"{theirs}\", or choose another version of the profile");
+        let message = format!(
+            "`kubernetes_version` is {desired}, but cluster profile \"{name}\" has {provided}"
+        );
+        let hint = format!(
+            "set `kubernetes_version: \"{provided}\"`, or use another version of the profile"
+        );
         problems.push(Problem::new(Code::Invalid, "/kubernetes_version", message).hint(hint));
     }
     problems
@@ -278,7 +284,7 @@ mod tests {
             replace_yaml_value_lines(text, &desired),
             text.replace("10.1.0.0", "10.2.0.0")
         );
-        for (yaml, is_as_before) in [
+        for (yaml, is_unchanged) in [
             ("\u{feff}pack:\r\n  podCIDR: 10.2.0.0/16 # pods\r\n", true),
             ("'pack': {'podCIDR': 10.2.0.0/16}", true),
             ("'pack': {'podCIDR': 10.1.0.0/16, a: 1}", false),
@@ -287,7 +293,7 @@ mod tests {
             ("a: 1\n", false),
             ("", false),
         ] {
-            assert_eq!(yaml_has_values(yaml, &desired), is_as_before, "{yaml}");
+            assert_eq!(yaml_has_values(yaml, &desired), is_unchanged, "{yaml}");
             let current = set_pack_values(yaml, &desired);
             assert!(yaml_has_values(&current, &desired), "{yaml} → {current}");
             assert_eq!(current.matches("pack").count(), 1, "{current}");

@@ -51,9 +51,9 @@ pub(crate) fn add_profile_changes(comparison: &FieldComparison<'_>, changes: &mu
         profile_diff = diff_profile_packs(sources.stored, document, profile);
         // A profile change is applied immediately, and discards a deferred change.
         if profile_diff.is_none() && sources.stored.has_deferred_profile_change {
-            let message = "somebody had a change of the cluster's profile downloaded to be applied later, and Palette waits for that";
+            let message = "the cluster has a profile change that was downloaded but not applied";
             let hint = message![
-                "apply it in Palette, or with ",
+                "apply the change in the Palette UI, or with ",
                 Suggestion::ClusterCall("apply_changes")
             ];
             changes.add_warning("/cluster_profile", message.to_owned(), hint);
@@ -117,7 +117,7 @@ fn diff_profile_packs(
         let values = desired_pack_values(pack, document.cluster_profile.as_ref());
         let mut nodes = nodes_replaced_by_pack_version(pack);
         let difference = match current.packs.iter().find(|other| other.name == pack.name) {
-            None => format!("new {}", describe_pack(pack)),
+            None => format!("add {}", describe_pack(pack)),
             Some(other) if pack_version(other) != pack_version(pack) => {
                 format!("{} → {}", describe_pack(other), pack_version(pack))
             }
@@ -128,7 +128,7 @@ fn diff_profile_packs(
                     && pack_values(&other.values) != pack_values(values) =>
             {
                 nodes = nodes_replaced_by_pack_edit(pack, &other.values, values);
-                format!("values of {}", pack.name)
+                format!("{} values", pack.name)
             }
             Some(_) => continue,
         };
@@ -137,7 +137,7 @@ fn diff_profile_packs(
     }
     let is_gone = |other: &&Pack| !packs.iter().any(|pack| pack.name == other.name);
     for other in current.packs.iter().filter(is_gone) {
-        differing.push(format!("without {}", other.name));
+        differing.push(format!("remove {}", other.name));
         replaces = replaces.max(nodes_replaced_by_pack_version(other));
     }
     if current.uid == desired.metadata.uid && differing.is_empty() {
@@ -162,28 +162,28 @@ fn check_pack_overrides(
     let is_same = current.is_some_and(|current| current.uid == profile.metadata.uid);
     let overrides = document.cluster_profile.iter().flat_map(|p| &p.packs);
     for (index, over) in overrides.enumerate() {
-        let place = format!("/cluster_profile/packs/{index}");
+        let path = format!("/cluster_profile/packs/{index}");
         let other =
             current.and_then(|current| current.packs.iter().find(|pack| pack.name == over.name));
-        let theirs = packs.iter().find(|pack| pack.name == over.name);
-        if let (Some(tag), Some(theirs)) = (&over.tag, theirs)
-            && tag != pack_version(theirs)
+        let published = packs.iter().find(|pack| pack.name == over.name);
+        if let (Some(tag), Some(published)) = (&over.tag, published)
+            && tag != pack_version(published)
             && !(is_same && other.is_some_and(|other| tag == pack_version(other)))
         {
             let message = format!(
-                "the profile holds {} {}, the document says {tag}",
+                "the document sets pack \"{}\" to {tag}, but the profile has {}",
                 over.name,
-                pack_version(theirs)
+                pack_version(published)
             );
-            changes.reject_change(&format!("{place}/tag"), &message);
+            changes.reject_change(&format!("{path}/tag"), &message);
         }
         if is_same && other.is_some_and(|other| other.values.is_empty()) {
             let message = format!(
-                "Palette does not tell the values that {} has on the cluster, so that an edit is not seen",
+                "Palette does not return the values of pack \"{}\", so changes to them are not detected",
                 over.name
             );
-            let hint = "compare them in Palette, at the cluster's profile";
-            changes.add_warning(&format!("{place}/values"), message, hint);
+            let hint = "compare the values in the cluster's profile in the Palette UI";
+            changes.add_warning(&format!("{path}/values"), message, hint);
         }
     }
 }
@@ -193,7 +193,7 @@ pub(crate) fn document_reverts_pending_repave(
     desired: Option<&ProfileDocument>,
     profile: Option<&ClusterProfile>,
 ) -> bool {
-    let is_as_before = |reason: &RepaveReason| {
+    let is_reverted = |reason: &RepaveReason| {
         let reason = reason.pack.as_ref();
         let before = reason.and_then(|pack| pack.current.as_ref());
         let after = reason.and_then(|pack| pack.target.as_ref());
@@ -212,7 +212,7 @@ pub(crate) fn document_reverts_pending_repave(
             && pack_version(before) == pack_version(pack)
             && pack_values(&before.values) == pack_values(values)
     };
-    !reasons.is_empty() && reasons.iter().all(is_as_before)
+    !reasons.is_empty() && reasons.iter().all(is_reverted)
 }
 
 fn packs_differ_only_in_values(before: &Pack, after: &Pack) -> bool {
@@ -245,17 +245,18 @@ pub(crate) async fn send_profile_update(sender: &UpdateSender<'_>) -> Result<(),
         return Ok(());
     };
     let (name, version) = (&profile.metadata.name, &profile.spec.version);
-    let message = format!("changing the profile to {name} {version}");
-    sender.announce_step(message).await;
+    sender
+        .announce_update(&format!("the cluster profile to {name} {version}"))
+        .await;
     let cluster = sender.cluster();
     match sender.permit.update_profiles(&cluster, &options).await {
         Err(error) if error.kind() == ErrorKind::OutcomeUnknown => {
             let stored = fetch_cluster(sender.context, diff.uid()).await?;
             let mut attached = stored.profiles.iter();
             if !attached.any(|attached| attached.uid == profile.metadata.uid) {
-                return Err(
-                    error.with_hint("the cluster does not show the change; repeat the update")
-                );
+                return Err(error
+                    .with_evidence("current state", "the cluster does not have the new profile")
+                    .with_hint("apply the document again"));
             }
         }
         sent => sent?,
@@ -287,13 +288,15 @@ async fn wait_until_agent_has_profile(sender: &UpdateSender<'_>) -> Result<(), E
             return Ok(ControlFlow::Break(Ok(())));
         }
         if report.is_timed_out(&context.watch) {
-            let message = format!("the agent of {name} does not have the change");
-            let error = Error::new(ErrorKind::Timeout, message).with_hint(
-                "look in Palette whether the cluster still reports; Palette goes on by itself: repeat the call to wait for it",
-            );
+            let message =
+                format!("timed out waiting for cluster \"{name}\" to download the profile change");
+            let hint = "check in Palette that the cluster's agent is connected, then apply the document again";
+            let error = Error::new(ErrorKind::Timeout, message).with_hint(hint);
             return Ok(ControlFlow::Break(Err(error)));
         }
-        let message = format!("waiting until the agent of {name} has the change");
+        let message = format!(
+            "{name} (cluster): waiting for the Palette agent to download the profile change"
+        );
         Ok(ControlFlow::Continue(message))
     };
     let options = without_timeout(&context.watch);
@@ -365,10 +368,10 @@ pub(crate) fn profile_swap_request(
     let mut options = to_profile_request(desired, uid);
     for pack in &mut options.packs {
         // Palette's own clients also identify a pack by tag and type.
-        let mut theirs = profile.into_iter().flat_map(published_packs);
-        if let Some(theirs) = theirs.find(|theirs| theirs.name == pack.name) {
-            pack.tag = Some(pack_version(theirs).to_owned()).filter(|tag| !tag.is_empty());
-            pack.kind.clone_from(&theirs.kind);
+        let mut published = profile.into_iter().flat_map(published_packs);
+        if let Some(published) = published.find(|published| published.name == pack.name) {
+            pack.tag = Some(pack_version(published).to_owned()).filter(|tag| !tag.is_empty());
+            pack.kind.clone_from(&published.kind);
         }
     }
     let options = match attached.filter(|attached| *attached != uid && !attached.is_empty()) {
@@ -449,37 +452,34 @@ fn changed_profile_variables(
         match variables.iter().find(|current| current.name == *name) {
             Some(current) if current.is_secret => {
                 let message = format!(
-                    "Palette does not tell the value of {name}, so that an edit is not seen"
+                    "profile variable \"{name}\" is sensitive, so changes to its value are not detected"
                 );
-                let hint = "set it in Palette, at the cluster's profile";
+                let hint = "change the value in the cluster's profile in the Palette UI";
                 changes.add_warning(VARIABLES, message, hint);
             }
             Some(current) if current.value == *value => {}
             None if !has_new_profile => {
-                let name = escape_pointer(name);
-                let message = "the cluster's profile has no such variable";
+                let message = format!("the cluster profile has no variable \"{name}\"");
                 let known = variables.iter().map(|current| current.name.as_str());
-                let hint = did_you_mean_hint(&name, known);
-                let place = format!("{VARIABLES}/{name}");
-                let problem = Problem::new(Code::NotFound, place, message).hint(hint);
+                let hint = did_you_mean_hint(name, known);
+                let path = format!("{VARIABLES}/{}", escape_pointer(name));
+                let problem = Problem::new(Code::NotFound, path, message).hint(hint);
                 changes.problems.push(problem);
             }
             _ => differing.push(name.clone()),
         }
     }
-    let left_out = details.variables.iter().filter(|current| {
+    let omitted = details.variables.iter().filter(|current| {
         current.value != current.default
             && !current.is_secret
             && !desired.contains_key(&current.name)
     });
-    differing.extend(left_out.map(|current| current.name.clone()));
+    differing.extend(omitted.map(|current| current.name.clone()));
     differing
 }
 
 pub(crate) async fn send_profile_variables(sender: &UpdateSender<'_>) -> Result<(), Error> {
-    sender
-        .announce_step("changing the profile's variables")
-        .await;
+    sender.announce_update("profile variables").await;
     let profile = sender.document.cluster_profile.as_ref();
     let desired = profile.map(|profile| &profile.variables);
     let mut profiles: Vec<ProfileValuesOptions> = Vec::new();
@@ -520,14 +520,14 @@ mod tests {
 
     #[test]
     fn variable_reference_must_match_the_whole_name() {
-        for (values, is_there) in [
+        for (values, is_used) in [
             ("a: {{.spectro.var.region}}", true),
             ("a: \"{{ .spectro.var.region }}\"", true),
             ("a: {{.spectro.var.region | quote}}", true),
             ("a: {{.spectro.var.region_two}}", false),
             ("region: 1", false),
         ] {
-            assert_eq!(pack_uses_variable(values, "region"), is_there, "{values}");
+            assert_eq!(pack_uses_variable(values, "region"), is_used, "{values}");
         }
     }
 }

@@ -144,22 +144,20 @@ pub(crate) async fn send_schedule_update(
     let (cluster, features) = (sender.cluster(), &sender.document.features);
     match request {
         UpdateRequest::Patching => {
-            sender.announce_step("changing the patching of nodes").await;
+            sender.announce_update("the OS patching schedule").await;
             let policy = features.machine_management.clone().unwrap_or_default();
             cluster
                 .set_os_patch_policy(&to_os_patch_policy(&policy))
                 .await
         }
         UpdateRequest::Scans => {
-            sender.announce_step("changing the schedule of scans").await;
+            sender.announce_update("the scan schedule").await;
             let none = ScanDocument::default();
             let policy = features.scan_policy.as_ref().unwrap_or(&none);
             cluster.set_scan_policy(&to_scan_policy(policy)).await
         }
         _ => {
-            sender
-                .announce_step("changing the schedule of backups")
-                .await;
+            sender.announce_update("the backup schedule").await;
             match &features.backup_policy {
                 Some(policy) => {
                     let location = find_backup_location(policy, &sender.diff.locations);
