@@ -22,22 +22,25 @@ use super::store::{annotate_machines, remove_from_tag, update_tag};
 use crate::problem::ignore_error_kinds;
 use crate::status::repairs::repair_incident;
 
-/// Identifies the maintenance tag, and the free machines that were marked broken, as the driver's work.
+/// Identifies the maintenance tag, and the free machines that were marked broken, as the driver's work. Every release
+/// compares this exact text, so it must not be reworded.
 const MAINTENANCE_COMMENT: &str = "Somebody works on these machines: they are left alone";
 /// The agent name under which a free machine is allocated until it is marked broken.
 const MAINTENANCE_AGENT: &str = "palette-maas-maintenance";
 
 pub(super) async fn remove_machine(ctx: &Context, name: &str, machine: &str) -> Result<(), Error> {
     let snapshot = read_members_and_log_other_owners(ctx, name).await?;
-    snapshot.check_owner("it stays")?;
+    let failure = format!("cannot remove {machine}");
+    snapshot.check_owner(&failure)?;
     let is_match = |it: &Machine| it.system_id == machine || it.hostname == machine;
     let Some(found) = snapshot.member_machines().find(|it| is_match(it)) else {
         let names: Vec<&str> = snapshot.members().map(|(it, _)| &*it.hostname).collect();
-        let message = format!("{name} has no machine {machine}");
-        return Err(Error::new(ErrorKind::NotFound, message)
-            .with_hint(format!("it has {}", names.join(", "))));
+        let message = format!("machine {machine} not found in machine pools \"{name}\"");
+        return Err(
+            Error::new(ErrorKind::NotFound, message).with_evidence("available", names.join(", "))
+        );
     };
-    check_unlocked([found], "it stays")?;
+    check_unlocked([found], &failure)?;
     let mut updates = vec![(REMOVED, ctx.now_ms().to_string())];
     // A repair would cancel its own replacement, and with it this removal, if the machine recovered.
     if repair_incident(found).leaving_step().is_some() {
@@ -51,14 +54,15 @@ pub(super) async fn readmit_machine(ctx: &Context, name: &str, machine: &str) ->
     let selector = MachineSet::Machine(machine.to_owned());
     let found = select_machines(ctx, &selector).await?;
     let snapshot = read_members_and_log_other_owners(ctx, name).await?;
-    snapshot.check_owner("nothing is readmitted")?;
+    let failure = format!("cannot readmit {machine}");
+    snapshot.check_owner(&failure)?;
     snapshot.member_hostnames_or_error()?;
     let is_leaving = |machine: &&Machine| {
         found.contains(machine) && machine.workload_annotations.contains_key(REMOVED)
     };
     let leaving: Vec<&Machine> = snapshot.member_machines().filter(is_leaving).collect();
-    check_unlocked(leaving.iter().copied(), "it is still to leave")?;
-    let targets = snapshot.annotatable_members("nothing is readmitted")?;
+    check_unlocked(leaving.iter().copied(), &failure)?;
+    let targets = snapshot.annotatable_members(&failure)?;
     let now = ctx.now_ms();
     let mut readmitted = snapshot.readmission_times();
     readmitted.retain(|_, at_ms| *at_ms > now.saturating_sub(EXCLUSION_MS));
@@ -177,19 +181,19 @@ async fn select_machines(ctx: &Context, machines: &MachineSet) -> Result<Vec<Mac
     if let MachineSet::Machine(system_id) = machines {
         return Ok(vec![ctx.maas.machine(system_id).get().await?]);
     }
-    let message = format!("MAAS has no machine of {machines}");
+    let message = format!("no machines found for {machines}");
     Err(Error::new(ErrorKind::NotFound, message))
 }
 
 pub(super) async fn pause_pools(ctx: &Context, name: &str) -> Result<(), Error> {
     let snapshot = read_members_and_log_other_owners(ctx, name).await?;
-    let targets = snapshot.annotatable_members("nothing is paused")?;
+    let targets = snapshot.annotatable_members("cannot pause the machine pools")?;
     let updates = [(PAUSED, ctx.now_ms().to_string())];
     if annotate_machines(ctx, &targets, &updates).await? {
         return Ok(());
     }
     // No machine can hold the annotation, so a tag records the pause.
-    let comment = "These pools are paused: nobody changes them";
+    let comment = "Marks machine pools as paused. Managed by palette-maas.";
     let tag = CreateTag::new().comment(comment);
     let created = ctx.maas.tags().create(&pause_tag_name(name), &tag).await;
     ignore_error_kinds(&[ErrorKind::AlreadyExists], created).map(drop)
@@ -199,8 +203,9 @@ pub(super) async fn resume_pools(ctx: &Context, name: &str) -> Result<(), Error>
     let snapshot = read_members_and_log_other_owners(ctx, name).await?;
     let is_paused = |machine: &&Machine| machine.workload_annotations.contains_key(PAUSED);
     let paused = snapshot.member_machines().filter(is_paused);
-    check_unlocked(paused, "the pause goes on")?;
-    let targets = snapshot.annotatable_members("nothing is resumed")?;
+    let failure = "cannot resume the machine pools";
+    check_unlocked(paused, failure)?;
+    let targets = snapshot.annotatable_members(failure)?;
     let deleted = ctx.maas.tags().delete(&pause_tag_name(name)).await;
     // Only an administrator could have created the tag.
     ignore_error_kinds(&[ErrorKind::Forbidden], deleted)?;

@@ -97,11 +97,13 @@ pub(super) async fn reserve_unassigned_ips(
         reserve_ip(ctx, machine, address).await?;
         reserved.insert(address);
         write_ip_annotation(ctx, machine, RESERVED_ADDRESSES, reserved.clone()).await?;
-        let message = format!(
-            "MAAS released the address {address} of {name} after a failed test; the address is now reserved, because the installed system still uses it"
-        );
-        let hint = format!("redeploy {name} to give it an address and a DNS record in MAAS again");
-        report.warn(Problem::warning(ADDRESS_RESERVED, message).hint(hint));
+        let message = format!("reserved IP address {address}, which {name} still uses");
+        let warning = Problem::warning(ADDRESS_RESERVED, message)
+            .with_evidence("cause", "MAAS released the address after a failed test")
+            .hint(format!(
+                "redeploy {name} to restore its address and DNS record in MAAS"
+            ));
+        report.warn(warning.arg("machine", &**name));
     }
     Ok(())
 }
@@ -120,18 +122,19 @@ async fn reserve_ip(ctx: &Context, machine: &Machine, address: &str) -> Result<(
         return Err(error);
     }
     let (name, id) = (&machine.hostname, &machine.system_id);
-    let message = format!(
-        "{name} cannot return to service: MAAS released its address {address} after a failed test, and it cannot be reserved: {}",
-        error.message()
-    );
+    let message =
+        format!("cannot return {name} to service: failed to reserve its IP address {address}");
     let hint = message![
         format!("free {address} in MAAS and repeat "),
         Retry,
         ", or release the machine with `",
         Suggestion::maas("machine", format!("release {id}")),
-        "` so that it is replaced"
+        "` to have it replaced"
     ];
-    Err(Error::new(ErrorKind::StateConflict, message).with_hint(hint))
+    Err(Error::new(ErrorKind::StateConflict, message)
+        .with_evidence("cause", error.message())
+        .with_evidence("note", "MAAS released the address after a failed test")
+        .with_hint(hint))
 }
 
 /// Frees the addresses that were reserved for a machine that has left its pool. A failure is reported as a warning.
@@ -139,13 +142,13 @@ pub(super) async fn free_reserved_ips(ctx: &Context, machine: &Machine, report: 
     let api = ctx.maas.ip_addresses();
     for address in read_ip_annotation(machine, RESERVED_ADDRESSES) {
         if let Err(error) = api.release(address, &ReleaseIpAddress::new()).await {
-            let message = format!(
-                "the address {address} of {} may still be reserved: {}",
-                machine.hostname,
-                error.message()
-            );
-            let hint = format!("run `palette-maas maas ip-addresses release {address}`");
-            report.warn(Problem::warning(ADDRESS_RESERVED, message).hint(hint));
+            let name = &*machine.hostname;
+            let message = format!("cannot release the reserved IP address {address} of {name}");
+            let release = Suggestion::call_on("ip_addresses", "release");
+            let warning = Problem::warning(ADDRESS_RESERVED, message)
+                .with_evidence("cause", error.message())
+                .hint(message!["release the address with ", release]);
+            report.warn(warning.arg("machine", name));
         }
     }
 }

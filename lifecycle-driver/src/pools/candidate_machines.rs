@@ -52,14 +52,14 @@ impl Candidates {
         let capacity_codes = [Code::Capacity, Code::ContractWouldLoseCapacity].map(Code::as_str);
         for problem in &mut *blockers {
             if problem.args.contains_key("unusable_reason") {
-                let hint = "change the document, or add a machine that the pool can use";
+                let hint = "change the pool's settings, or add a machine that meets them";
                 hint.clone_into(&mut problem.hint);
             }
         }
         let mut problems = blockers.iter_mut();
         if let Some(problem) = problems.find(|problem| capacity_codes.contains(&&*problem.code)) {
             for reason in self.unusable_reasons() {
-                problem.message = format!("{}; {reason}", problem.message);
+                *problem = problem.clone().with_evidence("unusable", reason);
             }
         }
     }
@@ -193,7 +193,7 @@ impl PoolRequirements<'_> {
             None => {}
         }
         if let Some(other) = reserved_by(&machine.tag_names, &[&self.tag]) {
-            return Some(format!("reserved for another pool by the tag {other}"));
+            return Some(format!("reserved for another pool by tag \"{other}\""));
         }
         if let Some(reason) = candidate.unusable_reason(self) {
             return Some(reason);
@@ -203,10 +203,11 @@ impl PoolRequirements<'_> {
             disks: &self.pool.keep_disks,
         };
         let error = identify_preserved_disks(machine, preserved, self.comment.as_deref()?).err()?;
-        Some(match error.hint_message() {
-            Some(hint) => format!("{} ({hint})", error.message()),
-            None => error.message().to_owned(),
-        })
+        let mut parts = vec![error.message().to_owned()];
+        let evidence = error.evidence().iter();
+        parts.extend(evidence.map(|(label, value)| format!("{label}: {value}")));
+        parts.extend(error.hint_message().map(ToString::to_string));
+        Some(parts.join("; "))
     }
 }
 

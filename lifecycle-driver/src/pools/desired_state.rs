@@ -80,10 +80,10 @@ impl PoolsFile {
         let mut files = ReferencedFiles::relative_to(&self.folder);
         sources
             .map(|(pool, text)| {
-                if text.trim_end().contains('\n') || text.starts_with('#') && text.ends_with('\n') {
+                if is_inline_user_data(text) {
                     return Ok((pool, user_data(text)));
                 }
-                let read = files.read(text, &format!("user_data of {pool}"))?;
+                let read = files.read(text, &format!("`user_data` of pool \"{pool}\""))?;
                 Ok((pool, user_data(&read)))
             })
             .collect()
@@ -110,6 +110,11 @@ impl PoolsFile {
         self.validate()?;
         Ok(self.document.plan(&self.user_data()?))
     }
+}
+
+/// Whether the value of `user_data` is the content, and not the name of a file.
+pub(super) fn is_inline_user_data(text: &str) -> bool {
+    text.trim_end().contains('\n') || text.starts_with('#') && text.ends_with('\n')
 }
 
 /// Wraps a document that was built in code. Its relative paths start at the current directory.

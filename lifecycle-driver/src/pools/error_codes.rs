@@ -24,56 +24,59 @@ pub const CODES: [(&str, &str); 15] = [
     ),
     (
         HOOK_FAILED,
-        "A function or command that is called for machines of a pool has failed.",
+        "A hook function or command failed for a machine.",
     ),
     (
         LEFT_ALONE,
-        "A machine is locked or in maintenance: it stays as it is, although the document describes another one.",
+        "A machine was skipped or its change is delayed, for example because it is locked or in maintenance.",
     ),
     (
         NOT_MENTIONED,
-        "The document does not mention a pool that has machines; it may be another document with the same name.",
+        "A pool that has machines is missing from the document. Another document may have the same name.",
     ),
     (
         NOT_SERVICED,
-        "A server cannot be restarted or tested, cannot be taken out of service, or has not come back.",
+        "A machine cannot be restarted, tested or taken out of service, or did not return to service.",
     ),
     (
         OTHER_CLUSTER,
-        "The kubeconfig of a document leads to another Kubernetes cluster than the one that the machines have joined.",
+        "The document's kubeconfig does not point to the Kubernetes cluster that the machines have joined.",
     ),
     (
         OTHER_DOCUMENT,
-        "Another program applies another document with the same name to the same pools.",
+        "Another process is deleting these machine pools, or is applying a different document with the same name.",
     ),
-    (OTHER_PROGRAM, "Another program works on the same pools."),
+    (
+        OTHER_PROGRAM,
+        "Another process is managing the same machines.",
+    ),
     (
         OTHER_USER,
         "Machines of another MAAS user are annotated as members of your machine pools. They are ignored.",
     ),
     (
         PODS_END,
-        "Pods without a controller run on a machine that is drained: nobody starts them again.",
+        "A drain will delete pods that have no controller. These pods will not be recreated.",
     ),
     (
         POWER_CUT,
-        "MAAS cuts the power of a server that is restarted or tested, instead of having its system shut down.",
+        "MAAS will power off a machine without a graceful shutdown in order to restart or test it.",
     ),
     (
         REPLACED,
-        "A cluster replaces a server that is out of service for longer than its health check allows.",
+        "The cluster replaces a machine that is out of service for longer than its health check allows.",
     ),
     (
         TESTED_FIRST,
-        "New machines pass tests before they are installed, and the times of the plan leave that out.",
+        "New machines are tested before they are deployed. The plan's time estimate does not include the tests.",
     ),
     (
         TESTS_FAILED,
-        "A new machine has failed the tests of its pool: it is marked as broken, and another one is taken.",
+        "A new machine failed its pool's hardware tests. It is marked Broken, and another machine is allocated.",
     ),
     (
         UNCLEAR_MACHINE,
-        "A machine in use was taken for these pools, but nothing says for which: it is left as it is.",
+        "An in-use machine belongs to these machine pools, but has no annotation that names its pool. It is skipped.",
     ),
 ];
 

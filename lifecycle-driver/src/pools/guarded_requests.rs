@@ -28,7 +28,10 @@ pub(super) struct Guard<'a> {
     approved: Option<&'a Agreement>,
 }
 
-#[expect(clippy::disallowed_methods, reason = "everybody else has to pass here")]
+#[expect(
+    clippy::disallowed_methods,
+    reason = "all other code calls these methods through this type"
+)]
 impl<'a> Guard<'a> {
     pub(super) fn new(ctx: &'a Context) -> Self {
         Self {
@@ -62,9 +65,9 @@ impl<'a> Guard<'a> {
         if self.identity.owns(&now).await? {
             return Ok(now);
         }
-        let owner = now.owner.as_deref().unwrap_or("no user");
+        let owner = now.owner.as_deref().unwrap_or("none");
         let message = format!(
-            "skipping {}: it now belongs to {owner} in MAAS",
+            "skipping {}: its owner in MAAS changed to {owner}",
             now.hostname
         );
         Err(Error::new(ErrorKind::StateConflict, message))
@@ -77,7 +80,7 @@ impl<'a> Guard<'a> {
         match self.approved {
             Some(approved) if !self.is_in_saved_plan(machine, has_joined) => {
                 let excess = [to_saved_plan_entry(machine, None).describe_removal()];
-                let consequence = "it stays as it is";
+                let consequence = "the machine was not changed";
                 Err(plan_changed_error(&approved.name, &excess, consequence))
             }
             _ => Ok(self.maas.machine(&machine.system_id)),
@@ -323,7 +326,7 @@ impl SavedPlanDrift {
             let count = planned.entry(pool.to_owned()).or_default();
             let excess = match (&action.verb, guarded_target(action)) {
                 (Verb::Allocate { .. }, _) if count.allocated >= count.may_allocate => {
-                    format!("another machine for {pool}")
+                    format!("allocate another machine for pool \"{pool}\"")
                 }
                 (_, Some(machine))
                     if !guard.is_in_saved_plan(machine, has_been_ready(machine, snapshot)) =>
@@ -372,7 +375,7 @@ impl SavedPlanDrift {
         let new = self.latest.iter().filter(|it| !self.initial.contains(it));
         let excess: Vec<String> = self.initial.iter().chain(new).cloned().collect();
         let consequence = match self.has_acted {
-            true => "what was begun is finished",
+            true => "changes in progress were completed",
             false => "nothing was changed",
         };
         (!excess.is_empty()).then(|| plan_changed_error(name, &excess, consequence))

@@ -13,6 +13,7 @@ use serde::Serialize;
 use tokio::sync::{mpsc, oneshot};
 
 use super::error_codes::HOOK_FAILED;
+use super::snapshot::machine_label;
 use crate::reconcile::Reporter;
 use crate::{Event, NodeSeen, Operation, Problem};
 
@@ -89,7 +90,9 @@ impl Hooks {
         for name in hooks {
             let mut known = Hook::NAMES.into_iter();
             let Some((hook, name)) = known.find(|(_, known)| known == name) else {
-                return Err(Error::invalid_input(format!("there is no hook {name}")));
+                let available = Hook::NAMES.map(|(_, name)| name).join(", ");
+                let error = Error::invalid_input(format!("unknown hook `{name}`"));
+                return Err(error.with_evidence("available", available));
             };
             let (sender, replies) = (sender.clone(), replies.clone());
             self.set(hook, move |machine| {
@@ -101,7 +104,7 @@ impl Hooks {
                 };
                 let sent = sender.send(request);
                 async move {
-                    let closed = || Error::refused(HOOK_FAILED, "nobody answers for the hook");
+                    let closed = || Error::refused(HOOK_FAILED, "the hook's handler has stopped");
                     sent.map_err(|_| closed())?;
                     result.await.map_err(|_| closed())?
                 }
@@ -197,7 +200,8 @@ impl HookRuns {
             Some(HookState::Failed { failures, .. }) => *failures,
             _ => 0,
         };
-        report.report_minor_step(format!("calling {hook} for {}", machine.name));
+        let label = machine_label(&machine.name, &machine.pool);
+        report.report_minor_step(format!("{label}: running the `{hook}` hook"));
         let (result, name) = (hook_fn(machine.clone()), machine.name.clone());
         let running = HookState::Running { failures };
         self.runs.insert(key.clone(), running);
@@ -262,13 +266,9 @@ impl HookRuns {
         let delay = (INITIAL_BACKOFF_MS << before.min(10)).min(MAX_BACKOFF_MS);
         let mut problem = Problem::from_error(&error);
         let seconds = u32::try_from(delay / 1000).unwrap_or(u32::MAX);
-        problem.message = format!(
-            "{} of {name} failed: {}; it is called again in {}",
-            key.0,
-            problem.message,
-            duration_text(seconds)
-        );
-        report.warn(problem);
+        problem.message = format!("`{}` hook failed for {name}: {}", key.0, problem.message);
+        let problem = problem.with_evidence("retry in", duration_text(seconds));
+        report.warn(problem.arg("machine", name));
         if key.0 == Hook::BeforeRelease {
             self.refused.push(key.1.clone());
         }

@@ -123,11 +123,7 @@ pub(super) async fn read_members_and_log_other_owners(
 ) -> Result<Snapshot, Error> {
     let snapshot = read_snapshot(ctx, name, None).await?;
     for warning in snapshot.other_user_warnings() {
-        warn(&format!(
-            "{}: {}",
-            warning.message,
-            warning.to_message(&warning.hint)
-        ));
+        warn(&warning.to_string());
     }
     Ok(snapshot)
 }
@@ -246,6 +242,8 @@ pub(super) struct Observer {
     failed_releases: BTreeSet<String>,
     initial_machines: Hosts,
     last_status: Look,
+    /// The largest number of members at any tick.
+    peak_members: u32,
     /// The number of machines that are ready and up to date.
     up_to_date: u32,
     /// Whether a machine of a `same_machine` pool is about to become Ready.
@@ -344,14 +342,30 @@ impl Observer {
         let changes = status.changes(&self.last_status).into_iter();
         changes.filter(is_reported).for_each(|it| report.emit(it));
         self.last_status = status.clone();
+        self.peak_members = self.peak_members.max(count(status.machines.iter()));
     }
 
-    /// Returns the progress in up-to-date machines or, for a deletion, in `released` machines.
-    pub(super) fn progress(&self, spec: &ClusterSpec, released: u32) -> (u8, u32, u32) {
-        if spec.delete_requested_ms.is_some() {
-            return to_progress(released, released + count(self.last_status.machines.iter()));
-        }
-        let total = spec.pools().map(|pool| pool.size).sum();
-        to_progress(self.up_to_date.min(total), total)
+    /// Returns the progress in up-to-date machines or, if no machine is to remain, in released machines.
+    pub(super) fn progress(&self, spec: &ClusterSpec) -> Option<(u8, u32, u32)> {
+        let size: u32 = spec.pools().map(|pool| pool.size).sum();
+        let remaining = count(self.last_status.machines.iter());
+        let (done, total) = match size {
+            0 => (self.peak_members - remaining, self.peak_members),
+            _ => (self.up_to_date.min(size), size),
+        };
+        (total > 0).then(|| to_progress(done, total))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn deletion_progress_counts_machines_that_have_left() {
+        let (spec, mut observer) = (ClusterSpec::new("lab"), Observer::default());
+        assert_eq!(observer.progress(&spec), None);
+        observer.peak_members = 5;
+        assert_eq!(observer.progress(&spec), Some((100, 5, 5)));
     }
 }

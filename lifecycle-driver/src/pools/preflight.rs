@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use lifecycle_core::Erase;
 use lifecycle_core::spec::{MachinePool, PoolsDocument};
-use sdk_transport::{Error, ErrorKind};
+use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
 use super::context::Context;
 use super::desired_state::PoolsFile;
@@ -80,9 +80,11 @@ pub(super) async fn missing_images(ctx: &Context, file: &PoolsFile) -> Result<Ve
     names.dedup();
     let problems = missing.map(|(index, pool)| {
         let path = format!("/pools/{index}/image");
-        let message = format!("MAAS has no image {}", pool.image);
+        let message = format!("image \"{}\" not found in MAAS", pool.image);
         let problem = Problem::new(lifecycle_core::Code::NotFound, path, message);
-        let problem = problem.hint(format!("there is: {}", names.join(", ")));
+        let problem = problem
+            .with_evidence("available", names.join(", "))
+            .hint("set `image` to an available image, or import this image into MAAS");
         problem.with_position(&file.positions)
     });
     Ok(problems.collect())
@@ -109,7 +111,7 @@ fn field_requiring_admin(pool: &MachinePool) -> Option<&'static str> {
     let fields = [
         ("same_machine", pool.same_machine),
         ("tests", !pool.tests.is_empty()),
-        ("repair/tests", has_repair_tests),
+        ("repair.tests", has_repair_tests),
     ];
     let mut used = fields.into_iter().filter(|(_, is_used)| *is_used);
     used.next().map(|(field, _)| field)
@@ -154,13 +156,15 @@ async fn check_erase_settings(ctx: &Context, document: &PoolsDocument) -> Result
     };
     for (setting, needed) in SECURE_ERASE_SETTINGS {
         if ctx.maas.configuration().get(setting).await? != needed {
-            let message = format!(
-                "`erase: secure` of {}: MAAS erases the disks of every released machine in its own way, and that is less, because {setting} is not {needed}",
-                pool.name
+            let name = &pool.name;
+            let message = format!("MAAS settings override `erase: secure` of pool \"{name}\"");
+            let cause = format!(
+                "`{ERASE_ON_RELEASE_SETTING}` is true and `{setting}` is {}",
+                !needed
             );
-            return Err(Error::refused("E_UNSUPPORTED", message).with_hint(format!(
-                "set MAAS's setting {setting} to {needed}, or switch {ERASE_ON_RELEASE_SETTING} off"
-            )));
+            return Err(Error::refused("E_UNSUPPORTED", message)
+                .with_evidence("cause", cause)
+                .with_hint(format!("set `{setting}` to {needed} in MAAS")));
         }
     }
     Ok(())
@@ -174,9 +178,10 @@ async fn check_admin_rights(ctx: &Context, document: &PoolsDocument) -> Result<(
     if !ctx.maas.whoami().await?.is_no_administrator() {
         return Ok(());
     }
-    let message = format!("`{field}` of {pool} needs an administrator of MAAS");
-    Err(Error::new(ErrorKind::Forbidden, message)
-        .with_hint("use the API key of an administrator, or leave it out"))
+    let message = format!("`{field}` in pool \"{pool}\" requires a MAAS administrator");
+    Err(Error::new(ErrorKind::Forbidden, message).with_hint(format!(
+        "use an administrator's API key, or remove `{field}`"
+    )))
 }
 
 /// Whether the region erases the disks of every released machine, regardless of the request.
@@ -186,11 +191,12 @@ pub(super) async fn region_erases_disks(ctx: &Context) -> Result<bool, Error> {
 }
 
 pub(super) fn erase_conflict_error(pool: &str) -> Error {
-    let message =
-        format!("MAAS erases the disks of every released machine, also those that {pool} keeps");
-    Error::refused("E_UNSUPPORTED", message).with_hint(format!(
-        "switch MAAS's setting {ERASE_ON_RELEASE_SETTING} off, or leave `keep_disks` out"
-    ))
+    let message = format!("MAAS would erase the disks in `keep_disks` of pool \"{pool}\"");
+    Error::refused("E_UNSUPPORTED", message)
+        .with_evidence("cause", "MAAS is set to erase every released machine")
+        .with_hint(format!(
+            "set `{ERASE_ON_RELEASE_SETTING}` to false in MAAS, or remove `keep_disks`"
+        ))
 }
 
 /// Checks that the scripts in `tests` exist, and that they do not erase preserved disks.
@@ -199,30 +205,33 @@ async fn check_test_scripts(ctx: &Context, document: &PoolsDocument) -> Result<(
     for pool in document.pools.iter().filter(tests) {
         let scripts = list_test_scripts(ctx, &pool.tests).await?;
         if let Some(test) = unknown_test_names(&pool.tests, &scripts).next() {
-            let message = format!(
-                "MAAS has no testing script {test}, which machines of {} are to pass",
-                pool.name
-            );
-            return Err(Error::refused(NOT_SERVICED, message)
-                .with_hint("`palette-maas maas scripts list` shows all of them"));
+            return Err(unknown_test_error(test).with_evidence("pool", &pool.name));
         }
         let erases = scripts.iter().find(|script| script.destructive);
         if let Some(script) = erases.filter(|_| !pool.keep_disks.is_empty()) {
             let message = format!(
-                "{} would erase the disks that {} keeps",
+                "test script \"{}\" would erase the disks in `keep_disks` of pool \"{}\"",
                 script.name, pool.name
             );
-            return Err(Error::refused(NOT_SERVICED, message).with_hint("leave one of the two out"));
+            return Err(Error::refused(NOT_SERVICED, message)
+                .with_hint("remove the script from `tests`, or remove `keep_disks`"));
         }
     }
     Ok(())
+}
+
+pub(super) fn unknown_test_error(test: &str) -> Error {
+    let message = format!("test script or tag \"{test}\" not found in MAAS");
+    let list = Suggestion::call_on("scripts", "list");
+    Error::refused(NOT_SERVICED, message)
+        .with_hint(message!["list the available scripts with ", list])
 }
 
 pub(super) async fn check_not_paused_by_tag(ctx: &Context, name: &str) -> Result<(), Error> {
     match ctx.maas.tags().get(&pause_tag_name(name)).await {
         Err(error) if error.kind() == ErrorKind::NotFound => Ok(()),
         Err(error) => Err(error),
-        Ok(_) => Err(paused_error(name, "")),
+        Ok(_) => Err(paused_error(name)),
     }
 }
 
@@ -236,10 +245,11 @@ pub(super) fn undeclared_pools_error(file: &PoolsFile, snapshot: &Snapshot) -> O
     if missing.is_empty() {
         return None;
     }
-    let pools = Vec::from_iter(missing).join(" and ");
-    let message = format!("{name} has machines in {pools}, which this document does not mention");
-    let hint = "if they are to go, write the pool with `size: 0`; if another document has this name, give one of them another";
-    let error = Error::refused(NOT_MENTIONED, message).with_hint(hint);
+    let message = format!("the document omits pools of \"{name}\" that still have machines");
+    let hint = "to release their machines, list these pools with `size: 0`; if they belong to another document, change `name`";
+    let error = Error::refused(NOT_MENTIONED, message)
+        .with_evidence("pools", Vec::from_iter(missing).join(", "))
+        .with_hint(hint);
     let mut problem = Problem::from_error(&error);
     problem.position = file.positions.locate("/pools");
     Some(problem)

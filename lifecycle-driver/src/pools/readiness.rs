@@ -12,7 +12,7 @@ use super::context::Context;
 use super::desired_state::DesiredState;
 use super::hooks::{Hook, HookRuns};
 use super::observe::Tick;
-use super::snapshot::{Snapshot, TimeoutAction, Unready};
+use super::snapshot::{Snapshot, TimeoutAction, Unready, machine_label};
 use super::store::annotations::JOINED;
 use super::store::ownership::is_running;
 use super::store::reload_if_owned;
@@ -58,8 +58,8 @@ impl Readiness {
             let previous = self.unready.get(&machine.uid);
             let state = if let Some(reason) = failure {
                 if previous.is_none_or(|previous| previous.reason != reason) {
-                    let (name, pool) = (&machine.name, &machine.pool);
-                    report.report_step(format!("{name} of {pool} is not ready: {reason}"));
+                    let label = machine_label(&machine.name, &machine.pool);
+                    report.report_step(format!("{label}: not ready: {reason}"));
                 }
                 // If the pool has a repair policy, only a repair may replace the machine.
                 let is_repaired =
@@ -84,7 +84,7 @@ impl Readiness {
                 if has_joined || hook.await {
                     continue;
                 }
-                let reason = format!("{} has not gone through", Hook::AfterDeploy);
+                let reason = format!("the `{}` hook has not succeeded yet", Hook::AfterDeploy);
                 Unready::without_timeout(reason, snapshot.at_ms)
             };
             unready.insert(machine.uid, state);
@@ -125,12 +125,12 @@ async fn run_ready_checks(ctx: &Context, machine: &NodeSeen, port: Option<u32>) 
         && !is_port_open(machine, port).await
     {
         let addresses = machine.addresses.join(", ");
-        return Some(format!("port {port} of {addresses} does not answer"));
+        return Some(format!("port {port} is unreachable on {addresses}"));
     }
     match ctx.hooks.call(Hook::IsReady, machine).await {
         Ok(true) => None,
-        Ok(false) => Some("is_ready says no".to_owned()),
-        Err(error) => Some(format!("is_ready failed: {}", error.message())),
+        Ok(false) => Some("the `is_ready` hook returned false".to_owned()),
+        Err(error) => Some(format!("the `is_ready` hook failed: {}", error.message())),
     }
 }
 

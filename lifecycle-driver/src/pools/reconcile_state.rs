@@ -54,9 +54,15 @@ impl ReconcileState {
     pub(super) fn waiting_reasons(&self, decision: &Decision) -> Vec<String> {
         let waits = decision.explain.iter();
         let waits = waits.filter(|entry| entry.verdict != Verdict::Did);
-        let waits = waits.map(|entry| format!("{}: {}", entry.subject, entry.message));
+        let waits = waits.map(|entry| match entry.subject.split('/').nth(1) {
+            Some(pool) => format!("pool \"{pool}\": {}", entry.message),
+            None => entry.message.clone(),
+        });
         let waits = self.releases.failure_messages().chain(waits);
         let waits = self.repairs.waiting_reasons().chain(waits);
-        waits.chain(self.candidates.unusable_reasons()).collect()
+        let unusable = self.candidates.unusable_reasons();
+        waits
+            .chain(unusable.map(|it| format!("cannot use {it}")))
+            .collect()
     }
 }

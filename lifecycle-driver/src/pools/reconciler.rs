@@ -479,13 +479,13 @@ impl Reconciler for PoolsReconciler<'_> {
     }
 
     fn progress(&self) -> Option<(u8, u32, u32)> {
-        let released = self.state.releases.released_count();
-        Some(self.state.observer.progress(&self.desired.spec, released))
+        self.state.observer.progress(&self.desired.spec)
     }
 
     fn timeout_error(&self) -> Error {
-        let message = format!("{} is not as described yet", self.desired.spec.id);
-        Error::new(ErrorKind::Timeout, message).with_hint(message![Retry, " goes on"])
+        let name = &self.desired.spec.id;
+        let message = format!("timed out waiting for machine pools \"{name}\"");
+        Error::new(ErrorKind::Timeout, message).with_hint(message!["repeat ", Retry, " to resume"])
     }
 }
 
@@ -503,13 +503,19 @@ fn is_transitional_status(status: NodeStatus) -> bool {
 }
 
 fn stuck_error(name: &str, decision: &Decision, state: &ReconcileState) -> Error {
-    let reasons = state.waiting_reasons(decision);
-    let message = format!("{name} cannot go on: {}", reasons.join("; "));
-    let error = Error::refused(STUCK, message);
-    if state.drains.has_unreachable_node() {
-        return error.with_hint(
-            message!["nobody confirms that pods on a dead server have ended: `on_drain_deadline: force` of its pool has them deleted; ", Retry, " goes on then"],
-        );
+    let message = format!("machine pools \"{name}\" are blocked and need intervention");
+    let mut error = Error::refused(STUCK, message);
+    for reason in state.waiting_reasons(decision) {
+        error = error.with_evidence("cause", reason);
     }
-    error.with_hint(message![Retry, " goes on once that has changed"])
+    if state.drains.has_unreachable_node() {
+        let hint = "set `on_drain_deadline: force` for the pool to delete the pods, then repeat ";
+        return error
+            .with_evidence(
+                "note",
+                "an unreachable node cannot confirm that its pods have terminated",
+            )
+            .with_hint(message![hint, Retry]);
+    }
+    error.with_hint(message!["fix the cause, then repeat ", Retry])
 }

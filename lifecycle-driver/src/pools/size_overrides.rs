@@ -15,6 +15,9 @@ use super::snapshot::Snapshot;
 use super::store::annotations::SIZES;
 use super::store::{annotate_if_owned, annotate_machines};
 
+const ADD_BOUNDS_HINT: &str =
+    "add both fields to the pool, or change its `size`, then apply the document";
+
 /// The bounds of a pool, and the size that `scale` has set.
 #[derive(Clone, Copy, Debug, Deserialize, PartialEq, Serialize)]
 struct SizeOverride {
@@ -89,29 +92,32 @@ pub(super) async fn write_size_override(
     size: u32,
 ) -> Result<String, Error> {
     let snapshot = read_members_and_log_other_owners(ctx, name).await?;
-    snapshot.check_owner("nothing is scaled")?;
+    let failure = format!("cannot scale machine pools \"{name}\"");
+    snapshot.check_owner(&failure)?;
     let mut sizes = size_overrides(&snapshot);
     let pool = match pool {
         Some(pool) => pool.to_owned(),
-        None => only_scalable_pool(name, &sizes, &snapshot)?,
+        None => only_scalable_pool(name, &sizes)?,
     };
     let now = ctx.now_ms();
     match sizes.get_mut(&pool) {
         None => return Err(not_scalable_error(name, &pool, &snapshot)),
         Some(SizeOverride { min, max, .. }) if !(*min..=*max).contains(&size) => {
-            let message = format!("{pool} of {name} has {min} to {max} machines");
-            let hint = "change `min_size` and `max_size` in its document, and apply it";
+            let message = format!(
+                "cannot scale pool \"{pool}\" to {size}: the allowed size is {min} to {max}"
+            );
+            let hint = "change `min_size` or `max_size` in the document, then apply it";
             return Err(Error::invalid_input(message).with_hint(hint));
         }
         Some(entry) => (entry.size, entry.at_ms) = (Some(size), now),
     }
-    let targets = snapshot.annotatable_members("nothing is scaled")?;
+    let targets = snapshot.annotatable_members(&failure)?;
     let updates = [(SIZES, serialize_size_overrides(&sizes))];
     if annotate_machines(ctx, &targets, &updates).await? {
         return Ok(pool);
     }
-    let message = format!("no machine of {name} stays on which the size could be noted");
-    Err(Error::new(ErrorKind::StateConflict, message).with_hint("apply its document first"))
+    let message = format!("{failure}: no machine remains to store the size annotation");
+    Err(Error::new(ErrorKind::StateConflict, message).with_hint("apply the document first"))
 }
 
 pub(super) async fn load_size_overrides<'a>(
@@ -169,19 +175,19 @@ pub(super) async fn save_size_overrides(
     Ok(())
 }
 
-fn only_scalable_pool(
-    name: &str,
-    sizes: &SizeOverrides,
-    snapshot: &Snapshot,
-) -> Result<String, Error> {
+fn only_scalable_pool(name: &str, sizes: &SizeOverrides) -> Result<String, Error> {
     let names: Vec<&str> = sizes.keys().map(|pool| &**pool).collect();
     match &*names {
         [only] => Ok((*only).to_owned()),
-        [] => Err(not_scalable_error(name, "no pool", snapshot)),
+        [] => {
+            let message = format!("no pool in \"{name}\" has `min_size` and `max_size`");
+            Err(Error::invalid_input(message).with_hint(ADD_BOUNDS_HINT))
+        }
         several => {
-            let message = format!("several pools of {name} can be scaled");
+            let message = format!("more than one pool in \"{name}\" can be scaled");
             Err(Error::invalid_input(message)
-                .with_hint(format!("name one: {}", several.join(", "))))
+                .with_evidence("available", several.join(", "))
+                .with_hint("specify the pool to scale"))
         }
     }
 }
@@ -189,19 +195,11 @@ fn only_scalable_pool(
 fn not_scalable_error(name: &str, pool: &str, snapshot: &Snapshot) -> Error {
     let owners = snapshot.members().map(|(_, owner)| owner);
     let pools: BTreeSet<&str> = owners.filter_map(|owner| owner.pool.as_deref()).collect();
-    let message = match pool {
-        "no pool" => format!("no pool of {name} has `min_size` and `max_size`"),
-        pool if pools.contains(pool) => {
-            format!("{pool} of {name} has no `min_size` and `max_size`")
-        }
-        pool => {
-            let pools: Vec<&str> = pools.into_iter().collect();
-            let hint = format!("there are: {}", pools.join(", "));
-            let message = format!("{name} has no pool {pool}");
-            return Error::new(ErrorKind::NotFound, message).with_hint(hint);
-        }
-    };
-    Error::invalid_input(message).with_hint(
-        "write both into the document of the pools, and apply it; or change `size` there",
-    )
+    if pools.contains(pool) {
+        let message = format!("cannot scale pool \"{pool}\": it has no `min_size` and `max_size`");
+        return Error::invalid_input(message).with_hint(ADD_BOUNDS_HINT);
+    }
+    let message = format!("pool \"{pool}\" not found in \"{name}\"");
+    Error::new(ErrorKind::NotFound, message)
+        .with_evidence("available", Vec::from_iter(pools).join(", "))
 }

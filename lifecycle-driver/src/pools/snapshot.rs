@@ -79,16 +79,16 @@ impl Snapshot {
     /// Checks that these machine pools are not entirely another user's.
     ///
     /// # Errors
-    /// [`Forbidden`](ErrorKind::Forbidden) names the machines and their owners. `consequence` says what is not done.
-    pub(super) fn check_owner(&self, consequence: &str) -> Result<(), Error> {
+    /// [`Forbidden`](ErrorKind::Forbidden) names the machines and their owners. `failure` says what cannot be done.
+    pub(super) fn check_owner(&self, failure: &str) -> Result<(), Error> {
         match self.belongs_to_other_user() {
-            true => Err(self.foreign.forbidden_error(consequence)),
+            true => Err(self.foreign.forbidden_error(failure)),
             false => Ok(()),
         }
     }
 
     pub(super) fn other_owner_error(&self) -> Option<Problem> {
-        let checked = self.check_owner("nothing of these pools can be changed");
+        let checked = self.check_owner("cannot change the machine pools");
         checked.err().as_ref().map(Problem::from_error)
     }
 
@@ -205,6 +205,13 @@ impl Snapshot {
         self.machines.iter().find(|it| it.system_id == system_id)
     }
 
+    /// Returns a member's [`machine_label`].
+    pub(super) fn label(&self, machine: &Machine) -> String {
+        let owner = self.owners.get(&machine.system_id);
+        let pool = owner.and_then(|owner| owner.pool.as_deref());
+        machine_label(&machine.hostname, pool.unwrap_or_default())
+    }
+
     pub(super) fn member_or_replaced(&self, system_id: &str) -> Option<&Machine> {
         let retiring = self.retiring.get(system_id).map(|it| &it.machine);
         retiring.or_else(|| self.machine(system_id))
@@ -240,12 +247,14 @@ impl Snapshot {
 
     /// Returns the reason why a member is unhealthy.
     pub(super) fn health_failure(&self, machine: &Machine) -> Option<String> {
+        if machine.status != NodeStatus::Deployed {
+            return Some(format!("MAAS status is {}", machine.status_name));
+        }
         if !is_running(machine) {
-            let (status, power) = (&machine.status_name, &machine.power_state);
-            return Some(format!("it is {status} and {power}"));
+            return Some("powered off".to_owned());
         }
         if has_failed_release(machine) {
-            return Some("MAAS has failed to release it".to_owned());
+            return Some("MAAS failed to release the machine".to_owned());
         }
         match self.unready.get(&machine.system_id) {
             Some(unready) => Some(unready.reason.clone()),
@@ -377,9 +386,10 @@ impl Snapshot {
         let machines = self.member_machines().chain(retiring);
         let machines: Vec<String> = machines.map(|it| it.hostname.clone()).collect();
         if machines.is_empty() {
-            let message = format!("no machine belongs to {}", self.name);
-            return Err(Error::new(ErrorKind::NotFound, message)
-                .with_hint("look at the name in the document, and at whose key of MAAS this is"));
+            let message = format!("no machines found for \"{}\"", self.name);
+            return Err(Error::new(ErrorKind::NotFound, message).with_hint(
+                "check the name, and that the MAAS API key belongs to the machines' owner",
+            ));
         }
         Ok(machines)
     }
@@ -402,10 +412,18 @@ impl Snapshot {
         self.unassigned.values().map(|machine| {
             let (name, hostname, id) = (&self.name, &machine.hostname, &machine.system_id);
             let message = format!(
-                "{hostname} is in use and was taken for {name}, but nothing says for which pool: it is left as it is"
+                "skipping {hostname}: it was allocated for \"{name}\", but no annotation names its pool"
             );
-            let hint = message!["to keep it, write its pool on it: `", Suggestion::maas("machine", format!("set-workload-annotations {id} {NODE_ANNOTATION}={name}/POOL/{hostname}")), "`; if nobody needs it, `", Suggestion::maas("machine", format!("release {id}")), "`"];
-            Problem::warning(UNCLEAR_MACHINE, message).hint(hint)
+            let annotation = format!("{NODE_ANNOTATION}={name}/POOL/{hostname}");
+            let hint = message![
+                "assign it to a pool with `",
+                Suggestion::maas("machine", format!("set-workload-annotations {id} {annotation}")),
+                "`, or release it with `",
+                Suggestion::maas("machine", format!("release {id}")),
+                "`"
+            ];
+            let warning = Problem::warning(UNCLEAR_MACHINE, message).hint(hint);
+            warning.arg("machine", &**hostname)
         })
     }
 
@@ -424,12 +442,12 @@ impl Snapshot {
     /// The members that accept annotations. A setting for the whole document is read from any of them.
     ///
     /// # Errors
-    /// [`Forbidden`](ErrorKind::Forbidden) if all machines are locked or foreign. `consequence` says what is not done.
-    pub(super) fn annotatable_members(&self, consequence: &str) -> Result<Vec<&Machine>, Error> {
-        self.check_owner(consequence)?;
+    /// [`Forbidden`](ErrorKind::Forbidden) if all machines are locked or foreign. `failure` says what cannot be done.
+    pub(super) fn annotatable_members(&self, failure: &str) -> Result<Vec<&Machine>, Error> {
+        self.check_owner(failure)?;
         let unlocked: Vec<&Machine> = self.member_machines().filter(|it| !it.locked).collect();
         if unlocked.is_empty() {
-            check_unlocked(self.member_machines(), consequence)?;
+            check_unlocked(self.member_machines(), failure)?;
         }
         Ok(unlocked)
     }
@@ -439,15 +457,14 @@ impl Snapshot {
         let in_maintenance =
             members.filter(|it| self.tagged_for_maintenance.contains(&it.system_id));
         let hostnames = in_maintenance.map(|it| &*it.hostname).collect();
-        inventory::reject_machines_in_maintenance(hostnames, "nothing is given back")
+        inventory::reject_machines_in_maintenance(hostnames, "cannot delete the machine pools")
     }
 
     pub(super) fn check_not_paused(&self) -> Result<(), Error> {
         let Some(since) = self.annotation_timestamps(PAUSED).next() else {
             return Ok(());
         };
-        let since = format!(" since {}", moment_text(since));
-        Err(paused_error(&self.name, &since))
+        Err(paused_error(&self.name).with_evidence("since", moment_text(since)))
     }
 
     pub(super) fn running_ids(&self) -> BTreeSet<String> {
@@ -465,7 +482,8 @@ impl Snapshot {
         });
         let new: Vec<String> = new.map(|(it, _)| it.system_id.clone()).collect();
         for system_id in new {
-            let unready = Unready::without_timeout("it was not checked yet".to_owned(), self.at_ms);
+            let unready =
+                Unready::without_timeout("ready checks have not run yet".to_owned(), self.at_ms);
             self.unready.insert(system_id, unready);
         }
     }
@@ -502,9 +520,18 @@ impl Retiring {
     }
 }
 
-pub(super) fn paused_error(name: &str, since: &str) -> Error {
-    let message = format!("{name} is paused{since}: nothing of it is changed");
-    Error::refused(Code::Paused.as_str(), message).with_hint("resume it")
+/// Returns the subject of a progress line, such as `node03 (storage)`. `pool` is empty if it is unknown.
+pub(super) fn machine_label(hostname: &str, pool: &str) -> String {
+    match pool {
+        "" => hostname.to_owned(),
+        _ => format!("{hostname} ({pool})"),
+    }
+}
+
+pub(super) fn paused_error(name: &str) -> Error {
+    let message = format!("machine pools \"{name}\" are paused");
+    let hint = message!["resume them with ", Suggestion::call_on("driver", "resume")];
+    Error::refused(Code::Paused.as_str(), message).with_hint(hint)
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -104,12 +104,12 @@ pub(super) async fn check_pools_exist(ctx: &Context, name: &str) -> Result<(), E
         return Ok(());
     }
     let names: Vec<String> = names?.into_keys().collect();
-    let message = format!("there are no machine pools named {name}");
-    let hint = match &*names {
-        [] => "no machine of this MAAS belongs to any".to_owned(),
-        names => format!("there are: {}", names.join(", ")),
+    let message = format!("machine pools \"{name}\" not found");
+    let available = match &*names {
+        [] => "none".to_owned(),
+        names => names.join(", "),
     };
-    Err(Error::new(ErrorKind::NotFound, message).with_hint(hint))
+    Err(Error::new(ErrorKind::NotFound, message).with_evidence("available", available))
 }
 
 pub(super) async fn export_document(ctx: &Context, name: &str) -> Result<PoolsDocument, Error> {
@@ -126,7 +126,7 @@ pub(super) async fn export_document(ctx: &Context, name: &str) -> Result<PoolsDo
     }
     if pools.is_empty() {
         check_pools_exist(ctx, name).await?;
-        let message = format!("no machine of {name} stays: there is nothing to describe");
+        let message = format!("cannot export \"{name}\": no machine remains in its pools");
         return Err(Error::new(ErrorKind::StateConflict, message));
     }
     let mut fields = Vec::new();
@@ -145,7 +145,7 @@ pub(super) async fn export_document(ctx: &Context, name: &str) -> Result<PoolsDo
         match_pool_spec_to_deployed_machine(pool, machines[0]);
     }
     warn(
-        "MAAS does not know conditions for machines, their tests, ready checks, rolling updates, limits and the Kubernetes cluster of these pools: add what you need",
+        "the document omits settings that MAAS does not store: add any machine constraints, tests, ready checks, rolling update settings, limits and `kubernetes` that you need",
     );
     Ok(document)
 }
@@ -199,7 +199,7 @@ fn match_pool_spec_to_deployed_machine(pool: &mut MachinePool, machine: &Machine
     let name = &pool.name;
     let file = format!("{name}-user-data.yaml");
     warn(&format!(
-        "nobody knows the `user_data` of {name} any more: write it into {file} beside the document; with another text its machines are replaced"
+        "cannot recover the `user_data` of pool \"{name}\": save the original as {file} next to the document, because different content replaces the machines"
     ));
     pool.user_data = Some(file);
 }

@@ -2,11 +2,12 @@
 
 use std::collections::BTreeMap;
 
+use lifecycle_core::spec::MachinePool;
 use lifecycle_core::{Action, Code, Plan, Verb, World};
 use maas_client::{user_data_error, user_data_problems, user_data_size_error};
 use sdk_transport::Error;
 
-use super::desired_state::{DesiredState, PoolsFile};
+use super::desired_state::{DesiredState, PoolsFile, is_inline_user_data};
 use crate::plan::render::plan_has_action;
 use crate::problem::{Problem, problems_to_error};
 
@@ -81,20 +82,24 @@ pub(super) fn skip_bad_user_data_actions(
         let text = text.filter(|_| pool.size > 0 && actions.iter().any(replaces));
         if let Some(detail) = text.and_then(user_data_error) {
             actions.retain(|action| !replaces(action));
-            problems.push(user_data_problem(&pool.name, index, &detail));
+            problems.push(user_data_problem(pool, index, &detail));
         }
     }
     (!problems.is_empty()).then(|| problems_to_error(&problems))
 }
 
 fn user_data_error_with_file_position(file: &PoolsFile, index: usize, detail: &str) -> Problem {
-    user_data_problem(&file.document.pools[index].name, index, detail)
-        .with_position(&file.positions)
+    user_data_problem(&file.document.pools[index], index, detail).with_position(&file.positions)
 }
 
-fn user_data_problem(pool: &str, index: usize, detail: &str) -> Problem {
-    let message = format!("`user_data` of {pool} {detail}");
+fn user_data_problem(pool: &MachinePool, index: usize, detail: &str) -> Problem {
+    let message = format!("`user_data` of pool \"{}\" {detail}", pool.name);
+    let file = pool
+        .user_data
+        .as_deref()
+        .filter(|it| !is_inline_user_data(it));
     Problem::new(Code::Invalid, format!("/pools/{index}/user_data"), message)
+        .with_evidence("file", file.unwrap_or_default().trim())
 }
 
 /// Whether a pool lacks up-to-date machines. A watch deploys them later, even if no plan can do so now.

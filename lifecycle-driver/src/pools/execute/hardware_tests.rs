@@ -34,9 +34,10 @@ pub(crate) fn test_duration_warning(document: &PoolsDocument, plan: &Plan) -> Op
     let is_tested =
         |pool: &MachinePool| !pool.tests.is_empty() && plan_has_action(plan, allocates, &pool.name);
     let (index, pool) = pools.find(|(_, pool)| is_tested(pool))?;
-    let tests = pool.tests.join(", ");
-    let message = format!("new machines first pass {tests}: the times leave that out");
-    Some(Problem::warning(TESTED_FIRST, message).with_path(format!("/pools/{index}/tests")))
+    let message = "the time estimate does not include the hardware tests of new machines";
+    let warning =
+        Problem::warning(TESTED_FIRST, message).with_evidence("tests", pool.tests.join(", "));
+    Some(warning.with_path(format!("/pools/{index}/tests")))
 }
 
 /// Returns whether an allocated machine has passed its tests. Starts them if they are not running.
@@ -59,7 +60,11 @@ pub(super) async fn ensure_tests_passed(
             return Ok(false);
         }
     }
-    let message = format!("testing {}: {}", machine.hostname, tests.join(", "));
+    let message = format!(
+        "{}: testing ({})",
+        tick.snapshot.label(machine),
+        tests.join(", ")
+    );
     tick.report.announce_step(message).await;
     // The machine may have changed its owner in the meantime.
     let now = ctx.maas.machine(id).get().await?;

@@ -5,7 +5,7 @@ pub(super) mod release;
 
 use lifecycle_core::{Action, Decision, Erase, Millis, RecordField, Verb, World, guard_holds};
 use maas_client::{AllocateOptions, Machine, MachineFilter, NodeStatus, PowerState};
-use sdk_transport::{Error, ErrorKind};
+use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
 use self::hardware_tests::{
     describe_test_failure, ensure_tests_passed, has_failed_predeploy_tests,
@@ -25,10 +25,10 @@ use super::same_machine::preserved_disks::{
     check_disks_unregistered, restore_disks_in_maas, unregister_preserved_disks,
 };
 use super::same_machine::{add_to_pool_tag, check_disks_identifiable};
-use super::snapshot::Snapshot;
+use super::snapshot::machine_label;
 use super::store::annotations::{
     BROKEN, COMPLETE, CREATED, DeployComment, ERASE, JOINED, NEW, NODE_ANNOTATION, NOTHING_KEPT,
-    REVISION, SAVED_PLAN_ID, STARTED, TESTED, WORKER, agent_name,
+    REMOVED, REVISION, SAVED_PLAN_ID, STARTED, TESTED, WORKER, agent_name,
 };
 use super::store::lease::is_leased_by_other;
 use super::store::ownership::node_name;
@@ -88,13 +88,19 @@ impl<'a> Executor<'a> {
             Guard::new(ctx).mark_broken(&now, &reason).await?;
             self.state.releases.mark_released(&now.system_id);
             remove_annotations(ctx, &now).await?;
-            let message = format!(
-                "{} is marked as broken, and another machine is taken: {reason}",
-                now.hostname
-            );
+            let name = &*now.hostname;
+            let message = format!("{name} failed its hardware tests and was marked Broken");
+            let fix = Suggestion::maas("machine", format!("mark-fixed {}", now.system_id));
             let error = Error::refused(TESTS_FAILED, message)
-                .with_hint("`palette-maas maas machine mark-fixed` has it taken again");
-            self.tick.report.warn(Problem::from_error(&error));
+                .with_evidence("cause", reason)
+                .with_hint(message![
+                    "fix the machine, then make it available with `",
+                    fix,
+                    "`"
+                ]);
+            self.tick
+                .report
+                .warn(Problem::from_error(&error).arg("machine", name));
         }
         Ok(())
     }
@@ -129,7 +135,7 @@ impl<'a> Executor<'a> {
                     continue;
                 }
             }
-            if let Some(message) = describe_action(snapshot, action) {
+            if let Some(message) = describe_action(self.tick, action) {
                 match action.verb {
                     Verb::Allocate { .. } | Verb::Release { .. } => {
                         report.announce_minor_step(message).await;
@@ -172,8 +178,8 @@ impl<'a> Executor<'a> {
                     self.state.observer.track_failed_release(system_id);
                     let mut problem = Problem::from_error(&error);
                     let (name, cause) = (&machine.hostname, &problem.message);
-                    problem.message = format!("{name} is not given back yet: {cause}");
-                    self.warn(problem);
+                    problem.message = format!("cannot release {name} yet: {cause}");
+                    self.warn(problem.arg("machine", &**name));
                     return Ok(());
                 }
                 if let Verb::Deploy { system_id, .. } = &action.verb {
@@ -244,7 +250,7 @@ impl<'a> Executor<'a> {
             return Ok(());
         }
         auto_ips::reserve_unassigned_ips(ctx, &now, self.tick.report).await?;
-        let step = format!("switching {} on", now.hostname);
+        let step = format!("{}: powering on", self.tick.snapshot.label(&now));
         self.tick.report.announce_step(step).await;
         self.state.drift.mark_action_executed();
         Guard::new(ctx).power_on_if_off(&now).await.map(drop)
@@ -359,8 +365,8 @@ impl<'a> Executor<'a> {
         if !ensure_tests_passed(self.tick, &now, template).await? {
             return Ok(());
         }
-        let step = format!("deploying {}", now.hostname);
-        self.tick.report.announce_minor_step(step).await;
+        let step = format!("{}: deploying", snapshot.label(&now));
+        self.tick.report.announce_step(step).await;
         // The event consumer may block, so check ownership again.
         let now = reload_if_owned(ctx, snapshot, machine).await?;
         let Some(now) = now.filter(is_allocated) else {
@@ -421,27 +427,36 @@ async fn prepare_deployment(
     }
 }
 
-fn describe_action(snapshot: &Snapshot, action: &Action) -> Option<String> {
-    let pool = action.pool().unwrap_or("-");
-    let node_hostname = |node: &str| {
-        let found = snapshot.machine_for_node(node);
-        found.map_or(node.to_owned(), |machine| machine.hostname.clone())
-    };
-    let hostname = |id: &str| {
-        let found = snapshot.machine(id);
-        found.map_or(id.to_owned(), |machine| machine.hostname.clone())
-    };
-    Some(match &action.verb {
-        Verb::Allocate { system_id, .. } => {
-            format!("taking {} for {pool}", hostname(system_id))
-        }
-        Verb::Drain { node, .. } => format!("{} of {pool} is next to go", node_hostname(node)),
-        Verb::CancelDrain { node } => format!("{} of {pool} stays after all", node_hostname(node)),
-        Verb::Release { system_id, .. } => format!("giving {} back", hostname(system_id)),
-        Verb::DeleteNodeObject { node } => {
-            let name = snapshot.workers.as_ref()?.kubernetes_node_name(node)?;
-            format!("deleting {name} from Kubernetes")
-        }
+/// Returns the progress line for an action, unless the action reports itself or is bookkeeping.
+fn describe_action(tick: Tick<'_>, action: &Action) -> Option<String> {
+    let (snapshot, pool) = (tick.snapshot, action.pool().unwrap_or_default());
+    if let Verb::DeleteNodeObject { node } = &action.verb {
+        let name = snapshot.workers.as_ref()?.kubernetes_node_name(node)?;
+        let label = machine_label(name, pool);
+        return Some(format!("{label}: deleting the Kubernetes node"));
+    }
+    let machine = snapshot.machine_for_action(action)?;
+    let state = match (&action.verb, will_be_redeployed(tick, machine, pool)) {
+        (Verb::Allocate { .. }, _) => "allocating",
+        (Verb::Drain { .. }, true) => "selected for redeployment",
+        (Verb::Drain { .. }, false) => "selected for release",
+        (Verb::CancelDrain { .. }, true) => "redeployment cancelled",
+        (Verb::CancelDrain { .. }, false) => "release cancelled",
+        (Verb::Release { .. }, true) => "starting redeployment",
+        (Verb::Release { .. }, false) => "releasing",
         _ => return None,
+    };
+    let label = machine_label(&machine.hostname, pool);
+    Some(format!("{label}: {state}"))
+}
+
+/// Whether a member returns to its `same_machine` pool after its release, because the pool is not shrinking.
+fn will_be_redeployed(tick: Tick<'_>, machine: &Machine, pool: &str) -> bool {
+    let has = |key| machine.workload_annotations.contains_key(key);
+    tick.desired.templates.get(pool).is_some_and(|template| {
+        template.same_machine
+            && !has(REMOVED)
+            && (has(JOINED) || !has(NEW))
+            && tick.snapshot.pool_members(pool).count() <= template.size as usize
     })
 }

@@ -25,7 +25,6 @@ use crate::pools::store::lease::{Lease, RENEW_INTERVAL_MS, other_lease_holder};
 use crate::pools::store::ownership::is_same_allocation;
 use crate::pools::store::{read_tag_comment, reload_if_owned, remove_from_tag};
 use crate::reconcile::Reporter;
-use crate::status::count;
 use crate::status::repairs::repair_incident;
 
 /// The delay after the first failure. It doubles with each further failure.
@@ -51,10 +50,6 @@ impl Releases {
     /// Forgets a departed machine, and returns whether this operation released it.
     pub(crate) fn forget_released_machine(&mut self, system_id: &str) -> bool {
         self.released.remove(system_id)
-    }
-
-    pub(crate) fn released_count(&self) -> u32 {
-        count(self.released.iter())
     }
 
     pub(crate) fn forget_former_members(&mut self, is_member: impl Fn(&str) -> bool) {
@@ -106,7 +101,9 @@ impl PendingRelease {
         self.error = match error {
             Some(error) => Some(error.message().to_owned()),
             // MAAS accepted an earlier request, but the machine did not power off.
-            None if self.attempts > 1 => Some(format!("it is {} again", machine.status_name)),
+            None if self.attempts > 1 => {
+                Some(format!("its status returned to {}", machine.status_name))
+            }
             None => None,
         };
         if error.is_some() {
@@ -126,7 +123,7 @@ impl PendingRelease {
 
     fn error_text(&self) -> Option<String> {
         let (hostname, error) = (&self.hostname, self.error.as_ref()?);
-        Some(format!("MAAS does not take {hostname} back: {error}"))
+        Some(format!("cannot release {hostname}: {error}"))
     }
 
     const fn has_given_up(&self, now: Millis) -> bool {
@@ -159,7 +156,7 @@ pub(super) async fn acquire_drain_lease(
         return Ok(false);
     }
     if now.tag_names.contains(&ctx.policy.maintenance_tag) {
-        inventory::reject_machines_in_maintenance(vec![&now.hostname], "it stays")?;
+        inventory::reject_machines_in_maintenance(vec![&now.hostname], "cannot release it")?;
     }
     let since = parse_timestamp(&now.workload_annotations, LEAVING).unwrap_or(now_ms);
     let renewed_ms = parse_timestamp(&now.workload_annotations, RENEWED).unwrap_or(since);

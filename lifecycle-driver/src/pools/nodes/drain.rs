@@ -12,6 +12,7 @@ use crate::Problem;
 use crate::inventory::convert_machine_status;
 use crate::kubernetes::core_v1::Pod;
 use crate::kubernetes::drain::{self, PodAction, PodRules};
+use crate::plan::render::{format_count, join_names_truncated};
 use crate::pools::context::ReportOnce;
 use crate::pools::desired_state::DesiredState;
 use crate::pools::error_codes::PODS_END;
@@ -60,16 +61,13 @@ impl Drains {
             let has_policy = desired
                 .pool_template(owner)
                 .is_some_and(|it| it.repair.is_some());
-            let (name, is_removed) = (
-                &machine.hostname,
-                machine.workload_annotations.contains_key(REMOVED),
-            );
+            let is_removed = machine.workload_annotations.contains_key(REMOVED);
             let is_skipped =
                 !has_policy && !is_removed && workers.is_cordoned_by_user(&machine.system_id);
-            if is_skipped && reported.insert_if_new(format!("{name} is cordoned")) {
-                report.report_step(format!(
-                    "{name} is left alone: somebody has cordoned it; `kubectl uncordon` ends that"
-                ));
+            let label = snapshot.label(machine);
+            let step = format!("{label}: cordoned by a user, skipped until `kubectl uncordon`");
+            if is_skipped && reported.insert_if_new(step.clone()) {
+                report.report_step(step);
             }
         }
         self.blocked.retain(|id, _| workers.has_node(id));
@@ -92,7 +90,7 @@ impl Drains {
         };
         let mut is_progressing = false;
         for (machine, owner) in snapshot.members() {
-            let (id, name) = (&machine.system_id, &machine.hostname);
+            let (id, label) = (&machine.system_id, snapshot.label(machine));
             let (Some(worker), Some(pool), Some(node)) =
                 (workers.by_machine.get(id), &owner.pool, &owner.node)
             else {
@@ -115,10 +113,9 @@ impl Drains {
                 cordon_patch(&worker.node, &owner_path, is_leaving, snapshot.at_ms)
             {
                 if is_leaving {
-                    let step = format!("cordoning and draining {name}");
-                    report.announce_step(step).await;
+                    report.announce_step(format!("{label}: draining")).await;
                 } else if is_cordoned_by_driver(&worker.node) {
-                    report.announce_step(format!("uncordoning {name}")).await;
+                    report.announce_step(format!("{label}: uncordoning")).await;
                 }
                 workers.api.patch_node(&worker.node, &change).await?;
             }
@@ -133,16 +130,16 @@ impl Drains {
             is_progressing |= !is_late || is_forced || tick.ctx.is_continuous();
             if worker.pods.is_empty() && worker.volumes > 0 {
                 let waiting = drain::describe_attached_volumes(worker.volumes);
-                if reported.insert_if_new(format!("{name}: {waiting}")) {
-                    report.report_step(format!("{name} is drained, and {waiting}"));
+                if reported.insert_if_new(format!("{label}: {waiting}")) {
+                    report.report_step(format!("{label}: still draining: {waiting}"));
                 }
             }
             match workers.evict_pods(worker, is_forced).await? {
                 None => drop(self.blocked.remove(id)),
                 Some(blocker) => {
-                    if reported.insert_if_new(format!("{name}: {}", blocker.cause)) {
+                    if reported.insert_if_new(format!("{label}: {}", blocker.cause)) {
                         report.report_step(format!(
-                            "{name} is not drained yet: {}",
+                            "{label}: still draining: {}",
                             blocker.describe()
                         ));
                     }
@@ -224,8 +221,7 @@ pub(crate) async fn drain_before_restart(
     Ok(Some(DrainWait {
         reason: match blocker {
             Some(blocker) => blocker.describe(),
-            None if count == 1 => "a pod is still leaving".to_owned(),
-            None => format!("{count} pods are still leaving"),
+            None => format!("waiting for {} to terminate", format_count(count, "pod")),
         },
         is_late: is_overdue && !is_forced,
     }))
@@ -261,21 +257,16 @@ pub(crate) async fn unmanaged_pods_warning(
         return Ok(None);
     }
     names.sort();
-    let more = names.len().saturating_sub(MAX_LISTED_PODS);
-    names.truncate(MAX_LISTED_PODS);
-    if more > 0 {
-        names.push(format!("{more} more"));
-    }
-    let message = format!(
-        "pods without a controller end for good with their node: {}",
-        names.join(", ")
-    );
-    Ok(Some(Problem::warning(PODS_END, message)))
+    let message = "the drain will permanently delete pods that have no controller";
+    let warning = Problem::warning(PODS_END, message)
+        .with_evidence("pods", join_names_truncated(&names, MAX_LISTED_PODS))
+        .hint("save any data that you need from these pods first");
+    Ok(Some(warning.arg("pods", names)))
 }
 
 fn describe_pod(pod: &Pod) -> String {
     let has_data = pod.spec.volumes.iter().any(|it| it.empty_dir.is_some());
-    let data = has_data.then_some(" with the data in its `emptyDir`");
+    let data = has_data.then_some(" (has `emptyDir` data)");
     pod.metadata.full_name() + data.unwrap_or_default()
 }
 
@@ -289,7 +280,7 @@ pub(crate) async fn drain_permission_warnings(
     };
     let mut warnings = Vec::new();
     if let Some(reason) = &snapshot.cluster.drain_rules_error {
-        let hint = "grant `list` on machinedrainrules in the group cluster.x-k8s.io to it";
+        let hint = "grant the kubeconfig's user `list` on machinedrainrules.cluster.x-k8s.io";
         warnings.push(missing_permission_warning(reason.clone(), hint));
     }
     let mut managed = snapshot.cluster.workers.iter();
@@ -301,10 +292,11 @@ pub(crate) async fn drain_permission_warnings(
     let results = wanted.into_iter().zip(results);
     let missing = Vec::from_iter(results.filter_map(|(kind, allowed)| (!allowed).then_some(kind)));
     if !missing.is_empty() {
-        let (file, missing) = (&workers.api.file, missing.join(", "));
-        let message =
-            format!("the user of {file} may not list {missing}: servers are drained without them");
-        warnings.push(missing_permission_warning(message, GRANT_HINT));
+        let message = "drains will skip the checks that the Kubernetes user has no permission for";
+        let warning = missing_permission_warning(message.to_owned(), GRANT_HINT)
+            .with_evidence("kubeconfig", &workers.api.file)
+            .with_evidence("cannot list", missing.join(", "));
+        warnings.push(warning);
     }
     Ok(warnings)
 }

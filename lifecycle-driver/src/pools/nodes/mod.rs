@@ -40,7 +40,7 @@ const REQUIRED_PERMISSIONS: [(&str, &str); 6] = [
     ("delete", "pods"),
 ];
 pub(super) const GRANT_HINT: &str =
-    "bind a ClusterRole with these rights to it; `kubectl auth can-i` asks for each";
+    "bind a ClusterRole with these permissions to the kubeconfig's user";
 
 const CONTROL_PLANE_LABELS: [&str; 2] = [
     "node-role.kubernetes.io/control-plane",
@@ -82,10 +82,11 @@ pub(super) async fn read_worker_nodes(
         let mut roles = CONTROL_PLANE_LABELS.iter();
         if roles.any(|label| labels.contains_key(*label)) {
             let message = format!(
-                "{} runs a control plane of Kubernetes, and machine pools are for workers",
+                "{} is a control plane node, but machine pools support only worker nodes",
                 machine.hostname
             );
-            let hint = "leave control planes to Palette or Cluster API, which keep etcd's majority; let `user_data` join workers";
+            let hint =
+                "manage the control plane with Palette or Cluster API, which protect etcd quorum";
             return Err(Error::refused("E_UNSUPPORTED", message).with_hint(hint));
         }
         member_nodes.push((machine, owner, node));
@@ -175,8 +176,13 @@ pub(super) async fn check_cluster_access(
             }
         }
     } else {
-        let message = format!("the user of {} may not {}", api.file, missing.join(", "));
-        Error::new(ErrorKind::Forbidden, message).with_hint(GRANT_HINT)
+        Error::new(
+            ErrorKind::Forbidden,
+            "the Kubernetes user lacks required permissions",
+        )
+        .with_evidence("kubeconfig", &api.file)
+        .with_evidence("missing", missing.join(", "))
+        .with_hint(GRANT_HINT)
     };
     let problem = Problem::from_error(&error).with_path("/kubernetes/kubeconfig");
     Ok(Some(problem.with_position(&file.positions)))
@@ -200,10 +206,10 @@ fn is_node_named_after_machine(node: &Node, machine: &Machine) -> bool {
 fn describe_node_identity(node: &Node) -> String {
     let provider_id = &node.spec.provider_id;
     if provider_id.starts_with(PROVIDER_ID_PREFIX) {
-        return format!("its provider id is {provider_id}");
+        return format!("provider ID {provider_id}");
     }
     let addresses: Vec<String> = node_addresses(node).iter().map(IpAddr::to_string).collect();
-    format!("its addresses are {}", addresses.join(", "))
+    format!("addresses {}", addresses.join(", "))
 }
 
 fn machine_addresses(machine: &Machine) -> Vec<IpAddr> {
@@ -283,30 +289,28 @@ impl NodeMatches {
         let mismatch = missing.iter().find_map(|machine| {
             let mut others = self.others.iter();
             let node = others.find(|node| is_node_named_after_machine(node, machine))?;
+            let (name, identity) = (&node.metadata.name, describe_node_identity(node));
+            let (hostname, id) = (&machine.hostname, &machine.system_id);
             Some(format!(
-                "the node {} of {kubeconfig} runs on another machine than {} ({}) of {}: {}",
-                node.metadata.name,
-                machine.hostname,
-                machine.system_id,
-                snapshot.name,
-                describe_node_identity(node)
+                "node {name} has {identity} and does not run on machine {hostname} ({id})"
             ))
         });
-        let names = || {
-            let names: Vec<&str> = joined.iter().map(|it| &*it.hostname).collect();
-            names.join(", ")
-        };
-        let message = match mismatch {
-            Some(message) => message,
-            None if !joined.is_empty() && missing.len() == joined.len() => format!(
-                "the cluster of {kubeconfig} has no node for any machine of {}: {}",
-                snapshot.name,
-                names()
-            ),
+        let cause = match mismatch {
+            Some(cause) => cause,
+            None if !joined.is_empty() && missing.len() == joined.len() => {
+                let names: Vec<&str> = joined.iter().map(|it| &*it.hostname).collect();
+                format!("the cluster has no node for {}", names.join(", "))
+            }
             None => return Ok(()),
         };
-        Err(Error::refused(OTHER_CLUSTER, message).with_hint(
-            "it is probably another cluster: look at the current context of the kubeconfig, or name it as `context` in the document; a kubelet's `--provider-id=maas:///ZONE/SYSTEM_ID` says for certain which machine it is",
-        ))
+        let name = &snapshot.name;
+        let message =
+            format!("the kubeconfig does not point to the cluster of machine pools \"{name}\"");
+        let note = "nodes are matched by provider ID (maas:///ZONE/SYSTEM_ID), then by IP address";
+        Err(Error::refused(OTHER_CLUSTER, message)
+            .with_evidence("kubeconfig", kubeconfig)
+            .with_evidence("cause", cause)
+            .with_evidence("note", note)
+            .with_hint("select the right cluster with `kubernetes.context` in the document"))
     }
 }

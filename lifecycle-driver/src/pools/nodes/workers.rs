@@ -36,8 +36,8 @@ impl DrainBlocker {
     pub(super) fn describe(&self) -> String {
         let pods = self.pods.join(", ");
         match self.cause.strip_prefix("pdb ") {
-            Some(budget) => format!("the disruption budget {budget} keeps {pods}"),
-            None => format!("{} keeps {pods}", self.cause),
+            Some(budget) => format!("disruption budget {budget} blocks the eviction of {pods}"),
+            None => format!("cannot evict {pods}: {}", self.cause),
         }
     }
 }
@@ -69,7 +69,7 @@ impl Workers {
 
     pub(crate) fn not_ready_reason(&self, system_id: &str) -> Option<String> {
         let Some(worker) = self.by_machine.get(system_id) else {
-            return Some("Kubernetes has no node for it".to_owned());
+            return Some("not registered as a Kubernetes node".to_owned());
         };
         if worker.node.is_ready().is_true() {
             return None;
@@ -77,9 +77,9 @@ impl Workers {
         let name = &worker.node.metadata.name;
         Some(match worker.node.ready_condition() {
             Some(ready) if !ready.message.is_empty() => {
-                format!("the node {name} is not Ready: {}", ready.message)
+                format!("node {name} is NotReady: {}", ready.message)
             }
-            _ => format!("the node {name} is not Ready"),
+            _ => format!("node {name} is NotReady"),
         })
     }
 
@@ -169,7 +169,7 @@ impl Workers {
             let outcome = match action {
                 _ if is_forced => self.api.delete_pod(pod).await,
                 PodAction::WaitCompleted(reason) => {
-                    let message = format!("{reason}, which lets it run to its end,");
+                    let message = format!("{reason} requires waiting for completion");
                     Err(Error::new(ErrorKind::StateConflict, message))
                 }
                 _ => self.api.evict(pod).await,

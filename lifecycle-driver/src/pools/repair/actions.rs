@@ -27,6 +27,7 @@ use crate::pools::rolling_restart::job::{
     call_hook_if_machine_owned, request_shutdown, set_node_cordon_for_restart,
 };
 use crate::pools::same_machine::{add_to_pool_tag, remove_from_pool_tag};
+use crate::pools::snapshot::machine_label;
 use crate::pools::store::annotations::encode_event_comment;
 use crate::reconcile::{Reporter, is_transient};
 
@@ -141,8 +142,8 @@ impl Actions {
                 if target.attempt.is_none() {
                     let (name, reason) = (target.name(), error.message());
                     let message = format!("cannot finish the repair of {name}: {reason}");
-                    let warning = Problem::warning(STUCK, message).hint("check its BMC");
-                    target.report.warn(warning);
+                    let warning = Problem::warning(STUCK, message).hint("check the machine's BMC");
+                    target.report.warn(warning.arg("machine", name));
                 }
                 return Outcome::Failed(error.message().to_owned());
             }
@@ -202,9 +203,13 @@ impl ActionTarget {
         &self.machine.hostname
     }
 
+    fn label(&self) -> String {
+        machine_label(self.name(), &self.intent.pool)
+    }
+
     async fn execute(&mut self, action: Action) -> Result<Outcome, Error> {
         let (ctx, machine, report, name) = (&self.ctx, &self.machine, &self.report, self.name());
-        let (desired, id) = (&self.desired, &machine.system_id);
+        let (desired, id, label) = (&self.desired, &machine.system_id, self.label());
         let (guard, is_first_try) = (Guard::new(ctx), self.memory.transient_errors == 0);
         match action {
             Action::TakeOutOfService { drain } => {
@@ -212,15 +217,15 @@ impl ActionTarget {
             }
             Action::ShutDown => {
                 if is_first_try {
-                    report.announce_step(format!("restarting {name}")).await;
+                    report.announce_step(format!("{label}: restarting")).await;
                 }
                 let snapshot = read_snapshot_with_nodes(ctx, desired);
-                Box::pin(request_shutdown(ctx, snapshot, id, true, report)).await?;
+                Box::pin(request_shutdown(ctx, snapshot, id, &label, true, report)).await?;
             }
             Action::CutPower => {
                 if is_first_try {
                     report
-                        .announce_step(format!("cutting the power of {name}"))
+                        .announce_step(format!("{label}: forcing power off"))
                         .await;
                 }
                 if ctx.maas.machine(id).query_power_state().await? != PowerState::Off {
@@ -230,7 +235,7 @@ impl ActionTarget {
             Action::StartTests => Box::pin(self.start_tests()).await?,
             Action::PowerOn => {
                 auto_ips::reserve_unassigned_ips(ctx, machine, report).await?;
-                report.announce_step(format!("powering {name} on")).await;
+                report.announce_step(format!("{label}: powering on")).await;
                 guard.power_on_if_off(machine).await?;
             }
             Action::ReturnToService { remove_label } => {
@@ -250,16 +255,17 @@ impl ActionTarget {
             }
             Action::MarkBroken => {
                 guard.mark_broken(machine, &self.intent.reason).await?;
-                report.report_step(format!("{name} is marked Broken: {}", self.intent.reason));
+                report.report_step(format!("{label}: marked Broken: {}", self.intent.reason));
             }
             Action::Forget => {
                 if self.stage == Some(Retirement::TakenByOther) {
                     let message = format!(
                         "another MAAS client allocated {name} before it could be marked Broken"
                     );
-                    let hint =
-                        format!("tell its owner why it was replaced: {}", self.intent.reason);
-                    report.warn(Problem::warning(LEFT_ALONE, message).hint(hint));
+                    let warning = Problem::warning(LEFT_ALONE, message)
+                        .with_evidence("fault", &self.intent.reason)
+                        .hint("tell the machine's new owner about the fault");
+                    report.warn(warning.arg("machine", name));
                 }
                 move_out_of_quarantine(ctx, machine).await?;
             }
@@ -269,10 +275,10 @@ impl ActionTarget {
 
     async fn take_out_of_service(&mut self, drain: bool) -> Result<Outcome, Error> {
         let (ctx, desired, report) = (&self.ctx, &self.desired, &self.report);
-        let (id, name) = (&self.machine.system_id, &self.machine.hostname);
+        let (id, label) = (&self.machine.system_id, self.label());
         if !self.memory.is_out_of_service {
             report
-                .announce_minor_step(format!("taking {name} out of service"))
+                .announce_minor_step(format!("{label}: taking out of service"))
                 .await;
             self.call_hook(Hook::BeforeService).await?;
             self.set_remediation_pause(true).await?;
@@ -295,7 +301,7 @@ impl ActionTarget {
             Some(wait) if wait.is_late => Err(Error::refused(NOT_SERVICED, wait.reason)),
             Some(wait) => {
                 if self.memory.last_message != wait.reason {
-                    report.report_step(format!("{name} is not drained yet: {}", wait.reason));
+                    report.report_step(format!("{label}: draining: {}", wait.reason));
                     self.memory.last_message = wait.reason;
                 }
                 Ok(Outcome::Incomplete)
@@ -306,7 +312,7 @@ impl ActionTarget {
     async fn start_tests(&self) -> Result<(), Error> {
         let (guard, tests) = (Guard::new(&self.ctx), &self.policy.tests);
         self.report
-            .announce_step(format!("testing {}: {}", self.name(), tests.join(", ")))
+            .announce_step(format!("{}: testing ({})", self.label(), tests.join(", ")))
             .await;
         // Otherwise MAAS would make the machine Ready once its tests pass.
         self.override_failed_tests().await?;

@@ -15,6 +15,7 @@ use crate::Problem;
 use crate::pools::context::ReportOnce;
 use crate::pools::error_codes::{NOT_SERVICED, STUCK};
 use crate::pools::observe::Tick;
+use crate::pools::snapshot::machine_label;
 
 /// The reason for a replacement must fit into the text that MAAS stores.
 const MAX_REASON_CHARS: usize = 200;
@@ -69,15 +70,16 @@ impl Progress {
         has_policy: bool,
     ) -> Result<(), Error> {
         let (report, name, pool, reason) = (tick.report, &plan.hostname, &plan.pool, plan.reason());
+        let label = machine_label(name, pool);
         let (before, after) = (&plan.input.incident, &plan.decision.incident);
         // The ready checks of machine pools report their own failures.
         let is_reported = tick.desired.document.is_some() && plan.input.power != Power::Off;
         let has_opened = !before.is_open() && after.is_open() && after.attempt.is_none();
         let has_closed = before.is_open() && !after.is_open() && after.attempt.is_none();
         if has_policy && !is_reported && has_opened {
-            report.report_step(format!("{name} of {pool} is unhealthy: {reason}"));
+            report.report_step(format!("{label}: unhealthy: {reason}"));
         } else if has_closed && plan.input.health_failure.is_none() {
-            report.report_step(format!("{name} is healthy again"));
+            report.report_step(format!("{label}: healthy again"));
             // A step of this operation worked, although only after its timeout.
             self.recovered
                 .extend(self.failed.remove(name).map(|_| name.clone()));
@@ -87,10 +89,10 @@ impl Progress {
             Some(Step::Replace) => {
                 self.replaced.insert(name.clone());
                 report
-                    .announce_step(format!("replacing {name}: {reason}"))
+                    .announce_step(format!("{label}: replacing: {reason}"))
                     .await;
             }
-            Some(_) => report.report_step(format!("{name} needs a redeployment: {reason}")),
+            Some(_) => report.report_step(format!("{label}: needs redeployment: {reason}")),
             None => {}
         }
         let attempt = after.attempt.as_ref();
@@ -98,20 +100,24 @@ impl Progress {
             self.failed.remove(name);
         }
         if plan.decision.state == State::Stuck && self.stuck.insert(name.clone()) {
-            let message =
-                format!("{name} has left {pool}, but is not released and marked Broken yet");
+            let message = format!(
+                "{name} was removed from pool \"{pool}\" but is not yet released and marked Broken"
+            );
+            let hint = "check the machine's BMC; the next run retries automatically";
             report.warn(
-                Problem::warning(STUCK, message).hint("check its BMC; every run tries again"),
+                Problem::warning(STUCK, message)
+                    .hint(hint)
+                    .arg("machine", &**name),
             );
         }
         match &plan.decision.ended {
             Some((_, _, Ending::Recovered)) => {
-                report.report_step(format!("{name} is in service again"));
+                report.report_step(format!("{label}: back in service"));
                 self.failed.remove(name);
                 self.recovered.insert(name.clone());
             }
             Some((step, trigger, Ending::Cancelled(reason))) => {
-                report.report_step(format!("the step {step} of {name} is cancelled: {reason}"));
+                report.report_step(format!("{label}: repair step `{step}` cancelled: {reason}"));
                 self.replaced.remove(name);
                 if *trigger == Trigger::Policy && plan.input.health_failure.is_none() {
                     self.failed.remove(name);
@@ -119,8 +125,8 @@ impl Progress {
                 }
             }
             Some((step, trigger, Ending::Failed(reason))) => {
-                let message = format!("the step {step} of {name} failed: {reason}");
-                report.warn(Problem::warning(NOT_SERVICED, message));
+                let message = format!("repair step `{step}` failed for {name}: {reason}");
+                report.warn(Problem::warning(NOT_SERVICED, message).arg("machine", &**name));
                 match trigger {
                     Trigger::Label => create_node_event(tick, plan, reason).await?,
                     _ => drop(self.failed.insert(name.clone(), reason.clone())),
@@ -148,19 +154,27 @@ impl Progress {
         if self.blockers.insert(name.clone(), kind) == Some(kind) {
             return Ok(());
         }
+        let label = machine_label(name, &plan.pool);
         let is_labelled = matches!(plan.input.label, Label::Restart | Label::Replace);
         match blocker {
             Blocker::TooManyUnhealthy | Blocker::NotInService => {}
             Blocker::OtherController | Blocker::RetryAt(_) => {
-                report.report_step(format!("{name} waits: {blocker}"));
+                report.report_step(format!("{label}: repair delayed: {blocker}"));
             }
             _ if is_labelled => {
-                let message = format!("{name}: {}, but {blocker}", plan.reason());
-                report.warn(Problem::warning(NOT_SERVICED, message));
+                let warning =
+                    Problem::warning(NOT_SERVICED, format!("cannot repair {name}: {blocker}"));
+                report.warn(
+                    warning
+                        .with_evidence("trigger", plan.reason())
+                        .arg("machine", &**name),
+                );
                 create_node_event(tick, plan, &blocker.to_string()).await?;
             }
-            Blocker::MaxParallel { .. } => report.report_step(format!("{name} waits: {blocker}")),
-            _ => report.report_step(format!("{name} is not repaired: {blocker}")),
+            Blocker::MaxParallel { .. } => {
+                report.report_step(format!("{label}: repair delayed: {blocker}"));
+            }
+            _ => report.report_step(format!("{label}: cannot be repaired: {blocker}")),
         }
         Ok(())
     }

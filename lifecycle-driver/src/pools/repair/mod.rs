@@ -14,9 +14,10 @@ pub(super) mod state;
 
 use std::convert::Infallible;
 
+use lifecycle_core::Severity;
 use lifecycle_core::repair::{Incident, Membership, State};
 use maas_client::Machine;
-use sdk_transport::{Clock, Error, ErrorKind, Suggestion::Retry, message};
+use sdk_transport::{Clock, Error, ErrorKind, Suggestion, Suggestion::Retry, message};
 
 use self::annotation::{read_repair_incident, store_incident};
 use self::execute::execute_repairs;
@@ -35,6 +36,7 @@ use super::rolling_restart::annotation::is_restart_or_test_running;
 use super::rolling_restart::resume_hint;
 use super::snapshot::Snapshot;
 use crate::WatchOptions;
+use crate::problem::problems_to_error;
 use crate::reconcile::{
     Next, Reconciler, Reporter, Requeue, is_transient, reconcile, without_timeout,
 };
@@ -65,9 +67,9 @@ pub(super) async fn run_repair(
         run_continuously(ctx, &file.clone().into(), repairs, report).await?;
         return summarize_repairs_or_fail(desired, &Repairs::default(), report);
     }
-    report.report_step(format!("checking the machines of {}", desired.spec.id));
+    report.report_step(format!("{}: checking machine health", desired.spec.id));
     let mut snapshot = read_snapshot_with_nodes(ctx, desired).await?;
-    snapshot.check_owner("nothing is repaired")?;
+    snapshot.check_owner("cannot repair the machine pools")?;
     let mut repairs =
         Box::pin(plan_next_repair_steps(ctx, desired, &mut snapshot, options)).await?;
     let mut reported = ReportOnce::default();
@@ -115,16 +117,22 @@ fn summarize_repairs_or_fail(
 ) -> Result<RepairedServers, Error> {
     if let Some((hostname, reason)) = repairs.progress.failed.first_key_value() {
         let hint = match desired.manager {
-            Some(_) => "check its console; its cluster replaces it once its `Machine` is deleted",
-            None => "check its console, or replace it with `palette-maas pools remove`",
+            Some(_) => message![
+                "check the machine's console, or delete its Cluster API `Machine` to replace it"
+            ],
+            None => message![
+                "check the machine's console, or replace the machine with ",
+                Suggestion::call_on("driver", "remove")
+            ],
         };
         let message = format!("cannot repair {hostname}: {reason}");
         return Err(Error::new(ErrorKind::FailedState, message).with_hint(hint));
     }
     if desired.manager.is_none()
-        && let Some(warning) = too_many_unhealthy_warnings(repairs).pop()
+        && let Some(mut problem) = too_many_unhealthy_warnings(repairs).pop()
     {
-        return Err(Error::refused(STUCK, warning.message).with_hint(warning.hint));
+        (problem.code, problem.severity) = (STUCK.to_owned(), Severity::Error);
+        return Err(problems_to_error(&[problem]));
     }
     let hostnames_in = |state: State| {
         let plans = repairs.plans.iter().filter(|it| it.decision.state == state);
@@ -222,8 +230,8 @@ impl Reconciler for RepairReconciler<'_> {
 
     fn timeout_error(&self) -> Error {
         let name = &self.desired.spec.id;
-        let message = format!("the repair of {name} has not finished yet");
-        Error::new(ErrorKind::Timeout, message).with_hint(message![Retry, " resumes it"])
+        let message = format!("timed out waiting for the repair of \"{name}\"");
+        Error::new(ErrorKind::Timeout, message).with_hint(message!["repeat ", Retry, " to resume"])
     }
 }
 

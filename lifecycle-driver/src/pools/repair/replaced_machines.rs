@@ -48,7 +48,7 @@ impl Intent {
         Self {
             document: document.to_owned(),
             pool: annotation(RETIRING).unwrap_or_else(|| annotated_pool(machine)),
-            reason: annotation(BROKEN).unwrap_or_else(|| "a repair replaced it".to_owned()),
+            reason: annotation(BROKEN).unwrap_or_else(|| "replaced by a repair".to_owned()),
         }
     }
 

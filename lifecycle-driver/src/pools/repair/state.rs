@@ -166,7 +166,7 @@ impl Repairs {
                 request.get_or_insert((snapshot.at_ms, current)).1 == current
             });
             if !is_same {
-                let reason = format!("{} has replaced {hostname}", snapshot.name);
+                let reason = "the machine was replaced or redeployed in the meantime".to_owned();
                 self.progress.failed.insert(hostname.clone(), reason);
             }
             is_same
@@ -270,14 +270,15 @@ impl Repairs {
         self.plans
             .iter()
             .filter_map(|plan| match &plan.decision.blocker {
-                _ if plan.decision.state == repair::State::Stuck => {
-                    Some(format!("{} is stuck", plan.hostname))
-                }
+                _ if plan.decision.state == repair::State::Stuck => Some(format!(
+                    "{} was replaced but is not yet released and marked Broken",
+                    plan.hostname
+                )),
                 None
                 | Some(
                     Blocker::NoPolicy | Blocker::OtherController | Blocker::MaxParallel { .. },
                 ) => None,
-                Some(blocker) => Some(format!("{} is not repaired: {blocker}", plan.hostname)),
+                Some(blocker) => Some(format!("cannot repair {}: {blocker}", plan.hostname)),
             })
     }
 

@@ -11,7 +11,7 @@ use sdk_transport::{Error, ErrorKind, Suggestion::Retry, WaitOptions, message};
 use tokio::sync::Mutex;
 
 use super::annotation::{JobProgress, Phase, SERVICE};
-use super::preflight::{hard_power_off_error, needs_hard_power_off};
+use super::preflight::{PendingJob, hard_power_off_error, needs_hard_power_off};
 use super::{RESTART_TIMEOUT_S, ServiceRun, clear_job_annotation};
 use crate::pools::auto_ips;
 use crate::pools::context::Context;
@@ -40,20 +40,23 @@ pub(super) struct ServiceJob<'a> {
     service: &'a ServiceRun<'a>,
     ctx: &'a Context,
     report: &'a Reporter,
-    pub(super) system_id: String,
+    system_id: String,
     hostname: String,
+    /// The hostname and the pool, for progress lines.
+    label: String,
     /// The current value of the annotation. The lock is held during writes.
     current_record: Mutex<Option<JobProgress>>,
 }
 
 impl<'a> ServiceJob<'a> {
-    pub(super) fn new(service: &'a ServiceRun<'a>, system_id: String, hostname: String) -> Self {
+    pub(super) fn new(service: &'a ServiceRun<'a>, pending: &PendingJob) -> Self {
         Self {
             service,
             ctx: service.ctx,
             report: service.report,
-            system_id,
-            hostname,
+            system_id: pending.system_id.clone(),
+            hostname: pending.hostname.clone(),
+            label: pending.label.clone(),
             current_record: Mutex::default(),
         }
     }
@@ -80,7 +83,7 @@ impl<'a> ServiceJob<'a> {
         let working = match previous.filter(|record| record.phase == Phase::Working) {
             Some(record) => record,
             None => {
-                let message = format!("taking {name} out of service");
+                let message = format!("{}: taking out of service", self.label);
                 self.report.announce_minor_step(message).await;
                 self.call_hook(Hook::BeforeService).await?;
                 self.service.set_out_of_service(name, true);
@@ -104,7 +107,7 @@ impl<'a> ServiceJob<'a> {
         self.call_hook(Hook::AfterService).await?;
         self.save_job_phase(Phase::Done, None).await?;
         self.report
-            .report_step(format!("{name} is in service again"));
+            .report_step(format!("{}: back in service", self.label));
         Ok(())
     }
 
@@ -143,15 +146,22 @@ impl<'a> ServiceJob<'a> {
             let renewed_ms = current.map_or(0, |current| current.renewed_ms);
             let before_ms = newest_ms.fetch_max(renewed_ms, Ordering::Relaxed);
             if renewed_ms > before_ms && before_ms != record.renewed_ms {
-                let message = format!("another program services {name}, too");
+                let message = format!("another process is restarting or testing {name}");
                 return Err(Error::refused(OTHER_PROGRAM, message)
-                    .with_hint("wait for it, or end it and repeat this call"));
+                    .with_evidence("process", &other.instance)
+                    .with_hint(message![
+                        "wait for that process, or stop it and repeat ",
+                        Retry
+                    ]));
             }
             let latest_ms = renewed_ms.max(before_ms);
             if self.report.now_ms().saturating_sub(latest_ms) >= LEASE_MS {
                 return Ok(ControlFlow::Break(()));
             }
-            let reason = format!("another program may still service {name}");
+            let reason = format!(
+                "{}: waiting for another process's lease to expire",
+                self.label
+            );
             Ok(ControlFlow::Continue(reason))
         };
         self.service.poll_until(poll).await
@@ -207,7 +217,7 @@ impl<'a> ServiceJob<'a> {
     /// Powers the machine off, then starts the tests if there are any.
     async fn start_restart_or_tests(&self) -> Result<(), Error> {
         if self.service.options.tests.is_empty() {
-            let message = format!("restarting {}", self.hostname);
+            let message = format!("{}: restarting", self.label);
             self.report.announce_step(message).await;
             return self.request_shutdown().await;
         }
@@ -218,7 +228,7 @@ impl<'a> ServiceJob<'a> {
     /// Starts the tests. MAAS cuts the power if the system is still running.
     async fn start_tests(&self) -> Result<(), Error> {
         let tests = &self.service.job.tests;
-        let message = format!("testing {}: {}", self.hostname, tests.join(", "));
+        let message = format!("{}: testing ({})", self.label, tests.join(", "));
         self.report.announce_step(message).await;
         let mut options = TestOptions::new().testing_scripts(tests.clone());
         for (script, values) in self.service.options.parameters.clone() {
@@ -279,11 +289,13 @@ impl<'a> ServiceJob<'a> {
             self.report.warn(Problem::from_error(&error));
         }
         tested.map(drop).map_err(|error| match error.kind() {
-            ErrorKind::FailedState => error.with_hint(message![
-                format!("{} stays out of service; ", self.hostname),
-                Retry,
-                " tests it again and goes on once it is mended"
-            ]),
+            ErrorKind::FailedState => error
+                .with_evidence("state", format!("{} remains out of service", self.hostname))
+                .with_hint(message![
+                    "fix the machine, then repeat ",
+                    Retry,
+                    " to retest it"
+                ]),
             _ => error,
         })
     }
@@ -297,21 +309,18 @@ impl<'a> ServiceJob<'a> {
                 return Ok(());
             }
             let time = duration_text(RESTART_TIMEOUT_S);
-            let message = format!("{name} is not back after {time}: {reason}");
-            Err(
-                Error::new(ErrorKind::FailedState, message).with_hint(message![
-                    "it stays out of service; ",
-                    Retry,
-                    " goes on once it is ready"
-                ]),
-            )
+            let message = format!("{name} did not become ready within {time}");
+            Err(Error::new(ErrorKind::FailedState, message)
+                .with_evidence("cause", reason)
+                .with_evidence("state", format!("{name} remains out of service"))
+                .with_hint(message!["fix the machine, then repeat ", Retry]))
         };
         loop {
             let poll = async || match self.poll_ready(record).await? {
                 ControlFlow::Break(is_member) => Ok(ControlFlow::Break(is_member)),
                 ControlFlow::Continue(reason) => {
                     check_deadline(&reason)?;
-                    let message = format!("waiting for {name}: {reason}");
+                    let message = format!("{}: not ready: {reason}", self.label);
                     Ok(ControlFlow::Continue(message))
                 }
             };
@@ -321,8 +330,10 @@ impl<'a> ServiceJob<'a> {
             let snapshot = self.service.read_snapshot().await?;
             if !has_readiness_check(ctx, desired, &snapshot, &self.system_id) {
                 let time = duration_text(BOOT_GRACE_S);
-                let message = format!("giving {name} {time} to start: nothing says when it has");
-                report.report_step(message);
+                let label = &self.label;
+                report.report_step(format!(
+                    "{label}: waiting {time} for boot (no ready check is configured)"
+                ));
                 let grace = Duration::from_secs(BOOT_GRACE_S.into());
                 ctx.clock.sleep(grace).await;
             }
@@ -331,7 +342,7 @@ impl<'a> ServiceJob<'a> {
             if !matches!(power, Ok(PowerState::Off)) {
                 return Ok(true);
             }
-            check_deadline("it powers off again")?;
+            check_deadline("the machine keeps powering off")?;
         }
     }
 
@@ -343,7 +354,7 @@ impl<'a> ServiceJob<'a> {
         let Some((machine, owner)) = snapshot.member(&self.system_id) else {
             return Ok(match desired.manager {
                 Some(_) => ControlFlow::Break(false),
-                None => ControlFlow::Continue("it does not belong to these pools any more".into()),
+                None => ControlFlow::Continue("no longer a member of its pool".into()),
             });
         };
         if machine.status == NodeStatus::Deployed && machine.power_state == PowerState::Off {
@@ -353,7 +364,8 @@ impl<'a> ServiceJob<'a> {
         let workers = snapshot.workers.as_ref();
         let boot_id = workers.and_then(|workers| workers.boot_id(&self.system_id));
         let is_same_boot = record.boot_id.is_some() && boot_id == record.boot_id;
-        let reason = reason.or_else(|| is_same_boot.then(|| "it has not started anew".to_owned()));
+        let reason =
+            reason.or_else(|| is_same_boot.then(|| "the node has not rebooted yet".to_owned()));
         Ok(reason.map_or(ControlFlow::Break(true), ControlFlow::Continue))
     }
 
@@ -380,7 +392,7 @@ impl<'a> ServiceJob<'a> {
                 None => ControlFlow::Break(None),
                 Some(drain) if drain.is_late => ControlFlow::Break(Some(drain.reason)),
                 Some(drain) => {
-                    ControlFlow::Continue(format!("{name} is not drained yet: {}", drain.reason))
+                    ControlFlow::Continue(format!("{}: draining: {}", self.label, drain.reason))
                 }
             })
         };
@@ -391,10 +403,13 @@ impl<'a> ServiceJob<'a> {
         self.set_remediation_pause(false).await?;
         clear_job_annotation(self.ctx, id).await?;
         self.service.set_out_of_service(name, false);
-        let message = format!("{name} cannot be taken out of service: {reason}");
-        Err(Error::refused(NOT_SERVICED, message).with_hint(
-            "it is in service again; give its pods more room, or the pool a longer `drain_deadline_s`",
-        ))
+        let hint = "make room for the pods on other nodes, or raise the pool's `drain_deadline_s`";
+        Err(
+            Error::refused(NOT_SERVICED, format!("timed out draining {name}"))
+                .with_evidence("cause", reason)
+                .with_evidence("state", format!("{name} is back in service"))
+                .with_hint(hint),
+        )
     }
 
     async fn request_shutdown(&self) -> Result<(), Error> {
@@ -403,6 +418,7 @@ impl<'a> ServiceJob<'a> {
             self.ctx,
             service.read_snapshot(),
             &self.system_id,
+            &self.label,
             may_cut_power,
             self.report,
         )
@@ -416,12 +432,13 @@ impl<'a> ServiceJob<'a> {
         off.map_err(|error| match error.kind() {
             ErrorKind::Timeout => {
                 let time = duration_text(SHUTDOWN_TIMEOUT_S);
-                let message = format!("{name} has not shut down within {time}");
-                Error::new(ErrorKind::FailedState, message).with_hint(message![
-                    "it stays out of service and keeps its power: look at its console; ",
-                    Retry,
-                    " goes on"
-                ])
+                let message = format!("{name} did not shut down within {time}");
+                Error::new(ErrorKind::FailedState, message)
+                    .with_evidence(
+                        "state",
+                        format!("{name} remains powered on and out of service"),
+                    )
+                    .with_hint(message!["check the machine's console, then repeat ", Retry])
             }
             _ => error,
         })
@@ -452,12 +469,15 @@ impl<'a> ServiceJob<'a> {
         service.set_out_of_service(name, false);
         let snapshot = read_snapshot_with_nodes(service.ctx, service.desired).await;
         let limit = snapshot.ok().and_then(|it| it.cluster.remediation_warning);
-        let limit = limit.map_or_else(String::new, |limit| format!(". {limit}"));
         let cluster = &service.desired.spec.id;
-        let message = format!(
-            "{cluster} has replaced {name} while it was out of service, and no further server leaves{limit}"
-        );
-        Error::refused(NOT_SERVICED, message).with_hint(message![Retry, " goes on with the others"])
+        let message = format!("cluster \"{cluster}\" replaced {name} while it was out of service");
+        Error::refused(NOT_SERVICED, message)
+            .with_evidence("cause", limit.unwrap_or_default())
+            .with_hint(message![
+                "repeat ",
+                Retry,
+                " to continue with the remaining machines"
+            ])
     }
 
     async fn wait_until_off(&self, timeout_s: u32) -> Result<(), Error> {
@@ -516,6 +536,7 @@ pub(crate) async fn request_shutdown(
     ctx: &Context,
     snapshot: impl Future<Output = Result<Snapshot, Error>>,
     system_id: &str,
+    label: &str,
     may_cut_power: bool,
     report: &Reporter,
 ) -> Result<(), Error> {
@@ -527,7 +548,9 @@ pub(crate) async fn request_shutdown(
     if needs_hard_power_off(&machine) && !has_hook && !may_cut_power {
         return Err(hard_power_off_error(name));
     }
-    report.announce_step(format!("shutting {name} down")).await;
+    report
+        .announce_step(format!("{label}: shutting down"))
+        .await;
     if needs_hard_power_off(&machine) && has_hook {
         return call_hook_if_machine_owned(ctx, &snapshot.await?, system_id, Hook::ShutDown).await;
     }

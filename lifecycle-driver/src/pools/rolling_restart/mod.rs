@@ -69,7 +69,7 @@ impl ServiceRun<'_> {
 
 pub(super) fn resume_hint(desired: &DesiredState) -> String {
     let name = &desired.spec.id;
-    format!("a server of {name} may be out of service: {Retry} goes on")
+    format!("machines of \"{name}\" may still be out of service: repeat {Retry} to resume")
 }
 
 /// Maximum time for a machine to power off, and again to become ready, in a rolling restart.

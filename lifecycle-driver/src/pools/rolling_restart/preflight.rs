@@ -12,6 +12,7 @@ use super::annotation::{
     JobProgress, JobSpec, Phase, is_restart_or_test_running, mask_parameters, secret_parameters,
 };
 use super::options::{ServiceOptions, ServicePreview};
+use crate::plan::render::{format_count, join_names_truncated};
 use crate::pools::context::Context;
 use crate::pools::desired_state::DesiredState;
 use crate::pools::error_codes::{LEFT_ALONE, NOT_SERVICED, POWER_CUT, REPLACED};
@@ -22,12 +23,14 @@ use crate::pools::guarded_requests::add_members_to_saved_plan;
 use crate::pools::hooks::Hook;
 use crate::pools::nodes::drain::{drain_permission_warnings, unmanaged_pods_warning};
 use crate::pools::observe::read_snapshot_with_nodes;
+use crate::pools::preflight::unknown_test_error;
 use crate::pools::snapshot::Snapshot;
 use crate::pools::store::ownership::is_running;
 use crate::problem::problems_to_error;
 use crate::status::repairs::repair_incident;
 use crate::{Agreement, Problem, Purpose};
 
+const MAX_LISTED_NAMES: usize = 5;
 /// Estimated maximum time for a machine to drain, restart and become ready.
 const RESTART_ESTIMATE_S: u32 = 1800;
 /// Assumed duration of a script that has no timeout in MAAS. Most scripts finish sooner.
@@ -45,6 +48,8 @@ pub(super) struct ServicePlan {
 pub(super) struct PendingJob {
     pub(super) system_id: String,
     pub(super) hostname: String,
+    /// The hostname and the pool, for progress lines.
+    pub(super) label: String,
     /// The record of an interrupted run to resume.
     pub(super) previous: Option<JobProgress>,
 }
@@ -68,23 +73,25 @@ pub(super) async fn plan_restarts_or_tests(
     job.parameters = mask_parameters(&options.parameters, &scripts);
     blockers.extend(test_script_blockers(&job.tests, &scripts));
     if job.tests.is_empty() && options.older_than_s.is_some() {
-        let message = "only tests leave results in MAAS by which older ones are known".to_owned();
+        let message = "cannot select machines by the age of their test results, because no tests are specified";
         blockers.push(restart_blocked_error(
-            message,
-            "name tests, or service all servers",
+            message.to_owned(),
+            "specify a test script, or omit the age limit",
         ));
     }
     let (cluster, has_tests) = (&snapshot.cluster, !job.tests.is_empty());
     if has_tests && let Some(reason) = &cluster.tests_unsupported_reason {
         blockers.push(restart_blocked_error(
             reason.clone(),
-            "its servers can be restarted",
+            "restart the machines without tests",
         ));
     }
     if has_tests && ctx.maas.whoami().await?.is_no_administrator() {
-        let message = "only administrators of MAAS may test servers";
+        let message = "hardware tests require a MAAS administrator";
         let error = Error::new(ErrorKind::Forbidden, message);
-        blockers.push(Problem::from_error(&error.with_hint("use the key of one")));
+        blockers.push(Problem::from_error(
+            &error.with_hint("use an administrator's API key"),
+        ));
     }
     let hosts = list_vm_host_ids(ctx).await?;
     let mut members: Vec<_> = snapshot.members().collect();
@@ -136,33 +143,35 @@ pub(super) async fn plan_restarts_or_tests(
         let is_working = phase == Some(Phase::Working);
         if needs_hard_power_off(machine) && !is_working && !ctx.hooks.is_registered(Hook::ShutDown)
         {
-            power_cuts.push(&*machine.hostname);
+            power_cuts.push(machine.hostname.clone());
         }
         pending.push(PendingJob {
             system_id: machine.system_id.clone(),
             hostname: machine.hostname.clone(),
+            label: snapshot.label(machine),
             previous: own,
         });
     }
     if !power_cuts.is_empty() {
-        let names = power_cuts.join(", ");
+        let names = join_names_truncated(&power_cuts, MAX_LISTED_NAMES);
         if options.allow_power_cut {
-            warnings.push(hard_power_off_warning(&names));
+            warnings.push(hard_power_off_warning(&names).arg("machines", power_cuts));
         } else {
-            blockers.push(Problem::from_error(&hard_power_off_error(&names)));
+            let blocker = Problem::from_error(&hard_power_off_error(&names));
+            blockers.push(blocker.arg("machines", power_cuts));
         }
     }
     let remediation = cluster.remediation_warning.iter();
     warnings.extend(remediation.map(|message| Problem::warning(REPLACED, message)));
     if let Some(reason) = &cluster.busy_reason {
-        let message = format!("the first server waits: {reason}");
+        let message = format!("the first machine must wait: {reason}");
         warnings.push(skip_or_delay_warning(message));
     }
     if let Some(workers) = &snapshot.workers {
         let budgets = workers.blocking_pdbs().await?;
         warnings.extend(budgets.iter().map(|budget| {
             let message = format!(
-                "the disruption budget {budget} lets no pod go now: servers that run one wait for it"
+                "disruption budget {budget} allows no evictions now, so draining its pods will wait"
             );
             skip_or_delay_warning(message)
         }));
@@ -287,33 +296,30 @@ fn unknown_pool_blockers(desired: &DesiredState, options: &ServiceOptions) -> Ve
     let unknown = requested.filter(|name| !known.contains(&name.as_str()));
     let problems = unknown.map(|name| {
         if desired.manager.is_some() && *name == "control-plane" {
-            let message = format!("the control plane of {} is not serviced", desired.spec.id);
-            let hint = "etcd could lose its majority with each server of it";
-            return restart_blocked_error(message, hint);
+            let message = "control plane machines cannot be restarted or tested, because etcd could lose quorum";
+            return restart_blocked_error(message.to_owned(), "select a worker pool");
         }
-        let message = format!("{} has no pool {name}", desired.spec.id);
-        restart_blocked_error(message, format!("it has {}", known.join(", ")))
+        let message = format!("pool \"{name}\" not found in \"{}\"", desired.spec.id);
+        restart_blocked_error(message, "").with_evidence("available", known.join(", "))
     });
     problems.collect()
 }
 
 /// Reports scripts that do not exist, or that could destroy the data or addresses of an in-use machine.
 fn test_script_blockers(tests: &[String], scripts: &[Script]) -> Vec<Problem> {
-    let missing = unknown_test_names(tests, scripts).map(|test| {
-        let message = format!("MAAS has no testing script {test}");
-        let hint = "`palette-maas maas scripts list` shows all of them";
-        restart_blocked_error(message, hint)
-    });
+    let missing = unknown_test_names(tests, scripts)
+        .map(|test| Problem::from_error(&unknown_test_error(test)));
     let unsafe_scripts = scripts.iter().filter_map(|script| {
         let reason = match (script.destructive, script.apply_configured_networking) {
-            (true, _) => "it writes on the disks of servers that are in use",
-            (_, true) => "a server that does not start with it loses its addresses and bridges",
+            (true, _) => "it overwrites disks",
+            (_, true) => "a failed boot would remove their IP addresses and bridges",
             _ => return None,
         };
-        let message = format!("the script {} cannot be run: {reason}", script.name);
+        let name = &script.name;
+        let message = format!("cannot run test script \"{name}\" on deployed machines: {reason}");
         Some(restart_blocked_error(
             message,
-            "test with it before a server is deployed",
+            "run this script only before deployment",
         ))
     });
     missing.chain(unsafe_scripts).collect()
@@ -328,23 +334,28 @@ fn unsafe_to_restart_reason(
     let has_valid_status = machine.status == NodeStatus::Deployed
         || resumes && [NodeStatus::Testing, NodeStatus::FailedTesting].contains(&machine.status);
     Some(if !has_valid_status {
-        format!("it is {}", machine.status_name)
+        format!("its status is {}", machine.status_name)
     } else if machine.ephemeral_deploy {
-        "it runs from memory, and nothing of it is there after a restart".to_owned()
+        "it is deployed in memory, so a restart would destroy its system".to_owned()
     } else if hosts.contains(&machine.system_id) {
-        "it is a VM host, whose machines would stop with it".to_owned()
+        "it is a VM host, and its virtual machines would stop".to_owned()
     } else if machine.osystem.is_empty() {
-        "MAAS has forgotten what runs on it, and would take it for a free one after a failure"
-            .to_owned()
+        "MAAS has no record of its OS, and would treat it as free after a failure".to_owned()
     } else {
         return None;
     })
 }
 
 fn unsafe_to_restart_problem(machine: &Machine, reason: &str) -> Problem {
-    let message = format!("{} cannot be serviced: {reason}", machine.hostname);
-    let hint = "`palette-maas pools maintenance` has it left out; it counts as away then";
-    restart_blocked_error(message, hint)
+    let message = format!("cannot restart or test {}: {reason}", machine.hostname);
+    let hint = message![
+        "skip the machine with ",
+        Suggestion::call_on("driver", "begin_maintenance"),
+        "; it then counts toward ",
+        Suggestion::Option("max_parallel")
+    ];
+    let problem = restart_blocked_error(message, hint).arg("reason", reason);
+    problem.arg("machine", &*machine.hostname)
 }
 
 fn max_parallel_blocker(unavailable: &[String], parallelism: usize) -> Option<Problem> {
@@ -353,13 +364,15 @@ fn max_parallel_blocker(unavailable: &[String], parallelism: usize) -> Option<Pr
     }
     let (unavailable, needed) = (unavailable.join(", "), unavailable.len() + 1);
     let message = format!(
-        "no server can leave: {parallelism} may be away at a time, and away already: {unavailable}"
+        "cannot take a machine out of service: the limit of {} is reached",
+        format_count(parallelism, "unavailable machine")
     );
     let hint = message![
-        format!("end that first, or let {needed} be away with "),
-        Suggestion::Option("max_parallel")
+        "return these machines to service, or raise ",
+        Suggestion::Option("max_parallel"),
+        format!(" to {needed}")
     ];
-    Some(restart_blocked_error(message, hint))
+    Some(restart_blocked_error(message, hint).with_evidence("unavailable", unavailable))
 }
 
 pub(crate) fn machine_skip_reason(snapshot: &Snapshot, machine: &Machine) -> Option<String> {
@@ -367,14 +380,16 @@ pub(crate) fn machine_skip_reason(snapshot: &Snapshot, machine: &Machine) -> Opt
     if let Some(reason) = worker.and_then(|it| it.skip_reason.as_ref()) {
         Some(reason.clone())
     } else if !has_power_control(machine) {
-        Some("MAAS cannot switch it".to_owned())
+        Some("MAAS has no power control for this machine".to_owned())
     } else {
         None
     }
 }
 
 pub(crate) fn skipped_machine_warning(machine: &Machine, reason: &str) -> Problem {
-    skip_or_delay_warning(format!("{} is left out: {reason}", machine.hostname))
+    let name = &*machine.hostname;
+    let warning = skip_or_delay_warning(format!("skipping {name}: {reason}"));
+    warning.arg("machine", name).arg("reason", reason)
 }
 
 fn skip_or_delay_warning(message: String) -> Problem {
@@ -414,25 +429,25 @@ pub(super) fn machine_unavailable_reason(
     let job = JobSpec::from_options(options);
     let is_same_job = record.as_ref().is_some_and(|it| it.job.is_same_as(&job));
     if machine.locked {
-        Some("it is locked".to_owned())
+        Some("locked in MAAS".to_owned())
     } else if repair_incident(machine).attempt.is_some() {
-        Some("it is being repaired".to_owned())
+        Some("under repair".to_owned())
     } else if !is_restart_or_test_running(annotations) {
         let in_maintenance = snapshot.is_in_maintenance(machine);
-        in_maintenance.then(|| "it is in maintenance".to_owned())
+        in_maintenance.then(|| "in maintenance".to_owned())
     } else if options.selects_pool(owner) && is_same_job {
         None
     } else {
         let tests = record.map(|record| record.job.tests.join(", "));
         Some(match tests.as_deref() {
-            None => "a newer program has it out of service".to_owned(),
-            Some("") => "another call has it out of service for a restart".to_owned(),
-            Some(tests) => format!("another call has it out of service for {tests}"),
+            None => "taken out of service by a newer version of palette-maas".to_owned(),
+            Some("") => "out of service for another rolling restart".to_owned(),
+            Some(tests) => format!("out of service for another test run: {tests}"),
         })
     }
 }
 
-const POWER_CUT_REASON: &str = "it can ask only servers with the power type ipmi to shut down";
+const POWER_CUT_REASON: &str = "MAAS supports graceful shutdown only for the power type ipmi";
 
 pub(crate) fn has_power_control(machine: &Machine) -> bool {
     !["", "manual"].contains(&&*machine.power_type)
@@ -448,22 +463,31 @@ pub(super) fn needs_hard_power_off(machine: &Machine) -> bool {
     is_running(machine) && !supports_graceful_shutdown(machine)
 }
 
-pub(super) fn hard_power_off_error(names: &str) -> Error {
-    let message = format!("MAAS would cut the power of {names}: {POWER_CUT_REASON}");
-    Error::refused(NOT_SERVICED, message).with_hint(message![
+fn shutdown_hook_hint() -> Message {
+    message![
+        "use ",
         Suggestion::Option("shut_down"),
-        " can have their systems shut down, for example by `ssh … poweroff`; ",
-        Suggestion::Option("allow_power_cut"),
-        " allows it"
-    ])
+        " to run a shutdown command such as `ssh … poweroff`"
+    ]
+}
+
+pub(super) fn hard_power_off_error(names: &str) -> Error {
+    let allow = Suggestion::Option("allow_power_cut");
+    Error::refused(NOT_SERVICED, format!("cannot shut down {names} gracefully"))
+        .with_evidence("cause", POWER_CUT_REASON)
+        .with_hint(message![
+            shutdown_hook_hint(),
+            ", or ",
+            allow,
+            " to force the power off"
+        ])
 }
 
 fn hard_power_off_warning(names: &str) -> Problem {
-    let message = format!("MAAS cuts the power of {names}: {POWER_CUT_REASON}");
-    Problem::warning(POWER_CUT, message).hint(message![
-        Suggestion::Option("shut_down"),
-        " can have their systems shut down, for example by `ssh … poweroff`"
-    ])
+    let message = format!("{names} will be powered off without a graceful shutdown");
+    Problem::warning(POWER_CUT, message)
+        .with_evidence("cause", POWER_CUT_REASON)
+        .hint(shutdown_hook_hint())
 }
 
 #[cfg(test)]

@@ -40,7 +40,7 @@ pub(super) async fn run_restarts_or_tests(
     report: &Reporter,
 ) -> Result<ServicedPools, Error> {
     let name = desired.spec.id.clone();
-    report.report_step(format!("looking at the servers of {name}"));
+    report.report_step(format!("{name}: checking machines"));
     let started = report.local_timestamp();
     let mut plan = plan_restarts_or_tests(ctx, desired, options).await?;
     let started = report.to_server_time_ms(started);
@@ -82,7 +82,7 @@ pub(super) async fn run_restarts_or_tests(
     let skipped = run_jobs(&service, plan.pending, done, plan.preview.most_s).await?;
     machines.retain(|hostname| !skipped.contains(hostname));
     if !excess.is_empty() {
-        let outcome = "no other server was touched";
+        let outcome = "no further machine was restarted or tested";
         return Err(plan_changed_error(&name, &excess, outcome));
     }
     clear_finished_job_annotations(&service, &machines).await?;
@@ -131,14 +131,18 @@ async fn wait_for_timeout(service: &ServiceRun<'_>, max_duration_s: u32) {
 fn timeout_error(service: &ServiceRun<'_>) -> Error {
     let out_of_service = service.out_of_service_hostnames();
     let names: Vec<&str> = out_of_service.iter().map(|hostname| &**hostname).collect();
-    let now = match &*names {
-        [] => "none is out of service now".to_owned(),
-        [name] => format!("{name} is out of service"),
-        names => format!("{} are out of service", names.join(", ")),
-    };
     let name = &service.desired.spec.id;
-    let message = format!("the time is over before all servers of {name} had their turn: {now}");
-    Error::new(ErrorKind::Timeout, message).with_hint(message![Retry, " goes on"])
+    let message = format!("timed out before all machines of \"{name}\" were restarted or tested");
+    Error::new(ErrorKind::Timeout, message)
+        .with_evidence(
+            "out of service",
+            if names.is_empty() {
+                "none".to_owned()
+            } else {
+                names.join(", ")
+            },
+        )
+        .with_hint(message!["repeat ", Retry, " to resume"])
 }
 
 async fn schedule_jobs(
@@ -173,13 +177,13 @@ async fn schedule_jobs(
             }
             slot = wait_for_parallel_slot(service, next, &running_ids, paused_until_ms) => {
                 match (slot, queue.next()) {
-                    (Ok(None), Some(PendingJob { system_id, hostname, previous })) => {
-                        running_ids.push(system_id.clone());
-                        let job = ServiceJob::new(service, system_id, hostname);
-                        jobs.push(async move { (job.system_id.clone(), job.run(previous).await) });
+                    (Ok(None), Some(pending)) => {
+                        running_ids.push(pending.system_id.clone());
+                        let job = ServiceJob::new(service, &pending);
+                        jobs.push(async move { (pending.system_id, job.run(pending.previous).await) });
                     }
-                    (Ok(Some(reason)), Some(PendingJob { hostname, .. })) => {
-                        service.report.report_step(format!("{hostname} is left out: {reason}"));
+                    (Ok(Some(reason)), Some(PendingJob { hostname, label, .. })) => {
+                        service.report.report_step(format!("{label}: skipped: {reason}"));
                         skipped.push(hostname);
                         total -= 1;
                     }
@@ -242,11 +246,11 @@ fn find_new_reason_to_skip_machine(
     next: &PendingJob,
 ) -> Option<String> {
     let Some((machine, owner)) = snapshot.member(&next.system_id) else {
-        return Some(format!("it does not belong to {} any more", snapshot.name));
+        return Some(format!("no longer a member of \"{}\"", snapshot.name));
     };
     let is_claimed = is_restart_or_test_running(&machine.workload_annotations);
     let reason = machine_unavailable_reason(snapshot, machine, owner, service.options);
-    reason.or_else(|| is_claimed.then(|| format!("{Retry} of another program has it")))
+    reason.or_else(|| is_claimed.then(|| "being restarted or tested by another process".to_owned()))
 }
 
 /// Waits until a slot is free and the other machines are ready. Returns a reason if `next` must be skipped.
@@ -275,17 +279,21 @@ async fn wait_for_other_machines_ready(
         let ready = service.desired.templates.get(&pool).map(|it| &it.ready);
         let within_s = ready.unwrap_or(&ReadyCheck::default()).within_s;
         if now_ms.saturating_sub(since_ms.load(Ordering::Relaxed)) >= ms_of(within_s) {
-            let message = format!("no further server is taken out of service: {reason}");
-            return Err(Error::refused(NOT_SERVICED, message).with_hint(message![
-                "mend that, or put the server into maintenance and let one more be away with ",
+            let message = format!("cannot take {} out of service safely", next.hostname);
+            let hint = message![
+                "fix the cause, or put the unhealthy machine into maintenance and raise ",
                 Suggestion::Option("max_parallel"),
-                "; ",
-                Retry,
-                " goes on"
-            ]));
+                "; then repeat ",
+                Retry
+            ];
+            return Err(Error::refused(NOT_SERVICED, message)
+                .with_evidence("cause", reason)
+                .with_hint(hint));
         }
-        let reason = format!("waiting before the next server: {reason}");
-        Ok(ControlFlow::Continue(reason))
+        Ok(ControlFlow::Continue(format!(
+            "{}: waiting to start: {reason}",
+            next.label
+        )))
     };
     service.poll_until(poll).await
 }
@@ -318,11 +326,14 @@ async fn find_reason_to_delay_restart(
         (Some(reason), _) => DelayReason::NotReady(String::new(), reason.clone()),
         (None, Some((machine, owner, reason))) => {
             let pool = owner.pool.clone().unwrap_or_default();
-            let reason = format!("{} of {pool}: {reason}", machine.hostname);
+            let reason = format!("{} is not ready: {reason}", snapshot.label(machine));
             DelayReason::NotReady(pool, reason)
         }
         (None, None) if unavailable.len() >= slots => {
-            let reason = format!("away already: {}", unavailable.join(", "));
+            let reason = format!(
+                "too many machines are unavailable: {}",
+                unavailable.join(", ")
+            );
             DelayReason::NotReady(String::new(), reason)
         }
         (None, None) if unavailable.len() + running_ids.len() >= slots => DelayReason::NoFreeSlot,

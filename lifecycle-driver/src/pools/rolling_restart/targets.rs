@@ -219,7 +219,7 @@ pub(crate) async fn find_pools_or_cluster_of_machine(
     let filter = MachineFilter::new().hostname([hostname.to_owned()]);
     let found = ctx.list_machines(&filter).await?;
     let Some(owner) = found.iter().find_map(owner_of) else {
-        let message = format!("{hostname} belongs to no machine pools");
+        let message = format!("{hostname} is not a member of any machine pool");
         return Err(Error::new(ErrorKind::NotFound, message));
     };
     let (ctx, kind) = (ctx.clone(), TargetKind::PoolsByName(owner.cluster));

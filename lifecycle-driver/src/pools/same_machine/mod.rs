@@ -10,8 +10,8 @@ use maas_client::{Machine, UpdateTagNodes};
 use sdk_transport::{Error, ErrorKind};
 
 use self::preserved_disks::{
-    DiskSelection, copy_disk_lists_to_machines, format_disk_names, identify_preserved_disks,
-    read_preserved_disks,
+    DiskSelection, cannot_deploy_error, copy_disk_lists_to_machines, format_disk_names,
+    identify_preserved_disks, read_preserved_disks,
 };
 use super::context::Context;
 use super::desired_state::{DesiredState, PoolsFile, PreservedDisks, Template};
@@ -39,7 +39,7 @@ pub(super) fn pin_tagged_machines(document: &PoolsDocument, world: &mut World, p
         if members.len() < pool.size as usize && !(prefer_free && has_free) {
             continue;
         }
-        let reservation = Some(format!("{} of {}", pool.name, document.name));
+        let reservation = Some(format!("pool \"{}\"", pool.name));
         for machine in members {
             machine.reservation.clone_from(&reservation);
         }
@@ -139,9 +139,12 @@ pub(super) async fn delete_pool_tags(ctx: &Context, name: &str) -> Result<bool, 
 
 pub(super) fn reallocation_race_risk(document: &PoolsDocument) -> Option<Finding> {
     let mut pools = document.pools.iter().enumerate();
-    let (index, _) = pools.find(|(_, pool)| pool.same_machine)?;
-    let message = "for some seconds MAAS has a server as Ready before it is installed anew: other programs than this one could take it";
-    let hint = "put the servers into a resource pool that nobody else takes machines from";
+    let (index, pool) = pools.find(|(_, pool)| pool.same_machine)?;
+    let name = &pool.name;
+    let message = format!(
+        "another MAAS user could allocate a machine in pool \"{name}\" while it is being redeployed"
+    );
+    let hint = "with `same_machine`, put these machines in a dedicated resource pool";
     let path = format!("/pools/{index}/same_machine");
     Some(Finding::new(Code::FreeForAMoment, path, message).hint(hint))
 }
@@ -158,13 +161,13 @@ fn unknown_disks_warning(
     let disks = machine.physicalblockdevice_set.iter();
     let cleared =
         format_disk_names(disks.filter(|disk| selection.record.others.contains(&disk.id)));
-    let message = format!(
-        "MAAS lists no disk {} of {}, and nothing says that it was kept before; these are cleared: {cleared}",
-        selection.unknown.join(" or "),
-        machine.hostname
-    );
-    let problem = Problem::new(Code::NotFound, path, message).into_warning();
-    Some(problem.hint("correct the name if one of them is meant"))
+    let (name, unknown) = (&*machine.hostname, selection.unknown.join(", "));
+    let reason =
+        format!("MAAS does not list {unknown} from `keep_disks`, and would wipe {cleared}");
+    let warning = Problem::new(Code::NotFound, path, format!("{name}: {reason}"))
+        .hint("if `keep_disks` has a typo, correct it before you apply");
+    let warning = warning.into_warning().arg("machine", name);
+    Some(warning.arg("reason", reason))
 }
 
 /// Checks the preserved disks of the outdated machines in `releases`. Returns an error if they cannot be identified,
@@ -199,7 +202,12 @@ pub(super) async fn check_preserved_disks(
         let lost = own.into_iter().filter_map(|it| {
             match identify_preserved_disks(it, preserved, &comment) {
                 Ok(selection) => unknown_disks_warning(it, &selection, &path),
-                Err(error) => Some(Problem::from_error(&error).with_path(&path)),
+                Err(error) => {
+                    let problem =
+                        Problem::from_error(&cannot_deploy_error(error.kind(), it, &error));
+                    let problem = problem.with_path(&path).arg("machine", &*it.hostname);
+                    Some(problem.arg("reason", error.message()))
+                }
             }
         });
         problems.extend(lost.map(|problem| problem.with_position(&file.positions)));
@@ -221,12 +229,6 @@ pub(super) async fn check_disks_identifiable(
         return Ok(());
     };
     let selection = read_preserved_disks(ctx, machine, preserved).await?;
-    selection.map(drop).map_err(|error| {
-        let blocked = format!("{} stays as it is: {}", machine.hostname, error.message());
-        let blocked = Error::new(ErrorKind::StateConflict, blocked);
-        match error.hint_message() {
-            Some(hint) => blocked.with_hint(hint.clone()),
-            None => blocked,
-        }
-    })
+    let blocked = |error| cannot_deploy_error(ErrorKind::StateConflict, machine, &error);
+    selection.map(drop).map_err(blocked)
 }

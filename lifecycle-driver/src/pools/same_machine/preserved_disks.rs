@@ -14,7 +14,7 @@ use maas_client::{
     BlockDevice, CreateTag, DiskIdentity, Machine, MachineFilter, MachineUpdate, NodeStatus,
     UpdateTag,
 };
-use sdk_transport::{Error, ErrorKind, Patch};
+use sdk_transport::{Error, ErrorKind, Patch, message};
 use serde::{Deserialize, Serialize};
 
 use crate::pools::context::Context;
@@ -159,12 +159,10 @@ pub(crate) fn identify_preserved_disks(
         };
         match disk {
             Some(disk) if selection.listed.iter().any(|other| other.id == disk.id) => {
-                let message = format!(
-                    "`keep_disks`: two names mean one disk of {}, `{}`",
-                    machine.hostname, disk.name
-                );
-                return Err(Error::invalid_input(message)
-                    .with_hint("a disk has the name that it had when it was first kept"));
+                let message = format!("two names in `keep_disks` refer to disk \"{}\"", disk.name);
+                return Err(Error::invalid_input(message).with_hint(
+                    "list the disk only by the name that it had when it was first kept",
+                ));
             }
             Some(disk) => {
                 machine.check_kept_disk(disk)?;
@@ -205,10 +203,7 @@ fn find_disk_by_identity<'a>(
     machine: &'a Machine,
 ) -> Result<Option<&'a BlockDevice>, Error> {
     let found = identity.find(&machine.physicalblockdevice_set);
-    found.map_err(|error| {
-        let message = format!("`keep_disks`: {}: {}", machine.hostname, error.message());
-        Error::invalid_input(message)
-    })
+    found.map_err(|error| Error::invalid_input(format!("`keep_disks`: {}", error.message())))
 }
 
 pub(super) fn format_disk_names<'a>(disks: impl IntoIterator<Item = &'a BlockDevice>) -> String {
@@ -216,12 +211,23 @@ pub(super) fn format_disk_names<'a>(disks: impl IntoIterator<Item = &'a BlockDev
     names.join(", ")
 }
 
+/// Adds the machine to an error of [`identify_preserved_disks`], which omits it so that equal errors can be grouped.
+pub(super) fn cannot_deploy_error(kind: ErrorKind, machine: &Machine, cause: &Error) -> Error {
+    let failure = format!("cannot deploy {}: ", machine.hostname);
+    let mut error = Error::new(kind, message![failure, cause.typed_message().clone()]);
+    for (label, value) in cause.evidence() {
+        error = error.with_evidence(label, value.clone());
+    }
+    match cause.hint_message() {
+        Some(hint) => error.with_hint(hint.clone()),
+        None => error,
+    }
+}
+
 fn missing_disk_error(machine: &Machine, name: &str) -> Error {
-    let message = format!("`keep_disks`: {} has no disk {name}", machine.hostname);
-    let listed = format_disk_names(&machine.physicalblockdevice_set);
-    Error::invalid_input(message).with_hint(format!(
-        "there is {listed}; commissioning finds a disk again that MAAS has forgotten"
-    ))
+    Error::invalid_input(format!("disk \"{name}\" in `keep_disks` not found"))
+        .with_evidence("disks", format_disk_names(&machine.physicalblockdevice_set))
+        .with_hint("correct the name, or commission the machine so that MAAS detects the disk")
 }
 
 fn ambiguous_disks_error(
@@ -231,16 +237,15 @@ fn ambiguous_disks_error(
     new: &[BlockDevice],
 ) -> Error {
     let missing: Vec<&str> = missing.iter().map(|name| &***name).collect();
-    let message = format!(
-        "`keep_disks`: nobody can tell whether {} of {} is what {} was when it was first kept",
-        format_disk_names(new),
-        machine.hostname,
-        missing.join(" and ")
+    let (missing, id, tag) = (missing.join(", "), &machine.system_id, preserved.tag);
+    let hint = format!(
+        "check that `keep_disks` matches the current disk names in MAAS, then delete the entry for {id} from the comment of tag \"{tag}\" or from the machine's description"
     );
-    Error::invalid_input(message).with_hint(format!(
-        "look at the disks; then take the part about {} out of the comment of tag {}, or out of the machine's description: the names count that MAAS shows now",
-        machine.system_id, preserved.tag
+    Error::invalid_input(format!(
+        "cannot identify {missing} in `keep_disks` among the newly detected disks"
     ))
+    .with_evidence("new disks", format_disk_names(new))
+    .with_hint(hint)
 }
 
 fn text_to_field_patch(text: String) -> Patch<String> {
@@ -263,13 +268,14 @@ pub(crate) async fn unregister_preserved_disks(
     let handle = ctx.maas.machine(system_id);
     let machine = handle.get().await?;
     if machine.status != NodeStatus::Ready {
-        let message = format!("{} is {} by now", machine.hostname, machine.status_name);
+        let (name, status) = (&machine.hostname, &machine.status_name);
+        let message = format!("cannot allocate {name}: its status changed to {status}");
         return Err(Error::new(ErrorKind::StateConflict, message));
     }
     let selection = read_preserved_disks(ctx, &machine, preserved).await?;
     // The next tick excludes a machine that this pool cannot use.
-    let selection =
-        selection.map_err(|error| Error::new(ErrorKind::StateConflict, error.message()))?;
+    let selection = selection
+        .map_err(|error| cannot_deploy_error(ErrorKind::StateConflict, &machine, &error))?;
     save_disk_list_to_tag(ctx, &selection.record).await?;
     let description = remove_disk_list(&machine.description, preserved.tag, system_id);
     if description != machine.description {
@@ -325,22 +331,15 @@ pub(crate) async fn check_disks_unregistered(
     machine: &Machine,
     preserved: PreservedDisks<'_>,
 ) -> Result<(), Error> {
-    let would_clear = |reason: &str| {
-        let message = format!(
-            "`keep_disks`: {} is not deployed: {reason}",
-            machine.hostname
-        );
-        Error::new(ErrorKind::StateConflict, message)
-    };
+    let blocked = |cause| cannot_deploy_error(ErrorKind::StateConflict, machine, &cause);
     let selection = read_preserved_disks(ctx, machine, preserved).await?;
-    let selection = selection.map_err(|error| would_clear(error.message()))?;
+    let selection = selection.map_err(blocked)?;
     if selection.listed.is_empty() {
         return Ok(());
     }
     let disks = format_disk_names(&selection.listed);
-    Err(would_clear(&format!(
-        "MAAS lists {disks} and would clear it"
-    )))
+    let cause = format!("MAAS would wipe {disks}, which `keep_disks` preserves");
+    Err(blocked(Error::invalid_input(cause)))
 }
 
 /// Runs [`identify_preserved_disks`] with the tag's current comment. The outer error is that of the request.
@@ -389,7 +388,7 @@ async fn save_disk_list_to_tag(ctx: &Context, record: &DiskList) -> Result<(), E
         tags.update(&record.pool, &options).await?;
     }
     let message = format!(
-        "other programs overwrite the comment of tag {} again and again",
+        "cannot record the kept disks: another process keeps overwriting the comment of tag \"{}\"",
         record.pool
     );
     Err(Error::new(ErrorKind::StateConflict, message))

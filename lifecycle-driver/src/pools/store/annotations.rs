@@ -58,8 +58,9 @@ pub(crate) const ADDRESSES: &str = "palette-maas.addresses";
 pub(crate) const RESERVED_ADDRESSES: &str = "palette-maas.reserved-addresses";
 /// A timestamp and the engine's memory as JSON.
 pub(super) const MEMORY: &str = "palette-maas.memory";
-/// The initial comment of a pool's tag.
-pub(crate) const POOL_COMMENT: &str = "These machines belong to a pool, and come back to it";
+/// The initial comment of a pool's tag. It is never compared.
+pub(crate) const POOL_COMMENT: &str =
+    "Reserves these machines for a machine pool. Managed by palette-maas.";
 /// How long the pools do not allocate a removed machine again.
 pub(crate) const EXCLUSION_MS: Millis = 7 * 86_400_000;
 /// The annotations that hold the state of machine pools. None of them holds a value from a parameter or from user data.

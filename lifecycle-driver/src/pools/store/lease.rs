@@ -276,18 +276,28 @@ impl Lease {
                 > (own.since_ms, own_deletes, &own.instance);
             if differs && is_later {
                 self.are_pools_deleted_by_other = deletes;
-                let activity = if self.are_pools_deleted_by_other {
-                    format!("gives the machines of {name} back")
-                } else {
-                    format!("applies another document named {name}")
+                let (activity, hint) = match deletes {
+                    true => (
+                        "deleting machine pools",
+                        "wait until the deletion has finished",
+                    ),
+                    false => (
+                        "applying a different document named",
+                        "stop one of the processes, or change `name` in one of the documents",
+                    ),
                 };
-                let message = format!("{instance} {activity} (see {hostname})");
+                let message = format!("another process is {activity} \"{name}\"");
                 return Err(Error::refused(OTHER_DOCUMENT, message)
-                    .with_hint("apply one document only, or give one of them another name"));
+                    .with_evidence("process", instance)
+                    .with_evidence("seen on", hostname)
+                    .with_hint(hint));
             }
             if self.known_controllers.insert(instance.clone()) {
-                let message = format!("{instance} works on {name}, too: both go on");
-                report.warn(Problem::warning(OTHER_PROGRAM, message));
+                let message =
+                    format!("another process is also managing \"{name}\"; both will continue");
+                report.warn(
+                    Problem::warning(OTHER_PROGRAM, message).with_evidence("process", instance),
+                );
             }
         }
         Ok(())

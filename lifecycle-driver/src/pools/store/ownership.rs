@@ -133,35 +133,32 @@ impl ForeignMachines {
 
     /// One warning per owner. Its message does not change with the machines, so a watch reports it once.
     pub(crate) fn warnings(&self, name: &str) -> Vec<Problem> {
-        let warnings = self.hostnames_by_owner().into_iter().map(|(owner, hostnames)| {
-            let message = format!(
-                "ignoring machines of the MAAS user {owner} that are annotated as members of {name}"
-            );
-            let hint = format!(
-                "this API key does not manage {}; ask {owner} to use another name for their machine pools",
-                hostnames.join(", ")
-            );
-            Problem::warning(OTHER_USER, message).hint(hint)
-        });
+        let warnings = self
+            .hostnames_by_owner()
+            .into_iter()
+            .map(|(owner, hostnames)| {
+                let message = format!(
+                    "ignoring machines owned by {owner} that are annotated as members of \"{name}\""
+                );
+                Problem::warning(OTHER_USER, message)
+                    .with_evidence("machines", hostnames.join(", "))
+                    .hint(format!(
+                        "ask {owner} to use another name for their machine pools"
+                    ))
+            });
         warnings.collect()
     }
 
-    /// The error for a caller who owns none of the machines. `consequence` says what is not done.
-    pub(crate) fn forbidden_error(&self, consequence: &str) -> Error {
-        let (mut reasons, mut hints) = (Vec::new(), Vec::new());
-        for (owner, hostnames) in self.hostnames_by_owner() {
-            let verb = match hostnames.len() {
-                1 => "belongs",
-                _ => "belong",
-            };
-            reasons.push(format!(
-                "{} {verb} to {owner} in MAAS",
-                hostnames.join(", ")
-            ));
-            hints.push(format!("use the API key of {owner}"));
+    /// The error for a caller who owns none of the machines. `failure` says what cannot be done.
+    pub(crate) fn forbidden_error(&self, failure: &str) -> Error {
+        let by_owner = self.hostnames_by_owner();
+        let owners = Vec::from_iter(by_owner.keys().copied()).join(" or ");
+        let message = format!("{failure}: the machines belong to another MAAS user");
+        let mut error = Error::new(ErrorKind::Forbidden, message);
+        for (owner, hostnames) in by_owner {
+            error = error.with_evidence(format!("owned by {owner}"), hostnames.join(", "));
         }
-        let message = format!("{}: {consequence}", reasons.join(", and "));
-        Error::new(ErrorKind::Forbidden, message).with_hint(hints.join(", or "))
+        error.with_hint(format!("use the API key of {owners}"))
     }
 }
 
@@ -274,10 +271,10 @@ pub(crate) fn is_modifiable_and_staying_in_pool(machine: &Machine) -> bool {
 /// Checks that none of these machines is locked.
 ///
 /// # Errors
-/// [`Forbidden`](ErrorKind::Forbidden) names the locked machines. `consequence` says what is not done.
+/// [`Forbidden`](ErrorKind::Forbidden) names the locked machines. `failure` says what cannot be done.
 pub(crate) fn check_unlocked<'a>(
     machines: impl IntoIterator<Item = &'a Machine>,
-    consequence: &str,
+    failure: &str,
 ) -> Result<(), Error> {
     let locked: Vec<&Machine> = machines.into_iter().filter(|it| it.locked).collect();
     let are = match locked.len() {
@@ -286,7 +283,7 @@ pub(crate) fn check_unlocked<'a>(
         _ => "are",
     };
     let names: Vec<&str> = locked.iter().map(|machine| &*machine.hostname).collect();
-    let message = format!("{} {are} locked in MAAS: {consequence}", names.join(", "));
+    let message = format!("{failure}: {} {are} locked in MAAS", names.join(", "));
     let mut hint = message!["unlock with "];
     for (index, machine) in locked.iter().enumerate() {
         let unlock = Suggestion::maas("machine", format!("unlock {}", machine.system_id));
@@ -322,11 +319,8 @@ mod tests {
             let fields = json!({"system_id": id, "hostname": hostname, "locked": locked});
             serde_json::from_value::<Machine>(fields).unwrap()
         });
-        let error = check_unlocked(&machines, "nothing is paused").unwrap_err();
-        assert_eq!(
-            error.message(),
-            "node02 is locked in MAAS: nothing is paused"
-        );
+        let error = check_unlocked(&machines, "cannot pause").unwrap_err();
+        assert_eq!(error.message(), "cannot pause: node02 is locked in MAAS");
         assert_eq!(
             error.hint().unwrap(),
             "unlock with `maas <profile> machine unlock id-of-node02`"
