@@ -18,7 +18,7 @@ use lifecycle_core::{
 const GROWTH: f64 = 2.3;
 const MEMORY_MIB: f64 = 150.0;
 
-/// What is measured; false: beyond the limit.
+/// What is measured; false: over the limit.
 type Row = (&'static str, fn() -> bool);
 
 const ROWS: [Row; 16] = [
@@ -128,7 +128,7 @@ fn grows<T>(shape: &str, n: usize, make: impl Fn(usize) -> T, run: impl Fn(&T)) 
     println!(
         "     {shape:<45} {:>9}      ×{factor:.2}, at most ×{GROWTH}{}",
         format!("{n} ×2"),
-        if ok { "" } else { "   TOO MUCH" }
+        if ok { "" } else { "   OVER LIMIT" }
     );
     ok
 }
@@ -163,7 +163,7 @@ fn big_fleet() -> bool {
 fn alone(name: &str) -> bool {
     let mut row = Command::new(std::env::current_exe().unwrap());
     if name.starts_with("growth") {
-        // glibc would give the memory of a large decision back and ask for it again at the next: the system's growth, not the engine's.
+        // glibc would free and reallocate the memory of each large decision, which would distort the measured growth.
         for keep in ["MALLOC_TRIM_THRESHOLD_", "MALLOC_MMAP_THRESHOLD_"] {
             row.env(keep, "4000000000");
         }
@@ -184,7 +184,7 @@ fn main() -> ExitCode {
             .collect()
     } else {
         println!(
-            "milliseconds of one processor, the best of four rounds; growth when the fleet doubles"
+            "CPU time in milliseconds, best of four runs; growth factor when the fleet doubles"
         );
         let wanted = |name: &str| named.is_empty() || named.iter().any(|n| n == name);
         let rows = ROWS.iter().map(|(name, _)| *name).filter(|n| wanted(n));
@@ -193,6 +193,6 @@ fn main() -> ExitCode {
     if failed.is_empty() {
         return ExitCode::SUCCESS;
     }
-    eprintln!("beyond the limit: {failed:?}");
+    eprintln!("over the limit: {failed:?}");
     ExitCode::FAILURE
 }

@@ -64,11 +64,11 @@ fn main() {
         println!(
             "     {name:<6} {:>7.1} ms   ×{ratio:.2}, at most ×{RATIO}{}",
             seconds * 1000.0,
-            if ok { "" } else { "   TOO MUCH" }
+            if ok { "" } else { "   OVER LIMIT" }
         );
         if !ok {
             failed.push(*name);
         }
     }
-    assert!(failed.is_empty(), "beyond the limit: {failed:?}");
+    assert!(failed.is_empty(), "over the limit: {failed:?}");
 }

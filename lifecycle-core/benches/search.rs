@@ -1,6 +1,6 @@
-//! B12 of §4 of the specification: the exhaustive search of CP3+W2+W2 over one spare machine with two faults, one core. The time is printed
-//! beside its target. The number of states is asserted: it changes only with what the engine decides or with what the key of a state leaves
-//! out, and whoever changes that says so by changing the figure here.
+//! Benchmark B12: exhaustive search of a cluster with 3 control-plane nodes, two pools of 2 workers, one spare machine
+//! and two faults, on one core. Prints the time next to its target, and asserts the number of states. That number
+//! changes only if the engine's decisions or the state key change. If you change either, update the number here.
 #![allow(clippy::unwrap_used)]
 
 #[path = "../tests/common/mod.rs"]

@@ -41,7 +41,7 @@ const LATER: [&str; 14] = [
 ///
 /// assert_eq!(refusal.code, Code::UnknownField);
 /// assert_eq!(refusal.args["path"], "/clusters/0/control_plan");
-/// assert_eq!(refusal.hint, "did you mean control_plane?");
+/// assert_eq!(refusal.hint, "did you mean `control_plane`?");
 /// ```
 ///
 /// # Errors
@@ -55,8 +55,11 @@ const LATER: [&str; 14] = [
 pub fn read_json<T: DeserializeOwned>(text: &str) -> Result<T, Refusal> {
     serde_json::from_str(text).map_err(|error| {
         let Ok(value) = serde_json::from_str::<Value>(text) else {
-            let refusal = Refusal::new(Code::Syntax, format!("this is no JSON: {error}"));
-            return refusal.hint("look at the place that is named");
+            let refusal = Refusal::new(
+                Code::Syntax,
+                format!("the input is not valid JSON: {error}"),
+            );
+            return refusal.hint("correct the syntax at that line and column");
         };
         let (path, message) =
             locate::<T>(text, &value).unwrap_or_else(|| (String::new(), reason(&error)));
@@ -119,13 +122,13 @@ fn refusal(path: String, message: &str) -> Refusal {
         return refusal;
     }
     let (code, hint) = if message.starts_with("missing field") {
-        (Code::Required, "give every field that must be there")
+        (Code::Required, "add the missing field")
     } else if message.starts_with("duplicate field") {
-        (Code::DuplicateField, "keep one of the two")
+        (Code::DuplicateField, "remove the duplicate field")
     } else if message.starts_with("invalid type") {
-        (Code::Type, "give a value of the kind that is expected")
+        (Code::Type, "use a value of the expected type")
     } else {
-        (Code::Invalid, "give a value that the field can hold")
+        (Code::Invalid, "use a valid value for this field")
     };
     let at = if path.is_empty() { "" } else { ": " };
     let refusal = Refusal::new(code, format!("{path}{at}{message}"));
@@ -135,27 +138,27 @@ fn refusal(path: String, message: &str) -> Refusal {
 /// Converts serde's "unknown field" message to `E_UNKNOWN_FIELD` or `E_UNSUPPORTED`.
 fn unknown(path: &str, message: &str) -> Option<Refusal> {
     let (_, rest) = message.split_once("unknown field `")?;
-    // From the end: the name itself may hold anything.
+    // Search from the end, because the field name can contain any text.
     let (name, known) = rest
         .rsplit_once("`, expected ")
         .or_else(|| rest.rsplit_once("`, there are no "))?;
     let known: Vec<&str> = known.split('`').skip(1).step_by(2).collect();
     let shown = shown(name);
-    // What the place of a tagged value does not say, its name does.
+    // The path inside a tagged value lacks the field name, so append it.
     let path = match path.rsplit('/').next() {
         Some(last) if last == pointer_token(name) => path.to_owned(),
         _ => format!("{path}/{}", pointer_token(name)),
     };
     let (code, message, hint) = if LATER.contains(&name) {
-        let message = format!("{path}: {shown} is not supported yet");
-        (Code::Unsupported, message, "leave it out".to_owned())
+        let message = format!("{path}: field `{shown}` is not supported yet");
+        (Code::Unsupported, message, "remove the field".to_owned())
     } else {
         let hint = match nearest(name, &known) {
-            Some(near) => format!("did you mean {near}?"),
-            None if known.is_empty() => "there are no fields here".to_owned(),
-            None => format!("known here: {}", known.join(", ")),
+            Some(near) => format!("did you mean `{near}`?"),
+            None if known.is_empty() => "remove the field".to_owned(),
+            None => format!("use one of these fields: {}", known.join(", ")),
         };
-        let message = format!("{path}: there is no field {shown}");
+        let message = format!("{path}: unknown field `{shown}`");
         (Code::UnknownField, message, hint)
     };
     let args = facts! {"field": shown, "path": path};

@@ -24,7 +24,7 @@ pub fn converged(clusters: usize) -> World {
     w
 }
 
-/// Every cluster half-way to a new revision: expanding, contracting, creating, draining, giving back.
+/// Every cluster half-way to a new revision: expanding, contracting, creating, draining, releasing.
 pub fn rolling(clusters: usize) -> World {
     let mut w = converged(clusters);
     for (i, c) in w.desired.clusters.iter_mut().enumerate() {

@@ -16,8 +16,11 @@ impl AdmissionContext<'_> {
         if spec.pools().any(waits) {
             return Ok(spec);
         }
-        let message = format!("{id} has no change that waits for approval");
-        let (hint, args) = ("ask for the change first", facts! {"id": id});
+        let message = format!("cluster \"{id}\" has no change awaiting approval");
+        let (hint, args) = (
+            "request the update before you approve or revert it",
+            facts! {"id": id},
+        );
         refuse(Code::RepaveNotApproved, message, hint, args)
     }
 

@@ -5,9 +5,11 @@ use core::fmt;
 use crate::fleet::capacity::{forecast, is_free, unavailable};
 use crate::fleet::pool::Turn;
 use crate::fleet::{Cluster, Fleet, Pool, States, SyntheticSpecs};
+use crate::model::{SHORTAGE_HINT, excluded_by, shortage_message};
 use crate::prelude::*;
 use crate::{
-    ClusterSpec, Constraint, Id, Machine, Millis, Planner, PoolRole, PoolSpec, State, World,
+    Args, ClusterSpec, Code, Constraint, Finding, Id, Machine, Millis, Planner, PoolRole, PoolSpec,
+    State, World,
 };
 
 /// Result of the capacity check for one pool: how many machines it needs, and how many are available.
@@ -43,6 +45,35 @@ impl PoolCapacity {
     pub const fn missing(&self) -> u32 {
         self.need.saturating_sub(self.available)
     }
+
+    /// Returns the pool's requirements and these counts, as the arguments of a finding. See [`Args::evidence`].
+    #[must_use]
+    pub fn args(&self, pool: &PoolSpec) -> Args {
+        let mut args = pool.requirement_args();
+        args.extend(facts! {
+            "pool": pool.id.as_str(), "need": self.need, "available": self.available, "fitting": self.fitting,
+            "returning": self.returning, "excluded_by": excluded_by(&self.excluded),
+        });
+        if self.quarantined > 0 {
+            args.insert("quarantined", self.quarantined.into());
+        }
+        if let Some(at) = self.first_eta_ms {
+            args.insert("first_eta_ms", at.into());
+        }
+        args
+    }
+
+    /// Returns the `E_CAPACITY` finding for a pool that is short of machines.
+    pub fn shortage(&self, pool: &PoolSpec, path: impl Into<String>) -> Finding {
+        let message = shortage_message("pool", &pool.id, self.need, self.available);
+        Finding::full(
+            Code::Capacity,
+            path,
+            message,
+            SHORTAGE_HINT,
+            self.args(pool),
+        )
+    }
 }
 
 /// Result of `check_capacity`: whether there are enough free machines for each pool of a cluster.
@@ -71,7 +102,12 @@ impl fmt::Display for CapacityReport {
             if p.missing() > 0 {
                 let out = p.excluded.iter();
                 let out: Vec<String> = out.map(|(why, n)| format!("{n} {}", why.text())).collect();
-                write!(f, "  {} missing ({})", p.missing(), out.join(", "))?;
+                write!(
+                    f,
+                    "  {} missing (excluded: {})",
+                    p.missing(),
+                    out.join(", ")
+                )?;
             }
         }
         Ok(())
@@ -89,6 +125,15 @@ pub fn check_capacity(cluster: &ClusterSpec, world: &World) -> CapacityReport {
     let fleet = Fleet::new(world, &synthetic, Planner::Engine);
     let mut supply = Supply::after_others(&fleet, &cluster.id);
     supply.serve(&fleet, cluster)
+}
+
+/// Counts the machines that each constraint rules out for `pool`.
+pub(crate) fn exclusion_counts(pool: &PoolSpec, world: &World) -> BTreeMap<Constraint, u32> {
+    let synthetic = SyntheticSpecs::new(world);
+    let fleet = Fleet::new(world, &synthetic, Planner::Engine);
+    Supply::all(&fleet)
+        .serve_pool(&fleet, pool, 0, BTreeMap::new())
+        .excluded
 }
 
 /// The free machines that remain during a capacity check.
@@ -128,7 +173,7 @@ impl<'a> Supply<'a> {
         let stand = of(State::is_serving).into_iter();
         let pools = stand.flat_map(|c| c.pools.iter().map(move |p| (c, p)));
         let mut kept: Vec<(&Cluster<'_>, &Pool<'_>)> = pools.collect();
-        // The order of requests is kept among the equal.
+        // The sort is stable, so equal pools stay in request order.
         kept.sort_by_key(|(c, p)| (!p.is_cp, c.is_pcg, c.spec.priority));
         for (_, pool) in &kept {
             let missing = pool.size.saturating_sub(pool.live);
@@ -244,7 +289,7 @@ impl<'a> Supply<'a> {
             known.copied().unwrap_or(0)
         };
         for machines in zones.values_mut() {
-            // The best last, so that it can be popped.
+            // Sort the best machine last, so that it can be popped.
             machines.sort_by(|a, b| {
                 let key = |m: &Machine| (m.cpu, m.mem_mib, m.boot_disk_gb(), failures(m));
                 (key(b), &b.system_id).cmp(&(key(a), &a.system_id))

@@ -2,13 +2,10 @@
 
 use super::capacity::{CapacityReport, Supply};
 use super::{AdmissionContext, Answer, refusal, refuse, shown, terminating};
-use crate::fleet::capacity::near_misses;
 use crate::fleet::palette::gateway_word;
-use crate::model::{counted, is_deleted};
+use crate::model::is_deleted;
 use crate::prelude::*;
-use crate::{
-    ClusterObs, ClusterSpec, Code, Desired, Finding, Millis, PoolSpec, Refusal, State, clock_text,
-};
+use crate::{ClusterObs, ClusterSpec, Code, Desired, Finding, Millis, Refusal, State};
 
 impl<'a> AdmissionContext<'a> {
     pub(super) fn create(&self, wanted: &ClusterSpec, queue_if_short: bool) -> Answer {
@@ -37,7 +34,7 @@ impl<'a> AdmissionContext<'a> {
             if !queue_if_short {
                 return Err(self.capacity_refusal(short));
             }
-            let hint = "it waits until there are enough";
+            let hint = "add matching machines; the cluster stays queued until there are enough";
             warnings.push(short.hint(hint).warning());
         }
         Ok(crate::Admission { desired, warnings })
@@ -71,11 +68,11 @@ impl<'a> AdmissionContext<'a> {
             return Ok(());
         }
         let hint = if named.is_some_and(|cluster| terminating(id, self.state(cluster)).is_some()) {
-            "it is free again once all machines of the deleted one are given back"
+            "wait until the machines of the deleted cluster or gateway are released"
         } else {
-            "clusters and gateways share one name space; choose another name"
+            "choose a name that no other cluster or gateway has"
         };
-        let message = format!("the name {} is taken", shown(id));
+        let message = format!("the name \"{}\" is already in use", shown(id));
         refuse(Code::NameTaken, message, hint, facts! {"id": shown(id)})
     }
 
@@ -86,21 +83,21 @@ impl<'a> AdmissionContext<'a> {
         };
         let named = self.fleet.find(id);
         let ours = named.filter(|g| g.is_pcg).map(|g| self.state(g));
-        // Palette's own are known by what it says of them.
+        // A gateway that Palette manages is known only from the observed state.
         let observed = self.w.observed.pcgs.get(id);
         let theirs = || observed.map(|_| gateway_word(observed, false));
         let another = "use another gateway";
         let (message, hint) = match ours.or_else(theirs) {
-            Some(State::Deleted) => (format!("gateway {id} is deleted"), another),
-            Some(State::Deleting) => (format!("gateway {id} is being deleted"), another),
+            Some(State::Deleted) => (format!("gateway \"{id}\" has been deleted"), another),
+            Some(State::Deleting) => (format!("gateway \"{id}\" is being deleted"), another),
             Some(_) => return Ok(()),
             None if named.is_some() => {
-                let message = format!("{id} is a cluster, not a gateway");
-                (message, "name a gateway")
+                let message = format!("\"{id}\" is a cluster, not a gateway");
+                (message, "use the name of a gateway")
             }
             None => {
-                let message = format!("there is no gateway {}", shown(id));
-                (message, "install it first, or look at its name")
+                let message = format!("gateway \"{}\" does not exist", shown(id));
+                (message, "check the name, or install the gateway first")
             }
         };
         let args = facts! {"gateway": id.as_str()};
@@ -126,8 +123,9 @@ impl<'a> AdmissionContext<'a> {
             if let Some(unknown) = asked.find(|zone| !zones.contains(zone.as_str())) {
                 let known: Vec<&str> = zones.iter().copied().collect();
                 let (id, zone) = (pool.id.as_str(), shown(unknown));
-                let message = format!("pool {id}: no machine is in zone {zone}");
-                let hint = format!("zones with machines: {}", known.join(", "));
+                let message =
+                    format!("pool \"{id}\" uses zone \"{zone}\", which has no machines in MAAS");
+                let hint = format!("use a zone that has machines: {}", known.join(", "));
                 let args = facts! {"pool": id, "zone": zone};
                 return refuse(Code::AzUnknown, message, hint, args);
             }
@@ -152,8 +150,8 @@ impl<'a> AdmissionContext<'a> {
             return Ok(());
         };
         let known: Vec<&str> = known.into_iter().collect();
-        let message = format!("there is no subnet {}", shown(unknown));
-        let hint = format!("subnets of MAAS: {}", known.join(", "));
+        let message = format!("subnet \"{}\" does not exist in MAAS", shown(unknown));
+        let hint = format!("use one of these subnets: {}", known.join(", "));
         let args = facts! {"id": spec.id.as_str(), "subnet": shown(unknown)};
         refuse(Code::NotFound, message, hint, args)
     }
@@ -173,49 +171,7 @@ impl<'a> AdmissionContext<'a> {
                 format!("workers/{}", place - usize::from(has_control_plane))
             }
         };
-        Some(self.short(pool, found, format!("{path}/{field}/size")))
-    }
-
-    pub(super) fn short(
-        &self,
-        pool: &PoolSpec,
-        found: &super::PoolCapacity,
-        path: String,
-    ) -> Finding {
-        let quarantined = match found.quarantined {
-            0 => String::new(),
-            n => format!(", {n} in quarantine"),
-        };
-        let first = found.first_eta_ms.map_or_else(String::new, |at| {
-            format!(" (first {})", clock_text(self.until_ms(at)))
-        });
-        let (cpu, mib, gb) = (pool.min_cpu, pool.min_mem_mib, pool.min_disk_gb);
-        let (source, zones) = (pool.from("pool"), zones(pool));
-        let (available, returning) = (found.available, found.returning);
-        let need = counted(found.need, "machine", "machines");
-        let message = format!(
-            "need {need} ≥{cpu} CPU/{mib} MiB/{gb} GB in {source}, zones {zones}; {available} available, {returning} returning{quarantined}{first}"
-        );
-        let message = match found.fitting.saturating_sub(found.available) {
-            0 => message,
-            kept => format!("{message}; {kept} more that fit go to what is served first"),
-        };
-        let near = near_misses(self.fleet, pool);
-        let message = near.iter().fold(message, |text, (lead, near)| {
-            format!("{text}; {lead}: {near}")
-        });
-        let mut args = facts! {
-            "pool": pool.id.as_str(), "need": found.need, "cpu": cpu, "mem_mib": mib, "disk_gb": gb,
-            "resource_pool": pool.resource_pool.as_str(), "zones": pool.azs.clone(), "available": available, "returning": returning,
-        };
-        if found.quarantined > 0 {
-            args.insert("quarantined", found.quarantined.into());
-        }
-        if let Some(at) = found.first_eta_ms {
-            args.insert("first_eta_ms", at.into());
-        }
-        let hint = "add machines, relax the constraints, or make the pool smaller";
-        Finding::full(Code::Capacity, path, message, hint, args)
+        Some(found.shortage(pool, format!("{path}/{field}/size")))
     }
 
     /// Returns the milliseconds from now until `at`.
@@ -239,13 +195,4 @@ impl<'a> AdmissionContext<'a> {
 fn named_subnets(spec: &ClusterSpec) -> impl Iterator<Item = &str> {
     let of_pools = spec.pools().filter_map(|p| p.subnet.as_deref());
     spec.network.subnet.as_deref().into_iter().chain(of_pools)
-}
-
-/// Formats a pool's zones for messages.
-pub(super) fn zones(pool: &PoolSpec) -> String {
-    if pool.azs.is_empty() {
-        "any".to_owned()
-    } else {
-        pool.azs.join(", ")
-    }
 }

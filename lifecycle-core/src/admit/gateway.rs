@@ -41,14 +41,14 @@ impl<'a> AdmissionContext<'a> {
         if !matches!(size, 1 | 3) {
             return Err(refusal(gateway_size(size, "")));
         }
-        // What is not there yet can be taken back; what is there serves.
-        let is_taken_back = size < was && joined(gateway).count() <= to_usize(size);
-        if is_taken_back {
+        // A scale-up can be reverted as long as the new nodes have not joined.
+        let is_reverted = size < was && joined(gateway).count() <= to_usize(size);
+        if is_reverted {
             return Ok(self.with_gateway(id, |g| g.pool.size = size));
         }
         if size < was {
-            let message = "a gateway cannot be made smaller";
-            let hint = "install a new one and delete this one";
+            let message = "a gateway cannot be scaled down";
+            let hint = "install a smaller gateway, then delete this gateway";
             let args = facts! {"id": id, "from": was, "to": size};
             return refuse(Code::PcgShrink, message, hint, args);
         }
@@ -58,7 +58,7 @@ impl<'a> AdmissionContext<'a> {
         }
         self.fresh()?;
         let mut admission = self.with_gateway(id, |g| g.pool.size = size);
-        // Palette shows how many nodes its gateway has, not which.
+        // Palette reports the number of gateway nodes, but not the nodes themselves.
         let unseen = match spec.managed_by {
             ManagedBy::Engine => 0,
             ManagedBy::Palette | ManagedBy::ClusterApi => self
@@ -76,7 +76,7 @@ impl<'a> AdmissionContext<'a> {
         admission.warnings = self.addresses(&admission.desired, &format!("/pcgs/{place}"))?;
         let of_peak = |world: &&mut Finding| world.code == Code::IpPeak;
         for warning in admission.warnings.iter_mut().filter(of_peak) {
-            // Growing itself needs no more than its nodes; the address for the next rollout is missing.
+            // The resize has enough addresses. Only the next rolling update would lack one.
             warning.code = Code::IpHeadroom;
         }
         Ok(admission)
@@ -95,13 +95,13 @@ impl<'a> AdmissionContext<'a> {
         if wanted == *spec {
             return self.unchanged();
         }
-        // Back to what runs: nothing of it is in the way.
+        // Reverting to the running revision is always allowed.
         let made_from = |node: &NodeView<'_>| node.revision() == Some(revision);
         if joined(gateway).next().is_some() && joined(gateway).all(made_from) {
             return Ok(self.with_gateway(id, |g| *g = wanted));
         }
         self.idle(gateway)?;
-        // A suspended upgrade leaves it degraded; as long as the majority holds the next one may mend it.
+        // A suspended upgrade leaves the gateway degraded. While etcd has quorum, another upgrade may repair it.
         let has_quorum = match spec.managed_by {
             ManagedBy::Engine => gateway.etcd.view == View::Good,
             ManagedBy::Palette | ManagedBy::ClusterApi => is_healthy(self.fleet, gateway),
@@ -136,12 +136,15 @@ impl<'a> AdmissionContext<'a> {
         let list: Vec<String> = list.collect();
         let is_unfinished = |state| matches!(state, State::Pending | State::Provisioning);
         let unfinished = states.clone().any(|(_, state)| is_unfinished(state));
-        let still_need = counted(users.len(), "cluster still needs", "clusters still need");
-        let message = format!("{still_need} this gateway: {}", some_of(&list));
+        let clusters = counted(users.len(), "cluster", "clusters");
+        let message = format!(
+            "gateway \"{id}\" is still used by {clusters}: {}",
+            some_of(&list)
+        );
         let hint = if unfinished {
-            "use Abort for those that are not provisioned yet, Delete for the others"
+            "abort the clusters that are still being provisioned, and delete the others"
         } else {
-            "delete them first, and wait until they are gone"
+            "delete these clusters, and wait until the deletion finishes"
         };
         let args = facts! {"id": id, "count": users.len(), "clusters": list};
         refuse(Code::PcgInUse, message, hint, args)
@@ -159,11 +162,11 @@ impl<'a> AdmissionContext<'a> {
 
     fn no_gateway(&self, id: &str) -> Refusal {
         let refusal = if self.fleet.find(id).is_some_and(|cluster| !cluster.is_pcg) {
-            let message = format!("{id} is a cluster, not a gateway");
+            let message = format!("\"{id}\" is a cluster, not a gateway");
             Refusal::new(Code::PcgMissing, message).hint(self.other_request())
         } else {
-            let message = format!("there is no gateway {}", shown(id));
-            Refusal::new(Code::PcgMissing, message).hint("look at its name")
+            let message = format!("gateway \"{}\" does not exist", shown(id));
+            Refusal::new(Code::PcgMissing, message).hint("check the name of the gateway")
         };
         refusal.arg("id", shown(id))
     }
@@ -183,7 +186,7 @@ impl<'a> AdmissionContext<'a> {
             State::Deleting => (Code::Terminating, "being deleted"),
             _ => return Ok((gateway, spec)),
         };
-        let message = format!("gateway {id} is {is}");
+        let message = format!("gateway \"{id}\" is {is}");
         refuse(code, message, "use another gateway", facts! {"id": id})
     }
 
@@ -192,8 +195,8 @@ impl<'a> AdmissionContext<'a> {
         let (id, state) = (gateway.id, self.state(gateway));
         let doing = match state {
             State::Installing => {
-                let message = format!("gateway {id} is still being installed");
-                let (hint, args) = ("wait until it is running", facts! {"id": id});
+                let message = format!("gateway \"{id}\" is still being installed");
+                let (hint, args) = ("wait until the gateway is running", facts! {"id": id});
                 return refuse(Code::UpdateWhileProvisioning, message, hint, args);
             }
             State::Upgrading => "upgraded",
@@ -203,12 +206,12 @@ impl<'a> AdmissionContext<'a> {
         if only_waits(self.fleet, gateway) {
             return Ok(());
         }
-        let message = format!("gateway {id} is being {doing}");
+        let message = format!("gateway \"{id}\" is being {doing}");
         let args = facts! {"id": id, "state": state.to_string()};
         let refused = refuse(
             Code::PcgResizeBusy,
             message,
-            "wait until that is done",
+            "try again when that operation has finished",
             args,
         );
         refused.map_err(|refusal| refusal.retry_after_ms(self.likely_end_ms(gateway)))
@@ -229,7 +232,7 @@ impl<'a> AdmissionContext<'a> {
         let found = wanted.control_plane.as_ref().zip(report.pools.first());
         match found.filter(|(_, found)| found.missing() > 0) {
             Some((pool, found)) => {
-                let short = self.short(pool, found, format!("{path}/pool/size"));
+                let short = found.shortage(pool, format!("{path}/pool/size"));
                 Err(self.capacity_refusal(short))
             }
             None => Ok(()),
@@ -244,7 +247,7 @@ fn joined<'g, 'a>(gateway: &'g Cluster<'a>) -> impl Iterator<Item = &'g NodeView
 }
 
 fn unhealthy(id: &str, what: &str) -> Refusal {
-    let message = format!("gateway {id} is not healthy and cannot be {what}");
+    let message = format!("gateway \"{id}\" is unhealthy and cannot be {what}");
     let refusal = Refusal::new(Code::PcgUnhealthy, message).arg("id", id);
-    refusal.hint("repair it first: its nodes and etcd must be ready")
+    refusal.hint("repair the gateway, so that its nodes and etcd members are healthy")
 }

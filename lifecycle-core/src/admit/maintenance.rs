@@ -18,7 +18,7 @@ impl AdmissionContext<'_> {
         self.fresh()?;
         if !self.fleet.index.machines.iter().any(|m| machines.has(m)) {
             let message = format!("no machine matches {}", shown(&machines.to_string()));
-            let hint = "look at its name in MAAS";
+            let hint = "check the system ID, zone or tag in MAAS";
             return refuse(Code::NotFound, message, hint, facts! {});
         }
         let clusters = self.fleet.clusters.iter();
@@ -30,30 +30,31 @@ impl AdmissionContext<'_> {
             let id = cluster.id;
             let is_uncertain = !cluster.doubts.is_empty() || cluster.etcd.view == View::Unknown;
             if is_uncertain && cluster.machines.iter().any(|m| machines.has(m)) {
-                let message = format!("not all nodes and etcd members of {id} could be read");
+                let message = format!("cannot read all nodes and etcd members of cluster \"{id}\"");
                 return Err(stale(message).arg("id", id));
             }
             let is_new = |node: &NodeView<'_>| node.machine.is_some_and(|m| machines.has(m));
             if !pool.nodes.iter().any(is_new) {
                 continue;
             }
-            // What an earlier request needs goes, too.
+            // Include nodes that an earlier maintenance request covers.
             let goes = |node: &NodeView<'_>| is_new(node) || node.is_called_for;
             let voters = count(&pool.nodes, |node| goes(node) && node.is_healthy_voter());
             let left = cluster.etcd.healthy.saturating_sub(voters);
             if voters > 0 && left < quorum(cluster.etcd.voters) {
-                let message = format!("etcd of {id} would lose its majority");
-                let hint =
-                    "take one of its control-plane nodes at a time, or repair the others first";
+                let message =
+                    format!("the maintenance would make etcd of cluster \"{id}\" lose quorum");
+                let hint = "put one control-plane node into maintenance at a time, or repair the unhealthy nodes first";
                 let args = facts! {"id": id, "members": voters};
                 return refuse(Code::QuorumLost, message, hint, args);
             }
             let available = count(&pool.nodes, |node| goes(node) && node.avail);
             let left = pool.avail - available;
-            let (key, nodes) = (pool.key.as_str(), counted(left, "node", "nodes"));
-            let size = pool.size;
-            let message = format!("pool {key}: {nodes} available meanwhile, {size} wanted");
-            let hint = "make the pool larger first, or take fewer machines at a time";
+            let (key, nodes) = (pool.key.as_str(), counted(pool.size, "node", "nodes"));
+            let message = format!(
+                "pool \"{key}\" would have {left} of {nodes} available during the maintenance"
+            );
+            let hint = "scale the pool up first, or put fewer machines into maintenance at a time";
             if available > 0 && left == 0 {
                 return refuse(Code::Capacity, message, hint, facts! {"pool": key});
             }
@@ -66,9 +67,11 @@ impl AdmissionContext<'_> {
         for cluster in self.fleet.clusters.iter().filter(|c| c.is_palette) {
             if cluster.nodes().any(is_meant) {
                 let id = cluster.id;
-                let message = format!("{id} is carried out by Palette: nobody empties its nodes");
+                let message = format!(
+                    "the nodes of cluster \"{id}\" will not be drained, because Palette manages the cluster"
+                );
                 let finding = Finding::new(Code::Unsupported, id, message).warning();
-                let hint = "switch on the maintenance of these nodes in Palette";
+                let hint = "turn on maintenance mode for these nodes in Palette";
                 admission.warnings.push(finding.hint(hint));
             }
         }
@@ -90,19 +93,20 @@ impl AdmissionContext<'_> {
         let args = facts! {"id": id, "node": shown(node)};
         match known.get(node) {
             Some(false) => Ok(self.with(id, |spec| {
-                // Of nodes that are gone nothing is to be known any more: their names may come again.
+                // Forget nodes that no longer exist, because their names can be reused.
                 let off = &mut spec.confirmed_off;
                 off.retain(|old| known.contains_key(old.as_str()));
                 off.insert(node.to_owned());
             })),
             Some(true) => {
-                let message = format!("{node} reports that it is ready");
-                let hint = "switch its machine off first";
+                let message =
+                    format!("cannot confirm that node {node} is powered off: it is still Ready");
+                let hint = "power off the node's machine first";
                 refuse(Code::Invalid, message, hint, args)
             }
             None => {
-                let message = format!("{id} has no node {}", shown(node));
-                refuse(Code::NotFound, message, "look at its name", args)
+                let message = format!("cluster \"{id}\" has no node {}", shown(node));
+                refuse(Code::NotFound, message, "check the name of the node", args)
             }
         }
     }

@@ -11,6 +11,7 @@ mod remove;
 mod rollout;
 mod update;
 
+pub(crate) use capacity::exclusion_counts;
 pub use capacity::{CapacityReport, PoolCapacity, check_capacity};
 
 use crate::fleet::clock::{self, Clock};
@@ -20,7 +21,7 @@ use crate::prelude::*;
 use crate::validate::{over_limit, validate_under};
 use crate::{
     Admission, Args, ClusterSpec, Code, Desired, Finding, NetSpec, PcgSpec, Planner, Refusal,
-    Request, Severity, State, World, ms_of, seconds_up,
+    Request, Severity, State, World, clock_text, ms_of,
 };
 
 /// Validates a request against the current state, and returns the desired state with the request applied.
@@ -37,7 +38,7 @@ use crate::{
 ///
 /// let refusal = admit(&Request::create(cluster.clone()), &world).unwrap_err();
 /// assert_eq!(refusal.code, Code::Capacity);
-/// assert!(refusal.message.starts_with("need 3 machines"));
+/// assert_eq!(refusal.message, r#"not enough machines for pool "cp": need 3, found 0"#);
 ///
 /// // Queue the cluster until machines are available.
 /// let admission = admit(&Request::create_or_queue(cluster), &world)?;
@@ -105,12 +106,12 @@ impl<'a> AdmissionContext<'a> {
         match self.fleet.find(id) {
             Some(c) if !c.is_pcg => Ok(c),
             Some(_) => {
-                let message = format!("{id} is a gateway, not a cluster");
+                let message = format!("\"{id}\" is a gateway, not a cluster");
                 refuse(Code::NotFound, message, self.other_request(), args)
             }
             None => {
-                let message = format!("there is no cluster {}", shown(id));
-                let hint = "create it first, or look at its name";
+                let message = format!("cluster \"{}\" does not exist", shown(id));
+                let hint = "check the name, or create the cluster first";
                 refuse(Code::NotFound, message, hint, args)
             }
         }
@@ -120,12 +121,14 @@ impl<'a> AdmissionContext<'a> {
     const fn other_request(&self) -> &'static str {
         match self.request {
             Request::Delete { .. } | Request::Abort { .. } | Request::ForceDelete { .. } => {
-                "use the request delete_pcg"
+                "use the `delete_pcg` request for a gateway"
             }
-            Request::Update { .. } => "use the request upgrade_pcg or resize_pcg",
-            Request::DeletePcg { .. } => "use the request delete",
-            Request::ResizePcg { .. } | Request::UpgradePcg { .. } => "use the request update",
-            _ => "only clusters can be paused, resumed, approved or reverted",
+            Request::Update { .. } => "use the `upgrade_pcg` or `resize_pcg` request for a gateway",
+            Request::DeletePcg { .. } => "use the `delete` request for a cluster",
+            Request::ResizePcg { .. } | Request::UpgradePcg { .. } => {
+                "use the `update` request for a cluster"
+            }
+            _ => "use the name of a cluster: gateways do not support this request",
         }
     }
 
@@ -138,13 +141,17 @@ impl<'a> AdmissionContext<'a> {
         let age = self.fleet.index.age_ms();
         let most = ms_of(self.w.policy.observation_max_age_s);
         if self.w.observed.unread.contains("machines") {
-            return Err(stale("the machines could not be read"));
+            return Err(stale("cannot read the list of machines from MAAS"));
         }
         if age <= most {
             return Ok(());
         }
-        let (age_s, most_s) = (seconds_up(age), most / 1000);
-        let message = format!("the observation is {age_s} s old (limit {most_s} s)");
+        let text = |ms| clock_text(u64::try_from(ms).unwrap_or(0));
+        let message = format!(
+            "the observed state is {} old, and the limit is {}",
+            text(age),
+            text(most)
+        );
         Err(stale(message).args(facts! {"age_ms": age, "max_age_ms": most}))
     }
 
@@ -264,20 +271,21 @@ fn refusal(finding: Finding) -> Refusal {
 }
 
 fn stale(message: impl Into<String>) -> Refusal {
-    Refusal::new(Code::StaleInput, message).hint("observe MAAS and Palette again")
+    Refusal::new(Code::StaleInput, message)
+        .hint("refresh the observed state from MAAS and Palette, then try again")
 }
 
 /// Returns the refusal for a cluster or gateway that is deleting, aborting or deleted.
 fn terminating(id: &str, state: State) -> Option<Refusal> {
-    let wait = "wait until it is gone; after 15 minutes force delete is possible";
-    let again = "create it again, or one of another name";
+    let wait = "wait until the deletion finishes; a force delete is allowed after 15 minutes";
+    let again = "create the cluster again";
     let (code, is, hint) = match state {
         State::Deleting => (Code::Terminating, "being deleted", wait),
         State::Aborting => (Code::Terminating, "being aborted", wait),
         State::Deleted => (Code::Deleted, "deleted", again),
         _ => return None,
     };
-    let refusal = Refusal::new(code, format!("{id} is {is}"));
+    let refusal = Refusal::new(code, format!("cluster \"{id}\" is {is}"));
     Some(refusal.hint(hint).arg("id", id))
 }
 

@@ -20,8 +20,8 @@ impl AdmissionContext<'_> {
         let spec = self.standing(id)?;
         if let Some(pool) = pool.filter(|pool| spec.pool(pool).is_none()) {
             let names: Vec<&str> = spec.pools().map(|p| p.id.as_str()).collect();
-            let message = format!("{id} has no pool {}", shown(pool));
-            let hint = format!("its pools: {}", names.join(", "));
+            let message = format!("cluster \"{id}\" has no pool \"{}\"", shown(pool));
+            let hint = format!("use one of these pools: {}", names.join(", "));
             let args = facts! {"id": id, "pool": shown(pool)};
             return refuse(Code::NotFound, message, hint, args);
         }

@@ -11,12 +11,13 @@ impl AdmissionContext<'_> {
         let cluster = self.cluster(id)?;
         match self.state(cluster) {
             State::Pending | State::Provisioning => {
-                let message = "cluster is still being provisioned; use Abort";
-                let hint = "use Abort: it gives back every machine taken so far";
+                let message = "cannot delete a cluster that is still being provisioned";
+                let hint =
+                    "abort the cluster instead, which releases every machine allocated so far";
                 refuse(Code::DeleteNotProvisioned, message, hint, facts! {"id": id})
             }
             State::Aborting | State::Deleting | State::Deleted => self.unchanged(),
-            // Only a delete asked for after the cluster was complete is honoured, and the clock may have gone back since.
+            // A delete is honoured only if its timestamp follows provisioning, and the clock may have gone back since.
             _ => {
                 let at = cluster.provisioned_ms.max(Some(self.clock.t));
                 Ok(self.with(id, |spec| spec.delete_requested_ms = at))
@@ -32,10 +33,9 @@ impl AdmissionContext<'_> {
             }
             State::Aborting => self.unchanged(),
             state => Err(terminating(id, state).unwrap_or_else(|| {
-                let message =
-                    "cluster is provisioned; use Delete (or Pause/Rollback for an update)";
+                let message = "cannot abort a cluster that is already provisioned";
                 Refusal::new(Code::AbortAlreadyProvisioned, message)
-                    .hint("use Delete")
+                    .hint("delete the cluster instead, or pause it to stop an update")
                     .arg("id", id)
                     .arg("state", state.to_string())
             })),
@@ -45,8 +45,8 @@ impl AdmissionContext<'_> {
     pub(super) fn force_delete(&self, id: &str, role: Role, reason: &str) -> Answer {
         let cluster = self.cluster(id)?;
         if !matches!(role, Role::TenantAdmin | Role::ProjectAdmin) {
-            let message = "only tenant and project administrators may force a delete";
-            let hint = "ask an administrator of the tenant or project";
+            let message = "a force delete requires the tenant admin or project admin role";
+            let hint = "ask a tenant admin or project admin to force delete the cluster";
             return refuse(Code::ForbiddenRole, message, hint, facts! {"id": id});
         }
         match self.state(cluster) {
@@ -54,11 +54,13 @@ impl AdmissionContext<'_> {
             State::Deleting | State::Aborting => {}
             state => {
                 let name = state_name(state);
-                let message = format!("{id} is {name}, neither Deleting nor Aborting");
+                let message = format!(
+                    "cannot force delete cluster \"{id}\": it is {name}, not Deleting or Aborting"
+                );
                 let hint = if matches!(state, State::Pending | State::Provisioning) {
-                    "use Abort first"
+                    "abort the cluster first"
                 } else {
-                    "use Delete first"
+                    "delete the cluster normally first"
                 };
                 let args = facts! {"id": id, "state": state.to_string()};
                 return refuse(Code::ForceNotDeleting, message, hint, args);
@@ -68,8 +70,8 @@ impl AdmissionContext<'_> {
         let remaining = clock::force_remaining_ms(self.w, started, &self.clock);
         if remaining > 0 {
             let text = clock_text(remaining);
-            let message = format!("force delete is available in {text}");
-            let hint = "a delete or abort gets 15 minutes to give everything back by itself";
+            let message = format!("cannot force delete cluster \"{id}\" for another {text}");
+            let hint = "try again 15 minutes after the deletion or abort began";
             let at = started.saturating_add(FORCE_DELETE_AFTER_MS);
             let args = facts! {"remaining_ms": remaining, "remaining": text, "available_at_ms": at};
             let refused = refuse(Code::ForceTooEarly, message, hint, args);
@@ -80,7 +82,7 @@ impl AdmissionContext<'_> {
             actor_role: role,
             reason: reason.to_owned(),
         };
-        // One that was written too early never fires: this one takes its place.
+        // A force delete that was requested too early never takes effect, so replace it.
         let honoured = clock::force_honoured(cluster, started);
         let mut admission = self.with(id, |spec| {
             if !honoured {
@@ -98,15 +100,18 @@ impl AdmissionContext<'_> {
 /// Returns the `W_ORPHANS` warning for machines that will not be released.
 pub(super) fn orphans(names: DisplayNames<'_>, id: &str, left: Vec<String>) -> Finding {
     let message = match left.len() {
-        0 => format!("{id} leaves no machine behind"),
+        0 => format!("force deleting \"{id}\" leaves no machines allocated"),
         n => {
             let machines = counted(n, "machine", "machines");
             let names = left.iter().map(|system_id| names.machine(system_id));
             let names: Vec<String> = names.map(str::to_owned).collect();
-            format!("{id} leaves {machines} behind: {}", some_of(&names))
+            format!(
+                "deleting \"{id}\" leaves {machines} allocated in MAAS: {}",
+                some_of(&names)
+            )
         }
     };
-    let hint = "release them in MAAS; remove the endpoint's address and its DNS records";
+    let hint = "release any remaining machines in MAAS, and remove the API endpoint's IP address and DNS records";
     let args = facts! {"id": id, "machines": left};
     Finding::full(Code::Orphans, "", message, hint, args)
 }

@@ -2,9 +2,8 @@
 //! replacement.
 
 use super::capacity::Supply;
-use super::create::zones;
 use super::{AdmissionContext, refuse};
-use crate::fleet::capacity::{forecast, near_misses};
+use crate::fleet::capacity::forecast;
 use crate::fleet::node::pick;
 use crate::fleet::{Cluster, NodeView, Pool};
 use crate::model::json_name;
@@ -69,23 +68,30 @@ impl AdmissionContext<'_> {
             return Ok(());
         };
         let mut args = facts! {
-            "pool": pool.id.as_str(), "node": node.id, "machine": machine.system_id.as_str(),
+            "pool": pool.id.as_str(), "node": node.id, "system_id": machine.system_id.as_str(),
+            "machine": self.w.names().machine(&machine.system_id),
             "constraint": json_name(&why),
         };
         let (cause, hint) = if let Some(reason) = machine.unusable_reason(pool) {
             args.insert("unusable_reason", reason.into());
             let hint = "add a machine that the pool can use";
-            (format!("could not come back: {reason}"), hint)
+            (format!("cannot be redeployed: {reason}"), hint)
         } else {
             let (has, have, needs, need) = why.misfit(machine, pool);
             args.extend(facts! {"have": have, "need": need});
-            let hint = "add a machine that meets the new minimums, or lower them";
-            (format!("has {has}, pool now needs {needs}"), hint)
+            let hint = "add a machine that meets the pool's new requirements, or lower them";
+            (
+                format!("has {has}, but the pool now requires {needs}"),
+                hint,
+            )
         };
         let names = self.w.names();
         let name = names.node(cluster, node.id);
         let host = names.get(&machine.system_id).unwrap_or(&machine.hostname);
-        let message = format!("draining {name} would lose capacity: {host} {cause}");
+        let message = format!(
+            "replacing {name} would shrink pool \"{}\": {host} {cause}",
+            pool.id
+        );
         let refusal = Refusal::new(Code::ContractWouldLoseCapacity, message);
         let mut refusal = refusal.hint(hint).args(args);
         refusal.retry_after_ms = self.first_ms(pool);
@@ -117,44 +123,52 @@ impl AdmissionContext<'_> {
         let can_contract = pool.role == PoolRole::Worker || pool.size >= 3;
         let subnet = cluster.subnet(pool).unwrap_or_default();
         let id = pool.id.as_str();
-        let (lack, args) = if free == 0 {
-            let near = near_misses(self.fleet, pool).map(|(_, near)| format!(" ({near})"));
-            let near = near.unwrap_or_default();
-            let (source, zones) = (pool.from("pool"), zones(pool));
-            let lack = format!("no machine in {source} zone {zones} fits{near}");
-            let args = facts! {"pool": id, "resource_pool": pool.resource_pool.as_str(), "zones": pool.azs.clone()};
-            (lack, args)
+        let (lack, add, args) = if free == 0 {
+            let mut found = supply.serve_pool(self.fleet, pool, 0, BTreeMap::new());
+            found.need = 1;
+            (
+                "no spare machine".to_owned(),
+                "add a matching machine",
+                found.args(pool),
+            )
         } else {
-            let lack = format!("subnet {subnet} has no free address");
-            (lack, facts! {"pool": id, "subnet": subnet})
+            let lack = format!("no free IP address in subnet \"{subnet}\"");
+            (
+                lack,
+                "free an IP address in the subnet",
+                facts! {"pool": id, "subnet": subnet},
+            )
         };
         match pool.on_no_spare {
             OnNoSpare::Refuse if single => {
-                let message = format!("a single node can only be replaced Expand First and {lack}");
-                let hint = "add a machine, or let it wait with on_no_spare";
+                let message =
+                    format!("cannot replace the only node of pool \"{id}\": there is {lack}");
+                let hint = format!("{add}, or set `on_no_spare: wait`");
                 let refusal = Refusal::new(Code::NoSpareSingleNode, message);
                 let mut refusal = refusal.hint(hint).args(args);
                 refusal.retry_after_ms = (free == 0).then(|| self.first_ms(pool)).flatten();
                 Err(refusal)
             }
             OnNoSpare::Refuse if free > 0 => {
-                let message = format!("pool {id} needs one more address to be rolled: {lack}");
-                let hint = "free an address, or let it wait with on_no_spare";
+                let message =
+                    format!("cannot update pool \"{id}\": there is {lack} for the extra node");
+                let hint = "free an IP address in the subnet, or set `on_no_spare: wait`";
                 let refused = refuse(Code::IpShort, message, hint, args);
                 refused.map_err(|refusal| refusal.args(facts! {"need": 1, "available": 0}))
             }
             OnNoSpare::Refuse => {
                 let mut found = supply.serve_pool(self.fleet, pool, 0, BTreeMap::new());
                 found.need = 1;
-                Err(self.capacity_refusal(self.short(pool, &found, String::new())))
+                Err(self.capacity_refusal(found.shortage(pool, "")))
             }
             OnNoSpare::FallbackContract if can_contract && back => Ok(None),
             OnNoSpare::FallbackContract | OnNoSpare::Wait => {
-                let message = format!("pool {id}: {lack}; Expand First will wait for a spare");
+                let message =
+                    format!("the rolling update of pool \"{id}\" will wait: there is {lack}");
                 let hint = if can_contract && back {
-                    "Contract First needs no spare, but goes below the size for a while"
+                    format!("{add}, or use Contract First, which needs no extra node")
                 } else {
-                    "add a machine"
+                    add.to_owned()
                 };
                 let rule = match free {
                     0 if single => Code::NoSpareSingleNode,
@@ -174,7 +188,7 @@ fn leaves(node: &NodeView<'_>, now: &Pool<'_>, pool: &PoolSpec) -> bool {
         return false;
     }
     let revision = node.revision().unwrap_or(&now.spec.revision);
-    // Whoever changes what machines must be like means the nodes too, even if the revision does not say so.
+    // Changing the minimum hardware replaces nodes that no longer match, even if the revision is unchanged.
     let alike = (now.spec.min_cpu, now.spec.min_mem_mib, now.spec.min_disk_gb)
         == (pool.min_cpu, pool.min_mem_mib, pool.min_disk_gb);
     revision != pool.revision

@@ -36,13 +36,13 @@ impl AdmissionContext<'_> {
             shrink(cluster, pool)?;
         }
         self.has_places(&spec, Some(old), &admission.desired, &path, &mut warnings)?;
-        // A waiting cluster starts as a whole; what it lacks is the queue's business.
+        // The capacity of a queued cluster is checked when it leaves the queue.
         if state != State::Pending {
             let mut supply = self.supply(id);
             supply.take_back(cluster, &spec);
             let mut grown = spec.clone();
             for pool in grown.control_plane.iter_mut().chain(&mut grown.workers) {
-                // Only what is asked for in addition is judged: mending a pool needs nobody's leave.
+                // Check only the requested growth. Replacing missing nodes needs no admission.
                 let before = old.pool(&pool.id).map_or(0, |p| p.size);
                 let live = cluster.pool(&pool.id).map_or(0, |p| p.live);
                 pool.size = if pool.size > before {
@@ -88,11 +88,11 @@ fn merged(old: &ClusterSpec, wanted: &ClusterSpec) -> ClusterSpec {
                 before.approved_revision.clone(),
                 before.approved_k8s_version,
             ),
-            // Nobody has approved a pool that is new.
+            // A new pool has no approved revision.
             None => (None, None),
         };
     }
-    // What was reverted stays so; a change that comes after it asks for an approval of its own.
+    // A reverted repave stays reverted, but a later change needs its own approval.
     let is_new = |pool: &PoolSpec| {
         let made_from = |p: &PoolSpec| (p.revision.clone(), p.k8s_version);
         !pool.is_approved() && old.pool(&pool.id).map(made_from) != Some(made_from(pool))
@@ -106,8 +106,11 @@ fn merged(old: &ClusterSpec, wanted: &ClusterSpec) -> ClusterSpec {
 /// Rejects changes to fields that are immutable on an existing cluster.
 fn kept(old: &ClusterSpec, spec: &ClusterSpec, state: State) -> Result<(), Refusal> {
     let fixed = |field: &str| {
-        let message = format!("{field} cannot be changed");
-        let (hint, args) = ("create another cluster", facts! {"field": field});
+        let message = format!("`{field}` cannot be changed on an existing cluster");
+        let (hint, args) = (
+            "revert the change, or create a new cluster",
+            facts! {"field": field},
+        );
         refuse(Code::Unsupported, message, hint, args)
     };
     if old.managed_by != spec.managed_by {
@@ -127,7 +130,7 @@ fn kept(old: &ClusterSpec, spec: &ClusterSpec, state: State) -> Result<(), Refus
     }
     match (&old.control_plane, &spec.control_plane) {
         (Some(_), None) => {
-            let message = format!("{} would lose its only control plane", old.id);
+            let message = format!("cannot remove the control plane of cluster \"{}\"", old.id);
             let (hint, args) = ("delete the cluster instead", facts! {"id": old.id.as_str()});
             refuse(Code::PoolLastCp, message, hint, args)
         }
@@ -153,18 +156,19 @@ pub(super) fn versions(
     let highest = nodes.iter().max_by_key(|v| minor(v));
     if let Some(highest) = highest.filter(|v| minor(v) > minor(&wanted)) {
         let message =
-            format!("the control plane already runs {highest} and cannot go back to {wanted}");
-        let hint = "control planes only move forward";
+            format!("cannot downgrade the control plane from Kubernetes {highest} to {wanted}");
+        let hint = format!("use Kubernetes {highest} or later");
         return refuse(Code::Downgrade, message, hint, args(highest));
     }
     if nodes.is_empty() && !cluster.is_palette && cluster.provisioned_ms.is_none() {
         return Ok(());
     }
-    // Without nodes the specification is all there is to go by.
+    // Without nodes, compare with the previous spec.
     let lowest = nodes.iter().min_by_key(|v| minor(v)).or(before.as_ref());
     let skips = |v: &&Version| v.major != wanted.major || wanted.minor > v.minor.saturating_add(1);
     if let Some(lowest) = lowest.filter(skips) {
-        let message = format!("from {lowest} to {wanted} is more than one minor version");
+        let message =
+            format!("the upgrade from Kubernetes {lowest} to {wanted} skips a minor version");
         let hint = "upgrade one minor version at a time";
         return refuse(Code::VersionSkip, message, hint, args(lowest));
     }
@@ -172,10 +176,12 @@ pub(super) fn versions(
         let is_behind = |v: &Version| minor(v) < minor(&wanted) && !skew(wanted, *v);
         if let Some(behind) = worker.versions().find(is_behind) {
             let pool = worker.spec.id.as_str();
-            let message = format!("pool {pool} has nodes of {behind}, too far behind {wanted}");
+            let message = format!(
+                "pool \"{pool}\" runs Kubernetes {behind}, more than 3 minor versions behind {wanted}"
+            );
             let mut args = args(&behind);
             args.insert("pool", pool.into());
-            let hint = "upgrade these workers first";
+            let hint = "upgrade this worker pool first";
             return refuse(Code::VersionSkew, message, hint, args);
         }
     }
@@ -187,7 +193,7 @@ fn shrink(cluster: &Cluster<'_>, pool: &PoolSpec) -> Result<(), Refusal> {
     let Some(now) = cluster.cp().filter(|now| pool.size < now.size) else {
         return Ok(());
     };
-    // What is not there yet is taken back, whatever keeps it from coming.
+    // A scale-up can be reverted as long as the new nodes have not joined, even if the control plane is unhealthy.
     let is_there = |view: &NodeView<'_>| view.is_joined() && view.phase.is_live();
     if count(&now.nodes, is_there) <= pool.size {
         return Ok(());
@@ -199,12 +205,15 @@ fn shrink(cluster: &Cluster<'_>, pool: &PoolSpec) -> Result<(), Refusal> {
         sick.map(|m| member_node(m).unwrap_or(&m.member_id))
     };
     let is_unseen = cluster.etcd.is_stacked() && cluster.etcd.view == View::Unknown;
-    let unseen = (is_unseen && !cluster.is_palette).then_some("etcd (it cannot be seen)");
+    let unseen = (is_unseen && !cluster.is_palette).then_some("etcd");
     let Some(node) = by_node.or_else(by_member).or(unseen) else {
         return Ok(());
     };
-    let message = format!("fix {} first", shown(node));
-    let hint = "a control plane with an unhealthy member is not made smaller";
+    let message = format!(
+        "cannot scale down the control plane: {} is unhealthy or unreachable",
+        shown(node)
+    );
+    let hint = "repair the control plane before you scale it down";
     let args = facts! {"node": shown(node)};
     refuse(Code::CpMultiStepLoss, message, hint, args)
 }

@@ -88,7 +88,7 @@ impl<'a> Parts<'_, 'a> {
         };
         let provisioned_ms = self.obs.provisioned_ms;
         let provisioned_ms = provisioned_ms.or_else(|| self.pending.iter().find_map(recorded));
-        // Each node that is there has a machine of its own, which bears its name.
+        // Each observed node has its own machine, whose owner names that node.
         let nodes = pools.iter().flat_map(|p| &p.nodes);
         let theirs = nodes.filter_map(|view| view.observed.and(view.machine));
         let all_used = theirs.filter(|m| is_held(m)).count() == self.machines.len();
@@ -243,7 +243,7 @@ impl<'p, 'a> Finder<'p, 'a> {
             }
         }
         let mut views = Views::new();
-        // Neighbours mostly are of one pool: it is looked up once for a run of them.
+        // Adjacent nodes usually belong to the same pool, so look the pool up once for each run.
         for run in nodes.chunk_by(|a, b| a.pool == b.pool) {
             let size = self.spec.pool(&run[0].pool).map_or(0, |p| p.size);
             let room = to_usize(size).min(nodes.len());
@@ -272,7 +272,7 @@ impl<'p, 'a> Finder<'p, 'a> {
                 of_pool.insert(at, planned);
             }
         }
-        // A fleet always has machines: a list without any lacks those of every cluster that was begun.
+        // A cluster that has started provisioning has machines, so an empty machine list is incomplete.
         let is_begun = parts.obs.initialized || parts.obs.provisioned_ms.is_some();
         if self.index.machines.is_empty() && is_begun {
             self.listed.is_empty = true;
@@ -388,7 +388,7 @@ impl<'p, 'a> Finder<'p, 'a> {
             return None;
         }
         const fn found(why: &'static str) -> LeftAlone<'static> {
-            LeftAlone::new(why, "find out where it runs", true)
+            LeftAlone::new(why, "find out which machine runs the node", true)
         }
         let id = n.system_id.as_deref().unwrap_or("");
         match self.index.machine(id) {
@@ -400,7 +400,9 @@ impl<'p, 'a> Finder<'p, 'a> {
             }
             Some(m) if is_held(m) => {
                 self.doubt(DiagnosticCode::MachineOwnedTwice, n, id);
-                Some(found("on a machine that is another's in MAAS"))
+                Some(found(
+                    "on a machine that is allocated to another owner in MAAS",
+                ))
             }
             Some(_) => None,
         }

@@ -38,10 +38,10 @@ pub(crate) fn is_free(fleet: &Fleet<'_>, memory: &Memory, m: &Machine) -> bool {
     unavailable(fleet, memory, m).is_none()
 }
 
-/// Describes why unowned machines do not match a pool, such as `2 without the tags gpu`. Counts machines that fail
+/// Describes why unowned machines do not match a pool, such as `2 not tagged gpu`. Counts machines that fail
 /// exactly one constraint, or all failures if there are no such machines.
 pub(crate) fn near_misses(fleet: &Fleet<'_>, pool: &PoolSpec) -> Option<NearMisses> {
-    // Who is in quarantine or about to be taken is told elsewhere.
+    // Quarantined machines and machines that are being allocated are reported separately.
     let held = |m: &Machine| {
         let is_needed = || is_needed(fleet, m).then_some(Constraint::Maintenance);
         m.locked.then_some(Constraint::Locked).or_else(is_needed)
@@ -58,9 +58,9 @@ pub(crate) fn near_misses(fleet: &Fleet<'_>, pool: &PoolSpec) -> Option<NearMiss
     };
     let near = count(true);
     let (lead, by) = if near.is_empty() {
-        ("free, but lacking several things", count(false))
+        ("free machines that fail several constraints", count(false))
     } else {
-        ("free but for one thing", near)
+        ("free machines that fail one constraint", near)
     };
     let list = by.iter().map(|(why, n)| format!("{n} {}", why.lack(pool)));
     let list: Vec<String> = list.collect();
@@ -134,7 +134,7 @@ pub(crate) fn forecast(fleet: &Fleet<'_>, memory: &Memory, pool: &PoolSpec) -> F
             due(until);
         }
     }
-    // A machine whose release is decided comes back as surely as one that MAAS is releasing.
+    // A machine that is about to be released counts like one that MAAS is already releasing.
     for own in fleet.clusters.iter().flat_map(|cluster| &cluster.pools) {
         for m in own.in_phase(Phase::Leaving).filter_map(|node| node.machine) {
             if m.fits(pool) && !m.status.is_returning() && !m.locked {

@@ -63,7 +63,8 @@ pub(crate) fn started(world: &World, cluster: &Cluster<'_>, clock: &Clock) -> Mi
         (deleted.or(aborted), spec.delete_requested_ms)
     };
     let at = remembered.or(observed).or(asked).unwrap_or(clock.t);
-    // By `t`, not by now: where the host's clock went back by hours, these would count as passed, and a force delete would be possible at once.
+    // Compare with `t`, not the current time. If the caller's clock went back by hours, those hours would count as
+    // elapsed and allow an immediate force delete.
     if at.saturating_sub(clock.t) > DAY_MS {
         clock.t
     } else {

@@ -55,7 +55,7 @@ pub(crate) fn blocker<'s>(
             let is_going = states.of(cluster).is_terminating();
             is_blocking(fleet, gateway, states.of(gateway), is_going)
         }
-        // Nobody's but Palette's: what it says is all there is.
+        // Palette manages this gateway, so only the observed state is known.
         None => fleet.index.observed.pcgs.get(id).is_some_and(|observed| {
             let state = palette::gateway_word(Some(observed), false);
             !observed.healthy || state != State::Running
@@ -77,8 +77,8 @@ impl Trouble {
     pub(crate) const fn text(self) -> &'static str {
         match self {
             Self::Deleted => "is deleted",
-            Self::Unwell => "is not healthy",
-            Self::Busy => "is busy",
+            Self::Unwell => "is unhealthy",
+            Self::Busy => "is being installed, upgraded or resized",
         }
     }
 }

@@ -82,7 +82,7 @@ impl<'a> Ids<'a> {
         let places: Vec<usize> = list
             .iter()
             .map(|x| {
-                // Neighbours mostly belong together.
+                // Adjacent items usually have the same ID.
                 let id = of(x);
                 if self.ids.get(last).is_none_or(|known| *known != id) {
                     last = self.find_near(last + 1, id).unwrap_or(self.ids.len());

@@ -64,7 +64,7 @@ impl SyntheticSpecs {
             near = at.unwrap_or(near);
             at.is_some_and(|at| named[at].iter().all(|c| c.pool(pool).is_none()))
         };
-        // Neighbours mostly are of one pool.
+        // Adjacent nodes usually belong to the same pool.
         let is_alike = |a: &Node, b: &Node| a.pool == b.pool && a.cluster == b.cluster;
         let runs = world.observed.nodes.chunk_by(is_alike);
         let named = runs.map(|run| (run[0].cluster.as_str(), run[0].pool.as_str()));

@@ -133,7 +133,7 @@ pub(crate) fn left_alone<'a>(
     cluster: &ClusterSpec,
     view: &NodeView<'a>,
 ) -> Option<LeftAlone<'a>> {
-    const fn taken(why: &'static str, back: &'static str) -> LeftAlone<'static> {
+    const fn unavailable(why: &'static str, back: &'static str) -> LeftAlone<'static> {
         LeftAlone::new(why, back, false)
     }
     let (node, machine) = (view.observed?, view.machine);
@@ -141,29 +141,37 @@ pub(crate) fn left_alone<'a>(
         return Some(LeftAlone::new("locked", "unlock the node", true));
     }
     if let Some(why) = &node.must_stay {
-        let back = "end what it is kept for";
+        let back = "resolve the reason why the node is being kept";
         return Some(LeftAlone::new(why, back, true));
     }
-    // Cluster API replaces a node whatever an operator does with it.
+    // Cluster API replaces a node regardless of operator overrides.
     if !view.is_joined() || index.planner != Planner::Engine {
         return None;
     }
     let tag = &index.policy.maintenance_tag;
-    // One that no longer reports has been switched off already.
+    // A node that is no longer Ready is assumed to be powered off already.
     let pool = || cluster.pool(&node.pool);
     let is_empty = || !view.ready().is_true() || pool().is_some_and(|p| is_drained(index, p, view));
     Some(if node.maintenance == Maintenance::Cordoned {
-        taken("in maintenance", "end its maintenance")
+        unavailable("in maintenance", "take the node out of maintenance")
     } else if node.drain.by == DrainBy::Operator {
-        taken("drained by an operator", "uncordon the node")
+        unavailable("drained by an operator", "uncordon the node")
+    } else if let Some(why) = &node.out_of_service {
+        LeftAlone::new(why, "wait until the machine is back in service", false)
     } else if machine.is_some_and(|m| m.status.is_maintenance()) {
-        taken("in maintenance in MAAS", "end the maintenance")
+        unavailable(
+            "in maintenance in MAAS",
+            "return the machine to the Deployed state in MAAS",
+        )
     } else if machine.is_some_and(|m| m.tags.contains(tag)) {
-        taken("tagged for maintenance in MAAS", "remove the tag")
+        unavailable(
+            "tagged for maintenance in MAAS",
+            "remove the maintenance tag from the machine",
+        )
     } else if view.is_called_for && is_empty() {
-        taken("in maintenance, as asked for", "end the maintenance")
+        unavailable("drained for a requested maintenance", "end the maintenance")
     } else if node.cordoned && view.drain_ms.is_none() && !view.pending {
-        taken("cordoned", "uncordon the node")
+        unavailable("cordoned", "uncordon the node")
     } else {
         return None;
     })

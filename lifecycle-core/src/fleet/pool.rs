@@ -239,7 +239,7 @@ impl<'a> Pool<'a> {
 
     /// Returns the erase time of the pool's machine with the most storage.
     pub(crate) fn erase_time(&self, t: &Timings) -> StepTime {
-        // Only then its size counts.
+        // Disk size affects only the time of a secure erase.
         let is_slow = self.spec.erase == Erase::Secure;
         let machines = self.nodes.iter().filter_map(|node| node.machine);
         let total_gb = machines.filter(|_| is_slow).map(total_gb).max();

@@ -10,7 +10,7 @@ use crate::{Args, Erase, Id, MachineStatus, Millis, Owner, Power, Rev};
 ///
 /// Execute the action only if no pending action has the same `id` and its [`Guard`] holds at that moment. An action is
 /// safe to repeat as long as its guard holds.
-// An answer, and read again as a pending action: there, what a host has not kept is taken for its default.
+// Actions are also read back as pending actions, so fields that the caller did not store get their defaults.
 #[data(Eq)]
 pub struct Action {
     /// Identifier in the form `{cluster}/{pool}/{node}/{verb}`. A part that does not apply is `-`. For a machine

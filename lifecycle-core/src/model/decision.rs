@@ -42,13 +42,13 @@ pub struct Decision {
 impl fmt::Display for Decision {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let count = match self.actions.len() {
-            0 => "nothing to do now".to_owned(),
+            0 => "no actions".to_owned(),
             1 => "1 action".to_owned(),
             n => format!("{n} actions"),
         };
         let next = match self.next_wakeup_ms {
-            Some(at) => format!("asks again at {}", moment_text(at)),
-            None => "asks again when something changes".to_owned(),
+            Some(at) => format!("next check at {}", moment_text(at)),
+            None => "next check when the observed state changes".to_owned(),
         };
         writeln!(f, "Decision: {count}; {next}")?;
         let mut actions = Table::default();
@@ -66,15 +66,15 @@ impl fmt::Display for Decision {
         for e in &self.explain {
             why.row(e.cells());
         }
-        let mut oddities = Table::default();
+        let mut diagnostics = Table::default();
         for d in &self.diagnostics {
-            oddities.row([format!("{:?}", d.code), args_text(&d.args)]);
+            diagnostics.row([format!("{:?}", d.code), args_text(&d.args)]);
         }
         write!(f, "{actions}{}", self.status)?;
         for (title, table) in [
             ("conditions", conditions),
-            ("why", why),
-            ("oddities of the input", oddities),
+            ("explanations", why),
+            ("input diagnostics", diagnostics),
         ] {
             if !table.is_empty() {
                 write!(f, "\n{title}\n{table}")?;
@@ -96,7 +96,7 @@ pub struct FleetStatus {
 /// Formats the status as two aligned tables: one for clusters and gateways, and one for their pools.
 impl fmt::Display for FleetStatus {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let mut fleet = Table::headed(&["", "state", "done", "likely end"]);
+        let mut fleet = Table::headed(&["", "state", "progress", "estimated end"]);
         let mut pools = Table::headed(&[
             "",
             "size",
@@ -108,7 +108,7 @@ impl fmt::Display for FleetStatus {
         ]);
         for (id, status) in self.clusters.iter().chain(&self.pcgs) {
             let state = match status.queue_position {
-                Some(place) => format!("{}, place {place}", status.state),
+                Some(place) => format!("{}, queue position {place}", status.state),
                 None => status.state.to_string(),
             };
             let end = status.progress.eta_ms.map(moment_text);
@@ -338,7 +338,7 @@ impl fmt::Display for Rollout {
             Self::Progressing => f.pad("progressing"),
             Self::Complete => f.pad("complete"),
             Self::CompleteExceptLocked => f.pad("complete except locked nodes"),
-            Self::Frozen(why) => write!(f, "frozen ({})", why.replace('_', " ")),
+            Self::Frozen(why) => write!(f, "suspended ({})", why.replace('_', " ")),
             Self::Paused => f.pad("paused"),
         }
     }
@@ -380,7 +380,7 @@ impl Explain {
     }
 }
 
-/// Formats the explanation as one line, such as `blocked c1/cp (CP-12): the message; to do: add a machine that fits`.
+/// Formats the explanation as one line, such as `blocked c1/cp (CP-12): message; action required: add a machine`.
 impl fmt::Display for Explain {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let [verdict, rule, subject, text] = self.cells();
@@ -429,32 +429,32 @@ impl Unblock {
     fn detail(&self) -> Option<String> {
         let at = |name| self.args.get(name).and_then(serde_json::Value::as_i64);
         match self.kind {
-            UnblockKind::Time => at("at_ms").map(|at| format!("next check {}", moment_text(at))),
+            UnblockKind::Time => at("at_ms").map(|at| format!("next check at {}", moment_text(at))),
             UnblockKind::Operator => {
                 let todo = self.args.get("do").and_then(serde_json::Value::as_str);
-                todo.map(|todo| format!("to do: {todo}"))
+                todo.map(|todo| format!("action required: {todo}"))
             }
-            _ => at("eta_ms").map(|at| format!("expected {}", moment_text(at))),
+            _ => at("eta_ms").map(|at| format!("expected at {}", moment_text(at))),
         }
     }
 }
 
-/// Formats the wait as, for example, `expected 2026-02-02 02:40:00 UTC`, `to do: resume the cluster` or
-/// `waits for a node`.
+/// Formats the wait as, for example, `expected at 2026-02-02 02:40:00 UTC`, `action required: resume the cluster` or
+/// `waiting for a node`.
 impl fmt::Display for Unblock {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if let Some(detail) = self.detail() {
             return f.pad(&detail);
         }
         f.pad(match self.kind {
-            UnblockKind::Time => "waits for a moment",
-            UnblockKind::Machine => "waits for a machine",
-            UnblockKind::Node => "waits for a node",
-            UnblockKind::Etcd => "waits for etcd",
-            UnblockKind::ControlPlane => "waits for the control plane",
-            UnblockKind::Gateway => "waits for the gateway",
-            UnblockKind::Approval => "waits for approval",
-            UnblockKind::Operator => "waits for an operator",
+            UnblockKind::Time => "waiting for a timer",
+            UnblockKind::Machine => "waiting for a machine",
+            UnblockKind::Node => "waiting for a node",
+            UnblockKind::Etcd => "waiting for etcd",
+            UnblockKind::ControlPlane => "waiting for the control plane",
+            UnblockKind::Gateway => "waiting for the gateway",
+            UnblockKind::Approval => "waiting for approval",
+            UnblockKind::Operator => "waiting for an operator",
         })
     }
 }

@@ -2,9 +2,9 @@
 use core::fmt;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
-use untrusted_text::{OneLine, write_line};
+use untrusted_text::OneLine;
 
-use super::table::{Table, arg_text};
+use super::json_name;
 use crate::prelude::*;
 use crate::{Args, Desired};
 
@@ -259,13 +259,28 @@ macro_rules! with_hint_and_arguments {
 }
 with_hint_and_arguments!(Finding Refusal);
 
+/// Formats the finding as one line. The alternate form, `{:#}`, starts with the severity and has one indented line each
+/// for the path, evidence and hint.
 impl fmt::Display for Finding {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if f.alternate() {
+            write!(
+                f,
+                "{}: {} [{}]",
+                json_name(&self.severity),
+                OneLine(&self.message),
+                self.code
+            )?;
+            return write_details(f, &self.path, &self.args.evidence(), &self.hint);
+        }
         write!(f, "{}: ", self.code)?;
         if !self.path.is_empty() {
             write!(f, "{}: ", OneLine(&self.path))?;
         }
         write!(f, "{}", OneLine(&self.message))?;
+        for (label, value) in self.args.evidence() {
+            write!(f, "; {label}: {}", OneLine(&value))?;
+        }
         if !self.hint.is_empty() {
             write!(f, " ({})", OneLine(&self.hint))?;
         }
@@ -308,22 +323,39 @@ impl Refusal {
     }
 }
 
-/// Formats the code and message, followed by a table of the hint, retry delay and arguments.
+/// Formats the code and message, followed by one indented line each for the path, evidence, retry delay and hint.
 impl fmt::Display for Refusal {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write_line!(f, "{}: {}", self.code, self.message)?;
-        let mut rows = Table::default();
-        if !self.hint.is_empty() {
-            rows.row(["  hint", &self.hint]);
-        }
-        if let Some(ms) = self.retry_after_ms {
-            rows.row(["  retry after", &crate::clock_text(ms)]);
-        }
-        for (name, value) in self.args.iter() {
-            rows.row([format!("  {name}"), arg_text(name, value)]);
-        }
-        f.write_str(rows.to_string().trim_end())
+        write!(f, "{}: {}", self.code, OneLine(&self.message))?;
+        let path = self.args["path"]
+            .as_str()
+            .filter(|path| !self.message.starts_with(path));
+        let mut details = self.args.evidence();
+        details.extend(
+            self.retry_after_ms
+                .map(|ms| ("retry after", crate::clock_text(ms))),
+        );
+        write_details(f, path.unwrap_or_default(), &details, &self.hint)
     }
+}
+
+/// Writes an indented line for the path, each detail and the hint, skipping empty values.
+fn write_details(
+    f: &mut fmt::Formatter<'_>,
+    path: &str,
+    details: &[(&str, String)],
+    hint: &str,
+) -> fmt::Result {
+    let details = details
+        .iter()
+        .map(|(label, value)| (*label, value.as_str()));
+    let lines = [("at", path)]
+        .into_iter()
+        .chain(details)
+        .chain([("hint", hint)]);
+    lines
+        .filter(|(_, value)| !value.is_empty())
+        .try_for_each(|(label, value)| write!(f, "\n  {label}: {}", OneLine(value)))
 }
 
 /// The result of an accepted request: the new desired state and any warnings.
@@ -335,10 +367,10 @@ pub struct Admission {
     pub warnings: Vec<Finding>,
 }
 
-/// Formats the result as `accepted`, followed by one line per warning.
+/// Formats the result as `accepted`, followed by the warnings.
 impl fmt::Display for Admission {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("accepted")?;
-        self.warnings.iter().try_for_each(|w| write!(f, "\n  {w}"))
+        self.warnings.iter().try_for_each(|w| write!(f, "\n{w:#}"))
     }
 }

@@ -2,6 +2,7 @@
 
 use serde_json::Value;
 
+use super::counted;
 use crate::prelude::*;
 use crate::{Id, MachineStatus, Millis, PoolSpec, Power};
 
@@ -171,20 +172,20 @@ impl Constraint {
     #[must_use]
     pub const fn text(self) -> &'static str {
         match self {
-            Self::Status => "not ready",
+            Self::Status => "not Ready",
             Self::Locked => "locked",
             Self::Owner => "in use",
-            Self::Maintenance => "needed for maintenance",
-            Self::Quarantine => "in quarantine",
-            Self::Excluded => "excluded for a while",
-            Self::Reservation => "reserved for others",
+            Self::Maintenance => "in maintenance",
+            Self::Quarantine => "quarantined after a failure",
+            Self::Excluded => "unusable or temporarily excluded",
+            Self::Reservation => "with a different reservation",
             Self::ResourcePool => "in another resource pool",
             Self::Zone => "in another zone",
-            Self::Cpu => "with too few cores",
+            Self::Cpu => "with too few CPUs",
             Self::Memory => "with too little memory",
             Self::Disk => "with too small a boot disk",
-            Self::Arch => "of another architecture",
-            Self::Tags => "without the tags",
+            Self::Arch => "with a different architecture",
+            Self::Tags => "without the required tags",
         }
     }
 
@@ -201,7 +202,7 @@ impl Constraint {
         Self::Excluded,
     ];
 
-    // Asked of every free machine for every kind of pool: `fits` is one comparison after the other only if this dissolves in it.
+    // Called for every free machine and every kind of pool. Inlining turns `fits` into a plain series of comparisons.
     #[inline(always)]
     fn is_missed(self, m: &Machine, pool: &PoolSpec) -> bool {
         match self {
@@ -238,8 +239,8 @@ impl Constraint {
             (has, value.into(), needs.to_owned(), needs.into())
         };
         match self {
-            Self::Memory => number(machine.mem_mib, "MiB of memory", pool.min_mem_mib),
-            Self::Disk => number(machine.boot_disk_gb(), "GB of boot disk", pool.min_disk_gb),
+            Self::Memory => number(machine.mem_mib, "MiB memory", pool.min_mem_mib),
+            Self::Disk => number(machine.boot_disk_gb(), "GB disk", pool.min_disk_gb),
             Self::ResourcePool => {
                 text("resource pool", &machine.resource_pool, &pool.resource_pool)
             }
@@ -264,11 +265,14 @@ impl Constraint {
                 let (tags, needs) = (machine.tags.clone(), pool.tags.join(", "));
                 (has, tags.into(), needs, pool.tags.clone().into())
             }
-            _ => number(machine.cpu, "CPU", pool.min_cpu),
+            _ => {
+                let unit = if machine.cpu == 1 { "CPU" } else { "CPUs" };
+                number(machine.cpu, unit, pool.min_cpu)
+            }
         }
     }
 
-    /// Describes machines that fail this constraint of the pool, such as `without the tags gpu`.
+    /// Describes machines that fail this constraint of the pool, such as `not tagged gpu`.
     pub(crate) fn lack(self, pool: &PoolSpec) -> String {
         let arch = pool.arch.as_deref().unwrap_or_default();
         match self {
@@ -276,13 +280,13 @@ impl Constraint {
                 Some(reservation) => format!("not reserved for {reservation}"),
                 None => self.text().to_owned(),
             },
-            Self::ResourcePool => format!("outside of resource pool {}", pool.resource_pool),
-            Self::Zone => format!("outside of zone {}", pool.azs.join(", ")),
-            Self::Cpu => format!("with fewer than {} CPU", pool.min_cpu),
-            Self::Memory => format!("with less than {} MiB of memory", pool.min_mem_mib),
-            Self::Disk => format!("with a boot disk below {} GB", pool.min_disk_gb),
-            Self::Arch => format!("of another architecture than {arch}"),
-            Self::Tags => format!("without the tags {}", pool.tags.join(", ")),
+            Self::ResourcePool => format!("outside resource pool \"{}\"", pool.resource_pool),
+            Self::Zone => format!("outside zone {}", pool.azs.join(", ")),
+            Self::Cpu => format!("with fewer than {}", counted(pool.min_cpu, "CPU", "CPUs")),
+            Self::Memory => format!("with less than {} MiB memory", pool.min_mem_mib),
+            Self::Disk => format!("with a boot disk smaller than {} GB", pool.min_disk_gb),
+            Self::Arch => format!("with an architecture other than {arch}"),
+            Self::Tags => format!("not tagged {}", pool.tags.join(", ")),
             Self::Excluded => "that the pool cannot use".to_owned(),
             _ => self.text().to_owned(),
         }
@@ -290,17 +294,12 @@ impl Constraint {
 }
 
 impl PoolSpec {
-    /// Describes the pool's MAAS resource pool for messages, such as `resource pool gpu` or `any resource pool`.
+    /// Describes the pool's MAAS resource pool for messages, such as `resource pool "gpu"` or `any resource pool`.
     #[must_use]
     pub fn source(&self) -> String {
-        self.from("resource pool")
-    }
-
-    /// Like `source`, but with `called` in place of the words "resource pool".
-    pub(crate) fn from(&self, called: &str) -> String {
         match &*self.resource_pool {
-            "" => format!("any {called}"),
-            pool => format!("{called} {pool}"),
+            "" => "any resource pool".to_owned(),
+            pool => format!("resource pool \"{pool}\""),
         }
     }
 

@@ -137,7 +137,7 @@ pub struct NetworkPlan {
 /// Formats the plan as a table by cluster and a table by subnet, followed by one line per finding.
 impl fmt::Display for NetworkPlan {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let mut owners = Table::headed(&["addresses of", "steady", "peak"]);
+        let mut owners = Table::headed(&["cluster", "steady", "peak"]);
         for (id, need) in &self.owners {
             owners.row([id.clone(), need.steady.to_string(), need.peak.to_string()]);
         }

@@ -123,6 +123,9 @@ pub struct Node {
     /// Reason to keep the node for now. Setting it makes the engine treat the node as locked. The text follows "it is"
     /// in messages, such as `kept until its backup has ended`.
     pub must_stay: Option<String>,
+    /// Reason why the caller has taken the node out of service. Setting it has the same effect as the maintenance tag.
+    /// The text follows "it is" in messages, such as `being repaired`.
+    pub out_of_service: Option<String>,
     /// Whether the node is attached to the control-plane endpoint. Absent if the caller does not manage an endpoint.
     pub endpoint_attached: Option<bool>,
     /// Hash of the node's current labels and taints.

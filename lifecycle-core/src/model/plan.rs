@@ -5,7 +5,7 @@ use untrusted_text::write_line;
 
 use super::defaults::{is_num, is_yes, num, yes};
 use crate::prelude::*;
-use crate::{Action, Explain, Finding, Id, Millis, Verb, duration_text};
+use crate::{Action, Explain, Finding, Id, Millis, Verb, clock_text, duration_text};
 
 /// The set of rules that a preview or decision follows.
 #[data(Copy, Default, Eq, PartialOrd, Ord)]
@@ -135,21 +135,21 @@ fn counts(map: &BTreeMap<String, u32>) -> String {
 /// let request = Request::create(ClusterSpec::new("edge").control_plane(PoolSpec::control_plane("cp", 1)));
 ///
 /// let plan = preview(&world, Some(&request), &PreviewOptions::default());
-/// assert!(plan.to_string().starts_with("Plan by engine: feasible"));
+/// assert!(plan.to_string().starts_with("Plan (engine rules): feasible"));
 /// ```
 impl fmt::Display for Plan {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let planner = match self.planner {
             Planner::Engine => "engine",
-            Planner::ClusterApi => "cluster_api",
+            Planner::ClusterApi => "Cluster API",
         };
         write_line!(
             f,
-            "Plan by {planner}: {}",
+            "Plan ({planner} rules): {}",
             if self.feasible {
                 "feasible"
             } else {
-                "NOT feasible"
+                "not feasible"
             }
         )?;
         let tolerance = self
@@ -162,35 +162,35 @@ impl fmt::Display for Plan {
             (
                 "duration",
                 format!(
-                    "{} (p50), {} (p90)",
+                    "{} (90th percentile: {})",
                     duration_text(self.duration_p50_s),
                     duration_text(self.duration_p90_s)
                 ),
             ),
             ("peak machines", counts(&self.peak_machines)),
-            ("least available", counts(&self.min_available)),
+            ("min. available", counts(&self.min_available)),
         ];
         if !self.peak_ips.is_empty() {
-            rows.push(("more addresses", counts(&self.peak_ips)));
+            rows.push(("extra IPs", counts(&self.peak_ips)));
         }
         if !tolerance.is_empty() {
             rows.push(("etcd tolerance", tolerance));
         }
-        // What the engine only notes down for itself is no step to its reader.
-        let is_told = |a: &&Action| !matches!(a.verb, Verb::Record { .. });
+        // `Record` actions are internal bookkeeping, so they are not shown as steps.
+        let is_shown = |a: &&Action| !matches!(a.verb, Verb::Record { .. });
         let steps = self.steps.iter().map(|step| {
-            let told: Vec<&Action> = step.actions.iter().filter(is_told).collect();
-            (step.at_ms, told)
+            let shown: Vec<&Action> = step.actions.iter().filter(is_shown).collect();
+            (step.at_ms, shown)
         });
-        let steps: Vec<_> = steps.filter(|(_, told)| !told.is_empty()).collect();
+        let steps: Vec<_> = steps.filter(|(_, shown)| !shown.is_empty()).collect();
         rows.push(("steps", steps.len().to_string()));
         for (name, value) in rows {
             write_line!(f, "  {name:<16} {value}")?;
         }
         let start = self.steps.first().map_or(0, |s| s.at_ms);
-        for (i, (at_ms, told)) in steps.into_iter().enumerate() {
-            let at = u32::try_from(at_ms.saturating_sub(start) / 1000).unwrap_or(u32::MAX);
-            let what = told
+        for (i, (at_ms, shown)) in steps.into_iter().enumerate() {
+            let at = u64::try_from(at_ms.saturating_sub(start) / 1000).unwrap_or(0);
+            let what = shown
                 .into_iter()
                 .map(|a| match a.verb.system_id() {
                     Some(machine) if !machine.is_empty() => format!("{} ({machine})", a.id),
@@ -198,12 +198,15 @@ impl fmt::Display for Plan {
                 })
                 .collect::<Vec<_>>()
                 .join(", ");
-            write_line!(f, "  {:>4}  +{:>3}:{:02}  {what}", i + 1, at / 60, at % 60)?;
+            write_line!(
+                f,
+                "  {:>4}  {:>9}  {what}",
+                i + 1,
+                format!("+{}", clock_text(at * 1000))
+            )?;
         }
-        for (title, findings) in [("risk", &self.risks), ("blocker", &self.blockers)] {
-            for finding in findings {
-                write_line!(f, "  {title:<8} {finding}")?;
-            }
+        for finding in self.risks.iter().chain(&self.blockers) {
+            writeln!(f, "{finding:#}")?;
         }
         for a in &self.alternatives {
             let change = match a.change {
@@ -217,7 +220,7 @@ impl fmt::Display for Plan {
             };
             write_line!(
                 f,
-                "  instead  {change:<16} {feasible:<12}  peak {}; least available {}",
+                "alternative: {change:<16} {feasible:<12}  peak machines {}; min. available {}",
                 counts(&a.peak_machines),
                 counts(&a.min_available)
             )?;

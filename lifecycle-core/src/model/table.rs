@@ -81,7 +81,7 @@ pub(super) fn args_text(args: &Args) -> String {
 }
 
 /// Formats one argument. Its name determines whether a number is a timestamp or a duration.
-pub(super) fn arg_text(name: &str, value: &Value) -> String {
+fn arg_text(name: &str, value: &Value) -> String {
     let time = if DURATIONS.contains(&name) {
         value.as_u64().map(clock_text)
     } else if name.ends_with("_ms") {

@@ -18,21 +18,37 @@ pub(crate) const fn seconds_up(ms: Millis) -> i64 {
     ms.saturating_add(999) / 1000
 }
 
-/// Formats a duration in milliseconds as `mm:ss`. Rounds up, so that a countdown shows `00:00` only when it has ended.
+/// Formats a duration in milliseconds to the second, such as `45s`, `15m` or `14m59s`.
+///
+/// Rounds up, so that a countdown shows `0s` only when it has ended.
 #[must_use]
 pub fn clock_text(ms: u64) -> String {
-    let s = ms.div_ceil(1000);
-    format!("{:02}:{:02}", s / 60, s % 60)
+    let seconds = ms.div_ceil(1000);
+    if seconds == 0 {
+        return "0s".to_owned();
+    }
+    let parts = [
+        (seconds / 3600, "h"),
+        (seconds / 60 % 60, "m"),
+        (seconds % 60, "s"),
+    ];
+    let parts = parts.into_iter().filter(|(count, _)| *count > 0);
+    let parts: Vec<String> = parts
+        .map(|(count, unit)| format!("{count}{unit}"))
+        .collect();
+    parts.concat()
 }
 
-/// Formats a duration in seconds for display, such as `45 s`, `64 min` or `17 h 46 min`.
+/// Formats a duration in seconds, such as `45s`, `15m` or `1h51m`. From 2 minutes on, rounds to the nearest minute.
 #[must_use]
 pub fn duration_text(seconds: u32) -> String {
-    match seconds {
-        0..=119 => format!("{seconds} s"),
-        120..=7199 => format!("{} min", seconds.saturating_add(30) / 60),
-        _ => format!("{} h {} min", seconds / 3600, seconds % 3600 / 60),
-    }
+    let seconds = u64::from(seconds);
+    let rounded = if seconds < 120 {
+        seconds
+    } else {
+        (seconds + 30) / 60 * 60
+    };
+    clock_text(rounded * 1000)
 }
 
 /// Formats a timestamp for display, such as `2026-02-02 02:40:00 UTC`.
@@ -56,4 +72,21 @@ pub fn moment_text(at: Millis) -> String {
     let year = era * 400 + year_of_era + i64::from(month <= 2);
     let (hour, minute, second) = (of_day / 3600, of_day % 3600 / 60, of_day % 60);
     format!("{year:04}-{month:02}-{day:02} {hour:02}:{minute:02}:{second:02} UTC")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn duration_text_rounds_to_minutes_from_two_minutes() {
+        let texts = [0, 45, 90, 149, 900, 3599, 6660].map(duration_text);
+        assert_eq!(texts, ["0s", "45s", "1m30s", "2m", "15m", "1h", "1h51m"]);
+    }
+
+    #[test]
+    fn clock_text_rounds_up_to_seconds() {
+        let texts = [0, 1, 899_000, 899_001, 6_660_000].map(clock_text);
+        assert_eq!(texts, ["0s", "1s", "14m59s", "15m", "1h51m"]);
+    }
 }

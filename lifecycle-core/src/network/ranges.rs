@@ -12,7 +12,7 @@ use crate::{Args, Code, Desired, Finding, NetSpec, Policy, Subnet};
 
 /// Ranges that are reserved on every host.
 const RESERVED: [(&str, &str); 7] = [
-    ("172.17.0.0/16", "the container bridge"),
+    ("172.17.0.0/16", "the Docker bridge"),
     ("127.0.0.0/8", "loopback"),
     ("169.254.0.0/16", "link-local addresses"),
     ("224.0.0.0/4", "multicast"),
@@ -63,7 +63,7 @@ impl Owner<'_> {
     fn overlap(&self, field: &str, what: &str, a: IpNet, other: &str, b: IpNet) -> Option<Finding> {
         let range = Interval::from(a).intersection(b.into())?;
         let message = format!("{what} {a} overlaps {other} {b} in {range}");
-        let hint = "choose a range that no machine, service or other pod uses";
+        let hint = "choose a range that does not overlap the machine subnet, the pod CIDR or the service CIDR";
         let args = overlapping(a, &b, range);
         let path = self.at(field);
         Some(Finding::full(Code::CidrOverlap, path, message, hint, args))
@@ -73,7 +73,7 @@ impl Owner<'_> {
         for (field, what, net) in self.given().filter(|(.., net)| *net != net.trunc()) {
             let (message, right) = (format!("{what} {net} has host bits set"), net.trunc());
             let args = facts! {"cidr": net.to_string(), "canonical": right.to_string()};
-            let hint = format!("write {right}");
+            let hint = format!("use {right}");
             findings.add(Code::CidrNotCanonical, self.at(field), message, hint, args);
         }
     }
@@ -82,8 +82,8 @@ impl Owner<'_> {
         for (field, what, net) in self.given() {
             if let Some((range, (other, purpose))) = reserved.meeting(net.into()) {
                 let message =
-                    format!("{what} {net} overlaps {other}, reserved for {purpose}, in {range}");
-                let hint = "choose a range outside of it";
+                    format!("{what} {net} overlaps {other}, which is reserved for {purpose}");
+                let hint = format!("choose a range outside {other}");
                 let args = overlapping(net, &other, range);
                 findings.add(Code::CidrOverlap, self.at(field), message, hint, args);
             }
@@ -96,8 +96,8 @@ impl Owner<'_> {
         }
         let Some(vip) = self.network.vip else { return };
         for (_, what, net) in self.given().filter(|(.., net)| net.contains(&vip)) {
-            let message = format!("endpoint address {vip} lies in the {what} {net}");
-            let hint = "take an address of the machine subnet";
+            let message = format!("virtual IP {vip} is inside the {what} {net}");
+            let hint = "use an unused IP address in the machine subnet";
             let args = facts! {"vip": vip.to_string(), "cidr": net.to_string()};
             findings.add(Code::VipInCidr, self.at("vip"), message, hint, args);
         }
@@ -140,7 +140,7 @@ impl Owner<'_> {
         let meets = |a: IpNet| Interval::from(a).intersection(default.into()).is_some();
         let met = match self.network.pod_cidr {
             None => own.iter().copied().find(|s| meets(s.cidr)),
-            // The cluster's own subnets are an error already.
+            // An overlap with the cluster's own subnets is already reported as an error.
             Some(pods) => {
                 let met = every.meeting(pods.into()).filter(|_| meets(pods));
                 let met = met.map(|(_, subnet)| *subnet);
@@ -150,13 +150,13 @@ impl Owner<'_> {
         if let Some(subnet) = met {
             let cidr = subnet.cidr;
             let message = match self.network.pod_cidr {
-                None => format!(
-                    "pods get {DEFAULT_PODS} unless a pod CIDR is set, and machine subnet {cidr} lies in it"
+                None => format!("the default pod CIDR {DEFAULT_PODS} overlaps MAAS subnet {cidr}"),
+                Some(pods) => format!(
+                    "pod CIDR {pods} overlaps MAAS subnet {cidr}, so pods cannot reach that subnet"
                 ),
-                Some(pods) => format!("pod CIDR {pods} hides subnet {cidr} from the pods"),
             };
             let (path, args) = (self.at("pod_cidr"), facts! {"subnet": subnet.id.as_str()});
-            let hint = "set a pod CIDR outside of it, for instance 10.244.0.0/16";
+            let hint = "set `network.pod_cidr` to an unused range, such as 10.244.0.0/16";
             findings.add(Code::MaasDefaultSubnet, path, message, hint, args);
         }
     }
@@ -175,12 +175,13 @@ impl Owner<'_> {
         let cidr = subnet.cidr;
         let args = facts! {"vip": vip.to_string(), "subnet": cidr.to_string()};
         if !cidr.contains(&vip) {
-            let message = format!("endpoint address {vip} lies outside of machine subnet {cidr}");
-            let hint = "take an address of the machine subnet that MAAS does not give out";
+            let message = format!("virtual IP {vip} is outside the machine subnet {cidr}");
+            let hint =
+                "use an IP address in the machine subnet that MAAS does not assign to machines";
             findings.add(Code::VipOutsideSubnet, self.at("vip"), message, hint, args);
-        } else if let Some(what) = nobodys_own(vip, subnet) {
-            let message = format!("endpoint address {vip} is the {what} of machine subnet {cidr}");
-            let hint = "take another address of the subnet";
+        } else if let Some(what) = reserved_address_name(vip, subnet) {
+            let message = format!("virtual IP {vip} is the {what} of the machine subnet {cidr}");
+            let hint = "use an unused IP address in the machine subnet";
             findings.add(Code::Invalid, self.at("vip"), message, hint, args);
         }
     }
@@ -191,16 +192,17 @@ impl Owner<'_> {
             if !(4..=20).contains(&host_bits) {
                 let longest = services.max_prefix_len();
                 let (least, most) = (longest - 4, longest - 20);
-                let message =
-                    format!("service CIDR {services} must be between /{least} and /{most}");
+                let message = format!(
+                    "service CIDR {services} must have a prefix length between /{most} and /{least}"
+                );
                 let code = if host_bits < 4 {
                     Code::CidrTooSmall
                 } else {
                     Code::Invalid
                 };
                 let hint = match services {
-                    IpNet::V4(_) => "10.96.0.0/12 is usual",
-                    IpNet::V6(_) => "fd00:10:96::/112 is usual",
+                    IpNet::V4(_) => "use a range such as 10.96.0.0/12",
+                    IpNet::V6(_) => "use a range such as fd00:10:96::/112",
                 };
                 let args = facts! {"cidr": services.to_string()};
                 findings.add(code, self.at("service_cidr"), message, hint, args);
@@ -211,8 +213,12 @@ impl Owner<'_> {
         };
         let mask = node_mask(self.network, pods);
         if mask > pods.max_prefix_len() {
-            let message = format!("node mask {mask} is longer than an address of {pods}");
-            let (path, hint) = (self.at("node_mask"), "24 is usual, for IPv6 64");
+            let message =
+                format!("`node_mask` {mask} is not a valid prefix length for pod CIDR {pods}");
+            let (path, hint) = (
+                self.at("node_mask"),
+                "set `node_mask` to 24 for IPv4, or 64 for IPv6",
+            );
             return findings.add(Code::Invalid, path, message, hint, facts! {});
         }
         let room = mask.checked_sub(pods.prefix_len()).map_or(0, |bits| {
@@ -221,9 +227,10 @@ impl Owner<'_> {
         let peak = peak_nodes(self.pools.iter().copied(), policy);
         if room < u128::from(peak) {
             let nodes = counted(room, "node", "nodes");
-            let message =
-                format!("pod CIDR {pods} has room for {nodes} of /{mask} each; the peak is {peak}");
-            let hint = "take a shorter prefix, or a longer node mask";
+            let message = format!(
+                "pod CIDR {pods} fits {nodes} with a /{mask} each, but the cluster needs up to {peak}"
+            );
+            let hint = "use a larger pod CIDR, or increase `network.node_mask`";
             let args =
                 facts! {"cidr": pods.to_string(), "max_nodes": number(room), "peak_nodes": peak};
             findings.add(Code::CidrTooSmall, self.at("pod_cidr"), message, hint, args);
@@ -255,11 +262,11 @@ fn node_mask(network: &NetSpec, pods: IpNet) -> u8 {
 
 /// Returns the role of an address that no host may use: gateway, network or broadcast. The two smallest subnet sizes
 /// have no network or broadcast address.
-fn nobodys_own(address: IpAddr, subnet: &Subnet) -> Option<&'static str> {
+fn reserved_address_name(address: IpAddr, subnet: &Subnet) -> Option<&'static str> {
     let cidr = subnet.cidr;
     let has_ends = cidr.max_prefix_len() - cidr.prefix_len() > 1;
     if subnet.gateway == Some(address) {
-        Some("gateway")
+        Some("gateway address")
     } else if has_ends && address == cidr.network() {
         Some("network address")
     } else if has_ends && address.is_ipv4() && address == cidr.broadcast() {
@@ -283,8 +290,8 @@ fn endpoints_across(owners: &[Owner<'_>], findings: &mut Vec<Finding>) {
         };
         for (i, owner) in sharing.iter().enumerate() {
             let other = if i == 0 { second } else { first };
-            let message = format!("endpoint address {vip} is that of {} too", other.id);
-            let hint = "every cluster and gateway needs an address of its own";
+            let message = format!("virtual IP {vip} is also used by \"{}\"", other.id);
+            let hint = "give each cluster and gateway its own virtual IP";
             let args = facts! {"vip": vip.to_string(), "with": other.id};
             findings.add(Code::Invalid, owner.at("vip"), message, hint, args);
         }
@@ -300,7 +307,7 @@ fn pods_across(owners: &[Owner<'_>], findings: &mut Vec<Finding>) {
     let pods = pods.enumerate().filter_map(|(at, net)| Some((at, net?)));
     let mut sorted: Vec<Pods> = pods.map(|(at, net)| (net.into(), at, net)).collect();
     sorted.sort();
-    // Of all ranges passed, and of the routable ones among them, the one that reaches furthest.
+    // The range with the highest end so far, among all ranges and among routable ranges.
     let (mut any, mut routable): (Option<Pods>, Option<Pods>) = (None, None);
     let mut found: Vec<(usize, Finding)> = Vec::new();
     for (interval, at, net) in sorted {
@@ -316,19 +323,20 @@ fn pods_across(owners: &[Owner<'_>], findings: &mut Vec<Finding>) {
         if let Some((other_interval, other_at, other)) = routed.or(meets(any)) {
             let range = interval.intersection(other_interval);
             let range = range.map_or_else(String::new, |r| r.to_string());
-            // The later of the two in the document is the one to change.
+            // Report the range that comes later in the document.
             let (told, told_net, with, with_net) = if at > other_at {
                 (at, net, other_at, other)
             } else {
                 (other_at, other, at, net)
             };
             let with = owners[with].id;
-            let message =
-                format!("pod CIDR {told_net} overlaps pod CIDR {with_net} of {with} in {range}");
+            let message = format!(
+                "pod CIDR {told_net} overlaps pod CIDR {with_net} of \"{with}\" in {range}"
+            );
             let hint = if code == Code::PodsShared {
-                "fine as long as pods are not routed between clusters"
+                "use separate ranges if you route pod traffic between the clusters"
             } else {
-                "routable pods need a range of their own"
+                "give each cluster with `routable_pods` its own pod CIDR"
             };
             let args = facts! {"a": told_net.to_string(), "b": with_net.to_string(), "range": range, "with": with};
             let path = owners[told].at("pod_cidr");

@@ -1,6 +1,5 @@
 //! Counts of required IP addresses, per cluster and per subnet.
 
-use crate::model::counted;
 use crate::prelude::*;
 use crate::{
     Code, Desired, Finding, Id, NetSpec, NetworkOwner, NetworkPlan, Policy, PoolRole, PoolSpec,
@@ -112,7 +111,7 @@ pub(crate) fn usage(
     owners.sort_by(|a, b| (a.requested_ms, a.id).cmp(&(b.requested_ms, b.id)));
 
     let mut plan = NetworkPlan::default();
-    // Of two with one id the first counts.
+    // If two subnets have the same ID, the first is used.
     let known = subnets.iter().rev();
     let known = known.map(|subnet| (subnet.id.as_str(), i64::from(subnet.free_ips)));
     let mut had: BTreeMap<&str, i64> = known.collect();
@@ -162,22 +161,25 @@ fn shortage(
     let (id, had) = (owner.id, before.max(0));
     let mut args = facts! {"subnet": place, "owner": id, "steady": need.steady, "peak": need.peak, "available": had};
     let (code, message, hint) = if left < 0 {
-        let (addresses, missing) = (counted(need.steady, "address", "addresses"), -left);
-        args.insert("missing", missing.into());
-        let message = format!("{id} needs {addresses} of subnet {place}, {missing} too many");
-        let hint = "free addresses in the subnet, take a larger one, or make the pools smaller";
+        args.insert("missing", (-left).into());
+        let message = format!(
+            "not enough IP addresses in subnet \"{place}\" for \"{id}\": need {}, short by {}",
+            need.steady, -left
+        );
+        let hint = "free IP addresses in the subnet, use a larger subnet, or reduce the pool sizes";
         (Code::IpShort, message, hint)
     } else if left_at_peak < 0 {
-        let (addresses, missing) = (counted(need.peak, "address", "addresses"), -left_at_peak);
-        args.insert("missing", missing.into());
+        args.insert("missing", (-left_at_peak).into());
         let message = format!(
-            "{id} needs {addresses} of subnet {place} while it is rolled, {missing} more than there are"
+            "not enough IP addresses in subnet \"{place}\" for a rolling update of \"{id}\": need {}, short by {}",
+            need.peak, -left_at_peak
         );
-        let hint = "a rollout waits for an address, or uses Contract First";
+        let hint =
+            "free IP addresses in the subnet, or use Contract First, which needs no extra nodes";
         (Code::IpPeak, message, hint)
     } else if left_at_peak == 0 {
-        let message = format!("{id} leaves no address of subnet {place} free");
-        let hint = "take a larger subnet before the next change";
+        let message = format!("\"{id}\" uses the last free IP address of subnet \"{place}\"");
+        let hint = "free IP addresses or enlarge the subnet before you add nodes";
         (Code::IpHeadroom, message, hint)
     } else {
         return None;

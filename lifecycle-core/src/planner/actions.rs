@@ -133,7 +133,8 @@ pub(crate) fn release(
     erase: Erase,
 ) -> Action {
     let system_id = machine.system_id.clone();
-    // MAAS forgets the owner as soon as a release begins: one that failed is tried again while the machine is still nobody else's.
+    // MAAS clears the owner when a release begins, so a failed release is retried only while the machine has no new
+    // owner.
     let (owner, status) = match &machine.owner {
         Some(o) => (owner_is(cluster, o.node.as_deref()), None),
         None => (Some(OwnerRule::None), Some(machine.status)),

@@ -84,7 +84,7 @@ fn next_name(pool: &Pool<'_>, out: &mut Draft<'_>) -> String {
 
 fn say_created(at: &Context<'_, '_>, node: &str, machine: &Machine, out: &mut Draft<'_>) {
     let (pool, rule) = (at.pool, at.rule);
-    // Dead nodes that may not be removed yet are replaced, too: then those that work are told.
+    // Failed nodes are replaced even before they can be removed. In that case, report the available nodes.
     let live = Some(pool.live).filter(|n| *n < pool.size || rule != Rule::CreateMissingWorkers);
     let facts = facts! {
         "live": live.unwrap_or(pool.avail), "size": pool.size, "outdated": pool.outdated, "node": node, "machine": machine.system_id.as_str(), "zone": machine.zone.as_str(),
@@ -97,13 +97,13 @@ fn say_created(at: &Context<'_, '_>, node: &str, machine: &Machine, out: &mut Dr
             "{outdated} of {live:worker is|workers are} outdated; creating {node} on {machine} ({zone}) before removing one"
         }
         Rule::FoundControlPlane | Rule::ShareMachines => {
-            "creating {node} on {machine} ({zone}), the first of the cluster"
+            "creating the cluster's first node, {node}, on {machine} ({zone})"
         }
-        _ => "{live} of {size:node|nodes}: creating {node} on {machine} ({zone})",
+        _ => "creating {node} on {machine} ({zone}): the pool has {live} of {size:node|nodes}",
     };
     let mut text = text.to_owned();
     if pool.must_go() {
-        text = text.replace("} outdated;", "} to be replaced;");
+        text = text.replace("} outdated;", "} due for replacement;");
     }
     if machine.zone.is_empty() {
         text = text.replace(" ({zone})", "");
@@ -161,12 +161,12 @@ impl<'f, 'a> Allocator<'f, 'a> {
             let known = out.memory.machines.get(&m.system_id);
             known.map_or(0, |k| k.failures.len())
         };
-        // What a pool asks for is the same for all that fit it, so the least waste is the least machine. They are in the order of ids already.
+        // All of these machines match, so the smallest wastes the least. They are already sorted by system ID.
         free.sort_by_cached_key(|m| {
-            // One whose BMC does not answer can hardly be deployed.
-            let is_silent = m.power == Power::Error;
+            // A machine with an unreachable BMC is unlikely to deploy.
+            let has_power_error = m.power == Power::Error;
             let size = (m.cpu, m.mem_mib, m.boot_disk_gb());
-            (is_silent, size, failures(m))
+            (has_power_error, size, failures(m))
         });
         let is_busy = |node: &&NodeView<'_>| {
             let phases = [Phase::Planned, Phase::Allocated, Phase::Deploying];
@@ -325,7 +325,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
         let (size, zones) = (pool.size as usize, zones.max(spec.azs.len()).max(1));
         let share = size.div_ceil(zones);
         let new = |zone: &str| load.get(&(zone, None)).map_or(0, |(new, _)| *new);
-        // For a node or two nobody holds a large pool up.
+        // Tolerate an imbalance of a tenth of the pool, so that one or two nodes do not delay a large pool.
         let is_short = |zone: &str| new(zone) + size / 10 < share;
         let gives = |node: &NodeView<'_>| {
             let fits = |m: &Machine| !m.locked && m.fits(spec);
@@ -429,7 +429,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
             }
         }
         if !short.is_empty() {
-            let text = "new nodes cannot be spread over all zones: no machine that fits is free in zone {zones}";
+            let text = "cannot spread new nodes across all zones: no matching machine is free in zone {zones}";
             let about = at.by(Rule::RespectApprovalAndOverrides).whole();
             out.did(about, text, facts! {"zones": short});
         }

@@ -77,7 +77,7 @@ fn control_plane(at: &Context<'_, '_>, out: &mut Draft<'_>) {
     if let Some(node) = pool.nodes.iter().find(busy) {
         let facts = facts! {"node": node.id, "phase": node.phase.name()};
         let doing = node.phase.describe();
-        let text = format!("one machine at a time: {{node}} is {doing}");
+        let text = format!("control-plane nodes change one at a time, and {{node}} is {doing}");
         return out.waits(about, &text, facts, UnblockKind::Node);
     }
     let unhealthy = pool.first_victim(|node| node.unhealthy);
@@ -86,7 +86,7 @@ fn control_plane(at: &Context<'_, '_>, out: &mut Draft<'_>) {
         return at.drain(node, Reason::Unhealthy, out);
     }
     if let Some(node) = pool.nodes.iter().find(|node| node.phase.is_unwell()) {
-        let (text, facts) = ("{node} is not healthy", facts! {"node": node.id});
+        let (text, facts) = ("{node} is unhealthy", facts! {"node": node.id});
         out.waits(about, text, facts, UnblockKind::Node);
         return out.poll_after(15_000);
     }
@@ -121,7 +121,7 @@ fn removals(at: &Context<'_, '_>, out: &mut Draft<'_>) -> bool {
         if may_remove(at.cluster, at.pool, node) {
             at.commit(node, out);
         } else {
-            let text = "etcd would lose its majority without {node}";
+            let text = "cannot remove {node} yet: etcd would lose quorum";
             let about = (cluster_pool_key(at.cluster.id, node.id), at.rule);
             out.waits(about, text, facts! {"node": node.id}, UnblockKind::Etcd);
             out.poll_after(15_000);
@@ -133,7 +133,7 @@ fn removals(at: &Context<'_, '_>, out: &mut Draft<'_>) -> bool {
 /// Returns whether the kubeadm provider may remove this node without etcd losing quorum.
 fn may_remove(cluster: &Cluster<'_>, pool: &Pool<'_>, node: &NodeView<'_>) -> bool {
     if cluster.etcd.is_stacked() {
-        // The present quorum is needed too, for without it etcd cannot carry the removal out.
+        // etcd also needs quorum now, to commit the removal.
         cluster.etcd.safe_remove(node, &pool.nodes)
     } else {
         is_other_active(node, &pool.nodes)
@@ -159,7 +159,7 @@ fn machine_deployment(at: &Context<'_, '_>, out: &mut Draft<'_>) {
         out.waits(about, text, facts, UnblockKind::ControlPlane);
     };
     if cluster.spec.paused || cluster.etcd.view == View::Uninitialised {
-        return wait("workers wait for the control plane", facts! {}, out);
+        return wait("workers are waiting for the control plane", facts! {}, out);
     }
     let (max_surge, max_unavailable) = surge_and_unavailable(pool);
     let old = old_revisions(pool);
@@ -181,7 +181,7 @@ fn machine_deployment(at: &Context<'_, '_>, out: &mut Draft<'_>) {
         if let Some(why) =
             control_plane_busy(cluster, out.names).filter(|_| cluster.provisioned_ms.is_some())
         {
-            let text = "no worker is created before the control plane is done: {why}";
+            let text = "new workers are waiting for the control plane: {why}";
             return wait(text, facts! {"why": why}, out);
         }
         let class = if pool.outdated > 0 {

@@ -2,7 +2,7 @@
 use crate::prelude::*;
 use crate::{Args, ConditionCode};
 
-use crate::fleet::{Cluster, Fleet, Pool};
+use crate::fleet::{Cluster, Fleet, Phase, Pool};
 use crate::model::DisplayNames;
 use crate::planner::{Demand, Draft, Rule};
 
@@ -58,6 +58,20 @@ impl<'r, 'a> Context<'r, 'a> {
 
     pub(crate) fn names(&self) -> DisplayNames<'a> {
         self.fleet.index.world.names()
+    }
+
+    /// Returns whether messages may speak of drains. A pool without a control plane may not run Kubernetes at all.
+    pub(crate) fn has_control_plane(&self) -> bool {
+        self.cluster.cp().is_some()
+    }
+
+    /// Describes a node's phase in this pool, such as `being deployed`.
+    pub(crate) fn describe(&self, phase: Phase) -> &'static str {
+        match phase {
+            Phase::Draining if !self.has_control_plane() => "being taken out of service",
+            Phase::Drained if !self.has_control_plane() => "out of service and about to be removed",
+            phase => phase.describe(),
+        }
     }
 
     /// Adds a status condition to the cluster.

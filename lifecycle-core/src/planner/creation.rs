@@ -23,16 +23,19 @@ pub(crate) fn control_plane_busy(cluster: &Cluster<'_>, names: DisplayNames<'_>)
     if cp.outdated > 0 {
         let nodes = counted(cp.outdated, "node is", "nodes are");
         let what = if cp.must_go() {
-            "to be replaced"
+            "due for replacement"
         } else {
             "outdated"
         };
         return Some(format!("{nodes} {what}"));
     }
     if cp.live != cp.size {
-        return Some(format!("it has {} of {} nodes", cp.live, cp.size));
+        return Some(format!(
+            "the control plane has {} of {} nodes",
+            cp.live, cp.size
+        ));
     }
-    // What somebody works on holds nobody else up.
+    // A node that an operator has taken out of service does not block other pools.
     let moves = |node: &&NodeView<'_>| node.phase.is_live() && node.phase != Phase::Active;
     let moving = cp
         .nodes
@@ -47,7 +50,7 @@ pub(crate) fn control_plane_busy(cluster: &Cluster<'_>, names: DisplayNames<'_>)
 pub(crate) fn skew(cluster: &Cluster<'_>, version: Option<Version>) -> Option<String> {
     let (cp, version) = (cluster.cp()?, version?);
     let minor = |v: Version| (v.major, v.minor);
-    // One that is about to join counts, too.
+    // Include nodes that are about to join.
     let live = cp.nodes.iter().filter(|node| node.phase.is_live());
     let versions = live.filter_map(|node| node.observed?.k8s_version);
     let (lowest, highest) = (versions.clone().min()?, versions.max()?);
@@ -58,7 +61,7 @@ pub(crate) fn skew(cluster: &Cluster<'_>, version: Option<Version>) -> Option<St
     }
     let behind = highest.major == version.major && highest.minor > version.minor.saturating_add(3);
     (behind || highest.major > version.major)
-        .then(|| format!("{version} is more than three minor versions behind {highest}"))
+        .then(|| format!("Kubernetes {version} is more than 3 minor versions behind the control plane's {highest}"))
 }
 
 /// A reason why no node can be created.
@@ -98,7 +101,7 @@ impl<'r, 'a> Context<'r, 'a> {
             return suspension::back_off(fleet, out, pool)
                 .map_or(Ok(target.revision), |t| Err(NoCreate::BackOff(t)));
         }
-        // A pool that is held back, or whose turn has not come, is refilled with what it has.
+        // A pool that skips updates or is still waiting to update is refilled with its current revision.
         let has_turn = !pool.spec.skip_update && is_control_plane_settled(cluster);
         if pool.is_cp || (has_turn && skew(cluster, target.version).is_none()) {
             return Ok(target.revision);
@@ -117,18 +120,18 @@ impl<'r, 'a> Context<'r, 'a> {
             Err(NoCreate::Unapproved) => {
                 let facts = facts! {"pool": self.pool.spec.id.as_str()};
                 self.note(ConditionCode::RepavePendingApproval, &facts, out);
-                let text = "no revision is approved, so no node is created";
+                let text = "cannot create nodes until the pool's configuration is approved";
                 out.blocked(self.whole(), text, facts! {}, UnblockKind::Approval);
             }
             Err(NoCreate::BackOff(until)) => {
-                let text = "new nodes of this revision keep failing: the next attempt is delayed";
+                let text = "delaying the next attempt, because new nodes keep failing";
                 let about = self.by(Rule::SuspendRollout).whole();
                 out.waits(about, text, facts! {"at_ms": until}, until);
                 out.wake(until);
             }
             Err(NoCreate::Skew(why)) => {
                 let facts = facts! {"why": why};
-                // Once the control plane is done, nothing but an operator can change its versions.
+                // Once the control plane has settled, only an operator can change its versions.
                 if !is_control_plane_settled(self.cluster) {
                     out.waits(self.whole(), "{why}", facts, UnblockKind::ControlPlane);
                 } else {

@@ -141,7 +141,7 @@ impl<'f, 'a> Run<'f, 'a> {
         for (cluster_at, cluster) in fleet.clusters.iter().enumerate() {
             self.cluster(cluster_at, cluster);
         }
-        // What follows is about the whole fleet; clusters that a guard holds have no part in it.
+        // The remaining rules apply to the whole fleet, except for clusters that a guard has stopped.
         self.out.begin();
         if fleet.index.planner == Planner::ClusterApi {
             cluster_api::allocate(fleet, &self.states, &mut self.out);
@@ -216,7 +216,7 @@ impl<'f, 'a> Run<'f, 'a> {
         }
         let is_awaited = |node: &NodeView<'_>| node.is_called_for && !node.is_absent();
         if c.spec.paused && (state != State::Running || c.nodes().any(is_awaited)) {
-            let text = "the cluster is paused: no node is created, replaced or removed";
+            let text = "the cluster is paused: no nodes will be created, replaced or removed";
             let about = (c.id, Rule::FollowLifeCycle);
             out.blocked(about, text, facts! {}, "resume the cluster");
         }
@@ -274,12 +274,12 @@ fn ignored_requests(cluster: &Cluster<'_>, state: State, out: &mut Draft<'_>) {
     };
     let spec = cluster.spec;
     let too_early = spec.delete_requested_ms.is_some() && !state::delete_honoured(cluster);
-    let text = "the delete was requested before the cluster was complete: use Abort";
+    let text = "ignoring the delete request: the cluster was still being provisioned, so it must be aborted instead";
     refuse(too_early, Code::DeleteNotProvisioned, text);
     let too_late = spec.abort_requested_ms.is_some() && !state::abort_honoured(cluster);
-    let text = "the abort was requested after the cluster was complete: use Delete";
+    let text = "ignoring the abort request: the cluster was already provisioned, so it must be deleted instead";
     refuse(too_late, Code::AbortAlreadyProvisioned, text);
-    let text = "force delete was requested, but the cluster is neither being deleted nor aborted";
+    let text = "ignoring the force delete request: the cluster is not being deleted or aborted";
     refuse(spec.force_delete.is_some(), Code::ForceNotDeleting, text);
 }
 
@@ -291,8 +291,11 @@ fn say_left_behind(cluster: &Cluster<'_>, out: &mut Draft<'_>) {
     let machines: Vec<&str> = cluster.left.iter().map(|m| m.system_id.as_str()).collect();
     let facts = facts! {"machines": machines, "n": cluster.left.len()};
     out.condition(cluster.id, ConditionCode::LeftBehind, facts.clone());
-    let text = "an earlier cluster of this name left {n:machine|machines} behind, which this one does not touch: {machines}";
-    let (about, todo) = ((cluster.id, Rule::FollowLifeCycle), "release them in MAAS");
+    let text = "ignoring {n:machine|machines} that a deleted cluster with the same name left allocated: {machines}";
+    let (about, todo) = (
+        (cluster.id, Rule::FollowLifeCycle),
+        "release these machines in MAAS",
+    );
     out.say(explain(
         out.names,
         Verdict::Refused,

@@ -33,10 +33,10 @@ pub(crate) fn run(
     ignored_force(cluster, since, out);
     let ids = |machines: &[&Machine]| machines.iter().map(|m| m.system_id.clone()).collect();
     let left: Vec<String> = ids(&cluster.machines);
-    // What earlier clusters of this name left behind stays on record.
+    // Keep reporting machines that earlier clusters with this name orphaned.
     let mut orphans: Vec<String> = ids(&cluster.left);
     if force_honoured(cluster, since) {
-        let text = "deleted by force: {orphans:machine is|machines are} left behind and must be cleaned up by hand";
+        let text = "the cluster was force deleted, leaving {orphans:machine|machines} to release manually in MAAS";
         let facts = facts! {"orphans": left.len(), "machines": left.clone()};
         orphans.extend(left);
         let action = actions::finish_deleted(cluster.id, orphans, true);
@@ -52,9 +52,9 @@ pub(crate) fn run(
             return guards::say_doubts(fleet, cluster, out);
         }
         let text = if cluster.is_pcg {
-            "no machine is left: the gateway is deleted"
+            "the gateway is deleted, and all of its machines are released"
         } else {
-            "no machine is left: the cluster is deleted"
+            "the cluster is deleted, and all of its machines are released"
         };
         let action = actions::finish_deleted(cluster.id, orphans, false);
         return out.act_and_say(action, about, text, facts! {});
@@ -65,7 +65,7 @@ pub(crate) fn run(
     }
     give_back(fleet, cluster, out);
     let mut facts = facts! {"left": left.len(), "machines": left};
-    let mut text = "{left:machine is|machines are} still to be released: {machines}".to_owned();
+    let mut text = "waiting for {left:machine|machines} to be released: {machines}".to_owned();
     if !cluster.is_pcg {
         facts.insert("force", clock_text(remaining).into());
         text += "; force delete is available";
@@ -87,13 +87,13 @@ fn is_in_use(
     }
     let names: Vec<&str> = users.iter().take(10).map(|user| user.id).collect();
     let facts = facts! {"clusters": names, "n": users.len()};
-    let text = "{n:cluster still needs|clusters still need} this gateway: {clusters}";
+    let text = "the gateway is still used by {n:cluster|clusters}: {clusters}";
     let about = (cluster.id, Rule::Refusal(Code::PcgInUse));
     if users.iter().all(|user| states.of(user).is_terminating()) {
         let until = (UnblockKind::Node, facts! {"clusters": users.len()});
         out.waits(about, text, facts, until);
     } else {
-        out.blocked(about, text, facts, "delete or abort them");
+        out.blocked(about, text, facts, "delete or abort these clusters");
     }
     true
 }
@@ -117,15 +117,16 @@ fn say_blocked(
     let until = (UnblockKind::Gateway, facts! {"pcg": pcg});
     let gateway = fleet.find(pcg).map(|g| states.of(g));
     if gateway == Some(State::Deleting) {
-        // A gateway that waits for this cluster and does not work either: nobody else will end it.
-        let text = "the gateway {pcg} is being deleted, is unhealthy, and waits for this cluster; force delete is available {force}";
-        let todo = "repair the gateway, or force the delete";
+        // Deadlock: the unhealthy gateway waits for this cluster, which needs the gateway. An operator must intervene.
+        let text = "cannot delete the cluster: gateway \"{pcg}\" is unhealthy and is being deleted; force delete is available {force}";
+        let todo = "repair the gateway, or force delete the cluster";
         out.blocked(about, text, facts, (todo, until));
     } else if trouble(fleet, states, pcg) == Trouble::Deleted {
-        let text = "the gateway {pcg} is deleted, and nothing else reaches this cluster; force delete is available {force}";
-        out.blocked(about, text, facts, ("force the delete", until));
+        let text = "cannot delete the cluster: gateway \"{pcg}\" has been deleted; force delete is available {force}";
+        out.blocked(about, text, facts, ("force delete the cluster", until));
     } else {
-        let text = "deletion waits for the gateway {pcg}; force delete is available {force}";
+        let text =
+            "the deletion is waiting for gateway \"{pcg}\"; force delete is available {force}";
         out.waits(about, text, facts, until);
     }
 }
@@ -138,10 +139,11 @@ fn ignored_force(cluster: &Cluster<'_>, since: Millis, out: &mut Draft<'_>) {
     };
     let early = early_ms(since, force.requested_ms);
     let (code, text) = if early > 0 {
-        let text = "the force delete was requested {early_ms} ms too early: request it again";
+        let text = "ignoring the force delete request: it was made {early_ms} too early and must be repeated";
         (Code::ForceTooEarly, text)
     } else {
-        let text = "only tenant and project administrators may force a delete";
+        let text =
+            "ignoring the force delete request: it requires the tenant admin or project admin role";
         (Code::ForbiddenRole, text)
     };
     let about = (cluster.id, Rule::Refusal(code));
@@ -156,7 +158,7 @@ pub(crate) fn late(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_>
     for m in machines.filter(|m| !fleet.index.is_releasing(m)) {
         let is_given_back = !matches!(out.permit, Permit::CancelledDrains);
         if is_given_back && !m.status.is_returning() && releasable(m) {
-            let text = "{machine} turned up after the cluster was deleted: it is released";
+            let text = "releasing {machine}, which was found after the cluster was deleted";
             let facts = facts! {"machine": m.system_id.as_str()};
             out.did((cluster.id, Rule::FollowLifeCycle), text, facts);
         }
@@ -185,10 +187,10 @@ fn give_back(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_>) {
         if m.status.is_returning() || (releasable(m) && Some(rank(m)) == first) {
             release(fleet, cluster, m, &nodes, out);
         } else if m.status.is_maintenance() {
-            let text = "{machine} is in maintenance in MAAS and cannot be released";
+            let text = "cannot release {machine}: it is in maintenance in MAAS";
             let facts = facts! {"machine": m.system_id.as_str()};
             let about = (cluster.id, Rule::FollowLifeCycle);
-            out.blocked(about, text, facts, "end the maintenance");
+            out.blocked(about, text, facts, "end the machine's maintenance in MAAS");
         }
     }
     if first.is_none() {

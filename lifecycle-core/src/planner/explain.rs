@@ -15,7 +15,7 @@ pub(crate) fn render(
     template: &str,
     facts: &Args,
 ) -> String {
-    // Most of what explaining costs is spent here: bytes are found sooner than characters.
+    // Rendering dominates the cost of explanations, and searching bytes is faster than searching characters.
     let find = |text: &str, byte: u8| text.bytes().position(|b| b == byte);
     let mut out = String::with_capacity(template.len() + 32);
     let mut rest = template;
@@ -43,7 +43,7 @@ pub(crate) fn render(
                 let texts: Vec<String> = list.iter().map(to_text).collect();
                 out.push_str(&texts.join(", "));
             }
-            Some(v) => out.push_str(&v.to_string()),
+            Some(value) => out.push_str(&number_text(name, value)),
             None => out.push_str(&after[..=end]),
         }
         if let Some((one, many)) = counted {
@@ -55,6 +55,15 @@ pub(crate) fn render(
     }
     out.push_str(rest);
     out
+}
+
+/// Formats a fact that is not a string. In a template, a name that ends in `_s` or `_ms` is a duration.
+fn number_text(fact: &str, value: &serde_json::Value) -> String {
+    match value.as_u64() {
+        Some(seconds) if fact.ends_with("_s") => crate::clock_text(seconds.saturating_mul(1000)),
+        Some(ms) if fact.ends_with("_ms") => crate::clock_text(ms),
+        _ => value.to_string(),
+    }
 }
 
 /// Returns the text to show for a fact's value. The fact's name determines whether the value is an ID.

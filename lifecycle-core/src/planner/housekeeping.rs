@@ -51,7 +51,7 @@ fn node(at: &Context<'_, '_>, view: &NodeView<'_>, out: &mut Draft<'_>) {
         }
         Phase::Active => {
             if let Some(revision) = in_place(at, view) {
-                let text = "{node} gets its new labels and taints without being replaced";
+                let text = "updating the labels and taints of {node} in place";
                 let facts = facts! {"node": view.id, "inplace_revision": revision};
                 let action = actions::on(at, view, |node| Verb::ApplyInPlace {
                     node,
@@ -96,8 +96,8 @@ fn tidy_up(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft<'_>) {
             let id = id.unwrap_or("");
             let facts = facts! {"node": node.id, "machine": id};
             at.note(ConditionCode::MayStillRun, &facts, out);
-            let text = "{node} stays in Kubernetes until {machine} is known to be off: its pods may still run there";
-            let todo = "switch the machine off, and confirm it";
+            let text = "cannot delete node {node} until {machine} is known to be powered off: its pods may still be running";
+            let todo = "power off the machine, then confirm that it is off";
             let until = (UnblockKind::Machine, facts! {"system_id": id});
             let about = at.by(Rule::WaitUntilMachineIsOff).node(node.id);
             out.blocked(about, text, facts, (todo, until));
@@ -127,7 +127,7 @@ fn may_discard(at: &Context<'_, '_>, node: &NodeView<'_>) -> bool {
     let status = node.machine.map(|m| m.status);
     match at.cluster.etcd.kind {
         Etcd::Opaque => known && status.is_some_and(|s| s != MachineStatus::Deployed),
-        // Before the first API server has answered there is nothing to lose: a half-made founder goes with its member.
+        // Until the first API server responds there is no data to lose, so the first node is released with its member.
         _ => known && (node.member.is_none() || view == View::Uninitialised),
     }
 }
@@ -147,11 +147,11 @@ pub(crate) fn release(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft
     if let Some(action) = actions::release_node(at, node) {
         let text = match node.phase {
             Phase::Discarded if node.failed().is_some() => {
-                "{node} is given up: {why}; {machine} is released"
+                "releasing {machine}: {node} has failed: {why}"
             }
-            Phase::Discarded => "{node} did not become ready in time: {machine} is released",
-            Phase::Leaving => "{node} is removed: {machine} is released",
-            _ => "{node} is no longer needed: {machine} is released",
+            Phase::Discarded => "releasing {machine}: {node} did not become ready in time",
+            Phase::Leaving => "releasing {machine}: {node} has been removed",
+            _ => "releasing {machine}: {node} is no longer needed",
         };
         let mut facts = facts! {"machine": machine.system_id.as_str(), "node": node.id, "phase": node.phase.name()};
         if let Some(why) = node.failed() {
@@ -183,7 +183,7 @@ pub(crate) fn locked(
     let at = returning::after_tries(tried, tries);
     let facts = facts! {"machine": machine.system_id.as_str(), "next_try_ms": at};
     out.condition(cluster, ConditionCode::MachineLocked, facts.clone());
-    let text = "{machine} is locked in MAAS and cannot be released";
+    let text = "cannot release {machine}: it is locked in MAAS";
     let about = (subject, Rule::FollowLifeCycle);
     out.blocked(about, text, facts, ("unlock the machine", at));
     out.wake(at);
@@ -224,16 +224,21 @@ fn say_stuck(
     let failed = returning::has_failed(m);
     let mut next_try = returning::next_try(index, m);
     if failed && !m.locked && next_try <= index.now {
-        // The try that is due is made now: the next one is the one after it.
+        // The retry that is due happens now, so report the retry after it.
         let tries = index.machine_memory(m).map_or(0, |k| k.tries);
         next_try = returning::after_tries(index.now, tries.saturating_add(1));
     }
     let facts = facts! {"machine": m.system_id.as_str(), "next_try_ms": next_try};
     out.condition(cluster, ConditionCode::ReturnStuck, facts.clone());
-    let text = "the release of {machine} has failed or takes too long";
+    let text = "the release of {machine} has failed or timed out";
     let about = (subject, Rule::FollowLifeCycle);
     let until = failed.then_some(next_try);
-    out.blocked(about, text, facts, ("look at the machine in MAAS", until));
+    out.blocked(
+        about,
+        text,
+        facts,
+        ("check the machine's status and events in MAAS", until),
+    );
     if failed {
         out.wake(next_try);
     }
@@ -250,7 +255,8 @@ fn deploy(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft<'_>) {
         (true, View::Good) => DeployMode::JoinControlPlane,
         (true, _) => return,
     };
-    // I-Q5, I-Q3: a node given up too early may still come; two that found or join at once would be two control planes, or two learners.
+    // I-Q5, I-Q3: a discarded node may still come up. Two nodes that initialize or join at once would create two
+    // control planes or two learners.
     let founding = cluster.etcd.view == View::Uninitialised;
     let before = |y: &NodeView<'_>| match y.phase {
         Phase::Planned | Phase::Draining | Phase::Drained => false,
@@ -263,7 +269,7 @@ fn deploy(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft<'_>) {
     }
     let decided = || match at.creation_revision(out) {
         Ok(revision) => Some(revision),
-        // It was allocated before the last failure: only the next creation waits.
+        // This machine was allocated before the last failure. The back-off applies only to the next node.
         Err(NoCreate::BackOff(_)) => pool.target.map(|t| t.revision),
         Err(_) => None,
     };
@@ -293,7 +299,7 @@ fn remediate(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft<'_>) {
     let (action, text) = match step {
         Step::On => (
             actions::power_on(at, node),
-            "{node} is not ready and its machine is off: it is powered on",
+            "powering on the machine of {node}: it is off, and the node is not ready",
         ),
         // Cluster API's MAAS provider powers a machine on, but does not cycle it.
         Step::Cycle if fleet.index.planner == Planner::ClusterApi => return,
@@ -301,7 +307,7 @@ fn remediate(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft<'_>) {
         Step::Cycle if pool.is_cp && out.own_actions().iter().any(is_cycle) => return,
         Step::Cycle => (
             actions::power_cycle(at, node),
-            "{node} has not been ready for {grace_s} s: its machine is power-cycled",
+            "power-cycling the machine of {node}: the node has not been ready for {grace_s}",
         ),
     };
     let facts = facts! {"node": node.id, "grace_s": fleet.index.policy.grace_s};
@@ -349,7 +355,7 @@ fn orphans(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_>) {
         let pool = owner.and_then(|o| o.pool.as_deref()).unwrap_or("");
         let erase = fleet.erase_of(m);
         if m.status.is_returning() {
-            // Its node is shown by nobody any more: it is released again like any other.
+            // The node is no longer observed, but its release is retried like any other.
             let node = owner.and_then(|o| o.node.as_deref()).unwrap_or(id);
             let subject = format!("{}/{pool}/{node}", cluster.id);
             let again = || actions::release(cluster.id, pool, node, m, erase);
@@ -368,7 +374,7 @@ fn orphans(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_>) {
             locked(&fleet.index, cluster.id, cluster.id, m, out);
         } else {
             let action = actions::release(cluster.id, pool, id, m, erase);
-            let text = "{machine} belongs to the cluster but to none of its nodes: it is released";
+            let text = "releasing {machine}: it is allocated to the cluster, but no node uses it";
             let facts = facts! {"code": "OrphanAllocation", "machine": id};
             out.act_and_say(action, (cluster.id, Rule::TidyUp), text, facts);
         }

@@ -16,7 +16,7 @@ pub(crate) fn remember(fleet: &Fleet<'_>, out: &mut Draft<'_>) {
     let (index, old) = (&fleet.index, fleet.index.memory);
     for c in fleet.clusters.iter().filter(|c| !c.is_palette) {
         if let Some(mut mem) = old.clusters.get(c.id).cloned() {
-            // A cluster of an earlier one's name begins anew.
+            // A cluster that reuses a name starts without the earlier cluster's timers.
             mem.terminating_since_ms = mem.terminating_since_ms.filter(|_| goes(c));
             let is_odd = !c.doubts.is_empty() || c.is_confirmed;
             mem.doubted_since_ms = mem.doubted_since_ms.filter(|_| is_odd);
@@ -49,7 +49,7 @@ pub(crate) fn remember(fleet: &Fleet<'_>, out: &mut Draft<'_>) {
     for m in &index.in_input_order {
         remember_exclusion(fleet, m, out);
     }
-    // Of all others there is nothing to remember.
+    // Other machines need no memory.
     let returning = index.returning.iter().map(|m| &m.system_id);
     let known = old.machines.keys().chain(out.memory.machines.keys());
     let remembered: BTreeSet<String> = returning.chain(known).cloned().collect();
@@ -92,7 +92,7 @@ fn remember_machine(fleet: &Fleet<'_>, m: &Machine, out: &mut Draft<'_>) {
     let now = fleet.index.now;
     let owner = m.owner.as_ref();
     let ours = || owner.is_some_and(|o| fleet.find(&o.cluster).is_some());
-    // MAAS drops the owner of a machine that it releases, and says of none since when.
+    // MAAS clears the owner of a releasing machine, and does not report when the release began.
     let theirs = || owner.is_some() && !ours();
     let is_known =
         fleet.index.machine_memory(m).is_some() || out.memory.machines.contains_key(&m.system_id);
@@ -111,7 +111,7 @@ fn remember_machine(fleet: &Fleet<'_>, m: &Machine, out: &mut Draft<'_>) {
     } else {
         mem.returning_since_ms = None;
         mem.stuck = false;
-        // Of a locked machine the looks are counted, of one that MAAS fails to release the tries.
+        // `tries` counts checks for a locked machine, and release attempts for a failed release.
         if !m.locked {
             mem.tries = 0;
             mem.tried_ms = None;
@@ -146,7 +146,7 @@ pub(crate) fn entry<'o>(
 fn remember_pool(fleet: &Fleet<'_>, cluster: &Cluster<'_>, pool: &Pool<'_>, out: &mut Draft<'_>) {
     let index = &fleet.index;
     let old = index.memory.pools.get(&pool.key);
-    // What is under way began when it is recorded to have begun, though nobody remembers it.
+    // If the memory was lost, take the start of a running update from the observed record.
     let began_ms = cluster.record.update_started_ms;
     let began_ms = began_ms.filter(|_| old.is_none() && pool.outdated > 0);
     let mut mem = old.cloned().unwrap_or_default();
@@ -181,7 +181,7 @@ fn last_k(cluster: &Cluster<'_>, pool: &Pool<'_>) -> u32 {
     let name = pool.spec.id.as_str();
     let (mut most, mut digits) = (0_u32, 0);
     for id in nodes.chain(named).chain(members.flatten()) {
-        // A number of fewer digits is no larger.
+        // Skip numbers with fewer digits, which cannot be larger.
         let number = id
             .get(name.len() + 1..)
             .filter(|number| number.len() >= digits && id.starts_with(name))

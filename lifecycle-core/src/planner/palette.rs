@@ -39,17 +39,22 @@ pub(crate) fn conditions(
             let facts = facts! {"message": cluster.record.message.clone().unwrap_or_default()};
             out.condition(cluster.id, ConditionCode::PaletteError, facts.clone());
             let text = "Palette reports an error: {message}";
-            out.blocked(about, text, facts, (at, "look at it in Palette"));
+            out.blocked(about, text, facts, (at, "check the events in Palette"));
         }
         word if !is_known(word) => {
             let facts = facts! {"state": told.clone().unwrap_or_default()};
             out.condition(cluster.id, ConditionCode::ObservationStale, facts.clone());
-            let text = "Palette reports the unknown state {state}: the last known one is kept";
+            let text = "Palette reports an unknown state, \"{state}\"; using the last known state";
             out.waits(about, text, facts, at);
         }
         _ if state != State::Running => {
             let facts = facts! {"state": format!("{state:?}").to_lowercase()};
-            out.waits(about, "Palette carries it out: it is {state}", facts, at);
+            out.waits(
+                about,
+                "waiting for Palette: the state is {state}",
+                facts,
+                at,
+            );
         }
         _ => {}
     }

@@ -44,7 +44,7 @@ pub(super) fn count_failure(
 pub(crate) fn note_failed_machines(fleet: &Fleet<'_>, out: &mut Draft<'_>) {
     let grace_ms = ms_of(fleet.index.policy.grace_s);
     let unhealthy = |view: &NodeView<'_>| {
-        // Without its member a node is not well: what counts is whether it was when its drain began.
+        // A node becomes unhealthy when its etcd member is removed, so use its health at the start of the drain.
         let at_drain = view.suspect_ms.map(|t| t.saturating_add(grace_ms)) <= view.drain_ms;
         view.unhealthy && (view.phase == Phase::Drained || view.phase == Phase::Leaving && at_drain)
     };
@@ -88,7 +88,7 @@ pub(super) fn lift_quarantines(fleet: &Fleet<'_>, out: &mut Draft<'_>) {
             let since = rollout.map_or(now, |r| r.started_ms);
             let failed = rollout.map(|r| r.failed_machines.clone());
             let failed = failed.unwrap_or_default();
-            // Machine after machine without a success between them: what they share is to be looked at, not they.
+            // Consecutive failures on different machines point to a common cause, not to broken machines.
             if failed.len() < 2 {
                 for node in pool.in_phase(Phase::Discarded) {
                     suggest_broken(fleet, cluster, pool, node, out);
@@ -100,7 +100,7 @@ pub(super) fn lift_quarantines(fleet: &Fleet<'_>, out: &mut Draft<'_>) {
                 if let Some(m) = out.memory.machines.get_mut(id) {
                     m.quarantined_until_ms =
                         m.quarantined_until_ms.filter(|_| m.excluded.is_some());
-                    // Once the node is gone, nothing is held against its machine.
+                    // Forget the machine's failures once the node is gone.
                     let mut discarded = pool.in_phase(Phase::Discarded);
                     let is_failing = discarded.any(|node| node.system_id() == Some(id));
                     m.failures.retain(|t| *t < since || is_failing);

@@ -14,7 +14,7 @@ impl Context<'_, '_> {
         };
         let facts = facts! {"node": node.id, "blocker": what};
         self.note(ConditionCode::DrainBlocked, &facts, out);
-        let text = "{node} stays until storage has finished: {blocker}";
+        let text = "cannot remove {node} until the storage rebuild finishes: {blocker}";
         let about = self.by(Rule::WaitForStorage).node(node.id);
         out.waits(about, text, facts, UnblockKind::Node);
         out.waiting.insert(self.pool.number);
@@ -31,11 +31,16 @@ impl Context<'_, '_> {
         let ms = ms_of(drain_s(index, self.pool.spec, node));
         let deadline_ms = index.now.saturating_add(ms);
         let action = actions::on(self, node, |node| Verb::Drain { node, deadline_ms });
-        // It goes for its host's reason, unless it would go anyway.
+        // Show the caller's reason, unless the node is removed for a reason other than being outdated.
         let its_own = node.must_go().filter(|_| why.is_about_age());
         let why = its_own.unwrap_or(why.text());
         let facts = facts! {"node": node.id, "why": why, "deadline_ms": deadline_ms};
-        out.act_and_say(action, self.node(node.id), "draining {node}: {why}", facts);
+        let text = if self.has_control_plane() {
+            "draining {node}: {why}"
+        } else {
+            "taking {node} out of service: {why}"
+        };
+        out.act_and_say(action, self.node(node.id), text, facts);
     }
 
     /// Cancels a drain and starts the `cancel_hold_s` delay, unless the node has a pending action.
@@ -44,7 +49,11 @@ impl Context<'_, '_> {
             return;
         }
         out.pools[self.pool.number].last_cancel_ms = Some(self.fleet.index.now);
-        let text = "the drain of {node} is cancelled: {why}";
+        let text = if self.has_control_plane() {
+            "cancelling the drain of {node}: {why}"
+        } else {
+            "returning {node} to service: {why}"
+        };
         let facts = facts! {"node": node.id, "why": why.text()};
         let action = actions::cancel_drain(self, node);
         out.act_and_say(action, self.node(node.id), text, facts);
@@ -53,7 +62,11 @@ impl Context<'_, '_> {
     /// Performs the next removal step for a drained node.
     pub(crate) fn commit(&self, node: &NodeView<'_>, out: &mut Draft<'_>) {
         if node.pending {
-            let text = "{node} is drained and being removed";
+            let text = if self.has_control_plane() {
+                "{node} is drained and being removed"
+            } else {
+                "{node} is being removed"
+            };
             return out.waits(self.node(node.id), text, facts! {"node": node.id}, node);
         }
         if self.waits_for_storage(node, out) {
@@ -61,14 +74,12 @@ impl Context<'_, '_> {
         }
         if let Some(action) = self.next_step(node) {
             let text = match &action.verb {
-                Verb::DetachEndpoint { .. } => {
-                    "{node} is drained: it is removed from the API endpoint"
-                }
+                Verb::DetachEndpoint { .. } => "removing drained node {node} from the API endpoint",
                 Verb::MoveEtcdLeader { .. } => {
-                    "{node} is drained: the leadership of etcd moves to another member"
+                    "moving the etcd leadership from drained node {node} to another member"
                 }
-                Verb::RemoveEtcdMember { .. } => "{node} is drained: it is removed from etcd",
-                _ => "{node} is drained: its machine is released",
+                Verb::RemoveEtcdMember { .. } => "removing drained node {node} from etcd",
+                _ => "releasing the machine of {node}",
             };
             let facts = facts! {"node": node.id, "step": action.verb.name()};
             out.act_and_say(action, self.node(node.id), text, facts);

@@ -148,7 +148,7 @@ fn shrunk(set: &MachineSet, target: u32, broken_only: bool, leave: &mut Leave) -
     let mut next = target - eligible.min(leave.budget);
     if next < target && set.available > 0 {
         let room = leave.available.saturating_sub(leave.least);
-        // Nobody knows which machine the set will delete: each one that exists may be an available one.
+        // The set may delete any of its machines, so assume that it deletes available ones.
         if set.present.saturating_sub(next) > room {
             next = set.present.saturating_sub(room).min(target);
         }

@@ -1,12 +1,14 @@
 //! Machine allocation (rule 3.5.5): explanations for unserved demands, with the missing resource and its expected time.
 use crate::prelude::*;
-use crate::{Args, Code, ConditionCode, Millis, OnNoSpare, PoolSpec, UnblockKind};
+use crate::{Args, Code, ConditionCode, Millis, OnNoSpare, UnblockKind};
 
 use crate::fleet::capacity::{exclusions, fitting_any, forecast_for, near_misses};
 use crate::fleet::{Cluster, Fleet, Pool};
 use crate::planner::allocator::Lack;
 use crate::planner::demand::Short;
 use crate::planner::{Context, Draft, Rule};
+
+const BEING_RELEASED: &str = "; {returning:machine is|machines are} being released";
 
 /// Explains why a cluster cannot start: too few machines in total, too few for one pool, or too few addresses. `keeper`
 /// is an earlier cluster that holds back matching machines.
@@ -34,32 +36,36 @@ pub(crate) fn say_cannot_start(
             (
                 Rule::Refusal(Code::IpShort),
                 address_facts(fleet, subnet, need, lack.left),
-                "{need:address|addresses} of subnet {subnet} ({range}) needed at once, {available:is|are} left",
+                "not enough IP addresses in subnet \"{subnet}\" ({range}): need {need}, found {available}",
             )
         }
         _ if fitting < need => (
             Rule::ShareMachines,
             facts! {"need": need, "available": fitting},
-            "{need:machine is|machines are} needed at once, {available:fits and is|fit and are} free, {returning:is|are} returning",
+            "not enough machines: need {need}, found {available}",
         ),
         _ => (
             Rule::ShareMachines,
             pool_facts(fleet, pool, lack.left, out),
-            "pool {pool} needs {need:machine|machines} {wants}; {fitting:fits and is|fit and are} free, {available} of them left for it, {returning:is|are} returning",
+            "not enough machines for pool \"{pool}\": need {need}, found {available}; requires {wants}",
         ),
     };
     facts.insert("returning", returning.unwrap_or(0).into());
     let mut text = text.to_owned();
     if !cluster.is_pcg {
         facts.insert("position", position.into());
-        text.insert_str(0, "place {position} in the queue: ");
+        text.insert_str(0, "queued at position {position}: ");
     }
     if lack.short == Short::Machine {
+        if returning > Some(0) {
+            text += BEING_RELEASED;
+        }
         text += &say_near_misses(fleet, pool, &mut facts);
     }
     if let Some(keeper) = keeper.filter(|_| lack.short == Short::Machine && fitting >= need) {
         facts.insert("keeper", keeper.into());
-        text += "; {keeper} was asked for before and keeps what it could use";
+        text +=
+            "; matching machines are held for cluster \"{keeper}\", which was requested earlier";
     }
     out.condition(cluster.id, ConditionCode::CapacityShort, facts.clone());
     let about = (cluster.id, rule);
@@ -85,35 +91,11 @@ fn say_near_misses(fleet: &Fleet<'_>, pool: &Pool<'_>, facts: &mut Args) -> Stri
     format!("; {lead}: {{near_misses}}")
 }
 
-/// Formats a pool's constraints, such as `≥8 CPU/16384 MiB/100 GB in resource pool default, zones z1, z2`.
-fn wants(pool: &PoolSpec) -> String {
-    let mut text = format!(
-        "≥{} CPU/{} MiB/{} GB in {}",
-        pool.min_cpu,
-        pool.min_mem_mib,
-        pool.min_disk_gb,
-        pool.source()
-    );
-    let arch: Vec<String> = pool.arch.iter().cloned().collect();
-    let reservation: Vec<String> = pool.reservation.iter().cloned().collect();
-    for (what, names) in [
-        ("zones", &pool.azs),
-        ("tags", &pool.tags),
-        ("arch", &arch),
-        ("reserved for", &reservation),
-    ] {
-        if !names.is_empty() {
-            text = format!("{text}, {what} {}", names.join(", "));
-        }
-    }
-    text
-}
-
 /// Returns the facts about a pool's constraints and the number of matching machines.
 fn pool_facts(fleet: &Fleet<'_>, pool: &Pool<'_>, left: u32, out: &Draft<'_>) -> Args {
     let fitting = fitting_any(fleet, &out.memory, core::slice::from_ref(pool));
     facts! {
-        "pool": pool.spec.id.as_str(), "need": pool.size.saturating_sub(pool.live), "available": left, "fitting": fitting, "wants": wants(pool.spec),
+        "pool": pool.spec.id.as_str(), "need": pool.size.saturating_sub(pool.live), "available": left, "fitting": fitting, "wants": pool.spec.requirements_text(),
     }
 }
 
@@ -132,8 +114,8 @@ fn say_until(
         return out.waits(about, text, facts, until);
     }
     let todo = match short {
-        Short::Address => "free an address of the subnet",
-        _ => "add a machine that fits",
+        Short::Address => "free an IP address in the subnet",
+        _ => "add a matching machine",
     };
     out.blocked(about, text, facts, todo);
 }
@@ -150,13 +132,12 @@ pub(crate) fn say_short(
     out.waiting.insert(pool.number);
     if short == Short::Slot {
         let facts = facts! {"limit": fleet.index.policy.max_concurrent_deploys};
-        let text = "{limit:machine is|machines are} being deployed, as many as allowed at a time";
+        let text = "waiting for a deployment to finish: at most {limit:machine|machines} can be deployed at a time";
         return out.waits(at.whole(), text, facts, UnblockKind::Machine);
     }
     if let Short::Place(due) = short {
         out.wake(due);
-        let text =
-            "a machine in a zone with fewer nodes comes back soon: the new node waits for it";
+        let text = "waiting for a machine to become free in a zone that has fewer nodes";
         let about = at.by(Rule::RespectApprovalAndOverrides).whole();
         let until = (UnblockKind::Machine, facts! {"eta_ms": due});
         return out.waits(about, text, facts! {}, until);
@@ -177,32 +158,33 @@ pub(crate) fn say_short(
     };
     let text = match (short, expands, kept) {
         (Short::Address, ..) => {
-            "{need:address|addresses} of subnet {subnet} ({range}) needed and none is left"
+            "not enough IP addresses in subnet \"{subnet}\" ({range}): need {need}, found 0"
         }
         (_, _, true) => {
-            "{need:machine is|machines are} needed; what fits and is free is kept for a cluster that is being provisioned, {returning:is|are} returning"
+            "waiting for {need:machine|machines}: all matching machines are held for a cluster that is being provisioned"
         }
         (_, true, _) => {
-            "Expand First needs {need:spare machine|spare machines} and none that fits is free; {returning:is|are} returning"
+            "Expand First is waiting for {need:spare machine|spare machines}: no matching machine is free"
         }
-        _ => {
-            "{need:machine is|machines are} needed and none that fits is free; {returning:is|are} returning"
-        }
+        _ => "waiting for {need:machine|machines}: no matching machine is free",
     };
     facts.insert("returning", coming.returning.into());
     at.note(ConditionCode::CapacityShort, &facts, out);
     let mut text = text.to_owned();
     if short == Short::Machine {
+        if coming.returning > 0 {
+            text += BEING_RELEASED;
+        }
         if coming.quarantined > 0 {
             facts.insert("quarantined", coming.quarantined.into());
-            text += ", {quarantined:is|are} in quarantine after a failure";
+            text += "; {quarantined:machine is|machines are} quarantined after a failure";
         }
         if coming.excluded > 0 {
             let why = exclusions(fleet, &out.memory, pool.spec);
             let why: Vec<&str> = why.into_iter().collect();
             facts.insert("excluded", coming.excluded.into());
             facts.insert("excluded_why", why.into());
-            text += ", {excluded:is|are} excluded ({excluded_why})";
+            text += "; {excluded:machine is|machines are} excluded ({excluded_why})";
         }
         if !kept {
             text += &say_near_misses(fleet, pool, &mut facts);

@@ -148,7 +148,7 @@ fn cluster_status(
         sum(fleet, &pools)
     };
     let joined = cluster.nodes().filter_map(|node| node.joined_ms).max();
-    // The clock of NoProgress stands still while a rollout waits: when it began is all that it tells.
+    // The `NoProgress` timer stops while a rollout waits, so only the rollout's start time is meaningful.
     let rolled = rollouts().map(|r| r.started_ms).max();
     let last_progress_ms = if state.is_terminating() {
         last_returned(fleet, cluster, out)
@@ -190,7 +190,7 @@ fn giving_back(fleet: &Fleet<'_>, cluster: &Cluster<'_>, is_open: bool) -> Progr
 fn sum(fleet: &Fleet<'_>, pools: &BTreeMap<String, PoolStatus>) -> Progress {
     let all = || pools.values().map(|p| &p.progress);
     let sum = |of: fn(&Progress) -> u32| all().map(of).fold(0, u32::saturating_add);
-    // One pool after the other: the control plane first, then the workers. Of what nobody can say, nothing is said.
+    // Pools update in sequence, starting with the control plane. If any pool has no estimate, neither has the cluster.
     let now = fleet.index.now;
     let is_known = !all().any(|p| p.done < p.total && p.eta_ms.is_none());
     let left = all()
@@ -216,14 +216,14 @@ struct Look<'s, 'a> {
 
 impl Look<'_, '_> {
     fn pool_status(&self, pool: &Pool<'_>) -> PoolStatus {
-        // What nothing but somebody's help brings has no time, unless another pool of the cluster may bring it.
+        // A pool that needs an operator has no estimate, unless another pool of the cluster may unblock it.
         let mut pools = self.cluster.pools.iter();
         let moves = pools.any(|p| p.creating > 0 || p.draining > 0);
         let stands = self.told.blocked.contains(&pool.number);
         let acts = self.told.acts.contains(&self.cluster.number);
         let is_open = match self.state {
             State::Deleting | State::Aborting | State::Deleted => false,
-            // It may wait for its start for ever.
+            // A queued cluster may wait indefinitely.
             State::Pending => acts,
             _ => !has(self.conditions, &OPEN_END) && (moves || !stands || acts),
         };

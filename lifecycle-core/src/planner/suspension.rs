@@ -69,7 +69,7 @@ pub(super) fn remember_rollout(
     if last_success.is_some_and(is_overcome) {
         forgive(&mut r);
     }
-    // After the successes: what fails now has failed since.
+    // Count failures after successes, because these failures are more recent.
     for node in pool.in_phase(Phase::Discarded) {
         if count_failure(fleet, node, node.created_ms, out) && node.at_target {
             r.failures = r.failures.saturating_add(1);
@@ -112,7 +112,8 @@ pub(crate) fn suspend_without_progress(fleet: &Fleet<'_>, out: &mut Draft<'_>) {
     let (now, timings) = (fleet.index.now, &fleet.index.policy.timings);
     for cluster in &fleet.clusters {
         for pool in &cluster.pools {
-            // While it is provisioned, nothing but the back-off holds a cluster up.
+            // During provisioning, only the back-off delays a cluster: the rollout is never suspended for lack of
+            // progress.
             let waits = out.waiting.contains(&pool.number)
                 || cluster.provisioned_ms.is_none()
                 || cluster.spec.paused

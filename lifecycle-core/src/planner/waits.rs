@@ -23,11 +23,11 @@ impl Context<'_, '_> {
         let unusable_reason = node.machine.and_then(|m| m.unusable_reason(pool.spec));
         let lack = lack.filter(|_| unusable_reason.is_none());
         let why = match lack.map(|(m, lack)| lack.misfit(m, pool.spec)) {
-            Some((has, _, needs, _)) => format!("has {has}, pool now needs {needs}"),
-            None if unusable_reason.is_some() => "could not come back".to_owned(),
+            Some((has, _, needs, _)) => format!("has {has}, but the pool now requires {needs}"),
+            None if unusable_reason.is_some() => "cannot be redeployed".to_owned(),
             None if excluded.is_some() => format!("is excluded: {}", excluded.unwrap_or_default()),
-            None if quarantine.is_some() => "is in quarantine after a failure".to_owned(),
-            None => "cannot be used again".to_owned(),
+            None if quarantine.is_some() => "is quarantined after a failure".to_owned(),
+            None => "cannot be reused".to_owned(),
         };
         let mut facts = facts! {
             "node": node.id, "machine": node.system_id().unwrap_or(""), "why": why,
@@ -38,14 +38,14 @@ impl Context<'_, '_> {
         }
         self.note(ConditionCode::CapacityShort, &facts, out);
         out.waiting.insert(pool.number);
-        let text = "draining {node} would lose capacity: {machine} {why}, and no free machine fits";
+        let text = "replacing {node} would shrink the pool: no matching machine is free, and {machine} {why}";
         let about = self.node(node.id);
         if let Some(at) = [coming.first_ms, quarantine].into_iter().flatten().min() {
             out.wake(at);
             let until = (UnblockKind::Machine, facts! {"eta_ms": at});
             out.blocked(about, text, facts, until);
         } else {
-            out.blocked(about, text, facts, "add a machine that fits");
+            out.blocked(about, text, facts, "add a matching machine");
         }
     }
 
@@ -67,8 +67,8 @@ impl Context<'_, '_> {
         let Some((y, left_alone)) = absent.and_then(|y| Some((y, y.left_alone?))) else {
             if is_called_for {
                 let facts = facts! {"node": node.id, "available": available, "floor": floor};
-                let text = "{node} is needed for maintenance, but {available:node is|nodes are} available, and {floor} must stay available";
-                let todo = "make the pool larger, or repair its other nodes";
+                let text = "cannot take {node} out of service for maintenance: {available:node is|nodes are} available, and the minimum is {floor}";
+                let todo = "scale the pool up, or repair its other nodes";
                 out.blocked(self.node(node.id), text, facts, todo);
             }
             return;
@@ -77,11 +77,11 @@ impl Context<'_, '_> {
             "node": node.id, "cordoned": y.id, "why": left_alone.why, "available": available, "floor": floor,
         };
         let text = if is_called_for {
-            "{node} is needed for maintenance, but {cordoned} is {why}: {available:node is|nodes are} available, and {floor} must stay available"
+            "cannot take {node} out of service for maintenance while {cordoned} is {why}: {available:node is|nodes are} available, and the minimum is {floor}"
         } else if node.must_go().is_some() {
-            "{node} has to go, but {cordoned} is {why}: {available:node is|nodes are} available, and {floor} must stay available"
+            "cannot replace {node} while {cordoned} is {why}: {available:node is|nodes are} available, and the minimum is {floor}"
         } else {
-            "{node} is outdated, but {cordoned} is {why}: {available:node is|nodes are} available, and {floor} must stay available"
+            "cannot replace outdated node {node} while {cordoned} is {why}: {available:node is|nodes are} available, and the minimum is {floor}"
         };
         out.waiting.insert(self.pool.number);
         out.blocked(self.node(node.id), text, facts, left_alone.back);
@@ -98,7 +98,7 @@ impl Context<'_, '_> {
             out.waiting.insert(self.pool.number);
             facts.insert("at_ms", until.into());
         }
-        let text = "a drain was cancelled recently: the next one has to wait";
+        let text = "delaying the next node removal, because one was cancelled recently";
         out.waits(self.whole(), text, facts, until);
         true
     }
@@ -117,8 +117,7 @@ impl Context<'_, '_> {
             out.wake(returning::deadline(index, machine, pool.spec.erase));
         }
         out.waiting.insert(pool.number);
-        let text =
-            "the pool uses {held:machine|machines}, the most it may: one has to be released first";
+        let text = "waiting for a machine to be released: the pool already uses its maximum of {held:machine|machines}";
         let until = (UnblockKind::Machine, facts.clone());
         out.waits(self.whole(), text, facts, until);
     }
@@ -131,13 +130,13 @@ impl Context<'_, '_> {
         let limit = self.fleet.index.policy.failure_limit;
         let facts = facts! {"why": suspension::why_suspended(self.fleet, r), "failures": r.failures, "limit": limit, "revision": r.revision.as_str()};
         let text = if r.failures >= limit {
-            "the rollout to {revision} is frozen: {failures:new node has|new nodes have} failed (limit {limit})"
+            "the rolling update to revision {revision} is suspended: {failures:new node has|new nodes have} failed, and the limit is {limit}"
         } else {
-            "the rollout to {revision} is frozen: it has made no progress for too long"
+            "the rolling update to revision {revision} is suspended: it has made no progress for too long"
         };
         self.note(ConditionCode::Frozen, &facts, out);
         out.waiting.insert(self.pool.number);
-        let todo = "resume the cluster, or ask for another revision";
+        let todo = "fix the cause and resume the cluster, or apply a different configuration";
         out.blocked(self.whole(), text, facts, todo);
     }
 
@@ -145,8 +144,7 @@ impl Context<'_, '_> {
     pub(crate) fn say_fallback(&self, before: usize, out: &mut Draft<'_>) -> bool {
         let acted = out.actions.len() > before;
         if acted {
-            let text =
-                "no spare machine fits, so one node is removed before its replacement is created";
+            let text = "falling back to Contract First: no spare machine matches the pool";
             out.did(self.whole(), text, facts! {"code": "FallbackContract"});
         }
         acted
@@ -161,7 +159,7 @@ pub(crate) fn say_unapproved(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut
         if is_asked_for && cluster.awaits_approval(pool) {
             let facts = facts! {"pool": spec.id.as_str(), "revision": spec.revision.as_str()};
             at.note(ConditionCode::RepavePendingApproval, &facts, out);
-            let text = "the change to {revision} waits for approval";
+            let text = "the repave to revision {revision} is waiting for approval";
             out.blocked(at.whole(), text, facts, UnblockKind::Approval);
         }
     }

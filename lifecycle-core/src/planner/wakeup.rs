@@ -27,7 +27,7 @@ fn node(
     out: &mut Draft<'_>,
 ) {
     let index = &fleet.index;
-    // How long it may take, its host knows.
+    // The caller runs the health check and owns its deadline.
     let is_watched = view.unready().is_some();
     let ends = match view.phase {
         Phase::Joining | Phase::Suspect if is_watched => return out.poll(),

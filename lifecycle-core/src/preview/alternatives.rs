@@ -73,7 +73,7 @@ fn flip_strategies(desired: &mut Desired, request: Option<&mut Request>) -> bool
 fn flip(pool: &mut PoolSpec, is_cp: bool) -> bool {
     pool.strategy = match pool.strategy {
         Strategy::ContractFirst => Strategy::ExpandFirst,
-        // A single node is never taken out first.
+        // Contract First needs at least 3 control-plane nodes.
         _ if is_cp && pool.size < 3 => return false,
         _ => Strategy::ContractFirst,
     };

@@ -35,7 +35,7 @@ impl Thin {
     /// during it.
     fn lasted(&self, halted: bool) -> Option<String> {
         if halted && self.since_ms.is_some() {
-            Some("until somebody helps".to_owned())
+            Some("until an operator intervenes".to_owned())
         } else {
             (self.total_ms > 0).then(|| format!("for {}", duration_text(self.seconds())))
         }
@@ -83,9 +83,11 @@ impl Served {
 
     const fn keeps_more(&self) -> &'static str {
         match self.strategy {
-            Strategy::ExpandFirst => "with a spare machine it would keep its size",
-            Strategy::ContractFirst => "Expand First keeps the size, if there is a spare machine",
-            Strategy::Custom { .. } => "a smaller max_unavailable keeps more nodes available",
+            Strategy::ExpandFirst => "add a spare machine to keep the pool at its full size",
+            Strategy::ContractFirst => {
+                "to keep the pool at its full size, use Expand First with a spare machine"
+            }
+            Strategy::Custom { .. } => "lower `max_unavailable` to keep more nodes available",
         }
     }
 }
@@ -125,7 +127,7 @@ fn spread(w: &World) -> Spread {
 
 /// Builds the `W_WOULD_WAIT` warning for a step at which Cluster API continues but the engine would wait.
 pub(super) fn would_wait(path: String, why: &str, hint: &str, rule: &str) -> Finding {
-    let message = format!("the engine would wait here: {why}");
+    let message = format!("the rolling update will continue although this may be unsafe: {why}");
     let finding = Finding::new(Code::WouldWait, path, message);
     finding.hint(hint).arg("rule", rule)
 }
@@ -166,7 +168,7 @@ impl Figures {
     pub(crate) fn observe(&mut self, w: &World, d: &Decision) {
         let now = w.now_ms;
         for (id, status) in d.status.clusters.iter().chain(&d.status.pcgs) {
-            // Before a cluster is complete, and while it is taken down, few nodes are no risk but the plan.
+            // A low node count is expected during provisioning and deletion, so it is not a risk.
             let serving = status.state.is_serving();
             for (pool, p) in &status.pools {
                 let key = cluster_pool_key(id, pool);
@@ -274,10 +276,10 @@ impl Figures {
             let without: Vec<String> = without.cloned().collect();
             let zones = counted(after.len(), "zone", "zones");
             let text = format!(
-                "its nodes end in {zones} instead of {had}: none is left in zone {}",
+                "pool \"{key}\" will span {zones} instead of {had}, with no node left in zone {}",
                 without.join(", ")
             );
-            let hint = "add machines that fit there; Contract First puts each node back on its own machine";
+            let hint = "add matching machines in that zone, or use Contract First, which can reuse each node's machine";
             let finding = Finding::new(Code::ZoneSpread, key, text);
             Some(finding.hint(hint).arg("zones", without))
         };
@@ -295,23 +297,23 @@ impl Figures {
         plan.min_etcd_tolerance = self.min_tolerance;
         plan.machines_reused = self.reused;
         plan.fallbacks_used = self.fallbacks;
-        let lost = "restore etcd: until then the control plane stands still";
-        let weak = "another failure meanwhile would stop the control plane";
+        let lost = "restore etcd quorum, which the Kubernetes API needs";
+        let weak = "schedule the change for a time when a control-plane outage is acceptable";
         let etcd = [
-            (&self.lost, "etcd without a majority", lost),
-            (&self.weak, "etcd tolerance 0", weak),
+            (&self.lost, "has no quorum", lost),
+            (&self.weak, "cannot tolerate a member failure", weak),
         ];
         for (all, text, hint) in etcd {
             for (id, thin) in all {
                 plan.risks.extend(thin.lasted(halted).map(|lasted| {
                     let args = facts! {"seconds": thin.seconds(), "tolerance": thin.least};
-                    let text = format!("{text} {lasted}");
+                    let text = format!("etcd of cluster \"{id}\" {text} {lasted}");
                     let finding = Finding::new(Code::ToleranceZero, id.clone(), text);
                     finding.hint(hint).args(args)
                 }));
             }
         }
-        let below_floor = "this is below what the pool keeps while it is rolled: repair the nodes that are not available first";
+        let below_floor = "repair the unavailable nodes before you apply the change";
         for (key, served) in &self.pools {
             let both = [
                 (Code::BelowFloor, &served.below_floor, below_floor),
@@ -322,14 +324,15 @@ impl Figures {
                     let (least, of) = (thin.least, thin.of);
                     let args = facts! {"seconds": thin.seconds(), "available": least, "size": of};
                     let of = counted(of, "node", "nodes");
-                    let text = format!("{least} of {of} available {lasted}");
+                    let text =
+                        format!("pool \"{key}\" has only {least} of {of} available {lasted}");
                     let finding = Finding::new(code, key.clone(), text);
                     finding.hint(hint).args(args)
                 }));
             }
         }
         for ((pool, rule), message) in self.would_wait {
-            let hint = "remove the cause first, or let the engine carry it out";
+            let hint = "resolve this before you apply the change";
             plan.risks.push(would_wait(pool, &message, hint, &rule));
         }
     }

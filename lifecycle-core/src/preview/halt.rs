@@ -1,7 +1,9 @@
 //! Converts the explanations of a halted simulation into blockers, each with a code and a hint.
+use crate::admit::exclusion_counts;
+use crate::model::{SHORTAGE_HINT, excluded_by, shortage_message};
 use crate::prelude::*;
 use crate::{
-    Args, Code, Condition, ConditionCode, Decision, Explain, Finding, UnblockKind, Verdict,
+    Args, Code, Condition, ConditionCode, Decision, Explain, Finding, UnblockKind, Verdict, World,
 };
 
 /// Returns one blocker per cause, from the last decision's blocked explanations, or else from its waiting ones.
@@ -15,7 +17,7 @@ pub(super) fn halts(decision: &Decision, subject: Option<&str>) -> Vec<Finding> 
     if why.is_empty() {
         why = said(Verdict::Waiting);
     }
-    // The whole before its parts: what stops a cluster is said of its pools again, and what stops a pool of its nodes.
+    // Clusters first, then pools, then nodes, because pools and nodes repeat the explanation of their parent.
     why.sort_by_key(|e| e.subject.matches('/').count());
     let mut told: Vec<&Explain> = Vec::new();
     for e in why {
@@ -31,13 +33,66 @@ pub(super) fn halts(decision: &Decision, subject: Option<&str>) -> Vec<Finding> 
         }
     }
     if told.is_empty() {
-        let message = "nothing moves any more, and not everything is as desired";
-        return vec![Finding::new(Code::Stuck, subject.unwrap_or(""), message).hint(ASK)];
+        let message = "the preview stopped making progress before it reached the desired state";
+        return vec![Finding::new(Code::Stuck, subject.unwrap_or(""), message).hint(DEFAULT_HINT)];
     }
     told.into_iter().map(|e| blocker(decision, e)).collect()
 }
 
-const ASK: &str = "ask decide for this world: its explanations name what is awaited";
+const DEFAULT_HINT: &str = "check the status of the nodes and their machines, then try again";
+
+/// Completes a blocker that the simulation found, using the `world` from before the simulation.
+///
+/// A blocker about one machine gets its display name. A machine shortage gets the same message and arguments as at
+/// admission.
+pub(super) fn complete_blocker(blocker: &mut Finding, world: &World) {
+    // Only a blocker that comes from a rule's explanation still has the system ID.
+    if let Some(system_id) = blocker.args["machine"]
+        .as_str()
+        .filter(|_| blocker.args.contains_key("rule"))
+    {
+        let names = facts! {"machine": world.names().machine(system_id), "system_id": system_id};
+        blocker.args.extend(names);
+    }
+    if matches!(blocker.code, Code::Capacity | Code::NoSpareSingleNode) {
+        describe_shortage(blocker, world);
+    }
+}
+
+fn describe_shortage(blocker: &mut Finding, world: &World) {
+    let args = &blocker.args;
+    let count = |name: &str| args[name].as_u64();
+    let cluster = blocker.path.split('/').next().unwrap_or_default();
+    let pools = world.desired.pools().filter(|(id, _)| *id == cluster);
+    let mut pools: Vec<_> = pools.map(|(_, pool)| pool).collect();
+    if let Some(name) = args["pool"].as_str() {
+        pools.retain(|pool| pool.id == name);
+    }
+    let (kind, name) = match pools[..] {
+        [pool] => ("pool", pool.id.as_str()),
+        _ => ("cluster", cluster),
+    };
+    // A pool that has started to grow reports only its next machines in `need`.
+    match (
+        count("size").zip(count("live")),
+        count("need").zip(count("available")),
+    ) {
+        (Some((size, live)), _) if live < size => {
+            blocker.message = shortage_message(kind, name, size, live)
+        }
+        (Some(_), Some((need, found))) => {
+            blocker.message = shortage_message(kind, name, format!("{need} more"), found);
+        }
+        (None, Some((need, found))) => blocker.message = shortage_message(kind, name, need, found),
+        (_, None) => {}
+    }
+    if let [pool] = pools[..] {
+        blocker.args.extend(pool.requirement_args());
+        blocker
+            .args
+            .insert("excluded_by", excluded_by(&exclusion_counts(pool, world)));
+    }
+}
 
 /// Returns whether `subject` equals `whole` or is nested in it, as `c1/w/w-1` is in `c1`.
 fn is_within(subject: &str, whole: &str) -> bool {
@@ -99,18 +154,18 @@ const fn code_of(condition: ConditionCode) -> Code {
 /// Returns the hint that tells the user how to resolve a blocker.
 fn hint(code: Code, e: &Explain) -> String {
     let known = match code {
-        Code::Capacity => "add a machine that fits, or relax what the pool asks of one",
-        Code::NoSpareSingleNode => "add a machine that fits",
+        Code::Capacity => SHORTAGE_HINT,
+        Code::NoSpareSingleNode => "add a matching machine",
         Code::ContractWouldLoseCapacity if e.facts.contains_key("unusable_reason") => {
             "add a machine that the pool can use"
         }
         Code::ContractWouldLoseCapacity => {
-            "add a machine that meets the new minimums, or lower them"
+            "add a machine that meets the pool's new requirements, or lower them"
         }
-        Code::IpShort => "free addresses of the subnet, or take a larger one",
-        Code::RepaveNotApproved => "approve the change, or revert it",
+        Code::IpShort => "free IP addresses in the subnet, or use a larger subnet",
+        Code::RepaveNotApproved => "approve the repave, or revert the change",
         Code::PcgUnhealthy => "repair the gateway first",
-        Code::StaleInput => "observe MAAS and Palette again",
+        Code::StaleInput => "refresh the observed state from MAAS and Palette, then try again",
         Code::Paused => "resume the cluster",
         _ => "",
     };
@@ -124,12 +179,12 @@ fn hint(code: Code, e: &Explain) -> String {
     }
     let kind = e.unblocks_when.first().map(|u| u.kind);
     match kind {
-        Some(UnblockKind::Etcd) => "look at etcd's members",
-        Some(UnblockKind::ControlPlane) => "let the control plane finish first",
+        Some(UnblockKind::Etcd) => "check the health of the etcd members",
+        Some(UnblockKind::ControlPlane) => "wait until the control plane is up to date and healthy",
         Some(UnblockKind::Gateway) => "repair the gateway first",
-        Some(UnblockKind::Machine) => "look at the machine in MAAS, or add one that fits",
+        Some(UnblockKind::Machine) => "check the machine in MAAS, or add a matching machine",
         Some(UnblockKind::Node) => "repair the node",
-        _ => ASK,
+        _ => DEFAULT_HINT,
     }
     .to_owned()
 }

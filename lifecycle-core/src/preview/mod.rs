@@ -64,6 +64,9 @@ pub fn preview(w: &World, request: Option<&Request>, options: &PreviewOptions) -
     let mut plan = if scope.refused.is_empty() {
         let mut plan = scope.run(Pace::P50, true);
         plan.duration_p90_s = scope.run(Pace::P90, false).duration_p50_s;
+        for blocker in &mut plan.blockers {
+            halt::complete_blocker(blocker, &scope.world);
+        }
         plan
     } else {
         Plan {
@@ -117,15 +120,19 @@ fn finding(r: Refusal) -> Finding {
 
 /// Builds the warning for a change that the plan omits because it is not approved.
 fn unapproved(path: String, revision: &str) -> Finding {
-    let message = format!("the change to {revision} waits for approval");
+    let message = format!("the repave to revision {revision} is waiting for approval");
     Finding::new(Code::RepaveNotApproved, path, message).warning()
 }
 
 fn too_many_steps(max_steps: u32) -> Finding {
     let steps = counted(max_steps, "step", "steps");
-    Finding::new(Code::MaxSteps, "", format!("not finished after {steps}"))
-        .hint("allow more with max_steps, or ask for less at a time")
-        .arg("max_steps", max_steps)
+    Finding::new(
+        Code::MaxSteps,
+        "",
+        format!("the preview did not finish within {steps}"),
+    )
+    .hint("split the change into smaller changes")
+    .arg("max_steps", max_steps)
 }
 
 impl Scope {
@@ -179,7 +186,7 @@ impl Scope {
         if !by_controllers {
             completion::complete(&mut world, &before);
         }
-        // Sorted lists are what every decision of the simulation looks them through by.
+        // Every decision of the simulation searches these lists, which is faster if they are sorted.
         let o = &mut world.observed;
         o.machines.sort_by(|a, b| a.system_id.cmp(&b.system_id));
         o.nodes
@@ -205,7 +212,7 @@ impl Scope {
     /// Returns whether alternatives are useful. They are not for deletions, empty plans, or rejections other than
     /// shortages.
     fn can_be_otherwise(&self, request: Option<&Request>, plan: &Plan) -> bool {
-        let gives_back = matches!(
+        let is_deletion = matches!(
             request,
             Some(
                 Request::Delete { .. }
@@ -216,7 +223,7 @@ impl Scope {
         );
         let is_short = |f: &Finding| FOUND_OUT_LATER.contains(&f.code);
         let is_idle = plan.feasible && plan.steps.is_empty();
-        !gives_back && !is_idle && self.refused.iter().all(is_short)
+        !is_deletion && !is_idle && self.refused.iter().all(is_short)
     }
 
     fn run(&self, pace: Pace, detailed: bool) -> Plan {
@@ -278,7 +285,7 @@ impl Scope {
             let idle = sim.world.now_ms.saturating_sub(last_move) > HALT_MS;
             let Some(next) = next.min().filter(|_| !idle) else {
                 halted = true;
-                // Now what is waited for matters: the same decision once more, in full.
+                // Repeat the last decision with full explanations, to find out what it is waiting for.
                 sim.world.memory = before;
                 let decision = decide_at_level(self.planner, &sim.world, ExplainLevel::Everything);
                 plan.blockers
@@ -307,7 +314,7 @@ impl Scope {
         let findings = pending.map(|(id, c)| {
             let arg = |name: &str| c.args.get(name).and_then(Value::as_str).unwrap_or_default();
             let finding = unapproved(format!("{id}/{}", arg("pool")), arg("revision"));
-            let hint = "approve the change, or revert it";
+            let hint = "approve the repave, or revert the change";
             finding.args(c.args.clone()).hint(hint)
         });
         findings.collect()

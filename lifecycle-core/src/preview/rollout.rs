@@ -8,6 +8,7 @@ use core::cmp::Reverse;
 use crate::fleet::etcd::quorum;
 use crate::fleet::pool::target;
 use crate::fleet::returning::total_gb;
+use crate::model::{SHORTAGE_HINT, shortage_message};
 use crate::planner::{MachineDeployment, MachineSet, rolling_update};
 use crate::prelude::*;
 use crate::{
@@ -236,7 +237,7 @@ fn member(
 ) -> Member {
     let seen = w.observed.clusters.get(&node.cluster);
     let updating_ms = seen.and_then(|seen| seen.update_started_ms);
-    // Where nobody says what a node was made from, it is old if it is older than the running update.
+    // A node with an unknown revision is outdated if it was created before the running update began.
     let is_old = match &node.revision {
         Some(made_from) => revision.is_some_and(|revision| revision != made_from),
         None => updating_ms.is_some_and(|at| node.created_ms < at),
@@ -276,7 +277,7 @@ impl Cluster {
         let mut pools: Vec<PoolSpec> = spec.pools().cloned().collect();
         for node in w.observed.nodes.iter().filter(|n| n.cluster == spec.id) {
             if pools.iter().all(|pool| pool.id != node.pool) {
-                // A pool that is no longer wanted gives its nodes back.
+                // A removed pool is scaled to 0.
                 pools.push(PoolSpec::worker(&node.pool, 0));
             }
         }
@@ -285,7 +286,7 @@ impl Cluster {
         let pools = pools.into_iter();
         Self {
             pools: pools.map(|pool| Pool::new(w, spec, pool, times)).collect(),
-            // Workers without a control plane have nobody to wait for.
+            // Workers without a control plane do not wait for an API server.
             has_api: runs
                 || spec.control_plane.is_none()
                 || seen.is_some_and(|seen| seen.initialized),
@@ -346,7 +347,7 @@ impl Cluster {
     /// Returns the actions that the controllers take now.
     fn reconcile(&mut self, now_ms: Millis, times: Times, free: &mut Vec<Machine>) -> Vec<Action> {
         let mut control_plane = self.pools.iter().filter(|pool| pool.is_control_plane);
-        // Workers join an API server; once the cluster was complete, they are not to be newer than it.
+        // New workers need an API server. After provisioning, they also wait until the control plane is up to date.
         let may_change = if self.is_complete {
             control_plane.all(Pool::is_settled)
         } else {
@@ -506,11 +507,11 @@ impl Cluster {
             return Vec::new();
         }
         if self.spec.paused {
-            let message = format!("{id} is paused");
+            let message = format!("cluster \"{id}\" is paused");
             return vec![finding(Code::Paused, id, message, "resume the cluster")];
         }
         if let Some(gateway) = self.broken_gateway(w) {
-            let message = format!("the gateway {gateway} does not work");
+            let message = format!("gateway \"{gateway}\" is unhealthy");
             let hint = "repair the gateway first";
             return vec![finding(Code::PcgUnhealthy, id, message, hint)];
         }
@@ -518,23 +519,25 @@ impl Cluster {
         let blocked = pools.filter_map(|pool| {
             let name = &pool.spec.id;
             let mut nodes = pool.nodes.iter();
+            let mut args = facts! {"pool": name.as_str()};
             let (code, message, hint) = if pool.waiting > 0 {
-                let message = format!("no free machine fits another node of {name}");
-                let hint = "add a machine that fits, or relax what the pool asks of one";
-                (Code::Capacity, message, hint)
+                let message = shortage_message("pool", name, format!("{} more", pool.waiting), 0);
+                (Code::Capacity, message, SHORTAGE_HINT)
             } else {
                 let node = nodes.find(|node| node.phase == Phase::Unwell)?;
                 let node = w.names().node(id, &node.id);
-                let message = format!("{node} is not ready, and the others wait for it");
+                args.insert("machine", node.into());
+                let message = format!("the rolling update is blocked: {node} is not ready");
                 (Code::Stuck, message, "repair the node")
             };
             let finding = finding(code, &cluster_pool_key(id, name), message, hint);
-            Some(finding.arg("pool", name.as_str()))
+            Some(finding.args(args))
         });
         let mut blocked: Vec<Finding> = blocked.collect();
         if blocked.is_empty() {
-            let message = "nothing moves any more, and not everything is as desired".to_owned();
-            let hint = "look at the nodes that are not as desired";
+            let message = "the preview stopped making progress before it reached the desired state"
+                .to_owned();
+            let hint = "check the status of the nodes and their machines, then try again";
             blocked.push(finding(Code::Stuck, id, message, hint));
         }
         blocked
@@ -563,8 +566,8 @@ impl Cluster {
             let name = w.names().node(&node.cluster, &node.id);
             let why = format!("{name} is cordoned or in maintenance");
             let path = cluster_pool_key(&self.spec.id, &node.pool);
-            let hint = "remove the cause first: Palette replaces the node all the same";
-            would_wait(path, &why, hint, "M-2")
+            let hint = "finish the node's maintenance first: the node will be replaced even if it is cordoned";
+            would_wait(path, &why, hint, "M-2").arg("machine", name)
         });
         findings.collect()
     }
@@ -576,7 +579,7 @@ impl Cluster {
         };
         self.pools.iter().filter(waits).map(|pool| {
             let path = cluster_pool_key(&self.spec.id, &pool.spec.id);
-            unapproved(path, &pool.spec.revision).hint("approve the change")
+            unapproved(path, &pool.spec.revision).hint("approve the repave")
         })
     }
 }
@@ -703,7 +706,7 @@ impl Rollout {
         let is_halted = !plan.feasible;
         let (theirs, own): (Vec<&Cluster>, Vec<&Cluster>) =
             (self.clusters.iter()).partition(|c| c.spec.managed_by.follows_cluster_api());
-        // Of the engine's clusters it is known what the engine would do instead.
+        // For engine-managed clusters, compare with what the engine would do.
         for cluster in own {
             for pool in cluster.drained(&plan) {
                 let world = at_turn_of(&start, &cluster.spec, pool);

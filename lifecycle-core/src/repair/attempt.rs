@@ -15,8 +15,8 @@ use crate::{Millis, Power, duration_text};
 const WITHDRAWN: &str = "the request was withdrawn";
 const HEALTHY_AGAIN: &str = "the machine is healthy again";
 const TOO_MANY_UNHEALTHY: &str = "too many machines are unhealthy";
-const WAITS_RESTARTED: &str = "it may have been healthy since the step began";
-const BEING_TESTED: &str = "MAAS is testing it";
+const WAITS_RESTARTED: &str = "the machine may have recovered since the step began";
+const BEING_TESTED: &str = "MAAS is testing the machine";
 
 /// The result of evaluating one phase.
 enum Transition {
@@ -211,7 +211,10 @@ impl Progress<'_, '_> {
             return self.begin_boot();
         }
         match self.has_lasted(POWER_OFF_TIMEOUT_MS) {
-            true => self.fail(&timeout_reason("it is still on", POWER_OFF_TIMEOUT_MS)),
+            true => self.fail(&timeout_reason(
+                "the machine is still powered on",
+                POWER_OFF_TIMEOUT_MS,
+            )),
             false => Stay(None),
         }
     }
@@ -303,7 +306,7 @@ impl Progress<'_, '_> {
                 .unwrap_or("its boot ID has not changed");
             let reason = format!(
                 "{}: {cause}",
-                timeout_reason("it is not ready", BOOT_TIMEOUT_MS)
+                timeout_reason("the machine is not ready", BOOT_TIMEOUT_MS)
             );
             return Enter(Phase::Finishing(Ending::Failed(shorten_reason(&reason))));
         }
@@ -388,7 +391,7 @@ impl Progress<'_, '_> {
             Trigger::Label if machine.label != label => Some(WITHDRAWN),
             Trigger::Policy if machine.is_healthy() => Some(HEALTHY_AGAIN),
             Trigger::Policy if policy.repair.is_none() => {
-                Some("this process has no repair policy for it")
+                Some("this process has no repair policy for the machine")
             }
             Trigger::Policy if self.limits.has_too_many_unhealthy() => Some(TOO_MANY_UNHEALTHY),
             // Only a step that has not powered the machine off yet depends on the counted time.
@@ -397,7 +400,9 @@ impl Progress<'_, '_> {
             {
                 Some(WAITS_RESTARTED)
             }
-            _ if machine.membership != Membership::InService => Some("it is leaving its pool"),
+            _ if machine.membership != Membership::InService => {
+                Some("the machine is being removed from its pool")
+            }
             _ if machine.tests == Tests::Running => Some(BEING_TESTED),
             _ => None,
         };

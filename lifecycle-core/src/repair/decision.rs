@@ -231,26 +231,26 @@ impl fmt::Display for State {
     }
 }
 
-/// Writes a clause about the machine, such as `it is locked in MAAS`.
+/// Writes a clause about the machine, such as `the machine is locked in MAAS`.
 impl fmt::Display for Blocker {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
-            Self::Locked => "it is locked in MAAS",
-            Self::InMaintenance => "it is in maintenance",
-            Self::BeingServiced => "a rolling restart or test has it out of service",
-            Self::Status(status) => return write!(f, "its status is {status}"),
-            Self::VmHost => "it is a VM host, and its virtual machines would stop",
-            Self::RunsFromMemory => "it runs from memory, and a restart would destroy its system",
+            Self::Locked => "the machine is locked in MAAS",
+            Self::InMaintenance => "the machine is in maintenance",
+            Self::BeingServiced => "a rolling restart or hardware test has taken the machine out of service",
+            Self::Status(status) => return write!(f, "the machine's status is {status}"),
+            Self::VmHost => "the machine is a VM host, and its virtual machines would stop",
+            Self::RunsFromMemory => "the machine is deployed in memory, and a restart would wipe its operating system",
             Self::Cluster(reason) => reason,
-            Self::Cordoned => "its node is cordoned",
-            Self::NotInService => "it is being deployed or released",
-            Self::NoPowerControl => "MAAS has no power control for it",
+            Self::Cordoned => "the machine's node is cordoned",
+            Self::NotInService => "the machine is being deployed or released",
+            Self::NoPowerControl => "MAAS has no power control for this machine",
             Self::NoGracefulShutdown => {
-                "it cannot be shut down gracefully, and the repair policy allows no power cut"
+                "the machine cannot be shut down gracefully, and the repair policy does not allow a power cycle"
             }
-            Self::UnknownSystem => "MAAS does not know its operating system",
-            Self::FailedTests => "it has failed its hardware tests",
-            Self::RegionErasesDisks => "the region would erase the disks in `keep_disks`",
+            Self::UnknownSystem => "MAAS does not know the machine's operating system",
+            Self::FailedTests => "the machine has failed its hardware tests",
+            Self::RegionErasesDisks => "MAAS would erase the disks in `keep_disks` when it releases the machine",
             Self::TooManyUnhealthy => "more machines are unhealthy than `max_unhealthy` allows",
             Self::MaxParallel { unavailable, limit } => {
                 let verb = if *unavailable == 1 {
@@ -263,16 +263,16 @@ impl fmt::Display for Blocker {
                     "{unavailable} other {verb} unavailable, and `max_parallel` is {limit}"
                 );
             }
-            Self::OtherController => "another process is repairing it",
+            Self::OtherController => "another process is repairing the machine",
             Self::RetryAt(at_ms) => {
                 return write!(
                     f,
-                    "its restart failed, and is retried at {}",
+                    "the restart failed and will be retried at {}",
                     moment_text(*at_ms)
                 );
             }
-            Self::NoPolicy => "its pool has no repair policy",
-            Self::NoStepLeft => "no repair step is left",
+            Self::NoPolicy => "the machine's pool has no repair policy",
+            Self::NoStepLeft => "every allowed repair step has been tried",
         })
     }
 }

@@ -151,8 +151,8 @@ fn to_palette(f: &mut Fields<'_, '_>) {
     if f.has("api_key") == f.has("user") {
         f.report(
             Code::Invalid,
-            "needs an api_key, or a user and a password",
-            "write `api_key: {env: PALETTE_API_KEY}`",
+            "must have either `api_key`, or `user` and `password`",
+            "set only `api_key: {env: PALETTE_API_KEY}`, or only `user` and `password`",
         );
     }
 }
@@ -160,16 +160,16 @@ fn to_palette(f: &mut Fields<'_, '_>) {
 /// Reads an HTTP or HTTPS URL, and rejects one that contains credentials.
 fn url(node: &Node, path: &str, reader: &mut Reader) -> Option<String> {
     let text = String::read(node, path, reader)?;
-    // The text is not repeated: it may hold a password.
+    // The message omits the URL, which may contain a password.
     if text.contains('@') {
-        let hint = "write them beside it: `user:` and `password: {env: NAME}`";
-        return reader.wrong_value(node, path, "holds credentials", hint);
+        let hint = "remove the credentials from the URL, and set them in their own fields";
+        return reader.wrong_value(node, path, "must not contain credentials", hint);
     }
     match text.split_once("://") {
         Some(("http" | "https", rest)) if !host(rest).is_empty() => Some(text),
         _ => {
-            let hint = "write it as http://host.example.com:3128";
-            reader.wrong_value(node, path, "is not an address", hint)
+            let hint = "use a URL that starts with `http://` or `https://`, followed by a hostname";
+            reader.wrong_value(node, path, "is not a valid URL", hint)
         }
     }
 }
@@ -180,6 +180,6 @@ fn maas_url(node: &Node, path: &str, reader: &mut Reader) -> Option<String> {
     if url.trim_end_matches('/').ends_with("/MAAS") {
         return Some(url);
     }
-    let hint = "it ends in /MAAS: http://10.11.12.13:5240/MAAS";
-    reader.wrong_value(node, path, "is not MAAS's own address", hint)
+    let hint = "use a URL such as http://10.11.12.13:5240/MAAS";
+    reader.wrong_value(node, path, "must end in `/MAAS`", hint)
 }

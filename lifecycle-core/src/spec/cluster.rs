@@ -222,8 +222,8 @@ impl ClusterDocument {
             Some(Finding::new(Code::Unsupported, path, message).hint(hint))
         };
         if in_memory {
-            let message = "a virtual machine does not run from memory";
-            return refused("in_memory", message, "leave out in_memory or on_vm_hosts");
+            let message = "`in_memory` cannot be combined with `on_vm_hosts`";
+            return refused("in_memory", message, "remove `in_memory` or `on_vm_hosts`");
         }
         if !self.vm_hosts {
             return None;
@@ -231,12 +231,13 @@ impl ClusterDocument {
         if pool == "/control_plane" {
             return refused(
                 "on_vm_hosts",
-                "a control plane whose servers become VM hosts cannot run on VM hosts itself",
-                "leave one of the two out: the hosts are one cluster, and what runs on them is another",
+                "the control plane of a cluster with `vm_hosts` cannot use `on_vm_hosts`",
+                "remove `vm_hosts` or `on_vm_hosts`, and use separate clusters for the VM hosts and the virtual machines",
             );
         }
-        let message = "these nodes would become VM hosts themselves: with vm_hosts every node does";
-        let hint = "put virtual machines into another cluster";
+        let message =
+            "with `vm_hosts`, the virtual machines of this pool would become VM hosts too";
+        let hint = "move this pool to a cluster without `vm_hosts`";
         let finding = Finding::new(Code::Unsupported, format!("{pool}/on_vm_hosts"), message);
         Some(finding.hint(hint).warning())
     }
@@ -250,16 +251,17 @@ impl ClusterDocument {
         let order = self.update_order.iter().enumerate();
         let findings = order.filter_map(|(index, name)| {
             if self.update_order[..index].contains(name) {
-                let message = format!("{name} stands in update_order twice");
-                return Some(refused(index, message, "name each pool once".to_owned()));
+                let message = format!("`update_order` lists pool \"{name}\" twice");
+                return Some(refused(
+                    index,
+                    message,
+                    "list each pool only once".to_owned(),
+                ));
             }
-            let message = format!("there is no worker pool {name}");
+            let message = format!("`update_order` lists \"{name}\", which is not a worker pool");
             let hint = match names.as_slice() {
-                [] => "the document has no worker pool: leave update_order out".to_owned(),
-                names => format!(
-                    "there is {}; the control plane always comes first",
-                    names.join(", ")
-                ),
+                [] => "remove `update_order`: the document has no worker pools".to_owned(),
+                names => format!("list only worker pools: {}", names.join(", ")),
             };
             (!names.contains(&name.as_str())).then(|| refused(index, message, hint))
         });
@@ -322,12 +324,20 @@ fn of_cluster(f: &mut Fields<'_, '_>) {
 
 fn named(f: &mut Fields<'_, '_>) {
     let (code, message, hint) = match (f.has("name"), f.has("uid")) {
-        (false, false) => (Code::Required, "needs a name or a uid", "add `name:`"),
-        (true, true) => (Code::Invalid, "has a name and a uid", "keep one of the two"),
+        (false, false) => (
+            Code::Required,
+            "must have a `name` or a `uid`",
+            "add `name:`",
+        ),
+        (true, true) => (
+            Code::Invalid,
+            "must not have both a `name` and a `uid`",
+            "remove `name` or `uid`",
+        ),
         (false, true) if f.has("version") => (
             Code::Invalid,
-            "has a uid, which already names one version",
-            "remove `version:`",
+            "must not have both a `uid` and a `version`",
+            "remove `version`: the UID already identifies one version",
         ),
         _ => return,
     };
@@ -336,8 +346,8 @@ fn named(f: &mut Fields<'_, '_>) {
 
 fn without_key(f: &mut Fields<'_, '_>) {
     for name in ["api_key", "key", "endpoint", "url", "api_endpoint"] {
-        let message = format!("{name} does not belong into a document");
-        let hint = "set MAAS_URL and MAAS_API_KEY in the environment";
+        let message = format!("`{name}` is not allowed in a document");
+        let hint = "remove it, and set MAAS_URL and MAAS_API_KEY in the environment";
         f.refuse(name, &message, hint);
     }
 }
@@ -346,7 +356,9 @@ pub(super) fn schema_version(node: &Node, path: &str, reader: &mut Reader) -> Op
     match u32::read(node, path, reader)? {
         SCHEMA_VERSION => Some(SCHEMA_VERSION),
         other => {
-            let what = format!("{other} is not known: this release reads {SCHEMA_VERSION}");
+            let what = format!(
+                "{other} is not supported: this release supports only version {SCHEMA_VERSION}"
+            );
             reader.wrong_value(node, path, &what, "")
         }
     }
@@ -355,7 +367,7 @@ pub(super) fn schema_version(node: &Node, path: &str, reader: &mut Reader) -> Op
 /// Reads pack values as a string, which preserves their comments and key order.
 fn pack_values(node: &Node, path: &str, reader: &mut Reader) -> Option<String> {
     let Value::String(text) = &node.value else {
-        let message = format!("values must be text, found {}", node.value.kind());
+        let message = format!("`values` must be a string, found {}", node.value.kind());
         let hint = "write `values: |` and indent the pack's YAML below it";
         reader.report(node.position, Code::Type, path, message, hint);
         return None;
@@ -371,8 +383,8 @@ pub(super) fn ssh_keys(node: &Node, path: &str, reader: &mut Reader) -> Option<V
         if is_known && text.split_whitespace().count() >= 2 {
             return Some(text);
         }
-        // The text is not repeated: it may be a private key.
-        let hint = "it looks like `ssh-ed25519 AAAA… you@host`";
+        // The message omits the value, which may be a private key.
+        let hint = "use the contents of a `.pub` file, such as `ssh-ed25519 AAAA… you@host`";
         reader.wrong_value(node, path, "is not a public SSH key", hint)
     })
 }
@@ -380,10 +392,11 @@ pub(super) fn ssh_keys(node: &Node, path: &str, reader: &mut Reader) -> Option<V
 impl Read for Version {
     fn read(node: &Node, path: &str, reader: &mut Reader) -> Option<Self> {
         let Value::String(text) = &node.value else {
-            return reader.wrong_type(node, path, "text such as \"1.33.4\"");
+            return reader.wrong_type(node, path, "a string such as \"1.33.4\"");
         };
-        let hint = "write all three parts: \"1.33.4\"";
+        let hint = "use the major, minor and patch version, such as \"1.33.4\"";
         let version = text.parse().ok();
-        version.or_else(|| reader.wrong_value(node, path, "is not a version", hint))
+        version
+            .or_else(|| reader.wrong_value(node, path, "is not a valid Kubernetes version", hint))
     }
 }

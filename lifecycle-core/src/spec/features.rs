@@ -92,7 +92,7 @@ pub enum IncludeClusterResources {
 fn hours(node: &Node, path: &str, reader: &mut Reader) -> Option<u32> {
     match u32::read(node, path, reader)? {
         0 => {
-            let hint = "720 keeps a backup for 30 days";
+            let hint = "use a number of hours, such as 720 for 30 days";
             reader.wrong_value(node, path, "must be at least 1", hint)
         }
         hours => Some(hours),

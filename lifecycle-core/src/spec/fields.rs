@@ -43,7 +43,7 @@ pub struct Field {
 }
 
 impl Field {
-    /// Returns which nodes the given back end replaces when this field changes.
+    /// Returns which nodes a back end replaces when this field changes.
     ///
     /// ```
     /// # mod palette_maas { pub use lifecycle_core as lifecycle; }
@@ -134,27 +134,32 @@ const fn row(path: &'static str, edit: Edit, whose: Whose) -> Field {
 }
 
 const NEW_CLUSTER: Edit =
-    Refused("Palette cannot change it on a cluster that stands: create another cluster");
-const NEW_PROFILE: Edit = Refused("choose the version of the cluster profile that brings it");
-const TWO_STRATEGIES: Edit = Refused("a control plane takes expand_first or contract_first");
+    Refused("create a new cluster, because Palette cannot change this on an existing cluster");
+const NEW_PROFILE: Edit =
+    Refused("choose a version of the cluster profile that has this Kubernetes version");
+const TWO_STRATEGIES: Edit =
+    Refused("use `expand_first` or `contract_first` for the control plane");
 const NOT_FROM_MEMORY: Edit =
-    Refused("Palette installs nodes on their disks: nodes run from memory through Cluster API");
-const NO_DRAIN: Edit = OnlyRead("Palette drains nodes by its own rules");
-const NO_ERASE: Edit = OnlyRead("Palette releases machines as the settings of MAAS say");
-const NO_SPREAD: Edit = OnlyRead("Palette spreads nodes over zones, and no finer");
-const NO_SPARE: Edit =
-    OnlyRead("a request is judged by it; Palette itself always waits for a spare machine");
+    Refused("use `managed_by: cluster_api`, because Palette cannot deploy nodes in memory");
+const NO_DRAIN: Edit = OnlyRead("Palette uses its own drain settings");
+const NO_ERASE: Edit = OnlyRead("Palette releases machines with the disk erasure settings of MAAS");
+const NO_SPREAD: Edit = OnlyRead("Palette spreads nodes only across availability zones");
+const NO_SPARE: Edit = OnlyRead(
+    "it is only checked before an update starts, and Palette always waits for a spare machine",
+);
 
 /// All fields of the cluster document, with the effect of changing each one.
 pub const CLUSTER_FIELDS: &[Field] = &[
     row(
         "/schema_version",
-        OnlyRead("it tells how the document is to be read"),
+        OnlyRead("it only selects the document format"),
         NOBODY,
     ),
     row(
         "/name",
-        OnlyRead("a cluster is found by its name: another name describes another cluster"),
+        OnlyRead(
+            "the name identifies the cluster, so a different name refers to a different cluster",
+        ),
         NOBODY,
     ),
     row("/description", CarriedOut, NOBODY),
@@ -172,7 +177,7 @@ pub const CLUSTER_FIELDS: &[Field] = &[
     row("/domain", NEW_CLUSTER, NOBODY),
     row(
         "/image",
-        OnlyRead("the OS pack of the cluster profile decides which image nodes get"),
+        OnlyRead("the OS pack of the cluster profile selects the image"),
         WITHOUT_PROFILE,
     ),
     row("/kubernetes_version", NEW_PROFILE, ALL),
@@ -184,20 +189,20 @@ pub const CLUSTER_FIELDS: &[Field] = &[
     row("/network/service_cidr", NEW_CLUSTER, NOBODY),
     row(
         "/network/vip",
-        OnlyRead("MAAS gives the API server its address"),
+        OnlyRead("MAAS assigns the IP address of the API server"),
         NOBODY,
     ),
     row(
         "/network/node_mask",
-        OnlyRead("the values of the profile's Kubernetes pack decide"),
+        OnlyRead("the values of the profile's Kubernetes pack set the node mask"),
         CONTROL_PLANE_BY_KUBEADM,
     ),
     row(
         "/network/routable_pods",
-        OnlyRead("only the check of addresses reads it"),
+        OnlyRead("it is only used to validate IP address ranges"),
         NOBODY,
     ),
-    // Cluster API calls it otherwise.
+    // Cluster API uses its own name for the control plane.
     row("/control_plane/name", NEW_CLUSTER, NOT_BY_PROVIDER),
     row("/control_plane/size", CarriedOut, NOBODY),
     row("/control_plane/machines/resource_pool", CarriedOut, POOL),
@@ -241,20 +246,20 @@ pub const CLUSTER_FIELDS: &[Field] = &[
     row("/control_plane/allow_workloads", CarriedOut, BY_KUBEADM),
     row(
         "/control_plane/allow_large_control_plane",
-        OnlyRead("only the check of sizes reads it"),
+        OnlyRead("it is only used to validate the control plane's size"),
         NOBODY,
     ),
     row(
         "/control_plane/max_unhealthy",
-        OnlyRead("Palette replaces unhealthy nodes by its own rules"),
+        OnlyRead("Palette uses its own limit for replacing unhealthy nodes"),
         NOBODY,
     ),
-    // Another name is another pool.
+    // Renaming a pool replaces it.
     row("/workers/*/name", CarriedOut, POOL),
     row("/workers/*/size", CarriedOut, NOBODY),
     row("/workers/*/min_size", CarriedOut, NOBODY),
     row("/workers/*/max_size", CarriedOut, NOBODY),
-    // These two say how the others are carried out.
+    // `remove_first` and `update_order` only control how other changes are applied.
     row("/workers/*/remove_first", CarriedOut, NOBODY),
     row("/update_order", CarriedOut, NOBODY),
     row("/max_lost", CarriedOut, NOBODY),
@@ -286,17 +291,15 @@ pub const CLUSTER_FIELDS: &[Field] = &[
     row("/workers/*/on_no_spare", NO_SPARE, NOBODY),
     row(
         "/workers/*/max_parallel",
-        OnlyRead(
-            "a request is judged by it; Palette replaces as many nodes at a time as rolling_update says",
-        ),
+        OnlyRead("Palette takes the number of nodes to replace at a time from `rolling_update`"),
         NOBODY,
     ),
     row("/workers/*/node_repave_interval_s", CarriedOut, NOBODY),
-    // Nodes that have skipped an update are replaced once their pool no longer does.
+    // Clearing `skip_update` replaces the nodes that skipped an update.
     row("/workers/*/skip_update", CarriedOut, POOL),
     row(
         "/workers/*/max_unhealthy",
-        OnlyRead("Palette replaces unhealthy nodes by its own rules"),
+        OnlyRead("Palette uses its own limit for replacing unhealthy nodes"),
         NOBODY,
     ),
     row("/workers/*/drain_deadline_s", NO_DRAIN, NOBODY),
@@ -308,7 +311,7 @@ pub const CLUSTER_FIELDS: &[Field] = &[
     row("/workers/*/taints/*/effect", CarriedOut, BY_KUBEADM),
     row(
         "/addons",
-        OnlyRead("the cluster profile has what Palette installs: add its packs there"),
+        OnlyRead("Palette installs only the packs of the cluster profile"),
         NOBODY,
     ),
     row("/features/machine_management/schedule", CarriedOut, NOBODY),
@@ -362,13 +365,13 @@ pub const POOLS_FIELDS: &[(&str, Replaces)] = &[
     ("/max_lost", Replaces::Nothing),
     ("/kubernetes/kubeconfig", Replaces::Nothing),
     ("/kubernetes/context", Replaces::Nothing),
-    // Another name is another pool.
+    // Renaming a pool replaces it.
     ("/pools/*/name", Replaces::Pool),
     ("/pools/*/size", Replaces::Nothing),
     ("/pools/*/min_size", Replaces::Nothing),
     ("/pools/*/max_size", Replaces::Nothing),
     ("/pools/*/machines/resource_pool", Replaces::Nothing),
-    // Those that stand outside.
+    // Only machines outside the new zones are replaced.
     ("/pools/*/machines/availability_zones", Replaces::Pool),
     ("/pools/*/machines/min_cpu", Replaces::Nothing),
     ("/pools/*/machines/min_memory_mib", Replaces::Nothing),

@@ -117,9 +117,9 @@ impl GatewayDocument {
     /// Rejects `managed_by: cluster_api`, because only Palette uses gateways.
     fn without_palette(&self) -> Option<Finding> {
         (self.managed_by == ManagedBy::ClusterApi).then(|| {
-            let message = "Cluster API reaches MAAS without a gateway";
-            Finding::new(Code::Unsupported, "/managed_by", message)
-                .hint("leave managed_by out, or the gateway")
+            let message =
+                "`managed_by: cluster_api` is not supported for gateways, which only Palette uses";
+            Finding::new(Code::Unsupported, "/managed_by", message).hint("remove `managed_by`")
         })
     }
 
@@ -127,19 +127,20 @@ impl GatewayDocument {
     fn too_small(&self) -> impl Iterator<Item = Finding> {
         let machines = &self.machines;
         let least = [
-            ("min_cpu", machines.min_cpu, 4),
-            ("min_memory_mib", machines.min_memory_mib, 8192),
-            ("min_disk_gb", machines.min_disk_gb, 60),
+            ("min_cpu", machines.min_cpu, 4, 4),
+            ("min_memory_mib", machines.min_memory_mib, 8192, 8192),
+            // 60 to 64 are accepted, but with the warning of `short_of_gib`.
+            ("min_disk_gb", machines.min_disk_gb, 60, 65),
         ];
         let by_palette = self.managed_by == ManagedBy::Palette;
         let small = least
             .into_iter()
-            .filter(move |(_, given, least)| by_palette && given < least);
-        small.map(|(field, given, least)| {
+            .filter(move |(_, given, least, _)| by_palette && given < least);
+        small.map(|(field, given, _, recommended)| {
             let message =
-                format!("a gateway's machines need a {field} of {least} or more, not {given}");
+                format!("`{field}` must be at least {recommended} for a gateway, found {given}");
             Finding::new(Code::Invalid, format!("/machines/{field}"), message)
-                .hint(format!("write `{field}: {least}`"))
+                .hint(format!("write `{field}: {recommended}`"))
         })
     }
 
@@ -149,7 +150,7 @@ impl GatewayDocument {
         let by_palette = self.managed_by == ManagedBy::Palette;
         (by_palette && (60..65).contains(&given)).then(|| {
             let message = format!(
-                "a gateway's machines need 60 GiB of disk, which are 65 GB: smaller ones are not taken, though the document says {given}"
+                "`min_disk_gb` is {given}, but Palette requires 65 GB (60 GiB) for a gateway and skips smaller machines"
             );
             let finding = Finding::new(Code::Invalid, "/machines/min_disk_gb", message);
             finding.warning().hint("write `min_disk_gb: 65`")
@@ -163,10 +164,10 @@ impl GatewayDocument {
         let maas = self.maas.as_ref().map(|maas| access::host(&maas.url));
         let inside = [
             ("MAAS", maas.map(ToOwned::to_owned)),
-            ("the machines' domain", Some(self.domain.clone())),
-            ("the machines", range(network.machine_subnet)),
-            ("pods", range(network.pod_cidr)),
-            ("services", range(network.service_cidr)),
+            ("the machine domain", Some(self.domain.clone())),
+            ("the machine subnet", range(network.machine_subnet)),
+            ("the pod CIDR", range(network.pod_cidr)),
+            ("the service CIDR", range(network.service_cidr)),
         ];
         let proxy = self.proxy.as_ref();
         let inside = inside
@@ -175,9 +176,9 @@ impl GatewayDocument {
         inside
             .filter(move |(_, host)| proxy.is_some_and(|proxy| !proxy.goes_around(host)))
             .map(|(what, host)| {
-                let message = format!("{what} ({host}) would be reached through the proxy");
+                let message = format!("`no_proxy` does not cover {what} ({host}), which the gateway must reach directly");
                 Finding::new(Code::NoProxy, "/proxy/no_proxy", message)
-                    .hint(format!("add {host}"))
+                    .hint(format!("add \"{host}\" to `proxy.no_proxy`"))
                     .arg("host", host)
             })
     }
@@ -193,7 +194,24 @@ fn of_gateway(f: &mut Fields<'_, '_>) {
     f.refuse_secrets();
     f.refuse(
         "pairing_code",
-        "pairing_code does not belong into a document",
-        "Palette gives one for each installation",
+        "`pairing_code` is not allowed in a document",
+        "remove it: Palette generates a pairing code for each installation",
     );
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn following_the_disk_hint_leaves_no_finding() {
+        let check = |disk_gb| {
+            let machines = MachineRequirements::new("default", 4, 8192).min_disk_gb(disk_gb);
+            GatewayDocument::new("edge-gateway", "lab.test", 1, machines).check()
+        };
+        for disk_gb in [0, 59, 60, 64] {
+            assert_eq!(check(disk_gb)[0].hint, "write `min_disk_gb: 65`");
+        }
+        assert_eq!(check(65), []);
+    }
 }

@@ -261,9 +261,9 @@ impl PoolsDocument {
             finding.path = path.replacen("/clusters/0/id", "/name", 1);
         }
         if self.max_concurrent_deploys == 0 {
-            let message = "with 0 no machine would ever be deployed";
+            let message = "`max_concurrent_deploys` must be at least 1";
             let finding = Finding::new(Code::Invalid, "/max_concurrent_deploys", message);
-            findings.push(finding.hint("write at least 1, or leave it out"));
+            findings.push(finding.hint("set it to 1 or more, or remove it to use the default"));
         }
         let pools = self.pools.iter().enumerate();
         findings.extend(pools.filter_map(|(index, pool)| pool.contradiction(index)));
@@ -322,7 +322,7 @@ impl PoolsDocument {
         wanted.pools.sort_by(|a, b| a.name.cmp(&b.name));
         for pool in &mut wanted.pools {
             (pool.user_data, pool.repair) = (None, None);
-            // What it was scaled to is no other document.
+            // Scaling a pool within its bounds does not count as a change to the document.
             if let Some((least, _)) = pool.bounds() {
                 pool.size = least;
             }
@@ -369,22 +369,26 @@ impl MachinePool {
         let is_wrong = |port: u32| !(1..=65535).contains(&port);
         let keeps = !self.keep_disks.is_empty();
         let (field, message, hint) = if self.ready.port.is_some_and(is_wrong) {
-            ("ready/port", "a port is between 1 and 65535", "")
+            ("ready/port", "`port` must be between 1 and 65535", "")
         } else if self.same_machine && self.rolling_update != Strategy::ContractFirst {
-            let message = "a machine that is installed anew itself has to go first";
-            let hint = "write `rolling_update: contract_first`";
+            let message = "`same_machine` requires Contract First, because a machine must leave the pool to be redeployed";
+            let hint = "set `rolling_update: contract_first`";
             ("rolling_update", message, hint)
         } else if keeps && !self.same_machine {
-            let message = "disks are kept only where the same machine comes back";
-            ("keep_disks", message, "write `same_machine: true`")
+            let message = "`keep_disks` requires `same_machine`";
+            (
+                "keep_disks",
+                message,
+                "set `same_machine: true` and `rolling_update: contract_first`",
+            )
         } else if keeps && self.in_memory {
-            let message = "nothing is written to the disks of machines that run from memory";
-            ("keep_disks", message, "leave it out")
+            let message = "`keep_disks` cannot be combined with `in_memory`, which does not write to the disks";
+            ("keep_disks", message, "remove `keep_disks`")
         } else if let Some(found) = self.wrong_bounds() {
             found
         } else if keeps && self.erase != Erase::None {
-            let message = "disks that are erased cannot be kept";
-            ("erase", message, "leave `erase` or `keep_disks` out")
+            let message = "`erase` cannot be combined with `keep_disks`";
+            ("erase", message, "remove `erase` or `keep_disks`")
         } else {
             let repair = self.repair.as_ref()?;
             let mut finding = repair.contradiction(self.ready.replace_after_s)?;
@@ -406,16 +410,24 @@ impl MachinePool {
     fn wrong_bounds(&self) -> Option<(&'static str, &'static str, &'static str)> {
         match (self.min_size, self.max_size) {
             (None, None) => None,
-            (Some(_), None) => Some(("min_size", "it needs max_size, too", "add `max_size`")),
-            (None, Some(_)) => Some(("max_size", "it needs min_size, too", "add `min_size`")),
+            (Some(_), None) => Some((
+                "min_size",
+                "`min_size` requires `max_size`",
+                "add `max_size`",
+            )),
+            (None, Some(_)) => Some((
+                "max_size",
+                "`max_size` requires `min_size`",
+                "add `min_size`",
+            )),
             (Some(0), _) => {
-                let message = "how many machines there are to be is noted on one of them";
-                Some(("min_size", message, "write at least 1"))
+                let message = "`min_size` must be at least 1, because the pool's size is stored on one of its machines";
+                Some(("min_size", message, "set `min_size` to 1 or more"))
             }
             (Some(least), Some(most)) => (least > most).then_some((
                 "max_size",
-                "it is less than min_size",
-                "swap the two numbers",
+                "`max_size` is less than `min_size`",
+                "set `max_size` to at least `min_size`",
             )),
         }
     }
@@ -429,7 +441,7 @@ impl MachinePool {
     /// Returns the revision for the given image name and user data.
     fn revision_of(&self, image: &str, text: Option<&String>) -> Rev {
         let mut parts = vec![Some(image), text.map(String::as_str)];
-        // Every further field counts only where it is set: otherwise all machines in use would be outdated.
+        // Later fields are hashed only if they are set. Otherwise every deployed machine would become outdated.
         if self.in_memory {
             parts.push(Some("in_memory"));
         }
@@ -473,7 +485,8 @@ impl MachinePool {
             strategy: self.rolling_update,
             max_parallel: self.max_parallel,
             erase: self.erase,
-            // What happens then is up to the driver: it deletes pods, and gives them time to end before the machine goes.
+            // The driver handles the deadline: it deletes the pods and lets them terminate before it releases the
+            // machine.
             drain_deadline_s: self.drain_deadline_s,
             min_cpu: self.machines.min_cpu.max(1),
             ..PoolSpec::worker(&*self.name, self.size).machines(machines)

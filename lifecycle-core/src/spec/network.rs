@@ -56,8 +56,8 @@ impl Read for IpNet {
             node,
             path,
             reader,
-            "an address range",
-            "write it as 10.10.0.0/24",
+            "a valid CIDR",
+            "use a range such as 10.10.0.0/24",
         )
     }
 }
@@ -68,8 +68,8 @@ impl Read for IpAddr {
             node,
             path,
             reader,
-            "an IP address",
-            "write it as 10.10.0.250",
+            "a valid IP address",
+            "use an address such as 10.10.0.250",
         )
     }
 }

@@ -44,15 +44,15 @@ impl MachineRequirements {
     /// Checks whether the pool can use in-memory deployment with this back end.
     pub(super) fn run_from_memory(&self, by: ManagedBy, pool: &str) -> Option<Finding> {
         if by != ManagedBy::ClusterApi {
-            let message = "only Cluster API has nodes that run from memory";
+            let message = "`in_memory` is supported only with Cluster API";
             let finding = Finding::new(Code::Unsupported, format!("{pool}/in_memory"), message);
-            return Some(finding.hint("leave it out, or write `managed_by: cluster_api`"));
+            return Some(finding.hint("remove `in_memory`, or set `managed_by: cluster_api`"));
         }
         (self.min_memory_mib < MEMORY_TO_RUN_FROM_MIB).then(|| {
             let mib = self.min_memory_mib;
-            let message = format!("{mib} MiB are too little for a node that runs from memory");
+            let message = format!("{mib} MiB is too little memory for in-memory deployment");
             let path = format!("{pool}/machines/min_memory_mib");
-            let hint = format!("write at least {MEMORY_TO_RUN_FROM_MIB}");
+            let hint = format!("set `min_memory_mib` to at least {MEMORY_TO_RUN_FROM_MIB}");
             Finding::new(Code::SmallMemory, path, message).hint(hint)
         })
     }
@@ -72,9 +72,13 @@ impl MachineRequirements {
     pub(super) fn small_memory(&self, pool: &str) -> Option<Finding> {
         let mib = self.min_memory_mib;
         (1..256).contains(&mib).then(|| {
-            let message = format!("{mib} MiB is less than any machine has");
+            let message =
+                format!("`min_memory_mib` is only {mib} MiB, which every machine exceeds");
             let path = format!("{pool}/machines/min_memory_mib");
-            let hint = format!("{mib} GiB are {}", mib * 1024);
+            let hint = format!(
+                "if you meant {mib} GiB, set `min_memory_mib: {}`",
+                mib * 1024
+            );
             Finding::new(Code::SmallMemory, path, message).hint(hint)
         })
     }
@@ -189,7 +193,7 @@ pub struct ControlPlaneDocument {
     pub allow_large_control_plane: bool,
     /// Stop replacing unhealthy nodes while more than this number or percentage of nodes are unhealthy. A value of 0
     /// disables the replacement of unhealthy nodes. Only Cluster API uses this field. Default: `40%`.
-    // Left out where it says nothing new: documents that are stored or agreed to stay the same.
+    // Omitted if it has the default value, so that stored documents and saved plans do not change.
     #[serde(default = "max_unhealthy", skip_serializing_if = "is_max_unhealthy")]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
     pub max_unhealthy: Pct,
@@ -289,14 +293,14 @@ impl WorkerPoolDocument {
         let (field, message, hint) = match (self.min_size, self.max_size) {
             _ if by == ManagedBy::Engine && !self.remove_first.is_empty() => (
                 "remove_first",
-                "the engine chooses by itself which nodes go".to_owned(),
-                "leave remove_first out",
+                "`remove_first` is not supported with `managed_by: engine`".to_owned(),
+                "remove `remove_first`",
             ),
             (None, None) => return None,
             _ if by == ManagedBy::Engine => (
                 "min_size",
-                "only Palette scales pools by itself".to_owned(),
-                "leave min_size and max_size out",
+                "autoscaling is not supported with `managed_by: engine`".to_owned(),
+                "remove `min_size` and `max_size`",
             ),
             (Some(_), None) | (None, Some(_)) => (
                 if self.min_size.is_some() {
@@ -304,13 +308,13 @@ impl WorkerPoolDocument {
                 } else {
                     "max_size"
                 },
-                "an autoscaled pool has both min_size and max_size".to_owned(),
-                "add the other one",
+                "an autoscaled pool requires both `min_size` and `max_size`".to_owned(),
+                "set both fields, or remove both",
             ),
             (Some(least), Some(most)) if least > most || most == 0 => (
                 "max_size",
-                format!("max_size {most} leaves no size to choose: min_size is {least}"),
-                "max_size is at least 1, and not below min_size",
+                format!("`max_size` must be at least {}, found {most}", least.max(1)),
+                "increase `max_size`",
             ),
             _ => return None,
         };
@@ -320,22 +324,22 @@ impl WorkerPoolDocument {
 
 fn in_mib(f: &mut Fields<'_, '_>) {
     for name in ["min_memory_gb", "min_memory_mb"] {
-        let hint = "write min_memory_mib: 16384 for 16 GiB";
-        f.refuse(name, "memory is given in MiB", hint);
+        let hint = "use `min_memory_mib` instead, such as `min_memory_mib: 16384` for 16 GiB";
+        f.refuse(name, "memory must be specified in MiB", hint);
     }
 }
 
 fn of_control_plane(f: &mut Fields<'_, '_>) {
     for name in ["max_parallel", "node_repave_interval_s", "skip_update"] {
-        let message = format!("{name} is for worker pools only");
-        let hint = "control-plane nodes are replaced one at a time; remove it";
+        let message = format!("`{name}` is allowed only in worker pools");
+        let hint = "remove it from the control plane";
         f.refuse(name, &message, hint);
     }
 }
 
 fn of_workers(f: &mut Fields<'_, '_>) {
-    let message = "allow_workloads is for the control plane only";
-    let hint = "worker nodes always run workloads; remove it";
+    let message = "`allow_workloads` is allowed only for the control plane";
+    let hint = "remove it: worker nodes always run workloads";
     f.refuse("allow_workloads", message, hint);
 }
 
@@ -385,8 +389,8 @@ impl Read for Pct {
         match &node.value {
             Value::Integer(_) => u32::read(node, path, reader).map(Self::Count),
             Value::String(text) => text.parse().ok().or_else(|| {
-                let what = "is neither a count nor a percentage";
-                reader.wrong_value(node, path, what, "write 5 or \"20%\"")
+                let what = "must be a count or a percentage";
+                reader.wrong_value(node, path, what, "use a value such as 5 or \"20%\"")
             }),
             _ => reader.wrong_type(node, path, "a count or a percentage"),
         }

@@ -65,22 +65,22 @@ impl Reader {
     /// Reports a type mismatch. The message omits the value, which may be a misplaced secret.
     pub(crate) fn wrong_type<T>(&mut self, node: &Node, path: &str, expected: &str) -> Option<T> {
         let hint = match &node.value {
-            // YAML drops the zero of 1.30. A number with a point is a version here, and no secret.
-            Value::Number(number) if expected.contains("text") => {
-                format!("put it in quotes: \"{}\"", shown(number))
+            // YAML reads 1.30 as 1.3. A decimal number here is a version, not a secret, so it is safe to print.
+            Value::Number(number) if expected.starts_with("a string") => {
+                format!("put the value in quotes: \"{}\"", shown(number))
             }
-            Value::Integer(_) | Value::Bool(_) if expected.contains("text") => {
-                "put it in quotes".to_string()
+            Value::Integer(_) | Value::Bool(_) if expected.starts_with("a string") => {
+                "put the value in quotes".to_string()
             }
             Value::String(text)
-                if expected.contains("number") && text.trim().parse::<i64>().is_ok() =>
+                if expected == "an integer" && text.trim().parse::<i64>().is_ok() =>
             {
                 format!("remove the quotes around {}", shown(text))
             }
             Value::String(text) if expected == "true or false" => {
                 match text.to_lowercase().as_str() {
-                    "yes" | "on" | "y" | "true" => "write true, without quotes".to_string(),
-                    "no" | "off" | "n" | "false" => "write false, without quotes".to_string(),
+                    "yes" | "on" | "y" | "true" => "use `true`, without quotes".to_string(),
+                    "no" | "off" | "n" | "false" => "use `false`, without quotes".to_string(),
                     _ => String::new(),
                 }
             }
@@ -121,7 +121,7 @@ impl Reader {
                 missing: Vec::new(),
                 refused: Vec::new(),
             }),
-            _ => self.wrong_type(node, path, "a group of fields"),
+            _ => self.wrong_type(node, path, "a mapping"),
         }
     }
 
@@ -134,12 +134,16 @@ impl Reader {
     ) -> Option<T> {
         let names: Vec<&str> = words.iter().map(|(name, _)| *name).collect();
         let Value::String(text) = &node.value else {
-            return self.wrong_type(node, path, &format!("text, one of {}", names.join(", ")));
+            return self.wrong_type(
+                node,
+                path,
+                &format!("a string, one of {}", names.join(", ")),
+            );
         };
         if let Some((_, value)) = words.iter().find(|(name, _)| name == text) {
             return Some(value.clone());
         }
-        let hint = nearest(text, &names).map(|near| format!("did you mean {near}?"));
+        let hint = nearest(text, &names).map(|near| format!("did you mean `{near}`?"));
         let what = format!("must be one of {}", names.join(", "));
         self.wrong_value(node, path, &what, &hint.unwrap_or_default())
     }
@@ -230,9 +234,8 @@ impl<'n> Fields<'n, '_> {
             "palette_url",
             "api_key",
         ] {
-            let message = format!("{name} does not belong into a document");
-            let hint =
-                "set MAAS_URL, MAAS_API_KEY, PALETTE_URL and PALETTE_API_KEY in the environment";
+            let message = format!("`{name}` is not allowed in a document");
+            let hint = "remove it, and set MAAS_URL, MAAS_API_KEY, PALETTE_URL and PALETTE_API_KEY in the environment";
             self.refuse(name, &message, hint);
         }
     }
@@ -253,18 +256,18 @@ impl<'n> Fields<'n, '_> {
             let name = &*without_value(name);
             let path = self.path_of(name);
             let (code, message, hint) = if is_duplicate {
-                let message = format!("{} is given twice", quoted(name));
+                let message = format!("duplicate field {}", quoted(name));
                 (
                     Code::DuplicateField,
                     message,
-                    "keep one of the two".to_owned(),
+                    "remove one of the two".to_owned(),
                 )
             } else if !self.known.contains(&name) && !self.refused.contains(&name) {
                 let near = nearest(name, &self.known);
                 let hint = match near {
-                    _ if name.contains(':') => "a space is missing after the colon".to_owned(),
-                    Some(near) => format!("did you mean {near}?"),
-                    None => format!("known here: {}", self.known.join(", ")),
+                    _ if name.contains(':') => "add a space after the colon".to_owned(),
+                    Some(near) => format!("did you mean `{near}`?"),
+                    None => format!("use one of these fields: {}", self.known.join(", ")),
                 };
                 self.missing.retain(|missing| near != Some(*missing));
                 let message = format!("unknown field {}", quoted(name));
@@ -278,12 +281,13 @@ impl<'n> Fields<'n, '_> {
         for name in &self.missing {
             let (position, message, hint) = match self.entry(name) {
                 Some(empty) => {
-                    let message = format!("{name} has no value");
-                    let hint = format!("write one after `{name}:`");
+                    let message = format!("`{name}` has no value");
+                    let hint = format!("add a value after `{name}:`");
                     (empty.key_position, message, hint)
                 }
                 None => {
-                    let (message, hint) = (format!("{name} is required"), format!("add `{name}:`"));
+                    let (message, hint) =
+                        (format!("`{name}` is required"), format!("add `{name}:`"));
                     (self.node.position, message, hint)
                 }
             };
@@ -307,7 +311,7 @@ impl Read for String {
     fn read(node: &Node, path: &str, reader: &mut Reader) -> Option<Self> {
         match &node.value {
             Value::String(s) => Some(s.clone()),
-            _ => reader.wrong_type(node, path, "text"),
+            _ => reader.wrong_type(node, path, "a string"),
         }
     }
 }
@@ -317,7 +321,7 @@ macro_rules! read_integer {
         impl Read for $type {
             fn read(node: &Node, path: &str, reader: &mut Reader) -> Option<Self> {
                 let Value::Integer(n) = node.value else {
-                    return reader.wrong_type(node, path, "a whole number");
+                    return reader.wrong_type(node, path, "an integer");
                 };
                 match Self::try_from(n) {
                     Ok(n) => Some(n),
@@ -355,7 +359,7 @@ pub(crate) fn list<T>(
 impl Read for BTreeMap<String, String> {
     fn read(node: &Node, path: &str, reader: &mut Reader) -> Option<Self> {
         let Value::Map(entries) = &node.value else {
-            return reader.wrong_type(node, path, "a group of names with text values");
+            return reader.wrong_type(node, path, "a mapping");
         };
         let mut map = Self::new();
         let before = reader.findings.len();
@@ -372,8 +376,8 @@ impl Read for BTreeMap<String, String> {
                     entry.key_position,
                     Code::DuplicateField,
                     &path,
-                    format!("{} is given twice", quoted(&entry.key)),
-                    "keep one of the two",
+                    format!("duplicate key {}", quoted(&entry.key)),
+                    "remove one of the two",
                 );
             }
         }
@@ -387,9 +391,9 @@ pub(crate) fn name_of(path: &str) -> String {
     match tokens.as_slice() {
         [] => "the document".to_string(),
         [.., list, index] if index.bytes().all(|b| b.is_ascii_digit()) => {
-            format!("{list}[{index}]")
+            format!("`{list}[{index}]`")
         }
-        [.., name] => (*name).to_string(),
+        [.., name] => format!("`{name}`"),
     }
 }
 

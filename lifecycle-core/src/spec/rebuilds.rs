@@ -56,7 +56,7 @@ pub fn rebuilds(before: &ClusterDocument, after: &ClusterDocument) -> Vec<Rebuil
     let rebuild = |pool: Pool<'_>| {
         let mut old_pools = old_pools.iter();
         let old = old_pools.find(|old| {
-            // Cluster API's name of a control plane is not that of its pool.
+            // Cluster API names a control plane differently from its pool.
             old.is_control_plane == pool.is_control_plane
                 && (old.name == pool.name || (pool.is_control_plane && by == ManagedBy::ClusterApi))
         });
@@ -121,7 +121,7 @@ fn differing(
     } else {
         "/workers/*"
     };
-    // What lies in a list is compared with the whole list.
+    // A field inside a list is compared as part of the whole list.
     let whole = |path: &'static str| path.split("/*").next().unwrap_or(path);
     let fields = CLUSTER_FIELDS.iter().filter_map(|field| {
         let of_pool = || field.path.strip_prefix(own);
@@ -133,7 +133,7 @@ fn differing(
         }
     });
     let mut fields: BTreeSet<(&str, bool)> = fields.collect();
-    // Whoever makes a machine gives it the disk that it asks for.
+    // A virtual machine is created with the requested disk size, so changing the size replaces it.
     if is_virtual(after, new) {
         fields.insert((DISK, true));
     }
@@ -150,7 +150,7 @@ fn differing(
         };
         let (now, wanted) = (value(before, old), value(after, new));
         match field {
-            // That a pool skips updates replaces nobody; that it no longer does is said otherwise.
+            // Setting `skip_update` replaces no nodes. Clearing it is reported separately.
             "/skip_update" => {}
             "/machines/availability_zones" if by == ManagedBy::Engine => {
                 if goes_from_zones(&now, &wanted) {

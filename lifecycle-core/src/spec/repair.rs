@@ -138,22 +138,29 @@ impl Repair {
             let Some(after_s) = after_s else { continue };
             if let Some((earlier, least_s)) = before.filter(|(_, least_s)| after_s <= *least_s) {
                 let (_, name) = earlier.split_once('/').unwrap_or_default();
-                let message = format!("this step comes after `{name}`, which waits {least_s} s");
+                let message = format!(
+                    "`{}` must be greater than `{name}`, the delay of the previous repair step",
+                    field.rsplit('/').next().unwrap_or(field)
+                );
                 let finding = Finding::new(Code::Invalid, field, message);
-                return Some(finding.hint(format!("write more than {least_s}")));
+                return Some(finding.hint(format!("use a value greater than {least_s}")));
             }
             before = Some((field, after_s));
         }
         let (field, message, hint) = if self.tests.is_empty() && self.test_after_s.is_some() {
-            let message = "nothing says how the server is tested";
+            let message = "`test_after_s` requires at least one test in `tests`";
             (
                 "repair/tests",
                 message,
-                "name tests, such as `[smartctl-validate]`",
+                "list the tests to run, such as `tests: [smartctl-validate]`",
             )
         } else if !self.tests.is_empty() && self.test_after_s.is_none() {
-            let message = "nothing says after how much silence a server is tested";
-            ("repair/test_after_s", message, "write its seconds")
+            let message = "`tests` requires `test_after_s`";
+            (
+                "repair/test_after_s",
+                message,
+                "set `test_after_s` to the number of seconds that a machine may be unhealthy before it is tested",
+            )
         } else {
             let labels = [
                 ("repair/restart_label", &self.restart_label),
@@ -163,8 +170,8 @@ impl Repair {
             let (field, _) = labels.into_iter().find(|(_, label)| is_wrong(label))?;
             (
                 field,
-                "a label has a key and a value",
-                "write it as `example.com/reboot=asked`",
+                "the label must have the form `key=value`",
+                "use a label such as `example.com/reboot=requested`",
             )
         };
         Some(Finding::new(Code::Invalid, field, message).hint(hint))

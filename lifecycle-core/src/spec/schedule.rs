@@ -80,7 +80,7 @@ impl FromStr for Schedule {
         } else {
             Err(ValueError {
                 text: text.to_owned(),
-                expected: "a cron expression of five fields such as \"0 3 * * 0\"",
+                expected: "a cron expression with five fields, such as \"0 3 * * 0\"",
             })
         }
     }
@@ -108,9 +108,8 @@ impl fmt::Display for Schedule {
 
 impl Read for Schedule {
     fn read(node: &Node, path: &str, reader: &mut Reader) -> Option<Self> {
-        let hint =
-            "five fields: minute hour day-of-month month day-of-week, for instance \"0 3 * * 0\"";
-        parsed(node, path, reader, "a cron expression", hint)
+        let hint = "use five fields (minute, hour, day of month, month, day of week), such as \"0 3 * * 0\"";
+        parsed(node, path, reader, "a valid cron expression", hint)
     }
 }
 

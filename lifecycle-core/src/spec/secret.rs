@@ -29,15 +29,20 @@ impl Read for SecretSource {
                     (Some(name), None) => Some(Self::Env(name)),
                     (None, Some(path)) => Some(Self::File(path)),
                     _ => {
-                        let hint = "write `{env: NAME}` or `{file: PATH}`";
-                        reader.wrong_value(node, path, "needs one of env and file", hint)
+                        let hint = "use `{env: NAME}` or `{file: PATH}`";
+                        reader.wrong_value(
+                            node,
+                            path,
+                            "must have exactly one of `env` and `file`",
+                            hint,
+                        )
                     }
                 }
             }
-            // The text is not repeated: most probably it is the secret.
+            // The message omits the value, which is probably the secret itself.
             _ => {
-                let hint = "say where it is read from: `{env: NAME}`, `{file: PATH}` or `prompt`";
-                let what = "does not belong into a document in the clear";
+                let hint = "refer to the secret with `{env: NAME}`, `{file: PATH}` or `prompt`";
+                let what = "must not contain a secret in plain text";
                 reader.wrong_value(node, path, what, hint)
             }
         }

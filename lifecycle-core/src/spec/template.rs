@@ -46,7 +46,7 @@ fn others(document: &ClusterDocument) -> BTreeMap<&'static str, Value> {
     }
     let json = serde_json::to_value(document).unwrap_or_default();
     let set = fields.filter_map(|field| {
-        // What lies in a list is named with the whole list.
+        // A field inside a list is reported as the whole list.
         let whole = field.path.split("/*").next()?;
         let value = json.pointer(whole)?;
         let is_set = !(value.is_null() || value == "" || value == &Value::Array(Vec::new()));

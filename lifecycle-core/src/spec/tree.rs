@@ -63,17 +63,17 @@ pub struct Entry {
 }
 
 impl Value {
-    /// Returns the name of the value's type for error messages, such as `text` or `a list`.
+    /// Returns the name of the value's type for error messages, such as `a string` or `a list`.
     #[must_use]
     pub fn kind(&self) -> &'static str {
         match self {
-            Self::Null => "nothing",
-            Self::Bool(_) => "true or false",
-            Self::Integer(_) => "a whole number",
-            Self::Number(_) => "a number that is not whole or too large",
-            Self::String(_) => "text",
+            Self::Null => "null",
+            Self::Bool(_) => "a boolean",
+            Self::Integer(_) => "an integer",
+            Self::Number(_) => "a decimal or out-of-range number",
+            Self::String(_) => "a string",
             Self::List(_) => "a list",
-            Self::Map(_) => "a group of fields",
+            Self::Map(_) => "a mapping",
         }
     }
 

@@ -42,8 +42,8 @@ fn is_value(text: &str) -> bool {
 
 fn syntax(what: &str, text: &str, path: String) -> Finding {
     let text: String = text.chars().take(80).collect();
-    let message = format!("{what} {text:?} is not written as Kubernetes demands");
-    let hint = "up to 63 letters, digits, - _ . that begin and end with a letter or digit; a key may have a DNS prefix and a slash";
+    let message = format!("{what} {text:?} is not valid in Kubernetes");
+    let hint = "use up to 63 letters, digits, `-`, `_` and `.`, starting and ending with a letter or digit; a key may have a prefix such as `example.com/`";
     Finding::full(
         Code::LabelSyntax,
         path,
@@ -71,8 +71,8 @@ pub(super) fn taints(pool: &PoolSpec, path: Path<'_>, findings: &mut Vec<Finding
         let path = format_args!("{path}/taints/{index}");
         if !EFFECTS.contains(&taint.effect.as_str()) {
             let effect: String = taint.effect.chars().take(80).collect();
-            let message = format!("taint effect {effect:?} is not known");
-            let hint = format!("use {}", EFFECTS.join(", "));
+            let message = format!("unknown taint effect {effect:?}");
+            let hint = format!("use one of {}", EFFECTS.join(", "));
             let (path, args) = (format!("{path}/effect"), facts! {"effect": effect});
             findings.add(Code::TaintEffect, path, message, hint, args);
         }
@@ -86,9 +86,15 @@ pub(super) fn taints(pool: &PoolSpec, path: Path<'_>, findings: &mut Vec<Finding
         }
         if !seen.insert((&taint.key, &taint.effect)) {
             let (key, effect) = (&taint.key, &taint.effect);
-            let message = format!("taint {key} with effect {effect} is given twice");
+            let message = format!("taint \"{key}\" with effect {effect} is listed twice");
             let path = path.to_string();
-            findings.add(Code::Invalid, path, message, "remove one", facts! {});
+            findings.add(
+                Code::Invalid,
+                path,
+                message,
+                "remove the duplicate taint",
+                facts! {},
+            );
         }
     }
 }

@@ -32,7 +32,7 @@ use crate::{
 ///
 /// assert_eq!(findings[0].code, Code::CpSizeEven);
 /// assert_eq!(findings[0].path, "/clusters/0/control_plane/size");
-/// assert_eq!(findings[0].message, "control-plane size 4 is not allowed: use 1, 3, 5 or 7");
+/// assert_eq!(findings[0].message, "the control plane must have 1, 3, 5 or 7 nodes, found 4");
 /// ```
 #[must_use]
 pub fn validate(desired: &Desired) -> Vec<Finding> {
@@ -63,13 +63,15 @@ pub(crate) fn validate_under(desired: &Desired, policy: &Policy) -> Vec<Finding>
 pub(crate) fn unknown_version(desired: &Desired) -> Option<Finding> {
     let version = desired.schema_version;
     (version != 1).then(|| {
-        let message = format!("schema_version {version} is not known: this release plans with 1");
+        let message = format!(
+            "`schema_version` {version} is not supported: this release supports only version 1"
+        );
         let args = facts! {"field": "schema_version"};
         Finding::full(
             Code::Unsupported,
             "/schema_version",
             message,
-            "write 1",
+            "set `schema_version` to 1",
             args,
         )
     })
@@ -78,8 +80,8 @@ pub(crate) fn unknown_version(desired: &Desired) -> Option<Finding> {
 /// Reports a count that exceeds a policy limit.
 pub(crate) fn over_limit(what: &str, had: u64, most: u32, path: &str) -> Option<Finding> {
     (had > u64::from(most)).then(|| {
-        let message = format!("{had} {what} are more than the limit of {most}");
-        let hint = "split the fleet, or raise the policy's limit";
+        let message = format!("too many {what}: found {had}, and the limit is {most}");
+        let hint = "split the fleet into parts that stay within the limit";
         let args = facts! {"what": what, "count": had, "limit": most};
         Finding::full(Code::Limit, path, message, hint, args)
     })
@@ -106,18 +108,18 @@ fn name<'a>(
 ) {
     well_formed(id, path, findings);
     if !names.insert(id) {
-        let message = format!("the name {} is taken", shown(id));
+        let message = format!("the name \"{}\" is already in use", shown(id));
         let (path, args) = (format!("{path}/id"), facts! {"name": shown(id)});
-        let hint = "clusters and gateways share one name space";
+        let hint = "choose a name that no other cluster or gateway has";
         findings.add(Code::NameTaken, path, message, hint, args);
     }
 }
 
 fn well_formed(id: &str, path: Path<'_>, findings: &mut Vec<Finding>) {
     if !is_id(id) {
-        let message = format!("{:?} is not a name", shown(id));
+        let message = format!("{:?} is not a valid name", shown(id));
         let (path, args) = (format!("{path}/id"), facts! {"name": shown(id)});
-        let hint = "use 1 to 63 lower-case letters, digits and dashes";
+        let hint = "use 1 to 63 lowercase letters, digits and dashes";
         findings.add(Code::Invalid, path, message, hint, args);
     }
 }
@@ -140,7 +142,8 @@ pub(crate) fn first_error(spec: &ClusterSpec, is_pcg: bool) -> Option<Finding> {
         Some(pool) if is_pcg => gateway(&spec.id, pool, format_args!(""), &mut findings),
         _ => cluster(spec, format_args!(""), &mut findings),
     }
-    // The first of the table, not of the list: pools may come in any order, and are named instead of counted.
+    // Choose by code, not by position, and refer to pools by name, so that the result does not depend on the order of
+    // pools.
     findings.retain(|f| f.severity == Severity::Error);
     let errors = findings.into_iter();
     let mut error = errors.min_by(|a, b| (a.code, &a.message).cmp(&(b.code, &b.message)))?;
@@ -155,17 +158,23 @@ pub(crate) fn first_error(spec: &ClusterSpec, is_pcg: bool) -> Option<Finding> {
 
 /// Returns the error for a gateway size other than 1 or 3.
 pub(crate) fn gateway_size(size: u32, path: impl Into<String>) -> Finding {
-    let message = format!("gateway size {size} is not allowed: use 1 or 3");
-    let hint = "1 node, or 3 to stand the loss of one";
+    let message = format!("a gateway must have 1 or 3 nodes, found {size}");
+    let hint = "set `size` to 1, or to 3 for high availability";
     Finding::full(Code::PcgSize, path, message, hint, facts! {"size": size})
 }
 
 fn cluster(spec: &ClusterSpec, path: Path<'_>, findings: &mut Vec<Finding>) {
     let priority = spec.priority;
     if priority > 9 {
-        let message = format!("priority {priority} is not allowed: use 0 (first) to 9");
+        let message = format!("`priority` must be between 0 and 9, found {priority}");
         let (path, args) = (format!("{path}/priority"), facts! {"priority": priority});
-        findings.add(Code::Invalid, path, message, "5 is the default", args);
+        findings.add(
+            Code::Invalid,
+            path,
+            message,
+            "use 0 for the highest priority, or 5 for the default",
+            args,
+        );
     }
     let mut names = BTreeSet::new();
     if let Some(pool) = &spec.control_plane {
@@ -203,9 +212,9 @@ fn pool_name<'a>(
     well_formed(&pool.id, path, findings);
     if !names.insert(&pool.id) {
         let (cluster, name) = (shown(&spec.id), shown(&pool.id));
-        let message = format!("{cluster} has two pools named {name}");
+        let message = format!("\"{cluster}\" has two pools named \"{name}\"");
         let (path, args) = (format!("{path}/id"), facts! {"pool": name});
-        let hint = "give each pool a name of its own";
+        let hint = "give each pool a unique name";
         findings.add(Code::PoolDuplicate, path, message, hint, args);
     }
 }
@@ -213,11 +222,11 @@ fn pool_name<'a>(
 fn role(pool: &PoolSpec, expected: PoolRole, path: Path<'_>, findings: &mut Vec<Finding>) {
     if pool.role != expected {
         let (what, role) = match expected {
-            PoolRole::ControlPlane => ("this is a control-plane pool", "control_plane"),
-            PoolRole::Worker => ("this is a worker pool", "worker"),
+            PoolRole::ControlPlane => ("a control-plane pool", "control_plane"),
+            PoolRole::Worker => ("a worker pool", "worker"),
         };
-        let message = format!("{what}: its role must be {role}");
-        let (path, hint) = (format!("{path}/role"), format!("write {role}"));
+        let message = format!("the `role` of {what} must be `{role}`");
+        let (path, hint) = (format!("{path}/role"), format!("set `role` to `{role}`"));
         findings.add(Code::Invalid, path, message, hint, facts! {});
     }
 }

@@ -15,25 +15,27 @@ pub(super) fn control_plane_size(
     let n = pool.size;
     let (code, hint) = match n {
         0 => {
-            let hint = "leave the control plane out for machines without Kubernetes";
+            let hint = "set `size` to 1, or to 3 for high availability";
             (Code::CpSizeZero, hint)
         }
         7 if cautious => {
-            let hint = "Palette supports up to 5; set allow_large_control_plane to use 7";
+            let hint = "set `size` to 5, or set `allow_large_control_plane: true`";
             (Code::CpSizeTooLarge, hint)
         }
         8.. => {
-            let hint = "more members make etcd slower, not safer";
+            let hint = "set `size` to 5: more etcd members slow down writes";
             (Code::CpSizeTooLarge, hint)
         }
         _ if n.is_multiple_of(2) => {
-            let hint =
-                "an even number of members tolerates no more failures than the odd one below";
+            let hint = "use an odd size, such as 3: an even number of etcd members adds no fault tolerance";
             (Code::CpSizeEven, hint)
         }
         _ => return,
     };
-    let message = format!("control-plane size {n} is not allowed: use 1, 3, 5 or 7");
+    let message = match n {
+        7 => "Palette supports at most 5 control-plane nodes, found 7".to_owned(),
+        _ => format!("the control plane must have 1, 3, 5 or 7 nodes, found {n}"),
+    };
     let (path, args) = (format!("{path}/size"), facts! {"size": n});
     findings.add(code, path, message, hint, args);
 }
@@ -49,23 +51,23 @@ pub(super) fn control_plane(
     let strategy = || format!("{path}/strategy");
     match pool.strategy {
         Strategy::Custom { .. } => {
-            let message = "a control plane takes Expand First or Contract First";
-            let hint = "use expand_first";
+            let message = "the control plane does not support a custom rolling update strategy";
+            let hint = "use `expand_first`";
             findings.add(Code::CpStrategy, strategy(), message, hint, facts! {});
         }
         Strategy::ContractFirst if size < 3 => {
             let message = format!(
-                "Contract First needs at least 3 control-plane nodes; {cluster} has {size}"
+                "Contract First requires at least 3 control-plane nodes, but \"{cluster}\" has {size}"
             );
-            let hint = "use expand_first, or more nodes";
+            let hint = "use `expand_first`, or increase the size to 3";
             let args = facts! {"cluster": cluster, "size": size};
             findings.add(Code::CpContractSingle, strategy(), message, hint, args);
         }
         _ => {}
     }
     if max_parallel != 1 {
-        let message = "control-plane nodes are replaced one at a time";
-        let hint = "leave max_parallel at 1";
+        let message = "`max_parallel` must be 1 for the control plane";
+        let hint = "remove `max_parallel`";
         let path = format!("{path}/max_parallel");
         let args = facts! {"max_parallel": max_parallel};
         findings.add(Code::CpStrategy, path, message, hint, args);
@@ -76,9 +78,15 @@ pub(super) fn control_plane(
         ("max_unhealthy", pool.max_unhealthy != max_unhealthy()),
     ];
     for (field, _) in workers_only.into_iter().filter(|(_, given)| *given) {
-        let message = format!("{field} is for worker pools only");
+        let message = format!("`{field}` is allowed only in worker pools");
         let path = format!("{path}/{field}");
-        findings.add(Code::Invalid, path, message, "remove it", facts! {});
+        findings.add(
+            Code::Invalid,
+            path,
+            message,
+            "remove it from the control plane",
+            facts! {},
+        );
     }
 }
 
@@ -89,13 +97,13 @@ pub(super) fn worker(pool: &PoolSpec, path: Path<'_>, findings: &mut Vec<Finding
         findings.add(Code::Invalid, path, message, hint, facts! {});
     };
     if pool.allow_workloads {
-        let message = "allow_workloads is for the control plane only";
-        let hint = "worker nodes always run workloads; remove it";
+        let message = "`allow_workloads` is allowed only for the control plane";
+        let hint = "remove it: worker nodes always run workloads";
         invalid("allow_workloads", message, hint);
     }
     if pool.max_parallel == 0 {
-        let hint = "1 replaces one node after the other";
-        invalid("max_parallel", "max_parallel must be at least 1", hint);
+        let hint = "set it to 1 to replace one node at a time";
+        invalid("max_parallel", "`max_parallel` must be at least 1", hint);
     }
     if let Strategy::Custom {
         max_surge,
@@ -120,8 +128,8 @@ fn custom(
     let unavailable = format_args!("{path}/custom/max_unavailable");
     percentage(max_unavailable, unavailable, findings);
     if max_surge.is_zero() && max_unavailable.is_zero() {
-        let message = "Max Surge and Max Unavailable cannot both be 0";
-        let hint = "with both 0 no node could ever be replaced";
+        let message = "`max_surge` and `max_unavailable` cannot both be 0";
+        let hint = "set `max_surge` or `max_unavailable` to at least 1";
         let code = Code::SurgeAndUnavailableZero;
         return findings.add(code, path.to_string(), message, hint, facts! {});
     }
@@ -131,7 +139,7 @@ fn custom(
     if max_surge.up(pool.size) == 0 && max_unavailable.down(pool.size) == 0 {
         let nodes = counted(pool.size, "node", "nodes");
         let message = format!(
-            "Max Surge {max_surge} and Max Unavailable {max_unavailable} both round to 0 of {nodes}; 1 unavailable is used"
+            "`max_surge` {max_surge} and `max_unavailable` {max_unavailable} of {nodes} both round to 0, so `max_unavailable` 1 is used"
         );
         let hint = "use a count, or a larger percentage";
         let (path, args) = (path.to_string(), facts! {"size": pool.size});
@@ -141,9 +149,9 @@ fn custom(
     for (field, nodes) in [("max_surge", surge), ("max_unavailable", unavailable)] {
         if nodes > parallel {
             let message = format!(
-                "{field} of {nodes} nodes is above max_parallel {parallel}: not supported yet"
+                "`{field}` allows {nodes} nodes at a time, but `max_parallel` is {parallel}"
             );
-            let hint = format!("set max_parallel to {nodes}");
+            let hint = format!("set `max_parallel` to {nodes}, or lower `{field}`");
             let (path, args) = (format!("{path}/custom/{field}"), facts! {"field": field});
             findings.add(Code::Unsupported, path, message, hint, args);
         }
@@ -152,28 +160,28 @@ fn custom(
 
 fn percentage(value: Pct, path: Path<'_>, findings: &mut Vec<Finding>) {
     if let Pct::Percent(percent @ 101..) = value {
-        let message = format!("{percent}% is more than 100%");
+        let message = format!("a percentage must be at most 100%, found {percent}%");
         let args = facts! {"percent": percent};
-        let (path, hint) = (path.to_string(), "use 0% to 100%");
+        let (path, hint) = (path.to_string(), "use a value from 0% to 100%");
         findings.add(Code::Invalid, path, message, hint, args);
     }
 }
 
 /// Validates the zones, tags, labels and taints of any pool.
 pub(super) fn any(pool: &PoolSpec, path: Path<'_>, findings: &mut Vec<Finding>) {
-    for (field, values) in [("azs", &pool.azs), ("tags", &pool.tags)] {
+    for (field, noun, values) in [("azs", "zone", &pool.azs), ("tags", "tag", &pool.tags)] {
         let mut seen = BTreeSet::new();
         for (index, value) in values.iter().enumerate() {
             let problem = if value.is_empty() {
-                "an empty name"
+                "is empty"
             } else if !seen.insert(value) {
-                "given twice"
+                "is listed twice"
             } else {
                 continue;
             };
-            let message = format!("{field}[{index}]: {problem}");
+            let message = format!("{noun} {value:?} {problem}");
             let path = format!("{path}/{field}/{index}");
-            findings.add(Code::Invalid, path, message, "remove it", facts! {});
+            findings.add(Code::Invalid, path, message, "remove this entry", facts! {});
         }
     }
     label::labels(pool, path, findings);

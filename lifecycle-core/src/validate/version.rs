@@ -21,9 +21,10 @@ pub(super) fn pool_skew(
         return None;
     }
     let name = pool.id.as_str();
-    let message =
-        format!("pool {name} would run {worker} under a control plane of {control_plane}");
-    let hint = "workers may be up to 3 minor versions older than the control plane, never newer";
+    let message = format!(
+        "pool \"{name}\" cannot run Kubernetes {worker} with a control plane on {control_plane}"
+    );
+    let hint = "use the control plane's version, or one up to 3 minor versions older";
     let args = facts! {"pool": name, "worker": worker.to_string(), "control_plane": control_plane.to_string()};
     let path = format!("{path}/k8s_version");
     Some(Finding::full(Code::VersionSkew, path, message, hint, args))

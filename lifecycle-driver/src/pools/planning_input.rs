@@ -10,6 +10,7 @@ use super::context::Context;
 use super::desired_state::DesiredState;
 use super::nodes::workers::Workers;
 use super::reconcile_state::ReconcileState;
+use super::rolling_restart::annotation::is_restart_or_test_running;
 use super::snapshot::{Snapshot, Unready};
 use super::store::annotations::{
     COMPLETE, CREATED, EXCLUSION_MS, JOINED, LEAVING, REMOVED, RESUMED, REVISION, STARTED,
@@ -142,6 +143,11 @@ fn to_engine_node(
         .or_else(|| is_repaired.then(|| "it is off".to_owned()));
     let since = unready.map(|it| it.since_ms).or(node.joined_ms);
     node.ready_since_ms = Some(since.unwrap_or(node.created_ms));
+    node.out_of_service = if repair_incident(machine).is_out_of_service() {
+        Some("being repaired".to_owned())
+    } else {
+        is_restart_or_test_running(annotations).then(|| "being restarted or tested".to_owned())
+    };
     let hooks = &state.hooks;
     if hooks.is_release_blocked(&machine.system_id, snapshot.at_ms) {
         node.must_stay = Some("kept for now, because before_release has failed".to_owned());

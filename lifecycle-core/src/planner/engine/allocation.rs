@@ -46,11 +46,11 @@ pub(crate) fn run(
         is_created && c.is_started() && !c.is_palette && !stopped.contains(&c.number)
     };
     for cluster in fleet.by_request(is_begun) {
-        // What it lacks is said where its demands are served.
+        // Shortages are explained where the cluster's demands are served.
         let _ = allocator.reserve(cluster, false);
     }
     serve_all(&demands[growth..surge], &mut allocator, out);
-    // One whose nodes fail again and again, or that waits for somebody, takes nobody's place.
+    // A cluster that keeps failing or waits for an operator does not occupy a provisioning slot.
     let moves = |c: &Cluster<'_>| {
         c.pools.iter().any(|p| p.creating > 0) || demands.iter().any(|d| d.cluster_at == c.number)
     };
@@ -126,7 +126,7 @@ fn start<'f, 'a>(
     };
     let most = to_usize(fleet.index.policy.max_concurrent_provisions);
     let mut demands = Vec::new();
-    // A gateway that is installed has no place among the clusters.
+    // Gateways do not have a queue position.
     let mut position = 0;
     for cluster in fleet.by_request(is_queued) {
         position += u32::from(!cluster.is_pcg);
@@ -139,8 +139,7 @@ fn start<'f, 'a>(
             continue;
         }
         if provisioning >= most {
-            let text =
-                "place {position} in the queue: as many clusters as allowed are being provisioned";
+            let text = "queued at position {position}: the maximum number of clusters is already being provisioned";
             let about = (cluster.id, Rule::ShareMachines);
             out.waits(about, text, facts, UnblockKind::Node);
             continue;
@@ -149,16 +148,16 @@ fn start<'f, 'a>(
             facts.insert("pool", pool.spec.id.as_str().into());
             let code = ConditionCode::RepavePendingApproval;
             out.condition(cluster.id, code, facts.clone());
-            let text = "place {position} in the queue: no revision of pool {pool} is approved";
+            let text = "queued at position {position}: pool \"{pool}\" is waiting for approval";
             let about = (cluster.id, Rule::RespectApprovalAndOverrides);
             out.blocked(about, text, facts, UnblockKind::Approval);
             continue;
         }
-        // Nothing of it is left, but what failed is remembered.
+        // The cluster has no nodes left, but its earlier failures still delay it.
         let pools = cluster.pools.iter();
         if let Some(until) = pools.filter_map(|p| back_off(fleet, out, p)).max() {
             facts.insert("at_ms", until.into());
-            let text = "place {position} in the queue: its new nodes keep failing, and the next attempt is delayed";
+            let text = "queued at position {position}: delaying the next attempt, because new nodes keep failing";
             out.waits((cluster.id, Rule::SuspendRollout), text, facts, until);
             out.wake(until);
             continue;
@@ -169,7 +168,7 @@ fn start<'f, 'a>(
             say_cannot_start(fleet, cluster, position, keeper, &lack, out);
             continue;
         }
-        // Pools of size 0 alone: there is nothing to wait for.
+        // If every pool has size 0, there is nothing to wait for.
         if cluster.pools.iter().all(|p| p.size == 0) {
             out.record(cluster.id, RecordField::ProvisionedMs, fleet.index.now);
             continue;
@@ -203,10 +202,10 @@ fn say_queued(
     facts.insert("pcg", gateway.into());
     let trouble = gateway::trouble(fleet, states, gateway);
     facts.insert("trouble", trouble.text().into());
-    let text = "place {position} in the queue: its gateway {pcg} {trouble}";
+    let text = "queued at position {position}: gateway \"{pcg}\" {trouble}";
     let about = (cluster.id, Rule::FollowLifeCycle);
     if trouble == gateway::Trouble::Deleted {
-        let todo = "abort it, or name another gateway";
+        let todo = "abort the cluster, or use another gateway";
         return out.blocked(about, text, facts, todo);
     }
     let until = (UnblockKind::Gateway, facts! {"pcg": gateway});

@@ -67,26 +67,26 @@ impl<'r, 'a> Context<'r, 'a> {
         let etcd = &self.cluster.etcd;
         let (why, todo) = if !etcd.is_stacked() {
             let why = "no other control-plane node is active";
-            (why, "repair the control plane's nodes")
+            (why, "repair the other control-plane nodes")
         } else if etcd.voters <= 1 {
             ("it is the only etcd member", "repair the node")
         } else if !etcd.no_learner() {
             let why = "another node has not finished joining etcd";
-            (why, "repair the node that joins")
+            (why, "repair the node that is joining etcd")
         } else {
-            let why = "etcd would lose its majority";
-            (why, "repair another etcd member")
+            let why = "etcd would lose quorum";
+            (why, "repair the other unhealthy etcd members")
         };
         let facts = facts! {"node": node, "why": why};
         self.note(ConditionCode::CannotRemediate, &facts, out);
-        let (text, until) = ("{node} cannot be removed: {why}", (UnblockKind::Etcd, todo));
+        let (text, until) = ("cannot remove {node}: {why}", (UnblockKind::Etcd, todo));
         out.blocked(self.node(node), text, facts, until);
     }
 
     fn not_observable(&self, node: &NodeView<'_>, out: &mut Draft<'_>) {
         self.note(ConditionCode::EtcdNotObservable, &facts! {}, out);
-        let text = "{node} cannot be removed safely: the members of etcd are not reported";
-        let (facts, todo) = (facts! {"node": node.id}, "replace the node by hand");
+        let text = "cannot remove {node} safely: the etcd member list is not available";
+        let (facts, todo) = (facts! {"node": node.id}, "replace the node manually");
         let about = self.by(Rule::KnowEtcdMembers).node(node.id);
         out.blocked(about, text, facts, todo);
     }
@@ -115,7 +115,7 @@ impl<'r, 'a> Context<'r, 'a> {
     ) {
         let Some(node) = self.next_to_go(may_go, out) else {
             if let Some(left_alone) = self.pool.nodes.iter().find_map(|node| node.left_alone) {
-                let text = "every node that could be removed is {why}";
+                let text = "cannot remove a node: every candidate is {why}";
                 out.blocked(
                     self.whole(),
                     text,
@@ -138,7 +138,7 @@ impl<'r, 'a> Context<'r, 'a> {
         } else if self.safe_remove(node) && self.cluster.etcd.others_healthy(node) {
             self.drain(node, why, out);
         } else {
-            let text = "{node} cannot be removed yet: another etcd member is unhealthy";
+            let text = "cannot remove {node} yet: another etcd member is unhealthy";
             let facts = facts! {"node": node.id};
             out.waits(self.node(node.id), text, facts, UnblockKind::Etcd);
             out.poll();
@@ -203,7 +203,8 @@ fn wait_for_etcd(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flow {
     for node in pick(&at.pool.nodes, |node| node.phase.is_draining()) {
         let now = at.fleet.index.now;
         let until = node.drain_ms.unwrap_or(now).saturating_add(PATIENCE_MS);
-        // Past the endpoint it may have left etcd already; where there is none to leave, as soon as it is drained.
+        // A node may already have left etcd once it is detached from the endpoint, or once it is drained if there is no
+        // endpoint.
         let may_have_left = match node.observed.and_then(|n| n.endpoint_attached) {
             Some(is_attached) => !is_attached,
             None => node.phase == Phase::Drained,
@@ -223,12 +224,12 @@ fn wait_for_etcd(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flow {
     let members = at.cluster.etcd.members.iter();
     let mut strangers = members.filter(|m| m.is_healthy_voter());
     if let Some(m) = strangers.find(|m| !member_node(m).is_some_and(is_node)) {
-        let text = "{member} is a healthy member of etcd, but there is no such node: the control plane is left as it is";
-        let todo = "restart its kubelet, or remove it from etcd";
+        let text = "control-plane changes are on hold: {member} is a healthy etcd member, but has no Kubernetes node";
+        let todo = "restart the kubelet on that machine, or remove the member from etcd";
         let facts = facts! {"member": member_node(m).unwrap_or(&m.member_id)};
         out.blocked(at.whole(), text, facts, todo);
     } else {
-        let text = "the state of etcd is unknown: the control plane is left as it is";
+        let text = "control-plane changes are on hold: the state of etcd is unknown";
         out.waits(at.whole(), text, facts! {}, UnblockKind::Etcd);
     }
     Stop
@@ -244,8 +245,8 @@ fn wait_for_majority(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flow {
     }
     let facts = facts! {"healthy": at.cluster.etcd.healthy, "voters": at.cluster.etcd.voters};
     at.note(ConditionCode::QuorumLost, &facts, out);
-    let text = "etcd has lost its majority (healthy members: {healthy} of {voters}): no control-plane node is created or removed";
-    let until = ("restore etcd", UnblockKind::Etcd);
+    let text = "control-plane changes are on hold: etcd has lost quorum, with {healthy} of {voters:member|members} healthy";
+    let until = ("restore etcd quorum", UnblockKind::Etcd);
     out.blocked(at.whole(), text, facts, until);
     out.poll();
     Stop
@@ -263,10 +264,10 @@ fn clean_up_failed_creation(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flow {
     }
     let facts = facts! {"node": node.id};
     if let Some(left_alone) = node.left_alone {
-        let text = "{node} did not become ready in time and is locked: its etcd member stays, and no other node joins";
+        let text = "{node} did not become ready in time and is locked, so its etcd member cannot be removed and no other node can join";
         out.blocked(at.node(node.id), text, facts, left_alone.back);
     } else if member.learner {
-        let text = "{node} did not become ready in time: its learner is removed from etcd";
+        let text = "removing the etcd learner of {node}, which did not become ready in time";
         at.remove_member(node.id, member, text, facts, out);
     } else if at.may_commit(node) {
         at.commit(node, out);
@@ -301,10 +302,10 @@ fn remove_members_without_node(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flo
         let label = name.unwrap_or(&member.member_id);
         if !member.learner {
             if let Some(machine) = machine_of(at, name) {
-                let why = "its machine still runs";
+                let why = "its machine is still running";
                 let facts = facts! {"node": label, "machine": machine, "why": why};
                 at.note(ConditionCode::CannotRemediate, &facts, out);
-                let text = "{node} is a failed member of etcd without a node, but {machine} still runs for it";
+                let text = "etcd member {node} has failed and has no Kubernetes node, but its machine {machine} is still running";
                 let todo = "restart the machine, or release it in MAAS";
                 out.blocked(at.node(label), text, facts, todo);
                 out.poll();
@@ -325,11 +326,11 @@ fn remove_members_without_node(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flo
         }
         if flow == Next {
             let what = if member.learner {
-                "a learner without a node"
+                "a learner with no Kubernetes node"
             } else {
-                "a failed member without a node"
+                "a failed member with no Kubernetes node"
             };
-            let text = "{member} is {what}: it is removed from etcd";
+            let text = "removing {member} from etcd: it is {what}";
             let facts = facts! {"member": label, "what": what};
             at.remove_member(label, member, text, facts, out);
             flow = Stop;
@@ -376,7 +377,8 @@ fn recheck(at: &Context<'_, '_>, is_free: bool, out: &mut Draft<'_>) -> Flow {
         } else {
             node.ready().is_true()
         };
-        // An unhealthy node was drained without asking the others (CP-9), so they are not asked now: else the two rules would alternate.
+        // CP-9 drains an unhealthy node without checking the other members. Checking them here would make the two rules
+        // alternate.
         let safe = at.may_commit(node) && (node.unhealthy || etcd.others_healthy(node));
         if !at.has_reason(node, at.pool.has_surplus(), out) {
             at.cancel(node, Reason::NotNeeded, out);
@@ -388,7 +390,7 @@ fn recheck(at: &Context<'_, '_>, is_free: bool, out: &mut Draft<'_>) -> Flow {
             if !at.may_commit(node) {
                 at.cannot_remediate(node.id, out);
             } else if !core::mem::replace(&mut committed, true) {
-                // One at a time, though the other may be drained as well (I-Q3).
+                // Remove one node at a time, even if another is drained too (I-Q3).
                 at.commit(node, out);
             }
         }
@@ -406,7 +408,7 @@ fn finish_new_node(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flow {
     };
     let facts = facts! {"node": node.id, "phase": node.phase.name(), "outdated": at.pool.outdated};
     let doing = node.phase.describe();
-    let text = format!("one control-plane operation at a time: {{node}} is {doing}");
+    let text = format!("control-plane nodes change one at a time, and {{node}} is {doing}");
     out.waits(at.whole(), &text, facts, node);
     Stop
 }
@@ -458,7 +460,7 @@ fn postpone_replacements(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flow {
             .left_alone
             .map_or("unhealthy", |left_alone| left_alone.why);
         let facts = facts! {"node": node.id, "phase": node.phase.name(), "why": why};
-        let text = "{node} is {why}: no other control-plane node is replaced meanwhile";
+        let text = "control-plane replacements are on hold: {node} is {why}";
         match node.left_alone {
             Some(left_alone) => out.blocked(at.whole(), text, facts, left_alone.back),
             None => out.waits(at.whole(), text, facts, node),

@@ -34,7 +34,8 @@ pub(crate) fn say_stale(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draf
     let age_s = seconds_up(fleet.index.age_ms());
     let facts = facts! {"age_s": age_s, "limit_s": fleet.index.policy.observation_max_age_s};
     out.condition(cluster.id, ConditionCode::ObservationStale, facts.clone());
-    let text = "the observation is {age_s} s old (limit {limit_s} s): nothing is done until there is a newer one";
+    let text =
+        "waiting for fresh data: the observed state is {age_s} old, and the limit is {limit_s}";
     let about = (cluster.id, Rule::WaitForNewObservation);
     out.waits(about, text, facts, fleet.index.next_poll_ms());
     out.poll();
@@ -61,11 +62,11 @@ pub(crate) fn say_doubts(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Dra
         let facts = facts! {"source": doubt.source.text(), "known": doubt.known.unwrap_or(0), "missing": doubt.missing};
         out.condition(cluster.id, ConditionCode::ObservationStale, facts.clone());
         if doubt.known.is_none() {
-            let text = "the {source} could not be read: nothing is done until they are";
+            let text = "all changes are on hold: the {source} could not be read";
             out.waits(about, text, facts, at);
         } else {
-            let text = "{missing} of {known} {source} are missing at once: that is not believed, and nothing is done";
-            let todo = "find out why; if they are really gone, resume the cluster";
+            let text = "all changes are on hold: {missing} of {known} {source} disappeared at once, so the data may be incomplete";
+            let todo = "check whether they still exist; if they were removed on purpose, resume the cluster";
             out.blocked(about, text, facts, (todo, at));
         }
     }
@@ -74,7 +75,7 @@ pub(crate) fn say_doubts(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Dra
 
 /// Rule 3.5.2b: returns the number of in-service nodes, how many are not Ready, and whether a whole zone is down.
 fn mass(cluster: &Cluster<'_>) -> (u32, u32, bool) {
-    // Nodes whose machines a rollout gives back are not ready either, and must not stop that rollout.
+    // Nodes that a rollout is releasing are not Ready either, and must not stop that rollout.
     let joined = || {
         let all = cluster.nodes();
         all.filter(|node| node.is_joined() && !node.is_absent() && node.phase.is_live())
@@ -108,7 +109,7 @@ pub(crate) fn mass_failure(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut D
             clear: 0,
             as_of_ms,
         }),
-        // What an operator resumed has ended with the first good look.
+        // After an operator resumes the cluster, the first healthy observation closes the breaker.
         (false, Some(m)) if !is_resumed(m.since_ms) => {
             let clear = m.clear.saturating_add(u8::from(m.as_of_ms != as_of_ms));
             (clear < 2).then_some(MassFailure {
@@ -122,7 +123,7 @@ pub(crate) fn mass_failure(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut D
     let Some(stop) = next else { return false };
     let since_ms = stop.since_ms;
     out.of_cluster(cluster.id).mass_failure = Some(stop);
-    // An operator who resumes after it began takes the decision over.
+    // Resuming the cluster after the breaker opened overrides the breaker.
     if is_resumed(since_ms) {
         return false;
     }
@@ -136,9 +137,12 @@ pub(crate) fn stop_for_mass_failure(fleet: &Fleet<'_>, cluster: &Cluster<'_>, ou
     let (n, u, _) = mass(cluster);
     let rule = Rule::OpenCircuitBreaker;
     cancel_drains(fleet, cluster, rule, Reason::MassFailure, out);
-    let text = "{not_ready} of {nodes} nodes are not ready, too many at once: no node is removed, and free machines take their place";
+    let text = "node removals are on hold: {not_ready} of {nodes} nodes are not ready at once; free machines are still added as replacements";
     let facts = facts! {"nodes": n, "not_ready": u};
-    let until = (UnblockKind::Node, "find out why, then resume the cluster");
+    let until = (
+        UnblockKind::Node,
+        "find out why the nodes are not ready, then resume the cluster",
+    );
     out.blocked((cluster.id, rule), text, facts, until);
     out.poll();
 }
@@ -174,10 +178,14 @@ pub(crate) fn stop_for_invalid(
         "code": error.code.as_str(), "path": error.path.as_str(), "message": error.message.as_str(), "hint": error.hint.as_str(),
     };
     out.condition(cluster.id, ConditionCode::InvalidSpec, facts.clone());
-    let text = if error.path.is_empty() {
-        "the specification is invalid, so nothing is planned by it: {message} ({hint})"
-    } else {
-        "the specification is invalid, so nothing is planned by it: {path}: {message} ({hint})"
+    let todo = match error.hint.as_str() {
+        "" => "correct the desired state",
+        hint => hint,
     };
-    out.blocked((cluster.id, rule), text, facts, "correct the specification");
+    let text = if error.path.is_empty() {
+        "the desired state is invalid: {message}"
+    } else {
+        "the desired state is invalid at {path}: {message}"
+    };
+    out.blocked((cluster.id, rule), text, facts, todo);
 }

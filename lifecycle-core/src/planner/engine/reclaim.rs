@@ -68,7 +68,8 @@ impl<'f, 'a> Reclaim<'f, 'a> {
         }
         let wanted = &self.fleet.clusters[d.cluster_at].pools[d.pool_at];
         let k = self.candidate(d.class, wanted);
-        // Taking a machine back costs the node that was made on it: one that comes back within that time is waited for, a later one is not.
+        // Reclaiming a machine destroys its node. Wait instead if another machine becomes free before that node could
+        // be recreated.
         let creation_s = self.fleet.index.policy.timings.creation_p50_s();
         let by = k.and_then(|(_, k)| {
             let back = self.back_ms(k.at.pool, k.node, k.node.machine?, out);
@@ -91,7 +92,7 @@ impl<'f, 'a> Reclaim<'f, 'a> {
         if k.joined {
             at.drain(k.node, Reason::Reclaimed, out);
         } else if let Some(action) = actions::release_node(&at, k.node) {
-            let text = "{node} is given up: {for} needs its machine more urgently";
+            let text = "releasing the machine of {node}: pool \"{for}\" has a higher priority and needs it";
             let facts = facts! {"node": k.node.id, "for": wanted.key.as_str()};
             out.act_and_say(action, at.node(k.node.id), text, facts);
         }
@@ -200,12 +201,12 @@ impl<'f, 'a> Reclaim<'f, 'a> {
 /// Adds the pool's reclaimable nodes to `list`.
 fn candidates<'f, 'a>(at: Context<'f, 'a>, out: &Draft<'_>, list: &mut Vec<Candidate<'f, 'a>>) {
     let (cluster, pool) = (at.cluster, at.pool);
-    // What is not known of etcd may include this node (3.5.3).
+    // If the state of etcd is unknown, this node may be a member (3.5.3).
     if pool.is_cp && !matches!(cluster.etcd.view, View::Good | View::Uninitialised) {
         return;
     }
     let class = class_of(cluster, pool);
-    // What is paused would take the drain back.
+    // A paused cluster would cancel the drain.
     let surplus = !pool.is_cp
         && !cluster.spec.paused
         && pool.live > pool.size

@@ -24,7 +24,7 @@ pub(crate) fn nodes(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_
                 let about = at.by(Rule::RespectOperatorOverride).node(node.id);
                 out.blocked(
                     about,
-                    "{node} is {why}: it is left alone",
+                    "skipping {node}: it is {why}",
                     facts,
                     left_alone.back,
                 );
@@ -68,7 +68,7 @@ fn say_held_up(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft<'_>) {
     };
     let blocker = drain.blocker.as_deref().unwrap_or("its pods");
     let mut facts = facts! {"node": node.id, "blocker": blocker};
-    let mut text = "the drain of {node} is held up by {blocker}".to_owned();
+    let mut text = "the drain of {node} is blocked by {blocker}".to_owned();
     if !drain.pods.is_empty() {
         facts.insert("pods", drain.pods.clone().into());
         text += ": {pods}";
@@ -77,7 +77,7 @@ fn say_held_up(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft<'_>) {
         text += " ({pods_left:pod|pods} left)";
     }
     at.note(ConditionCode::DrainBlocked, &facts, out);
-    let todo = "remove what blocks the drain, or let its deadline overrule it with on_drain_deadline: force";
+    let todo = "remove what blocks the drain, or set `on_drain_deadline: force`";
     out.blocked(at.by(rule).node(node.id), &text, facts, todo);
 }
 
@@ -90,23 +90,27 @@ fn say_node(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft<'_>) {
     let grace_ends = node.patience_ends(index);
     let grace_ends = grace_ends.filter(|at| is_suspect && index.now < *at);
     let text = match node.phase {
-        Phase::Planned => "{machine} is being allocated for {node}",
+        Phase::Planned => "allocating {machine} for {node}",
         Phase::Allocated => "{machine} is allocated and about to be deployed",
         Phase::Deploying => "{machine} is being deployed",
         Phase::Joining if unready.is_some() => "{machine} is deployed; {node} is not ready: {why}",
         Phase::Joining => "{machine} is deployed; {node} is not ready yet",
-        Phase::Draining => "{node} is being drained",
-        Phase::Drained => "{node} is drained",
-        Phase::Returning if node.stuck => "the release of {machine} has failed or takes too long",
+        Phase::Draining if at.has_control_plane() => "{node} is being drained",
+        Phase::Draining => "{node} is being taken out of service",
+        Phase::Drained if at.has_control_plane() => "{node} is drained",
+        Phase::Drained => "{node} is out of service",
+        Phase::Returning if node.stuck => "the release of {machine} has failed or timed out",
         Phase::Leaving | Phase::Returning => "{machine} is being released",
         Phase::Gone => "{machine} no longer belongs to {node}",
-        Phase::Discarded if node.failed().is_some() => "{node} is given up: {why}",
-        Phase::Discarded => "{node} did not become ready in time and is given up",
+        Phase::Discarded if node.failed().is_some() => {
+            "{node} has failed and will be removed: {why}"
+        }
+        Phase::Discarded => "{node} did not become ready in time and will be removed",
         Phase::Recovering => {
-            "the machine of {node} was powered on or power-cycled; {node} is not ready yet"
+            "waiting for {node} to become ready after its machine was powered on or power-cycled"
         }
         Phase::Suspect if grace_ends.is_some() => {
-            "{node} is unhealthy and has some time to recover"
+            "{node} is unhealthy; waiting to see whether it recovers"
         }
         Phase::Suspect if unready.is_some() => "{node} is not ready: {why}",
         Phase::Suspect | Phase::Active => "{node} is unhealthy",
@@ -119,22 +123,25 @@ fn say_node(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft<'_>) {
         let left_alone = node.left_alone;
         left_alone.map(|it| (format!("it is {}", it.why), it.back))
     } else {
-        Some(("remediation is switched off".to_owned(), "repair the node"))
+        Some((
+            "`remediation` is disabled in the policy".to_owned(),
+            "repair the node",
+        ))
     };
     if let Some((why, todo)) = hands_off.filter(|_| is_suspect) {
         facts.insert("why", why.into());
-        let text = "{node} is unhealthy and is not repaired automatically: {why}";
+        let text = "{node} is unhealthy and cannot be repaired automatically: {why}";
         let about = at.by(Rule::RemediateMachine).node(node.id);
         return out.blocked(about, text, facts, todo);
     }
-    // What no rule will take up is an operator's.
+    // States that no rule handles need an operator.
     let is_unseen = at.pool.is_cp && at.cluster.etcd.kind == Etcd::Opaque;
     let left_alone = match node.phase {
         Phase::Suspect if node.unhealthy && at.cluster.spec.paused => Some("resume the cluster"),
         Phase::Allocated | Phase::Leaving | Phase::Discarded if node.left_alone.is_some() => {
             node.left_alone.map(|left_alone| left_alone.back)
         }
-        Phase::Discarded if is_unseen => Some("release the machine by hand"),
+        Phase::Discarded if is_unseen => Some("release the machine manually in MAAS"),
         _ => None,
     };
     let about = at.node(node.id);
@@ -158,7 +165,7 @@ fn said<'o>(fleet: &Fleet<'_>, explain: &'o [Explain]) -> Vec<Said<'o>> {
     let all: Vec<&Explain> = explain.iter().collect();
     let cluster = |e: &Explain| e.subject.find('/').unwrap_or(e.subject.len());
     let (of_clusters, _) = fleet.ids.share_out(&all, |e| &e.subject[..cluster(e)]);
-    // Of two with one subject the map keeps the later one.
+    // For duplicate subjects the map keeps the last entry, so reverse the list.
     let first = |list: Vec<&'o Explain>| {
         let list = list.into_iter().rev();
         list.map(|e| (e.subject.as_str(), e)).collect()
@@ -182,7 +189,7 @@ pub(crate) fn going(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_
     for at in Context::all(fleet, cluster).filter(|at| !at.pool.nodes.is_empty()) {
         let nodes = &at.pool.nodes;
         if !is_giving_back {
-            // What stops or ends the whole cluster does so to each part of it.
+            // An explanation for the whole cluster also applies to each of its pools and nodes.
             let subjects = nodes.iter().map(|node| at.subject(node.id));
             for subject in core::iter::once(at.pool.key.clone()).chain(subjects) {
                 let whole = whole.clone();
@@ -195,7 +202,7 @@ pub(crate) fn going(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_
             continue;
         }
         let facts = facts! {"left": left, "nodes": nodes.len()};
-        let text = "{left} of {nodes:machine|machines} still to be released";
+        let text = "waiting for {left} of {nodes:machine|machines} to be released";
         out.waits(at.whole(), text, facts, UnblockKind::Machine);
         for (node, m) in nodes.iter().filter_map(|node| Some((node, node.machine?))) {
             if m.status.is_returning() || fleet.index.is_releasing(m) {
@@ -205,13 +212,13 @@ pub(crate) fn going(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_
             let (about, id) = (at.node(node.id), m.system_id.as_str());
             let facts = facts! {"machine": id, "node": node.id};
             if released.contains(id) {
-                out.did(about, "{machine} of {node} is released", facts);
+                out.did(about, "releasing machine {machine} of node {node}", facts);
             } else if m.locked || m.status.is_maintenance() {
-                let text = "{machine} is locked or in maintenance in MAAS and cannot be released";
+                let text = "cannot release {machine}: it is locked or in maintenance in MAAS";
                 let todo = "unlock the machine, or end its maintenance";
                 out.blocked(about, text, facts, todo);
             } else {
-                let text = "{machine} is released later: workers go first, the leader of etcd last";
+                let text = "{machine} will be released later: workers are released first, and the etcd leader last";
                 out.waits(about, text, facts, UnblockKind::Machine);
             }
         }
@@ -287,7 +294,7 @@ fn say_whole(said: &Said<'_>, at: &Context<'_, '_>, state: State) -> Option<Expl
     }
     if state == State::Pending {
         let facts = facts! {"why": whole.message.as_str()};
-        let text = "the cluster has not started: {why}";
+        let text = "provisioning has not started: {why}";
         return Some(retold(
             at.names(),
             whole,
@@ -351,7 +358,7 @@ fn say_pool(at: &Context<'_, '_>) -> Explain {
     let waits = Verdict::Waiting;
     if cluster.is_palette {
         let facts = facts! {"live": pool.live, "size": pool.size, "outdated": pool.outdated};
-        let text = "Palette works on it: {live} of {size:node|nodes}, {outdated} outdated";
+        let text = "Palette is updating the pool: {live} of {size:node|nodes}, {outdated} outdated";
         return explain(
             at.names(),
             waits,
@@ -362,7 +369,7 @@ fn say_pool(at: &Context<'_, '_>) -> Explain {
         );
     }
     if cluster.etcd.view == View::Uninitialised && !pool.is_cp {
-        let text = "workers wait for the first control-plane node";
+        let text = "workers are waiting for the first control-plane node";
         let about = at.by(Rule::CreateMissingWorkers).whole();
         return explain(
             at.names(),
@@ -384,14 +391,14 @@ fn say_pool(at: &Context<'_, '_>) -> Explain {
         .or_else(|| first(&|node| !node.phase.is_live() && !node.is_over()));
     if let Some(node) = busy {
         let facts = facts! {"node": node.id, "phase": node.phase.name()};
-        let text = format!("{{node}} is {}", node.phase.describe());
+        let text = format!("{{node}} is {}", at.describe(node.phase));
         return explain(at.names(), waits, at.whole(), &text, facts, node);
     }
     let left_alone = first(&|node| !node.up_to_date && node.left_alone.is_some());
     let left_alone = left_alone.filter(|_| pool.outdated == 0);
     if let Some((node, left_alone)) = left_alone.and_then(|node| Some((node, node.left_alone?))) {
         let facts = facts! {"node": node.id, "why": left_alone.why};
-        let text = "{node} is {why} and stays as it is";
+        let text = "skipping {node}: it is {why}";
         return explain(
             at.names(),
             Verdict::Blocked,
@@ -428,9 +435,9 @@ fn say_turns(at: &Context<'_, '_>, of_pool: &Explain, said: &Said<'_>, more: &mu
         if let Some(left_alone) = node.left_alone {
             facts.insert("why", left_alone.why.into());
             let text = if node.must_go().is_some() {
-                "{node} has to go, but is {why}: it is not touched"
+                "cannot replace {node}: it is {why}"
             } else {
-                "{node} is outdated and {why}: it is not touched"
+                "cannot replace outdated node {node}: it is {why}"
             };
             let about = (subject, Rule::RespectApprovalAndOverrides);
             more.push(explain(
@@ -445,9 +452,9 @@ fn say_turns(at: &Context<'_, '_>, of_pool: &Explain, said: &Said<'_>, more: &mu
         }
         let text = if let Some(why) = node.must_go() {
             facts.insert("why", why.into());
-            "{node} has to go ({why}) and waits for its turn"
+            "{node} is queued for replacement: {why}"
         } else {
-            "{node} is outdated and waits for its turn"
+            "{node} is outdated and queued for replacement"
         };
         let mut say = retold(at.names(), of_pool, &subject, Verdict::Waiting, text, facts);
         if say.unblocks_when.is_empty() {
@@ -469,10 +476,11 @@ fn say_stuck(fleet: &Fleet<'_>, waits: &[&Cluster<'_>], out: &mut Draft<'_>) {
         stuck.extend(keys.filter(|key| said[cluster.number].contains_key(key)));
     }
     for e in &mut out.explain {
-        // Once each: what was said first.
+        // Change only the first explanation of each subject.
         if stuck.remove(e.subject.as_str()) {
             e.verdict = Verdict::Blocked;
-            "change the request, or what it waits for".add_to(&mut e.unblocks_when);
+            "change the request, or provide the resource that the pool is waiting for"
+                .add_to(&mut e.unblocks_when);
         }
     }
 }

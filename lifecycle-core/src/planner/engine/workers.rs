@@ -72,7 +72,7 @@ impl Context<'_, '_> {
 
     /// Returns whether too few nodes are available without this draining node.
     pub(crate) fn is_missed(&self, node: &NodeView<'_>) -> bool {
-        // What its strategy lets go may go for a maintenance, too.
+        // A maintenance may make at least as many nodes unavailable as the rolling update strategy allows.
         let floor = if node.is_called_for {
             self.pool.floor.min(self.least())
         } else {
@@ -84,12 +84,13 @@ impl Context<'_, '_> {
     /// Counts unhealthy nodes that cannot be removed yet. They count as missing, so that replacements are created.
     fn lost(&self, out: &Draft<'_>) -> u32 {
         let index = &self.fleet.index;
-        // What somebody has his hand on is not replaced.
+        // A node under an operator's override is not replaced.
         let is_lost = |node: &NodeView<'_>| {
             node.unhealthy && node.phase.is_live() && node.left_alone.is_none()
         };
         if out.is_breaker_open {
-            // No machine is power-cycled meanwhile: who had the time to recover is lost. One that is off is switched on.
+            // No machine is power-cycled while the breaker is open, so a node counts as lost once its grace period
+            // ends. A machine that is off is still powered on.
             let is_on = |node: &NodeView<'_>| node.machine.is_some_and(|m| m.power != Power::Off);
             let had_time =
                 |node: &NodeView<'_>| node.patience_ends(index).is_some_and(|t| index.now >= t);
@@ -204,7 +205,7 @@ fn give_back(at: &Context<'_, '_>, out: &mut Draft<'_>) -> u32 {
             is_passed_over = true;
             continue;
         }
-        // One that is to go before it has to stay for now: the next decision would take this drain back.
+        // A node that must be removed first cannot be removed yet, so the next decision would cancel this drain.
         if is_passed_over && !at.has_reason(node, true, out) {
             continue;
         }
@@ -218,13 +219,14 @@ fn give_back(at: &Context<'_, '_>, out: &mut Draft<'_>) -> u32 {
         drains += 1;
     }
     if waits {
-        let text = "there are more nodes than wanted: they stay until the cluster's other pools have taken over their work";
+        let text =
+            "the scale-down is waiting until the cluster's other pools can take over the workloads";
         out.waits(at.whole(), text, facts! {}, UnblockKind::Node);
         out.waiting.insert(pool.number);
     } else if staying > keep && drains == 0 {
         let mut held = pool.nodes.iter().filter(|node| node.phase.is_staying());
         if let Some((node, left_alone)) = held.find_map(|node| Some((node, node.left_alone?))) {
-            let text = "there are more nodes than wanted, but {node} is {why}";
+            let text = "cannot scale down: {node} is {why}";
             let facts = facts! {"node": node.id, "why": left_alone.why};
             out.blocked(at.whole(), text, facts, left_alone.back);
         }
@@ -245,8 +247,8 @@ fn replace_unhealthy_node(at: &Context<'_, '_>, drains: u32, out: &mut Draft<'_>
     if unhealthy > limit {
         let facts = facts! {"why": "MaxUnhealthy", "unhealthy": unhealthy, "limit": limit};
         at.note(ConditionCode::CannotRemediate, &facts, out);
-        let text = "{unhealthy:node is|nodes are} unhealthy, more than the limit of {limit}: none is removed automatically";
-        let todo = "find out why so many nodes failed";
+        let text = "automatic replacement is on hold: {unhealthy:node is|nodes are} unhealthy, and the limit is {limit}";
+        let todo = "find out why the nodes failed, and repair them";
         out.blocked(at.whole(), text, facts, todo);
         return drains;
     }
@@ -267,7 +269,7 @@ fn create_missing_nodes(at: &Context<'_, '_>, out: &mut Draft<'_>) {
         return;
     }
     if at.cluster.etcd.view == View::Uninitialised {
-        let text = "workers wait for the first control-plane node";
+        let text = "workers are waiting for the first control-plane node";
         out.waits(at.whole(), text, facts! {}, UnblockKind::ControlPlane);
         out.waiting.insert(pool.number);
         return;
@@ -314,13 +316,13 @@ fn is_its_turn(at: &Context<'_, '_>, out: &mut Draft<'_>) -> bool {
         return false;
     }
     if let Some(why) = control_plane_busy(at.cluster, at.names()) {
-        let text = "outdated workers wait for the control plane: {why}";
+        let text = "outdated workers are waiting for the control plane: {why}";
         return at.wait(text, facts! {"why": why}, UnblockKind::ControlPlane, out);
     }
-    // The control plane is done, so what holds the version back is a node that is left out: only an operator can help.
+    // The control plane has settled, so a skipped node is holding the version back. Only an operator can resolve this.
     if let Some(why) = skew(at.cluster, pool.target.and_then(|t| t.version)) {
         out.waiting.insert(pool.number);
-        let todo = "unlock the control-plane node, or give another version";
+        let todo = "unlock the outdated control-plane node, or choose another Kubernetes version";
         out.blocked(at.whole(), "{why}", facts! {"why": why}, todo);
         return false;
     }
@@ -336,11 +338,11 @@ fn is_its_turn(at: &Context<'_, '_>, out: &mut Draft<'_>) -> bool {
     let until = last_joined.map_or(i64::MIN, |t| t.saturating_add(ms_of(interval_s)));
     if interval_s > 0 && index.now < until {
         out.wake(until);
-        let text = "the pause between two replaced nodes is not over";
+        let text = "waiting for `node_repave_interval_s` to pass before the next node is replaced";
         return at.wait(text, facts! {"at_ms": until}, UnblockKind::Time, out);
     }
-    // A node that this pool has ahead of its size goes first: the pool whose turn it is may be waiting for the machine. A pool that only waits
-    // holds no other up.
+    // A pool removes its surplus nodes even out of turn, because the updating pool may need their machines. A pool that
+    // is only waiting does not block others.
     let rolls = |p: &Context<'_, '_>| {
         let is_outdated = !p.pool.is_cp && p.pool.outdated > 0;
         is_outdated && !suspension::is_suspended(out, p.pool) && !only_waits(p, out)
@@ -353,7 +355,7 @@ fn is_its_turn(at: &Context<'_, '_>, out: &mut Draft<'_>) -> bool {
     let first: Vec<&str> = first.map(|p| p.pool.spec.id.as_str()).collect();
     let may_roll = pool.staying > pool.size || first.contains(&pool.spec.id.as_str());
     if !may_roll && !only_waits(at, out) {
-        let text = "the nodes of {pools} are replaced first";
+        let text = "waiting for the rolling update of {pools} to finish";
         return at.wait(text, facts! {"pools": first}, UnblockKind::Node, out);
     }
     true
@@ -382,7 +384,7 @@ fn create_before_removing(at: &Context<'_, '_>, out: &mut Draft<'_>) {
     let is_done = |node: &NodeView<'_>| node.phase.is_staying() && node.up_to_date;
     let (locked_old, at_target) = (count(&pool.nodes, left_alone), count(&pool.nodes, is_done));
     let wanted = pool.size.saturating_sub(locked_old);
-    // What W-c asked for in this decision counts as if it were there.
+    // Count the nodes that W-c requested in this decision as if they existed.
     let own = |d: &&Demand| d.cluster_at == at.cluster.number && d.pool_at == at.pool_at;
     let asked = out.demands.iter().rev().take_while(own);
     let refill = asked.fold(0_u32, |n, d| n.saturating_add(d.more).saturating_add(1));
@@ -419,7 +421,7 @@ fn drain_outdated_nodes(
     if drains >= pool.parallel() || (unavailable == 0 && staying <= pool.size) {
         return;
     }
-    // A node whose replacement cannot be had waits for a machine; the others do not wait for it.
+    // A node with no machine for its replacement waits, without blocking the other nodes.
     let mut free = if unavailable == 0 {
         0
     } else {
@@ -428,7 +430,7 @@ fn drain_outdated_nodes(
     let may_go = |node: &NodeView<'_>| {
         node.outdated && (staying > pool.size || free > 0 || at.own_fits(node, out))
     };
-    // Each turn drains one or is the last.
+    // Each iteration either drains one node or ends the loop.
     let turns = to_usize(pool.parallel().saturating_sub(drains));
     let victims = {
         let turn = at.turn(out);
@@ -441,7 +443,7 @@ fn drain_outdated_nodes(
             at.say_would_lose(node, out);
         }
     }
-    // W-a would take the drain back at once; the new node is to come first.
+    // W-a would cancel the drain immediately, so wait for the new node first.
     let short = pool.avail < pool.floor && pool.nodes.iter().any(|node| node.phase.is_creating());
     let floor = pool.size.saturating_sub(unavailable.max(pool.absent));
     for (node, comes_back) in victims.into_iter().zip(replaced) {

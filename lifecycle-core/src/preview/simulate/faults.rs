@@ -119,7 +119,7 @@ impl Simulation {
         if !self.has_majority(cluster) {
             return;
         }
-        // Whoever waits to join goes on, and whoever has joined asks again to be promoted.
+        // Waiting nodes resume joining, and learners request promotion again.
         let of_it = |(c, _): &(String, String)| c == cluster;
         let waiting = core::mem::take(&mut self.waiting);
         let (go_on, wait): (BTreeSet<_>, BTreeSet<_>) = waiting.into_iter().partition(of_it);
