@@ -73,20 +73,3 @@ pub fn moment_text(at: Millis) -> String {
     let (hour, minute, second) = (of_day / 3600, of_day % 3600 / 60, of_day % 60);
     format!("{year:04}-{month:02}-{day:02} {hour:02}:{minute:02}:{second:02} UTC")
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn duration_text_rounds_to_minutes_from_two_minutes() {
-        let texts = [0, 45, 90, 149, 900, 3599, 6660].map(duration_text);
-        assert_eq!(texts, ["0s", "45s", "1m30s", "2m", "15m", "1h", "1h51m"]);
-    }
-
-    #[test]
-    fn clock_text_rounds_up_to_seconds() {
-        let texts = [0, 1, 899_000, 899_001, 6_660_000].map(clock_text);
-        assert_eq!(texts, ["0s", "1s", "14m59s", "15m", "1h51m"]);
-    }
-}

@@ -78,7 +78,7 @@ fn describe_shortage(blocker: &mut Finding, world: &World) {
         count("need").zip(count("available")),
     ) {
         (Some((size, live)), _) if live < size => {
-            blocker.message = shortage_message(kind, name, size, live)
+            blocker.message = shortage_message(kind, name, size, live);
         }
         (Some(_), Some((need, found))) => {
             blocker.message = shortage_message(kind, name, format!("{need} more"), found);

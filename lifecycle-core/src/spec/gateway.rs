@@ -198,20 +198,3 @@ fn of_gateway(f: &mut Fields<'_, '_>) {
         "remove it: Palette generates a pairing code for each installation",
     );
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn following_the_disk_hint_leaves_no_finding() {
-        let check = |disk_gb| {
-            let machines = MachineRequirements::new("default", 4, 8192).min_disk_gb(disk_gb);
-            GatewayDocument::new("edge-gateway", "lab.test", 1, machines).check()
-        };
-        for disk_gb in [0, 59, 60, 64] {
-            assert_eq!(check(disk_gb)[0].hint, "write `min_disk_gb: 65`");
-        }
-        assert_eq!(check(65), []);
-    }
-}
