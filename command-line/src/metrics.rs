@@ -134,21 +134,22 @@ impl Metrics {
 
     fn register_metrics(mut self) -> Self {
         let registry = &mut self.registry;
-        let machines = "Machines by pool and state";
+        let machines = "Number of machines, by pool and state";
         registry.register("machines", machines, self.machines.clone());
-        let unhealthy = "Machines that fail their health check and have no repair step in progress";
+        let unhealthy =
+            "Number of machines that fail their health check and have no repair step in progress";
         registry.register("machines_unhealthy", unhealthy, self.unhealthy.clone());
-        let in_repair = "Machines with a repair step in progress";
+        let in_repair = "Number of machines with a repair step in progress";
         registry.register("machines_in_repair", in_repair, self.in_repair.clone());
-        let stuck = "Replaced machines that cannot be released";
+        let stuck = "Number of replaced machines that MAAS cannot release";
         registry.register("machines_stuck", stuck, self.stuck.clone());
-        let failures = "Failures and warnings by their code";
+        let failures = "Number of failures and warnings, by code";
         registry.register("failures", failures, self.failures.clone());
-        let calls = "Calls of MAAS and of other servers, by their outcome: ok or an error code";
+        let calls = "Number of API calls, by operation and outcome (ok or an error code)";
         registry.register("calls", calls, self.calls.clone());
-        let durations = "How long calls took, with their retries";
+        let durations = "Duration of API calls in seconds, including retries";
         registry.register("call_duration_seconds", durations, self.durations.clone());
-        let age = "Time since a call was answered well";
+        let age = "Seconds since the last successful API call";
         registry.register("last_good_answer_age_seconds", age, self.age.clone());
         self
     }
@@ -291,7 +292,10 @@ impl Metrics {
                 (StatusCode::OK, TEXT_CONTENT_TYPE, "ok\n".to_owned())
             }
             "/healthz" => {
-                let text = format!("no call for {} s\n", last_call_at.elapsed().as_secs());
+                let text = format!(
+                    "no API call has finished for {}s\n",
+                    last_call_at.elapsed().as_secs()
+                );
                 (StatusCode::SERVICE_UNAVAILABLE, TEXT_CONTENT_TYPE, text)
             }
             "/metrics" => {
@@ -308,7 +312,7 @@ impl Metrics {
             _ => (
                 StatusCode::NOT_FOUND,
                 TEXT_CONTENT_TYPE,
-                "there are /metrics and /healthz\n".to_owned(),
+                "not found: use /metrics or /healthz\n".to_owned(),
             ),
         };
         let mut response = Response::new(Full::new(Bytes::from(text)));
@@ -352,8 +356,8 @@ pub(crate) fn parse_listen_address(text: &str) -> Result<SocketAddr, String> {
 /// Starts the HTTP server, which runs until the command exits.
 pub(crate) async fn start_metrics_server(address: SocketAddr) -> Result<Arc<Metrics>, Error> {
     let listener = TcpListener::bind(address).await.map_err(|error| {
-        let message = format!("cannot listen at {address}: {error}");
-        Error::invalid_input(message).with_hint("choose another port; nothing was changed")
+        let message = format!("cannot listen on {address}: {error}");
+        Error::invalid_input(message).with_hint("pass a free port on a local address to `--listen`")
     })?;
     let metrics = Arc::new(Metrics::new());
     log!("Serving /metrics and /healthz at http://{address}");

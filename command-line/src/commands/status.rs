@@ -19,18 +19,22 @@ use crate::invocation::{ExitReason, Invocation};
 use crate::output::document_results::is_human_readable_format;
 use crate::output::format::Format;
 use crate::output::node_table::NodeTable;
+use crate::output::progress::log::Detail;
 use crate::output::watch::{
     WatchLine, print_events_until_stdout_closes, watch_list_until_stdout_closes,
 };
 
 #[derive(Args, Debug)]
 pub(crate) struct StatusArguments {
-    /// The cluster or the machine pools, or the document of anything
+    /// Name of a cluster or machine pools, or path of a document [default: list all]
     #[arg(value_parser = NonEmptyStringValueParser::new())]
     name: Option<String>,
-    /// Write a line for each change as it happens, until Ctrl-C or until it is gone
-    #[arg(short, long)]
+    /// Keep running, and print a line for each change
+    #[arg(short, long, help_heading = "Watch options")]
     watch: bool,
+    /// Also show cluster conditions and MAAS status changes
+    #[arg(short, long, requires_all = ["watch", "name"], help_heading = "Watch options")]
+    verbose: bool,
     #[command(flatten)]
     backend: BackendArgs,
 }
@@ -57,11 +61,12 @@ pub(crate) async fn run(
         .run_with_matching_driver(backend, named, status)
         .await?;
     if arguments.watch {
-        return print_events_until_stdout_closes(
-            invocation,
-            driver.follow(&name, document.as_ref()),
-        )
-        .await;
+        let detail = match arguments.verbose {
+            true => Detail::Verbose,
+            false => Detail::AllStates,
+        };
+        let events = driver.follow(&name, document.as_ref());
+        return print_events_until_stdout_closes(invocation, events, detail).await;
     }
     let nodes = NodeTable::new(&driver, &name, &snapshot);
     match invocation.output.format {
@@ -111,8 +116,8 @@ async fn list_clusters(
     watch: bool,
 ) -> Result<(), ExitReason> {
     if backend.select_backend(None) == ManagedBy::ClusterApi {
-        let message = "with Cluster API `status` shows one cluster at a time";
-        let hint = "`kubectl get clusters --all-namespaces` lists all of them";
+        let message = "`status` requires a cluster name with Cluster API";
+        let hint = "run `kubectl get clusters --all-namespaces` to list the clusters";
         return Err(Error::invalid_input(message).with_hint(hint).into());
     }
     let servers = invocation.resolve_api_config()?;
@@ -142,7 +147,7 @@ async fn list_clusters(
     }
     let rows: Vec<ClusterRow> = clusters().await?;
     if rows.is_empty() && is_human_readable_format(invocation) {
-        log!("There are no clusters.");
+        log!("No clusters found.");
         return Ok(());
     }
     invocation
@@ -176,7 +181,7 @@ impl ClusterRow {
         let state = self.state.as_deref().unwrap_or("unknown");
         let health = self.health.iter().map(|health| format!(", {health}"));
         let health: String = health.collect();
-        let nodes = format!("{} of {} nodes are healthy", self.healthy_nodes, self.nodes);
+        let nodes = format!("{}/{} nodes healthy", self.healthy_nodes, self.nodes);
         WatchLine::new(&self.name, format!("{state}{health}, {nodes}"), self)
     }
 }

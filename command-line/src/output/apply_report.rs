@@ -70,17 +70,14 @@ fn write_html_report(file: &Path, runs: &[DocumentRun]) -> Result<(), Error> {
         title: run.name.clone(),
         summary: match &run.summary {
             Some(summary) => summary.clone(),
-            None => "Stopped before its end".to_owned(),
+            None => "The run was interrupted before it finished.".to_owned(),
         },
         timeline: Timeline::from_events(&run.events, run.before.as_ref()),
     });
     let page = render_page(&sections.collect::<Vec<_>>());
     stored_file::replace(file, page.as_bytes(), Readers::Usual).map_err(|error| {
-        let message = format!(
-            "the report cannot be written to {}: {error}",
-            file.display()
-        );
-        Error::invalid_input(message).with_hint("name another file with --report")
+        let message = format!("cannot write the report to {}: {error}", file.display());
+        Error::invalid_input(message).with_hint("pass a writable path to `--report`")
     })
 }
 
@@ -90,7 +87,7 @@ impl Drop for RunReport {
         if let Some(file) = &self.file
             && let Err(error) = write_html_report(file, &self.runs)
         {
-            log!("palette-maas: {error}");
+            log_lines!("{}", error.report());
         }
     }
 }

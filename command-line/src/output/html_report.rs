@@ -6,28 +6,49 @@ use jiff::{Timestamp, tz::TimeZone};
 use lifecycle_core::{Millis, Plan, Verb, duration_text};
 use lifecycle_driver::{Event, EventKind, Look, NodeEventState};
 
+use crate::output::progress::log::{Detail, ProgressLog};
+
 /// The state of a node during part of the timeline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Phase {
-    Provisioning,
+    Deploying,
     Ready,
+    NotReady,
     Draining,
     Failed,
 }
 
 impl Phase {
-    const ALL: [Self; 4] = [
-        Self::Provisioning,
+    const ALL: [Self; 5] = [
+        Self::Deploying,
         Self::Ready,
+        Self::NotReady,
         Self::Draining,
         Self::Failed,
     ];
 
+    /// Returns `None` for a node that has been removed.
+    fn from_node_state(state: &str, is_ready: bool) -> Option<Self> {
+        Some(match NodeEventState::from_name(state) {
+            NodeEventState::Gone => return None,
+            NodeEventState::Deleting => Self::Draining,
+            NodeEventState::Failed => Self::Failed,
+            _ if is_ready => Self::Ready,
+            NodeEventState::NotReady => Self::NotReady,
+            _ => Self::Deploying,
+        })
+    }
+
+    fn css_class(self) -> String {
+        self.name().replace(' ', "-")
+    }
+
     fn name(self) -> &'static str {
         match self {
-            Self::Provisioning => "coming",
+            Self::Deploying => "deploying",
             Self::Ready => "ready",
-            Self::Draining => "leaving",
+            Self::NotReady => "not ready",
+            Self::Draining => "draining",
             Self::Failed => "failed",
         }
     }
@@ -74,14 +95,7 @@ impl Timeline {
         let nodes = nodes.map(|node| Node {
             name: node.name.clone(),
             pool: node.pool.clone(),
-            phases: vec![(
-                0.0,
-                Some(if node.ready {
-                    Phase::Ready
-                } else {
-                    Phase::Provisioning
-                }),
-            )],
+            phases: vec![(0.0, Phase::from_node_state(&node.state, node.ready))],
         });
         Self {
             start_ms: start_ms.or(observed_ms).unwrap_or_else(now_ms),
@@ -128,7 +142,7 @@ impl Timeline {
                 match &action.verb {
                     Verb::Deploy { .. } => {
                         let node = timeline.get_or_insert_node(pool, name);
-                        node.set_phase(now, Some(Phase::Provisioning));
+                        node.set_phase(now, Some(Phase::Deploying));
                         node.set_phase(next, Some(Phase::Ready));
                     }
                     Verb::Drain { .. } => timeline
@@ -156,30 +170,24 @@ impl Timeline {
     pub(crate) fn from_events(events: &[Event], before: Option<&Look>) -> Self {
         let mut timeline = Self::new(events.first().map(|event| event.at_ms), before);
         let start = timeline.start_ms;
+        let mut log = ProgressLog::new(Detail::Normal);
         for event in events {
             let now = event.at_ms.saturating_sub(start) as f64 / 1000.0;
             timeline.end = now;
-            match &event.kind {
-                EventKind::Node {
-                    node,
-                    pool,
-                    state,
-                    ready,
-                    ..
-                } => {
-                    let phase = match NodeEventState::from_name(state) {
-                        NodeEventState::Gone => None,
-                        NodeEventState::Deleting => Some(Phase::Draining),
-                        NodeEventState::Failed => Some(Phase::Failed),
-                        _ if *ready => Some(Phase::Ready),
-                        _ => Some(Phase::Provisioning),
-                    };
-                    timeline
-                        .get_or_insert_node(pool, node)
-                        .set_phase(now, phase);
-                }
-                EventKind::Progress { .. } => {}
-                kind => timeline.steps.push((now, kind.to_string())),
+            let line = log.line(event);
+            timeline.steps.extend(line.map(|line| (now, line.text)));
+            if let EventKind::Node {
+                node,
+                pool,
+                state,
+                ready,
+                ..
+            } = &event.kind
+            {
+                let phase = Phase::from_node_state(state, *ready);
+                timeline
+                    .get_or_insert_node(pool, node)
+                    .set_phase(now, phase);
             }
         }
         timeline
@@ -214,16 +222,14 @@ impl Timeline {
         let height = top + ROW * self.nodes.len() as f64 + 24.0;
         let mut svg = format!(
             "<svg viewBox=\"0 0 {:.0} {height:.0}\">",
-            LEFT + WIDTH + 20.0
+            LEFT + WIDTH + 30.0
         );
-        for part in 0..=4 {
-            let at = end * f64::from(part) / 4.0;
+        for at in axis_ticks(end) {
             let (x, bottom) = (x(at), height - 18.0);
-            let anchor = ["start", "middle", "middle", "middle", "end"][part as usize];
             let _ = write!(
                 svg,
                 "<line class=\"grid\" x1=\"{x:.1}\" x2=\"{x:.1}\" y1=\"10\" y2=\"{bottom:.0}\"/>\
-                 <text x=\"{x:.1}\" y=\"{:.0}\" text-anchor=\"{anchor}\">{}</text>",
+                 <text x=\"{x:.1}\" y=\"{:.0}\" text-anchor=\"middle\">{}</text>",
                 height - 4.0,
                 format_elapsed_time(at)
             );
@@ -245,10 +251,14 @@ impl Timeline {
         let _ = write!(
             svg,
             "<path class=\"count\" d=\"{path}L{:.1} {:.1}Z\"/>\
-             <text x=\"0\" y=\"22\">{most} ready nodes</text><text x=\"0\" y=\"{:.0}\">none</text>",
+             <text x=\"0\" y=\"44\">Ready nodes</text>\
+             <text x=\"{scale}\" y=\"14\" text-anchor=\"end\">{}</text>\
+             <text x=\"{scale}\" y=\"{:.0}\" text-anchor=\"end\">0</text>",
             x(end),
             y(0),
-            GRAPH + 10.0
+            most.max(1),
+            y(0) + 4.0,
+            scale = LEFT - 8.0,
         );
         for (row, node) in self.nodes.iter().enumerate() {
             let y = top + ROW * row as f64;
@@ -258,10 +268,11 @@ impl Timeline {
                 let Some(phase) = phase else { continue };
                 let next = node.phases.get(index + 1);
                 let until = next.map_or(end, |(next, _)| *next);
+                let class = phase.css_class();
                 let (phase, from, to) = (phase.name(), x(*since), x(until));
                 let _ = write!(
                     svg,
-                    "<rect class=\"{phase}\" x=\"{from:.1}\" y=\"{y:.0}\" width=\"{:.1}\" height=\"15\" rx=\"2\">\
+                    "<rect class=\"{class}\" x=\"{from:.1}\" y=\"{y:.0}\" width=\"{:.1}\" height=\"15\" rx=\"2\">\
                      <title>{name}: {phase} from {} to {}</title></rect>",
                     (to - from).max(1.0),
                     format_elapsed_time(*since),
@@ -276,8 +287,8 @@ impl Timeline {
 impl Section {
     fn to_html(&self) -> String {
         let (title, summary) = (escape_html(&self.title), escape_html(&self.summary));
-        let begins = Timestamp::from_millisecond(self.timeline.start_ms).unwrap_or_default();
-        let begins = begins.to_zoned(TimeZone::system());
+        let start = Timestamp::from_millisecond(self.timeline.start_ms).unwrap_or_default();
+        let start = start.to_zoned(TimeZone::system());
         let steps = self.timeline.steps.iter();
         let steps = steps.map(|(at, what)| {
             format!(
@@ -288,13 +299,13 @@ impl Section {
         });
         let steps: Vec<String> = steps.collect();
         let key = Phase::ALL.map(|phase| {
-            let name = phase.name();
-            format!("<span style=\"background: var(--{name})\"></span>{name}")
+            let (class, name) = (phase.css_class(), phase.name());
+            format!("<span style=\"background: var(--{class})\"></span>{name}")
         });
         format!(
-            "<h1>{title}</h1>\n<p>{}</p>\n<pre>{summary}</pre>\n<p class=\"key\">Nodes:{}</p>\n{}\n\
-             <h2>Steps</h2>\n<table>\n{}\n</table>\n",
-            begins.strftime("%Y-%m-%d %H:%M:%S %:z"),
+            "<h1>{title}</h1>\n<p>Start time: {}</p>\n<pre>{summary}</pre>\n<p class=\"key\">Node states:{}</p>\n{}\n\
+             <h2>Steps</h2>\n<table>\n<tr><th>Elapsed<th>Step\n{}\n</table>\n",
+            start.strftime("%Y-%m-%d %H:%M:%S %:z"),
             key.concat(),
             self.timeline.to_svg(),
             steps.join("\n"),
@@ -312,6 +323,23 @@ pub(crate) fn render_page(sections: &[Section]) -> String {
         include_str!("html_report.css"),
         sections.concat(),
     )
+}
+
+/// Returns the times of the axis labels in seconds: the multiples of a round interval up to `end`.
+fn axis_ticks(end: f64) -> impl Iterator<Item = f64> {
+    const MAX_INTERVALS: u32 = 8;
+    const MINUTE: f64 = 60.0;
+    const HOUR: f64 = 60.0 * MINUTE;
+    const DAY: f64 = 24.0 * HOUR;
+    let shortest = end / f64::from(MAX_INTERVALS);
+    let counts = [1.0, 2.0, 5.0, 10.0, 15.0, 30.0];
+    let hours = [1.0, 2.0, 3.0, 6.0, 12.0].map(|count| count * HOUR);
+    let minutes = counts.map(|count| count * MINUTE);
+    let mut intervals = counts.into_iter().chain(minutes).chain(hours);
+    let interval = intervals.find(|interval| *interval >= shortest);
+    let interval = interval.unwrap_or((shortest / DAY).ceil() * DAY);
+    let ticks = (0..=MAX_INTERVALS).map(move |index| f64::from(index) * interval);
+    ticks.take_while(move |at| *at <= end)
 }
 
 fn format_elapsed_time(seconds: f64) -> String {
@@ -339,8 +367,21 @@ mod tests {
             at_ms,
             left_s: None,
             kind,
+            up_to_date: false,
             is_detail: false,
         }
+    }
+
+    #[test]
+    fn time_axis_has_round_ticks() {
+        let minutes = |end: f64| Vec::from_iter(axis_ticks(end * 60.0).map(|at| at / 60.0));
+        assert_eq!(
+            minutes(111.0),
+            [0.0, 15.0, 30.0, 45.0, 60.0, 75.0, 90.0, 105.0]
+        );
+        assert_eq!(minutes(17.0), [0.0, 5.0, 10.0, 15.0]);
+        assert_eq!(minutes(30.0 * 1440.0)[1], 4.0 * 1440.0);
+        assert_eq!(Vec::from_iter(axis_ticks(1.0)), [0.0, 1.0]);
     }
 
     #[test]
@@ -362,7 +403,7 @@ mod tests {
             timeline,
         }]);
         assert!(
-            page.contains("&lt;new&gt; (workers): coming from 60 s to 2 min"),
+            page.contains("&lt;new&gt; (workers): deploying from 1m to 2m"),
             "{page}"
         );
         assert!(page.contains("<h1>a &amp; b</h1>") && !page.contains("<new>"));

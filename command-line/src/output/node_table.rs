@@ -36,7 +36,7 @@ impl NodeTable {
             true if snapshot.nodes.is_empty() => Some(format!("{name} has no machines")),
             true => snapshot.is("Paused").then(|| {
                 format!(
-                    "{name} is paused: nobody changes it until `palette-maas pools resume {name}`"
+                    "{name} is paused. To allow changes again, run `palette-maas pools resume {name}`."
                 )
             }),
         };
@@ -76,7 +76,7 @@ fn render_repairs(repairs: Vec<RepairStatus>) -> String {
     let titles = ["MACHINE", "POOL", "HEALTH", "REASON"].map(str::to_owned);
     let rows = repairs.into_iter().map(|repair| {
         let reason = match &*repair.reason {
-            "" => "its repair was requested".to_owned(),
+            "" => "repair requested manually".to_owned(),
             _ => repair.reason,
         };
         vec![repair.name, repair.pool, repair.state.to_string(), reason]

@@ -11,8 +11,10 @@ use serde::Serialize;
 use serde_json::{Value, json};
 
 use crate::invocation::{ExitReason, Invocation};
+use crate::output::document_results::is_human_readable_format;
 use crate::output::escape_control_chars;
 use crate::output::format::Format;
+use crate::output::progress::log::{Detail, ProgressLog};
 
 /// The time between two polls of a list, on the API's clock.
 const POLL_INTERVAL: Duration = Duration::from_secs(20);
@@ -21,25 +23,25 @@ const POLL_INTERVAL: Duration = Duration::from_secs(20);
 pub(crate) async fn print_events_until_stdout_closes(
     invocation: &Invocation,
     operation: Operation<()>,
+    detail: Detail,
 ) -> Result<(), ExitReason> {
-    run_until_stdout_closes(print_operation_events(invocation, operation)).await
+    run_until_stdout_closes(print_operation_events(invocation, operation, detail)).await
 }
 
 async fn print_operation_events(
     invocation: &Invocation,
     mut operation: Operation<()>,
+    detail: Detail,
 ) -> Result<(), ExitReason> {
-    let mut last_failure = None;
+    let mut log = ProgressLog::new(detail);
     while let Some(event) = operation.next().await {
-        // Report an outage once, however many polls fail.
-        if let EventKind::LookFailed { message, .. } = &event.kind {
-            if last_failure.replace(message.clone()).as_ref() == Some(message) {
-                continue;
-            }
-        } else {
-            last_failure = None;
+        // JSON and YAML have every event, except for the repeated failures of one outage.
+        let is_data = !is_human_readable_format(invocation)
+            && !matches!(event.kind, EventKind::LookFailed { .. });
+        let text = log.line(&event).map(|line| line.with_time(&event));
+        if text.is_some() || is_data {
+            print_watched_change(invocation, &text.unwrap_or_default(), &event)?;
         }
-        print_watched_change(invocation, &event.to_string(), &event)?;
     }
     Ok(operation.finish().await?)
 }
@@ -79,7 +81,7 @@ async fn poll_and_print_list_changes(
     let mut has_failed = false;
     loop {
         let now = clock.now().to_zoned(TimeZone::system());
-        let time = now.strftime("%H:%M:%S%:z");
+        let time = now.strftime("%H:%M:%S");
         match lines().await {
             Ok(lines) => {
                 has_failed = false;
@@ -98,7 +100,7 @@ async fn poll_and_print_list_changes(
                     value["state"] = json!("Gone");
                     print_watched_change(
                         invocation,
-                        &one_line(&format!("{time} {name} is gone")),
+                        &one_line(&format!("{time} {name}: deleted")),
                         &value,
                     )?;
                 }
@@ -106,7 +108,7 @@ async fn poll_and_print_list_changes(
             Err(error) if !error.is_retryable() => return Err(error.into()),
             Err(error) => {
                 if !std::mem::replace(&mut has_failed, true) {
-                    log_lines!("{time} {error}; it is tried again");
+                    log_lines!("{time} retrying after {error}");
                 }
             }
         }
@@ -134,8 +136,10 @@ fn print_watched_change(
             invocation.output.print_serialized(Format::Yaml, value)
         }
         Some(_) => {
-            let error = Error::invalid_input("changes are written as text, JSON or YAML");
-            Err(error.with_hint("take `-o json`, or leave it out").into())
+            let error = Error::invalid_input("`--watch` supports only text, JSON and YAML output");
+            Err(error
+                .with_hint("use `-o json` or `-o yaml`, or omit `-o`")
+                .into())
         }
     }
 }
@@ -160,7 +164,7 @@ async fn wait_for_stdout_to_close() {
     let output = std::io::stdout().as_fd().try_clone_to_owned();
     #[allow(
         deprecated,
-        reason = "its successor is `unsafe`, for descriptors that somebody else may close: this one is owned"
+        reason = "the replacement is `unsafe` because a borrowed descriptor may be closed, but this descriptor is owned"
     )]
     let output = output.and_then(|output| AsyncFd::with_interest(output, Interest::WRITABLE));
     if let Ok(output) = output {

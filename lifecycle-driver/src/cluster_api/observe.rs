@@ -399,10 +399,10 @@ pub(super) async fn read_cluster_status(
     add_cluster_repairs(&mut status, &machines);
     let machines = machines.into_iter().map(|machine| {
         let status = convert_machine_status(machine.status);
-        let is_taken = allocated.contains_key(&machine.system_id);
+        let is_allocated = allocated.contains_key(&machine.system_id);
         // If the provider no longer has the machine and it is in use, another user has allocated it.
         let is_released =
-            !is_taken && !is_being_released(status) && (is_free(status) || is_in_use(status));
+            !is_allocated && !is_being_released(status) && (is_free(status) || is_in_use(status));
         let pool = pools.get(&machine.system_id).cloned().unwrap_or_default();
         MachineSeen::from_summary(machine, pool, is_released, (before, at_ms))
     });
@@ -420,9 +420,9 @@ pub(super) async fn observe_existing_cluster(
         return Ok((observed, cluster));
     }
     let namespace = &ctx.namespace;
-    let message = format!("there is no cluster named {name} in the namespace {namespace}");
+    let message = format!("cluster \"{name}\" not found in namespace \"{namespace}\"");
     Err(Error::new(ErrorKind::NotFound, message)
-        .with_hint("`kubectl get clusters --all-namespaces` lists all of them"))
+        .with_hint("run `kubectl get clusters --all-namespaces` to find its name and namespace"))
 }
 
 #[cfg(test)]
@@ -493,17 +493,17 @@ mod tests {
 
     #[test]
     fn status_changes_are_reported_as_events() {
-        let looks = [
+        let statuses = [
             snapshot!("creating").to_status(0),
             snapshot!("created").to_status(0),
             snapshot!("rolling").to_status(0),
         ];
         let mut before = Look::default();
         let mut reported = Vec::new();
-        for look in looks {
-            reported.extend(look.changes(&before).iter().map(ToString::to_string));
+        for status in statuses {
+            reported.extend(status.changes(&before).iter().map(ToString::to_string));
             reported.push("---".to_owned());
-            before = look;
+            before = status;
         }
         insta::assert_snapshot!(reported.join("\n"));
     }

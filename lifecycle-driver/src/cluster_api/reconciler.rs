@@ -105,7 +105,8 @@ impl<'a> ApplyReconciler<'a> {
         report: &Reporter,
     ) -> Result<(), Error> {
         let (ctx, name) = (self.ctx, self.source.name());
-        report.announce_step(stage.description).await;
+        let step = format!("{name}: {}", stage.description);
+        report.announce_step(step).await;
         let pending = Resource::cluster(name, None).in_namespace(&ctx.namespace);
         let exists = !self.uid.is_empty();
         if !exists {
@@ -134,7 +135,7 @@ impl<'a> ApplyReconciler<'a> {
         self.is_control_plane_only = stage.is_control_plane_only;
         self.stages.push(stage.objects);
         report.set_resume_hint(format!(
-            "Cluster API goes on by itself: {} again waits for {name}",
+            "Cluster API continues the rollout of {name} in the background; run {} again to finish it",
             Suggestion::Apply
         ));
         if !exists && !self.uid.is_empty() {
@@ -150,7 +151,7 @@ fn approval_missing_error(name: &str, nodes: &[String]) -> Error {
 }
 
 fn concurrent_deletion_error(name: &str) -> Error {
-    let message = format!("{name} was deleted by somebody else");
+    let message = format!("cluster \"{name}\" was deleted by another client during the apply");
     Error::new(ErrorKind::StateConflict, message)
 }
 
@@ -240,7 +241,7 @@ impl Reconciler for ApplyReconciler<'_> {
             }
             Step::Remove(surplus, permit) => {
                 let names: Vec<&str> = surplus.iter().map(Object::name).collect();
-                let message = format!("removing {}", names.join(", "));
+                let message = format!("{}: deleting {}", self.source.name(), names.join(", "));
                 report.announce_step(message).await;
                 for object in &surplus {
                     self.ctx.delete(object, permit).await?;
@@ -279,7 +280,9 @@ async fn apply_document(
     report: &Reporter,
 ) -> Result<AppliedCluster, Error> {
     let name = source.name();
-    report.report_step(format!("looking at {name}, and at what MAAS has for it"));
+    report.report_step(format!(
+        "{name}: checking the cluster and available machines"
+    ));
     let staged = plan_changes(ctx, source, Some(report)).await?;
     let blockers = staged.blockers.iter();
     let blockers = blockers.filter(|it| !(options.despite_blockers && is_capacity_problem(it)));
@@ -305,7 +308,7 @@ async fn apply_document(
     }
     let (is_new, at_ms) = (staged.observed.cluster.is_none(), staged.observed.at_ms);
     if ctx.ensure_namespace().await? {
-        report.report_step(format!("made the namespace {}", ctx.namespace));
+        report.report_step(format!("namespace {}: created", ctx.namespace));
     }
     let before = read_cluster_status(ctx, &staged.observed, &Default::default()).await?;
     let (changes, warnings) = (staged.changes.clone(), staged.warnings.clone());

@@ -98,11 +98,12 @@ impl StagedChanges {
         needed.uid = self.observed.cluster.as_ref().map(|it| it.uid().to_owned());
         let nodes = self.observed.nodes_with_maas_machine();
         let outdated = self.observed.outdated_nodes();
-        let is_lost = |node: &NodeSeen| self.replaces_node(node) || outdated.contains(&node.name);
+        let is_replaced =
+            |node: &NodeSeen| self.replaces_node(node) || outdated.contains(&node.name);
         let plan = document.plan();
         for pool in plan.pools() {
             let of_pool = nodes.iter().filter(|node| node.pool == pool.id);
-            needed.add_pool(&pool.id, of_pool, is_lost, pool.size);
+            needed.add_pool(&pool.id, of_pool, is_replaced, pool.size);
         }
         needed.add_removed_nodes(nodes.iter().filter(|node| plan.pool(&node.pool).is_none()));
         needed.sort_and_compute_id()
@@ -146,11 +147,7 @@ pub(super) fn build_rollout_stages(
             stages.extend(batches.map(|(pools, objects)| Stage {
                 description: match are_behind {
                     true => describe_worker_stage(&pools, &version),
-                    false => format!(
-                        "applying {} objects{}",
-                        objects.len(),
-                        format_pool_names(&pools)
-                    ),
+                    false => format!("applying Cluster API objects{}", format_pool_names(&pools)),
                 },
                 objects,
                 is_control_plane_only: false,
@@ -162,9 +159,7 @@ pub(super) fn build_rollout_stages(
         let next = minors.get(index + 1).copied().flatten();
         let falls_behind = workers.is_some_and(|minor| next > Some(minor + MAX_WORKER_SKEW));
         stages.push(Stage {
-            description: format!(
-                "replacing the control plane's machines, with Kubernetes {version}"
-            ),
+            description: format!("replacing control plane nodes (Kubernetes {version})"),
             objects: others,
             is_control_plane_only: true,
         });
@@ -214,14 +209,15 @@ fn group_by_update_order(
 
 fn describe_worker_stage(pools: &BTreeSet<String>, version: &str) -> String {
     let pools = format_pool_names(pools);
-    format!("applying the worker pools{pools}, with Kubernetes {version}")
+    format!("updating workers{pools} (Kubernetes {version})")
 }
 
 fn format_pool_names(pools: &BTreeSet<String>) -> String {
     let names: Vec<&str> = pools.iter().map(String::as_str).collect();
     match &*names {
         [] => String::new(),
-        names => format!(" for {}", names.join(", ")),
+        [name] => format!(" for pool {name}"),
+        names => format!(" for pools {}", names.join(", ")),
     }
 }
 
@@ -239,22 +235,21 @@ pub(super) fn minor_upgrade_steps(
         return Ok(last());
     };
     if wanted < now && wanted.minor < now.minor {
-        let message =
-            format!("the control plane has Kubernetes {now}, and cannot go back to {wanted}");
+        let message = format!("cannot downgrade Kubernetes from {now} to {wanted}");
         let problem = Problem::new(Code::Downgrade, "/kubernetes_version", message);
-        let problem = problem.hint("create another cluster with the earlier version");
+        let problem = problem.hint("create a new cluster with the older version");
         return Err(Box::new(problem));
     }
     let mut steps = Vec::new();
     for minor in now.minor + 1..wanted.minor {
         let (version, image) = find_image_for_minor_version(document, images, minor).ok_or_else(|| {
             let message = format!(
-                "from Kubernetes {now} to {wanted} the way leads over 1.{minor}, and MAAS has no image with it"
+                "upgrading Kubernetes from {now} to {wanted} requires a 1.{minor} image, but MAAS has none"
             );
             let problem = Problem::new(Code::VersionSkip, "/kubernetes_version", message);
-            Box::new(problem.hint(
-                "import one that is named like `custom/u-2204-0-k-1335-0`, or apply one minor version at a time with its `image`",
-            ))
+            Box::new(problem.hint(format!(
+                "import an image with a name like `custom/u-2204-0-k-1{minor}0-0`, or upgrade one minor version at a time and set `image`"
+            )))
         })?;
         steps.push(ClusterDocument {
             kubernetes_version: Some(version),
@@ -271,11 +266,14 @@ pub(super) fn multi_step_upgrade_warning(steps: &[ClusterDocument]) -> Option<Pr
     let versions: Vec<String> = versions.map(|version| version.to_string()).collect();
     let count = versions.len();
     let message = format!(
-        "the control plane's machines are replaced {count} times, with Kubernetes {}",
+        "control plane nodes will be replaced {count} times: Kubernetes {}",
         versions.join(", then ")
     );
     let problem = Problem::new(Code::VersionSkip, "/kubernetes_version", message);
-    let problem = problem.hint("Cluster API upgrades one minor version at a time; the workers are replaced once for up to three");
+    let problem = problem.with_evidence(
+        "reason",
+        "the control plane upgrades one minor version at a time, workers up to three",
+    );
     (count > 1).then(|| problem.into_warning())
 }
 
@@ -308,7 +306,7 @@ impl ScaleDownTarget {
             if let Change::Pool { pool, fields, .. } = change
                 && *pool == self.pool
             {
-                fields.push(format!("without {}", self.node));
+                fields.push(format!("remove {}", self.node));
             }
         }
     }
@@ -353,15 +351,17 @@ pub(super) fn select_scale_down_targets(
                 }
                 (machine, _) => {
                     let message = match machine {
-                        Some(_) => format!("{host} stays: its zone keeps its number of machines"),
+                        Some(_) => {
+                            format!("{host} will not be removed: its zone is not being scaled down")
+                        }
                         None => format!(
-                            "{} has no node {name}: Cluster API chooses which one goes",
+                            "pool \"{}\" has no node {name}, so Cluster API will choose the node to remove",
                             pool.name
                         ),
                     };
                     let place = format!("/workers/{index}/remove_first");
                     let problem = Problem::new(Code::LeftOut, place, message).into_warning();
-                    problems.push(problem.hint("name nodes of this pool by their host names, in the zones that lose machines"));
+                    problems.push(problem.hint("in `remove_first`, list hostnames of this pool's nodes in the zones that are scaled down"));
                 }
             }
         }
@@ -433,7 +433,7 @@ mod tests {
         let now = Some(Version::new(1, 33, 5));
         let steps = minor_upgrade_steps(&example_document("1.35.2"), now, &images).unwrap();
         let message = multi_step_upgrade_warning(&steps).unwrap().message;
-        assert!(message.ends_with("replaced 2 times, with Kubernetes 1.34.3, then 1.35.2"));
+        assert!(message.ends_with("replaced 2 times: Kubernetes 1.34.3, then 1.35.2"));
         let versions = steps.iter().map(|step| step.kubernetes_version.unwrap());
         let images = steps.iter().map(|step| step.image.clone().unwrap());
         let path: Vec<_> = versions.map(|it| it.to_string()).zip(images).collect();
@@ -467,13 +467,13 @@ mod tests {
         let (mut document, _) = crate::document::read_cluster(text).unwrap();
         document.workers[0].name = pool;
         let named = format!("{}.maas", nodes[0].name);
-        document.workers[0].remove_first = vec!["nobody".to_owned(), named, nodes[0].name.clone()];
+        document.workers[0].remove_first = vec!["unknown".to_owned(), named, nodes[0].name.clone()];
         let selected = select_scale_down_targets(&document, &wanted, &observed);
         assert_eq!(selected, (Vec::new(), Vec::new()));
         wanted[0].0["spec"]["replicas"] = (before - 1).into();
-        let (going, problems) = select_scale_down_targets(&document, &wanted, &observed);
-        assert_eq!(going.len(), 1);
-        assert_eq!(going[0].node, nodes[0].name);
-        assert!(problems.len() == 1 && problems[0].message.contains("has no node nobody"));
+        let (targets, problems) = select_scale_down_targets(&document, &wanted, &observed);
+        assert_eq!(targets.len(), 1);
+        assert_eq!(targets[0].node, nodes[0].name);
+        assert!(problems.len() == 1 && problems[0].message.contains("has no node unknown"));
     }
 }

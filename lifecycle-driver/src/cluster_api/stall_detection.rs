@@ -4,7 +4,7 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use lifecycle_core::{Millis, duration_text};
-use sdk_transport::ErrorKind;
+use sdk_transport::{Error, ErrorKind, Suggestion};
 
 use super::object::Object;
 use super::observe::{ClusterState, Snapshot, flatten_message, pool_name};
@@ -16,8 +16,9 @@ const SLOW_STEP_MS: Millis = 15 * MINUTE_MS;
 /// Machines boot slowly, so a deployment is reported only after this time.
 const SLOW_DEPLOYMENT_MS: Millis = 60 * MINUTE_MS;
 
-const NO_MACHINE_HINT: &str = "give such a machine free in MAAS or add one, or ask for less in the document; it then goes on by itself, at the latest after 17 minutes";
-const NO_SPARE_HINT: &str = "give such a machine free in MAAS or add one, and it goes on by itself after 17 minutes at the latest; `rolling_update: contract_first` needs no spare one";
+const NO_MACHINE_HINT: &str = "add or release a matching machine, or lower the pool's requirements; the provider retries within 17 minutes";
+const FAILED_MACHINE_HINT: &str = "repair the failed machine or move it to another resource pool; the provider may allocate it again";
+const NO_SPARE_HINT: &str = "add or release a matching machine (the provider retries within 17 minutes), or set `rolling_update: contract_first`, which needs no spare";
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Stall {
@@ -65,14 +66,23 @@ impl Stall {
             .map_or(0, |since_ms| (now_ms - since_ms).max(0))
     }
 
+    /// Adds the cause and the remedy to an error.
+    pub(super) fn explain(&self, error: Error) -> Error {
+        let cause = format!("{} is stalled: {}", self.subject, self.reason);
+        error.with_evidence("cause", cause).with_hint(&*self.help)
+    }
+
     pub(super) fn to_warning(&self, now_ms: Millis) -> Problem {
         let age_ms = self.age_ms(now_ms);
         let seconds = u32::try_from(age_ms / 1000).unwrap_or(u32::MAX);
         let message = if age_ms < MINUTE_MS {
-            format!("{} waits: {}", self.subject, self.reason)
+            format!("{} is stalled: {}", self.subject, self.reason)
         } else {
             let duration = duration_text(seconds);
-            format!("{} waits for {duration}: {}", self.subject, self.reason)
+            format!(
+                "{} has been stalled for {duration}: {}",
+                self.subject, self.reason
+            )
         };
         let code = lifecycle_core::Code::NoSpare;
         let problem = Problem::new(code, "", message).hint(&*self.help);
@@ -86,16 +96,17 @@ impl Stall {
 fn describe_unmet_constraints(message: &str) -> String {
     let resolved = message.split("resolved to \"").nth(1);
     let resolved = resolved.and_then(|rest| rest.split('"').next());
-    let conditions = resolved.unwrap_or_default().split(' ');
+    let constraints = resolved.unwrap_or_default().split(' ');
     let (mut with, mut within) = (Vec::new(), Vec::new());
-    for (name, value) in conditions.filter_map(|condition| condition.split_once('=')) {
+    for (name, value) in constraints.filter_map(|it| it.split_once('=')) {
         let value = value.strip_suffix(".0").unwrap_or(value);
         match name {
+            "cpu_count" if value == "1" => with.push("1 CPU".to_owned()),
             "cpu_count" => with.push(format!("{value} CPUs")),
-            "mem" => with.push(format!("{value} MiB")),
-            "tags" => with.push(format!("the tag {value}")),
-            "pool" => within.push(format!("resource pool {value}")),
-            "zone" => within.push(format!("zone {value}")),
+            "mem" => with.push(format!("{value} MiB memory")),
+            "tags" => with.push(format!("tag \"{value}\"")),
+            "pool" => within.push(format!("resource pool \"{value}\"")),
+            "zone" => within.push(format!("zone \"{value}\"")),
             _ => {}
         }
     }
@@ -108,7 +119,7 @@ fn describe_unmet_constraints(message: &str) -> String {
         [] => String::new(),
         places => format!(" in {}", places.join(", ")),
     };
-    format!("no machine{with} is free{within}")
+    format!("no machine{with} is available{within}")
 }
 
 fn extract_maas_error_text(message: &str) -> String {
@@ -127,8 +138,9 @@ fn detect_powered_off(machine: &Object, maas_machine: &Object, subject: &str) ->
     if is_on || maas_machine.str_at("/status/machineState") != "Deployed" {
         return None;
     }
-    let help = "the provider tries to switch it on every minute; one whose power MAAS cannot tell (type `manual`) never gets ready";
-    let stall = Stall::new(subject, "its machine is off", help).warn_after(2 * MINUTE_MS);
+    let help = "check the machine's power configuration in MAAS; with power type `manual`, the node never becomes ready";
+    let stall =
+        Stall::new(subject, "a deployed machine is powered off", help).warn_after(2 * MINUTE_MS);
     Some(stall.starting_at(machine.condition("Ready")?.since_ms))
 }
 
@@ -144,11 +156,16 @@ fn detect_deploy_stall(machine: &Object, maas_machine: &Object, subject: &str) -
         return None;
     }
     let (reason, message) = (condition.reason, condition.message);
-    let maas_reason = || format!("MAAS says: {}", extract_maas_error_text(message));
+    let maas_reason = || {
+        format!(
+            "MAAS returned an error: {}",
+            extract_maas_error_text(message)
+        )
+    };
     let stall = if message.contains("No available machine matches") {
         let help = if is_retry_restricted_to_failed_zone(machine, maas_machine) {
             let name = machine.name();
-            format!("the provider stays in the zone of a machine that failed: `kubectl delete machine {name}` has it look in every zone").into()
+            format!("run `kubectl delete machine {name}` to try all zones; the provider retries only in the failed machine's zone").into()
         } else {
             Cow::from(NO_MACHINE_HINT)
         };
@@ -162,25 +179,24 @@ fn detect_deploy_stall(machine: &Object, maas_machine: &Object, subject: &str) -
             ..Stall::new(
                 subject,
                 maas_reason(),
-                "correct `image`, or import it into MAAS: until then a machine is taken and given back again and again",
+                "correct `image` or import the image into MAAS; until then, the provider keeps allocating and releasing machines",
             )
         }
     } else if message.contains("'Failed deployment' state") {
-        let help = "its events in MAAS say why; repair it or take it out of the resource pool: the provider may choose it again";
-        let reason = "MAAS could not deploy its machine; the provider takes another one";
-        Stall::new(subject, reason, help)
+        let reason = "MAAS failed to deploy a machine, and the provider is retrying";
+        Stall::new(subject, reason, FAILED_MACHINE_HINT)
     } else if !message.is_empty() {
-        let help = "repair the machine that failed, or take it out of the resource pool: the provider may choose it again";
-        Stall::new(subject, maas_reason(), help)
+        Stall::new(subject, maas_reason(), FAILED_MACHINE_HINT)
     } else {
-        let help = "MAAS shows the machine's events and its console; `palette-maas maas machine diagnose ID` reads them";
-        let reason = format!("the provider has got as far as {reason}");
+        let diagnose = Suggestion::call_on("machine(…)", "diagnose");
+        let help = format!("check the machine's console, or read its MAAS events with {diagnose}");
+        let reason = format!("a deployment has not finished (provider status {reason})");
         Stall::new(subject, reason, help).warn_after(SLOW_DEPLOYMENT_MS)
     };
     Some(stall.starting_at(condition.since_ms))
 }
 
-fn detect_unreachable_api_server(cluster: &Object) -> Option<Stall> {
+fn detect_unreachable_api_server(cluster: &Object, subject: &str) -> Option<Stall> {
     let condition = cluster.condition("InfrastructureReady")?;
     if condition.status == "True" || cluster.is_deleting() {
         return None;
@@ -191,11 +207,12 @@ fn detect_unreachable_api_server(cluster: &Object) -> Option<Stall> {
         lines.partition(|line| line.contains("APIServerAvailable"));
     let reasons = flatten_message(&reasons.join("\n"));
     let stall = if !reasons.is_empty() {
-        let help = "the provider needs the API key of an administrator of MAAS, and the domain has to exist";
-        Stall::new(cluster.name(), reasons, help)
+        let help =
+            "check that the provider has a MAAS admin's API key, and that `domain` exists in MAAS";
+        Stall::new(subject, reasons, help)
     } else if !unreachable.is_empty() && cluster.is_condition_true("ControlPlaneInitialized") {
-        let help = "the machines of the control plane have to run, and the management cluster has to resolve MAAS's names";
-        Stall::new(cluster.name(), "its API server does not answer", help)
+        let help = "check that the control plane machines are running, and that the management cluster can resolve MAAS DNS names";
+        Stall::new(subject, "its API server is unreachable", help)
     } else {
         return None;
     };
@@ -210,10 +227,10 @@ fn detect_unready_node(machine: &Object, subject: &str) -> Option<Stall> {
     let message = flatten_message(condition.message);
     let lower = message.to_lowercase();
     let stall = if lower.contains("networkpluginnotready") || lower.contains("cni plugin") {
-        let help = "install a network plugin: name its manifest in `addons`, or apply it with the cluster's kubeconfig";
-        Stall::new(subject, "its node has no network plugin", help)
+        let help = "install a CNI plugin: list its manifest in `addons`, or apply it with the cluster's kubeconfig";
+        Stall::new(subject, "a node has no CNI plugin", help)
     } else {
-        let help = "the image must contain containerd, kubelet and kubeadm of this version; /var/log/cloud-init-output.log on the machine says how joining went";
+        let help = "check /var/log/cloud-init-output.log on the machine; the image needs containerd, and kubelet and kubeadm for this Kubernetes version";
         Stall::new(subject, message, help).warn_after(SLOW_STEP_MS)
     };
     Some(stall.starting_at(condition.since_ms))
@@ -224,12 +241,12 @@ fn detect_stalled_deletion(machine: &Object, subject: &str) -> Option<Stall> {
     let condition = machine.condition("Deleting")?;
     let help = match condition.reason {
         "DrainingNode" => {
-            "move these pods or loosen their disruption budget; `on_drain_deadline: force` limits the time"
+            "move these pods or relax their PodDisruptionBudget, or set `on_drain_deadline: force` to limit the wait"
         }
         reason if reason.contains("Hook") => {
-            "whoever has set the hook has to take it away: it is an annotation of the Machine"
+            "check the controller that added the deletion hook; it must remove its annotation from the Machine"
         }
-        _ => "the controllers of Cluster API and MAAS have to answer; their logs say more",
+        _ => "check the logs of the Cluster API and MAAS provider controllers",
     };
     let stall = Stall::new(subject, flatten_message(condition.message), help);
     let has_message = !condition.message.is_empty();
@@ -242,13 +259,16 @@ pub(super) fn find_rollout_stalls(observed: &Snapshot) -> Vec<Stall> {
     let Some(cluster) = &observed.cluster else {
         return stalls;
     };
+    let name = cluster.name();
+    let subject = format!("cluster \"{name}\"");
     if cluster.0.pointer("/spec/paused") == Some(&true.into()) {
-        let help = "`kubectl patch cluster NAME --type=merge -p '{\"spec\":{\"paused\":false}}'` has the controllers go on";
-        stalls.push(Stall::new(cluster.name(), "the cluster is paused", help));
+        let patch = r#"--type=merge -p '{"spec":{"paused":false}}'"#;
+        let help = format!("resume it with `kubectl patch cluster {name} {patch}`");
+        stalls.push(Stall::new(&subject, "it is paused", help));
     }
-    stalls.extend(detect_unreachable_api_server(cluster));
+    stalls.extend(detect_unreachable_api_server(cluster, &subject));
     for machine in &observed.machines {
-        let subject = format!("pool {}", pool_name(machine));
+        let subject = format!("pool \"{}\"", pool_name(machine));
         let stall = if machine.is_deleting() {
             detect_stalled_deletion(machine, &subject)
         } else if machine.is_condition_true("Ready") {
@@ -294,13 +314,11 @@ mod tests {
 
     #[test]
     fn maas_errors_are_summarized_in_stall_warnings() {
-        let expected = "pool large waits: no machine with 1000 CPUs and 4096 MiB is free in resource pool default";
+        let expected = r#"pool "large" is stalled: no machine with 1000 CPUs and 4096 MiB memory is available in resource pool "default""#;
         assert_eq!(stall_warnings(&snapshot!("no-machine-fits")), [expected]);
         let mut later = snapshot!("no-machine-fits");
         later.at_ms += 25 * MINUTE_MS;
-        assert!(
-            stall_warnings(&later)[0].starts_with("pool large waits for 25 min: no machine with")
-        );
+        assert!(stall_warnings(&later)[0].contains("has been stalled for 25m: no machine with"));
         let observed = snapshot!("image-missing");
         assert!(stall_warnings(&observed)[0].contains("'nope' is not a valid distro_series"));
         assert!(find_rollout_stalls(&observed)[0].is_fatal);
@@ -311,9 +329,9 @@ mod tests {
         let mut observed = snapshot!("provider-bound-to-a-zone");
         let stalls = find_rollout_stalls(&observed);
         let reason = &stalls[0].reason;
-        assert!(reason.ends_with("resource pool pool-a, zone zone-a"));
-        let help = "`kubectl delete machine edge-workers-5467t-dkgq9` has it look in every zone";
-        assert!(stalls[0].help.ends_with(help), "{stalls:?}");
+        assert!(reason.ends_with(r#"resource pool "pool-a", zone "zone-a""#));
+        let help = "run `kubectl delete machine edge-workers-5467t-dkgq9` to try all zones";
+        assert!(stalls[0].help.starts_with(help), "{stalls:?}");
         // The hint does not apply if the pool itself requires this zone.
         observed.machines[0].0["spec"]["failureDomain"] = "zone-a".into();
         assert_eq!(find_rollout_stalls(&observed)[0].help, NO_MACHINE_HINT);
@@ -339,7 +357,7 @@ mod tests {
             condition["message"] = "failed to deploy MaasMachine instance: Unable to deploy machine: status: 409, message: Can't deploy a machine that is in the 'Failed deployment' state".into();
         }
         let warnings = stall_warnings(&observed);
-        let expected = "MAAS could not deploy its machine; the provider takes another one";
+        let expected = "MAAS failed to deploy a machine, and the provider is retrying";
         assert!(warnings[0].ends_with(expected), "{warnings:?}");
     }
 
@@ -354,7 +372,8 @@ mod tests {
     #[test]
     fn stalls_caused_by_power_or_permission_problems_are_reported() {
         let observed = snapshot!("provider-power-unknown");
-        let expected = "pool workers waits for 14 min: its machine is off";
+        let expected =
+            r#"pool "workers" has been stalled for 14m: a deployed machine is powered off"#;
         assert_eq!(stall_warnings(&observed), [expected]);
         let mut observed = snapshot!("provider-no-administrator");
         observed.at_ms += MINUTE_MS;
@@ -374,7 +393,7 @@ mod tests {
                 condition["status"] = "True".into();
             }
         }
-        assert!(stall_warnings(&observed)[0].ends_with("its API server does not answer"));
+        assert!(stall_warnings(&observed)[0].ends_with("its API server is unreachable"));
     }
 
     #[test]
@@ -391,7 +410,7 @@ mod tests {
         let mut late = snapshot!("creating");
         late.at_ms += 2 * SLOW_DEPLOYMENT_MS;
         let warnings = stall_warnings(&late);
-        let expected = "pool control-plane waits for 2 h 0 min: the provider has got as far as MachineDeploying";
+        let expected = r#"pool "control-plane" has been stalled for 2h: a deployment has not finished (provider status MachineDeploying)"#;
         assert!(warnings[0].starts_with(expected), "{warnings:?}");
     }
 }

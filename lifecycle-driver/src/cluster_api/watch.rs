@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::convert::Infallible;
 
 use lifecycle_core::Millis;
-use sdk_transport::{Error, ErrorKind};
+use sdk_transport::{Error, ErrorKind, Suggestion::Retry, message};
 
 use super::context::Context;
 use super::observe::{Snapshot, observe_cluster, observe_existing_cluster, read_cluster_status};
@@ -21,11 +21,7 @@ const MIN_REPEAT_AGE_MS: Millis = 10 * 60_000;
 const FATAL_STALL_POLLS: u32 = 3;
 
 /// The provider also releases a machine that is marked broken, which makes it Ready again.
-fn explain_deployment_retry(hostname: &str) -> String {
-    format!(
-        ". The provider gives it back and takes one of the same zone, perhaps {hostname} again: `palette-maas maas machine update {hostname} --pool OTHER` keeps it away"
-    )
-}
+const DEPLOYMENT_RETRY_NOTE: &str = ". The Cluster API provider releases the machine and retries in the same zone. To exclude this machine, move it to another resource pool";
 
 fn stalls_due_for_warning<'w>(
     reported: &mut BTreeMap<String, Millis>,
@@ -79,7 +75,7 @@ impl<'a> ClusterWatcher<'a> {
             fatal_polls: 0,
             allocations: AllocationTracker::new(&last),
             started_ms: ctx.now_ms(),
-            failures: MachineFailures::new(&ctx.maas, explain_deployment_retry),
+            failures: MachineFailures::new(&ctx.maas, DEPLOYMENT_RETRY_NOTE),
             version: String::new(),
             last,
         }
@@ -102,24 +98,25 @@ impl<'a> ClusterWatcher<'a> {
         let fatal = stalls.iter().find(|stall| stall.is_fatal);
         self.fatal_polls = fatal.map_or(0, |_| self.fatal_polls + 1);
         if let Some(stall) = fatal.filter(|_| self.fatal_polls >= FATAL_STALL_POLLS) {
-            let message = format!("{}: {}: {}", self.name, stall.subject, stall.reason);
-            return Err(Error::new(ErrorKind::FailedState, message).with_hint(&*stall.help));
+            let message = format!("the rollout of cluster \"{}\" cannot continue", self.name);
+            return Err(stall.explain(Error::new(ErrorKind::FailedState, message)));
         }
         self.oldest_stall = stalls.into_iter().next();
         Ok(observed)
     }
 
     pub(super) fn timeout_error(&self) -> Error {
-        let passed_ms = self.ctx.now_ms().saturating_sub(self.started_ms);
-        let (_, done, total) = self.progress();
-        let how_far = format!("{done} of {total} are as they should be");
-        let mut reason = self.failures.format_failure_list();
-        let mut hint = "Cluster API goes on by itself: repeat the call to wait for it";
-        if let Some(stall) = &self.oldest_stall {
-            reason = format!("{reason}; {} waits: {}", stall.subject, stall.reason);
-            hint = &stall.help;
+        let elapsed_ms = self.ctx.now_ms().saturating_sub(self.started_ms);
+        let error = cluster_timeout_error(self.name, elapsed_ms, &self.last);
+        let error = self.failures.add_evidence(error);
+        match &self.oldest_stall {
+            Some(stall) => stall.explain(error),
+            None => error.with_hint(message![
+                "repeat ",
+                Retry,
+                " to keep waiting; Cluster API continues in the background"
+            ]),
         }
-        cluster_timeout_error(self.name, passed_ms, &how_far, &self.last, &reason).with_hint(hint)
     }
 
     /// Returns `(percent, done, total)`.

@@ -22,7 +22,7 @@ use crate::inventory::{
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile, without_timeout};
 use crate::status::machine_tracking::{AllocationTracker, MachineFailures};
 use crate::status::repairs::add_cluster_repairs;
-use crate::status::{Look, MachineSeen, NodeSeen, cluster_timeout_error, count};
+use crate::status::{Look, MachineSeen, NodeSeen, cluster_timeout_error};
 use crate::{EventKind, Holder, Operation, Resource, WatchOptions};
 
 /// Polls a cluster and remembers the last status, so that each poll reports only changes.
@@ -65,7 +65,7 @@ impl<'a> ClusterWatch<'a> {
             last: Look::default(),
             allocations: AllocationTracker::default(),
             started_ms: context.now_ms(),
-            failures: MachineFailures::new(&context.maas, |_| String::new()),
+            failures: MachineFailures::new(&context.maas, ""),
         }
     }
 
@@ -240,12 +240,12 @@ impl<'a> ClusterWatch<'a> {
                 self.foreign.insert(machine.system_id.clone());
             }
             let ownership = self.ownership.entry(machine.system_id.clone()).or_default();
-            let lost = foreign || ownership.holder.has_owner_changed(owner, &annotations);
-            if !lost {
+            let has_new_owner = foreign || ownership.holder.has_owner_changed(owner, &annotations);
+            if !has_new_owner {
                 let holder = Holder::from_machine(owner, &annotations, &ids);
                 ownership.holder.merge(holder);
             }
-            let back = ownership.update_and_check_released(lost, status);
+            let back = ownership.update_and_check_released(has_new_owner, status);
             let pool = self.pool_by_hostname.get(&machine.hostname).cloned();
             let pool = pool.unwrap_or_default();
             let previous = (&self.last, look.at_ms);
@@ -256,32 +256,31 @@ impl<'a> ClusterWatch<'a> {
     }
 
     pub(crate) fn timeout_error(&self) -> Error {
-        let ready = count(self.last.nodes.iter().filter(|node| node.ready));
-        let progress = format!("{ready} of {} nodes are ready", self.last.nodes.len());
-        let passed_ms = self.context.now_ms().saturating_sub(self.started_ms);
-        let failures = self.failures.format_failure_list();
         let hint = if self.last.repave_pending {
+            let option = Suggestion::Option("approve_repave");
             message![
-                "approve it in Palette, or repeat the update with ",
-                Suggestion::Option("approve_repave")
+                "approve the repave in Palette, or apply again with ",
+                option
             ]
-        } else if !failures.is_empty() {
-            "Palette tries again by itself, also with the same machine: repair it, or take it out of the resource pool".into()
+        } else if !self.failures.is_empty() {
+            "repair the failed machine or move it to another resource pool; Palette may allocate it again".into()
         } else {
-            "Palette goes on by itself: repeat the call to wait for it".into()
+            message![
+                "repeat ",
+                Suggestion::Retry,
+                " to keep waiting; Palette continues in the background"
+            ]
         };
-        cluster_timeout_error(&self.name, passed_ms, &progress, &self.last, &failures)
-            .with_hint(hint)
+        let elapsed_ms = self.context.now_ms().saturating_sub(self.started_ms);
+        let error = cluster_timeout_error(&self.name, elapsed_ms, &self.last);
+        self.failures.add_evidence(error).with_hint(hint)
     }
 
     pub(crate) fn failure_error(&self, reason: &str) -> Error {
-        let message = format!(
-            "cluster {}: the state is {}: {reason}{}",
-            self.name,
-            self.last.describe(),
-            self.failures.format_failure_list()
-        );
-        Error::new(ErrorKind::FailedState, message)
+        let message = format!("cannot finish applying cluster \"{}\": {reason}", self.name);
+        let error = Error::new(ErrorKind::FailedState, message);
+        let error = error.with_evidence("status", self.last.describe());
+        self.failures.add_evidence(error)
     }
 
     /// Takes the initial status, so that existing events and machines are not reported as new.
@@ -336,16 +335,16 @@ struct MachineOwnership {
 }
 
 impl MachineOwnership {
-    /// Records the latest status and returns whether the cluster has released the machine. `lost` means it has a new
-    /// owner.
-    fn update_and_check_released(&mut self, lost: bool, status: MachineStatus) -> bool {
+    /// Records the latest status and returns whether the cluster has released the machine.
+    fn update_and_check_released(&mut self, has_new_owner: bool, status: MachineStatus) -> bool {
         // A deployed machine that is deploying again must have been released in between.
         let is_reallocated = self.status == MachineStatus::Deployed
             && matches!(status, MachineStatus::Allocated | MachineStatus::Deploying);
         self.status = status;
-        self.is_releasing |= is_reallocated || lost || is_free(status) || is_being_released(status);
+        self.is_releasing |=
+            is_reallocated || has_new_owner || is_free(status) || is_being_released(status);
         // A machine that is in use after its release started belongs to another user.
-        is_free(status) || lost || (self.is_releasing && is_in_use(status))
+        is_free(status) || has_new_owner || (self.is_releasing && is_in_use(status))
     }
 }
 
@@ -471,11 +470,11 @@ mod tests {
             let (mut ownership, mut last) = (MachineOwnership::default(), false);
             let none = BTreeMap::new();
             for (owner, status) in history {
-                let lost = ownership.holder.has_owner_changed(Some(owner), &none);
+                let has_new_owner = ownership.holder.has_owner_changed(Some(owner), &none);
                 ownership
                     .holder
                     .merge(Holder::from_machine(Some(owner), &none, &[]));
-                last = ownership.update_and_check_released(lost, *status);
+                last = ownership.update_and_check_released(has_new_owner, *status);
             }
             assert_eq!(last, back, "{history:?}");
         }

@@ -216,7 +216,10 @@ impl ContinuousReconciler<'_> {
     fn reload_document(&mut self, report: &Reporter) {
         match self.source.load() {
             Ok(now) if now != self.loaded => {
-                report.report_step(format!("{} is described anew", now.0.document.name));
+                report.report_step(format!(
+                    "{}: reloaded the changed document",
+                    now.0.document.name
+                ));
                 // The state belongs to the pools with the previous name.
                 if now.0.document.name != self.loaded.0.document.name {
                     self.state = ReconcileState::with_repairs(self.state.repairs.clone_settings());
@@ -228,23 +231,21 @@ impl ContinuousReconciler<'_> {
                 self.reported.clear();
             }
             Ok(_) => {}
-            Err(error) => self.warn_once(&error, "nothing is changed by it", report),
+            Err(error) => self.warn_once(&error, "keeping the previous document", report),
         }
     }
 
     fn warn_and_reset_after_failure(&mut self, error: &Error, report: &Reporter) {
-        self.warn_once(error, "it is tried again", report);
+        self.warn_once(error, "retrying automatically", report);
         // Load the referenced files again, because they may have been corrected.
         self.desired = None;
         self.last = None;
         self.failures = (self.failures + 1).min(9);
     }
 
-    fn warn_once(&mut self, error: &Error, consequence: &str, report: &Reporter) {
+    fn warn_once(&mut self, error: &Error, next_step: &str, report: &Reporter) {
         if self.reported.insert(error.to_string()) {
-            let mut problem = Problem::from_error(error);
-            problem.message = format!("{}; {consequence}", problem.message);
-            report.warn(problem);
+            report.warn(Problem::from_error(error).with_evidence("next", next_step));
         }
     }
 
@@ -258,14 +259,15 @@ impl ContinuousReconciler<'_> {
             }
         } else if self.reported.insert("done".to_owned()) {
             let machines = format_count(plan.status.nodes.len(), "machine");
-            report.report_step(format!("all is as described: {machines}"));
+            // Released examples stop a watch when they find this phrase, so it must not change.
+            report.report_up_to_date(format!("all is as described: {machines}"));
             for problem in skipped_machine_warnings(&plan.decision) {
                 self.state.reported.warn(problem, report);
             }
             if let Some(desired) = &self.desired
                 && let Err(error) = untag_released_machines(self.ctx, desired).await
             {
-                self.warn_once(&error, "it is tried again", report);
+                self.warn_once(&error, "retrying automatically", report);
                 self.reported.remove("done");
             }
         }
@@ -348,7 +350,7 @@ impl Reconciler for ContinuousReconciler<'_> {
             self.state.reported.warn(problem, report);
         }
         if self.failures > 0 {
-            report.report_step("the cause is gone, and it goes on");
+            report.report_step("recovered from the error, resuming");
             self.failures = 0;
             self.reported.clear();
         }

@@ -6,7 +6,7 @@ use call_definitions::data;
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 use lifecycle_core::{Millis, duration_text};
-use sdk_transport::text::{into_one_line, one_line};
+use sdk_transport::text::one_line;
 use sdk_transport::write_escaped;
 
 use crate::{Problem, Resource};
@@ -25,10 +25,13 @@ pub struct Event {
     pub at_ms: Millis,
     /// The estimated remaining time of the operation, in seconds. Absent if unknown.
     pub left_s: Option<u32>,
+    /// Whether a watch of machine pools found them up to date, and now waits for changes. Set only on a `step` event.
+    #[serde(default, skip_serializing_if = "core::ops::Not::not")]
+    pub up_to_date: bool,
     /// The kind of event and its data.
     #[serde(flatten)]
     pub kind: EventKind,
-    /// Whether this is a step for one machine whose result gets its own event. The CLI shows it only with `--verbose`.
+    /// Whether the CLI shows the event only with `--verbose`: a minor step, or a node that was already ready.
     #[doc(hidden)]
     #[serde(skip)]
     pub is_detail: bool,
@@ -159,8 +162,16 @@ pub enum EventKind {
 /// The states in [`EventKind::Node`] that have a meaning to the driver and the CLI.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NodeEventState {
+    /// The node has no machine yet.
+    Pending,
+    /// MAAS is deploying the node's machine.
+    Deploying,
+    /// The machine is deployed, and has not joined the cluster yet.
+    Joining,
     /// The node has joined the cluster.
     Running,
+    /// The node has joined the cluster, and is not ready.
+    NotReady,
     /// The node is being removed.
     Deleting,
     /// Provisioning of the node has failed.
@@ -175,7 +186,11 @@ impl NodeEventState {
     /// Parses the `state` of a node event.
     pub fn from_name(name: &str) -> Self {
         match name {
+            "Pending" | "Waiting" => Self::Pending,
+            "Provisioning" | "Deploying" => Self::Deploying,
+            "Provisioned" | "Joining" => Self::Joining,
             "Running" => Self::Running,
+            "NotReady" => Self::NotReady,
             "Deleting" => Self::Deleting,
             "Failed" => Self::Failed,
             "Gone" => Self::Gone,
@@ -185,16 +200,16 @@ impl NodeEventState {
 }
 
 impl Event {
-    /// Formats the local time with its UTC offset. Returns `None` if the timestamp is out of range.
+    /// Formats the local time of day. Returns `None` if the timestamp is out of range.
     #[doc(hidden)]
     pub fn format_local_time(&self) -> Option<String> {
         let time = Timestamp::from_millisecond(self.at_ms).ok()?;
         let local = time.to_zoned(TimeZone::system());
-        Some(local.strftime("%H:%M:%S%:z").to_string())
+        Some(local.strftime("%H:%M:%S").to_string())
     }
 }
 
-/// One line: the local time with its UTC offset, a symbol and a description.
+/// The local time and a description, such as `20:39:39 node18 (control-plane): draining`.
 impl fmt::Display for Event {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if let Some(time) = self.format_local_time() {
@@ -210,48 +225,39 @@ impl fmt::Display for Event {
     }
 }
 
-/// A symbol and a description: `+` and `-` for resources, `●`, `◌` and `○` for nodes, and `!` for warnings.
+/// The object and its new state. It is one line, except that a failed machine is followed by its script output.
 impl fmt::Display for EventKind {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self.symbol_and_description() {
-            (Some(symbol), description) => write!(f, "{symbol} {description}"),
-            (None, description) => f.write_str(&description),
-        }
-    }
-}
-
-impl EventKind {
-    /// Returns the parts of the displayed text, so that the CLI can style them. The description is escaped.
-    #[doc(hidden)]
-    pub fn symbol_and_description(&self) -> (Option<char>, String) {
-        let (symbol, description) = match self {
-            Self::Step { message } => ('▸', message.clone()),
-            Self::Created { resource } => ('+', resource.to_string()),
-            Self::Reused { resource } => ('=', resource.to_string()),
-            Self::Removed { resource } => ('-', format!("{} {}", resource.kind, resource.name)),
+        match self {
+            Self::Step { message } => write_escaped!(f, "{message}"),
+            Self::Created { resource } => write_escaped!(f, "{resource}: created"),
+            Self::Reused { resource } => write_escaped!(f, "{resource}: already exists"),
+            Self::Removed { resource } => {
+                write_escaped!(f, "{} {}: deleted", resource.kind, resource.name)
+            }
             Self::State { state, health } => match health {
-                Some(health) => ('·', format!("state: {state}, {health}")),
-                None => ('·', format!("state: {state}")),
+                Some(health) => write_escaped!(f, "status: {state}, {health}"),
+                None => write_escaped!(f, "status: {state}"),
             },
             Self::Progress {
                 percent,
                 done,
                 total,
-            } => ('·', format!("{percent} % ({done} of {total})")),
+            } => write_escaped!(f, "progress: {percent}% ({done} of {total})"),
             Self::Condition {
                 condition,
                 status,
+                reason,
                 message,
-                ..
             } => {
-                let symbol = if status == "True" { '✓' } else { '·' };
-                (symbol, format!("{condition}: {message}"))
+                let detail = if message.is_empty() { reason } else { message };
+                write_escaped!(f, "condition {condition}={status}: {detail}")
             }
             Self::PaletteEvent {
                 severity, message, ..
-            } => match severity.eq_ignore_ascii_case("error") {
-                true => ('!', format!("Palette: {message}")),
-                false => ('·', format!("Palette: {message}")),
+            } => match &*severity.to_lowercase() {
+                level @ ("error" | "warning") => write_escaped!(f, "Palette {level}: {message}"),
+                _ => write_escaped!(f, "Palette: {message}"),
             },
             Self::Node {
                 node,
@@ -259,16 +265,12 @@ impl EventKind {
                 state,
                 ready,
                 ..
-            } => match NodeEventState::from_name(state) {
-                NodeEventState::Running if *ready => {
-                    ('●', format!("node {node} of {pool} is ready"))
-                }
-                NodeEventState::Deleting => {
-                    ('◌', format!("node {node} of {pool} is on its way out"))
-                }
-                NodeEventState::Gone => ('○', format!("node {node} of {pool} is gone")),
-                _ => ('·', format!("node {node} of {pool}: {state}")),
-            },
+            } => {
+                // Palette names a node only after it has allocated a machine.
+                let node = if node.is_empty() { "new node" } else { node };
+                let state = describe_node_state(state, *ready);
+                write_escaped!(f, "{node} ({pool}): {state}")
+            }
             Self::Machine {
                 hostname,
                 from,
@@ -277,28 +279,42 @@ impl EventKind {
                 ..
             } => {
                 let from = from.as_ref().map_or(String::new(), |it| format!("{it} → "));
-                let change = into_one_line(format!("MAAS: {hostname} {from}{to}"));
-                let Some(reason) = reason else {
-                    return (Some('·'), change);
-                };
+                write_escaped!(f, "{hostname}: MAAS status {from}{to}")?;
+                let Some(reason) = reason else { return Ok(()) };
                 let lines: Vec<_> = reason.split(SCRIPT_OUTPUT_LINE).map(one_line).collect();
-                let reason = lines.join(SCRIPT_OUTPUT_LINE);
-                return (Some('!'), format!("{change}: {reason}"));
+                write!(f, ": {}", lines.join(SCRIPT_OUTPUT_LINE))
             }
             Self::RepavePending { reasons } => {
-                let request = "Palette asks for an approval to replace nodes";
-                ('?', format!("{request}: {}", reasons.join("; ")))
+                write_escaped!(
+                    f,
+                    "Palette requests repave approval: {}",
+                    reasons.join("; ")
+                )
             }
-            Self::Warning { problem } => ('!', problem.to_string()),
-            Self::ApplyManifest { file } => {
-                let text = format!("waiting for a gateway to register: kubectl apply -f {file}");
-                return (None, into_one_line(text));
-            }
-            Self::LookFailed { message, .. } => ('!', format!("{message}; looking again")),
-            Self::Difference { difference } => ('≠', difference.to_string()),
-        };
-        (Some(symbol), into_one_line(description))
+            Self::Warning { problem } => write_escaped!(f, "warning: {problem}"),
+            Self::ApplyManifest { file } => write_escaped!(
+                f,
+                "waiting for the gateway to register: run `kubectl apply -f {file}`"
+            ),
+            Self::LookFailed { message, .. } => write_escaped!(f, "retrying after {message}"),
+            Self::Difference { difference } => write!(f, "differs from the plan: {difference}"),
+        }
     }
+}
+
+/// Returns the same word for a state on every back end.
+fn describe_node_state(state: &str, is_ready: bool) -> String {
+    match NodeEventState::from_name(state) {
+        NodeEventState::Pending => "waiting for a machine",
+        NodeEventState::Deploying => "deploying",
+        NodeEventState::Joining => "joining the cluster",
+        NodeEventState::Running if is_ready => "ready",
+        NodeEventState::Running | NodeEventState::NotReady => "not ready",
+        NodeEventState::Deleting => "draining",
+        NodeEventState::Gone => "removed",
+        NodeEventState::Failed | NodeEventState::Other => return state.to_lowercase(),
+    }
+    .to_owned()
 }
 
 /// A figure of an operation that can differ from the plan.
@@ -344,25 +360,17 @@ impl Difference {
 
 impl fmt::Display for Difference {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (subject, planned, observed) = (&self.subject, self.planned, self.observed);
-        match self.figure {
-            Figure::PeakMachines => write_escaped!(
-                f,
-                "{subject}: at most {observed} machines held at once, planned {planned}"
-            ),
-            Figure::MinAvailable => write_escaped!(
-                f,
-                "{subject}: at least {observed} nodes available, planned {planned}"
-            ),
-            Figure::NewNodes => {
-                write_escaped!(f, "{subject}: {observed} new nodes, planned {planned}")
+        let (planned, observed) = (self.planned, self.observed);
+        let figure = match self.figure {
+            Figure::PeakMachines => "peak number of machines",
+            Figure::MinAvailable => "lowest number of available nodes",
+            Figure::NewNodes => "number of new nodes",
+            Figure::Duration => {
+                let (observed, planned) = (duration_text(observed), duration_text(planned));
+                return write!(f, "took {observed}, estimated {planned}");
             }
-            Figure::Duration => write_escaped!(
-                f,
-                "it took {}, planned {}",
-                duration_text(observed),
-                duration_text(planned)
-            ),
-        }
+        };
+        let subject = &self.subject;
+        write_escaped!(f, "{figure} in {subject} was {observed}, planned {planned}")
     }
 }

@@ -112,7 +112,7 @@ pub(crate) trait Reconciler: Send {
 
     /// Returns the error for a timeout, which should say what the operation was waiting for.
     fn timeout_error(&self) -> Error {
-        Error::new(ErrorKind::Timeout, "it takes too long")
+        Error::new(ErrorKind::Timeout, "the operation timed out")
     }
 }
 
@@ -138,6 +138,7 @@ pub(crate) async fn reconcile<R: Reconciler>(
             Err(error) => Err(error),
         };
         if let Ok(next) = &planned {
+            report.mark_first_poll_done();
             // The state before the first step does not count as progress.
             has_started |= !matches!(next, Next::Execute(_));
             if let Some((percent, done, total)) = reconciler.progress().filter(|_| has_started) {

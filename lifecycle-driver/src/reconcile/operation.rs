@@ -3,6 +3,7 @@
 use std::fmt;
 use std::future::{Future, IntoFuture};
 use std::pin::Pin;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 use std::task::{Context, Poll};
 use std::time::Duration;
@@ -71,7 +72,7 @@ pub struct Operation<T> {
 pub struct Remainder {
     /// Resources that the operation created, or may have created by a request with an unknown outcome.
     pub created: Created,
-    /// The work that the servers continue by themselves, and how to wait for it. Absent before the first request.
+    /// The work that MAAS, Palette or Cluster API continues, and how to wait for it. Absent before the first request.
     pub goes_on: Option<String>,
 }
 
@@ -99,6 +100,7 @@ impl<T> Operation<T> {
             clock,
             started: Arc::default(),
             eta_ms: Arc::default(),
+            has_polled: Arc::default(),
             sender,
             remainder: Arc::clone(&remainder),
         };
@@ -110,9 +112,9 @@ impl<T> Operation<T> {
             let outcome = work.await;
             // The event stream ends with the last reporter, so one must outlive work that reports nothing.
             drop(starter);
-            lock_leftover_state(&shared).goes_on = None;
+            lock_remainder(&shared).goes_on = None;
             outcome.map_err(|error| {
-                add_created_resources_to_error(error, &lock_leftover_state(&shared).created)
+                add_created_resources_to_error(error, &lock_remainder(&shared).created)
             })
         };
         Self {
@@ -132,13 +134,13 @@ impl<T> Operation<T> {
     /// Returns what the operation leaves behind if it is stopped now.
     #[must_use]
     pub fn remainder(&self) -> Remainder {
-        lock_leftover_state(&self.remainder).clone()
+        lock_remainder(&self.remainder).clone()
     }
 
     /// Returns a function that yields the current [`Operation::remainder`] without borrowing the operation.
     pub fn remainder_handle(&self) -> impl Fn() -> Remainder + Send + Sync + 'static {
         let remainder = Arc::clone(&self.remainder);
-        move || lock_leftover_state(&remainder).clone()
+        move || lock_remainder(&remainder).clone()
     }
 
     /// Former name of [`Operation::remainder`].
@@ -174,7 +176,7 @@ impl<T> Operation<T> {
     }
 }
 
-fn lock_leftover_state(remainder: &Mutex<Remainder>) -> MutexGuard<'_, Remainder> {
+fn lock_remainder(remainder: &Mutex<Remainder>) -> MutexGuard<'_, Remainder> {
     remainder.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
@@ -267,6 +269,7 @@ pub(crate) struct Reporter {
     clock: Clock,
     started: Arc<OnceLock<LocalTimestamp>>,
     eta_ms: Arc<Mutex<Option<Millis>>>,
+    has_polled: Arc<AtomicBool>,
     sender: mpsc::UnboundedSender<Event>,
     remainder: Arc<Mutex<Remainder>>,
 }
@@ -323,24 +326,47 @@ impl Reporter {
         self.time_left(options).is_zero()
     }
 
-    pub(crate) fn emit(&self, kind: EventKind) {
-        self.send_event(kind, false);
+    pub(super) fn mark_first_poll_done(&self) {
+        self.has_polled.store(true, Ordering::Relaxed);
     }
 
-    fn send_event(&self, kind: EventKind, is_detail: bool) {
+    pub(crate) fn emit(&self, kind: EventKind) {
+        // A node that is ready in the first poll has not changed its state.
+        let is_detail = matches!(kind, EventKind::Node { ready: true, .. })
+            && !self.has_polled.load(Ordering::Relaxed);
+        self.send(Event {
+            is_detail,
+            ..self.new_event(kind)
+        });
+    }
+
+    /// Emits the step that has [`Event::up_to_date`] set.
+    pub(crate) fn report_up_to_date(&self, message: String) {
+        self.send(Event {
+            up_to_date: true,
+            ..self.new_event(EventKind::Step { message })
+        });
+    }
+
+    fn send(&self, event: Event) {
+        // Sending fails only if the operation is being dropped.
+        let _ = self.sender.send(event);
+    }
+
+    fn new_event(&self, kind: EventKind) -> Event {
         let at_ms = self.now_ms();
         let end_ms = *self.eta_ms.lock().unwrap_or_else(PoisonError::into_inner);
         let left_ms = end_ms.map(|end_ms| end_ms.saturating_sub(at_ms));
-        // Sending fails only if the operation is being dropped.
-        let _ = self.sender.send(Event {
+        Event {
             at_ms,
             // There is no estimate once the ETA has passed.
             left_s: left_ms
                 .filter(|left_ms| *left_ms > 0)
                 .and_then(|left_ms| u32::try_from(left_ms / 1000).ok()),
             kind,
-            is_detail,
-        });
+            up_to_date: false,
+            is_detail: false,
+        }
     }
 
     /// Emits a progress event if it differs from `reported`. The percentage never decreases.
@@ -385,7 +411,10 @@ impl Reporter {
 
     /// Like [`Reporter::report_step`], for a step whose result gets its own event.
     pub(crate) fn report_minor_step(&self, message: String) {
-        self.send_event(EventKind::Step { message }, true);
+        self.send(Event {
+            is_detail: true,
+            ..self.new_event(EventKind::Step { message })
+        });
     }
 
     /// Like [`Reporter::announce_step`], for a step whose result gets its own event.
@@ -394,9 +423,9 @@ impl Reporter {
         tokio::task::yield_now().await;
     }
 
-    /// Records that the servers now continue by themselves, and how to wait for them.
+    /// Records the work that continues if the operation is stopped, and how to resume.
     pub(crate) fn set_resume_hint(&self, hint: impl Into<String>) {
-        lock_leftover_state(&self.remainder).goes_on = Some(hint.into());
+        lock_remainder(&self.remainder).goes_on = Some(hint.into());
     }
 
     /// Records a resource before the request that creates it is sent.
@@ -425,11 +454,11 @@ impl Reporter {
     }
 
     pub(crate) fn created(&self) -> Created {
-        lock_leftover_state(&self.remainder).created.clone()
+        lock_remainder(&self.remainder).created.clone()
     }
 
     pub(crate) fn update_created_resources(&self, change: impl FnOnce(&mut Created)) {
-        change(&mut lock_leftover_state(&self.remainder).created);
+        change(&mut lock_remainder(&self.remainder).created);
     }
 }
 

@@ -34,7 +34,7 @@ where
         reported_reason: String::new(),
     };
     Box::pin(reconcile(&mut wait, clock, options, report)).await?;
-    let missing = || Error::new(ErrorKind::Internal, "a wait has ended without its result");
+    let missing = || Error::new(ErrorKind::Internal, "polling ended without a result");
     wait.result.ok_or_else(missing)
 }
 
@@ -91,8 +91,9 @@ where
     }
 
     fn timeout_error(&self) -> Error {
-        let message = format!("the time is over: {}", self.reason);
-        Error::new(ErrorKind::Timeout, message).with_hint(message![Retry, " goes on"])
+        Error::new(ErrorKind::Timeout, "the operation timed out")
+            .with_evidence("last status", &self.reason)
+            .with_hint(message!["repeat ", Retry, " to resume"])
     }
 }
 

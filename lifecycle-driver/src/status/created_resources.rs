@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 use call_definitions::data;
-use sdk_transport::Suggestion;
+use sdk_transport::Suggestion::{self, Delete};
 use sdk_transport::write_escaped;
 use serde::Serialize;
 
@@ -121,45 +121,46 @@ impl Resource {
         let holder = self.holder.as_ref();
         let annotation = holder.and_then(|it| it.annotations.get(NODE_ANNOTATION));
         if let Some(name) = annotation.and_then(|annotation| annotation.split('/').next()) {
-            return format!("it works for the pools of {name}, and goes back to MAAS with them");
+            return format!(
+                "in use by machine pools \"{name}\"; deleting them releases the machine"
+            );
         }
         let name = &self.name;
         if let Some(namespace) = &self.namespace {
             let delete = format!("kubectl --namespace {namespace} delete");
             return match self.kind {
                 ResourceKind::Cluster => format!(
-                    "`delete` gives it back with its machines, as does `{delete} cluster {name}`"
+                    "to delete it and release its machines, use {Delete} or `{delete} cluster {name}`"
                 ),
-                _ => format!("{delete} {name}"),
+                _ => format!("to delete it, run `{delete} {name}`"),
             };
         }
-        let look_among = |list: &str| {
-            format!("look for {name:?} among Palette's {list} and delete it if it is there")
-        };
+        let check_list =
+            |list: &str| format!("check Palette's {list} for {name:?}, and delete it if it exists");
         match (self.kind, &self.uid) {
             (ResourceKind::Cluster, Some(uid)) => format!(
-                "`delete` gives it back with its machines, or `abort` while it is being provisioned; in Palette: {}",
+                "to delete it and release its machines, use {Delete}, or `abort` during provisioning (in Palette: {})",
                 Suggestion::delete_request("/v1/spectroclusters", uid)
             ),
             (ResourceKind::CloudAccount, Some(uid)) => format!(
                 "delete it in Palette once no cluster uses it ({})",
                 Suggestion::delete_request("/v1/cloudaccounts/maas", uid)
             ),
-            (ResourceKind::Gateway, Some(uid)) => format!(
-                "delete it in Palette once no cluster needs it ({})",
-                Suggestion::delete_request("/v1/overlords", uid)
+            (ResourceKind::Gateway, Some(_)) => format!(
+                "delete it with {} once no cluster uses it",
+                Suggestion::Method("delete_gateway")
             ),
             (ResourceKind::DnsName, Some(id)) => format!(
-                "if nothing else uses it: {}",
+                "if it is unused, delete it with `{}`",
                 Suggestion::maas("dnsresource", format!("delete {id}"))
             ),
-            (ResourceKind::Cluster, None) => look_among("clusters"),
-            (ResourceKind::CloudAccount, None) => look_among("MAAS cloud accounts"),
-            (ResourceKind::Gateway, None) => look_among("gateways"),
-            (ResourceKind::DnsName, None) => "remove it in MAAS if nothing else uses it".to_owned(),
+            (ResourceKind::Cluster, None) => check_list("clusters"),
+            (ResourceKind::CloudAccount, None) => check_list("MAAS cloud accounts"),
+            (ResourceKind::Gateway, None) => check_list("gateways"),
+            (ResourceKind::DnsName, None) => "if it is unused, delete it in MAAS".to_owned(),
             (ResourceKind::Object, _) => "delete it with kubectl".to_owned(),
             (ResourceKind::Machine, _) => {
-                "it works for its cluster, and goes back to MAAS with it".to_owned()
+                "in use by its cluster; deleting the cluster releases the machine".to_owned()
             }
         }
     }
@@ -169,7 +170,7 @@ impl Resource {
             return self.how_to_remove();
         };
         let release = Suggestion::maas("machine", format!("release {id}"));
-        format!("if nothing uses it by now: {release}")
+        format!("if it is unused, release it with `{release}`")
     }
 
     fn is_same_resource(&self, other: &Self) -> bool {
@@ -182,7 +183,7 @@ impl fmt::Display for Resource {
         write_escaped!(f, "{} {}", self.kind, self.name)?;
         match &self.uid {
             Some(uid) => write_escaped!(f, " ({uid})"),
-            None => f.write_str(" (asked for; not known whether it exists)"),
+            None => f.write_str(" (requested, but not confirmed)"),
         }
     }
 }
@@ -306,11 +307,14 @@ mod tests {
         });
         for machine in [machine(), pool_machine, Resource::machine("node01", None)] {
             let text = Created(vec![machine]).to_string();
-            assert!(text.contains("goes back to MAAS with"), "{text}");
-            assert!(!text.contains('`') && !text.contains("release"), "{text}");
+            assert!(text.contains("in use by"), "{text}");
+            assert!(
+                !text.contains('`') && !text.contains("release it"),
+                "{text}"
+            );
         }
         // The cluster of a leftover is deleted, so releasing the machine is safe.
         let leftover = machine().leftover_removal_hint();
-        assert!(leftover.ends_with("machine release p77gwg"), "{leftover}");
+        assert!(leftover.ends_with("machine release p77gwg`"), "{leftover}");
     }
 }

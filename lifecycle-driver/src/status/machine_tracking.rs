@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use jiff::Timestamp;
 use lifecycle_core::{MachineStatus, Millis};
 use maas_client::{Client, Diagnosis, EventFilter};
+use sdk_transport::Error;
 use sdk_transport::text::one_line;
 
 use super::{Look, MachineSeen};
@@ -19,17 +20,17 @@ const SCRIPT_TAIL_LINES: usize = 5;
 
 pub(crate) struct MachineFailures {
     maas: Client,
-    /// Returns the end of a sentence that says what happens to the named machine after a failed deployment.
-    describe_consequence: fn(&str) -> String,
+    /// Appended to the reason of a failed deployment, to say what the back end does next.
+    retry_note: &'static str,
     /// The number of failures and the latest reason, by hostname.
     failures: BTreeMap<String, (u32, String)>,
 }
 
 impl MachineFailures {
-    pub(crate) fn new(maas: &Client, describe_consequence: fn(&str) -> String) -> Self {
+    pub(crate) fn new(maas: &Client, retry_note: &'static str) -> Self {
         Self {
             maas: maas.clone(),
-            describe_consequence,
+            retry_note,
             failures: BTreeMap::new(),
         }
     }
@@ -46,7 +47,7 @@ impl MachineFailures {
                     hostname: machine.hostname.clone(),
                     from: Some(earlier.label.clone()),
                     to: FAILED_DEPLOYMENT.to_owned(),
-                    reason: Some(reason + &(self.describe_consequence)(&machine.hostname)),
+                    reason: Some(reason + self.retry_note),
                 });
             }
         }
@@ -67,14 +68,19 @@ impl MachineFailures {
         events
     }
 
-    /// Lists the failed machines and their reasons as the end of a sentence. Empty if none failed.
-    pub(crate) fn format_failure_list(&self) -> String {
-        let previous = self.failures.iter();
-        let clauses = previous.map(|(machine, (times, reason))| match times {
-            1 => format!("; {machine} failed: {reason}"),
-            times => format!("; {machine} failed {times} times: {reason}"),
-        });
-        clauses.collect()
+    pub(crate) fn is_empty(&self) -> bool {
+        self.failures.is_empty()
+    }
+
+    /// Adds one evidence line for each machine that has failed.
+    pub(crate) fn add_evidence(&self, mut error: Error) -> Error {
+        for (machine, (times, reason)) in &self.failures {
+            error = match times {
+                1 => error.with_evidence(format!("{machine} failed"), reason),
+                _ => error.with_evidence(format!("{machine} failed {times} times"), reason),
+            };
+        }
+        error
     }
 
     fn record_failure(&mut self, machine: &MachineSeen, reason: &str) {
@@ -88,19 +94,21 @@ impl MachineFailures {
             // The machine was released and allocated again in the meantime.
             Ok(diagnosis) if diagnosis.status_name != machine.label => {
                 let error = self.latest_error_event(&machine.system_id, since_ms).await;
-                let reason = error.unwrap_or_else(|| "MAAS no longer says why".to_owned());
+                let reason = error.unwrap_or_else(|| "MAAS no longer reports the cause".to_owned());
                 (reason, String::new())
             }
             Ok(diagnosis) => (diagnosis.to_string(), script_output_tail(&diagnosis)),
-            Err(error) => (format!("MAAS does not say why: {error}"), String::new()),
+            Err(error) => (
+                format!("cannot read the cause from MAAS: {error}"),
+                String::new(),
+            ),
         };
         let reason = one_line(&reason).into_owned();
         self.record_failure(machine, &reason);
-        let consequence = match machine.status {
-            MachineStatus::FailedDeployment => (self.describe_consequence)(&machine.hostname),
-            _ => String::new(),
-        };
-        reason + &consequence + &output
+        match machine.status {
+            MachineStatus::FailedDeployment => reason + self.retry_note + &output,
+            _ => reason + &output,
+        }
     }
 
     /// Returns the machine's latest MAAS error event since `since_ms`. Also returns `None` if the query fails.
@@ -146,11 +154,11 @@ fn machines_released_while_deploying<'l>(
     before: &'l Look,
     now: &'l Look,
 ) -> Vec<(&'l MachineSeen, &'l MachineSeen, Millis)> {
-    let lost = before.nodes.iter().filter(|node| {
+    let removed = before.nodes.iter().filter(|node| {
         let mut nodes = now.nodes.iter();
         !nodes.any(|it| (&it.uid, &it.name) == (&node.uid, &node.name))
     });
-    let machines = lost.filter_map(|node| {
+    let machines = removed.filter_map(|node| {
         let is_node_machine = |machine: &&MachineSeen| machine.hostname == node.name;
         let earlier = before.machines.iter().find(is_node_machine)?;
         let machine = now.machines.iter().find(is_node_machine)?;

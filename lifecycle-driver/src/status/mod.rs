@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 
 use call_definitions::data;
 use lifecycle_core::repair::State;
-use lifecycle_core::{MachineStatus, Millis, Timings, ms_of};
+use lifecycle_core::{MachineStatus, Millis, Timings, duration_text, ms_of};
 use sdk_transport::{Error, ErrorKind};
 use serde::{Deserialize, Serialize};
 
@@ -149,7 +149,7 @@ impl Look {
             text = format!("{text}, {health}");
         }
         if self.repave_pending {
-            text.push_str(", waiting for somebody to approve that nodes are replaced");
+            text.push_str(", waiting for repave approval");
         }
         text
     }
@@ -294,17 +294,15 @@ pub(crate) fn count<T>(items: impl Iterator<Item = T>) -> u32 {
     u32::try_from(items.count()).unwrap_or(u32::MAX)
 }
 
-/// Builds the timeout error of a cluster operation from its progress and last status. `reason` ends the sentence.
-pub(crate) fn cluster_timeout_error(
-    cluster: &str,
-    elapsed_ms: Millis,
-    progress: &str,
-    last: &Look,
-    reason: &str,
-) -> Error {
-    let (minutes, state) = (elapsed_ms / 60_000, last.describe());
-    let message = format!(
-        "cluster {cluster}: not there after {minutes} minutes: {progress}, the last state seen is {state}{reason}"
-    );
+/// Builds the timeout error of a cluster operation from its last status.
+pub(crate) fn cluster_timeout_error(cluster: &str, elapsed_ms: Millis, last: &Look) -> Error {
+    let elapsed = duration_text(u32::try_from(elapsed_ms / 1000).unwrap_or(0));
+    let is_deleting = last.is("Deleting") || last.is("Deleted");
+    let goal = if is_deleting { "deleted" } else { "ready" };
+    let message =
+        format!("timed out after {elapsed} waiting for cluster \"{cluster}\" to be {goal}");
+    let ready = count(last.nodes.iter().filter(|node| node.ready));
     Error::new(ErrorKind::Timeout, message)
+        .with_evidence("status", last.describe())
+        .with_evidence("ready nodes", format!("{ready} of {}", last.nodes.len()))
 }

@@ -94,11 +94,11 @@ pub(crate) fn add_cluster_repairs(status: &mut Look, machines: &[MachineSummary]
             it.status == NodeStatus::Deployed && it.power_state == Some(PowerState::Off)
         };
         let health_failure = if machine.is_some_and(is_off) {
-            Some("it is powered off".to_owned())
+            Some("powered off".to_owned())
         } else if incident.is_open() {
             Some(incident.reason.clone())
         } else {
-            (!node.ready).then(|| format!("the node {} is not Ready", node.name))
+            (!node.ready).then(|| format!("node {} is NotReady", node.name))
         };
         if health_failure.is_some() {
             node.state = if node.ready { UNHEALTHY } else { NOT_READY }.to_owned();

@@ -1,30 +1,31 @@
 //! Reports the progress of an operation, with a progress bar on a terminal and with log lines elsewhere.
 
+pub(crate) mod log;
+
 use std::io::IsTerminal;
 use std::sync::Arc;
 use std::time::Duration;
 
 use clap::{Args, ValueEnum};
-use console::{StyledObject, style};
+use console::style;
 use indicatif::{ProgressBar, ProgressStyle};
 use lifecycle_core::duration_text;
-use lifecycle_driver::{
-    Event, EventKind, NodeEventState, Operation, Remainder, Resource, ResourceKind,
-};
+use lifecycle_driver::{Event, EventKind, Operation, Remainder, Resource, ResourceKind};
 use sdk_transport::text::into_one_line;
 use sdk_transport::{Error, record};
 use tracing::instrument::WithSubscriber;
 
+use self::log::{Detail, Line, ProgressLog, Tone};
 use crate::invocation::Invocation;
 use crate::output;
 
 /// Options that control logging.
 #[derive(Args, Clone, Copy, Debug, Default)]
 pub(crate) struct LogArgs {
-    /// Tell every change of every machine, not only when a node is ready or gone
+    /// Also show cluster conditions, MAAS status changes and percentages
     #[arg(short, long)]
     pub(crate) verbose: bool,
-    /// How messages are written: lines for people, or one JSON object each
+    /// Format of the log on standard error
     #[arg(long, value_name = "FORMAT", value_enum, default_value_t)]
     pub(crate) log_format: LogFormat,
 }
@@ -60,7 +61,10 @@ pub(crate) async fn run_with_progress_and_event_callback<T>(
         let metrics = Arc::clone(metrics);
         record::tell(move |record| metrics.record_api_call(&record))
     });
-    let mut tenths = 0;
+    let mut log = ProgressLog::new(match invocation.is_verbose {
+        true => Detail::Verbose,
+        false => Detail::Normal,
+    });
     loop {
         let next = operation.next();
         let next = match &calls {
@@ -71,20 +75,16 @@ pub(crate) async fn run_with_progress_and_event_callback<T>(
         if let Some(metrics) = metrics {
             metrics.record_event(&event);
         }
-        match (&bar, &event.kind) {
-            _ if !invocation.is_verbose && is_verbose_only_event(&event) => {}
+        match (&bar, &event.kind, log.line(&event)) {
             _ if is_json => output::log_event(&event),
-            (_, EventKind::Warning { problem })
+            (_, EventKind::Warning { problem }, _)
                 if invocation.take_duplicate_of_plan_warning(problem) => {}
-            (Some(bar), _) => show_event_on_progress_bar(bar, &event),
-            // Log progress only once for every 10 percent.
-            (None, EventKind::Progress { percent, .. }) if percent / 10 == tenths => {}
-            (None, kind) => {
-                if let EventKind::Progress { percent, .. } = kind {
-                    tenths = percent / 10;
-                }
-                log_lines!("{event}");
-            }
+            (Some(bar), EventKind::Progress { .. }, _) => update_progress_bar(bar, &event),
+            (_, _, None) => {}
+            (Some(bar), _, Some(line)) => bar.println(style_line(&event, line)),
+            // Only the event itself has the remaining time.
+            (None, EventKind::Progress { .. }, Some(_)) => log!("{event}"),
+            (None, _, Some(line)) => log_lines!("{}", line.with_time(&event)),
         }
         on_event(event);
     }
@@ -94,24 +94,6 @@ pub(crate) async fn run_with_progress_and_event_callback<T>(
     operation.finish().await
 }
 
-/// Whether an event is shown only with `--verbose`, such as an intermediate state of a node.
-fn is_verbose_only_event(event: &Event) -> bool {
-    match &event.kind {
-        EventKind::Machine { reason, .. } => reason.is_none(),
-        EventKind::Node { state, ready, .. } => {
-            !ready && NodeEventState::from_name(state) != NodeEventState::Gone
-        }
-        EventKind::Created { resource }
-        | EventKind::Reused { resource }
-        | EventKind::Removed { resource } => resource.kind == ResourceKind::Machine,
-        EventKind::PaletteEvent { severity, .. } => {
-            let severity = severity.to_lowercase();
-            !["error", "warning"].contains(&&*severity)
-        }
-        _ => event.is_detail,
-    }
-}
-
 fn supports_progress_bar() -> bool {
     let is_dumb = std::env::var_os("TERM").is_some_and(|terminal| terminal == "dumb");
     std::io::stderr().is_terminal() && !is_dumb
@@ -119,7 +101,7 @@ fn supports_progress_bar() -> bool {
 
 fn new_progress_bar() -> ProgressBar {
     let bar = ProgressBar::new(100);
-    let template = "{spinner:.cyan} {bar:24.cyan/dim} {percent:>3} %  {wide_msg}";
+    let template = "{spinner:.cyan} {bar:24.cyan/dim} {percent:>3}%  {wide_msg}";
     if let Ok(style) = ProgressStyle::with_template(template) {
         bar.set_style(style.progress_chars("━╸─"));
     }
@@ -127,8 +109,7 @@ fn new_progress_bar() -> ProgressBar {
     bar
 }
 
-/// Updates the bar for a progress event, and prints other events above it.
-fn show_event_on_progress_bar(bar: &ProgressBar, event: &Event) {
+fn update_progress_bar(bar: &ProgressBar, event: &Event) {
     if let EventKind::Progress {
         percent,
         done,
@@ -139,27 +120,20 @@ fn show_event_on_progress_bar(bar: &ProgressBar, event: &Event) {
         let left = event.left_s.map_or_else(String::new, |seconds| {
             format!(", about {} left", duration_text(seconds))
         });
-        return bar.set_message(format!("{done} of {total}{left}"));
+        bar.set_message(format!("{done} of {total}{left}"));
     }
-    let (symbol, description) = event.kind.symbol_and_description();
-    let time = event.format_local_time();
-    let parts = [
-        time.map(|time| style(time).for_stderr().dim().to_string()),
-        symbol.map(|symbol| color_event_symbol(symbol).to_string()),
-        Some(description),
-    ];
-    bar.println(parts.into_iter().flatten().collect::<Vec<_>>().join(" "));
 }
 
-fn color_event_symbol(symbol: char) -> StyledObject<char> {
-    let plain = style(symbol).for_stderr();
-    match symbol {
-        '+' | '✓' | '●' => plain.green(),
-        '!' | '◌' | '≠' | '?' => plain.yellow(),
-        '-' => plain.red(),
-        '▸' => plain.cyan(),
-        _ => plain.dim(),
-    }
+fn style_line(event: &Event, line: Line) -> String {
+    let time = style(event.format_local_time().unwrap_or_default()).for_stderr();
+    let text = style(line.text).for_stderr();
+    let text = match line.tone {
+        Tone::Plain => text,
+        Tone::Success => text.green(),
+        Tone::Warning => text.yellow(),
+        Tone::Dim => text.dim(),
+    };
+    format!("{} {text}", time.dim())
 }
 
 /// Describes what an interrupted operation leaves behind, with a command for each resource. Returns `None` if it leaves
@@ -177,22 +151,26 @@ pub(crate) fn describe_leftover_resources(remainder: &Remainder) -> Option<Strin
 
 fn hint_for_leftover_resource(resource: &Resource) -> String {
     let Resource { name, uid, .. } = resource;
-    let through = match resource.namespace {
-        Some(_) => " --through cluster-api",
-        None => "",
+    let through = match &resource.namespace {
+        Some(namespace) => format!(" --through cluster-api --namespace {namespace}"),
+        None => String::new(),
     };
     match (resource.kind, uid) {
         (ResourceKind::Cluster, Some(_)) => {
-            format!("`palette-maas delete {name}{through}` gives it back with its machines")
+            format!(
+                "to delete it and release its machines, run `palette-maas delete {name}{through}`"
+            )
         }
         (ResourceKind::Cluster, None) => {
-            format!("`palette-maas status {name}{through}` says whether it is there")
+            format!("to check whether it exists, run `palette-maas status {name}{through}`")
         }
         (ResourceKind::CloudAccount, _) => format!(
-            "`palette-maas palette cloud-accounts delete {name}` removes it, once no cluster uses it"
+            "to delete it once no cluster uses it, run `palette-maas palette cloud-accounts delete {name}`"
         ),
         (ResourceKind::Gateway, _) => {
-            format!("`palette-maas gateway delete {name}` removes it, once no cluster needs it")
+            format!(
+                "to delete it once no cluster uses it, run `palette-maas gateway delete {name}`"
+            )
         }
         _ => resource.how_to_remove(),
     }
