@@ -8,6 +8,9 @@ use lifecycle_driver::{Event, EventKind, Look, NodeEventState};
 
 use crate::output::progress::log::{Detail, ProgressLog};
 
+/// Minimum time for which a number of ready nodes must last to appear in the graph.
+const MIN_GRAPH_STEP_S: f64 = 2.0;
+
 /// The state of a node during part of the timeline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Phase {
@@ -204,7 +207,13 @@ impl Timeline {
         timestamps.push(0.0);
         timestamps.sort_by(f64::total_cmp);
         timestamps.dedup();
-        let counted = timestamps.into_iter().map(|at| {
+        // The events of one poll are moments apart. Count only after the last one, or the graph would have spikes.
+        let next = timestamps.iter().skip(1).chain([&f64::INFINITY]);
+        let lasting = timestamps
+            .iter()
+            .zip(next)
+            .filter(|(at, next)| *next - *at >= MIN_GRAPH_STEP_S);
+        let counted = lasting.map(|(&at, _)| {
             let ready = self.nodes.iter().filter(|node| is_ready(node, at));
             (at, ready.count())
         });
@@ -392,10 +401,18 @@ mod tests {
             build_test_node_event(120_000, "<new>", "Running", true),
             build_test_node_event(180_000, "old", "Deleting", false),
             build_test_node_event(240_000, "old", "Gone", false),
+            build_test_node_event(299_990, "<new>", "NotReady", false),
             build_test_node_event(300_000, "<new>", "Running", true),
         ];
         let timeline = Timeline::from_events(&events, None);
-        let ready = [(0.0, 1), (60.0, 1), (120.0, 2), (180.0, 1), (240.0, 1)];
+        let ready = [
+            (0.0, 1),
+            (60.0, 1),
+            (120.0, 2),
+            (180.0, 1),
+            (240.0, 1),
+            (300.0, 1),
+        ];
         assert_eq!(timeline.ready_node_counts_over_time(), ready);
         let page = render_page(&[Section {
             title: "a & b".to_owned(),
