@@ -10,7 +10,7 @@ use maas_client::DnsResource;
 use sdk_transport::{Clock, Error, ErrorKind, write_escaped};
 
 use crate::inventory::is_being_released;
-use crate::plan::render::append_lines;
+use crate::plan::render::{LineKind, PlanView, append_lines, display_as_plan, format_count};
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile};
 use crate::status::{Look, MachineSeen, count};
 use crate::{Agreement, EventKind, Problem, Resource, ResourceKind, WatchOptions};
@@ -54,28 +54,28 @@ impl DeletionPreview {
     pub fn feasible(&self) -> bool {
         self.blockers.is_empty()
     }
-}
 
-impl fmt::Display for DeletionPreview {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self { name, machines, .. } = self;
-        match (self.feasible(), &**machines) {
-            (false, _) => write_escaped!(f, "{name} cannot be deleted now")?,
-            (true, []) => write_escaped!(f, "{name} will be deleted; it has no machines")?,
-            (true, [machine]) => {
-                write_escaped!(f, "{name} will be deleted, and MAAS gets {machine} back")?;
-            }
-            (true, all) => {
-                let (count, all) = (all.len(), all.join(", "));
-                write_escaped!(
-                    f,
-                    "{name} will be deleted, and MAAS gets {count} machines back: {all}"
-                )?;
-            }
+    /// Returns the plan as it is shown.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn view(&self, shows_all: bool) -> PlanView {
+        if let Some(saved) = &self.agreement {
+            return PlanView::of_saved_plan(saved, shows_all);
         }
-        append_lines(f, "  ✗ ", &self.blockers)
+        let mut view = PlanView::new(&self.name, None, shows_all);
+        view.kind = "Deletion of";
+        if !self.machines.is_empty() {
+            view.add_row(
+                LineKind::Remove,
+                "machines".to_owned(),
+                view.names(&self.machines),
+            );
+        }
+        view.with_problems(&self.blockers, &[], &Default::default())
     }
 }
+
+display_as_plan!(DeletionPreview);
 
 /// The result of deleting a cluster or a gateway.
 #[data]
@@ -101,18 +101,20 @@ pub struct DeletedCluster {
 impl fmt::Display for DeletedCluster {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let time = duration_text(self.duration_s);
-        write_escaped!(f, "{} is deleted after {time}; ", self.name)?;
+        write_escaped!(f, "{} was deleted in {time}", self.name)?;
         let releasing = self.machines.iter().filter(|it| is_machine_releasing(it));
-        match releasing.count() {
-            0 => {}
-            1 => f.write_str("MAAS is still releasing 1 machine; ")?,
-            count => write_escaped!(f, "MAAS is still releasing {count} machines; ")?,
+        if let count @ 1.. = releasing.count() {
+            write!(
+                f,
+                "; MAAS is still releasing {}",
+                format_count(count, "machine")
+            )?;
         }
         f.write_str(match (&*self.leftovers, &*self.dns_names, &*self.objects) {
-            ([], [], []) => "nothing is left over",
-            ([], _, []) => "only the name of its API server is left",
-            ([], ..) => "what is left is in nobody's way",
-            _ => "left over are",
+            ([], [], []) => "",
+            ([], _, []) => "; only the DNS name of its API server remains:",
+            ([], ..) => "; these harmless resources remain:",
+            _ => "; these resources remain and need manual cleanup:",
         })?;
         append_lines(f, "  ", &self.leftovers)?;
         append_lines(f, "  ", &self.dns_names)?;
@@ -150,7 +152,7 @@ pub(crate) async fn leftover_dns_names(
         Err(error) => {
             report.emit(EventKind::LookFailed {
                 code: error.code().to_owned(),
-                message: format!("whether a DNS name is left over is not known: {error}"),
+                message: format!("cannot check for leftover DNS names: {error}"),
             });
             return Vec::new();
         }
@@ -163,7 +165,7 @@ pub(crate) async fn leftover_dns_names(
     names
         .map(|name| Leftover {
             resource: Resource::dns_name(&name.fqdn, name.id),
-            detail: "the MAAS provider of Cluster API leaves the name of the API server".to_owned(),
+            detail: "not removed by the Cluster API provider for MAAS".to_owned(),
         })
         .collect()
 }
@@ -192,14 +194,17 @@ pub(crate) fn find_unreleased_machines(
         .filter(|machine| !is_machine_releasing(machine));
     let leftovers = machines.map(|machine| Leftover {
         resource: resource_of(machine),
-        detail: format!("MAAS calls it {}", machine.label),
+        detail: format!("its MAAS status is {}", machine.label),
     });
     leftovers.collect()
 }
 
 pub(crate) fn cluster_deleting_error(name: &str) -> Error {
-    Error::new(ErrorKind::StateConflict, format!("{name} is being deleted"))
-        .with_hint("apply the document again when it is gone, or choose another name")
+    Error::new(
+        ErrorKind::StateConflict,
+        format!("cluster \"{name}\" is being deleted"),
+    )
+    .with_hint("apply the document again after the deletion has finished, or use another name")
 }
 
 /// The part of a cluster deletion that differs between back ends.

@@ -53,6 +53,8 @@ pub use plan::planned_vs_actual::{Comparison, Figures};
 pub use plan::preview::{
     APPROVAL_NEEDED, AppliedCluster, ApplyOptions, ClusterPreview, Unfinished,
 };
+#[doc(hidden)]
+pub use plan::render::{Line, LineKind, PlanView, timed_steps};
 pub use plan::safety_limits::TOO_MANY_LOST;
 pub use plan::saved_plan::{Agreement, Lost, PLAN_CHANGED, Place, Purpose};
 pub use pools::{PoolDriver, PoolsFile};

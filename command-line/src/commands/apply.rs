@@ -6,15 +6,14 @@ use std::path::{Path, PathBuf};
 use clap::Args;
 use lifecycle_core::Pct;
 use lifecycle_driver::any::{AnyDocument, AnyDriver, AnyOutcome, AnyPreview};
-use lifecycle_driver::{Agreement, ApplyOptions};
+use lifecycle_driver::{Agreement, ApplyOptions, PlanView, Problem};
 use sdk_transport::Error;
 
 use crate::commands::plan::{
-    self, PlanArguments, fetch_status_if_exists, format_preview, preview_document,
+    self, PlanArguments, build_view, fetch_status_if_exists, preview_document, set_target,
 };
 use crate::commands::pools::{self, HookArgs};
 use crate::context::driver_selection::BackendArgs;
-use crate::context::target_endpoints::TargetEndpoints;
 use crate::input::documents::DocumentArgs;
 use crate::input::gateway_dependencies::GatewaysInRun;
 use crate::input::inapplicable_options::{self, OptionScope};
@@ -22,48 +21,56 @@ use crate::input::saved_plan::PlanFileArgs;
 use crate::invocation::{ExitReason, Invocation};
 use crate::metrics;
 use crate::output::apply_report::RunReport;
-use crate::output::document_results::{self, DocumentResult, format_document_heading};
-use crate::output::format::Format;
+use crate::output::document_results::{
+    self, DocumentResult, format_document_heading, is_human_readable_format,
+};
+use crate::output::plan_text::log_plan;
+use crate::output::plans::shows_all;
 use crate::output::progress::{LogArgs, run_with_progress_and_event_callback};
-use crate::output::prompt_for_plan_approval;
+use crate::output::{can_prompt, prompt_for_plan_approval};
 
 const DEFAULT_GATEWAY_MANIFEST: &str = "gateway-manifest.yaml";
+const CLUSTER_OPTIONS: &str = "Cluster and gateway options";
+const POOL_OPTIONS: &str = "Machine pool options";
 
 #[derive(Args, Debug, Default)]
 pub(crate) struct ApplyArguments {
     #[command(flatten)]
     files: DocumentArgs,
-    /// Do not ask first
-    #[arg(short, long)]
+    /// Apply without prompting for confirmation
+    #[arg(short, long, help_heading = "Approval options")]
     yes: bool,
+    /// Show the plan without changing anything
+    #[arg(long, conflicts_with_all = ["plan", "watch"], help_heading = "Approval options")]
+    dry_run: bool,
     #[command(flatten)]
     plan: PlanFileArgs,
-    /// Only show what would be done, as `plan` does
-    #[arg(long, conflicts_with_all = ["plan", "watch"])]
-    dry_run: bool,
-    /// Do not begin if more machines in use would be lost: so many, or a share such as 20%; before `max_lost` of a document
-    #[arg(long, value_name = "COUNT")]
+    /// Fail if the plan releases or redeploys more than COUNT in-use machines, such as 2 or 20%; overrides `max_lost` in the document
+    #[arg(long, value_name = "COUNT", help_heading = "Approval options")]
     max_lost: Option<Pct>,
-    /// Approve that nodes of a cluster or a gateway are replaced; `--yes` alone does not
-    #[arg(long)]
+    /// Write an HTML report with a timeline of each node to FILE
+    #[arg(long, value_name = "FILE")]
+    report: Option<PathBuf>,
+    /// Approve replacing cluster or gateway nodes; `--yes` alone does not approve this
+    #[arg(long, help_heading = "Approval options")]
     approve_repave: bool,
-    /// Keep machine pools as described until Ctrl-C, also after the file has changed
-    #[arg(long)]
+    /// Start even if the plan is blocked, for example by too few machines, and let Palette wait
+    #[arg(long, help_heading = CLUSTER_OPTIONS)]
+    despite_blockers: bool,
+    /// Write the manifest that registers a new gateway to FILE [default: gateway-manifest.yaml]
+    #[arg(long, value_name = "FILE", help_heading = CLUSTER_OPTIONS)]
+    manifest: Option<PathBuf>,
+    /// Reconcile continuously until interrupted, and reload the document when it changes
+    #[arg(long, help_heading = POOL_OPTIONS)]
     watch: bool,
-    /// With `--watch`: serve /metrics for Prometheus and /healthz there, such as 127.0.0.1:9090
-    #[arg(long, value_name = "ADDRESS", requires = "watch", value_parser = metrics::parse_listen_address)]
+    /// With `--watch`, serve Prometheus /metrics and /healthz on this address, such as 127.0.0.1:9090
+    #[arg(long, value_name = "ADDRESS", requires = "watch", value_parser = metrics::parse_listen_address, help_heading = POOL_OPTIONS)]
     listen: Option<SocketAddr>,
     #[command(flatten)]
     hooks: HookArgs,
-    /// Begin although something is missing, such as machines, and let Palette wait for it
-    #[arg(long)]
-    despite_blockers: bool,
-    /// Write a page that shows how it went, node by node
-    #[arg(long, value_name = "FILE")]
-    report: Option<PathBuf>,
-    /// Of a gateway: where the manifest is written that registers it [default: gateway-manifest.yaml]
-    #[arg(long, value_name = "FILE")]
-    manifest: Option<PathBuf>,
+    /// Whether the document was generated from a running cluster, so that its line numbers mean nothing to the user.
+    #[arg(skip)]
+    is_generated: bool,
     #[command(flatten)]
     pub(crate) log_args: LogArgs,
     #[command(flatten)]
@@ -81,8 +88,10 @@ pub(crate) async fn run(
     arguments: ApplyArguments,
 ) -> Result<(), ExitReason> {
     if arguments.dry_run {
-        let ApplyArguments { files, backend, .. } = arguments;
-        return plan::run(invocation, PlanArguments::new(files, backend)).await;
+        let mut dry_run = PlanArguments::new(arguments.files, arguments.backend);
+        dry_run.approve_repave = arguments.approve_repave;
+        dry_run.max_lost = arguments.max_lost;
+        return plan::run(invocation, dry_run).await;
     }
     let documents = arguments.files.read_documents()?;
     arguments.reject_options_without_effect(&documents)?;
@@ -115,12 +124,15 @@ pub(crate) async fn apply_documents(
         return pools::reconcile_continuously(invocation, &job.driver, &job.document, report).await;
     }
     loop {
-        let applied =
+        let mut applied =
             run_apply_jobs(invocation, &jobs, &approval_state, &arguments, &mut report).await;
         if !approval_state.was_prompted
             || !document_results::log_plans_changed_since_approval(&applied)
         {
             drop(report);
+            if is_human_readable_format(invocation) {
+                approval_state.remove_shown_warnings(&mut applied);
+            }
             return document_results::print_results(invocation, applied, 0);
         }
         approval_state =
@@ -150,7 +162,8 @@ async fn run_apply_jobs(
             .apply(invocation, plan, &options, manifest, report)
             .await;
         if let (Err(error), true) = (&outcome, jobs.len() > 1) {
-            log_lines!("palette-maas: {error}");
+            // The results report the error in full.
+            log!("{}: failed [{}]", job.document.name(), error.code());
         }
         applied.push(DocumentResult::new(&job.document, outcome));
     }
@@ -180,7 +193,7 @@ impl ApplyJob {
         .await;
         report.record_document_result(match &applied {
             Ok(applied) => applied.to_string(),
-            Err(error) => error.to_string(),
+            Err(error) => error.report().to_string(),
         });
         applied
     }
@@ -192,6 +205,7 @@ impl ApplyArguments {
         Self {
             yes,
             backend,
+            is_generated: true,
             ..Self::default()
         }
     }
@@ -220,14 +234,16 @@ impl ApplyArguments {
         ];
         inapplicable_options::reject_inapplicable_options(&given, documents.iter().map(Some))?;
         if self.watch && self.plan.has_plan_file() {
-            let error = Error::invalid_input("`--watch` goes on after a plan is carried out");
+            let error = Error::invalid_input("`--watch` cannot be combined with `--plan`");
             return Err(error.with_hint(
-                "leave `--plan` out; `--max-lost` limits what each change of the document costs",
+                "omit `--plan`, and use `--max-lost` to limit how many machines each change may release",
             ));
         }
         if self.watch && documents.len() > 1 {
-            let error = Error::invalid_input("`--watch` keeps the machine pools of one document");
-            return Err(error.with_hint("start it once for each of them"));
+            let error = Error::invalid_input("`--watch` supports only one document at a time");
+            return Err(
+                error.with_hint("run a separate `palette-maas apply --watch` for each document")
+            );
         }
         Ok(())
     }
@@ -241,6 +257,25 @@ struct Approval {
     was_prompted: bool,
     /// The approved plan of each document. Empty if the run is not limited to a plan.
     plans: Vec<Option<Agreement>>,
+    /// The warnings that the plans have shown.
+    shown_warnings: Vec<Problem>,
+}
+
+impl Approval {
+    fn remove_shown_warnings(&self, applied: &mut [DocumentResult<AnyOutcome>]) {
+        for outcome in applied.iter_mut().filter_map(|it| it.result.as_mut().ok()) {
+            let warnings = match outcome {
+                AnyOutcome::AppliedCluster(cluster) => &mut cluster.warnings,
+                AnyOutcome::AppliedPools(pools) => &mut pools.warnings,
+                _ => continue,
+            };
+            warnings.retain(|warning| {
+                self.shown_warnings
+                    .iter()
+                    .all(|it| it.message != warning.message)
+            });
+        }
+    }
 }
 
 /// Shows the plans and prompts for approval, or reads the approved plans from `--plan`.
@@ -251,13 +286,19 @@ async fn show_plans_and_get_approval(
     arguments: &ApplyArguments,
     is_repeat: bool,
 ) -> Result<Approval, ExitReason> {
-    let mut targets = TargetEndpoints::default();
     let names: Vec<&str> = jobs.iter().map(|job| job.document.name()).collect();
     if let Some(plans) = arguments.plan.read_saved_plans(&names)? {
-        for ApplyJob { document, driver } in jobs {
-            targets.add_driver_endpoints(invocation, &arguments.backend, driver, Some(document))?;
+        for (ApplyJob { document, driver }, saved) in jobs.iter().zip(&plans) {
+            let mut view = PlanView::of_saved_plan(saved, shows_all(invocation));
+            set_target(
+                &mut view,
+                invocation,
+                &arguments.backend,
+                driver,
+                Some(document),
+            )?;
+            log_plan(&view);
         }
-        log!("{}", targets.format_heading());
         return Ok(Approval {
             plans: plans.into_iter().map(Some).collect(),
             ..Approval::default()
@@ -265,61 +306,71 @@ async fn show_plans_and_get_approval(
     }
     let mut previews = Vec::new();
     for ApplyJob { document, driver } in jobs {
-        targets.add_driver_endpoints(invocation, &arguments.backend, driver, Some(document))?;
         let preview = match preview_document(driver, document, gateways).await {
             Err(error) if jobs.len() == 1 => return Err(error.into()),
             preview => preview,
         };
-        preview
-            .iter()
-            .for_each(|preview| targets.add_palette_project_from_preview(preview));
         previews.push(preview);
     }
-    log!("{}", targets.format_heading());
-    for (job, preview) in jobs.iter().zip(&mut previews) {
-        if jobs.len() > 1 {
-            log!("{}", format_document_heading(&job.document));
-        }
-        match preview {
-            Ok(preview) => {
-                targets.remove_redundant_project_from_preview(preview);
-                let show_all = invocation.output.format == Some(Format::Wide);
-                log_lines!("{}", format_preview(preview, show_all));
-                if let AnyPreview::PoolsPreview(preview) = preview {
-                    invocation.remember_printed_plan_warnings(&preview.warnings);
-                }
+    let mut shown_warnings = Vec::new();
+    for (ApplyJob { document, driver }, preview) in jobs.iter().zip(&previews) {
+        let preview = match preview {
+            Ok(preview) => preview,
+            Err(error) => {
+                log_lines!(
+                    "{}\n{}\n",
+                    format_document_heading(document),
+                    error.report()
+                );
+                continue;
             }
-            Err(error) => log_lines!("palette-maas: {error}"),
+        };
+        let mut view =
+            build_view(invocation, &arguments.backend, driver, document, preview).await?;
+        // The prompt asks for this approval too.
+        view.needs_approval &= !arguments.approve_repave && (arguments.yes || !can_prompt());
+        if arguments.is_generated {
+            view.forget_positions();
+            view.needs_approval = false;
         }
-        if jobs.len() > 1 {
-            log!("");
-        }
+        log_plan(&view);
+        shown_warnings.extend_from_slice(match preview {
+            AnyPreview::ClusterPreview(preview) => &preview.warnings,
+            AnyPreview::PoolsPreview(preview) => &preview.warnings,
+            _ => &[],
+        });
     }
+    invocation.remember_printed_plan_warnings(&shown_warnings);
     let planned = || previews.iter().flatten();
     let is_feasible = planned().filter(|preview| preview.feasible()).count() == jobs.len();
     // `--despite-blockers` and `--watch` wait for missing resources.
     if !is_feasible && !arguments.despite_blockers && !arguments.watch {
         if jobs.len() > 1 {
-            log!("Nothing was changed: mend what cannot be done, or leave it out.");
+            log!(
+                "Nothing was changed. Fix the errors above, or omit the documents that have errors."
+            );
         }
         return Err(ExitReason::Exit(1));
     }
     if arguments.yes || !planned().any(AnyPreview::has_work) {
-        return Ok(Approval::default());
+        return Ok(Approval {
+            shown_warnings,
+            ..Approval::default()
+        });
     }
     let needs_approval = planned().any(AnyPreview::needs_approval);
-    let approval = match needs_approval {
-        true => ", and approve that nodes are replaced",
-        false => "",
+    let prompt = match needs_approval {
+        true => "Apply these changes and approve replacing nodes?",
+        false => "Apply these changes?",
     };
-    let question = format!("Do this {targets}{approval}?");
-    prompt_for_plan_approval(&question, is_repeat).await?;
+    prompt_for_plan_approval(prompt, is_repeat).await?;
     let plans = planned()
         .map(|preview| preview.agreement().cloned())
         .collect();
     Ok(Approval {
         approves_repave: needs_approval,
         was_prompted: true,
+        shown_warnings,
         plans: if arguments.watch { Vec::new() } else { plans },
     })
 }

@@ -8,6 +8,7 @@ use lifecycle_driver::pools::PoolDriver;
 use lifecycle_driver::{DeletionPreview, Look};
 use sdk_transport::Error;
 
+use crate::commands::plan::set_target;
 use crate::commands::pools::{self, HookArgs};
 use crate::commands::status::fetch_status;
 use crate::context::api_clients;
@@ -20,6 +21,7 @@ use crate::invocation::{ExitReason, Invocation};
 use crate::output::document_results::{self, DocumentResult, format_document_heading};
 use crate::output::format::OutputArgs;
 use crate::output::node_table::NodeTable;
+use crate::output::plans::{print_plans, shows_all};
 use crate::output::progress::{LogArgs, run_with_progress};
 use crate::output::prompt_for_plan_approval;
 
@@ -85,25 +87,31 @@ async fn print_dry_run(
     invocation: &Invocation,
     arguments: &DeleteArguments,
 ) -> Result<(), ExitReason> {
-    let (mut previews, mut targets) = (Vec::new(), TargetEndpoints::default());
+    let (mut previews, mut views) = (Vec::new(), Vec::new());
     for (name, document) in arguments.resources_in_deletion_order()? {
         let (resource, _) = arguments
             .resolve_deletion_target(invocation, name, document)
             .await?;
         let document = resource.document.as_ref();
-        targets.add_driver_endpoints(invocation, &arguments.backend, &resource.driver, document)?;
-        targets.add_palette_project(resource.palette_project().await);
         let preview = resource.preview().await;
+        if let Ok(preview) = &preview {
+            let mut view = preview.view(shows_all(invocation));
+            set_target(
+                &mut view,
+                invocation,
+                &arguments.backend,
+                &resource.driver,
+                document,
+            )?;
+            views.push(view);
+        }
         previews.push(resource.to_document_result(preview));
     }
     let is_feasible = |entry: &DocumentResult<DeletionPreview>| {
         entry.result.as_ref().is_ok_and(DeletionPreview::feasible)
     };
     let all_feasible = previews.iter().all(is_feasible);
-    if document_results::is_human_readable_format(invocation) {
-        invocation.output.print_text(&targets.format_heading())?;
-    }
-    document_results::print_results(invocation, previews, u8::from(!all_feasible))
+    print_plans(invocation, previews, &views, u8::from(!all_feasible))
 }
 
 type DeletionResults = (Vec<DocumentResult<AnyOutcome>>, bool);

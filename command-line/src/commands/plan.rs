@@ -1,15 +1,12 @@
 //! `palette-maas check` and `palette-maas plan`. Neither changes any infrastructure.
 
-use std::fmt::{self, Display, Formatter};
 use std::path::PathBuf;
 
 use clap::Args;
-use lifecycle_core::{Plan, duration_text};
+use lifecycle_core::Pct;
 use lifecycle_driver::any::{AnyDocument, AnyDriver, AnyPreview};
-use lifecycle_driver::{Look, Preflight};
-use sdk_transport::text::OneLine;
+use lifecycle_driver::{Look, PlanView, Preflight, timed_steps};
 use sdk_transport::{Error, ErrorKind};
-use serde::Serialize;
 
 use crate::commands::status::fetch_status;
 use crate::context::driver_selection::BackendArgs;
@@ -18,11 +15,10 @@ use crate::input::documents::DocumentArgs;
 use crate::input::gateway_dependencies::GatewaysInRun;
 use crate::input::{inapplicable_options, saved_plan};
 use crate::invocation::{ExitReason, Invocation};
-use crate::output::document_results::{self, DocumentResult, is_human_readable_format};
-use crate::output::escape_control_chars;
+use crate::output::document_results::{self, DocumentResult};
 use crate::output::format::Format;
-use crate::output::hints::SHOW_STEPS;
 use crate::output::html_report::{Section, Timeline, render_page};
+use crate::output::plans::{print_plans, shows_all};
 
 #[derive(Args, Debug)]
 pub(crate) struct CheckArguments {
@@ -36,12 +32,18 @@ pub(crate) struct CheckArguments {
 pub(crate) struct PlanArguments {
     #[command(flatten)]
     files: DocumentArgs,
-    /// End with 2 if something is to do
+    /// Exit with status 2 if the plan has changes
     #[arg(long)]
     detailed_exitcode: bool,
-    /// Also save the plan in this file, for `apply --plan`; if it cannot be carried out, the file is removed
+    /// Save the plan to FILE for `apply --plan`; if planning fails, an older plan in FILE is removed
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
+    /// The `--approve-repave` of `apply --dry-run`.
+    #[arg(skip)]
+    pub(crate) approve_repave: bool,
+    /// The `--max-lost` of `apply --dry-run`.
+    #[arg(skip)]
+    pub(crate) max_lost: Option<Pct>,
     #[command(flatten)]
     backend: BackendArgs,
 }
@@ -52,6 +54,8 @@ impl PlanArguments {
             files,
             detailed_exitcode: false,
             out: None,
+            approve_repave: false,
+            max_lost: None,
             backend,
         }
     }
@@ -97,31 +101,27 @@ pub(crate) async fn run(
     let gateways = GatewaysInRun::new(&documents);
     let mut planned = Vec::new();
     let mut sections = Vec::new();
-    let mut targets = TargetEndpoints::default();
+    let mut views = Vec::new();
     for document in &documents {
         let driver = invocation
             .create_driver_for_apply(backend, document)
             .await?;
+        let driver = driver.with_limits(None, arguments.max_lost);
         let preview = preview_document(&driver, document, &gateways).await;
-        targets.add_driver_endpoints(invocation, backend, &driver, Some(document))?;
-        preview
-            .iter()
-            .for_each(|preview| targets.add_palette_project_from_preview(preview));
-        if let (Some(Format::Html), Ok(preview)) = (invocation.output.format, &preview) {
-            sections.push(build_plan_html_section(&driver, document, preview).await?);
-        }
-        let steps = match &preview {
-            Ok(preview) if is_human_readable_format(invocation) => {
-                driver.describe_plan(preview.plan()).await?
+        if let Ok(preview) = &preview {
+            let mut view = build_view(invocation, backend, &driver, document, preview).await?;
+            // Applying a saved plan approves the replacements in it.
+            view.needs_approval &= !arguments.approve_repave && out.is_none();
+            if invocation.output.format == Some(Format::Html) {
+                sections.push(build_plan_html_section(&driver, document, preview, &view).await?);
             }
-            _ => Plan::default(),
-        };
-        let described = preview.map(|preview| PreviewWithSteps { preview, steps });
-        planned.push(DocumentResult::new(document, described));
+            views.push(view);
+        }
+        planned.push(DocumentResult::new(document, preview));
     }
     let previews = || planned.iter().map(|outcome| outcome.result.as_ref());
-    let is_feasible = previews().all(|result| result.is_ok_and(|result| result.preview.feasible()));
-    let has_work = previews().any(|result| result.is_ok_and(|result| result.preview.has_work()));
+    let is_feasible = previews().all(|result| result.is_ok_and(AnyPreview::feasible));
+    let has_work = previews().any(|result| result.is_ok_and(AnyPreview::has_work));
     let code = match (is_feasible, arguments.detailed_exitcode && has_work) {
         (false, _) => 1,
         (true, true) => 2,
@@ -137,32 +137,45 @@ pub(crate) async fn run(
                 code,
             )
         }
-        _ if is_human_readable_format(invocation) => {
-            print_plans(invocation, &targets, planned, code)
-        }
-        _ => document_results::print_results(invocation, planned, code),
+        _ => print_plans(invocation, planned, &views, code),
     }
 }
 
-/// Prints the plans as text, below a heading that names the endpoints.
-fn print_plans(
+/// Returns the view of a preview, with the details that only the CLI knows: the endpoints and the document's file.
+pub(crate) async fn build_view(
     invocation: &Invocation,
-    targets: &TargetEndpoints,
-    mut planned: Vec<DocumentResult<PreviewWithSteps>>,
-    code: u8,
-) -> Result<(), ExitReason> {
-    let plans = planned.iter_mut();
-    let mut plans = plans
-        .filter_map(|entry| entry.result.as_mut().ok())
-        .peekable();
-    if plans.peek().is_some() {
-        let written = invocation.output.print_text(&targets.format_heading());
-        if written.is_err() {
-            return document_results::combine_print_result_with_exit_code(written, code);
-        }
+    backend: &BackendArgs,
+    driver: &AnyDriver,
+    document: &AnyDocument,
+    preview: &AnyPreview,
+) -> Result<PlanView, Error> {
+    let format = invocation.output.format;
+    let mut view = preview.view(shows_all(invocation) || format == Some(Format::Html));
+    set_target(&mut view, invocation, backend, driver, Some(document))?;
+    let is_pools = matches!(preview, AnyPreview::PoolsPreview(_));
+    view.locate_problems(&document.file, is_pools.then_some(&document.positions));
+    let shows_steps = matches!(format, Some(Format::Wide | Format::Markdown | Format::Html));
+    if shows_steps && !is_pools && preview.feasible() {
+        view.steps = timed_steps(preview.plan(), &driver.describe_plan(preview.plan()).await?);
     }
-    plans.for_each(|plan| targets.remove_redundant_project_from_preview(&mut plan.preview));
-    document_results::print_results(invocation, planned, code)
+    Ok(view)
+}
+
+/// Names the endpoints of the driver in a view. A blocked plan does not contain them.
+pub(crate) fn set_target(
+    view: &mut PlanView,
+    invocation: &Invocation,
+    backend: &BackendArgs,
+    driver: &AnyDriver,
+    document: Option<&AnyDocument>,
+) -> Result<(), Error> {
+    let mut targets = TargetEndpoints::default();
+    targets.add_driver_endpoints(invocation, backend, driver, document)?;
+    view.endpoints = targets.names();
+    if document.is_some_and(|document| document.gateway().is_ok()) {
+        view.kind = "Gateway";
+    }
+    Ok(())
 }
 
 /// Previews a document, assuming that the gateways of the same run are installed first.
@@ -186,61 +199,20 @@ pub(crate) async fn fetch_status_if_exists(
     }
 }
 
-/// A preview and its timed steps. Only the preview is serialized.
-#[derive(Serialize)]
-#[serde(transparent)]
-struct PreviewWithSteps {
-    preview: AnyPreview,
-    #[serde(skip)]
-    steps: Plan,
-}
-
-/// Longer plans show only the number of steps, unless the format is `wide`.
-const MAX_LISTED_STEPS: usize = 16;
-
-impl Display for PreviewWithSteps {
-    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        let Self { preview, steps } = self;
-        f.write_str(&format_preview(preview, f.alternate()))?;
-        // The preview of machine pools already includes its steps.
-        let lists_own_steps = matches!(preview, AnyPreview::PoolsPreview(_));
-        if lists_own_steps || !preview.feasible() || steps.steps.is_empty() {
-            return Ok(());
-        }
-        if steps.steps.len() > MAX_LISTED_STEPS && !f.alternate() {
-            return write!(f, "\n  {} {SHOW_STEPS}", steps.steps.len());
-        }
-        f.write_str("\n\nSteps, as they usually go:")?;
-        let start = preview.plan().steps.first().map_or(0, |step| step.at_ms);
-        for step in &steps.steps {
-            let after = step.at_ms.saturating_sub(start) / 1000;
-            let after = duration_text(u32::try_from(after).unwrap_or(u32::MAX));
-            let actions: Vec<&str> = step.actions.iter().map(|action| &*action.id).collect();
-            write!(f, "\n  after {after:<10} {}", OneLine(actions.join(", ")))?;
-        }
-        Ok(())
-    }
-}
-
-/// Formats a preview as text. With `show_all`, lists of names and steps are not abbreviated.
-pub(crate) fn format_preview(preview: &AnyPreview, show_all: bool) -> String {
-    let text = match show_all {
-        true => format!("{preview:#}"),
-        false => preview.to_string(),
-    };
-    escape_control_chars(text.trim_end())
-}
-
 async fn build_plan_html_section(
     driver: &AnyDriver,
     document: &AnyDocument,
     preview: &AnyPreview,
+    view: &PlanView,
 ) -> Result<Section, Error> {
     let steps = driver.describe_plan(preview.plan()).await?;
     let before = fetch_status_if_exists(driver, document).await?;
+    // The timeline shows the steps.
+    let mut summary = view.clone();
+    summary.steps.clear();
     Ok(Section {
         title: format!("Plan for {}", preview.name()),
-        summary: format_preview(preview, true),
+        summary: summary.to_string().trim_end().to_owned(),
         timeline: Timeline::from_plan(preview.plan(), &steps, before.as_ref()),
     })
 }

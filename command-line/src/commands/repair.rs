@@ -14,6 +14,8 @@ use crate::context::driver_selection::BackendArgs;
 use crate::input::documents::parse_name_or_document_file_argument;
 use crate::invocation::{ExitReason, Invocation};
 use crate::metrics;
+use crate::output::plan_text::log_plan;
+use crate::output::plans::{print_plan, shows_all};
 use crate::output::progress::{LogArgs, run_with_progress};
 use crate::output::prompt_for_confirmation;
 
@@ -125,11 +127,12 @@ pub(crate) async fn run(
         }
         (driver.servers(&name, document)?, preview)
     };
+    let view = preview.view(shows_all(invocation));
     if arguments.dry_run {
-        return invocation.output.print_value(&preview.name, &preview);
+        return print_plan(invocation, preview, view, 0);
     }
     if !options.watch {
-        log_lines!("{}", invocation.output.format_as_text(&preview).trim_end());
+        log_plan(&view);
         invocation.remember_printed_plan_warnings(&preview.warnings);
     }
     // Repairs that the policy allows need no confirmation; explicitly named machines do.

@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use clap::builder::NonEmptyStringValueParser;
 use clap::{ArgGroup, Args};
-use lifecycle_driver::PLAN_CHANGED;
 use lifecycle_driver::any::AnyDriver;
 use lifecycle_driver::pools::{Servers, ServiceOptions};
+use lifecycle_driver::{PLAN_CHANGED, PlanView};
 use sdk_transport::Error;
 
 use crate::api::argument_values::parse_duration;
@@ -16,7 +16,8 @@ use crate::context::target_endpoints::TargetEndpoints;
 use crate::input::documents::parse_name_or_document_file_argument;
 use crate::input::saved_plan::PlanFileArgs;
 use crate::invocation::{ExitReason, Invocation};
-use crate::output::document_results::is_human_readable_format;
+use crate::output::plan_text::log_plan;
+use crate::output::plans::{print_plan, shows_all};
 use crate::output::progress::{LogArgs, run_with_progress};
 use crate::output::prompt_for_plan_approval;
 
@@ -150,27 +151,30 @@ pub(crate) async fn run(
     if let Some(command) = arguments.after.clone() {
         servers = servers.after_service(move |machine| run_shell_hook(command.clone(), machine));
     }
+    let on_targets = |mut view: PlanView| {
+        view.endpoints = targets.names();
+        view
+    };
+    let shows_all = shows_all(invocation);
     if arguments.dry_run {
-        if is_human_readable_format(invocation) {
-            invocation.output.print_text(&targets.format_heading())?;
-        }
-        invocation.output.print_value(&preview.name, &preview)?;
-        return match preview.feasible() {
-            true => Ok(()),
-            false => Err(ExitReason::Exit(1)),
-        };
+        let (view, code) = (
+            on_targets(preview.view(shows_all)),
+            u8::from(!preview.feasible()),
+        );
+        return print_plan(invocation, preview, view, code);
     }
-    log!("{}", targets.format_heading());
     if let Some(plans) = arguments.plan.read_saved_plans(&[&name])? {
+        for saved in &plans {
+            log_plan(&on_targets(PlanView::of_saved_plan(saved, shows_all)));
+        }
         let servers = plans.iter().fold(servers, Servers::agreed);
         let serviced = run_with_progress(invocation, servers.service(&options)).await?;
         return invocation.output.print_value(&serviced.name, &serviced);
     }
     let (mut preview, mut is_repeat) = (preview, false);
     loop {
-        let text = invocation.output.format_as_text(&preview);
         invocation.remember_printed_plan_warnings(&preview.warnings);
-        log_lines!("{}", text.trim_end());
+        log_plan(&on_targets(preview.view(shows_all)));
         if !preview.feasible() {
             return Err(ExitReason::Exit(1));
         }

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::fmt::{self, Display, Formatter};
 
-use lifecycle_driver::any::{AnyDocument, AnyDriver, AnyPreview};
+use lifecycle_driver::any::{AnyDocument, AnyDriver};
 use sdk_transport::Error;
 use sdk_transport::text::into_one_line;
 use url::Url;
@@ -65,25 +65,19 @@ impl TargetEndpoints {
         self.projects.extend(project);
     }
 
-    /// Adds the project of a previewed cluster.
-    pub(crate) fn add_palette_project_from_preview(&mut self, preview: &AnyPreview) {
-        if let AnyPreview::ClusterPreview(preview) = preview {
-            self.add_palette_project(preview.place());
-        }
-    }
-
     /// Returns the project if exactly one is known.
     pub(crate) fn palette_project_if_only_one(&self) -> Option<&String> {
         self.projects.first().filter(|_| self.projects.len() == 1)
     }
 
-    /// Removes the project from a preview if [`TargetEndpoints::format_heading`] already names it.
-    pub(crate) fn remove_redundant_project_from_preview(&self, preview: &mut AnyPreview) {
-        if let (Some(_), AnyPreview::ClusterPreview(preview)) =
-            (self.palette_project_if_only_one(), preview)
-        {
-            preview.project = None;
-        }
+    /// Returns the name of each endpoint, in the order in which plans show them.
+    pub(crate) fn names(&self) -> Vec<String> {
+        let names = self
+            .palette
+            .iter()
+            .chain(&self.management)
+            .chain(&self.maas);
+        names.cloned().collect()
     }
 
     /// `On MAAS http://maas:5240/MAAS:`

@@ -15,8 +15,8 @@ use crate::input::documents::read_file_or_stdin;
 
 #[derive(Args, Debug, Default)]
 pub(crate) struct PlanFileArgs {
-    /// Do no more than the plan in this file says, and ask nothing; it was written with `--out` or `-o json`
-    #[arg(long, value_name = "FILE")]
+    /// Run this saved plan without prompting; fail if more changes are needed
+    #[arg(long, value_name = "FILE", help_heading = "Approval options")]
     plan: Option<PathBuf>,
 }
 
@@ -25,7 +25,7 @@ impl PlanFileArgs {
         self.plan.is_some()
     }
 
-    /// Reads one agreement for each of `names`, in the same order. Returns `None` without `--plan`.
+    /// Reads one saved plan for each of `names`, in the same order. Returns `None` without `--plan`.
     ///
     /// # Errors
     /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if the file is not a plan for exactly these names.
@@ -69,8 +69,9 @@ impl PlanOutputFile {
         };
         let (text, file) = read_file_or_stdin(path)?;
         if !text_is_saved_plan(&text) {
-            let error = Error::invalid_input(format!("{file} exists, and is no plan"));
-            return Err(error.with_hint("name another file with --out"));
+            let error =
+                Error::invalid_input(format!("cannot overwrite {file}: it is not a saved plan"));
+            return Err(error.with_hint("pass another file name to `--out`"));
         }
         let failed = |error| Error::invalid_input(format!("cannot replace {file}: {error}"));
         path.canonicalize()
@@ -102,7 +103,7 @@ impl PlanOutputFile {
 }
 
 fn read_saved_plans(path: &Path, names: &[&str]) -> Result<Vec<Agreement>, Error> {
-    let hint = "write it anew: `palette-maas plan FILE --out plan.json`; `delete` and `service` take `--dry-run -o json`";
+    let hint = "save a new plan with `palette-maas plan FILE --out plan.json`, or with `--dry-run -o json` for `delete` and `service`";
     let (text, file) = read_file_or_stdin(path).map_err(|error| error.with_hint(hint))?;
     let invalid_plan =
         |reason: String| Error::invalid_input(format!("{file}: {reason}")).with_hint(hint);
@@ -113,35 +114,34 @@ fn read_saved_plans(path: &Path, names: &[&str]) -> Result<Vec<Agreement>, Error
     };
     let mut agreements = Vec::new();
     for plan in plans {
-        let name = plan["name"].as_str().unwrap_or("a document").to_owned();
+        let name = plan["name"].as_str().unwrap_or("unknown").to_owned();
         if let Some(error) = plan["error"]["message"].as_str() {
-            return Err(invalid_plan(format!(
-                "there was no plan for {name}: {error}"
-            )));
+            return Err(
+                invalid_plan(format!("planning \"{name}\" failed")).with_evidence("cause", error)
+            );
         }
         let blockers = plan["blockers"].as_array().into_iter().flatten();
         let mut blockers = blockers.filter_map(|blocker| blocker["message"].as_str());
         if let Some(reason) = blockers.next() {
-            return Err(invalid_plan(format!(
-                "{name} could not be done like this: {reason}"
-            )));
+            return Err(invalid_plan(format!("the plan for \"{name}\" is blocked"))
+                .with_evidence("cause", reason));
         }
         let agreement = match &plan["agreement"] {
-            Value::Null => return Err(invalid_plan("this is no plan".to_owned())),
+            Value::Null => return Err(invalid_plan("not a saved plan".to_owned())),
             agreement => Agreement::deserialize(agreement),
         };
         agreements
-            .push(agreement.map_err(|error| invalid_plan(format!("this is no plan: {error}")))?);
+            .push(agreement.map_err(|error| invalid_plan(format!("not a saved plan: {error}")))?);
     }
     let planned: Vec<&str> = agreements
         .iter()
         .map(|agreement| &*agreement.name)
         .collect();
     if planned != names {
-        let (planned, names) = (planned.join(", "), names.join(", "));
+        let (planned, names) = (planned.join("\", \""), names.join("\", \""));
         return Err(invalid_plan(match &*names {
-            "" => format!("the plan is about {planned}, of which nothing is there"),
-            names => format!("the plan is about {planned}, not about {names}"),
+            "" => format!("the plan is for \"{planned}\", which does not exist"),
+            names => format!("the plan is for \"{planned}\", not \"{names}\""),
         }));
     }
     Ok(agreements)

@@ -5,7 +5,7 @@ use std::fmt::{Display, Formatter, Result as FormatResult};
 use lifecycle_driver::PLAN_CHANGED;
 use lifecycle_driver::any::AnyDocument;
 use sdk_transport::Error;
-use sdk_transport::text::{OneLine, into_one_line};
+use sdk_transport::text::into_one_line;
 use serde::{Serialize, Serializer};
 use serde_json::json;
 
@@ -42,7 +42,7 @@ pub(crate) fn log_plans_changed_since_approval<T: Display>(results: &[DocumentRe
         }
     }
     if is_changed {
-        log_lines!("\nThis is how it is now.");
+        log_lines!("\nThe plan has changed. Review the new plan:");
     }
     is_changed
 }
@@ -78,7 +78,7 @@ impl<T: Display> Display for DocumentResult<T> {
     fn fmt(&self, f: &mut Formatter<'_>) -> FormatResult {
         match &self.result {
             Ok(outcome) => outcome.fmt(f),
-            Err(error) => write!(f, "✗ {}: {error}", OneLine(&self.name)),
+            Err(error) => write!(f, "{}", error.report()),
         }
     }
 }
@@ -126,7 +126,8 @@ fn print_result_list<T: Serialize + Display>(
                 .iter()
                 .map(|entry| escape_control_chars(output.format_as_text(entry).trim_end()));
             let mut texts: Vec<String> = texts.collect();
-            let is_multiline = texts.iter().any(|text| text.contains('\n'));
+            let is_multiline = texts.iter().any(|text| text.contains('\n'))
+                || results.iter().any(|outcome| outcome.result.is_err());
             if is_multiline {
                 for (text, outcome) in texts.iter_mut().zip(results) {
                     *text = format!("{}\n{text}", outcome.heading);

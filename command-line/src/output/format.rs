@@ -8,19 +8,23 @@ use clap::{Arg, Args, Command, ValueEnum};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub(crate) enum Format {
-    /// For people
+    /// Human-readable text or table (default)
     Table,
-    /// For people with wide screens
+    /// Like table, with more columns or details
     Wide,
-    /// For spreadsheets; `csv=COLUMNS` chooses them
+    /// Comma-separated values; select columns with `csv=COLUMNS`
     Csv,
-    /// The fields that you name: `custom-columns=NAME:.hostname,MAC:.interface_set[*].mac_address`
+    /// Selected fields, such as `custom-columns=NAME:.hostname,MAC:.interface_set[*].mac_address`
     CustomColumns,
+    /// JSON with all fields
     Json,
+    /// YAML with all fields
     Yaml,
-    /// Names only, one a line
+    /// Names only, one per line
     Name,
-    /// A page that shows a plan over time
+    /// A plan as Markdown, for a pull request comment
+    Markdown,
+    /// A plan as a web page with a timeline
     Html,
 }
 
@@ -55,13 +59,13 @@ fn jsonpath_to_columns(template: &str) -> String {
 /// Options that control how results are printed.
 #[derive(Args, Clone, Debug, Default)]
 pub(crate) struct OutputArgs {
-    /// How the answer is written: `table`, `wide`, `csv`, `custom-columns=NAME:.hostname,…`, `json`, `yaml` or `name`
+    /// Output format: table (default), wide, json, yaml, name, csv or custom-columns=NAME:.FIELD,...
     #[arg(short, long = "output", global = true, value_name = "FORMAT", value_parser = FormatParser, hide_possible_values = true)]
     pub(crate) output: Option<FormatChoice>,
-    /// Sort a list by a column or field; `-` before it begins with the last
+    /// Sort by this column or field; prefix it with `-` for descending order
     #[arg(long, global = true, value_name = "COLUMN", allow_hyphen_values = true)]
     pub(crate) sort_by: Option<String>,
-    /// Leave the titles of the columns out
+    /// Omit the header row of tables
     #[arg(long, global = true)]
     pub(crate) no_headers: bool,
     /// Whether secrets in responses are shown. Only API commands have this option.

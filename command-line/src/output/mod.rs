@@ -9,6 +9,9 @@ pub(crate) mod hints;
 pub(crate) mod html_report;
 pub(crate) mod jsonpath;
 pub(crate) mod node_table;
+pub(crate) mod plan_markdown;
+pub(crate) mod plan_text;
+pub(crate) mod plans;
 pub(crate) mod progress;
 pub(crate) mod secret_masking;
 pub(crate) mod shell_exports_and_hooks;
@@ -56,7 +59,7 @@ impl Output {
             Err(error) if error.kind() == ErrorKind::BrokenPipe => Err(ExitReason::Exit(0)),
             Err(error) => {
                 let message = format!("cannot write to standard output: {error}");
-                let hint = "make room there, or write to another place";
+                let hint = "free up disk space, or redirect the output elsewhere";
                 Err(Error::invalid_input(message).with_hint(hint).into())
             }
         }
@@ -128,9 +131,9 @@ impl Output {
         let encode_error = |error: serde_json::Error| Error::decode(error.to_string());
         match format {
             Format::Yaml => self.print_text(&document::write(value)?),
-            Format::Html => {
-                let error = Error::invalid_input("only `palette-maas plan` writes HTML");
-                Err(error.with_hint("take json, yaml, name or table").into())
+            Format::Html | Format::Markdown => {
+                let error = Error::invalid_input("only plans can be printed as HTML or Markdown");
+                Err(error.with_hint("use `-o json` or `-o yaml`").into())
             }
             Format::Wide | Format::Csv | Format::CustomColumns => {
                 let rows = match serde_json::to_value(value).map_err(encode_error)? {
@@ -163,11 +166,15 @@ pub(crate) fn are_json_logs_enabled() -> bool {
     JSON_LOGS.load(Ordering::Relaxed)
 }
 
+/// Masks secrets that were given as arguments, and passwords in URLs.
+pub(crate) fn mask_secrets(text: &str) -> String {
+    let text: &str = &argument_masking::mask_registered_secrets(text);
+    mask_url_passwords(text).unwrap_or_else(|| text.to_owned())
+}
+
 /// Writes a message to standard error, with secrets masked. Write errors are ignored.
 pub(crate) fn write_log(text: &str) {
-    let text = &argument_masking::mask_registered_secrets(text);
-    let shown = mask_url_passwords(text);
-    let shown = shown.as_deref().unwrap_or(text);
+    let shown = &mask_secrets(text);
     let shown = match are_json_logs_enabled() {
         true if shown.trim().is_empty() => return,
         true => json!({"time": Timestamp::now(), "message": shown.trim()}).to_string(),
@@ -199,16 +206,18 @@ pub(crate) fn can_prompt() -> bool {
 }
 
 /// Prompts for confirmation. Any reply other than `y` or `yes` exits with status 1.
-pub(crate) async fn prompt_for_confirmation(question: &str) -> Result<(), ExitReason> {
+pub(crate) async fn prompt_for_confirmation(prompt: &str) -> Result<(), ExitReason> {
     if !can_prompt() {
-        let error = Error::invalid_input("there is no terminal to ask on");
-        return Err(error.with_hint("add --yes if this is what you want").into());
+        let error = Error::invalid_input("cannot prompt for confirmation without a terminal");
+        return Err(error
+            .with_hint("add `--yes` to proceed without a prompt")
+            .into());
     }
-    let answer = prompt_for_line(&format!("{question} [y/N] ")).await?;
-    match answer.trim().to_ascii_lowercase().as_str() {
+    let reply = prompt_for_line(&format!("{prompt} [y/N] ")).await?;
+    match reply.trim().to_ascii_lowercase().as_str() {
         "y" | "yes" => Ok(()),
         _ => {
-            log!("Nothing was changed.");
+            log!("Cancelled. Nothing was changed.");
             Err(ExitReason::Exit(1))
         }
     }
@@ -219,16 +228,16 @@ const RECONFIRM_TIMEOUT: Duration = Duration::from_secs(300);
 
 /// Prompts for approval of a plan. `is_repeat` means that the plan changed after an earlier approval.
 pub(crate) async fn prompt_for_plan_approval(
-    question: &str,
+    prompt: &str,
     is_repeat: bool,
 ) -> Result<(), ExitReason> {
     if !is_repeat {
-        return prompt_for_confirmation(question).await;
+        return prompt_for_confirmation(prompt).await;
     }
-    match timeout(RECONFIRM_TIMEOUT, prompt_for_confirmation(question)).await {
-        Ok(answered) => answered,
+    match timeout(RECONFIRM_TIMEOUT, prompt_for_confirmation(prompt)).await {
+        Ok(confirmed) => confirmed,
         Err(_) => {
-            log_lines!("\nNobody has answered: nothing more is changed.");
+            log_lines!("\nThe prompt timed out. No further changes were made.");
             Err(ExitReason::Exit(1))
         }
     }
@@ -237,35 +246,35 @@ pub(crate) async fn prompt_for_plan_approval(
 /// Maximum length of the reply to a prompt.
 const MAX_REPLY_BYTES: usize = 1 << 20;
 
-pub(crate) async fn prompt_for_line(question: &str) -> Result<String, ExitReason> {
-    let _ = write!(std::io::stderr(), "{}", one_line(question));
+pub(crate) async fn prompt_for_line(prompt: &str) -> Result<String, ExitReason> {
+    let _ = write!(std::io::stderr(), "{}", one_line(prompt));
     read_stdin_on_background_thread(|| {
-        let mut answer = String::new();
+        let mut reply = String::new();
         let mut input = std::io::stdin().lock().take(MAX_REPLY_BYTES as u64);
-        match input.read_line(&mut answer)? {
+        match input.read_line(&mut reply)? {
             MAX_REPLY_BYTES => Err(sdk_transport::file::too_large(MAX_REPLY_BYTES)),
-            _ => Ok(answer),
+            _ => Ok(reply),
         }
     })
     .await
 }
 
 /// Prompts for a secret without echoing it.
-pub(crate) async fn prompt_for_secret(question: &str) -> Result<String, ExitReason> {
-    let _ = write!(std::io::stderr(), "{question}");
+pub(crate) async fn prompt_for_secret(prompt: &str) -> Result<String, ExitReason> {
+    let _ = write!(std::io::stderr(), "{prompt}");
     read_stdin_on_background_thread(|| console::Term::stderr().read_secure_line()).await
 }
 
 /// Runs a blocking read on its own thread, so that the process can exit while it waits for input.
 async fn read_stdin_on_background_thread(
-    answer: impl FnOnce() -> std::io::Result<String> + Send + 'static,
+    read: impl FnOnce() -> std::io::Result<String> + Send + 'static,
 ) -> Result<String, ExitReason> {
     let (sender, receiver) = tokio::sync::oneshot::channel();
-    std::thread::spawn(move || sender.send(answer()));
+    std::thread::spawn(move || sender.send(read()));
     match receiver.await {
-        Ok(Ok(answer)) => Ok(answer),
+        Ok(Ok(reply)) => Ok(reply),
         Ok(Err(error)) => {
-            Err(Error::invalid_input(format!("cannot read the answer: {error}")).into())
+            Err(Error::invalid_input(format!("cannot read from standard input: {error}")).into())
         }
         Err(_) => Err(ExitReason::Exit(1)),
     }

@@ -39,7 +39,7 @@ macro_rules! kinds {
             pub fn named(class: &str) -> Result<Self, Error> {
                 match class {
                     $(stringify!($document) => Ok(Self::$kind),)*
-                    _ => Err(Error::invalid_input(format!("there is no kind of document called {class}"))),
+                    _ => Err(Error::invalid_input(format!("unknown document type \"{class}\""))),
                 }
             }
         }
@@ -92,7 +92,7 @@ kinds! {
     /// A private cloud gateway.
     Gateway = GatewayDocument, "a gateway", read_checked_gateway, gateway_of;
     /// Machine pools.
-    Pools = PoolsDocument, "a document of machine pools", read_checked_pools, pools_of;
+    Pools = PoolsDocument, "machine pools", read_checked_pools, pools_of;
 }
 
 const GATEWAY_FIELDS: [&str; 5] = [
@@ -173,7 +173,7 @@ impl AnyDocument {
     /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for another kind of document.
     pub fn cluster(&self) -> Result<ClusterFile, Error> {
         let Described::Cluster(document) = &self.described else {
-            return Err(self.wrong_kind_error("cluster"));
+            return Err(self.wrong_kind_error("a cluster"));
         };
         Ok(ClusterFile {
             document: (**document).clone(),
@@ -189,7 +189,7 @@ impl AnyDocument {
     pub fn gateway(&self) -> Result<&GatewayDocument, Error> {
         match &self.described {
             Described::Gateway(document) => Ok(document),
-            _ => Err(self.wrong_kind_error("gateway")),
+            _ => Err(self.wrong_kind_error("a gateway")),
         }
     }
 
@@ -199,7 +199,7 @@ impl AnyDocument {
     /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for another kind of document.
     pub fn pools(&self) -> Result<PoolsFile, Error> {
         let Described::Pools(document) = &self.described else {
-            return Err(self.wrong_kind_error("document of machine pools"));
+            return Err(self.wrong_kind_error("machine pools"));
         };
         let (document, positions) = ((**document).clone(), self.positions.clone());
         Ok(PoolsFile::new(document, positions, &self.file))
@@ -207,6 +207,8 @@ impl AnyDocument {
 
     fn wrong_kind_error(&self, wanted: &str) -> Error {
         let (name, kind) = (self.name(), self.describe_kind());
-        Error::invalid_input(format!("{name} is {kind}, no {wanted}"))
+        Error::invalid_input(format!(
+            "document \"{name}\" describes {kind}, not {wanted}"
+        ))
     }
 }

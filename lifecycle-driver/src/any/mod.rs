@@ -42,7 +42,9 @@ macro_rules! with_cluster_driver {
         match $any {
             AnyDriver::Clusters($driver) => $call,
             AnyDriver::ClusterApi($driver) => $call,
-            AnyDriver::Pools(_) => Err(Error::invalid_input("machine pools are no cluster")),
+            AnyDriver::Pools(_) => Err(Error::invalid_input(
+                "this operation supports only clusters, not machine pools",
+            )),
         }
     };
 }
@@ -122,7 +124,7 @@ impl AnyDriver {
     pub async fn describe_plan(&self, plan: &Plan) -> Result<Plan, Error> {
         match self {
             Self::Clusters(driver) => driver.plan_in_words(plan).await,
-            Self::ClusterApi(_) => Ok(plan.clone()),
+            Self::ClusterApi(driver) => render::describe_plan(plan, &driver.context.maas).await,
             Self::Pools(driver) => render::describe_plan(plan, &driver.context.maas).await,
         }
     }
@@ -252,13 +254,13 @@ impl AnyDriver {
         match (self, document) {
             (Self::Pools(driver), Some(document)) => Ok(driver.service_targets(&document.pools()?)),
             (Self::Pools(_), None) => Err(Error::invalid_input(format!(
-                "{name}: the servers of machine pools are serviced by their document"
+                "servicing or repairing machine pools \"{name}\" requires their document"
             ))
-            .with_hint("name its file: it says how servers get ready")),
+            .with_hint("pass the document instead of the name; it defines the ready checks")),
             (Self::ClusterApi(driver), _) => Ok(driver.workers(name)),
             (Self::Clusters(_), Some(document)) if document.gateway().is_ok() => {
                 Err(Error::invalid_input(format!(
-                    "{name} is a gateway, whose servers are a control plane"
+                    "cannot service or repair gateway \"{name}\": it has only control plane nodes"
                 )))
             }
             (Self::Clusters(driver), _) => Ok(driver.workers(name)),
@@ -291,11 +293,13 @@ impl AnyDriver {
         match self {
             Self::Clusters(driver) => Ok(driver),
             Self::ClusterApi(_) | Self::Pools(_) => {
-                let error = Error::invalid_input(format!("{what} is for clusters in Palette"));
+                let error = Error::invalid_input(format!(
+                    "{what} is supported only for clusters that Palette manages"
+                ));
                 Err(error.with_hint(message![
-                    "`check`, ",
+                    "use `check`, ",
                     Suggestion::Preview,
-                    ", `apply`, `status` and `delete` are there without it"
+                    ", `apply`, `status` or `delete`, which work without Palette"
                 ]))
             }
         }
@@ -308,9 +312,9 @@ impl AnyDriver {
     pub fn pools(&self, what: &str) -> Result<&PoolDriver, Error> {
         match self {
             Self::Pools(driver) => Ok(driver),
-            Self::Clusters(_) | Self::ClusterApi(_) => {
-                Err(Error::invalid_input(format!("{what} is for machine pools")))
-            }
+            Self::Clusters(_) | Self::ClusterApi(_) => Err(Error::invalid_input(format!(
+                "{what} is supported only for machine pools"
+            ))),
         }
     }
 }

@@ -7,7 +7,7 @@ use serde::Serialize;
 
 use crate::gateway::InstalledGateway;
 use crate::pools::{AppliedPools, PoolsPreview, ReleasedPools};
-use crate::{Agreement, AppliedCluster, ClusterPreview, DeletedCluster};
+use crate::{Agreement, AppliedCluster, ClusterPreview, DeletedCluster, PlanView};
 
 macro_rules! define_wrapper_enum {
     ($(#[$doc:meta])* $name:ident { $($kind:ident: $description:literal,)* }) => {
@@ -61,6 +61,16 @@ define_wrapper_enum! {
 }
 
 impl AnyPreview {
+    /// Returns the plan as it is shown.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn view(&self, shows_all: bool) -> PlanView {
+        match self {
+            Self::ClusterPreview(preview) => preview.view(shows_all),
+            Self::PoolsPreview(preview) => preview.view(shows_all),
+        }
+    }
+
     /// Returns whether the document can be applied.
     #[must_use]
     pub fn feasible(&self) -> bool {

@@ -27,7 +27,7 @@ pub(super) const CLUSTER_NAME_LABEL: &str = "cluster.x-k8s.io/cluster-name";
 
 #[derive(Clone, Debug)]
 pub(crate) struct Context {
-    pub(super) maas: maas_client::Client,
+    pub(crate) maas: maas_client::Client,
     pub(super) api: ApiServer,
     pub(super) namespace: String,
     pub(super) clock: Clock,

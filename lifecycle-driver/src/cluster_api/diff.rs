@@ -51,7 +51,7 @@ const POOL_FIELDS: &[(&str, &str)] = &[
 const NODE_LABELS: &str = "labels";
 
 /// Stands for all fields that a node reads only at bootstrap.
-const KUBEADM_SETTINGS: &str = "settings of kubeadm";
+const KUBEADM_SETTINGS: &str = "kubeadm settings";
 
 fn pool_field_for_json_pointer(pointer: &str) -> Option<&'static str> {
     let within = pointer.strip_prefix("/template/");
@@ -161,11 +161,11 @@ fn diff_pool(pair: &ObjectDiff, templates: &Templates) -> (BTreeSet<String>, boo
 
 /// Returns the MachineDeployments that switch away from `OnDelete`, which replaces their outdated machines.
 pub(super) fn pools_leaving_on_delete_strategy(pairs: &[ObjectDiff]) -> BTreeSet<String> {
-    let catches_up = |pair: &&ObjectDiff| {
+    let switches = |pair: &&ObjectDiff| {
         let before = pair.before.as_ref();
         before.is_some_and(has_on_delete_strategy) && !has_on_delete_strategy(&pair.after)
     };
-    let owners = pairs.iter().filter(catches_up);
+    let owners = pairs.iter().filter(switches);
     owners.map(|pair| pair.after.name().to_owned()).collect()
 }
 

@@ -205,11 +205,11 @@ fn check_cluster_name_conflict(
         !existing.str_at(&name).is_empty() && (differs(&name) || differs(&kind))
     });
     let message = format!(
-        "the namespace {} has another cluster named {name}, which was not made from such a document",
+        "cluster \"{name}\" already exists in namespace \"{}\" and was not created by palette-maas",
         ctx.namespace
     );
     let problem = Problem::new(Code::NameTaken, "/name", message);
-    differs.then(|| problem.hint("choose another name, or another namespace"))
+    differs.then(|| problem.hint("use another cluster name or another namespace"))
 }
 
 /// Returns each object before and after a server-side dry run. Rejected objects become blockers.
@@ -305,11 +305,11 @@ fn objects_to_prune(
         .partition(|object| object.field_managers().contains(&FIELD_MANAGER));
     for pool in foreign.iter().filter(|it| is_worker_pool(it)) {
         let message = format!(
-            "{} belongs to the cluster and not to the document: it stays as it is",
+            "skipping MachineDeployment \"{}\": it is not in the document, and another tool manages it",
             pool.name()
         );
         let problem = Problem::new(Code::LeftOut, "/workers", message);
-        warnings.push(problem.hint("it was made by others, who can change or remove it"));
+        warnings.push(problem.hint("change or delete it with the tool that created it"));
     }
     ours
 }

@@ -182,7 +182,7 @@ pub(crate) async fn run_only_maas_checks(
 }
 
 fn add_skipped_plan_check(maas_checks: Preflight, reason: &Error) -> Preflight {
-    let detail = format!("no management cluster was asked: {}", reason.message());
+    let detail = format!("no management cluster is available: {}", reason.message());
     maas_checks.with_check(Check::skipped(CheckName::Plan, &detail))
 }
 

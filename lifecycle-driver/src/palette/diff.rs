@@ -177,14 +177,19 @@ impl ChangeSet {
     }
 
     pub(crate) fn reject_change(&mut self, path: &str, message: &str) {
-        let by_hand = match Edit::of(path).or_else(|| Edit::of(&format!("{path}/0/name"))) {
-            Some(Edit::Refused(by_hand)) => by_hand,
+        let alternative = match Edit::of(path).or_else(|| Edit::of(&format!("{path}/0/name"))) {
+            Some(Edit::Refused(alternative)) => alternative,
             _ => "change it in Palette",
         };
-        let message = format!("{message}, and an update does not change that");
-        let hint = format!("{by_hand}; or make the document say what the cluster has");
-        let problem = Problem::new(Code::Unsupported, path, message);
-        self.problems.push(problem.hint(hint));
+        let problem = Problem::new(
+            Code::Unsupported,
+            path,
+            "this field cannot be changed on an existing cluster",
+        );
+        let problem = problem.with_evidence("difference", message);
+        self.problems.push(problem.hint(format!(
+            "{alternative}, or revert the field in the document"
+        )));
     }
 
     pub(crate) fn add_warning(&mut self, path: &str, message: String, hint: impl Into<Message>) {
@@ -329,7 +334,7 @@ impl UpdateSender<'_> {
             false => Suggestion::Update,
         };
         self.report.set_resume_hint(format!(
-            "Palette goes on changing {name}: {call} with the same document waits for it"
+            "Palette continues to update \"{name}\": run {call} with the same document to wait for it"
         ));
     }
 }

@@ -1,13 +1,12 @@
 //! Update planning: reads a cluster, compares it with its document, and validates the update. Makes no writes.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fmt;
 
 use call_definitions::data;
 use lifecycle_core::spec::{ClusterDocument, document_path};
 use lifecycle_core::{ClusterSpec, Code, Machine, Plan, Request, Subnet, World, admit};
 use palette_client::{ClusterProfile, Gateway, RepaveReason};
-use sdk_transport::{Error, ErrorKind, Suggestion, message, write_line};
+use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
 use super::context::Context;
 use super::diff::{ChangeSet, ClusterDiff, DiffSources};
@@ -29,10 +28,11 @@ use super::watch::poll_status_once;
 use crate::inventory::vm_hosts::Guests;
 use crate::inventory::{MaasInventory, system_ids_in_maintenance};
 use crate::plan::plan_update;
+use crate::plan::render::{PlanView, display_as_plan};
 use crate::preflight::maas::ignored_constraint_warnings;
 use crate::problem::{plan_blocking_problems, plan_rejection_to_error, problems_to_error};
 use crate::status::planning_input::{EngineInput, derive_current_cluster_spec};
-use crate::{Change, DocumentRef, Look, Problem};
+use crate::{Change, ClusterPreview, DocumentRef, Look, Problem};
 
 /// The maximum number of reads when slow responses make the engine's input stale.
 const MAX_PLANNING_ATTEMPTS: u32 = 3;
@@ -99,10 +99,13 @@ fn validate_update(diff: &ClusterDiff, source: DocumentRef<'_>) -> Result<Update
     }
     if diff.is_being_created() && !diff.changes.steps.is_empty() {
         // The engine can update a cluster during creation, but Palette cannot.
-        let message = format!("Palette is still creating {}", diff.stored.name);
+        let message = format!(
+            "cannot update cluster \"{}\" while Palette is still creating it",
+            diff.stored.name
+        );
         return Err(
             Error::refused(Code::UpdateWhileProvisioning.as_str(), message)
-                .with_hint("wait until it runs, or abort it and create it as it should be"),
+                .with_hint("wait until the cluster is running, or delete it and create it again"),
         );
     }
     let request = Request::update(diff.target.clone());
@@ -125,9 +128,9 @@ pub(crate) fn fail_if_plan_has_blockers(plan: &Plan) -> Result<(), Error> {
         return Ok(());
     }
     Err(problems_to_error(&blockers).with_hint(message![
-        "nothing was changed; remove the cause, or begin with ",
+        "fix the cause, or use ",
         Suggestion::Option("despite_blockers"),
-        " and let Palette wait"
+        " to start anyway and let Palette wait"
     ]))
 }
 
@@ -392,27 +395,25 @@ pub struct UpdatePreview {
     pub plan: Plan,
 }
 
-impl fmt::Display for UpdatePreview {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if self.changes.is_empty() {
-            writeln!(f, "Nothing differs")?;
-        }
-        for change in &self.changes {
-            write_line!(f, "{change}")?;
-        }
-        if self.needs_approval {
-            let option = Suggestion::Option("approve_repave");
-            write_line!(
-                f,
-                "An approval is needed: give it with {option}, or in Palette"
-            )?;
-        }
-        for warning in &self.warnings {
-            write_line!(f, "! {warning}")?;
-        }
-        self.plan.fmt(f)
+impl UpdatePreview {
+    fn view(&self, shows_all: bool) -> PlanView {
+        let pool = self.plan.min_available.keys().next();
+        let name = pool.and_then(|key| key.split('/').next());
+        let blockers = plan_blocking_problems(&self.plan);
+        let preview = ClusterPreview {
+            feasible: blockers.is_empty(),
+            needs_approval: self.needs_approval,
+            changes: self.changes.clone(),
+            warnings: self.warnings.clone(),
+            plan: self.plan.clone(),
+            blockers,
+            ..ClusterPreview::empty(name.unwrap_or("update"))
+        };
+        preview.view(shows_all)
     }
 }
+
+display_as_plan!(UpdatePreview);
 
 #[cfg(test)]
 mod tests {

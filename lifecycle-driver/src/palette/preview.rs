@@ -79,7 +79,8 @@ pub(crate) async fn preview_existing_cluster(
         // `apply` waits for the cluster first.
         Err(error) if error.code() == Code::UpdateWhileProvisioning.as_str() => {
             let problem = Problem::from_error(&error).into_warning();
-            let hint = "`apply` waits until it runs, and changes it then";
+            let hint =
+                "no action is needed: `apply` waits until the cluster is running, then updates it";
             result.warnings.push(problem.hint(hint));
             result.plan = preview(&diff.world, None, &PreviewOptions::default());
             result.needs_approval = needs_user_approval(context, &diff).await?;

@@ -26,7 +26,7 @@ use super::sections::packs::add_cidrs_to_pack_overrides;
 use super::sections::profile::profile_swap_request;
 use super::stored_cluster::{ClusterMatch, ClusterState, find_cluster};
 use crate::plan::approval::ApprovalPolicy;
-use crate::plan::render::append_lines;
+use crate::plan::render::{append_lines, append_reports};
 use crate::problem::problems_to_error;
 use crate::reconcile::{Reporter, retry};
 use crate::{AppliedCluster, Change, Comparison, DocumentRef, EventKind, Look, Operation, Problem};
@@ -281,6 +281,6 @@ impl fmt::Display for UpdatedCluster {
             let names = erased.join(", ");
             write!(f, "\nMAAS is still erasing the disks of {}", OneLine(names))?;
         }
-        append_lines(f, "! ", &self.warnings)
+        append_reports(f, &self.warnings)
     }
 }

@@ -11,6 +11,7 @@ use lifecycle_core::ClusterSpec;
 use sdk_transport::{Error, Message, Suggestion, message, write_escaped};
 use serde_json::json;
 
+use super::render::{format_count, format_names};
 use crate::{APPROVAL_NEEDED, Problem};
 
 /// The target revision of each pool whose nodes are replaced, by pool name.
@@ -91,35 +92,36 @@ impl ApprovalPolicy {
         match self {
             Self::WaitForPalette => {
                 message![
-                    "approve it with ",
+                    "approve the replacement with ",
                     Suggestion::Option("approve_repave"),
-                    ": Palette asks nobody about this change, so there is no answer to wait for"
+                    "; Palette does not hold this kind of change for approval"
                 ]
             }
             Self::Proceed | Self::Fail => {
-                message!["approve it with ", Suggestion::Option("approve_repave")]
+                message![
+                    "approve the replacement with ",
+                    Suggestion::Option("approve_repave")
+                ]
             }
         }
     }
 }
 
 pub(crate) fn describe_replacement(cluster: &str, nodes: &[String]) -> String {
+    let (count, names) = (
+        format_count(nodes.len(), "node"),
+        format_names(nodes, false),
+    );
     match nodes {
-        [] => format!("nodes of {cluster} are replaced"),
-        [node] => format!("1 node of {cluster} is replaced: {node}"),
-        nodes => {
-            let (count, names) = (nodes.len(), nodes.join(", "));
-            format!("{count} nodes of {cluster} are replaced: {names}")
-        }
+        [] => format!("{cluster}: replacing nodes"),
+        _ => format!("{cluster}: replacing {count} ({names})"),
     }
 }
 
 pub(crate) fn approval_needed_error(cluster: &str, nodes: &[String], hint: Message) -> Error {
-    let message = format!(
-        "nobody has approved that {}",
-        describe_replacement(cluster, nodes)
-    );
+    let message = format!("replacing nodes of cluster \"{cluster}\" requires approval");
     Error::refused(APPROVAL_NEEDED, message)
+        .with_evidence("nodes", format_names(nodes, false))
         .with_hint(hint)
         .with_details(json!({ "replaces": nodes }))
 }
@@ -127,14 +129,14 @@ pub(crate) fn approval_needed_error(cluster: &str, nodes: &[String], hint: Messa
 /// Returns the warning for an approval annotation that could not be written or removed. The change continues.
 pub(crate) fn approval_not_saved_warning(consequence: &str, error: &Error) -> Problem {
     let mut problem = Problem::from_error(error).into_warning();
-    problem.message = format!("{consequence}: {}", problem.message);
-    problem
+    let cause = std::mem::replace(&mut problem.message, consequence.to_owned());
+    problem.with_evidence("cause", cause)
 }
 
 pub(crate) const APPROVAL_NOT_SAVED: &str =
-    "the approval was not noted on the cluster: after an interruption it is needed again";
+    "cannot save the approval on the cluster, so an interrupted run will need approval again";
 pub(crate) const APPROVAL_NOT_CLEARED: &str =
-    "the approval is still noted on the cluster; the next call takes it away";
+    "cannot remove the approval annotation from the cluster; the next apply will remove it";
 
 #[cfg(test)]
 mod tests {

@@ -9,6 +9,7 @@ use lifecycle_core::spec::CLUSTER_FIELDS;
 use sdk_transport::{Error, ErrorKind, write_escaped};
 use serde_json::Value;
 
+use super::render::{LineKind, PlanView, format_count, with_remarks};
 use crate::Problem;
 
 pub use lifecycle_core::spec::Edit;
@@ -73,17 +74,66 @@ impl Change {
             Self::NewPool { .. } | Self::RemovedPool { .. } => false,
         }
     }
+
+    /// Adds one row for each changed field.
+    pub(crate) fn add_to_view(&self, view: &mut PlanView) {
+        let effect = if self.replaces_nodes() {
+            ", replaces nodes"
+        } else {
+            ""
+        };
+        let mut update = |subject: &str, detail: &str| {
+            view.add_row(
+                LineKind::Update,
+                subject.to_owned(),
+                format!("{detail}{effect}"),
+            );
+        };
+        match self {
+            Self::Profile {
+                from, to, packs, ..
+            } => {
+                let name = from.rfind(' ').map_or("", |at| &from[..=at]);
+                let versions = match to.strip_prefix(name) {
+                    _ if from == to => from.clone(),
+                    version => format!("{from} → {}", version.unwrap_or(to)),
+                };
+                update(
+                    "cluster profile",
+                    &with_remarks(&versions, packs.iter().cloned().map(Some)),
+                );
+            }
+            Self::Pool { pool, fields, .. } => update(&format!("pool {pool}"), &fields.join(", ")),
+            Self::Settings { fields, .. } => {
+                for field in fields {
+                    // A field with values has the form `NAME OLD → NEW` or `NAME −OLD, +NEW`.
+                    let has_values = |(_, rest): &(&str, &str)| {
+                        rest.contains('→') || rest.starts_with(['−', '+'])
+                    };
+                    let (name, detail) = field
+                        .split_once(' ')
+                        .filter(has_values)
+                        .unwrap_or(("settings", field));
+                    update(name, detail);
+                }
+            }
+            Self::NewPool { pool, size } => {
+                view.add_pool_row(LineKind::Add, pool, format_count(*size as usize, "node"));
+            }
+            Self::RemovedPool { pool, size } => {
+                view.add_pool_row(LineKind::Remove, pool, format_count(*size as usize, "node"));
+            }
+        }
+    }
 }
 
 /// Builds the error for changes that were applied and differ again, which means that another client reverted them.
 pub(crate) fn concurrent_change_error(cluster: &str, changes: &[Change]) -> Error {
     let changes: Vec<String> = changes.iter().map(ToString::to_string).collect();
-    let message = format!(
-        "somebody else has changed {cluster} meanwhile; to be as described it needs: {}",
-        changes.join("; ")
-    );
+    let message = format!("another client changed cluster \"{cluster}\" during the update");
     Error::new(ErrorKind::StateConflict, message)
-        .with_hint("apply the document again to have it so, or change the document")
+        .with_evidence("still to change", changes.join("; "))
+        .with_hint("apply the document again to overwrite the other change, or add that change to the document")
 }
 
 impl fmt::Display for Change {
@@ -96,9 +146,11 @@ impl fmt::Display for Change {
                 write_escaped!(f, "pool {pool}: {}", fields.join(", "))?;
             }
             Self::Settings { fields, .. } => write_escaped!(f, "{}", fields.join(", "))?,
-            Self::NewPool { pool, size } => return write_escaped!(f, "new pool {pool} of {size}"),
+            Self::NewPool { pool, size } => {
+                return write_escaped!(f, "added pool {pool} (size {size})");
+            }
             Self::RemovedPool { pool, size } => {
-                return write_escaped!(f, "without the pool {pool} of {size}");
+                return write_escaped!(f, "removed pool {pool} (size {size})");
             }
         }
         f.write_str(if self.replaces_nodes() {
@@ -174,8 +226,12 @@ fn child_json_values(value: &Value) -> Option<BTreeMap<String, &Value>> {
 
 impl FieldDiff {
     pub(crate) fn no_effect_warning(&self, reason: &str) -> Problem {
-        let message = format!("{} changes nothing on the cluster: {reason}", self.name());
-        Problem::new(Code::Unsupported, &self.path, message).into_warning()
+        let message = format!(
+            "changing `{}` has no effect on an existing cluster",
+            self.name()
+        );
+        let problem = Problem::new(Code::Unsupported, &self.path, message);
+        problem.with_evidence("reason", reason).into_warning()
     }
 
     pub(crate) fn name(&self) -> String {
@@ -199,24 +255,28 @@ impl FieldDiff {
         (display(&self.current), display(&self.desired))
     }
 
-    /// Formats the change as `2 → 3`. For long lists, shows only the added and removed items.
+    /// Formats the change as `2 → 3`. For lists, omits the unchanged items if some are replaced or the list is long.
     pub(crate) fn describe_change(&self) -> String {
         let (now, wanted) = self.format_old_and_new();
         let (Value::Array(before), Value::Array(after)) = (&self.current, &self.desired) else {
             return format!("{} → {}", elide_middle(&now), elide_middle(&wanted));
         };
-        if now.chars().count().max(wanted.chars().count()) <= MAX_VALUE_CHARS {
-            return format!("{now} → {wanted}");
-        }
-        let only = |sign, items: &[Value], others: &[Value]| {
+        let only = |sign: &str, items: &[Value], others: &[Value]| {
             let items = items.iter().filter(|item| !others.contains(item));
-            let items =
-                items.map(|item| format!("{sign}{}", elide_middle(&format_value(item, ""))));
-            items.collect::<Vec<_>>()
+            Vec::from_iter(
+                items.map(|item| format!("{sign}{}", elide_middle(&format_value(item, "")))),
+            )
         };
-        [only('−', before, after), only('+', after, before)]
-            .concat()
-            .join(", ")
+        let (removed, added) = (only("", before, after), only("", after, before));
+        if now.chars().count().max(wanted.chars().count()) > MAX_VALUE_CHARS {
+            [only("−", before, after), only("+", after, before)]
+                .concat()
+                .join(", ")
+        } else if removed.is_empty() || added.is_empty() {
+            format!("{now} → {wanted}")
+        } else {
+            format!("{} → {}", removed.join(", "), added.join(", "))
+        }
     }
 }
 
@@ -228,7 +288,7 @@ impl fmt::Display for FieldDiff {
         let (name, now, wanted) = (self.name(), elide_middle(&now), elide_middle(&wanted));
         write_escaped!(
             f,
-            "{name}: the cluster has {now}, the document says {wanted}"
+            "`{name}` is {now} in the cluster and {wanted} in the document"
         )
     }
 }

@@ -1,16 +1,17 @@
 //! The preview, options and result of applying a cluster document.
 
+use std::collections::BTreeMap;
 use std::fmt;
 
 use call_definitions::{Setters, data};
 use lifecycle_core::spec::ClusterDocument;
-use lifecycle_core::{Code, Plan, cluster_pool_key, duration_text};
-use sdk_transport::{Suggestion, write_escaped, write_line};
+use lifecycle_core::{Code, Plan, Verb, cluster_pool_key, duration_text};
+use sdk_transport::write_escaped;
 use serde::{Deserialize, Serialize};
 
 use super::render::{
-    Notice, Turnover, append_lines, format_duration_estimate, format_n_of_total, format_names,
-    write_notices,
+    PlanView, PoolTurnover, append_lines, append_reports, describe_actions, display_as_plan,
+    format_count, timed_steps,
 };
 use crate::{Agreement, Change, Look, NodeSeen, Problem};
 
@@ -71,14 +72,14 @@ impl ClusterPreview {
                 continue;
             }
             let message = format!(
-                "{} may be taken again: pool {} takes new machines for the same change",
+                "{} may be allocated again, because this change also replaces nodes of pool \"{}\"",
                 removed_first.join(", "),
                 pool.name
             );
             let place = format!("/workers/{index}/remove_first");
             self.warnings.push(
                 Problem::new(Code::FreeForAMoment, place, message)
-                    .hint("mark it as broken in MAAS once it has left, or make the pool smaller first and change the rest afterwards")
+                    .hint("scale the pool down first, mark the removed machines Broken in MAAS, then apply the other changes")
                     .into_warning(),
             );
         }
@@ -97,71 +98,76 @@ impl ClusterPreview {
         self.project.as_deref().map(format_palette_project_scope)
     }
 
+    /// Returns the totals of the plan.
     pub(crate) fn headline(&self) -> String {
-        let name = &self.name;
-        match (self.feasible, self.is_new, &*self.replaces) {
-            (false, true, _) => format!("{name} cannot be created"),
-            (false, false, _) => format!("{name} cannot be changed like this"),
-            (true, true, _) => format!("{name} will be created"),
-            (true, false, []) if !self.changes.is_empty() => self
-                .describe_removals()
-                .unwrap_or_else(|| format!("No node of {name} will be replaced")),
-            (true, false, []) => match self.unfinished {
-                Some(Unfinished::Creation) => format!("{name} is still being created"),
-                Some(Unfinished::Change) => {
-                    format!("{name} is not yet as described: an earlier change goes on")
-                }
-                None => format!("{name} is as described"),
-            },
-            (true, false, _) => match self.describe_removals() {
-                Some(removals) => format!("{}; {removals}", self.describe_replaced_nodes()),
-                None => self.describe_replaced_nodes(),
-            },
-        }
+        self.view(false).summary
     }
 
-    fn describe_replaced_nodes(&self) -> String {
-        let turnover = Turnover::from_plan(&self.plan);
-        let count = match turnover.replaced() {
-            // The plan is unknown, or only continues an earlier change.
-            0 => self.replaces.len(),
-            // `replaces` also includes nodes that shrinking pools remove.
-            planned => planned.min(self.replaces.len()),
-        };
-        let (nodes, name) = (format_n_of_total(count, self.in_use, "node"), &self.name);
-        format!(
-            "{nodes} of {name} will be replaced{}",
-            turnover.describe_parallelism()
-        )
-    }
-
-    fn describe_removals(&self) -> Option<String> {
-        let turnover = Turnover::from_plan(&self.plan);
-        let count = turnover.shrinking_pools().map(|(_, count)| count).sum();
-        let pools = turnover.shrinking_pools();
-        let pools = Vec::from_iter(pools.map(|(pool, count)| format!("{count} of {pool}")));
-        let (nodes, name) = (format_n_of_total(count, self.in_use, "node"), &self.name);
-        let pools = pools.join(", ");
-        (count > 0).then(|| format!("{nodes} of {name} will be removed: {pools}"))
-    }
-
-    fn write_replaced_nodes(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if !self.feasible || self.replaces.is_empty() {
-            return Ok(());
+    /// Returns the plan as it is shown.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn view(&self, shows_all: bool) -> PlanView {
+        let mut view = PlanView::new(&self.name, self.agreement.as_ref(), shows_all);
+        // A gateway belongs to the tenant, and its preview has no project.
+        if self.project.is_none() && view.project.as_deref() == Some("") {
+            view.kind = "Gateway";
         }
-        let nodes = format_names(&self.replaces, f.alternate());
-        write_line!(f, "  Nodes that will go: {nodes}")?;
-        if let Some(hint) = Turnover::from_plan(&self.plan).parallelism_hint() {
-            write_line!(f, "  {hint}")?;
-        }
-        match (self.plan.duration_p90_s, self.without_workers_s) {
-            (0, _) => Ok(()),
-            (_, 0) => writeln!(f, "  A worker will be ready all the time"),
-            (_, seconds) => {
-                let time = duration_text(seconds);
-                write_line!(f, "  No worker will be ready for up to {time}")
+        view.project.clone_from(&self.project);
+        view.needs_approval = self.needs_approval;
+        let mut pools = self.turnover();
+        pools.retain(|_, pool| self.feasible && self.has_work() && pool.leaving + pool.joining > 0);
+        for change in &self.changes {
+            match change {
+                Change::NewPool { pool, .. } | Change::RemovedPool { pool, .. }
+                    if pools.contains_key(pool) => {}
+                change => change.add_to_view(&mut view),
             }
         }
+        let in_place = format_count(view.rows.len(), "change");
+        view.add_turnover(&pools, &self.plan, "node");
+        if pools.is_empty() {
+            view.summary = match (self.is_new, &*self.changes, self.unfinished) {
+                (true, ..) => "create the cluster".to_owned(),
+                (_, [_, ..], _) => format!("{in_place}, no nodes to add, replace or remove"),
+                (_, [], Some(_)) => "no new changes".to_owned(),
+                (_, [], None) => "no changes, already up to date".to_owned(),
+            };
+        }
+        // Palette ignores `max_parallel`.
+        let mut saved = self.agreement.iter();
+        view.is_serial &= saved.any(|it| it.place.management_cluster.is_some());
+        view.notes.extend(self.unfinished.map(|it| match it {
+            Unfinished::Creation => {
+                "Creation is still in progress; `apply` waits for it.".to_owned()
+            }
+            Unfinished::Change => {
+                "An earlier change is still in progress; `apply` waits for it.".to_owned()
+            }
+        }));
+        if self.feasible && self.without_workers_s > 0 && !self.replaces.is_empty() {
+            let time = duration_text(self.without_workers_s);
+            view.notes
+                .push(format!("No worker will be ready for up to {time}."));
+        }
+        if shows_all {
+            view.steps = timed_steps(&self.plan, &describe_actions(&self.plan, &BTreeMap::new()));
+        }
+        view.with_problems(&self.blockers, &self.warnings, &self.plan)
+    }
+
+    fn turnover(&self) -> BTreeMap<String, PoolTurnover> {
+        if let Some(saved) = &self.agreement {
+            return saved.turnover();
+        }
+        let mut pools: BTreeMap<String, PoolTurnover> = BTreeMap::new();
+        for action in self.plan.steps.iter().flat_map(|step| &step.actions) {
+            let pool = pools
+                .entry(action.pool().unwrap_or_default().to_owned())
+                .or_default();
+            pool.leaving += usize::from(matches!(action.verb, Verb::Release { .. }));
+            pool.joining += usize::from(matches!(action.verb, Verb::Deploy { .. }));
+        }
+        pools
     }
 
     pub(crate) fn empty(name: &str) -> Self {
@@ -182,42 +188,12 @@ pub enum Unfinished {
     Change,
 }
 
-/// A headline, the replaced nodes, blockers, risks, warnings and changes. `{:#}` does not shorten long lists of names.
-impl fmt::Display for ClusterPreview {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write_escaped!(f, "{}", self.headline())?;
-        if self.feasible {
-            f.write_str(&format_duration_estimate(&self.plan))?;
-        }
-        writeln!(f)?;
-        self.write_replaced_nodes(f)?;
-        if let Some(place) = self.place() {
-            write_line!(f, "  In Palette: {place}")?;
-        }
-        write_notices(f, '✗', self.blockers.iter().map(Notice::from))?;
-        if self.needs_approval {
-            let option = Suggestion::Option("approve_repave");
-            writeln!(f, "  This needs an approval: {option}")?;
-        }
-        write_notices(f, '!', self.plan.risks.iter().map(Notice::from))?;
-        // The engine's warnings are already listed as risks.
-        let is_risk = |warning: &Problem| {
-            let mut risks = self.plan.risks.iter();
-            risks.any(|risk| risk.message == warning.message)
-        };
-        let warnings = self.warnings.iter().filter(|it| !is_risk(it));
-        write_notices(f, '!', warnings.map(Notice::from))?;
-        for change in &self.changes {
-            write_line!(f, "  {change}")?;
-        }
-        Ok(())
-    }
-}
+display_as_plan!(ClusterPreview);
 
 /// An empty name is the tenant scope.
 pub(crate) fn format_palette_project_scope(project: &str) -> String {
     match project {
-        "" => "outside all projects".to_owned(),
+        "" => "in the tenant scope".to_owned(),
         name => format!("in the project {name}"),
     }
 }
@@ -283,17 +259,14 @@ impl fmt::Display for AppliedCluster {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (name, time) = (&self.name, duration_text(self.duration_s));
         if self.is_new {
-            let nodes = self.look.nodes.len();
-            write_escaped!(
-                f,
-                "{name} is running and healthy after {time}: {nodes} nodes"
-            )?;
+            let nodes = format_count(self.look.nodes.len(), "node");
+            write_escaped!(f, "{name} is running and healthy after {time}: {nodes}")?;
         } else if self.changes.is_empty() {
-            write_escaped!(f, "{name} is as described")?;
+            write_escaped!(f, "{name} is up to date")?;
         } else {
-            write_escaped!(f, "{name} is as described after {time}")?;
+            write_escaped!(f, "{name} is up to date after {time}")?;
         }
         append_lines(f, "  ", &self.changes)?;
-        append_lines(f, "! ", &self.warnings)
+        append_reports(f, &self.warnings)
     }
 }

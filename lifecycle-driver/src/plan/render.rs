@@ -1,20 +1,21 @@
-//! Text for previews and plans: short lists of names, grouped notices, machine turnover and action descriptions.
+//! [`PlanView`], the form in which every kind of plan is shown, and its text renderer.
+//!
+//! A view is built only from the serialized fields of a preview, because the bindings print previews from JSON.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::{self, Formatter};
 
-use lifecycle_core::{DeployMode, Finding, Millis, Plan, Verb, duration_text};
+use lifecycle_core::spec::tree::Positions;
+use lifecycle_core::{DeployMode, Plan, Verb, duration_text};
 use maas_client::{Client, MachineFilter};
-use sdk_transport::text::OneLine;
-use sdk_transport::{Error, write_line};
+use sdk_transport::text::{OneLine, into_one_line};
+use sdk_transport::{Error, Suggestion};
 
-use crate::Problem;
 use crate::inventory::list_machines_by_filter;
+use crate::{Agreement, Problem, Purpose, ResourceKind};
 
 const MAX_LISTED_NAMES: usize = 10;
-const MAX_SIMILAR_NOTICES: usize = 3;
-
-const HOUR_S: u32 = 3600;
+const MAX_SIMILAR_PROBLEMS: usize = 3;
 
 /// Joins names with commas. Shortens a long list unless `lists_all` is set.
 pub(crate) fn format_names(names: &[String], lists_all: bool) -> String {
@@ -31,37 +32,9 @@ pub(crate) fn join_names_truncated(items: &[String], limit: usize) -> String {
     }
 }
 
-pub(crate) fn format_n_of_total(count: usize, all: u32, noun: &str) -> String {
-    let all = usize::try_from(all).unwrap_or(usize::MAX);
-    match all {
-        _ if all < count => format_count(count, noun),
-        _ => format!("{count} of {}", format_count(all, noun)),
-    }
-}
-
 pub(crate) fn format_count(count: usize, noun: &str) -> String {
     let plural = if count == 1 { "" } else { "s" };
     format!("{count} {noun}{plural}")
-}
-
-/// Formats `; it takes about 16 min, rarely more than 34 min`. Empty for a plan without duration.
-pub(crate) fn format_duration_estimate(plan: &Plan) -> String {
-    match (plan.duration_p50_s, plan.duration_p90_s) {
-        (_, 0) => String::new(),
-        (usual, most) => {
-            let usual = format_rounded_duration(usual);
-            let most = format_rounded_duration(most);
-            format!("; it takes about {usual}, rarely more than {most}")
-        }
-    }
-}
-
-/// Rounds durations of a day or more to hours.
-pub(crate) fn format_rounded_duration(seconds: u32) -> String {
-    match seconds {
-        ..86_400 => duration_text(seconds),
-        _ => format!("{} h", seconds.saturating_add(HOUR_S / 2) / HOUR_S),
-    }
 }
 
 /// Appends one line for each item, which starts with `prefix`.
@@ -74,178 +47,522 @@ pub(crate) fn append_lines(
     items.try_for_each(|item| write!(f, "\n{prefix}{}", OneLine(item)))
 }
 
-/// A blocker, risk or warning, split into the parts by which similar notices are grouped.
-pub(crate) struct Notice<'a> {
-    code: &'a str,
-    path: &'a str,
-    /// The first word of the message, which is the hostname if the notice concerns a machine.
-    machine: &'a str,
-    rest_of_message: &'a str,
-    text: String,
+/// Appends the report of each problem, on new lines.
+pub(crate) fn append_reports(f: &mut Formatter<'_>, problems: &[Problem]) -> fmt::Result {
+    let mut problems = problems.iter();
+    problems.try_for_each(|problem| write!(f, "\n{}", problem.report()))
 }
 
-impl<'a> Notice<'a> {
-    fn new(code: &'a str, path: &'a str, message: &'a str, text: String) -> Self {
-        let (machine, rest_of_message) = message.split_once(' ').unwrap_or((message, ""));
+/// The meaning of a line, which selects its mark and its colour.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum LineKind {
+    #[default]
+    Plain,
+    Heading,
+    Add,
+    Update,
+    Replace,
+    Remove,
+    Error,
+    Warning,
+}
+
+impl LineKind {
+    const fn mark(self) -> &'static str {
+        match self {
+            Self::Add => "+",
+            Self::Update => "~",
+            Self::Replace => "-/+",
+            Self::Remove => "-",
+            _ => "",
+        }
+    }
+}
+
+/// One line of a plan, without control characters. It is printed as `label`, `columns` and `text`, in this order.
+#[doc(hidden)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Line {
+    pub kind: LineKind,
+    /// The part to highlight, such as a mark or `warning:`.
+    pub label: String,
+    /// Aligned columns and padding.
+    pub columns: String,
+    /// The part that may be wrapped.
+    pub text: String,
+}
+
+impl Line {
+    fn new(kind: LineKind, label: &str, columns: &str, text: &str) -> Self {
+        let [label, columns, text] = [label, columns, text].map(|it| OneLine(it).to_string());
         Self {
-            code,
-            path,
-            machine,
-            rest_of_message,
+            kind,
+            label,
+            columns,
             text,
         }
     }
 
-    fn is_similar(&self, other: &Self) -> bool {
-        (self.code, self.path, self.rest_of_message)
-            == (other.code, other.path, other.rest_of_message)
+    fn plain(text: &str) -> Self {
+        Self::new(LineKind::Plain, "", "", text)
     }
 }
 
-impl<'a> From<&'a Problem> for Notice<'a> {
-    fn from(problem: &'a Problem) -> Self {
-        let text = problem.to_string();
-        Self::new(&problem.code, &problem.path, &problem.message, text)
-    }
+/// A plan as it is shown: the target, the changes, the problems and the totals.
+#[doc(hidden)]
+#[derive(Clone, Debug, Default)]
+pub struct PlanView {
+    /// The kind of target, such as `Cluster`.
+    pub kind: &'static str,
+    pub name: String,
+    /// Such as `MAAS http://maas:5240/MAAS`. Palette comes first.
+    pub endpoints: Vec<String>,
+    /// Whether to tell the user how to approve replacing nodes.
+    pub needs_approval: bool,
+    /// The steps, each with its start in seconds after the beginning.
+    pub steps: Vec<(u32, String)>,
+    pub(crate) project: Option<String>,
+    /// A sentence that replaces the heading.
+    pub(crate) intro: Option<String>,
+    pub(crate) rows: Vec<(LineKind, Vec<String>)>,
+    pub(crate) notes: Vec<String>,
+    /// The totals and the estimated time. Neither contains text from users or servers.
+    pub(crate) summary: String,
+    pub(crate) estimate: String,
+    /// Whether `max_parallel` could make the change faster.
+    pub(crate) is_serial: bool,
+    /// Whether lists are complete, and the steps are shown.
+    pub(crate) shows_all: bool,
+    problems: Vec<Problem>,
+    file: Option<String>,
 }
 
-impl<'a> From<&'a Finding> for Notice<'a> {
-    fn from(finding: &'a Finding) -> Self {
-        let text = finding.to_string();
-        Self::new(finding.code.as_str(), &finding.path, &finding.message, text)
-    }
-}
-
-fn shorten_name_lists(text: &str) -> String {
-    let parts: Vec<&str> = text.split(", ").collect();
-    let lists = parts.chunk_by(|one, next| !one.contains(' ') && !next.contains(' '));
-    let lists = lists.map(|names| match names.len().checked_sub(MAX_LISTED_NAMES) {
-        Some(more @ 1..) => format!("{}, {more} more", names[..MAX_LISTED_NAMES].join(", ")),
-        _ => names.join(", "),
-    });
-    lists.collect::<Vec<_>>().join(", ")
-}
-
-/// Writes each notice after `sign`. Of many similar notices, writes the first and names the other machines.
-pub(crate) fn write_notices<'a>(
-    f: &mut Formatter<'_>,
-    sign: char,
-    notices: impl Iterator<Item = Notice<'a>>,
-) -> fmt::Result {
-    let mut groups: Vec<Vec<Notice<'_>>> = Vec::new();
-    for notice in notices {
-        match groups.iter_mut().find(|group| group[0].is_similar(&notice)) {
-            Some(group) => group.push(notice),
-            None => groups.push(vec![notice]),
-        }
-    }
-    for group in groups {
-        if group.len() > MAX_SIMILAR_NOTICES && !f.alternate() {
-            let others = group[1..].iter().map(|notice| notice.machine.to_owned());
-            let others: Vec<String> = others.collect();
-            let (first, count) = (shorten_name_lists(&group[0].text), others.len());
-            let others = format_names(&others, false);
-            write_line!(f, "  {sign} {first}; the same for {count} others: {others}")?;
-            continue;
-        }
-        for notice in group {
-            match f.alternate() {
-                true => write_line!(f, "  {sign} {}", notice.text)?,
-                false => write_line!(f, "  {sign} {}", shorten_name_lists(&notice.text))?,
-            }
-        }
-    }
-    Ok(())
-}
-
+/// The nodes that leave and join a pool. Not every node that leaves is known by name.
 #[derive(Default)]
-struct PoolTurnover {
-    released: usize,
-    deployed: usize,
-    released_at_once: usize,
-    deployed_at_once: usize,
-    is_control_plane: bool,
+pub(crate) struct PoolTurnover {
+    pub(crate) names: Vec<String>,
+    pub(crate) leaving: usize,
+    pub(crate) joining: usize,
 }
 
-impl PoolTurnover {
-    fn replaced(&self) -> usize {
-        self.released.min(self.deployed)
-    }
-
-    fn max_parallel_replacements(&self) -> usize {
-        self.released_at_once.min(self.deployed_at_once)
-    }
-}
-
-pub(crate) struct Turnover(BTreeMap<String, PoolTurnover>);
-
-impl Turnover {
-    pub(crate) fn from_plan(plan: &Plan) -> Self {
-        let mut pools: BTreeMap<String, PoolTurnover> = BTreeMap::new();
-        let mut simultaneous: BTreeMap<(&str, &str, Millis), usize> = BTreeMap::new();
-        for step in &plan.steps {
-            for action in &step.actions {
-                let verb = action.verb.name();
-                let Some(pool) = action.pool() else { continue };
-                if !["release", "deploy"].contains(&verb) {
-                    continue;
-                }
-                let at_once = simultaneous.entry((pool, verb, step.at_ms)).or_default();
-                *at_once += 1;
-                let turnover = pools.entry(pool.to_owned()).or_default();
-                if let Verb::Deploy { mode, .. } = &action.verb {
-                    turnover.deployed += 1;
-                    turnover.deployed_at_once = turnover.deployed_at_once.max(*at_once);
-                    turnover.is_control_plane |= *mode != DeployMode::JoinWorker;
-                } else {
-                    turnover.released += 1;
-                    turnover.released_at_once = turnover.released_at_once.max(*at_once);
-                }
-            }
-        }
-        Self(pools)
-    }
-
-    pub(crate) fn replaced(&self) -> usize {
-        self.0.values().map(PoolTurnover::replaced).sum()
-    }
-
-    /// Returns the number of machines that are added without replacing another.
-    pub(crate) fn added(&self) -> usize {
-        let pools = self.0.values();
-        pools.map(|pool| pool.deployed - pool.replaced()).sum()
-    }
-
-    /// Returns each pool that shrinks or is removed, with the number of machines that are not replaced.
-    pub(crate) fn shrinking_pools(&self) -> impl Iterator<Item = (&str, usize)> {
-        let pools = self.0.iter();
-        let pools = pools.map(|(name, pool)| (&**name, pool.released - pool.replaced()));
-        pools.filter(|(_, lost)| *lost > 0)
-    }
-
-    /// Formats `, 1 at a time`. Empty if at most one machine is replaced.
-    pub(crate) fn describe_parallelism(&self) -> String {
-        let pools = self.0.values().filter(|pool| pool.replaced() > 0);
-        let counts: Vec<usize> = pools.map(PoolTurnover::max_parallel_replacements).collect();
-        let most = counts.iter().max().copied().unwrap_or(0);
-        match &*counts {
-            _ if self.replaced() < 2 => String::new(),
-            [_] => format!(", {most} at a time"),
-            all if all.iter().all(|count| *count == most) => {
-                format!(", {most} at a time in each pool")
-            }
-            _ => format!(", up to {most} at a time in each pool"),
-        }
-    }
-
-    /// Suggests `max_parallel` if a worker pool replaces several machines one at a time.
-    pub(crate) fn parallelism_hint(&self) -> Option<&'static str> {
-        let is_slow = |pool: &PoolTurnover| {
-            pool.replaced() > 1 && pool.max_parallel_replacements() == 1 && !pool.is_control_plane
+impl PlanView {
+    /// Starts a view with the target that `saved` names, if the plan is feasible.
+    pub(crate) fn new(name: &str, saved: Option<&Agreement>, shows_all: bool) -> Self {
+        let name = name.to_owned();
+        let mut view = Self {
+            kind: "Cluster",
+            name,
+            shows_all,
+            ..Self::default()
         };
-        let hint = "`max_parallel` of a pool sets how many are replaced at a time";
-        self.0.values().any(is_slow).then_some(hint)
+        let Some(Agreement { place, lost, .. }) = saved else {
+            return view;
+        };
+        match (&place.palette, &place.management_cluster) {
+            (Some(url), _) => view.endpoints.push(format!("Palette {url}")),
+            (None, Some(_)) => view.endpoints.push("Cluster API".to_owned()),
+            (None, None) => view.kind = "Machine pools",
+        }
+        if lost.iter().any(|it| it.kind == ResourceKind::Gateway) {
+            view.kind = "Gateway";
+        }
+        let maas = place.maas.trim_end_matches("/api/2.0");
+        view.endpoints.push(format!("MAAS {maas}"));
+        view.project.clone_from(&place.project);
+        view
     }
+
+    /// Returns the view of a saved plan, which lists everything that the operation may affect.
+    #[must_use]
+    pub fn of_saved_plan(saved: &Agreement, shows_all: bool) -> Self {
+        let mut view = Self::new(&saved.name, Some(saved), shows_all);
+        let mut pools = saved.turnover();
+        if saved.purpose == Purpose::Apply {
+            let noun = if view.endpoints.len() == 1 {
+                "machine"
+            } else {
+                "node"
+            };
+            view.add_turnover(&pools, &Plan::default(), noun);
+            return view;
+        }
+        for it in saved
+            .lost
+            .iter()
+            .filter(|it| it.kind != ResourceKind::Machine)
+        {
+            view.add_row(LineKind::Remove, it.kind.to_string(), it.name.clone());
+        }
+        let (kind, verb) = match saved.purpose {
+            Purpose::Service => (LineKind::Update, "service"),
+            _ => (LineKind::Remove, "release"),
+        };
+        pools.retain(|_, pool| pool.leaving > 0);
+        for (name, pool) in &pools {
+            view.add_pool_row(kind, name, view.names(&pool.names));
+        }
+        let machines = format_count(pools.values().map(|it| it.leaving).sum(), "machine");
+        view.summary = format!("{machines} to {verb}");
+        view
+    }
+
+    pub(crate) fn names(&self, names: &[String]) -> String {
+        format_names(names, self.shows_all)
+    }
+
+    pub(crate) fn add_row(&mut self, kind: LineKind, subject: String, detail: String) {
+        self.rows.push((kind, vec![subject, detail]));
+    }
+
+    pub(crate) fn add_pool_row(&mut self, kind: LineKind, pool: &str, detail: String) {
+        self.add_row(kind, format!("pool {pool}"), detail);
+    }
+
+    /// Adds the rows and the totals for pools in which only the nodes that leave have names.
+    pub(crate) fn add_turnover(
+        &mut self,
+        pools: &BTreeMap<String, PoolTurnover>,
+        plan: &Plan,
+        noun: &str,
+    ) {
+        let mut totals = [0; 3];
+        for (name, pool) in pools {
+            let replaced = pool.leaving.min(pool.joining);
+            let (added, removed) = (pool.joining - replaced, pool.leaving - replaced);
+            let leaving = match pool.leaving - pool.names.len() {
+                0 => self.names(&pool.names),
+                count if pool.names.is_empty() => format_count(count, noun),
+                count => format!("{} and {count} more", self.names(&pool.names)),
+            };
+            if replaced > 0 {
+                let pace = self.describe_pace(plan, name, replaced);
+                self.add_pool_row(LineKind::Replace, name, with_remarks(&leaving, [pace]));
+            }
+            if added > 0 {
+                self.add_pool_row(LineKind::Add, name, format_count(added, noun));
+            }
+            if removed > 0 {
+                let surplus = format!("{removed} of these {noun}s, without replacement");
+                let detail = if replaced > 0 { surplus } else { leaving };
+                self.add_pool_row(LineKind::Remove, name, detail);
+            }
+            totals = [totals[0] + added, totals[1] + replaced, totals[2] + removed];
+        }
+        self.set_totals(totals, noun, plan);
+    }
+
+    /// Describes how many of the `replaced` nodes of a pool are replaced at once, if the plan shows it.
+    pub(crate) fn describe_pace(
+        &mut self,
+        plan: &Plan,
+        pool: &str,
+        replaced: usize,
+    ) -> Option<String> {
+        let most_at_once = |is_verb: fn(&Verb) -> bool| {
+            let instants = plan.steps.chunk_by(|one, next| one.at_ms == next.at_ms);
+            let counts = instants.map(|steps| {
+                let actions = steps.iter().flat_map(|step| &step.actions);
+                actions
+                    .filter(|it| is_verb(&it.verb) && it.pool() == Some(pool))
+                    .count()
+            });
+            counts.max().unwrap_or(0)
+        };
+        let released = most_at_once(|verb| matches!(verb, Verb::Release { .. }));
+        match released.min(most_at_once(|verb| matches!(verb, Verb::Deploy { .. }))) {
+            count if count == 0 || replaced < 2 => None,
+            1 => {
+                let joins = |verb: &Verb| {
+                    matches!(
+                        verb,
+                        Verb::Deploy {
+                            mode: DeployMode::JoinWorker,
+                            ..
+                        }
+                    )
+                };
+                self.is_serial |= plan_has_action(plan, joins, pool);
+                Some("one at a time".to_owned())
+            }
+            count => Some(format!("{count} at a time")),
+        }
+    }
+
+    pub(crate) fn set_totals(
+        &mut self,
+        [added, replaced, removed]: [usize; 3],
+        noun: &str,
+        plan: &Plan,
+    ) {
+        let added = format_count(added, noun);
+        self.summary = format!("{added} to add, {replaced} to replace, {removed} to remove");
+        if plan.feasible && plan.duration_p90_s > 0 {
+            let [median, slow] = [plan.duration_p50_s, plan.duration_p90_s].map(duration_text);
+            self.estimate = format!("Estimated time: {median} (90th percentile: {slow}).");
+        }
+    }
+
+    /// Adds each problem once. Call it last, because blockers replace the totals.
+    pub(crate) fn with_problems(
+        mut self,
+        blockers: &[Problem],
+        warnings: &[Problem],
+        plan: &Plan,
+    ) -> Self {
+        // The engine finds some problems again that the driver's checks report in more detail.
+        let is_blocker = |code: &str| blockers.iter().any(|it| it.code == code);
+        let is_risk = |it: &Problem| plan.risks.iter().any(|risk| risk.message == it.message);
+        let own = warnings
+            .iter()
+            .filter(|it| !(is_risk(it) && is_blocker(&it.code)));
+        let risks = plan
+            .risks
+            .iter()
+            .cloned()
+            .map(Problem::from)
+            .filter(|risk| {
+                let is_reported = |it: &Problem| {
+                    let is_other_finding = is_risk(it) || it.code.starts_with("W_");
+                    it.code == risk.code && (it.message == risk.message || !is_other_finding)
+                };
+                !is_blocker(&risk.code) && !warnings.iter().any(is_reported)
+            });
+        let warnings = own.cloned().chain(risks).map(Problem::into_warning);
+        self.problems = blockers.iter().cloned().chain(warnings).collect();
+        self.problems.dedup();
+        if !blockers.is_empty() {
+            let errors = self.group_problems().into_iter().filter(Problem::is_error);
+            self.summary = format!("blocked by {}", format_count(errors.count(), "error"));
+            (self.estimate, self.steps) = Default::default();
+            (self.needs_approval, self.is_serial) = (false, false);
+        }
+        self
+    }
+
+    /// Shows problems at their place in `file`. `positions` locates those that have only a path.
+    pub fn locate_problems(&mut self, file: &str, positions: Option<&Positions>) {
+        self.file = Some(file.to_owned());
+        let Some(positions) = positions else { return };
+        for problem in self
+            .problems
+            .iter_mut()
+            .filter(|it| it.path.starts_with('/'))
+        {
+            *problem = problem.clone().with_position(positions);
+        }
+    }
+
+    /// Shows the paths of problems instead of their lines, for a document that the user has not written.
+    pub fn forget_positions(&mut self) {
+        self.problems.iter_mut().for_each(|it| it.position = None);
+    }
+
+    /// Merges problems that many machines have for the same reason.
+    fn group_problems(&self) -> Vec<Problem> {
+        let machine = |it: &Problem| {
+            let name = it.args.get("hostname").or(it.args.get("machine"));
+            Some(name?.as_str()?.to_owned())
+        };
+        let key = |it: &Problem| {
+            let reason = machine(it).and(it.args.get("reason"))?;
+            Some((it.code.clone(), it.path.clone(), reason.to_string()))
+        };
+        let mut groups: BTreeMap<_, Vec<String>> = BTreeMap::new();
+        for (key, problem) in self.problems.iter().filter_map(|it| Some((key(it)?, it))) {
+            groups.entry(key).or_default().extend(machine(problem));
+        }
+        groups.retain(|_, machines| machines.len() > MAX_SIMILAR_PROBLEMS && !self.shows_all);
+        let problems = self.problems.iter().filter_map(|it| {
+            let Some(machines) = key(it).and_then(|key| groups.get_mut(&key)) else {
+                return Some(it.clone());
+            };
+            let machines = std::mem::take(machines);
+            Some(
+                it.clone()
+                    .with_evidence("also affects", self.names(machines.get(1..)?)),
+            )
+        });
+        problems.collect()
+    }
+
+    /// Returns the endpoints, such as `Palette https://palette.lab, project Default; MAAS http://maas:5240/MAAS`.
+    #[must_use]
+    pub fn describe_endpoints(&self) -> String {
+        let mut endpoints = self.endpoints.clone();
+        let project = self.project.iter().filter(|_| self.kind != "Gateway");
+        let project = project.map(|name| match &**name {
+            "" => "tenant scope".to_owned(),
+            name => format!("project {name}"),
+        });
+        let first = endpoints.drain(..endpoints.len().min(1)).chain(project);
+        let first = first.collect::<Vec<_>>().join(", ");
+        endpoints.insert(0, first);
+        into_one_line(endpoints.join("; "))
+    }
+
+    fn heading(&self) -> Vec<Line> {
+        let endpoints = match self.describe_endpoints() {
+            endpoints if endpoints.is_empty() => endpoints,
+            endpoints => format!(" ({endpoints})"),
+        };
+        let title = format!("{} {}", self.kind, self.name);
+        let line = Line::new(LineKind::Heading, &title, "", &endpoints);
+        Vec::from_iter(self.intro.is_none().then_some(line))
+    }
+
+    fn change_lines(&self) -> Vec<Line> {
+        let marks = self
+            .rows
+            .iter()
+            .map(|(kind, _)| kind.mark().len())
+            .max()
+            .unwrap_or(0);
+        let width = |column: usize| {
+            let cells = self.rows.iter().map(|(_, cells)| &cells[column]);
+            cells
+                .map(|it| OneLine(it).to_string().chars().count())
+                .max()
+                .unwrap_or(0)
+        };
+        let count = self.rows.first().map_or(0, |(_, cells)| cells.len() - 1);
+        let widths: Vec<usize> = (0..count).map(width).collect();
+        let lines = self.rows.iter().map(|(kind, cells)| {
+            let mark = format!("  {:>marks$} ", kind.mark());
+            let columns = cells.iter().zip(&widths);
+            let columns =
+                columns.map(|(it, width)| format!("{:width$}  ", OneLine(it).to_string()));
+            let mark = if marks == 0 { "" } else { &mark };
+            Line::new(*kind, mark, &columns.collect::<String>(), &cells[count])
+        });
+        lines.collect()
+    }
+
+    fn problem_lines(&self, problem: &Problem) -> Vec<Line> {
+        let report = match (&self.file, problem.position) {
+            (Some(file), Some(position)) => problem.report().at(format!("{file}:{position}")),
+            _ => problem.report(),
+        };
+        let kind = if problem.is_error() {
+            LineKind::Error
+        } else {
+            LineKind::Warning
+        };
+        let report = report.to_string();
+        let lines = report.lines().enumerate().map(|(index, line)| {
+            let (label, text) = line.split_at(line.find(": ").map_or(0, |at| at + 2));
+            match index {
+                0 => Line::new(kind, label, "", text),
+                _ => Line::new(LineKind::Plain, "", label, text),
+            }
+        });
+        lines.collect()
+    }
+
+    /// Returns the paragraphs between the heading and the steps: the changes, the notes and each problem.
+    #[must_use]
+    pub fn body(&self) -> Vec<Vec<Line>> {
+        let intro = self.intro.iter().map(|it| Line::plain(it)).collect();
+        let notes = self.notes.iter().map(|it| Line::plain(it)).collect();
+        let mut paragraphs = vec![intro, self.change_lines(), notes];
+        paragraphs.extend(
+            self.group_problems()
+                .iter()
+                .map(|it| self.problem_lines(it)),
+        );
+        paragraphs.retain(|lines| !lines.is_empty());
+        paragraphs
+    }
+
+    /// Returns one line for each step.
+    #[must_use]
+    pub fn step_lines(&self) -> Vec<Line> {
+        let steps = self.steps.iter().map(|(after, actions)| {
+            let after = format!("  after {:<7} ", duration_text(*after));
+            Line::new(LineKind::Plain, "", &after, actions)
+        });
+        steps.collect()
+    }
+
+    /// Returns the totals and the advice. These lines contain no text from users or servers.
+    #[must_use]
+    pub fn totals(&self) -> Vec<Line> {
+        let totals = format!("{}. {}", self.summary, self.estimate);
+        let totals = Line::new(LineKind::Heading, "Plan:", " ", totals.trim_end());
+        let mut lines = Vec::from_iter((!self.summary.is_empty()).then_some(totals));
+        if self.is_serial {
+            lines.push(Line::plain(
+                "To replace several machines at once, raise the pool's `max_parallel`.",
+            ));
+        }
+        if self.needs_approval {
+            let option = Suggestion::Option("approve_repave");
+            lines.push(Line::plain(&format!("Replacing nodes requires {option}.")));
+        }
+        lines
+    }
+
+    /// Returns the whole plan, with an empty line between paragraphs.
+    #[must_use]
+    pub fn lines(&self) -> Vec<Line> {
+        let mut steps = self.step_lines();
+        steps.retain(|_| self.shows_all || self.rows.is_empty());
+        if !steps.is_empty() {
+            steps.insert(0, Line::new(LineKind::Heading, "Steps:", "", ""));
+        }
+        let mut paragraphs = [
+            vec![self.heading()],
+            self.body(),
+            vec![steps, self.totals()],
+        ]
+        .concat();
+        paragraphs.retain(|lines| !lines.is_empty());
+        paragraphs.join(&Line::default())
+    }
+}
+
+impl fmt::Display for PlanView {
+    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
+        let mut lines = self.lines().into_iter();
+        lines.try_for_each(|it| writeln!(f, "{}{}{}", it.label, it.columns, it.text))
+    }
+}
+
+/// Implements `Display` for a preview through its `view` method.
+macro_rules! display_as_plan {
+    ($preview:ty) => {
+        /// Shows the target, the changes, the problems and the totals. `{:#}` adds details and shortens no list.
+        impl std::fmt::Display for $preview {
+            fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+                std::fmt::Display::fmt(&self.view(f.alternate()), f)
+            }
+        }
+    };
+}
+pub(crate) use display_as_plan;
+
+/// Formats `text (one, two)`, or only `text` if there are no remarks.
+pub(crate) fn with_remarks(
+    text: &str,
+    remarks: impl IntoIterator<Item = Option<String>>,
+) -> String {
+    match Vec::from_iter(remarks.into_iter().flatten()).join(", ") {
+        remarks if remarks.is_empty() => text.to_owned(),
+        remarks => format!("{text} ({remarks})"),
+    }
+}
+
+/// Returns the actions of each step of `described` as text, with the step's start in seconds after that of `plan`.
+#[doc(hidden)]
+#[must_use]
+pub fn timed_steps(plan: &Plan, described: &Plan) -> Vec<(u32, String)> {
+    let start = plan.steps.first().map_or(0, |step| step.at_ms);
+    let steps = described.steps.iter().map(|step| {
+        let actions: Vec<&str> = step.actions.iter().map(|action| &*action.id).collect();
+        let after = u32::try_from(step.at_ms.saturating_sub(start) / 1000);
+        (after.unwrap_or(u32::MAX), actions.join(", "))
+    });
+    steps.collect()
 }
 
 pub(crate) fn plan_has_action(plan: &Plan, is_verb: fn(&Verb) -> bool, pool: &str) -> bool {
@@ -278,6 +595,11 @@ pub(crate) async fn describe_plan(plan: &Plan, maas: &Client) -> Result<Plan, Er
 /// Replaces each action ID with a phrase for display, and omits bookkeeping actions. The keys of `hostnames` are system
 /// IDs and names of existing nodes.
 pub(crate) fn describe_actions(plan: &Plan, hostnames: &BTreeMap<String, String>) -> Plan {
+    let actions = plan.steps.iter().flat_map(|step| &step.actions);
+    let allocations = actions.filter(|it| matches!(it.verb, Verb::Allocate { .. }));
+    let allocated: BTreeSet<_> = allocations
+        .map(|it| (it.pool(), it.verb.system_id()))
+        .collect();
     let mut plan = plan.clone();
     let mut hosts = BTreeMap::new();
     for action in plan.steps.iter_mut().flat_map(|step| &mut step.actions) {
@@ -291,11 +613,19 @@ pub(crate) fn describe_actions(plan: &Plan, hostnames: &BTreeMap<String, String>
                 hosts.insert(node.clone(), host.clone());
                 format!("allocate {host} for {pool}")
             }
+            Verb::Release { system_id, .. }
+                if allocated.contains(&(Some(pool), Some(system_id))) =>
+            {
+                format!(
+                    "release {} to redeploy it",
+                    hostnames.get(system_id).unwrap_or(system_id)
+                )
+            }
             // MAAS has not chosen the machine yet.
             Verb::Deploy { system_id, .. } if system_id.is_empty() => {
                 format!("deploy a new node for {pool}")
             }
-            _ if node == "-" => format!("{verb} a node of {pool}"),
+            _ if node == "-" => format!("{verb} a node in {pool}"),
             _ => {
                 let host = hosts.get(node).or_else(|| hostnames.get(node));
                 let host = host.unwrap_or(node);
@@ -315,25 +645,26 @@ pub(crate) fn describe_actions(plan: &Plan, hostnames: &BTreeMap<String, String>
 
 #[cfg(test)]
 mod tests {
+    use lifecycle_core::{Code, Finding};
 
     use super::*;
 
     #[test]
-    fn node_count_is_formatted_as_n_of_total_when_the_total_is_known() {
-        assert_eq!(format_n_of_total(3, 5, "node"), "3 of 5 nodes");
-        assert_eq!(format_n_of_total(1, 1, "machine"), "1 of 1 machine");
-        // Previews from earlier releases have no total.
-        assert_eq!(format_n_of_total(2, 0, "machine"), "2 machines");
-    }
-
-    #[test]
-    fn long_name_list_in_a_sentence_is_shortened() {
-        let list = |count: u32| {
-            let names: Vec<String> = (1..=count).map(|it| format!("n{it}")).collect();
-            format!("MAAS cuts the power of {}: no, really", names.join(", "))
+    fn capacity_problem_is_reported_once() {
+        let plan = Plan {
+            risks: vec![Finding::new(Code::Capacity, "", "engine").warning()],
+            ..Plan::default()
         };
-        assert_eq!(shorten_name_lists(&list(12)), list(12));
-        let expected = "MAAS cuts the power of n1, n2, n3, n4, n5, n6, n7, n8, n9, n10, n11, 288 more, n300: no, really";
-        assert_eq!(shorten_name_lists(&list(300)), expected);
+        let checked = [Problem::new(Code::Capacity, "/workers/0", "check")];
+        let admitted = [Problem::new(Code::Capacity, "/workers/0", "engine")];
+        for (blockers, warnings) in [
+            (&checked[..], &admitted[..]),
+            (&checked, &[]),
+            (&[], &checked),
+        ] {
+            let view = PlanView::new("edge", None, false).with_problems(blockers, warnings, &plan);
+            let text = view.to_string();
+            assert!(text.contains("check") && !text.contains("engine"), "{text}");
+        }
     }
 }

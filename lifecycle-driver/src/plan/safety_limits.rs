@@ -6,7 +6,8 @@ use std::sync::Arc;
 use lifecycle_core::Pct;
 use sdk_transport::{Error, Suggestion, message};
 
-use super::saved_plan::{Agreement, Lost, plan_changed_error};
+use super::render::format_count;
+use super::saved_plan::{Agreement, Lost, describe_excess_removals, plan_changed_error};
 use crate::Problem;
 
 /// The code of the error for a change that exceeds `max_lost`.
@@ -36,8 +37,7 @@ impl PoolSize {
                 named.saturating_sub(taken) + chosen,
             ),
         };
-        (removed > allowed)
-            .then(|| format!("{removed} nodes of {name} would go instead of {allowed}"))
+        describe_excess_removals(name, removed, allowed)
     }
 }
 
@@ -50,7 +50,7 @@ pub(crate) enum LossLimit {
 }
 
 impl LossLimit {
-    /// Checks that `name` may lose this many of its in-use machines.
+    /// Checks that `name` may release or redeploy `lost` of its in-use machines.
     ///
     /// # Errors
     /// [`Refused`](sdk_transport::ErrorKind::Refused) with [`TOO_MANY_LOST`]. `consequence` says what happens instead.
@@ -70,27 +70,27 @@ impl LossLimit {
             ),
             Self::Document(limit) => (
                 limit,
-                "max_lost in the document".into(),
+                "`max_lost` in the document".into(),
                 message![
-                    "if this is intended, raise max_lost in the document, or override it with ",
-                    option,
-                    " for this call"
+                    "if this is intended, raise `max_lost` in the document or override it with ",
+                    option
                 ],
             ),
         };
         if lost <= limit.down(in_use) {
             return Ok(());
         }
-        let message = message![
-            format!("{name} would lose {lost} of {in_use} machines in use, and "),
-            source,
-            format!(" allows {limit}; {consequence}")
-        ];
-        Err(Error::refused(TOO_MANY_LOST, message).with_hint(hint))
+        let in_use = format_count(in_use as usize, "in-use machine");
+        let message =
+            format!("the change to \"{name}\" would release or redeploy {lost} of {in_use}");
+        Err(Error::refused(TOO_MANY_LOST, message)
+            .with_evidence("limit", message![format!("{limit}, set by "), source])
+            .with_evidence("result", consequence)
+            .with_hint(hint))
     }
 }
 
-/// What the update of a cluster was expected to lose when it started.
+/// The number of nodes that a cluster update was expected to remove or replace when it started.
 ///
 /// An update takes several requests. If a pool is enlarged between two of them, a later request would also remove or replace the added nodes.
 #[derive(Clone, Debug, Default)]
@@ -190,7 +190,7 @@ impl OperationLimits {
     ) -> Option<Problem> {
         let (needed, limit) = (needed?, self.effective_max_lost(document_limit)?);
         let lost = needed.machines_lost();
-        let checked = limit.check(&needed.name, lost, in_use, "it will be refused");
+        let checked = limit.check(&needed.name, lost, in_use, "applying this plan will fail");
         Some(Problem::from_error(&checked.err()?).into_warning())
     }
 
@@ -219,7 +219,7 @@ impl OperationLimits {
         let mut consequence = "nothing was changed";
         let mut excess = Vec::new();
         if let Some(pools) = pools {
-            consequence = "what was begun goes on by itself";
+            consequence = "changes that were already requested continue";
             let describe = |pool: &PoolSize| pool.describe_excess_over_saved_plan(agreed);
             excess.extend(pools.iter().filter_map(describe));
             needed.lost.clear();
@@ -254,8 +254,12 @@ impl OperationLimits {
         match self.agreement {
             None => Ok(Permit(())),
             Some(_) => {
-                let excess = ["a server would be replaced".to_owned()];
-                Err(plan_changed_error(name, &excess, "it stays as it is"))
+                let excess = ["replace a machine".to_owned()];
+                Err(plan_changed_error(
+                    name,
+                    &excess,
+                    "the machine was not changed",
+                ))
             }
         }
     }

@@ -10,7 +10,7 @@ use lifecycle_core::spec::{ClusterDocument, fingerprint};
 use sdk_transport::Error;
 use serde_json::json;
 
-use super::render::join_names_truncated;
+use super::render::{PoolTurnover, format_count, join_names_truncated};
 use crate::status::count;
 use crate::{NodeSeen, ResourceKind};
 
@@ -99,8 +99,8 @@ impl Lost {
 
     pub(crate) fn describe_removal(&self) -> String {
         match &self.pool {
-            Some(pool) => format!("{} of {pool} would go", self.name),
-            None => format!("the {} {} would go", self.kind, self.name),
+            Some(pool) => format!("take {} out of pool \"{pool}\"", self.name),
+            None => format!("remove {} \"{}\"", self.kind, self.name),
         }
     }
 }
@@ -244,6 +244,30 @@ impl Agreement {
         u32::try_from(named).map_or(u32::MAX, |named| named.saturating_add(chosen))
     }
 
+    /// Returns the machines that may leave and join each pool.
+    pub(crate) fn turnover(&self) -> BTreeMap<String, PoolTurnover> {
+        let mut pools: BTreeMap<String, PoolTurnover> = BTreeMap::new();
+        let unfinished = self
+            .unfinished
+            .iter()
+            .filter(|it| !self.staying.contains(&it.uid));
+        let leaving = self.lost.iter().chain(unfinished);
+        for machine in leaving.filter(|it| it.kind == ResourceKind::Machine) {
+            let pool = pools
+                .entry(machine.pool.clone().unwrap_or_default())
+                .or_default();
+            pool.names.push(machine.name.clone());
+            pool.leaving += 1;
+        }
+        for (pool, count) in &self.chosen {
+            pools.entry(pool.clone()).or_default().leaving += *count as usize;
+        }
+        for (pool, count) in &self.taken {
+            pools.entry(pool.clone()).or_default().joining += *count as usize;
+        }
+        pools
+    }
+
     pub(crate) fn lists_affected_resource(&self, now: &Lost) -> bool {
         let mut named = self.lost.iter().chain(&self.unfinished);
         named.any(|then| then.is_same_resource(now))
@@ -255,31 +279,36 @@ impl Agreement {
 
     /// Fails unless the plan is intact and was made for the same operation, endpoints and document as `wanted`.
     pub(crate) fn check_made_for_operation(&self, wanted: &Self) -> Result<(), Error> {
-        let reject = |what: String, hint: &str| Err(Error::invalid_input(what).with_hint(hint));
+        let reject = |what: &str| {
+            Error::invalid_input(format!("the saved plan {what}")).with_hint("create a new plan")
+        };
         if self.version != VERSION {
-            let message = format!(
-                "the plan has version {}, and this release reads version {VERSION}",
+            let versions = format!(
+                "has format version {}, but this release reads version {VERSION}",
                 self.version
             );
-            return reject(message, "apply it with the release that has made it");
+            return Err(reject(&versions).with_hint("apply it with the release that created it"));
         }
         if self.id != self.checksum() {
-            let message = "the plan was changed since it was made, or is not whole".to_owned();
-            return reject(message, "make it anew");
+            return Err(reject("was modified or is incomplete"));
         }
         let [own, wanted_fields] = [self, wanted].map(Self::fields_that_must_match);
         let mut fields = own.into_iter().zip(wanted_fields);
         if let Some(((what, then), (_, now))) = fields.find(|(then, now)| then != now) {
-            return reject(format!("the plan {what} {then}, not {now}"), "make it anew");
+            let error = reject(&format!("is for a different {what}"));
+            return Err(error
+                .with_evidence("planned", then)
+                .with_evidence("requested", now));
         }
-        if self.document != wanted.document {
-            let message = match self.purpose {
-                Purpose::Service => format!("the plan for {} is for other options", self.name),
-                _ => format!("the plan for {} is for another document", self.name),
-            };
-            return reject(message, "make it anew for what it says now");
-        }
-        Ok(())
+        let input = match self.purpose {
+            _ if self.document == wanted.document => return Ok(()),
+            Purpose::Service => "different options",
+            _ => "a different version of the document",
+        };
+        Err(reject(&format!(
+            "for \"{}\" was created with {input}",
+            self.name
+        )))
     }
 
     fn fields_that_must_match(&self) -> [(&'static str, &str); 6] {
@@ -292,12 +321,12 @@ impl Agreement {
         let known = [&place.palette, &place.project, &place.management_cluster];
         let [palette, project, management] = known.map(|it| it.as_deref().unwrap_or("none"));
         [
-            ("is for", purpose),
-            ("is about", &self.name),
-            ("is for the MAAS", &place.maas),
-            ("is for the Palette", palette),
-            ("is for the project", project),
-            ("is for the management cluster", management),
+            ("operation", purpose),
+            ("target", &self.name),
+            ("MAAS server", &place.maas),
+            ("Palette server", palette),
+            ("Palette project", project),
+            ("management cluster", management),
         ]
     }
 
@@ -306,38 +335,49 @@ impl Agreement {
         let name = &self.name;
         match (&self.uid, &needed.uid) {
             (Some(then), Some(now)) if then != now => {
-                excess.push(format!("{name} is another one by now"));
+                excess.push(format!(
+                    "change \"{name}\", which was recreated after planning"
+                ));
             }
-            (None, Some(_)) => excess.push(format!("{name} exists by now")),
-            (Some(_), None) => excess.push(format!("{name} is gone")),
+            (None, Some(_)) => excess.push(format!(
+                "change \"{name}\", which was created after planning"
+            )),
+            (Some(_), None) => excess.push(format!(
+                "create \"{name}\", which was deleted after planning"
+            )),
             _ => {}
         }
         let lost = needed.lost.iter().filter(|it| !self.allows_releasing(it));
         excess.extend(lost.map(Lost::describe_removal));
         for (pool, count) in &needed.chosen {
-            let agreed = self.chosen.get(pool).copied().unwrap_or(0);
-            if *count > agreed {
-                excess.push(format!(
-                    "{count} nodes of {pool} would go instead of {agreed}"
-                ));
-            }
+            let planned = self.chosen.get(pool).copied().unwrap_or(0);
+            excess.extend(describe_excess_removals(pool, *count, planned));
         }
         for (pool, count) in &needed.taken {
-            let agreed = self.taken.get(pool).copied().unwrap_or(0);
-            if *count > agreed {
-                excess.push(format!("{count} machines for {pool} instead of {agreed}"));
+            let planned = self.taken.get(pool).copied().unwrap_or(0);
+            if *count > planned {
+                let machines = format_count(*count as usize, "machine");
+                excess.push(format!(
+                    "allocate {machines} for pool \"{pool}\" instead of {planned}"
+                ));
             }
         }
         excess
     }
 }
 
+pub(super) fn describe_excess_removals(pool: &str, count: u32, planned: u32) -> Option<String> {
+    let nodes = format_count(count as usize, "node");
+    (count > planned).then(|| format!("remove {nodes} from pool \"{pool}\" instead of {planned}"))
+}
+
 /// Builds the [`PLAN_CHANGED`] error. `consequence` says what state the operation leaves.
 pub(crate) fn plan_changed_error(name: &str, excess: &[String], consequence: &str) -> Error {
     const MAX_LISTED: usize = 5;
-    let listed = join_names_truncated(excess, MAX_LISTED);
-    let message = format!("{name} needs more than was agreed to: {listed}; {consequence}");
+    let message = format!("\"{name}\" now needs changes that are not in the approved plan");
     Error::refused(PLAN_CHANGED, message)
-        .with_hint("look at a new plan, and agree to that")
+        .with_evidence("not planned", join_names_truncated(excess, MAX_LISTED))
+        .with_evidence("result", consequence)
+        .with_hint("create a new plan, review it and apply it")
         .with_details(json!({ "more": excess }))
 }

@@ -18,7 +18,7 @@ use super::release_limit::plan_without_repairs;
 use super::same_machine::untag_released_machines;
 use super::snapshot::Snapshot;
 use super::user_data::check_user_data_size;
-use crate::plan::render::{append_lines, format_count};
+use crate::plan::render::{append_reports, format_count};
 use crate::problem::problems_to_error;
 use crate::reconcile::{Reporter, retry};
 use crate::{Look, Problem, Purpose, TOO_MANY_LOST};
@@ -42,8 +42,8 @@ impl fmt::Display for AppliedPools {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let machines = format_count(self.look.nodes.len(), "machine");
         let time = duration_text(self.duration_s);
-        write_escaped!(f, "{} is as described after {time}: {machines}", self.name)?;
-        append_lines(f, "  ! ", &self.warnings)
+        write_escaped!(f, "{} is up to date after {time}: {machines}", self.name)?;
+        append_reports(f, &self.warnings)
     }
 }
 
@@ -57,7 +57,7 @@ pub(super) async fn run_apply(
     check_user_data_size(file)?;
     let desired = DesiredState::from_file(file)?;
     let name = &desired.spec.id;
-    report.report_step(format!("looking at the machines of {name}"));
+    report.report_step(format!("{name}: reading machines from MAAS"));
     // A controller that starts after this time with a different document takes precedence.
     let started = report.local_timestamp();
     let mut state = ReconcileState::default();
@@ -86,7 +86,7 @@ pub(super) async fn run_apply(
     }
     report.set_eta(preview.plan.duration_p50_s);
     report.set_resume_hint(format!(
-        "machines of {name} may be on their way: {Retry} goes on"
+        "machines of \"{name}\" may still be deploying or releasing: repeat {Retry} to resume"
     ));
     let mut reconciler = PoolsReconciler::new(ctx, &desired, state);
     let last = reconciler.run(report).await?;

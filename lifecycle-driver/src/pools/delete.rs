@@ -19,11 +19,12 @@ use super::same_machine::delete_pool_tags;
 use super::snapshot::Snapshot;
 use super::store::lease::DELETION_FINGERPRINT;
 use super::store::ownership::check_unlocked;
+use crate::plan::render::format_count;
 use crate::reconcile::Reporter;
 use crate::{Agreement, DeletionPreview, Problem, Purpose};
 
-/// The consequence in errors that stop a deletion before it starts.
-const NOT_RELEASED: &str = "nothing is given back";
+/// The first clause of errors that stop a deletion before it starts.
+const NOT_RELEASED: &str = "cannot delete the machine pools";
 
 /// The result of deleting machine pools.
 #[data]
@@ -52,14 +53,14 @@ impl fmt::Display for ReleasedPools {
         if machines.is_empty() {
             return write_escaped!(
                 f,
-                "{name}: MAAS has its machines back, and keeps them for nobody"
+                "{name}: removed leftover tags; all machines were already released"
             );
         }
-        let time = duration_text(self.duration_s);
-        write_escaped!(
-            f,
-            "{name}: MAAS has its machines back after {time}: {machines}"
-        )
+        let (count, time) = (
+            format_count(self.machines.len(), "machine"),
+            duration_text(self.duration_s),
+        );
+        write_escaped!(f, "{name}: released {count} in {time}: {machines}")
     }
 }
 
@@ -117,9 +118,11 @@ pub(super) async fn release_all_machines(
     let drift = SavedPlanDrift::compare(ctx.limits.agreement.as_deref(), &needed, &snapshot);
     let mut spec = snapshot.to_spec_with_empty_pools();
     spec.delete_requested_ms = Some(started);
-    let step = format!("giving back the machines of {name}");
+    let step = format!("{name}: releasing machines");
     report.announce_step(step).await;
-    report.set_resume_hint(format!("machines of {name} may be left: {Retry} goes on"));
+    report.set_resume_hint(format!(
+        "\"{name}\" may still have machines: repeat {Retry} to release them"
+    ));
     // It does not matter for a deletion whether the pools were ever complete.
     let mut state = ReconcileState::default();
     state.memory.set_provisioned_time(started);
@@ -165,8 +168,8 @@ async fn drain_and_release(
         return Ok(ReleasedPools::new(name, Vec::new(), 0));
     };
     let hint = message![
-        Retry,
-        " goes on once what runs on them can move or has ended"
+        "move or stop the pods that block the drain, then repeat ",
+        Retry
     ];
     let applied = match run_apply(ctx, file, Purpose::Delete, report).await {
         Err(error) if error.code() == STUCK => return Err(error.with_hint(hint)),
@@ -174,11 +177,11 @@ async fn drain_and_release(
     };
     if let Some(stuck) = applied.look.repairs.first() {
         let message = format!(
-            "cannot delete {name}: MAAS has failed to release {}",
+            "cannot delete \"{name}\": MAAS failed to release {}",
             stuck.name
         );
         return Err(Error::refused(STUCK, message)
-            .with_hint(message!["check its BMC, then repeat ", Retry]));
+            .with_hint(message!["check the machine's BMC, then repeat ", Retry]));
     }
     delete_pool_tags(ctx, name).await?;
     Ok(ReleasedPools::new(name, machines, applied.duration_s))

@@ -1,14 +1,15 @@
 //! Previews and checks of a machine pools document.
 
-use std::fmt;
+use std::collections::BTreeMap;
 
 use call_definitions::data;
 use futures_util::future::BoxFuture;
 use lifecycle_core::{
-    Decision, Plan, PreviewOptions, Verdict, decide, duration_text, moment_text, preview,
+    Code, Decision, Plan, PreviewOptions, Verb, Verdict, cluster_pool_key, decide, moment_text,
+    preview,
 };
 use maas_client::Machine;
-use sdk_transport::{Error, ErrorKind, Suggestion, write_escaped, write_line};
+use sdk_transport::{Error, ErrorKind};
 
 use super::context::Context;
 use super::desired_state::PoolsFile;
@@ -34,15 +35,12 @@ use super::store::lease::ControllerId;
 use super::store::ownership::RELEASE_STATUSES;
 use super::user_data::check_user_data;
 use crate::plan::render::{
-    Notice, Turnover, describe_actions, format_count, format_duration_estimate, format_n_of_total,
-    format_names, write_notices,
+    LineKind, PlanView, describe_actions, display_as_plan, format_count, timed_steps, with_remarks,
 };
 use crate::preflight::failed_login_checks;
 use crate::problem::problems_from_error;
 use crate::status::count;
 use crate::{Agreement, Check, CheckName, Preflight, Problem, Purpose};
-
-const MAX_LISTED_STEPS: usize = 16;
 
 /// The plan for applying a machine pools document.
 #[data]
@@ -73,73 +71,145 @@ pub struct PoolsPreview {
     pub agreement: Option<Agreement>,
 }
 
-impl PoolsPreview {
-    pub(super) fn summary_line(&self) -> String {
-        let name = &self.name;
-        match (self.feasible, self.steps.is_empty()) {
-            (false, _) => format!("{name} cannot be made like this"),
-            (true, true) => format!("{name} is as described"),
-            (true, false) => self.describe_machine_changes(&Turnover::from_plan(&self.plan)),
+/// The system IDs of the machines that a plan moves, in one pool.
+#[derive(Default)]
+struct MachineMoves<'a> {
+    leaving: Vec<&'a str>,
+    joining: Vec<&'a str>,
+    redeployed: Vec<&'a str>,
+}
+
+fn machine_moves(plan: &Plan) -> BTreeMap<&str, MachineMoves<'_>> {
+    let mut pools: BTreeMap<&str, MachineMoves<'_>> = BTreeMap::new();
+    for action in plan.steps.iter().flat_map(|step| &step.actions) {
+        let pool = pools.entry(action.pool().unwrap_or_default()).or_default();
+        let id = action.verb.system_id().unwrap_or_default();
+        match (&action.verb, pool.leaving.iter().position(|it| *it == id)) {
+            (Verb::Release { .. }, None) => pool.leaving.push(id),
+            (Verb::Deploy { .. }, Some(index)) => pool.redeployed.push(pool.leaving.remove(index)),
+            (Verb::Deploy { .. }, None) => pool.joining.push(id),
+            _ => {}
         }
     }
+    pools
+}
 
-    fn describe_machine_changes(&self, turnover: &Turnover) -> String {
-        let name = &self.name;
-        let replaced = turnover.replaced().min(self.releases.len());
-        let released = self.releases.len() - replaced;
-        let share = |count| format_n_of_total(count, self.in_use, "machine");
-        let mut parts = Vec::new();
-        if replaced > 0 {
-            let (machines, at_a_time) = (share(replaced), turnover.describe_parallelism());
-            parts.push(format!("{machines} of {name} will be replaced{at_a_time}"));
+impl PoolsPreview {
+    /// Returns the plan as it is shown.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn view(&self, shows_all: bool) -> PlanView {
+        let mut view = PlanView::new(&self.name, self.agreement.as_ref(), shows_all);
+        view.kind = "Machine pools";
+        view.steps.clone_from(&self.steps);
+        view.notes
+            .extend(self.got_by.iter().map(|it| format!("{it}.")));
+        if self.steps.is_empty() {
+            view.summary = "no changes, already up to date".to_owned();
+        } else if self.feasible {
+            self.add_machine_rows(&mut view);
         }
-        if released > 0 {
-            let machines = share(released);
-            parts.push(format!("{machines} of {name} will be given back"));
+        view.with_problems(&self.blockers, &self.warnings, &self.plan)
+    }
+
+    fn add_machine_rows(&self, view: &mut PlanView) {
+        let facts = self
+            .plan
+            .steps
+            .iter()
+            .flat_map(|step| &step.why)
+            .map(|it| &it.facts);
+        let by_machine = |name: &'static str| {
+            let facts = facts.clone();
+            facts
+                .filter_map(move |it| Some((it.get("machine")?.as_str()?, it.get(name)?.as_str()?)))
+        };
+        let members = self
+            .agreement
+            .iter()
+            .flat_map(|it| it.lost.iter().chain(&it.unfinished));
+        let members = members.map(|it| (&*it.uid, &*it.name));
+        let hostnames: BTreeMap<&str, &str> = by_machine("hostname").chain(members).collect();
+        let images: BTreeMap<&str, &str> = by_machine("image").collect();
+        let mut totals = [0; 3];
+        for (name, pool) in machine_moves(&self.plan) {
+            let swapped = pool.leaving.len().min(pool.joining.len());
+            let ((old, removed), (new, added)) = (
+                pool.leaving.split_at(swapped),
+                pool.joining.split_at(swapped),
+            );
+            let replaced = swapped + pool.redeployed.len();
+            totals = [
+                totals[0] + added.len(),
+                totals[1] + replaced,
+                totals[2] + removed.len(),
+            ];
+            let [old, new, redeployed, added, removed] =
+                [old, new, &pool.redeployed, added, removed].map(|ids| {
+                    let mut names = Vec::from_iter(
+                        ids.iter()
+                            .map(|id| (*hostnames.get(id).unwrap_or(id)).to_owned()),
+                    );
+                    names.sort();
+                    (!names.is_empty()).then(|| view.names(&names))
+                });
+            let mut deployed = pool.joining.iter().chain(&pool.redeployed);
+            let image = deployed.find_map(|id| Some((*images.get(id)?).to_owned()));
+            let swap = old
+                .zip(new)
+                .map(|(old, new)| format!("replace {old} with {new}"));
+            let parts = [redeployed.map(|it| format!("redeploy {it}")), swap];
+            if replaced > 0 {
+                let remarks = [
+                    image.clone(),
+                    view.describe_pace(&self.plan, name, replaced),
+                ];
+                let parts = Vec::from_iter(parts.into_iter().flatten()).join("; ");
+                view.add_pool_row(LineKind::Replace, name, with_remarks(&parts, remarks));
+            }
+            if let Some(added) = added {
+                view.add_pool_row(LineKind::Add, name, with_remarks(&added, [image]));
+            }
+            if let Some(removed) = removed {
+                view.add_pool_row(LineKind::Remove, name, format!("release {removed}"));
+            }
         }
-        match turnover.added() {
-            0 if parts.is_empty() => parts.push(format!("No machine of {name} will be given back")),
-            0 => {}
-            added => parts.push(format!(
-                "{name} will get {}",
-                format_count(added, "machine")
-            )),
-        }
-        parts.join("; ")
+        view.set_totals(totals, "machine", &self.plan);
     }
 }
 
-/// Shows the totals and the estimated time. Long lists of machines and steps are shown only with `{:#}`.
-impl fmt::Display for PoolsPreview {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write_escaped!(f, "{}", self.summary_line())?;
-        if self.feasible {
-            f.write_str(&format_duration_estimate(&self.plan))?;
+display_as_plan!(PoolsPreview);
+
+/// Adapts the engine's plan to machine pools. `hostnames` is keyed by system ID.
+fn adapt_plan(plan: &mut Plan, file: &PoolsFile, hostnames: &BTreeMap<String, String>) {
+    for step in &mut plan.steps {
+        // The engine always plans a drain, but without Kubernetes there is nothing to drain.
+        if file.document.kubernetes.is_none() {
+            step.actions
+                .retain(|it| !matches!(it.verb, Verb::Drain { .. }));
         }
-        writeln!(f)?;
-        if self.feasible && !self.releases.is_empty() {
-            let releases = format_names(&self.releases, f.alternate());
-            write_line!(f, "  Machines that will be given back: {releases}")?;
-            if let Some(hint) = Turnover::from_plan(&self.plan).parallelism_hint() {
-                write_line!(f, "  {hint}")?;
+        for why in &mut step.why {
+            let id = why.facts.get("machine").and_then(|id| id.as_str());
+            let pool = why.subject.split('/').nth(1);
+            let pool = file
+                .document
+                .pools
+                .iter()
+                .find(|it| Some(&*it.name) == pool);
+            if let Some((hostname, pool)) = id.and_then(|id| hostnames.get(id)).zip(pool) {
+                why.facts.insert("hostname", hostname.as_str().into());
+                why.facts.insert("image", pool.image.as_str().into());
             }
         }
-        if let Some(got_by) = &self.got_by {
-            write_line!(f, "  {got_by}")?;
-        }
-        write_notices(f, '✗', self.blockers.iter().map(Notice::from))?;
-        write_notices(f, '!', self.warnings.iter().map(Notice::from))?;
-        write_notices(f, '!', self.plan.risks.iter().map(Notice::from))?;
-        if !self.feasible {
-            return Ok(());
-        }
-        if self.steps.len() > MAX_LISTED_STEPS && !f.alternate() {
-            return write_line!(f, "  {} {}", self.steps.len(), Suggestion::ShowSteps);
-        }
-        for (after, actions) in &self.steps {
-            write_line!(f, "  after {:<10} {actions}", duration_text(*after))?;
-        }
-        Ok(())
+    }
+    // The driver has no `max_steps` option.
+    for blocker in plan
+        .blockers
+        .iter_mut()
+        .filter(|it| it.code == Code::MaxSteps)
+    {
+        "apply the change in smaller parts, such as one pool at a time"
+            .clone_into(&mut blocker.hint);
     }
 }
 
@@ -218,14 +288,17 @@ pub(super) fn preview_with_options<'a>(
         let members = snapshot.members();
         let nodes =
             members.filter_map(|(it, owner)| Some((owner.node.clone()?, it.hostname.clone())));
-        let described = describe_actions(&plan, &hostnames.chain(nodes).collect());
-        let start = plan.steps.first().map_or(0, |step| step.at_ms);
-        let steps = described.steps.iter().map(|step| {
-            let actions: Vec<&str> = step.actions.iter().map(|action| &*action.id).collect();
-            let after = u32::try_from(step.at_ms.saturating_sub(start) / 1000);
-            (after.unwrap_or(u32::MAX), actions.join(", "))
+        let hostnames = hostnames.chain(nodes).collect();
+        adapt_plan(&mut plan, file, &hostnames);
+        let steps = timed_steps(&plan, &describe_actions(&plan, &hostnames));
+        let blockers = plan.blockers.iter().map(|finding| {
+            let mut pools = file.document.pools.iter();
+            let index = pools.position(|it| cluster_pool_key(name, &it.name) == finding.path);
+            let path = index.map_or(finding.path.clone(), |index| format!("/pools/{index}/size"));
+            Problem::from(finding.clone())
+                .with_path(path)
+                .with_position(&file.positions)
         });
-        let blockers = plan.blockers.iter().cloned().map(Problem::from);
         let missing = missing.into_iter().chain(unsupported).chain(no_access);
         let missing = missing.chain(foreign).chain(unusable);
         let missing = missing.chain(undeclared_pools_error(file, &snapshot));
@@ -245,7 +318,7 @@ pub(super) fn preview_with_options<'a>(
             got_by: describe_existing_machines(&snapshot),
             blockers,
             warnings,
-            steps: steps.collect(),
+            steps,
             plan,
         })
     })
@@ -255,14 +328,14 @@ pub(super) async fn check_document(ctx: &Context, file: &PoolsFile) -> Preflight
     let checks = match preview_apply(ctx, file).await {
         Ok(preview) => {
             let got_by = preview.got_by.iter().map(|got_by| format!("; {got_by}"));
-            let headline = preview.summary_line() + &got_by.collect::<String>();
+            let headline = preview.view(false).summary + &got_by.collect::<String>();
             let mut problems = preview.blockers;
             problems.extend(preview.warnings);
             vec![Check::new(CheckName::Plan, headline, problems)]
         }
         Err(error) if error.kind() == ErrorKind::InvalidInput => {
             let problems = problems_from_error(&error);
-            vec![Check::new(CheckName::Document, "cannot be used", problems)]
+            vec![Check::new(CheckName::Document, "invalid", problems)]
         }
         Err(error) => failed_login_checks(CheckName::MaasServer, CheckName::MaasKey, &error),
     };
@@ -278,7 +351,12 @@ pub(super) fn skipped_machine_warnings(decision: &Decision) -> Vec<Problem> {
     });
     let warnings = skipped.map(|entry| {
         let unblock = entry.unblocks_when.first().map(ToString::to_string);
-        Problem::warning(LEFT_ALONE, &entry.message).hint(unblock.unwrap_or_default())
+        let warning =
+            Problem::warning(LEFT_ALONE, &entry.message).hint(unblock.unwrap_or_default());
+        let node = entry.subject.rsplit('/').next().unwrap_or_default();
+        warning
+            .arg("machine", node)
+            .arg("reason", entry.facts.get("why").cloned())
     });
     warnings.collect()
 }
@@ -291,12 +369,10 @@ fn describe_existing_machines(snapshot: &Snapshot) -> Option<String> {
     let members: Vec<&Machine> = snapshot.member_machines().filter(is_staying).collect();
     let age = |machine: &&Machine| (created(machine), machine.system_id.clone());
     let first = members.iter().copied().min_by_key(age)?;
-    let mut text = match &*members {
-        [_] => format!("{} has a machine already", snapshot.name),
-        all => format!("{} has {} machines already", snapshot.name, all.len()),
-    };
+    let machines = format_count(members.len(), "machine");
+    let mut text = format!("{} already has {machines}, allocated", snapshot.name);
     if let Some(owner) = &first.owner {
-        text.push_str(&format!(", got by {owner}"));
+        text.push_str(&format!(" by {owner}"));
     }
     let controller = annotation(first, BY).and_then(|text| ControllerId::parse(&text));
     let host = controller.and_then(|it| Some(it.instance.split_once('/')?.0.to_owned()));
@@ -324,13 +400,13 @@ mod tests {
         }
     }
 
-    /// Returns the preview of a rolling update that replaces every machine.
+    /// Returns the preview of a rolling update that redeploys every machine.
     fn rolling_update_preview(machines: u32, at_a_time: u32) -> PoolsPreview {
         let of_pool = |number: u32, verb| Action::new("lab", "workers", &number.to_string(), verb);
         let deploy = |number: u32| {
             let verb = Verb::Deploy {
                 node: number.to_string(),
-                system_id: String::new(),
+                system_id: format!("node{number:03}"),
                 revision: "new".to_owned(),
                 mode: DeployMode::JoinWorker,
             };
@@ -338,7 +414,7 @@ mod tests {
         };
         let release = |number: u32| {
             let verb = Verb::Release {
-                system_id: number.to_string(),
+                system_id: format!("node{number:03}"),
                 erase: Erase::default(),
             };
             of_pool(number, verb)
@@ -347,22 +423,24 @@ mod tests {
         let steps = rounds.flat_map(|first| {
             let numbers = first..first + at_a_time;
             [
-                build_preview_step(2 * first, numbers.clone().map(deploy).collect()),
-                build_preview_step(2 * first + 1, numbers.map(release).collect()),
+                build_preview_step(2 * first, numbers.clone().map(release).collect()),
+                build_preview_step(2 * first + 1, numbers.map(deploy).collect()),
             ]
         });
         let plan = Plan {
             feasible: true,
             steps: steps.collect(),
-            duration_p50_s: 290_940,
-            duration_p90_s: 602_820,
+            duration_p50_s: 900,
+            duration_p90_s: 1860,
             ..Plan::default()
         };
         let names = (0..machines).map(|number| format!("node{number:03}"));
         let names: Vec<String> = names.collect();
         let alike = |name: &String| {
-            let message = format!("{name} is locked and stays as it is");
-            Problem::from_error(&Error::refused("LEFT_ALONE", message)).into_warning()
+            let warning = Problem::warning("W_SKIPPED", format!("skipping {name}: locked"));
+            warning
+                .arg("machine", name.as_str())
+                .arg("reason", "locked")
         };
         let preview = json!({
             "name": "lab",
@@ -381,43 +459,33 @@ mod tests {
     fn preview_of_300_machines_truncates_its_lists() {
         let preview = rolling_update_preview(300, 1);
         let ten = &preview.releases[..10].join(", ");
-        let others = &preview.warnings[1..11];
-        let others = others
-            .iter()
-            .map(|it| it.message.split(' ').next().unwrap());
-        let others: Vec<&str> = others.collect();
+        let others = &preview.releases[1..11].join(", ");
         let expected = format!(
-            "300 of 300 machines of lab will be replaced, 1 at a time; it takes about 81 h, rarely more than 167 h
-  Machines that will be given back: {ten} and 290 more
-  `max_parallel` of a pool sets how many are replaced at a time
-  ! LEFT_ALONE: node000 is locked and stays as it is; the same for 299 others: {} and 289 more
-  600 steps, which are in `steps`
-",
-            others.join(", ")
+            "Machine pools lab
+
+  -/+ pool workers  redeploy {ten} and 290 more (one at a time)
+
+warning: skipping node000: locked [W_SKIPPED]
+  also affects: {others} and 289 more
+
+Plan: 0 machines to add, 300 to replace, 0 to remove."
         );
-        assert_eq!(preview.to_string(), expected);
+        assert!(preview.to_string().starts_with(&expected), "{preview}");
         let whole = format!("{preview:#}");
-        assert_eq!(whole.lines().count(), 3 + 300 + 600);
-        assert!(whole.contains("node298, node299\n"), "{whole}");
+        assert_eq!(whole.matches("warning:").count(), 300);
+        assert_eq!(whole.matches("  after ").count(), 600);
+        assert!(whole.contains("node298, node299 ("), "{whole}");
     }
 
     #[test]
     fn max_parallel_hint_appears_only_for_serial_replacement() {
-        for (machines, at_a_time, expected) in [
-            (1, 1, "1 of 1 machine of lab will be replaced; "),
-            (
-                2,
-                1,
-                "2 of 2 machines of lab will be replaced, 1 at a time; ",
-            ),
-            (
-                20,
-                5,
-                "20 of 20 machines of lab will be replaced, 5 at a time; ",
-            ),
+        for (machines, at_a_time, pace) in [
+            (1, 1, "node000\n"),
+            (2, 1, "(one at a time)"),
+            (20, 5, "(5 at a time)"),
         ] {
             let text = rolling_update_preview(machines, at_a_time).to_string();
-            assert!(text.starts_with(expected), "{text}");
+            assert!(text.contains(pace), "{text}");
             assert_eq!(
                 text.contains("`max_parallel`"),
                 (machines, at_a_time) == (2, 1)

@@ -177,7 +177,7 @@ impl ReleaseLimiter {
                 baseline => baseline,
             };
             let in_use = in_use.max(lost);
-            let consequence = "no further machine is released for this change";
+            let consequence = "no more machines are released for this change";
             limit.check(&snapshot.name, lost, in_use, consequence).err()
         });
         if self.error.is_none() {

@@ -5,11 +5,11 @@ use std::fmt;
 use call_definitions::{Setters, data};
 use lifecycle_core::spec::Repair;
 use lifecycle_core::{Millis, duration_text, moment_text};
-use sdk_transport::{write_escaped, write_line};
+use sdk_transport::write_escaped;
 use serde::{Deserialize, Serialize};
 
 use crate::Problem;
-use crate::plan::render::{Notice, format_count, write_notices};
+use crate::plan::render::{LineKind, PlanView, display_as_plan, format_count};
 
 /// Options for repairing unhealthy machines.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, Setters)]
@@ -66,44 +66,77 @@ pub struct RepairPreview {
     pub warnings: Vec<Problem>,
 }
 
-impl fmt::Display for SilentServer {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write_escaped!(f, "{} of {}: {}", self.name, self.pool, self.why)?;
-        if let Some(since_ms) = self.since_ms {
-            write_escaped!(f, ", since {}", moment_text(since_ms))?;
-        }
-        if self.is_stuck {
-            f.write_str("; stuck")?;
-        }
-        match (&self.next, self.next_ms, &self.blocker) {
-            (Some(next), Some(next_ms), _) => {
-                write_escaped!(f, "; {next} at {}", moment_text(next_ms))
-            }
-            (Some(next), None, Some(blocker)) => write_escaped!(f, "; {next} waits: {blocker}"),
-            (None, _, Some(blocker)) => write_escaped!(f, "; no step: {blocker}"),
-            _ => Ok(()),
+impl SilentServer {
+    fn describe_problem(&self) -> String {
+        let since = self
+            .since_ms
+            .map(|it| format!(", since {}", moment_text(it)));
+        let stuck = if self.is_stuck { " (stuck)" } else { "" };
+        format!("{}{}{stuck}", self.why, since.unwrap_or_default())
+    }
+
+    fn describe_next_step(&self) -> String {
+        let next = self.next.as_ref().map(|step| step.replace('_', " "));
+        match (next, self.next_ms, &self.blocker) {
+            (Some(next), Some(next_ms), _) => format!("{next} at {}", moment_text(next_ms)),
+            (Some(next), None, Some(blocker)) => format!("{next} (waiting: {blocker})"),
+            (None, _, Some(blocker)) => format!("none ({blocker})"),
+            (next, ..) => next.unwrap_or_else(|| "none".to_owned()),
         }
     }
 }
 
-impl fmt::Display for RepairPreview {
+impl fmt::Display for SilentServer {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match &*self.machines {
-            [] => write_line!(f, "All machines of {} are healthy", self.name)?,
-            machines => {
-                let targets = format_count(machines.len(), "machine");
-                write_line!(f, "{targets} of {} to repair", self.name)?;
-                let mut machines = machines.iter();
-                machines.try_for_each(|machine| write_line!(f, "  {machine}"))?;
-            }
-        }
-        if self.allocations > 0 {
-            let missing = format_count(self.allocations as usize, "missing machine");
-            write_line!(f, "{missing} to allocate")?;
-        }
-        write_notices(f, '!', self.warnings.iter().map(Notice::from))
+        let (problem, next) = (self.describe_problem(), self.describe_next_step());
+        write_escaped!(
+            f,
+            "{} ({}): {problem}; next step: {next}",
+            self.name,
+            self.pool
+        )
     }
 }
+
+impl RepairPreview {
+    /// Returns the plan as it is shown.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn view(&self, shows_all: bool) -> PlanView {
+        let name = &self.name;
+        let mut view = PlanView::new(name, None, shows_all);
+        view.kind = "Repair of";
+        view.intro = Some(match self.machines.len() {
+            0 => format!("All machines in {name} are healthy."),
+            1 => format!("1 machine in {name} needs repair."),
+            count => format!("{count} machines in {name} need repair."),
+        });
+        let header = ["MACHINE", "POOL", "PROBLEM", "NEXT STEP"].map(str::to_owned);
+        let rows = self.machines.iter();
+        let rows = rows.map(|it| {
+            [
+                it.name.clone(),
+                it.pool.clone(),
+                it.describe_problem(),
+                it.describe_next_step(),
+            ]
+        });
+        let rows = (!self.machines.is_empty())
+            .then_some(header)
+            .into_iter()
+            .chain(rows);
+        view.rows = rows.map(|cells| (LineKind::Plain, cells.into())).collect();
+        if self.allocations > 0 {
+            let machines = format_count(self.allocations as usize, "machine");
+            view.notes.push(format!(
+                "{machines} will be allocated to restore pool sizes."
+            ));
+        }
+        view.with_problems(&[], &self.warnings, &Default::default())
+    }
+}
+
+display_as_plan!(RepairPreview);
 
 /// The result of a repair.
 #[data]

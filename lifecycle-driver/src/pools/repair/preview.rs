@@ -8,11 +8,12 @@ use super::machine_plan::MachinePlan;
 use super::options::{RepairOptions, RepairPreview, SilentServer};
 use super::state::{Repairs, count_missing_machines, observe_and_plan};
 use crate::Problem;
+use crate::plan::render::format_names;
 use crate::pools::context::Context;
 use crate::pools::desired_state::DesiredState;
 use crate::pools::error_codes::{LEFT_ALONE, REPLACED};
 use crate::pools::preflight::check_maas_support;
-use crate::pools::rolling_restart::preflight::{machine_skip_reason, skipped_machine_warning};
+use crate::pools::rolling_restart::preflight::machine_skip_reason;
 use crate::pools::snapshot::Snapshot;
 use crate::pools::store::annotations::WORKER;
 
@@ -33,17 +34,14 @@ pub(super) async fn plan_next_repair_steps(
     let known = snapshot.member_hostnames_or_error()?;
     for name in &options.machines {
         let Some(machine) = snapshot.member_machines().find(|it| it.hostname == *name) else {
-            let message = format!("{} has no machine {name}", snapshot.name);
+            let message = format!("machine {name} is not in \"{}\"", snapshot.name);
             return Err(Error::new(ErrorKind::NotFound, message)
-                .with_hint(format!("it has {}", known.join(", "))));
+                .with_evidence("machines", format_names(&known, false))
+                .with_hint("pass the hostname of one of these machines"));
         };
         if desired.kubernetes.is_none() && machine.workload_annotations.contains_key(WORKER) {
-            let message = format!(
-                "{name} is a Kubernetes worker, and cannot be drained without a kubeconfig"
-            );
-            let hint = format!(
-                "name its document with `kubernetes`: `palette-maas repair FILE --machine {name}`"
-            );
+            let message = format!("cannot drain Kubernetes worker {name} without a kubeconfig");
+            let hint = "repair the machine through its machine pools document, which has the `kubernetes` section";
             return Err(Error::invalid_input(message).with_hint(hint));
         }
     }
@@ -63,7 +61,13 @@ pub(super) fn to_preview(
         .filter(|it| repairs.has_policy_for(&it.pool) || it.input.requested_ms.is_some());
     for machine in covered.filter_map(|plan| snapshot.machine(&plan.input.system_id)) {
         let reason = machine_skip_reason(snapshot, machine);
-        warnings.extend(reason.map(|reason| skipped_machine_warning(machine, &reason)));
+        warnings.extend(reason.map(|reason| {
+            let hostname = &*machine.hostname;
+            let message = format!("{hostname} cannot be repaired automatically: {reason}");
+            Problem::warning(LEFT_ALONE, message)
+                .arg("machine", hostname)
+                .arg("reason", reason)
+        }));
     }
     warnings.extend(too_many_unhealthy_warnings(repairs));
     warnings.extend(early_auto_remediation_warning(snapshot, repairs));
@@ -98,13 +102,15 @@ pub(super) fn too_many_unhealthy_warnings(repairs: &Repairs) -> Vec<Problem> {
     let warnings = repairs.too_many_unhealthy.iter().map(|(pool, ids)| {
         let members = || repairs.plans.iter().filter(|plan| plan.pool == *pool);
         let unhealthy = members().filter(|plan| ids.contains(&plan.input.system_id));
-        let mut names: Vec<&str> = unhealthy.map(|plan| &*plan.hostname).collect();
+        let mut names: Vec<String> = unhealthy.map(|plan| plan.hostname.clone()).collect();
         names.sort_unstable();
-        let (count, total, names) = (names.len(), members().count(), names.join(", "));
+        let (count, total) = (names.len(), members().count());
         let message = format!(
-            "{count} of {total} machines of {pool} are unhealthy, and none is repaired: {names}"
+            "not repairing pool \"{pool}\": too many machines are unhealthy ({count} of {total})"
         );
-        Problem::warning(LEFT_ALONE, message).hint("check the network, or raise `max_unhealthy`")
+        Problem::warning(LEFT_ALONE, message)
+            .with_evidence("unhealthy", format_names(&names, false))
+            .hint("check for a shared cause such as a network outage, or raise `max_unhealthy`")
     });
     warnings.collect()
 }
@@ -121,7 +127,7 @@ fn early_auto_remediation_warning(snapshot: &Snapshot, repairs: &Repairs) -> Opt
     })?;
     let (name, timeout) = (&snapshot.name, duration_text(timeout_s));
     let message = format!(
-        "the health check of {name} replaces an unhealthy machine after {timeout}, before the step {step} can finish"
+        "the health check of \"{name}\" replaces a machine after {timeout}, before repair step `{step}` can finish"
     );
     Some(
         Problem::warning(REPLACED, message).hint("raise the timeout of the cluster's health check"),

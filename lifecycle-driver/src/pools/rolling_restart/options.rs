@@ -5,12 +5,10 @@ use std::fmt;
 
 use call_definitions::{Setters, data};
 use lifecycle_core::{Owner, duration_text};
-use sdk_transport::{write_escaped, write_line};
+use sdk_transport::write_escaped;
 use serde::{Deserialize, Serialize};
 
-use crate::plan::render::{
-    Notice, format_count, format_names, format_rounded_duration, write_notices,
-};
+use crate::plan::render::{LineKind, PlanView, display_as_plan, format_count};
 use crate::{Agreement, Problem};
 
 /// Options for a rolling restart or rolling hardware tests.
@@ -73,34 +71,48 @@ impl ServicePreview {
     pub fn feasible(&self) -> bool {
         self.blockers.is_empty()
     }
-}
 
-/// Shows the number of machines and the duration first. Long lists of names are shortened, except with `{:#}`.
-impl fmt::Display for ServicePreview {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self { name, machines, .. } = self;
-        match (self.feasible(), &**machines) {
-            (false, _) => write_line!(f, "{name} cannot be serviced like this")?,
-            (true, []) => write_line!(f, "{name} has nothing to be serviced")?,
-            (true, _) => {
-                let targets = format_count(machines.len(), "server");
-                let time = format_rounded_duration(self.most_s);
-                write_line!(
-                    f,
-                    "{targets} of {name} will be out of service in turns; it takes {time} at most"
-                )?;
-                let names = format_names(machines, f.alternate());
-                write_line!(f, "  In this order: {names}")?;
-            }
+    /// Returns the plan as it is shown.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn view(&self, shows_all: bool) -> PlanView {
+        let mut view = PlanView::new(&self.name, self.agreement.as_ref(), shows_all);
+        view.kind = "Machines of";
+        let saved = self
+            .agreement
+            .iter()
+            .flat_map(|it| it.lost.iter().chain(&it.unfinished));
+        let pools: BTreeMap<_, _> = saved
+            .filter_map(|it| Some((&it.name, it.pool.as_ref()?)))
+            .collect();
+        for names in self
+            .machines
+            .chunk_by(|one, next| pools.get(one) == pools.get(next))
+        {
+            let subject = pools
+                .get(&names[0])
+                .map_or("machines".to_owned(), |pool| format!("pool {pool}"));
+            view.add_row(LineKind::Update, subject, view.names(names));
         }
         if !self.done.is_empty() {
-            let names = format_names(&self.done, f.alternate());
-            write_line!(f, "  Done already: {names}")?;
+            view.notes
+                .push(format!("Already serviced: {}.", view.names(&self.done)));
         }
-        write_notices(f, '✗', self.blockers.iter().map(Notice::from))?;
-        write_notices(f, '!', self.warnings.iter().map(Notice::from))
+        view.summary = format!(
+            "{} to service",
+            format_count(self.machines.len(), "machine")
+        );
+        if self.machines.len() > 1 {
+            view.summary += ", in the order shown";
+        }
+        if !self.machines.is_empty() {
+            view.estimate = format!("Maximum time: {}.", duration_text(self.most_s));
+        }
+        view.with_problems(&self.blockers, &self.warnings, &Default::default())
     }
 }
+
+display_as_plan!(ServicePreview);
 
 /// The result of a rolling restart or rolling hardware tests.
 #[data]
@@ -117,8 +129,8 @@ impl fmt::Display for ServicedPools {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (time, machines) = (duration_text(self.duration_s), self.machines.join(", "));
         match &*self.machines {
-            [] => write_escaped!(f, "{}: nothing was to be serviced", self.name),
-            _ => write_escaped!(f, "{}: serviced after {time}: {machines}", self.name),
+            [] => write_escaped!(f, "{}: no machines needed service", self.name),
+            _ => write_escaped!(f, "{}: serviced {machines} in {time}", self.name),
         }
     }
 }

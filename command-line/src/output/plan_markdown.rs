@@ -1,0 +1,112 @@
+//! Formats plans as Markdown, for pull request comments.
+//!
+//! Text from users and servers appears only in code spans and fenced blocks. Backslash escapes would not be enough,
+//! because GitHub and GitLab turn escaped text into mentions, issue references and links too.
+
+use lifecycle_driver::{Line, LineKind, PlanView};
+use sdk_transport::Error;
+use sdk_transport::text::one_line;
+
+use crate::output::escape_control_chars;
+use crate::output::plan_text::Layout;
+
+/// Fenced blocks do not wrap, and a comment is about this wide.
+const BLOCK_LAYOUT: Layout = Layout {
+    width: Some(100),
+    has_colour: false,
+};
+
+pub(crate) fn format_plan(view: &PlanView) -> String {
+    let mut parts = vec![format!("### {} {}\n", view.kind, code_span(&view.name))];
+    let endpoints = view.describe_endpoints();
+    if !endpoints.is_empty() {
+        parts.push(format!("{}\n", code_span(&endpoints)));
+    }
+    let mut body = view.body().join(&Line::default());
+    body.iter_mut().for_each(move_mark_to_first_column);
+    if !body.is_empty() {
+        parts.push(code_block("diff", &BLOCK_LAYOUT.format(&body)));
+    }
+    let steps = view.step_lines();
+    if !steps.is_empty() {
+        let steps = code_block("text", &BLOCK_LAYOUT.format(&steps));
+        parts.push(format!(
+            "<details><summary>Steps</summary>\n\n{steps}\n</details>\n"
+        ));
+    }
+    parts.extend(view.totals().iter().map(|line| match &*line.label {
+        "" => format!("{}\n", line.text),
+        label => format!("**{label}** {}\n", line.text),
+    }));
+    parts.join("\n")
+}
+
+/// Formats the error that prevented planning `name`.
+pub(crate) fn format_failure(name: &str, error: &Error) -> String {
+    let report = escape_control_chars(&format!("{}\n", error.report()));
+    format!(
+        "### No plan for {}\n\n{}",
+        code_span(name),
+        code_block("text", &report)
+    )
+}
+
+/// The highlighting of diffs looks at the first character of a line.
+fn move_mark_to_first_column(line: &mut Line) {
+    if line.kind != LineKind::Plain && line.label.starts_with(' ') {
+        line.label = format!(
+            "{:width$}",
+            line.label.trim_start(),
+            width = line.label.len() - 2
+        );
+    }
+}
+
+/// Returns a run of at least `min` backticks that does not occur in `text`.
+fn delimiter(text: &str, min: usize) -> String {
+    let runs = text.split(|character| character != '`');
+    "`".repeat(runs.map(|run| run.len() + 1).fold(min, usize::max))
+}
+
+fn code_span(text: &str) -> String {
+    let (text, ticks) = (one_line(text), delimiter(text, 1));
+    let padding = if ticks.len() > 1 { " " } else { "" };
+    format!("{ticks}{padding}{text}{padding}{ticks}")
+}
+
+/// `text` must end with a line break.
+fn code_block(language: &str, text: &str) -> String {
+    let fence = delimiter(text, 3);
+    format!("{fence}{language}\n{text}{fence}\n")
+}
+
+#[cfg(test)]
+mod tests {
+    use lifecycle_driver::{Change, ClusterPreview};
+
+    use super::*;
+
+    #[test]
+    fn untrusted_text_stays_inside_code() {
+        let preview = ClusterPreview {
+            name: "`a`\n# @all".to_owned(),
+            feasible: true,
+            changes: vec![Change::Settings {
+                fields: vec![
+                    "description a|b → \n```\n<img src=x> @team www.example.com".to_owned(),
+                ],
+                replaces_nodes: false,
+            }],
+            ..ClusterPreview::default()
+        };
+        let expected = r"### Cluster `` `a`\n# @all ``
+
+````diff
+~ description  a|b → \n```\n<img src=x> @team www.example.com
+````
+
+**Plan:** 1 change, no nodes to add, replace or remove.
+";
+        assert_eq!(format_plan(&preview.view(false)), expected);
+    }
+}

@@ -1,0 +1,134 @@
+//! Prints plans as text. On a terminal they are coloured, and wrapped to its width.
+
+use std::io::Write;
+
+use console::{Style, Term, measure_text_width};
+use lifecycle_driver::{Line, LineKind, PlanView};
+
+use crate::output::{are_json_logs_enabled, mask_secrets};
+
+/// Wrapped text is indented to its column only if this many characters then fit on a line.
+const MIN_TEXT_WIDTH: usize = 24;
+const MAX_REMARK_BYTES: usize = 32;
+
+/// The capabilities of an output stream. The default is plain text with lines of any length.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Layout {
+    pub(crate) width: Option<usize>,
+    pub(crate) has_colour: bool,
+}
+
+impl Layout {
+    pub(crate) fn of_stdout() -> Self {
+        Self::of(&Term::stdout(), console::colors_enabled())
+    }
+
+    fn of(stream: &Term, has_colour: bool) -> Self {
+        let size = stream.size_checked().filter(|_| stream.is_term());
+        let width = size.map(|(_, columns)| columns.into());
+        Self { width, has_colour }
+    }
+
+    /// Formats each line, with a line break after it.
+    pub(crate) fn format(self, lines: &[Line]) -> String {
+        lines.iter().map(|line| self.format_line(line)).collect()
+    }
+
+    fn format_line(self, line: &Line) -> String {
+        let style = style_of(line.kind).force_styling(self.has_colour);
+        let mut out = format!("{}{}", style.apply_to(&line.label), line.columns);
+        let width = self.width.unwrap_or(usize::MAX);
+        let mut column = measure_text_width(&out);
+        let indent = match line.columns.is_empty() && line.kind == LineKind::Heading {
+            false if column + MIN_TEXT_WIDTH <= width => column,
+            _ => 4,
+        };
+        for word in split_at_line_breaks(&line.text) {
+            if column > indent && column + measure_text_width(word.trim_end()) > width {
+                out.truncate(out.trim_end().len());
+                out += &format!("\n{:indent$}", "");
+                column = indent;
+            }
+            out += word;
+            column += measure_text_width(word);
+        }
+        out + "\n"
+    }
+}
+
+/// Splits text after each space at which a line may break. A short remark in parentheses stays together.
+fn split_at_line_breaks(mut text: &str) -> impl Iterator<Item = &str> {
+    std::iter::from_fn(move || {
+        let remark = text
+            .find(')')
+            .filter(|end| text.starts_with('(') && *end <= MAX_REMARK_BYTES);
+        let start = remark.unwrap_or(0);
+        let end = text[start..]
+            .find(' ')
+            .map_or(text.len(), |at| start + at + 1);
+        let word;
+        (word, text) = text.split_at(end);
+        (!word.is_empty()).then_some(word)
+    })
+}
+
+fn style_of(kind: LineKind) -> Style {
+    let style = Style::new();
+    match kind {
+        LineKind::Plain => style,
+        LineKind::Heading => style.bold(),
+        LineKind::Add => style.green(),
+        LineKind::Update => style.yellow(),
+        LineKind::Replace => style.magenta(),
+        LineKind::Remove => style.red(),
+        LineKind::Error => style.red().bold(),
+        LineKind::Warning => style.yellow().bold(),
+    }
+}
+
+/// Writes a plan to standard error, before it is applied.
+pub(crate) fn log_plan(view: &PlanView) {
+    if are_json_logs_enabled() {
+        return log_lines!("{view}");
+    }
+    let mut lines = view.lines();
+    for line in &mut lines {
+        for part in [&mut line.label, &mut line.columns, &mut line.text] {
+            *part = mask_secrets(part);
+        }
+    }
+    let layout = Layout::of(&Term::stderr(), console::colors_enabled_stderr());
+    drop(writeln!(std::io::stderr(), "{}", layout.format(&lines)));
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn added_machines() -> [Line; 1] {
+        [Line {
+            kind: LineKind::Add,
+            label: "  + ".to_owned(),
+            columns: "pool web  ".to_owned(),
+            text: "node01, node02, node03, node04".to_owned(),
+        }]
+    }
+
+    #[test]
+    fn pipe_gets_one_plain_line() {
+        let text = Layout::default().format(&added_machines());
+        assert_eq!(text, "  + pool web  node01, node02, node03, node04\n");
+    }
+
+    #[test]
+    fn terminal_gets_colour_and_a_hanging_indent() {
+        let layout = Layout {
+            width: Some(40),
+            has_colour: true,
+        };
+        assert_eq!(
+            layout.format(&added_machines()),
+            "\x1b[32m  + \x1b[0mpool web  node01, node02, node03,\n              node04\n"
+        );
+    }
+}
