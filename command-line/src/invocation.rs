@@ -6,7 +6,7 @@ use std::net::SocketAddr;
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
 use lifecycle_driver::Problem;
-use sdk_transport::Error;
+use sdk_transport::{Error, Report};
 use tokio::sync::watch;
 
 use crate::args::GlobalArgs;
@@ -110,14 +110,17 @@ impl Invocation {
     /// Runs `work` until it finishes or a shutdown signal arrives, and returns the exit code.
     pub(crate) async fn run(&self, work: impl Future<Output = Result<(), ExitReason>>) -> u8 {
         let mut interrupt = Interrupt::listen();
-        let warned = sdk_transport::warning::heard(|warning| log!("Warning: {warning}"), work);
+        let warned = sdk_transport::warning::heard(
+            |warning| log_lines!("{}", Report::warning("", warning)),
+            work,
+        );
         let result = tokio::select! {
             result = warned => result,
             () = interrupt.wait() => {
                 let interrupt_report = self.interrupt_report.lock().unwrap_or_else(PoisonError::into_inner);
                 match interrupt_report.as_ref().and_then(|interrupt_report| interrupt_report()) {
-                    Some(interrupt_report) => log_lines!("\nStopped. What there is now:\n{interrupt_report}"),
-                    None => log_lines!("\nStopped. Nothing was changed."),
+                    Some(interrupt_report) => log_lines!("\nInterrupted. Current state:\n{interrupt_report}"),
+                    None => log_lines!("\nInterrupted. Nothing was changed."),
                 }
                 return 130;
             }

@@ -8,14 +8,14 @@ use cluster_api::Refused;
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::spec::tree::{Node, Positions};
 use sdk_transport::Error;
-use serde_json::{Value, json};
+use serde_json::Value;
 
 pub use cluster_api::Options;
 
 pub use crate::cluster_api::check;
 
-use crate::document::{ReferencedFiles, read_trees};
-use crate::problem::{Problem, locate_findings};
+use crate::document::{ForeignFile, ReferencedFiles, read_trees};
+use crate::problem::{Problem, locate_findings, problems_to_input_error};
 
 /// The Cluster API manifests of a cluster.
 #[data]
@@ -73,12 +73,13 @@ pub fn with_addons(document: &ClusterDocument, file: &str) -> Result<ClusterDocu
         if !addon.trim_end().contains('\n') {
             source = folder.join(addon.trim()).display().to_string();
             if addon.contains("://") {
-                let error =
-                    Error::invalid_input(format!("addons[{index}] is an address, not a file"));
+                let error = Error::invalid_input(format!(
+                    "`addons[{index}]` in {file} is a URL, but must be a file"
+                ));
                 // A URL can carry credentials, and an inline manifest can contain a URL.
                 let url = Some(addon.trim()).filter(|url| !url.contains(['@', '?', ' ', '"']));
                 return Err(error.with_hint(format!(
-                    "download it beside the document: `curl -LO {}`",
+                    "download it next to the document with `curl -LO {}`",
                     url.unwrap_or("URL")
                 )));
             }
@@ -90,8 +91,8 @@ pub fn with_addons(document: &ClusterDocument, file: &str) -> Result<ClusterDocu
             |object: &Value| object["kind"].is_string() && object["apiVersion"].is_string();
         let mut objects = objects.filter(|object| !object.is_null()).peekable();
         if objects.peek().is_none() || !objects.all(|object| is_object(&object)) {
-            let error = Error::invalid_input(format!("{source} is no Kubernetes manifest"));
-            return Err(error.with_hint("each object has `apiVersion` and `kind`; charts of Helm become manifests with `helm template`"));
+            let error = Error::invalid_input(format!("{source} is not a Kubernetes manifest"));
+            return Err(error.with_hint("give every object an `apiVersion` and a `kind`; render a Helm chart with `helm template` first"));
         }
         // A single line would later be mistaken for a file name.
         if !addon.trim_end().contains('\n') {
@@ -106,11 +107,18 @@ pub fn with_addons(document: &ClusterDocument, file: &str) -> Result<ClusterDocu
 /// # Errors
 /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for invalid YAML.
 pub fn objects_of(text: &str, file: &str) -> Result<Vec<Value>, Error> {
+    if let Some(kind) = ForeignFile::detect(text) {
+        let message = format!(
+            "{file} is {}, not a Kubernetes manifest",
+            kind.description()
+        );
+        return Err(Error::invalid_input(message));
+    }
     let trees = read_trees(text).map_err(|error| {
         let error = Error::from(error.in_file(file));
         if text.contains("${") {
             return error.with_hint(
-                "this is a template: fill it in first, with `clusterctl generate yaml` or `envsubst`",
+                "render this template first with `clusterctl generate yaml` or `envsubst`",
             );
         }
         error
@@ -132,14 +140,8 @@ pub fn document_of(text: &str, file: &str) -> Result<(ClusterDocument, Vec<Probl
     Ok((described.document, warnings))
 }
 
-/// Puts one finding on each line of the message, and all of them under `problems` in the details.
 fn findings_to_input_error(file: &str, refused: Refused, positions: &Positions) -> Error {
-    let problems = locate_findings(refused.findings, positions);
-    let lines = problems.iter().map(|problem| match problem.position {
-        Some(_) => format!("{file}:{problem}"),
-        None => format!("{file}: {problem}"),
-    });
-    Error::invalid_input("")
-        .with_lines(lines)
-        .with_details(json!({ "problems": problems }))
+    let mut problems = locate_findings(refused.findings, positions);
+    problems.iter_mut().for_each(|it| it.set_file(file));
+    problems_to_input_error(&problems)
 }

@@ -1,14 +1,19 @@
 //! [`Problem`], its conversions to and from errors, and helpers for expected errors and name suggestions.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
 use call_definitions::data;
 use lifecycle_core::spec::Located;
 use lifecycle_core::spec::tree::{Position, Positions};
-use lifecycle_core::{Args, Code, Finding, Plan, Refusal, Severity};
-use sdk_transport::{Error, ErrorKind, Message, Report, message, write_escaped};
+use lifecycle_core::{Args, Code, Constraint, Finding, Plan, Refusal, Severity};
+use sdk_transport::{Error, ErrorKind, Message, Report, write_escaped};
+use serde_json::{Value, json};
 use strsim::normalized_damerau_levenshtein;
+
+/// The hint for too few machines, until the position of the pool in the document is known.
+pub(crate) const SHORTAGE_HINT: &str =
+    "add a matching machine, or lower the requirements of the pool";
 
 /// An error or warning with a stable code and, if it concerns the document, a position.
 #[data(Eq)]
@@ -37,6 +42,10 @@ pub struct Problem {
     #[doc(hidden)]
     #[serde(skip)]
     pub typed_texts: Vec<Message>,
+    /// The file that `position` refers to. Empty if it is unknown.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub file: String,
 }
 
 /// A fact that supports the message of a [`Problem`]. It is printed as the line `label: value`.
@@ -55,7 +64,6 @@ impl Problem {
     }
 
     pub(crate) fn from_error(error: &Error) -> Self {
-        let prefix = error.operation().map(|operation| format!("{operation}: "));
         let lines: Vec<&str> = error.message().lines().map(str::trim).collect();
         let message = match lines.len() {
             1 => error.typed_message().clone(),
@@ -71,12 +79,15 @@ impl Problem {
             hint: String::new(),
             args: Args::new(),
             typed_texts: Vec::new(),
+            file: String::new(),
         };
-        problem.message = problem.store_suggestions(message![prefix.unwrap_or_default(), message]);
+        problem.message = problem.store_suggestions(message);
         for (label, value) in error.evidence() {
             problem = problem.with_evidence(label, value.clone());
         }
-        problem.hint(error.hint_message().cloned().unwrap_or_default())
+        problem
+            .with_evidence("operation", error.operation().unwrap_or_default())
+            .hint(error.hint_message().cloned().unwrap_or_default())
     }
 
     fn store_suggestions(&mut self, message: Message) -> String {
@@ -122,7 +133,7 @@ impl Problem {
         self
     }
 
-    pub(crate) fn arg(mut self, name: &str, value: impl Into<serde_json::Value>) -> Self {
+    pub(crate) fn arg(mut self, name: &str, value: impl Into<Value>) -> Self {
         self.args.insert(name.to_owned(), value.into());
         self
     }
@@ -131,7 +142,32 @@ impl Problem {
         if !self.path.is_empty() && self.position.is_none() {
             self.position = positions.locate(&self.path);
         }
+        if self.hint == SHORTAGE_HINT && self.path.starts_with('/') {
+            let field = match Vec::from_iter(self.path.split('/'))[1..] {
+                ["control_plane", ..] => "control_plane.machines".to_owned(),
+                [list @ ("workers" | "pools"), index, ..] => format!("{list}[{index}].machines"),
+                _ => return self,
+            };
+            self.hint = format!("add a matching machine, or lower the requirements in {field}");
+        }
         self
+    }
+
+    /// Names the file that `position` refers to, for [`report`](Self::report).
+    pub fn set_file(&mut self, file: &str) {
+        file.clone_into(&mut self.file);
+    }
+
+    /// Returns whether both describe the same fault, with any severity.
+    pub(crate) fn is_same_fault(&self, other: &Self) -> bool {
+        // The preflight check and the engine each count the machines of a pool.
+        let pool = self
+            .args
+            .get("pool")
+            .filter(|_| self.code == Code::Capacity.as_str());
+        let is_same_pool = pool.is_some() && pool == other.args.get("pool");
+        self.code == other.code
+            && (is_same_pool || self.path == other.path && self.message == other.message)
     }
 
     /// Returns the problem on separate lines, for a person to read. `Display` gives one line, for logs.
@@ -145,8 +181,12 @@ impl Problem {
         for Evidence { label, value } in &self.evidence {
             report = report.with_evidence(label, self.to_message(value));
         }
-        let location = self.position.map(|position| position.to_string());
-        let report = report.at(location.as_ref().unwrap_or(&self.path));
+        let report = match self.position {
+            Some(position) => report.at_position(position).in_file(&self.file),
+            // The engine also uses `path` for the IDs of clusters and pools, which are not locations.
+            None if !self.path.starts_with('/') => report,
+            None => report.at(format!("{} {}", self.file, self.path).trim_start()),
+        };
         report.with_hint(self.to_message(&self.hint))
     }
 
@@ -174,12 +214,66 @@ impl From<Finding> for Problem {
             position: None,
             path: finding.path,
             message: finding.message,
-            evidence: Vec::new(),
+            evidence: shortage_evidence(&finding.args),
             hint: finding.hint,
             args: finding.args,
             typed_texts: Vec::new(),
+            file: String::new(),
         }
     }
+}
+
+/// Describes what a pool requires and why machines are excluded. Empty unless `args` describe a machine shortage.
+fn shortage_evidence(args: &Args) -> Vec<Evidence> {
+    if !args.contains_key("cpu") || !args.contains_key("mem_mib") {
+        return Vec::new();
+    }
+    let number = |name: &str| args.get(name).and_then(Value::as_u64).unwrap_or(0);
+    let amount = |count: u64, unit: &str| (count > 0).then(|| format!("{count} {unit}"));
+    let names = |name: &str, label: &str| {
+        let value = args.get(name).filter(|it| !it.is_null() && *it != "")?;
+        let names = value
+            .as_array()
+            .map_or(std::slice::from_ref(value), Vec::as_slice);
+        let plural = if names.len() > 1 { "s" } else { "" };
+        let names = Vec::from_iter(names.iter().map(Value::to_string)).join(", ");
+        (!names.is_empty()).then(|| format!("{label}{plural} {names}"))
+    };
+    let requires = vec![
+        amount(
+            number("cpu"),
+            if number("cpu") == 1 { "CPU" } else { "CPUs" },
+        ),
+        amount(number("mem_mib"), "MiB memory"),
+        amount(number("disk_gb"), "GB disk"),
+        names("resource_pool", "resource pool"),
+        names("zones", "zone"),
+        names("tags", "tag"),
+        names("arch", "architecture"),
+    ];
+    let excluded = args.get("excluded_by").cloned().unwrap_or_default();
+    let excluded: BTreeMap<Constraint, u64> = serde_json::from_value(excluded).unwrap_or_default();
+    let excluded = excluded
+        .iter()
+        .map(|(reason, count)| amount(*count, reason.text()));
+    let unavailable = vec![
+        amount(
+            number("fitting").saturating_sub(number("available")),
+            "needed by other pools",
+        ),
+        amount(number("returning"), "being released"),
+        amount(number("quarantined"), "quarantined after a failure"),
+    ];
+    let lines = [
+        ("requires", requires),
+        ("excluded", excluded.collect()),
+        ("matching but unavailable", unavailable),
+    ];
+    let lines = lines.into_iter().map(|(label, parts)| Evidence {
+        label: label.to_owned(),
+        value: Vec::from_iter(parts.into_iter().flatten()).join(", "),
+    });
+    lines.filter(|line| !line.value.is_empty()).collect()
 }
 
 /// `12:5: E_CAPACITY: message (hint)`. Shows the path if there is no position.
@@ -208,12 +302,14 @@ pub(crate) fn locate_findings(findings: Vec<Finding>, positions: &Positions) -> 
 }
 
 pub(crate) fn plan_rejection_to_error(refusal: Refusal) -> Error {
-    let details =
-        serde_json::json!({ "args": refusal.args, "retry_after_ms": refusal.retry_after_ms });
+    let details = json!({ "args": refusal.args, "retry_after_ms": refusal.retry_after_ms });
     let mut error = Error::refused(refusal.code.as_str(), refusal.message)
         .with_details(details)
         .with_retry_after(refusal.retry_after_ms.map(std::time::Duration::from_millis))
         .with_retryable(refusal.retry_after_ms.is_some());
+    for Evidence { label, value } in shortage_evidence(&refusal.args) {
+        error = error.with_evidence(label, value);
+    }
     if !refusal.hint.is_empty() {
         error = error.with_hint(refusal.hint);
     }
@@ -225,7 +321,14 @@ pub(crate) fn problems_from_error(error: &Error) -> Vec<Problem> {
     let listed =
         listed.and_then(|problems| serde_json::from_value::<Vec<Problem>>(problems.clone()).ok());
     let Some(mut problems) = listed else {
-        return vec![Problem::from_error(error)];
+        let mut problem = Problem::from_error(error);
+        let args = error
+            .details()
+            .and_then(|it| it.get("args"))
+            .cloned()
+            .unwrap_or_default();
+        problem.args = serde_json::from_value(args).unwrap_or_default();
+        return vec![problem];
     };
     for problem in &mut problems {
         let evidence = problem.evidence.iter().map(|it| &it.value);
@@ -241,7 +344,7 @@ pub(crate) fn problems_from_error(error: &Error) -> Vec<Problem> {
 pub(crate) fn problems_to_error(problems: &[Problem]) -> Error {
     let errors: Vec<&Problem> = problems.iter().filter(|p| p.is_error()).collect();
     let Some(first) = errors.first() else {
-        return Error::refused(Code::Invalid.as_str(), "nothing can be done");
+        return Error::refused(Code::Invalid.as_str(), "the document cannot be applied");
     };
     let message = first.to_message(&first.message);
     let error = match ErrorKind::ALL.iter().find(|kind| kind.code() == first.code) {
@@ -250,11 +353,12 @@ pub(crate) fn problems_to_error(problems: &[Problem]) -> Error {
     };
     let typed_texts = errors.iter().flat_map(|problem| &problem.typed_texts);
     let error = error
-        .with_details(serde_json::json!({ "problems": errors }))
+        .with_details(json!({ "problems": errors }))
+        .with_reports(errors.iter().map(|problem| problem.report()))
         .with_detail_messages(typed_texts.cloned().collect());
     if errors.len() > 1 {
         let lines = errors.iter().map(|problem| format!("  {problem}"));
-        let heading = format!("{} findings:", errors.len());
+        let heading = format!("{} problems:", errors.len());
         return error.with_lines(std::iter::once(heading).chain(lines));
     }
     let error = first.evidence.iter().fold(error, |error, evidence| {
@@ -265,6 +369,27 @@ pub(crate) fn problems_to_error(problems: &[Problem]) -> Error {
     } else {
         error.with_hint(first.to_message(&first.hint))
     }
+}
+
+/// Combines the problems in a file into one `INVALID_INPUT` error, with one line for each in its message.
+pub(crate) fn problems_to_input_error(problems: &[Problem]) -> Error {
+    let lines = problems
+        .iter()
+        .map(|problem| match (&*problem.file, problem.position) {
+            ("", _) => problem.to_string(),
+            (file, Some(_)) => format!("{file}:{problem}"),
+            (file, None) => format!("{file}: {problem}"),
+        });
+    let reports = problems.iter().map(|problem| match problem.position {
+        None if !problem.file.is_empty() && !problem.path.starts_with('/') => {
+            problem.report().at(&problem.file)
+        }
+        _ => problem.report(),
+    });
+    Error::invalid_input("")
+        .with_lines(lines)
+        .with_reports(reports)
+        .with_details(json!({ "problems": problems }))
 }
 
 pub(crate) fn plan_blocking_problems(plan: &Plan) -> Vec<Problem> {
@@ -313,23 +438,53 @@ pub(crate) fn did_you_mean_hint<'a>(
     known: impl IntoIterator<Item = &'a str> + Clone,
 ) -> String {
     if let Some(name) = most_similar_name(wrong, known.clone()) {
-        return format!("did you mean `{name}`?");
+        return format!("did you mean \"{name}\"?");
     }
     let names: BTreeSet<&str> = known.into_iter().collect();
     let names: Vec<&str> = names.into_iter().collect();
     match names.len() {
-        0 => "there is none yet".to_owned(),
-        1..=10 => format!("there is: {}", names.join(", ")),
-        n => format!("there are {n}: {}, …", names[..10].join(", ")),
+        0 => "create it first; none exists yet".to_owned(),
+        1..=10 => format!("use one of: {}", names.join(", ")),
+        n => format!("use one of: {} and {} more", names[..10].join(", "), n - 10),
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use sdk_transport::Suggestion;
     use sdk_transport::suggestion::sync_scope;
+    use sdk_transport::{Suggestion, message};
 
     use super::*;
+
+    #[test]
+    fn shortage_is_reported_with_requirements_exclusions_and_the_field_to_change() {
+        let finding =
+            Finding::new(Code::Capacity, "/workers/1/size", "too few").hint(SHORTAGE_HINT);
+        let excluded = BTreeMap::from([(Constraint::ResourcePool, 14), (Constraint::Memory, 6)]);
+        let args = json!({
+            "cpu": 1, "mem_mib": 8192, "disk_gb": 0, "resource_pool": "default", "zones": ["a", "b"], "tags": [],
+            "arch": null, "available": 2, "fitting": 3, "excluded_by": excluded,
+        });
+        let args = serde_json::from_value(args).unwrap();
+        let mut problem =
+            Problem::from(Finding { args, ..finding }).with_position(&Positions::default());
+        problem.position = Some(Position {
+            line: 56,
+            column: 9,
+        });
+        assert_eq!(
+            problems_to_error(&[problem])
+                .in_file("cluster.yaml")
+                .report()
+                .to_string(),
+            r#"error: too few [E_CAPACITY]
+  at: cluster.yaml:56:9
+  requires: 1 CPU, 8192 MiB memory, resource pool "default", zones "a", "b"
+  excluded: 14 in another resource pool, 6 with too little memory
+  matching but unavailable: 1 needed by other pools
+  hint: add a matching machine, or lower the requirements in workers[1].machines"#
+        );
+    }
 
     #[test]
     fn problem_keeps_its_suggestions_when_converted_to_an_error_and_back() {

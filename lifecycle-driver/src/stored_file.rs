@@ -105,7 +105,7 @@ fn resolve_symlinks(file: &Path) -> io::Result<PathBuf> {
         };
         file = file.parent().map(|folder| folder.join(&to)).unwrap_or(to);
     }
-    Err(io::Error::other("symbolic links lead in a circle"))
+    Err(io::Error::other("too many levels of symbolic links"))
 }
 
 fn write_sibling_temp_file(

@@ -26,6 +26,8 @@ const VARIABLE_ALIASES: [&str; 3] = ["MAAS_API_URL", "SPECTROCLOUD_HOST", "SPECT
 /// The endpoints and credentials of MAAS and Palette. `stored` is `None` if they come from the environment.
 pub(crate) struct ApiConfig {
     stored: Option<Variables>,
+    /// The name of the login profile that `stored` was read from.
+    profile: Option<String>,
 }
 
 impl ApiConfig {
@@ -40,18 +42,22 @@ impl ApiConfig {
                 reject_empty_env_variables(names)?;
                 let stored = Profiles::read()?.get(DEFAULT)?;
                 Some(stored.ok_or_else(|| {
-                    Error::invalid_input("no servers are known").with_hint(
-                        "`palette-maas login` stores them, the variables MAAS_URL, MAAS_API_KEY, PALETTE_URL and PALETTE_API_KEY name them, and `palette-maas simulate` starts simulated ones",
-                    )
+                    Error::invalid_input("no MAAS or Palette connection is configured")
+.with_evidence("not set", "MAAS_URL, MAAS_API_KEY, PALETTE_URL, PALETTE_API_KEY")
+.with_hint("set these variables or run `palette-maas login`; to try without hardware, run `palette-maas simulate`")
                 })?)
             }
         };
-        Ok(Self { stored })
+        let profile = stored
+            .as_ref()
+            .map(|_| profile.unwrap_or(DEFAULT).to_owned());
+        Ok(Self { stored, profile })
     }
 
     pub(crate) fn from_profile_variables(variables: Variables) -> Self {
         Self {
             stored: Some(variables),
+            profile: None,
         }
     }
 
@@ -81,9 +87,32 @@ impl ApiConfig {
         })
     }
 
+    /// Replaces a client's error, which blames the environment, if the login profile lacks one of `variables`.
+    fn blame_incomplete_profile(&self, error: Error, product: &str, variables: [&str; 2]) -> Error {
+        let is_missing = |name: &&str| {
+            !self
+                .read_variable_from_profile_or_env(name)
+                .is_some_and(|it| is_non_blank(&it))
+        };
+        let missing: Vec<&str> = variables.into_iter().filter(is_missing).collect();
+        let Some(profile) = self.profile.as_ref().filter(|_| !missing.is_empty()) else {
+            return error;
+        };
+        Error::invalid_input(format!(
+            "login profile \"{profile}\" has no {product} credentials"
+        ))
+        .with_evidence("missing from the profile", missing.join(", "))
+        .with_hint(format!(
+            "add them with `palette-maas login --profile {profile}`"
+        ))
+    }
+
     pub(crate) fn maas_client(&self) -> Result<maas_client::Client, Error> {
         let client = maas_client::ClientBuilder::from_vars(|name| {
             self.read_variable_from_profile_or_env(name)
+        })
+        .map_err(|error| {
+            self.blame_incomplete_profile(error, "MAAS", ["MAAS_URL", "MAAS_API_KEY"])
         })?
         .application(APPLICATION)
         .ca_variables(CA_VARIABLES)
@@ -94,6 +123,9 @@ impl ApiConfig {
     pub(crate) fn palette_client(&self) -> Result<palette_client::Client, Error> {
         palette_client::ClientBuilder::from_vars(|name| {
             self.read_variable_from_profile_or_env(name)
+        })
+        .map_err(|error| {
+            self.blame_incomplete_profile(error, "Palette", ["PALETTE_URL", "PALETTE_API_KEY"])
         })?
         .application(APPLICATION)
         .ca_variables(CA_VARIABLES)
@@ -120,11 +152,16 @@ fn reject_empty_env_variables<'a>(names: impl Iterator<Item = &'a &'a str>) -> R
     let Some(name) = empty.first() else {
         return Ok(());
     };
-    let message = format!("the variable {name} is set and empty: no server is named");
+    let message = format!("environment variable {name} is set but empty");
     let all = empty.join(" ");
-    Err(Error::invalid_input(message).with_hint(format!(
-        "`palette-maas simulate` leaves it so if it fails: start it again, give the variables their values, or `unset {all}` to use the stored servers"
-    )))
+    Err(Error::invalid_input(message)
+        .with_evidence(
+            "note",
+            "a failed `palette-maas simulate` leaves these variables empty",
+        )
+        .with_hint(format!(
+            "set a value, or run `unset {all}` to use the default login profile"
+        )))
 }
 
 /// Whether the API itself reports that an object does not exist, as opposed to a 404 from a wrong URL.

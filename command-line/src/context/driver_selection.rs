@@ -20,25 +20,26 @@ use crate::output::{can_prompt, prompt_for_secret};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub(crate) enum BackendKind {
+    /// Spectro Cloud Palette
     Palette,
-    /// A management cluster with Cluster API and its provider for MAAS
+    /// A Cluster API management cluster with the MAAS provider
     ClusterApi,
 }
 
 /// Options that select the back end of a cluster.
 #[derive(Args, Clone, Debug, Default)]
 pub(crate) struct BackendArgs {
-    /// Who carries the cluster out [default: what `managed_by` in the document says, or else Palette]
-    #[arg(long, value_name = "WHO")]
+    /// Back end that manages the cluster [default: `managed_by` in the document, or palette]
+    #[arg(long, value_name = "BACKEND", help_heading = "Back end options")]
     pub(crate) through: Option<BackendKind>,
-    /// With Cluster API: the kubeconfig of the management cluster [default: that of kubectl]
-    #[arg(long, value_name = "FILE")]
+    /// Kubeconfig of the Cluster API management cluster [default: $KUBECONFIG or ~/.kube/config]
+    #[arg(long, value_name = "FILE", help_heading = "Back end options")]
     management: Option<PathBuf>,
-    /// With Cluster API: the context in it [default: the current one]
-    #[arg(long, value_name = "NAME", value_parser = NonEmptyStringValueParser::new())]
+    /// Kubeconfig context of the management cluster [default: the current context]
+    #[arg(long, value_name = "NAME", value_parser = NonEmptyStringValueParser::new(), help_heading = "Back end options")]
     context: Option<String>,
-    /// With Cluster API: the namespace of the cluster [default: that of the context]
-    #[arg(long, value_name = "NAME", value_parser = NonEmptyStringValueParser::new())]
+    /// Namespace of the Cluster API objects [default: the context's namespace]
+    #[arg(long, value_name = "NAME", value_parser = NonEmptyStringValueParser::new(), help_heading = "Back end options")]
     namespace: Option<String>,
 }
 
@@ -79,7 +80,7 @@ impl BackendArgs {
                 "the management cluster {}",
                 format_url_without_credentials(&url)
             ),
-            (None, Some(context)) => format!("the management cluster of the context {context}"),
+            (None, Some(context)) => format!("the management cluster in context \"{context}\""),
             (None, None) => "the management cluster".to_owned(),
         }
     }
@@ -99,8 +100,9 @@ impl BackendArgs {
     pub(crate) fn reject_conflicting_flags(&self) -> Result<(), Error> {
         match (self.through, self.first_given_cluster_api_flag()) {
             (Some(BackendKind::Palette), Some(option)) => {
-                let message = format!("`{option}` is for Cluster API, not for Palette");
-                Err(Error::invalid_input(message).with_hint("leave one of the two out"))
+                let message = format!("`{option}` cannot be used with `--through palette`");
+                Err(Error::invalid_input(message)
+                    .with_hint(format!("remove `{option}`, or use `--through cluster-api`")))
             }
             _ => Ok(()),
         }
@@ -164,9 +166,9 @@ impl Invocation {
         let driver = Driver::new(servers.maas_client()?, servers.palette_client()?);
         let driver = match can_prompt() {
             true => {
-                let question = format!("API key of MAAS for the gateway {}: ", document.name());
-                let key = prompt_for_secret(&question).await;
-                let key = key.map_err(|_| Error::invalid_input("the key was not typed"))?;
+                let prompt = format!("MAAS API key for gateway \"{}\": ", document.name());
+                let key = prompt_for_secret(&prompt).await;
+                let key = key.map_err(|_| Error::invalid_input("no MAAS API key was entered"))?;
                 driver.account_api_key(key.trim())
             }
             // The preflight check reports the missing key.
@@ -220,12 +222,13 @@ impl Invocation {
     ) -> Result<Preflight, Error> {
         let is_named = backend.management.is_some() || backend.context.is_some();
         let is_cluster_api = backend.select_backend(Some(document)) == ManagedBy::ClusterApi;
-        match self.create_driver_for_apply(backend, document).await {
+        let preflight = match self.create_driver_for_apply(backend, document).await {
             Err(error) if is_cluster_api && !is_named => {
                 let maas = self.resolve_api_config()?.maas_client()?;
                 check_without_management(&maas, document, &error).await
             }
             driver => driver?.check(document).await,
-        }
+        };
+        Ok(preflight?.in_file(&document.file))
     }
 }

@@ -32,14 +32,20 @@ impl Profiles {
         let file = profiles_path()?;
         let entries = match sdk_transport::file::read(&file) {
             Ok(text) => serde_json::from_slice(&text).map_err(|error| {
-                let message = format!("{} cannot be read: {error}", file.display());
+                let message = format!(
+                    "cannot read login profiles from {}: {error}",
+                    file.display()
+                );
                 Error::invalid_input(message).with_hint(
-                    "correct it, or give it another name to keep its keys, and log in again",
+                    "fix the JSON, or move the file away and run `palette-maas login` again",
                 )
             })?,
             Err(error) if error.kind() == ErrorKind::NotFound => Map::new(),
             Err(error) => {
-                let message = format!("{} cannot be read: {error}", file.display());
+                let message = format!(
+                    "cannot read login profiles from {}: {error}",
+                    file.display()
+                );
                 return Err(Error::invalid_input(message));
             }
         };
@@ -57,15 +63,16 @@ impl Profiles {
         let Some(Value::Object(entry)) = self.entries.get(name) else {
             return Ok(None);
         };
-        let location = format!("the profile `{name}` in {}", self.file.display());
+        let location = format!("login profile \"{name}\" in {}", self.file.display());
         reject_newer_format_version(&location, entry)?;
         let known = entry
             .iter()
             .filter(|(name, _)| VARIABLES.contains(&&***name));
         let variables = known.map(|(variable, value)| {
             let value = value.as_str().ok_or_else(|| {
-                let message = format!("{location} cannot be read: {variable} is no text");
-                Error::invalid_input(message).with_hint("log in under another name")
+                let message = format!("{location} is invalid: {variable} must be a string");
+                Error::invalid_input(message)
+                    .with_hint("fix the value in the file, or log in with a different `--profile`")
             })?;
             Ok((variable.clone(), value.to_owned()))
         });
@@ -79,13 +86,11 @@ impl Profiles {
     }
 
     pub(crate) fn unknown_profile_error(&self, name: &str) -> Error {
-        let error = Error::invalid_input(format!("no servers are stored as `{name}`"));
-        let names = self.names();
-        error.with_hint(if names.is_empty() {
-            format!("`palette-maas login --profile {name}` stores them")
-        } else {
-            format!("there are: {}", names.join(", "))
-        })
+        Error::invalid_input(format!("login profile \"{name}\" does not exist"))
+            .with_evidence("available", self.names().join(", "))
+            .with_hint(format!(
+                "create it with `palette-maas login --profile {name}`"
+            ))
     }
 
     /// Stores a profile, or deletes it for `None`, and returns the updated profiles. A file lock serializes concurrent
@@ -137,8 +142,10 @@ fn reject_newer_format_version(location: &str, fields: &Map<String, Value>) -> R
     {
         return Ok(());
     }
-    let message = format!("{location} has version {version}; this program reads up to {VERSION}");
-    Err(Error::invalid_input(message).with_hint("update palette-maas"))
+    let message = format!(
+        "{location} has format version {version}, but this release supports only up to {VERSION}"
+    );
+    Err(Error::invalid_input(message).with_hint("upgrade palette-maas"))
 }
 
 fn profiles_path() -> Result<PathBuf, Error> {
@@ -146,9 +153,8 @@ fn profiles_path() -> Result<PathBuf, Error> {
         .map(PathBuf::from)
         .or_else(|| Some(std::env::home_dir()?.join(".config")));
     let folder = folder.ok_or_else(|| {
-        Error::invalid_input(
-            "nobody knows where to keep servers: neither XDG_CONFIG_HOME nor HOME is set",
-        )
+        Error::invalid_input("cannot find the directory for login profiles")
+            .with_hint("set HOME or XDG_CONFIG_HOME")
     })?;
     Ok(folder.join("palette-maas").join("profiles.json"))
 }

@@ -4,21 +4,20 @@ use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
 use clap::Args;
-use lifecycle_core::spec::tree::Node;
 use lifecycle_driver::Problem;
 use lifecycle_driver::any::{AnyDocument, Described};
-use lifecycle_driver::document::{decode, read_trees};
+use lifecycle_driver::document::decode;
 use sdk_transport::Error;
 use sdk_transport::file::{MAX_FILE_BYTES, read_at_most, read_stream};
 use serde_json::json;
 
-use crate::input::saved_plan::text_is_saved_plan;
+use crate::input::other_files::OtherFile;
 
 const EXTENSIONS: [&str; 3] = ["yaml", "yml", "json"];
 
 #[derive(Args, Clone, Debug, Default)]
 pub(crate) struct DocumentArgs {
-    /// The document of a cluster, a gateway or machine pools, or a folder of documents; `-` reads standard input
+    /// Cluster, gateway or machine pool document, or a directory of them (`-` for standard input)
     #[arg(value_name = "FILE", required_unless_present = "filename")]
     file: Vec<PathBuf>,
     #[command(flatten)]
@@ -27,11 +26,17 @@ pub(crate) struct DocumentArgs {
 
 #[derive(Args, Clone, Debug, Default)]
 pub(crate) struct FilenameArgs {
-    /// The same, as `kubectl` takes it; as often as there are files
-    #[arg(short = 'f', long, alias = "file", value_name = "FILE")]
+    /// Document or directory to read, as in kubectl (repeatable)
+    #[arg(
+        short = 'f',
+        long,
+        alias = "file",
+        value_name = "FILE",
+        help_heading = "Input options"
+    )]
     pub(crate) filename: Vec<PathBuf>,
-    /// Also take the documents of folders within a folder
-    #[arg(short = 'R', long)]
+    /// Also read documents in subdirectories
+    #[arg(short = 'R', long, help_heading = "Input options")]
     pub(crate) recursive: bool,
 }
 
@@ -81,38 +86,24 @@ type ParsedDocuments = Vec<Result<AnyDocument, Error>>;
 fn read_documents_at_path(path: &Path, recursive: bool) -> Result<ParsedDocuments, Error> {
     if !path.is_dir() {
         let (text, file) = read_file_or_stdin(path)?;
-        if is_kubernetes_manifest(&text) {
-            let message = format!("{file} holds objects of Kubernetes, no document");
-            return Err(Error::invalid_input(message)
-                .with_hint("`kubectl apply -f` takes them; `palette-maas manifests --read` makes a document of a cluster of Cluster API"));
-        }
-        if text_is_saved_plan(&text) {
-            let hint = format!("name its document, too: `palette-maas apply FILE --plan {file}`");
-            return Err(
-                Error::invalid_input(format!("{file} is a plan, no document")).with_hint(hint),
-            );
-        }
-        return Ok(AnyDocument::parse_all(&text, &file));
+        return parse_documents(&text, &file).map_err(|other| other.into_error(&file));
     }
     let mut documents = Vec::new();
     for file in list_document_files(path, recursive)? {
         let (text, file) = read_file_or_stdin(&file)?;
         // Add-ons, saved plans and user data are often stored next to the documents.
-        if is_kubernetes_manifest(&text)
-            || text_is_saved_plan(&text)
-            || text.starts_with("#cloud-config")
-        {
-            log!("{file} is left out: it is no document");
-        } else {
-            documents.extend(AnyDocument::parse_all(&text, &file));
+        match parse_documents(&text, &file) {
+            Ok(parsed) => documents.extend(parsed),
+            Err(other) => log!("Skipping {file}: it is {}", other.description),
         }
     }
     if documents.is_empty() {
-        let message = format!("the folder {} has no documents", path.display());
+        let message = format!("no documents found in directory {}", path.display());
         let extensions = EXTENSIONS
             .map(|extension| format!("*.{extension}"))
             .join(", ");
-        let hint = format!("{extensions} are read; --recursive looks into folders within it, too");
+        let hint =
+            format!("add a document ({extensions}), or use `--recursive` to search subdirectories");
         return Err(Error::invalid_input(message).with_hint(hint));
     }
     Ok(documents)
@@ -122,7 +113,7 @@ fn read_documents_at_path(path: &Path, recursive: bool) -> Result<ParsedDocument
 fn list_document_files(folder: &Path, recursive: bool) -> Result<Vec<PathBuf>, Error> {
     let failed = |error: std::io::Error| {
         Error::invalid_input(format!(
-            "cannot read the folder {}: {error}",
+            "cannot read directory {}: {error}",
             folder.display()
         ))
     };
@@ -148,12 +139,14 @@ fn list_document_files(folder: &Path, recursive: bool) -> Result<Vec<PathBuf>, E
     Ok(files)
 }
 
-fn is_kubernetes_manifest(text: &str) -> bool {
-    let objects = read_trees(text).unwrap_or_default();
-    let mut objects = objects.iter().map(Node::to_json);
-    let is_object =
-        |object: serde_json::Value| object["apiVersion"].is_string() && object["kind"].is_string();
-    objects.len() > 0 && objects.all(is_object)
+/// Parses the documents in a file. Fails if it has none and is recognizably another kind of file.
+fn parse_documents(text: &str, file: &str) -> Result<ParsedDocuments, OtherFile> {
+    let parsed = AnyDocument::parse_all(text, file);
+    let other = parsed
+        .iter()
+        .all(Result::is_err)
+        .then(|| OtherFile::identify(text, file));
+    other.flatten().map_or(Ok(parsed), Err)
 }
 
 /// Rejects two documents of the same kind and name, which would undo each other.
@@ -175,12 +168,12 @@ fn reject_duplicate_document_names(documents: &[AnyDocument]) -> Result<(), Erro
         return Ok(());
     };
     let (name, kind) = (second.name(), document_kind_name(second));
-    let message = format!(
-        "{}: the {kind} {name} is described in {} already",
-        location(second),
-        location(first)
-    );
-    Err(Error::invalid_input(message).with_hint("give one another name, or leave it out"))
+    Err(
+        Error::invalid_input(format!("duplicate document for {kind} \"{name}\""))
+            .with_evidence("at", location(second))
+            .with_evidence("first defined at", location(first))
+            .with_hint("rename or remove one of the two documents"),
+    )
 }
 
 pub(crate) fn document_kind_name(document: &AnyDocument) -> &'static str {
@@ -195,17 +188,14 @@ fn merge_document_errors(mut errors: Vec<Error>) -> Option<Error> {
     if errors.len() < 2 {
         return errors.pop();
     }
-    let text = |error: &Error| match error.hint() {
-        Some(hint) => format!("{}; {hint}", error.message()),
-        None => error.message().to_owned(),
-    };
+
     let problems = errors.iter().filter_map(|error| {
         let listed = error.details()?.get("problems")?.as_array()?;
         Some(listed.clone())
     });
     let problems: Vec<_> = problems.flatten().collect();
-    let texts: Vec<String> = errors.iter().map(text).collect();
-    let error = Error::invalid_input("").with_lines(texts.iter().flat_map(|text| text.lines()));
+    let error = Error::invalid_input(format!("{} documents are invalid", errors.len()))
+        .with_reports(errors.iter().map(Error::report));
     Some(error.with_details(json!({ "problems": problems })))
 }
 
@@ -219,10 +209,10 @@ pub(crate) fn parse_name_or_document_file_argument(
     let mut documents = read_documents(&[PathBuf::from(name)], false)?;
     match documents.pop() {
         Some(document) if documents.is_empty() => Ok((document.name().to_owned(), Some(document))),
-        _ => Err(
-            Error::invalid_input(format!("{name} has several documents"))
-                .with_hint("name what is meant as it is called in them"),
-        ),
+        _ => Err(Error::invalid_input(format!(
+            "{name} contains several documents, but this command takes only one"
+        ))
+        .with_hint("pass a resource name, or a file with a single document")),
     }
 }
 
@@ -245,29 +235,24 @@ pub(crate) fn read_file_or_stdin(path: &Path) -> Result<(String, String), Error>
         let message = format!("cannot read {file}: {error}");
         Error::invalid_input(message).with_hint(match error.kind() {
             ErrorKind::NotFound if file.contains("pools") => {
-                "`palette-maas init pools` writes a document"
+                "check the path, or create a document with `palette-maas init pools`"
             }
             ErrorKind::NotFound if file.contains("gateway") => {
-                "`palette-maas init gateway` writes a document"
+                "check the path, or create a document with `palette-maas init gateway`"
             }
-            ErrorKind::NotFound => "`palette-maas init cluster` writes a document",
-            ErrorKind::PermissionDenied => "let your user read it, or name another file",
-            _ => "name another file",
+            ErrorKind::NotFound => {
+                "check the path, or create a document with `palette-maas init cluster`"
+            }
+            ErrorKind::PermissionDenied => "check the file's permissions",
+            _ => "check the path",
         })
     })?;
     Ok((decode(&bytes, &file)?, file))
 }
 
 pub(crate) fn log_validation_problems(file: &str, problems: impl Iterator<Item = Problem>) {
-    for problem in problems {
-        let line = problem
-            .position
-            .map_or_else(String::new, |position| format!(":{position}"));
-        // The position is already in the prefix.
-        let problem = Problem {
-            position: None,
-            ..problem
-        };
-        log!("{file}{line}: {problem}");
+    for mut problem in problems {
+        problem.set_file(file);
+        log_lines!("{}", problem.report());
     }
 }

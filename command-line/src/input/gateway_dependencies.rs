@@ -39,7 +39,8 @@ impl GatewaysInRun {
         let is_downgraded = comes_first && codes.contains(&&*problem.code);
         if is_downgraded {
             problem.severity = Severity::Warning;
-            "its own document is applied first".clone_into(&mut problem.hint);
+            "no action is needed: this command applies the gateway's document first"
+                .clone_into(&mut problem.hint);
         }
         is_downgraded
     }

@@ -49,9 +49,6 @@ pub(crate) fn reject_inapplicable_options<'a>(
     let Some((option, _, scope)) = options.iter().find(is_inapplicable) else {
         return Ok(());
     };
-    let message = format!(
-        "`{option}` is for {}, and none is named",
-        scope.description()
-    );
-    Err(Error::invalid_input(message).with_hint("leave it out, or name another document"))
+    let message = format!("`{option}` applies only to {}", scope.description());
+    Err(Error::invalid_input(message).with_hint(format!("remove `{option}`")))
 }

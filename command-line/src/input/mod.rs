@@ -4,4 +4,5 @@ pub(crate) mod argument_masking;
 pub(crate) mod documents;
 pub(crate) mod gateway_dependencies;
 pub(crate) mod inapplicable_options;
+pub(crate) mod other_files;
 pub(crate) mod saved_plan;

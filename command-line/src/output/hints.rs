@@ -7,7 +7,7 @@ type Maas = maas_client::Client;
 type Palette = palette_client::Client;
 
 /// Follows the number of steps that a plan does not list.
-pub(crate) const SHOW_STEPS: &str = "steps: `-o wide` shows them";
+pub(crate) const SHOW_STEPS: &str = "steps (use `-o wide` to list them)";
 
 /// Returns the CLI's text for a suggestion, or `None` if the libraries' text applies.
 ///
@@ -17,22 +17,32 @@ pub(crate) fn render_suggestion(suggestion: &Suggestion, call_options: &[&str]) 
     Some(match suggestion {
         Suggestion::Retry => "the same command".to_owned(),
         Suggestion::LogIn => "`palette-maas login`".to_owned(),
-        Suggestion::TrustCa => "let the variable SSL_CERT_FILE name a PEM file with the CA certificate of the server, or write the server's name as its certificate has it".to_owned(),
+        Suggestion::TrustCa => "set SSL_CERT_FILE to a PEM file with the server's CA certificate, or use the hostname in the server's certificate".to_owned(),
         Suggestion::Apply | Suggestion::Update | Suggestion::InstallGateway => "`palette-maas apply`".to_owned(),
         Suggestion::Delete => "`palette-maas delete`".to_owned(),
-        Suggestion::Preview => "`plan`".to_owned(),
+        Suggestion::Preview => "`palette-maas plan`".to_owned(),
         Suggestion::ShowSteps => SHOW_STEPS.to_owned(),
-        Suggestion::VendorInstaller => "Palette's documentation says how to run it".to_owned(),
+        Suggestion::VendorInstaller => "see the Palette documentation".to_owned(),
         Suggestion::Option(name) => flag(name),
         // A name of one word already reads like its option.
         Suggestion::Argument(name) if name.contains('_') && call_options.contains(&name.as_str()) => flag(name),
+        Suggestion::Call { resource: Some(resource), method } if resource == "driver" => match *method {
+            "begin_maintenance" => "`palette-maas pools maintenance`".to_owned(),
+            "resume" | "remove" => format!("`palette-maas pools {method}`"),
+            _ => return None,
+        },
         Suggestion::Call { resource, method } => {
             let accessor = resource.as_deref().and_then(|resource| resource.split('(').next());
             cli_command_for_sdk_method(accessor, method)?
         }
         Suggestion::ClusterCall(method) => cli_command_for_sdk_method(Some("cluster"), method)?,
+        // Unlike the API call, this command lists the machines that stay allocated.
+        Suggestion::Method("force_delete") => "`palette-maas delete NAME --force REASON`".to_owned(),
+        Suggestion::Method("delete_gateway") => "`palette-maas gateway delete`".to_owned(),
         Suggestion::Method(method) => cli_command_for_sdk_method(None, method)?,
         Suggestion::GetRequest(path) => format!("`{}`", cli_command_for_http_request("GET", |template| template == *path)?),
+        // The call that sends only this request is `delete-in-use`, which ignores dependent clusters.
+        Suggestion::DeleteRequest { collection: "/v1/overlords", uid } => format!("`palette-maas palette gateway delete {uid}`"),
         Suggestion::DeleteRequest { collection, uid } => {
             let is_member = |template: &str| {
                 template.rsplit_once('/').is_some_and(|(parent, last)| parent == *collection && last.starts_with('{'))
@@ -318,7 +328,39 @@ mod tests {
             ),
             (
                 Suggestion::delete_request("/v1/overlords", "u1"),
-                "palette gateway delete-in-use u1",
+                "palette gateway delete u1",
+            ),
+            (Suggestion::Preview, "plan"),
+            (Suggestion::Method("delete_gateway"), "gateway delete"),
+            (Suggestion::call_on("driver", "resume"), "pools resume"),
+            (Suggestion::call_on("driver", "remove"), "pools remove"),
+            (
+                Suggestion::call_on("driver", "begin_maintenance"),
+                "pools maintenance",
+            ),
+            (
+                Suggestion::call_on("gateway", "rename"),
+                "palette gateway rename",
+            ),
+            (
+                Suggestion::call_on("machine", "mark_broken"),
+                "maas machine mark-broken",
+            ),
+            (
+                Suggestion::Method("force_delete"),
+                "delete NAME --force REASON",
+            ),
+            (
+                Suggestion::call_on("cluster_profiles", "import_file"),
+                "palette cluster-profiles import-file",
+            ),
+            (
+                Suggestion::maas("machine", "unlock abc"),
+                "maas machine unlock abc",
+            ),
+            (
+                Suggestion::maas("machine", "set-workload-annotations abc a=b"),
+                "maas machine set-workload-annotations abc a=b",
             ),
             (
                 Suggestion::maas("dnsresource", "delete 7"),

@@ -107,6 +107,8 @@ struct Inner {
     message: Message,
     evidence: Vec<(String, Message)>,
     hint: Option<Message>,
+    /// The problems that the error consists of, which a report shows instead of `message`.
+    problems: Option<Report>,
     operation: Option<String>,
     server_code: Option<String>,
     reference: Option<String>,
@@ -132,6 +134,7 @@ impl Error {
             message: message.into().into_one_line(),
             evidence: Vec::new(),
             hint: None,
+            problems: None,
             operation: None,
             server_code: None,
             reference: None,
@@ -187,6 +190,20 @@ impl Error {
         if !value.as_str().is_empty() {
             self.0.evidence.push((label, value));
         }
+        self
+    }
+
+    /// Sets the problems that the error consists of. [`report`](Self::report) shows them instead of the message.
+    #[must_use]
+    pub fn with_reports(mut self, reports: impl IntoIterator<Item = Report>) -> Self {
+        self.0.problems = Report::join(reports);
+        self
+    }
+
+    /// Names the file that the line numbers in [`report`](Self::report) refer to, unless they already have one.
+    #[must_use]
+    pub fn in_file(mut self, file: &str) -> Self {
+        self.0.problems = self.0.problems.take().map(|it| it.in_file(file));
         self
     }
 
@@ -326,6 +343,11 @@ impl Error {
     /// Returns the error on separate lines, for a person to read. `Display` gives one line, for logs.
     pub fn report(&self) -> Report {
         let inner = &*self.0;
+        if let Some(problems) = &inner.problems {
+            return problems
+                .clone()
+                .with_context(&inner.evidence, inner.hint.as_ref());
+        }
         let mut report = Report::error(self.code(), inner.message.clone());
         for (label, value) in &inner.evidence {
             report = report.with_evidence(label, value.clone());
@@ -407,6 +429,7 @@ impl Error {
     }
 }
 
+/// Writes the error on one line. The alternate form, `{:#}`, puts each piece of evidence and the hint on its own line.
 impl fmt::Display for Error {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let inner = &*self.0;
@@ -423,11 +446,16 @@ impl fmt::Display for Error {
             (None, attempts) if attempts > 1 => write!(f, " ({attempts} attempts)")?,
             (None, _) => {}
         }
+        let (separator, hint_label) = if f.alternate() {
+            ("\n  ", "hint: ")
+        } else {
+            ("; ", "")
+        };
         for (label, value) in &inner.evidence {
-            write!(f, "; {label}: {value}")?;
+            write!(f, "{separator}{label}: {value}")?;
         }
         if let Some(hint) = &inner.hint {
-            write!(f, "; {hint}")?;
+            write!(f, "{separator}{hint_label}{hint}")?;
         }
         Ok(())
     }
@@ -436,7 +464,7 @@ impl fmt::Display for Error {
 impl fmt::Debug for Error {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         // `main` prints an error this way, and so does `unwrap`.
-        fmt::Display::fmt(self, f)
+        write!(f, "{self:#}")
     }
 }
 
@@ -480,6 +508,17 @@ mod tests {
             error.to_string(),
             "STATE_CONFLICT: machine.deploy: the machine is Deployed (HTTP 409, 3 attempts); release it first"
         );
+    }
+
+    #[test]
+    fn alternate_form_and_debug_put_evidence_and_hint_on_their_own_lines() {
+        let error = Error::new(ErrorKind::NotFound, "no such zone")
+            .with_status(404)
+            .with_evidence("zone", "attic")
+            .with_hint("create it");
+        let expected = "NOT_FOUND: no such zone (HTTP 404)\n  zone: attic\n  hint: create it";
+        assert_eq!(format!("{error:#}"), expected);
+        assert_eq!(format!("{error:?}"), expected);
     }
 
     #[test]

@@ -26,8 +26,12 @@ pub struct Report {
     code: String,
     message: Message,
     location: String,
+    /// The line and column in a file that is not known yet.
+    position: String,
     evidence: Vec<(String, Message)>,
     hint: Message,
+    /// The other problems of the same failure.
+    others: Vec<Report>,
 }
 
 impl Report {
@@ -38,8 +42,10 @@ impl Report {
             code: code.into(),
             message: message.into(),
             location: String::new(),
+            position: String::new(),
             evidence: Vec::new(),
             hint: Message::default(),
+            others: Vec::new(),
         }
     }
 
@@ -58,6 +64,23 @@ impl Report {
         self
     }
 
+    /// Sets the line and column, such as `56:9`, for a caller that does not know the file. See [`Self::in_file`].
+    #[must_use]
+    pub fn at_position(mut self, position: impl fmt::Display) -> Self {
+        self.position = position.to_string();
+        self
+    }
+
+    /// Names the file that [`Self::at_position`] refers to. Has no effect on a report that has a location.
+    #[must_use]
+    pub fn in_file(mut self, file: &str) -> Self {
+        if self.location.is_empty() && !self.position.is_empty() && !file.is_empty() {
+            self.location = format!("{file}:{}", self.position);
+        }
+        self.others = self.others.into_iter().map(|it| it.in_file(file)).collect();
+        self
+    }
+
     /// Adds the line `label: value`. An empty value is omitted.
     #[must_use]
     pub fn with_evidence(mut self, label: impl Into<String>, value: impl Into<Message>) -> Self {
@@ -71,6 +94,50 @@ impl Report {
         self.hint = hint.into();
         self
     }
+
+    /// Returns one report that shows each of `reports` once, or `None` if there are none.
+    pub(crate) fn join(reports: impl IntoIterator<Item = Self>) -> Option<Self> {
+        let mut all = Vec::new();
+        for mut report in reports {
+            let others = std::mem::take(&mut report.others);
+            for report in std::iter::once(report).chain(others) {
+                if !all.contains(&report) {
+                    all.push(report);
+                }
+            }
+        }
+        let mut all = all.into_iter();
+        let first = all.next()?;
+        let others = all.collect();
+        Some(Self { others, ..first })
+    }
+
+    /// Adds the evidence and hint of the enclosing error to the last problem, unless that problem already has them.
+    pub(crate) fn with_context(
+        mut self,
+        evidence: &[(String, Message)],
+        hint: Option<&Message>,
+    ) -> Self {
+        let mut last = self.others.pop();
+        let report = last.as_mut().unwrap_or(&mut self);
+        let is_same = |a: &Message, b: &Message| a.clone().into_one_line() == *b;
+        for (label, value) in evidence {
+            if !report
+                .evidence
+                .iter()
+                .any(|(_, known)| is_same(known, value))
+            {
+                report.evidence.push((label.clone(), value.clone()));
+            }
+        }
+        match hint.filter(|hint| !is_same(&report.hint, hint)) {
+            Some(hint) if report.hint.as_str().is_empty() => report.hint = hint.clone(),
+            Some(hint) => report.evidence.push(("note".to_owned(), hint.clone())),
+            None => {}
+        }
+        self.others.extend(last);
+        self
+    }
 }
 
 impl fmt::Display for Report {
@@ -79,7 +146,12 @@ impl fmt::Display for Report {
         if !self.code.is_empty() {
             write_escaped!(f, " [{}]", self.code)?;
         }
-        let location = Message::from(&self.location);
+        let location = Message::from(match self.position.split_once(':') {
+            Some((line, column)) if self.location.is_empty() => {
+                format!("line {line}, column {column}")
+            }
+            _ => self.location.clone(),
+        });
         let evidence = self.evidence.iter().map(|(label, value)| (&**label, value));
         let lines = [("at", &location)].into_iter().chain(evidence);
         for (label, value) in lines.chain([("hint", &self.hint)]) {
@@ -88,13 +160,36 @@ impl fmt::Display for Report {
                 write_escaped!(f, "{label}: {value}")?;
             }
         }
-        Ok(())
+        self.others.iter().try_for_each(|it| write!(f, "\n\n{it}"))
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn error_with_several_problems_reports_each_once_with_its_file() {
+        let first = Report::error("A", "a")
+            .at_position("1:2")
+            .with_hint("fix a");
+        let second = Report::error("B", "b")
+            .at("other.yaml:3:4")
+            .with_hint("fix b");
+        assert_eq!(
+            first.to_string(),
+            "error: a [A]\n  at: line 1, column 2\n  hint: fix a"
+        );
+        let error = crate::Error::invalid_input("2 problems")
+            .with_reports([first.clone(), second, first])
+            .with_hint("nothing was changed")
+            .in_file("pools.yaml");
+        assert_eq!(
+            error.report().to_string(),
+            "error: a [A]\n  at: pools.yaml:1:2\n  hint: fix a\n\n\
+             error: b [B]\n  at: other.yaml:3:4\n  note: nothing was changed\n  hint: fix b"
+        );
+    }
 
     #[test]
     fn empty_parts_are_omitted() {

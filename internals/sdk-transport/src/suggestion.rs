@@ -43,7 +43,7 @@ pub enum Suggestion {
     Delete,
     /// Preview a document: "`preview`".
     Preview,
-    /// Show the steps of a plan that were omitted. The text follows their number: "steps, which are in `steps`".
+    /// Show the steps of a plan that were omitted. The text follows their number: "steps, listed in `steps`".
     ShowSteps,
     /// Look up Spectro Cloud's own gateway installer: "see `vendor_installers()`".
     VendorInstaller,
@@ -58,7 +58,7 @@ pub enum Suggestion {
         /// The name of the method in Rust.
         method: &'static str,
     },
-    /// A call on a Palette cluster: "`set_paused()` of the cluster".
+    /// A call on a Palette cluster: "`set_paused()` on the cluster".
     ClusterCall(&'static str),
     /// A client call, by name only: "`plan_each`".
     Method(&'static str),
@@ -117,19 +117,19 @@ impl Suggestion {
         match self {
             Self::Retry => "the same call".to_owned(),
             Self::LogIn => format!("`{}()`", rename("log_in")),
-            Self::TrustCa => "give the client the server's CA certificate, or the server name that the certificate was made for".to_owned(),
+            Self::TrustCa => "pass the server's CA certificate to the client, or use the hostname in the server's certificate".to_owned(),
             Self::Apply => "`apply`".to_owned(),
             Self::Update => "`update`".to_owned(),
             Self::InstallGateway => format!("`{}`", rename("install_gateway")),
             Self::Delete => "`delete`".to_owned(),
             Self::Preview => "`preview`".to_owned(),
-            Self::ShowSteps => "steps, which are in `steps`".to_owned(),
+            Self::ShowSteps => "steps, listed in `steps`".to_owned(),
             Self::VendorInstaller => format!("see `{}()`", rename("vendor_installers")),
             Self::Option(name) => format!("`{name}`"),
             Self::Argument(name) => format!("`{name}`"),
             Self::Call { resource: Some(resource), method } => format!("`{}.{}()`", rename(resource), rename(method)),
             Self::Call { resource: None, method } => format!("`{}()`", rename(method)),
-            Self::ClusterCall(method) => format!("`{}()` of the cluster", rename(method)),
+            Self::ClusterCall(method) => format!("`{}()` on the cluster", rename(method)),
             Self::Method(method) => format!("`{}`", rename(method)),
             Self::GetRequest(path) => format!("`GET {path}`"),
             Self::DeleteRequest { collection, uid } => format!("DELETE {collection}/{uid}"),

@@ -2,15 +2,92 @@
 
 use std::borrow::Cow;
 
-use lifecycle_core::Finding;
 use lifecycle_core::spec::Located;
 use lifecycle_core::spec::tree::Position;
+use lifecycle_core::{Code, Finding};
+use sdk_transport::Suggestion;
 
 use super::size_limits::{saturating_u32, syntax_error};
 
 const SPACE_LOOKALIKES: [char; 7] = [
     '\u{a0}', '\u{2007}', '\u{202f}', '\u{3000}', '\u{200b}', '\u{2060}', '\u{feff}',
 ];
+
+/// A file of another tool that users mistake for a document.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ForeignFile {
+    Terraform,
+    TerraformState,
+    PaletteProfile,
+}
+
+impl ForeignFile {
+    /// Identifies the text. No valid document matches.
+    #[must_use]
+    pub fn detect(text: &str) -> Option<Self> {
+        const BLOCKS: [&str; 8] = [
+            "terraform",
+            "provider",
+            "resource",
+            "data",
+            "module",
+            "variable",
+            "output",
+            "locals",
+        ];
+        let root = super::read_tree(text)
+            .map(|it| it.to_json())
+            .unwrap_or_default();
+        let opens_block = |line: &str| {
+            let (keyword, rest) = line.split_once(' ').unwrap_or_default();
+            BLOCKS.contains(&keyword)
+                && rest.trim_start().starts_with(['"', '{'])
+                && rest.contains('{')
+        };
+        let fields = root.as_object().cloned().unwrap_or_default();
+        if fields.contains_key("name") {
+            None
+        } else if fields.contains_key("terraform_version") {
+            Some(Self::TerraformState)
+        } else if root["spec"]["template"]["packs"].is_array() {
+            Some(Self::PaletteProfile)
+        } else {
+            let is_block = |key: &String| BLOCKS.contains(&&**key) || key == "//";
+            let is_json_syntax = !fields.is_empty() && fields.keys().all(is_block);
+            (is_json_syntax || text.lines().any(opens_block)).then_some(Self::Terraform)
+        }
+    }
+
+    /// Returns what the file is, such as `a Terraform configuration`.
+    #[must_use]
+    pub const fn description(self) -> &'static str {
+        match self {
+            Self::Terraform => "a Terraform configuration",
+            Self::TerraformState => "a Terraform state or plan",
+            Self::PaletteProfile => "an exported Palette cluster profile",
+        }
+    }
+
+    pub(super) fn to_finding(self) -> Located<Finding> {
+        let message = format!(
+            "this is {}, not a palette-maas document",
+            self.description()
+        );
+        let hint = match self {
+            Self::PaletteProfile => format!(
+                "import it with {}",
+                Suggestion::call_on("cluster_profiles", "import_file")
+            ),
+            _ => "use `describe` to generate a document from the running cluster".to_owned(),
+        };
+        let item = Finding::new(Code::Invalid, "", message).hint(hint);
+        Located {
+            position: None,
+            item,
+        }
+    }
+}
 
 /// A line with its zero-based index.
 type Line<'t> = (usize, &'t str);
@@ -95,16 +172,16 @@ fn indent_width(line: &str) -> usize {
 fn detect_tab_indent((index, line): Line<'_>) -> Option<Cause> {
     let indent = indent_width(line);
     line[indent..].starts_with('\t').then(|| {
-        let message = "a tab where the line is indented".to_owned();
-        let hint = "indent with spaces: YAML does not take tabs".to_owned();
+        let message = "the line is indented with a tab".to_owned();
+        let hint = "indent with spaces; YAML does not allow tabs".to_owned();
         (index, indent, message, hint)
     })
 }
 
 fn detect_unrendered_template((index, line): Line<'_>) -> Option<Cause> {
     let start = line.find("{{").or_else(|| line.find("{%"))?;
-    let message = "a template was not filled in".to_owned();
-    let hint = "put the value where the braces are".to_owned();
+    let message = "the line contains an unrendered template expression".to_owned();
+    let hint = "render the template first, or replace the expression with its value".to_owned();
     Some((index, line[..start].chars().count(), message, hint))
 }
 
@@ -116,8 +193,8 @@ fn detect_unicode_space((index, line): Line<'_>) -> Option<Cause> {
         _ => "an invisible character",
     };
     let code_point = u32::from(lookalike);
-    let message = format!("{name} (U+{code_point:04X}) where a space belongs");
-    let hint = "type a space instead; such characters come with text that is copied from a page"
+    let message = format!("the line contains {name} (U+{code_point:04X})");
+    let hint = "replace it with a normal space; text copied from a web page often contains such characters"
         .to_owned();
     Some((index, column, message, hint))
 }
@@ -173,9 +250,8 @@ fn detect_bad_indentation(lines: &[Line<'_>], last: usize) -> Option<Cause> {
         return None;
     }
     let nearby = open.iter().min_by_key(|column| column.abs_diff(current))?;
-    let message = format!(
-        "this line begins with {current} spaces, and no line above it that it could belong to does"
-    );
-    let hint = format!("the nearest one has {nearby}");
+    let message =
+        format!("the indentation of this line ({current}) does not match any enclosing block");
+    let hint = format!("change the number of leading spaces to {nearby}");
     Some((index, current, message, hint))
 }

@@ -150,11 +150,11 @@ impl<'a> ReferencedFiles<'a> {
     }
 
     pub(crate) fn read(&mut self, name: &str, field: &str) -> Result<String, Error> {
-        let default_hint = "name a file beside the document, or write the text with `|`";
+        let default_hint = "use a path relative to the document, or write the text inline with `|`";
         let path = self.folder.join(name.trim());
         if !looks_like_path(name.trim()) && !path.exists() {
             let message =
-                format!("{field}: a single line is read as a file name, and there is no such file");
+                format!("{field}: file not found (a single-line value is treated as a file path)");
             return Err(Error::invalid_input(message).with_hint(default_hint));
         }
         let (text, _) = read_file(&path).map_err(|error| {
@@ -196,7 +196,7 @@ pub fn decode(bytes: &[u8], file: &str) -> Result<String, Error> {
     text.ok_or_else(|| {
         let valid = std::str::from_utf8(bytes).map_or_else(|error| error.valid_up_to(), |_| 0);
         let line = bytes[..valid].iter().filter(|byte| **byte == b'\n').count() + 1;
-        Error::invalid_input(format!("{file}: is no UTF-8 text, from line {line} on"))
+        Error::invalid_input(format!("{file} is not valid UTF-8 at line {line}"))
             .with_hint("save the file as UTF-8")
     })
 }

@@ -26,7 +26,9 @@ use sdk_transport::{Error, ErrorKind, write_escaped};
 use serde::Serialize;
 
 use crate::Problem;
+use crate::problem::problems_to_input_error;
 
+pub use self::error_hints::ForeignFile;
 pub use self::file::{ClusterFile, DocumentRef, decode};
 
 pub(crate) use self::file::{ReferencedFiles, looks_like_path, read_file};
@@ -53,6 +55,11 @@ impl DocumentError {
         Self::new(vec![finding])
     }
 
+    /// Replaces the findings by a single one if the text belongs to another tool.
+    fn in_text(text: &str, findings: Vec<Located<Finding>>) -> Self {
+        Self::new(ForeignFile::detect(text).map_or(findings, |it| vec![it.to_finding()]))
+    }
+
     /// Sets the file name with which every line of the message starts.
     #[must_use]
     pub fn in_file(mut self, file: impl Into<String>) -> Self {
@@ -70,18 +77,17 @@ impl DocumentError {
 impl std::error::Error for DocumentError {}
 
 fn read_document<D>(text: &str, read: Read<D>) -> Result<(D, Positions), DocumentError> {
-    let root = yaml::parse_document(text).map_err(DocumentError::syntax)?;
-    let document = read(&root).map_err(DocumentError::new)?;
+    let root = yaml::parse_document(text).map_err(|it| DocumentError::in_text(text, vec![it]))?;
+    let document = read(&root).map_err(|findings| DocumentError::in_text(text, findings))?;
     Ok((document, Positions::of(&root)))
 }
 
 /// Puts one finding on each line of the message, and all of them under `problems` in the details.
 impl From<DocumentError> for Error {
     fn from(error: DocumentError) -> Self {
-        let problems: Vec<Problem> = error.findings.iter().cloned().map(Problem::from).collect();
-        Self::invalid_input("")
-            .with_lines(error.to_string().lines())
-            .with_details(serde_json::json!({ "problems": problems }))
+        let mut problems = Vec::from_iter(error.findings.iter().cloned().map(Problem::from));
+        problems.iter_mut().for_each(|it| it.set_file(&error.file));
+        problems_to_input_error(&problems).with_lines(error.to_string().lines())
     }
 }
 
@@ -251,7 +257,7 @@ fn parse_and_validate<D>(
     read: Read<D>,
     check: fn(&D) -> Vec<Finding>,
 ) -> Result<(D, Positions, Vec<Located<Finding>>), DocumentError> {
-    let root = yaml::parse_document(text).map_err(DocumentError::syntax)?;
+    let root = yaml::parse_document(text).map_err(|it| DocumentError::in_text(text, vec![it]))?;
     let positions = Positions::of(&root);
     let (document, mut findings) = read_and_check(&root, read, check);
     match document {
@@ -260,7 +266,7 @@ fn parse_and_validate<D>(
         }
         _ => {
             findings.sort_by_key(|f| f.position);
-            Err(DocumentError::new(findings))
+            Err(DocumentError::in_text(text, findings))
         }
     }
 }

@@ -21,16 +21,16 @@ pub(super) struct Limits {
 impl Limits {
     pub(super) fn too_many_documents_error(&self, at: Option<Position>) -> SyntaxError {
         if self.documents == 1 {
-            let message = "the text holds more than one document";
+            let message = "expected one YAML document, found several";
             return syntax_error(at, message, "keep one document per file");
         }
-        let message = format!("the text exceeds the limit of {} documents", self.documents);
+        let message = format!("the file exceeds the limit of {} documents", self.documents);
         syntax_error(at, message, self.hint)
     }
 
     pub(super) fn nesting_too_deep_error(&self, at: Option<Position>) -> SyntaxError {
-        let message = format!("values are nested more than {} deep", self.depth);
-        syntax_error(at, message, "look for brackets that are not closed")
+        let message = format!("values are nested more than {} levels deep", self.depth);
+        syntax_error(at, message, "check for unclosed brackets")
     }
 }
 
@@ -103,8 +103,11 @@ pub(super) fn measure_alias_expansion(
                 total_copies = total_copies.saturating_add(size.values);
                 let at = Some(marker_to_position(&span.start));
                 if total_copies > limits.alias_copies {
-                    let message = format!("aliases copy more than {} values", limits.alias_copies);
-                    let hint = "refer to fewer or smaller groups, or write out what is meant";
+                    let message = format!(
+                        "YAML aliases expand to more than {} values",
+                        limits.alias_copies
+                    );
+                    let hint = "use fewer or smaller aliases";
                     return Err(syntax_error(at, message, hint));
                 }
                 if open.len() + size.depth > limits.depth {

@@ -21,7 +21,7 @@ const DOCUMENT_LIMITS: Limits = Limits {
     values: 20_000,
     alias_copies: 20_000,
     documents: 1,
-    hint: "this is no document of a cluster, a gateway or pools: check the name of the file",
+    hint: "check that this file is a cluster, gateway or machine pool document",
 };
 
 /// Limits for Kubernetes manifests, whose CRDs are long and deeply nested.
@@ -31,7 +31,7 @@ const MANIFEST_LIMITS: Limits = Limits {
     values: 2_000_000,
     alias_copies: 200_000,
     documents: 10_000,
-    hint: "divide it into several files",
+    hint: "split it into several files",
 };
 
 const GENERATED_FILE_LIMITS: Limits = Limits {
@@ -63,7 +63,11 @@ struct TreeBuilder {
 }
 
 pub(super) fn parse_document(text: &str) -> Result<Node, SyntaxError> {
-    parse_single_doc(text, DOCUMENT_LIMITS, "examples/cluster.yaml shows one")
+    parse_single_doc(
+        text,
+        DOCUMENT_LIMITS,
+        "generate a document with `palette-maas init`",
+    )
 }
 
 pub(super) fn parse_generated_file(text: &str) -> Result<Node, SyntaxError> {
@@ -82,9 +86,8 @@ pub(super) fn parse_manifest_stream(text: &str) -> Result<Vec<Node>, SyntaxError
 
 fn parse_limited_stream(text: &str, limits: Limits) -> Result<Vec<Node>, SyntaxError> {
     if text.len() > limits.bytes {
-        let (size, limit, readable) = (text.len(), limits.bytes, size_text(limits.bytes));
-        let message =
-            format!("the text has {size} bytes, more than {limit} (the limit of {readable})");
+        let (size, limit) = (text.len(), size_text(limits.bytes));
+        let message = format!("the file has {size} bytes, which exceeds the limit of {limit}");
         return Err(syntax_error(None, message, limits.hint));
     }
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
@@ -135,7 +138,11 @@ impl TreeBuilder {
             Event::Alias(anchor) => {
                 let Some(value) = self.anchors.get(&anchor).cloned() else {
                     let message = "this alias refers to a value that contains it";
-                    return Err(syntax_error(Some(at), message, "write the value out"));
+                    return Err(syntax_error(
+                        Some(at),
+                        message,
+                        "replace the alias with a literal value",
+                    ));
                 };
                 let copied = self.alias_copies.as_ref().and_then(|it| it.get(&anchor));
                 self.values += copied.copied().unwrap_or_default();
@@ -155,7 +162,11 @@ impl TreeBuilder {
         }
         // A collection cannot be a mapping key.
         if let Some(Content::Map(_, None)) = self.open.last().map(|open| &open.content) {
-            return Err(syntax_error(Some(position), "a name must be text", ""));
+            return Err(syntax_error(
+                Some(position),
+                "a mapping key must be a string, not a list or mapping",
+                "",
+            ));
         }
         self.open.push(OpenCollection {
             position,
@@ -181,7 +192,7 @@ impl TreeBuilder {
         if self.values > self.limits.values {
             let Limits { values, hint, .. } = self.limits;
             let message =
-                format!("the document has more than {values} values, aliases counted in full");
+                format!("the document has more than {values} values after expanding aliases");
             return Err(syntax_error(Some(at), message, hint));
         }
         let copied = self.alias_copies.as_ref();
@@ -200,8 +211,13 @@ impl TreeBuilder {
                     value: node,
                 }),
                 None => {
-                    let name = scalar_to_mapping_key(&node)
-                        .ok_or_else(|| syntax_error(Some(at), "a name must be text", ""))?;
+                    let name = scalar_to_mapping_key(&node).ok_or_else(|| {
+                        syntax_error(
+                            Some(at),
+                            "a mapping key must be a string, not a list or mapping",
+                            "",
+                        )
+                    })?;
                     *key = Some((name, at));
                 }
             },
@@ -226,8 +242,12 @@ fn resolve_merge_keys(entries: Vec<Entry>) -> Result<Vec<Entry>, SyntaxError> {
         };
         for base in bases {
             let Value::Map(base) = base else {
-                let hint = "write `<<: *name`, where `&name` marks the group";
-                return Err(syntax_error(at, "`<<` takes a group of fields", hint));
+                let hint = "write `<<: *name`, where `&name` marks a mapping";
+                return Err(syntax_error(
+                    at,
+                    "the merge key `<<` requires a mapping",
+                    hint,
+                ));
             };
             let is_new = |entry: &Entry| known.insert(entry.key.clone());
             explicit.extend(base.into_iter().filter(is_new));
@@ -254,7 +274,7 @@ fn parse_scalar(
 ) -> Result<Value, SyntaxError> {
     if tag.is_none() && style == ScalarStyle::Plain {
         if error_hints::starts_or_ends_with_unicode_space(text) {
-            let message = "an invisible character beside the value";
+            let message = "the value starts or ends with an invisible character";
             return Err(syntax_error(Some(at), message, ""));
         }
         match text {
@@ -272,7 +292,7 @@ fn parse_scalar(
         Some(Scalar::String(text)) => Ok(Value::String(text.into_owned())),
         None => Err(syntax_error(
             Some(at),
-            "the value does not have the type that its tag says",
+            "the value does not match its YAML type tag",
             "remove the tag",
         )),
     }

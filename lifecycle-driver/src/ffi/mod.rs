@@ -104,7 +104,7 @@ macro_rules! displayable_types {
                 $(stringify!($kind) => serde_json::from_value::<$kind>(value).map(|value| value.to_string()),)*
                 _ => return Ok(None),
             };
-            text.map(Some).map_err(|error| Error::invalid_input(format!("no {kind}: {error}")))
+            text.map(Some).map_err(|error| Error::invalid_input(format!("invalid {kind}: {error}")))
         }
     };
 }

@@ -59,12 +59,12 @@ fn deserialize_rejecting_null<'de, T: Deserialize<'de>, D: Deserializer<'de>>(
 fn parse_saved_plan(arguments: &Value) -> Result<Agreement, Error> {
     let nested = arguments.get("agreement").filter(|it| !it.is_null());
     if nested.is_none() && (arguments.is_null() || arguments.get("blockers").is_some()) {
-        let hint = "a preview of what cannot be carried out has none: its `blockers` say why";
-        return Err(Error::invalid_input("`agreed` has no agreement").with_hint(hint));
+        let hint = "resolve the preview's `blockers`, and preview again";
+        return Err(Error::invalid_input("`agreed` does not contain a saved plan").with_hint(hint));
     }
     let text = nested.unwrap_or(arguments).to_string();
     let read = input::from_json("agreed", &text, Quoting::Plain);
-    read.map_err(|error| error.with_hint("expected a preview or its `agreement`"))
+    read.map_err(|error| error.with_hint("pass a preview or its `agreement`"))
 }
 
 pub(super) fn apply_call_limits(driver: AnyDriver, limits: &Limits) -> Result<AnyDriver, Error> {

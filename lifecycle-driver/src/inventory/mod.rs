@@ -10,7 +10,7 @@ use lifecycle_core::{ClusterSpec, Machine, MachineStatus, Policy, PoolSpec, Powe
 use maas_client::{
     BootResource, Client, DeployFacts, DeployOptions, MachineFilter, NodeStatus, PowerState, VmHost,
 };
-use sdk_transport::{Error, ErrorKind};
+use sdk_transport::{Error, ErrorKind, Message, Suggestion, message};
 use serde::Deserialize;
 
 use self::vm_hosts::{
@@ -61,7 +61,7 @@ impl MaasInventory {
             false => "user",
         };
         let (name, version) = (&self.user.username, &self.version);
-        format!("accepted: {role} {name} of MAAS {version}")
+        format!("valid for {role} {name} (MAAS {version})")
     }
 
     /// Reads the inventory. Fails if MAAS is unreachable or rejects the API key. A list that cannot be read holds its
@@ -125,11 +125,11 @@ impl MaasInventory {
         })
     }
 
-    /// Returns a hint if MAAS would compose VMs for a pool that lacks free machines.
+    /// Returns a note if MAAS would compose VMs for a pool that lacks free machines.
     ///
     /// An allocation by constraints composes a VM on any host with capacity, regardless of the resource pool
     /// (`get_allocated_composed_machine` in MAAS 3.7).
-    pub(crate) fn hint_if_maas_creates_vm(&self, pool: &PoolSpec) -> Option<String> {
+    pub(crate) fn vm_composition_note(&self, pool: &PoolSpec) -> Option<Message> {
         let in_any_resource_pool = PoolSpec {
             resource_pool: String::new(),
             ..pool.clone()
@@ -142,11 +142,14 @@ impl MaasInventory {
         };
         let hosts = self.vm_hosts.iter().filter(has_room);
         let names: Vec<&str> = hosts.map(|host| &*host.name).collect();
+        let option = Suggestion::Option("despite_blockers");
         (!names.is_empty()).then(|| {
-            format!(
-                "; MAAS would make virtual machines on {} instead, if you begin despite that (`--despite-blockers`)",
+            message![
+                "with ",
+                option,
+                ", MAAS would compose VMs on ",
                 names.join(", ")
-            )
+            ]
         })
     }
 }
@@ -177,7 +180,7 @@ async fn find_undeployable_machines(
         let reason = match reasons.as_slice() {
             [] if document.vm_hosts => check_boot_nic_can_be_bridged(machine),
             [] => None,
-            reasons => Some(format!("MAAS would not deploy it: {}", reasons.join("; "))),
+            reasons => Some(reasons.join("; ")),
         };
         undeployable.extend(reason.map(|reason| (check.hostname, reason)));
     }
@@ -409,11 +412,10 @@ pub(crate) fn check_in_memory_support(version: &str, pool: &str) -> Result<(), E
     if supports_in_memory_deploy(version) {
         return Ok(());
     }
-    let message = format!(
-        "`in_memory` of {pool}: machines of MAAS {version} do not run from memory as they should"
-    );
+    let message =
+        format!("pool \"{pool}\" sets `in_memory`, which does not work reliably on MAAS {version}");
     Err(Error::refused("E_UNSUPPORTED", message)
-        .with_hint("update MAAS to 3.5.10, 3.6.3, 3.7.1 or a later one, or leave it out"))
+        .with_hint("upgrade MAAS to 3.5.10, 3.6.3, 3.7.1 or later, or remove `in_memory`"))
 }
 
 /// The error code for an operation that is rejected because machines are in maintenance.
@@ -425,18 +427,13 @@ pub(crate) fn reject_machines_in_maintenance(
     consequence: &str,
 ) -> Result<(), Error> {
     hostnames.sort_unstable();
-    let verb = match &*hostnames {
-        [] => return Ok(()),
-        [_] => "is",
-        _ => "are",
-    };
-    let message = format!(
-        "{} {verb} in maintenance: {consequence}",
-        hostnames.join(", ")
-    );
-    Err(Error::refused(IN_MAINTENANCE, message).with_hint(
-        "whoever works there ends it: `palette-maas pools maintenance NODE --end`, or the tag `maintenance` in MAAS",
-    ))
+    if hostnames.is_empty() {
+        return Ok(());
+    }
+    let hint = "when the maintenance is finished, remove the MAAS tag `maintenance` or run `palette-maas pools maintenance NODE --end`";
+    Err(Error::refused(IN_MAINTENANCE, consequence)
+        .with_evidence("in maintenance", hostnames.join(", "))
+        .with_hint(hint))
 }
 
 pub(crate) async fn system_ids_in_maintenance(

@@ -53,7 +53,7 @@ impl HostCapacity<'_> {
         let id = format!("{name}-new-{}", self.composed);
         let (cpu, memory, disk) = (pool.min_cpu, pool.min_mem_mib, pool.min_disk_gb);
         Machine {
-            hostname: format!("a new virtual machine on {name}"),
+            hostname: format!("a new VM on {name}"),
             resource_pool: pool.resource_pool.clone(),
             arch: pool.arch.clone().unwrap_or_default(),
             tags: pool.tags.clone(),
@@ -67,9 +67,9 @@ impl HostCapacity<'_> {
 pub(crate) async fn list_vm_hosts(maas: &maas_client::Client) -> Result<Vec<VmHost>, Error> {
     match maas.vm_hosts().list().await {
         Err(error) if matches!(error.kind(), ErrorKind::NotFound | ErrorKind::Gone) => {
-            let message = "this MAAS has no VM hosts: support for them ended with MAAS 3.8";
+            let message = "VM hosts are not supported in MAAS 3.8 and later";
             let refused = Error::refused(Code::Unsupported.as_str(), message);
-            Err(refused.with_hint("leave out `vm_hosts` and `on_vm_hosts`"))
+            Err(refused.with_hint("remove `vm_hosts` and `on_vm_hosts` from the document"))
         }
         hosts => hosts.map(List::into_items),
     }
@@ -165,7 +165,7 @@ pub(crate) fn check_boot_nic_can_be_bridged(machine: &maas_client::Machine) -> O
             }
         };
         return Some(format!(
-            "it starts over the {kind} {}, and VM hosts need a card or a bridge of their own for that",
+            "its boot NIC is part of the {kind} {}, but a VM host must boot from a plain NIC or a bridge",
             it.name
         ));
     }
@@ -218,17 +218,15 @@ impl Guests {
     fn host_in_use_error<'s>(
         &self,
         system_ids: impl IntoIterator<Item = &'s str>,
-        consequence: &str,
+        message: &str,
     ) -> Option<Error> {
         let guests = system_ids
             .into_iter()
             .filter_map(|host_id| self.0.get(host_id));
         let guests: Vec<&str> = guests.flatten().map(String::as_str).collect();
-        let message = format!(
-            "virtual machines run on its servers, {consequence}: {}",
-            guests.join(", ")
-        );
-        (!guests.is_empty()).then(|| Error::refused(VM_HOST_IN_USE, message))
+        let error =
+            Error::refused(VM_HOST_IN_USE, message).with_evidence("running VMs", guests.join(", "));
+        (!guests.is_empty()).then_some(error)
     }
 
     /// Returns a blocker if machines with guests may be removed without replacement, or a warning if they are replaced.
@@ -237,13 +235,19 @@ impl Guests {
         leaving: impl IntoIterator<Item = &'s str>,
         replaced: impl IntoIterator<Item = &'s str>,
     ) -> Option<Problem> {
-        if let Some(error) = self.host_in_use_error(leaving, "and would be lost with those that go")
-        {
-            let hint = "name servers without any in `remove_first`, or delete the clusters that they belong to first";
+        if let Some(error) = self.host_in_use_error(
+            leaving,
+            "this change may release machines that host running VMs",
+        ) {
+            let hint = "list machines without VMs in `remove_first`, or delete the clusters that use these VMs first";
             return Some(Problem::from_error(&error.with_hint(hint)));
         }
-        let error = self.host_in_use_error(replaced, "and are replaced with them")?;
-        let hint = "a control plane outlives that with three nodes on three hosts; what the disks of others hold is lost";
+        let error = self.host_in_use_error(
+            replaced,
+            "this change replaces machines that host running VMs, which destroys the VMs",
+        )?;
+        let hint =
+            "back up the VMs' disks; a control plane survives only with three nodes on three hosts";
         Some(Problem::from_error(&error.with_hint(hint)).into_warning())
     }
 }
@@ -255,7 +259,10 @@ pub(crate) async fn check_no_guest_vms(
     consequence: &str,
 ) -> Result<(), Error> {
     let guests = Guests::list_on_machines(maas, system_ids).await?;
-    let error = guests.host_in_use_error(system_ids.iter().copied(), &format!("so {consequence}"));
-    let hint = "delete the clusters that they belong to first";
+    let error = guests.host_in_use_error(
+        system_ids.iter().copied(),
+        &format!("{consequence}: its machines host running VMs"),
+    );
+    let hint = "delete the clusters that use these VMs first";
     error.map_or(Ok(()), |error| Err(error.with_hint(hint)))
 }

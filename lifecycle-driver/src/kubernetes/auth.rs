@@ -68,8 +68,10 @@ impl Authenticator {
                 let token = read_token_file(path).or_else(|problem| {
                     known.cloned().ok_or_else(|| {
                         let path = path.display();
-                        let message =
-                            format!("`tokenFile` of {}: {path}: {problem}", self.user.file);
+                        let message = format!(
+                            "cannot read {path}, the `tokenFile` in {}: {problem}",
+                            self.user.file
+                        );
                         Error::invalid_input(message)
                     })
                 })?;
@@ -87,7 +89,10 @@ impl Authenticator {
                 if let Some(certificate) = &issued.certificate {
                     let tls_identity = tls_identity.renew(certificate);
                     tls_identity.map_err(|error| {
-                        plugin.plugin_failed_error(&format!("gave no usable certificate: {error}"))
+                        plugin.plugin_failed_error(&format!(
+                            "returned an invalid certificate: {}",
+                            error.message()
+                        ))
                     })?;
                 }
                 issued
@@ -115,7 +120,7 @@ impl Authenticator {
 fn read_token_file(path: &Path) -> Result<Secret, String> {
     let text = sdk_transport::file::read_to_string(path).map_err(|error| error.to_string())?;
     match text.trim() {
-        "" => Err("it is empty".to_owned()),
+        "" => Err("the file is empty".to_owned()),
         token => Ok(token.into()),
     }
 }
@@ -198,7 +203,10 @@ impl ExecPlugin {
         // `args` and `env` often hold secrets, which serde's own message would repeat.
         let mut plugin: Self =
             input::from_json("", &exec.to_string(), Quoting::Never).map_err(|error| {
-                Error::invalid_input(format!("`exec` of a user in {file}: {}", error.message()))
+                Error::invalid_input(format!(
+                    "invalid `exec` section in {file}: {}",
+                    error.message()
+                ))
             })?;
         plugin.file = file;
         plugin.test_command = test_command;
@@ -255,10 +263,7 @@ impl ExecPlugin {
         let child = command.spawn().map_err(|error| self.spawn_error(&error))?;
         let output = match timeout(PLUGIN_TIMEOUT, wait_for_size_limited_output(child)).await {
             Ok(output) => output.map_err(|error| format!("wrote unreadable output: {error}")),
-            Err(_) => Err(format!(
-                "gave none within {} seconds",
-                PLUGIN_TIMEOUT.as_secs()
-            )),
+            Err(_) => Err(format!("timed out after {}s", PLUGIN_TIMEOUT.as_secs())),
         };
         let issued = output.and_then(|output| parse_plugin_output(&output));
         issued.map_err(|problem| self.plugin_failed_error(&problem))
@@ -266,22 +271,26 @@ impl ExecPlugin {
 
     fn spawn_error(&self, error: &io::Error) -> Error {
         let Self { command, file, .. } = self;
-        let message = format!("cannot run {command}, which {file} names for credentials: {error}");
+        let message = format!("cannot run credential plugin {command}: {error}");
         let hint = match self.install_hint.trim() {
-            "" => "install it, or write a kubeconfig with the token of a service account",
+            "" => "install the plugin, or use a kubeconfig with a service account token",
             hint => &hint.split_whitespace().collect::<Vec<_>>().join(" "),
         };
-        Error::invalid_input(message).with_hint(hint)
+        Error::invalid_input(message)
+            .with_evidence("kubeconfig", file)
+            .with_hint(hint)
     }
 
     pub(super) fn plugin_failed_error(&self, problem: &str) -> Error {
         let Self { command, file, .. } = self;
-        let message = format!("{command}, which {file} names for credentials, {problem}");
+        let message = format!("credential plugin {command} {problem}");
         let hint = format!(
-            "`{}` in a terminal shows what it needs, such as a login",
+            "run `{}` in a terminal to see whether the plugin needs a login",
             self.test_command
         );
-        Error::new(ErrorKind::Unauthorized, message).with_hint(hint)
+        Error::new(ErrorKind::Unauthorized, message)
+            .with_evidence("kubeconfig", file)
+            .with_hint(hint)
     }
 }
 
@@ -316,14 +325,14 @@ fn parse_plugin_output(output: &Output) -> Result<IssuedCredentials, String> {
     }
     // The parser's error could quote a secret.
     let ExecCredential { status } = serde_json::from_slice(&output.stdout)
-        .map_err(|_| "wrote no `ExecCredential` with a status")?;
+        .map_err(|_| "did not return an `ExecCredential` with a status")?;
     let certificate = [status.client_certificate_data, status.client_key_data];
     let [has_certificate, has_key] = certificate.each_ref().map(|it| !it.expose().is_empty());
     if has_certificate != has_key {
-        return Err("gave a certificate without its key, or a key without it".into());
+        return Err("returned only one of the client certificate and its key".into());
     }
     if !has_certificate && status.token.expose().is_empty() {
-        return Err("gave neither a token nor a certificate".into());
+        return Err("returned neither a token nor a certificate".into());
     }
     let pem = certificate.each_ref().map(Secret::expose).join("\n");
     Ok(IssuedCredentials {
@@ -365,7 +374,7 @@ pub(super) fn impersonation_headers(user: Entry<'_>, user_name: &str) -> Result<
     let invalid = |field: &str, problem: &str| {
         let file = user.source_path();
         Error::invalid_input(format!(
-            "`{field}` of the user {user_name} in {file} {problem}"
+            "`{field}` of user \"{user_name}\" in {file} {problem}"
         ))
     };
     let mut headers = HeaderMap::new();
@@ -374,7 +383,7 @@ pub(super) fn impersonation_headers(user: Entry<'_>, user_name: &str) -> Result<
             .as_str()
             .map(|it| HeaderValue::from_bytes(it.as_bytes()));
         let (Ok(header), Some(Ok(value))) = (HeaderName::try_from(header), value) else {
-            return Err(invalid(field, "is no text of one line"));
+            return Err(invalid(field, "must be a single-line string"));
         };
         headers.append(header, value);
         Ok::<_, Error>(())
@@ -384,7 +393,9 @@ pub(super) fn impersonation_headers(user: Entry<'_>, user_name: &str) -> Result<
     if let Some(name) = field_value("as") {
         add("as", "impersonate-user", name)?;
     } else if let Some(field) = dependent.find(|it| field_value(it).is_some()) {
-        return Err(invalid(field, "needs `as`").with_hint("name the user to act as"));
+        return Err(
+            invalid(field, "requires `as`").with_hint("set `as` to the user to impersonate")
+        );
     }
     if let Some(uid) = field_value("as-uid") {
         add("as-uid", "impersonate-uid", uid)?;

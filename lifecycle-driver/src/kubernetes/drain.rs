@@ -255,7 +255,7 @@ pub(crate) async fn count_volumes_to_detach(
 
 pub(crate) fn describe_attached_volumes(count: usize) -> String {
     match count {
-        1 => "a volume is still attached".to_owned(),
+        1 => "1 volume is still attached".to_owned(),
         count => format!("{count} volumes are still attached"),
     }
 }

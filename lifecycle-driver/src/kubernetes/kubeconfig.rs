@@ -86,14 +86,14 @@ fn server_url(cluster: Entry<'_>) -> Result<Url, Error> {
         .str_field("server")
         .and_then(|server| Url::parse(&server).ok());
     let Some(server) = server.filter(Url::has_host) else {
-        let message = format!("{file} has no URL of an API server");
+        let message = format!("the cluster in {file} has no valid API server URL");
         return Err(Error::invalid_input(message)
-            .with_hint("write it under `server`, like `https://10.0.0.1:6443`"));
+            .with_hint("set `server` to a URL such as `https://10.0.0.1:6443`"));
     };
     if server.scheme() == "http" && !is_loopback(&server) {
-        let message = format!("the API server in {file} is reached without TLS");
+        let message = format!("the API server URL in {file} does not use TLS");
         return Err(Error::invalid_input(message)
-            .with_hint("anybody on the way could read the credentials: write `https://`"));
+            .with_hint("use `https://`, so that credentials are not sent in plain text"));
     }
     Ok(server)
 }
@@ -105,16 +105,13 @@ fn no_credentials_error(user: Entry<'_>, name: &str) -> Error {
         .into_iter()
         .find(|field| has(field));
     let message = match unknown {
-        Some(field) => format!(
-            "the user {name} of {file} has `{field}`: only a token, a certificate or `exec` is known here"
-        ),
+        Some(field) => format!("user \"{name}\" in {file} uses `{field}`, which is not supported"),
         None => {
-            format!("the user {name} of {file} has neither a token nor a certificate with its key")
+            format!("user \"{name}\" in {file} has no credentials")
         }
     };
-    Error::invalid_input(message).with_hint(
-        "write a kubeconfig with the token of a service account, see `kubectl create token --help`",
-    )
+    Error::invalid_input(message)
+        .with_hint("use a token, a client certificate with its key, or an `exec` plugin")
 }
 
 #[cfg(test)]
@@ -214,12 +211,12 @@ users:
         };
         let text = error_text(&named, "factory");
         assert!(
-            text.contains("has no context factory") && text.contains("lab, lab, shop"),
+            text.contains("context \"factory\" not found") && text.contains("lab, lab, shop"),
             "{text}"
         );
         let text = error_text(&["missing"], "lab");
         assert!(
-            text.contains("there is no kubeconfig") && text.contains("missing"),
+            text.contains("no kubeconfig found") && text.contains("missing"),
             "{text}"
         );
         let text = error_text(&["a/config", "b/token"], "lab");
@@ -303,8 +300,8 @@ users:
         assert_eq!(headers, expected.into());
 
         for (user, problem) in [
-            ("as-groups: [admins]", "`as-groups` of the user operator"),
-            ("as: \"jane\\nroot\"", "`as` of the user operator"),
+            ("as-groups: [admins]", "`as-groups` of user \"operator\""),
+            ("as: \"jane\\nroot\"", "`as` of user \"operator\""),
         ] {
             let error = read(user).err().unwrap();
             assert_eq!(error.kind(), ErrorKind::InvalidInput);

@@ -80,9 +80,9 @@ impl KubeconfigFiles {
         }
         if files.is_empty() {
             let paths: Vec<_> = paths.iter().map(|it| it.display().to_string()).collect();
-            let message = format!("there is no kubeconfig: {}", paths.join(", "));
+            let message = format!("no kubeconfig found at {}", paths.join(", "));
             return Err(Error::invalid_input(message)
-                .with_hint("name the file, or set `KUBECONFIG` to its path"));
+                .with_hint("specify the kubeconfig file, or set `KUBECONFIG` to its path"));
         }
         Ok(Self {
             files,
@@ -113,8 +113,11 @@ impl KubeconfigFiles {
         let mut all = self.entries_of_kind(kind);
         let found = all.find(|(_, entry)| entry["name"] == name);
         let (file, entry) = found.ok_or_else(|| {
-            Error::invalid_input(format!("{} has no {kind} {name}", self.format_file_paths()))
-                .with_hint(self.format_entry_names(kind))
+            Error::invalid_input(format!(
+                "{kind} \"{name}\" not found in {}",
+                self.format_file_paths()
+            ))
+            .with_hint(self.format_entry_names(kind))
         })?;
         Ok(Entry {
             value: &entry[kind],
@@ -140,8 +143,8 @@ impl KubeconfigFiles {
             names[SHOWN] = "…".to_owned();
         }
         match &*names {
-            [] => format!("it has no {kind}s at all: is this a kubeconfig?"),
-            names => format!("it has {}", names.join(", ")),
+            [] => format!("check that the file is a kubeconfig; it defines no {kind}s"),
+            names => format!("use one of: {}", names.join(", ")),
         }
     }
 }
@@ -203,7 +206,7 @@ impl<'a> Entry<'a> {
             let decoded = STANDARD.decode(data.split_whitespace().collect::<String>());
             return decoded.map(Some).map_err(|_| {
                 Error::invalid_input(format!(
-                    "`{name}-data` of {} is no base64",
+                    "`{name}-data` in {} is not valid base64",
                     self.source_path()
                 ))
             });
@@ -213,7 +216,9 @@ impl<'a> Entry<'a> {
         };
         sdk_transport::file::read(&path).map(Some).map_err(|error| {
             let (file, path) = (self.source_path(), path.display());
-            Error::invalid_input(format!("`{name}` of {file}: cannot read {path}: {error}"))
+            Error::invalid_input(format!(
+                "cannot read {path}, the `{name}` in {file}: {error}"
+            ))
         })
     }
 }
@@ -225,7 +230,9 @@ fn non_empty_string(value: &Value, name: &str) -> Option<String> {
 
 fn file_read_error(path: &Path, error: &std::io::Error) -> Error {
     let message = format!("cannot read the kubeconfig {}: {error}", path.display());
-    Error::invalid_input(message).with_hint("`kubectl config view --minify --flatten` writes one")
+    Error::invalid_input(message).with_hint(
+        "check the path, or export a kubeconfig with `kubectl config view --minify --flatten`",
+    )
 }
 
 #[cfg(test)]

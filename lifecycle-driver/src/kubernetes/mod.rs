@@ -259,7 +259,10 @@ impl Service for Authenticator {
         if !issued.token.expose().is_empty() {
             let token = format!("Bearer {}", issued.token.expose());
             let mut token = HeaderValue::try_from(token).map_err(|_| {
-                Error::invalid_input(format!("the token of {} is no token", self.user.file))
+                Error::invalid_input(format!(
+                    "the token in {} contains invalid characters",
+                    self.user.file
+                ))
             })?;
             token.set_sensitive(true);
             headers.insert(header::AUTHORIZATION, token);
@@ -294,7 +297,7 @@ impl Service for Authenticator {
             _ => (ErrorKind::BadRequest, Retryability::Never),
         };
         let message = if status.message.is_empty() {
-            format!("the API server answered {number}")
+            format!("the Kubernetes API server returned HTTP {number}")
         } else {
             status.message
         };
@@ -305,10 +308,10 @@ impl Service for Authenticator {
         if kind == ErrorKind::Unauthorized {
             let file = &self.user.file;
             failure.hint = Some(match retry {
-                Retryability::Mended => format!("log in again with the program that {file} names"),
-                _ => format!(
-                    "the credentials in {file} have expired or were withdrawn: write a new one"
-                ),
+                Retryability::Mended => {
+                    format!("log in again with the credential plugin in {file}")
+                }
+                _ => format!("renew the credentials in {file}; they have expired or were revoked"),
             });
         }
         failure

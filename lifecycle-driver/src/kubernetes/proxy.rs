@@ -45,8 +45,8 @@ fn parse_proxy_url(url: &str, source: &str) -> Result<Proxy, Error> {
         // `kubectl` lets the proxy resolve hostnames.
         Some("socks5") => Ok(Proxy::Always(url.replacen("socks5", "socks5h", 1))),
         _ => Err(
-            Error::invalid_input(format!("{source} is no URL of a proxy")).with_hint(
-                "write it like `http://proxy.example.com:3128`, `https://…` or `socks5://…`",
+            Error::invalid_input(format!("{source} is not a valid proxy URL")).with_hint(
+                "use a URL such as `http://proxy.example.com:3128`, `https://…` or `socks5://…`",
             ),
         ),
     }

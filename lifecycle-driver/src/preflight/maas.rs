@@ -4,20 +4,22 @@ use std::collections::BTreeSet;
 
 use lifecycle_core::spec::{ClusterDocument, document_path};
 use lifecycle_core::{
-    Code, Desired, Machine, ManagedBy, Millis, NetworkInput, NetworkOwner, Policy, PoolCapacity,
-    PoolSpec, Strategy, check_capacity, plan_network,
+    Code, Desired, Finding, Machine, ManagedBy, Millis, NetworkInput, NetworkOwner, Policy,
+    PoolCapacity, PoolSpec, Strategy, check_capacity, plan_network,
 };
 use maas_client::VmHost;
+use serde_json::json;
 
 use super::{Check, CheckName};
 use crate::inventory::MaasInventory;
 use crate::inventory::vm_hosts::{host_meets_pool_constraints, is_vm_pool};
-use crate::problem::{Problem, did_you_mean_hint};
+use crate::problem::{Problem, SHORTAGE_HINT, did_you_mean_hint};
 use crate::status::planning_input::EngineInput;
 
 pub(crate) fn skipped_maas_checks() -> [Check; 4] {
     use CheckName::{Domain, Image, Machines, Placement};
-    [Domain, Image, Placement, Machines].map(|name| Check::skipped(name, "MAAS could not be asked"))
+    [Domain, Image, Placement, Machines]
+        .map(|name| Check::skipped(name, "could not connect to MAAS"))
 }
 
 pub(crate) fn check_referenced_resources(
@@ -33,10 +35,10 @@ pub(crate) fn check_domain(document: &ClusterDocument, inventory: &MaasInventory
         Err(error) => Check::from_error(NAME, "cannot be read", error),
         Ok(domains) if domains.contains(&document.domain) => Check::passed(NAME, &document.domain),
         Ok(domains) => {
-            let message = format!("MAAS has no DNS domain {}", document.domain);
+            let message = format!("DNS domain \"{}\" does not exist in MAAS", document.domain);
             let hint = did_you_mean_hint(&document.domain, domains.iter().map(String::as_str));
             let problem = Problem::new(Code::NotFound, "/domain", message).hint(hint);
-            Check::failed(NAME, "not there", problem)
+            Check::failed(NAME, "not found", problem)
         }
     }
 }
@@ -46,7 +48,7 @@ fn check_image(document: &ClusterDocument, inventory: &MaasInventory) -> Check {
     let Some(wanted) = &document.image else {
         return Check::skipped(
             NAME,
-            "the document names none; the profile's OS pack decides",
+            "`image` is not set, so the cluster profile's OS pack selects it",
         );
     };
     let images = match &inventory.images {
@@ -62,13 +64,13 @@ fn check_image(document: &ClusterDocument, inventory: &MaasInventory) -> Check {
     for arch in &arches {
         let known = images.iter().filter(|image| image.arch == *arch);
         if !known.clone().any(|image| image.has_name(wanted)) {
-            let message = format!("MAAS has no image {wanted} for {arch}");
+            let message = format!("image \"{wanted}\" is not available in MAAS for {arch}");
             let hint = did_you_mean_hint(wanted, known.map(|image| image.name.as_str()));
             problems.push(Problem::new(Code::NotFound, "/image", message).hint(hint));
         }
     }
     if !problems.is_empty() {
-        return Check::new(NAME, "not there", problems);
+        return Check::new(NAME, "not found", problems);
     }
     let arches = Vec::from_iter(arches).join(", ");
     Check::passed(NAME, format!("{wanted} for {arches}"))
@@ -86,7 +88,10 @@ pub(crate) fn check_zone_and_pool(document: &ClusterDocument, inventory: &MaasIn
     let plan = document.plan();
     for (path, pool) in pools_with_paths(&plan) {
         if !pool.resource_pool.is_empty() && !pools.contains(&pool.resource_pool) {
-            let message = format!("MAAS has no resource pool {}", pool.resource_pool);
+            let message = format!(
+                "resource pool \"{}\" does not exist in MAAS",
+                pool.resource_pool
+            );
             let hint = did_you_mean_hint(&pool.resource_pool, pools.iter().map(String::as_str));
             let place = format!("{path}/machines/resource_pool");
             problems.push(Problem::new(Code::NotFound, place, message).hint(hint));
@@ -94,17 +99,19 @@ pub(crate) fn check_zone_and_pool(document: &ClusterDocument, inventory: &MaasIn
         let named = pool.azs.iter().enumerate();
         for (index, zone) in named.filter(|(_, zone)| !zones.contains(zone)) {
             let place = format!("{path}/machines/availability_zones/{index}");
-            let problem = Problem::new(Code::AzUnknown, place, format!("MAAS has no zone {zone}"));
+            let problem = Problem::new(
+                Code::AzUnknown,
+                place,
+                format!("zone \"{zone}\" does not exist in MAAS"),
+            );
             let hint = did_you_mean_hint(zone, zones.iter().map(String::as_str));
             problems.push(problem.hint(hint).arg("zone", zone.clone()));
         }
     }
     if !problems.is_empty() {
-        return Check::new(NAME, "not all known", problems);
+        return Check::new(NAME, "not found", problems);
     }
-    let (zones, pools) = (zones.len(), pools.len());
-    let summary = format!("all known; MAAS has {zones} zones and {pools} pools");
-    Check::passed(NAME, summary)
+    Check::passed(NAME, "all zones and resource pools exist")
 }
 
 pub(crate) fn pools_with_paths(plan: &lifecycle_core::ClusterSpec) -> Vec<(String, &PoolSpec)> {
@@ -120,13 +127,76 @@ pub(crate) fn machine_shortage_hint(
     found: &PoolCapacity,
     inventory: &MaasInventory,
 ) -> String {
-    let excluded = found.excluded.iter();
-    let excluded = excluded.map(|(reason, count)| format!("{count} {}", reason.text()));
-    let composition = inventory.hint_if_maas_creates_vm(pool).unwrap_or_default();
-    match &*excluded.collect::<Vec<_>>().join(", ") {
-        "" => format!("there are no other machines in these resource pools{composition}"),
-        some => format!("the other machines of these resource pools are: {some}{composition}"),
+    check_pool_capacity(&pool.id, pool, found, inventory, "")
+        .map(|it| it.hint)
+        .unwrap_or_default()
+}
+
+/// Returns an error if the pool at `path` lacks machines, or a warning if it lacks the spare that Expand First needs.
+pub(crate) fn check_pool_capacity(
+    name: &str,
+    pool: &PoolSpec,
+    found: &PoolCapacity,
+    inventory: &MaasInventory,
+    path: &str,
+) -> Option<Problem> {
+    let PoolCapacity {
+        need, available, ..
+    } = *found;
+    let needs_spare = pool.strategy == Strategy::ExpandFirst && pool.size > 0;
+    let machines = if is_vm_pool(pool) {
+        "VM host capacity"
+    } else {
+        "machines"
+    };
+    let mut finding = if found.missing() > 0 {
+        let message =
+            format!("not enough {machines} for pool \"{name}\": need {need}, found {available}");
+        Finding::new(Code::Capacity, format!("{path}/size"), message)
+            .hint(SHORTAGE_HINT)
+            .arg("need", need)
+            .arg("available", available)
+            .arg("missing", found.missing())
+            .arg("fitting", found.fitting)
+            .arg("returning", found.returning)
+    } else if needs_spare && found.spare == 0 {
+        let message = format!(
+            "pool \"{name}\" has no spare machine, so an Expand First update would wait for one"
+        );
+        Finding::new(Code::NoSpare, format!("{path}/rolling_update"), message)
+            .hint("add a matching machine, or set `rolling_update: contract_first`")
+    } else {
+        return None;
+    };
+    if found.missing() > 0 && !is_vm_pool(pool) {
+        finding = finding.arg("excluded_by", json!(found.excluded));
     }
+    let finding = finding
+        .arg("pool", name)
+        .arg("cpu", pool.min_cpu)
+        .arg("mem_mib", pool.min_mem_mib)
+        .arg("disk_gb", pool.min_disk_gb)
+        .arg("resource_pool", &*pool.resource_pool)
+        .arg("zones", pool.azs.clone())
+        .arg("tags", pool.tags.clone());
+    let problem = Problem::from(match &pool.arch {
+        Some(arch) => finding.arg("arch", &**arch),
+        None => finding,
+    });
+    if !is_vm_pool(pool) {
+        let note = inventory
+            .vm_composition_note(pool)
+            .filter(|_| problem.is_error());
+        return Some(problem.with_evidence("note", note.unwrap_or_default()));
+    }
+    let hosts = inventory
+        .vm_hosts
+        .iter()
+        .map(|it| describe_vm_host(it, pool, inventory));
+    let problem = hosts.fold(problem, |problem, host| {
+        problem.with_evidence("VM host", host)
+    });
+    Some(problem.hint("add VM hosts by creating a cluster with `vm_hosts: true`"))
 }
 
 /// Checks that each pool has enough machines, including a spare for Expand First.
@@ -149,59 +219,22 @@ pub(crate) fn check_machines(
     let report = check_capacity(&plan, &parts.into_planner_state(now_ms, policy));
     let mut problems = Vec::new();
     for ((path, pool), found) in pools_with_paths(&plan).into_iter().zip(&report.pools) {
-        let kind = format!(
-            "≥{} CPU/{} MiB/{} GB",
-            pool.min_cpu, pool.min_mem_mib, pool.min_disk_gb
-        );
-        let zones = if pool.azs.is_empty() {
-            "any zone".to_owned()
-        } else {
-            format!("zones {}", pool.azs.join(", "))
-        };
-        if is_vm_pool(pool) {
-            problems.extend(check_vm_host_capacity(pool, found, inventory, &path));
-        } else if found.missing() > 0 {
-            let message = format!(
-                "pool {} needs {} machines {kind} in {}, {zones}: {} missing ({} available, {} on their way back)",
-                pool.id,
-                found.need,
-                pool.source(),
-                found.missing(),
-                found.available,
-                found.returning
-            );
-            problems.push(
-                Problem::new(Code::Capacity, format!("{path}/size"), message)
-                    .hint(machine_shortage_hint(pool, found, inventory))
-                    .arg("pool", pool.id.clone())
-                    .arg("need", found.need)
-                    .arg("available", found.available),
-            );
-        } else if pool.strategy == Strategy::ExpandFirst && found.spare == 0 {
-            let message = format!(
-                "pool {} has no spare machine {kind} in {}, {zones}: Expand First will wait for one",
-                pool.id,
-                pool.source()
-            );
-            problems.push(
-                Problem::new(Code::NoSpare, format!("{path}/rolling_update"), message)
-                    .hint("add a machine, or choose contract_first"),
-            );
-        }
+        problems.extend(check_pool_capacity(&pool.id, pool, found, inventory, &path));
     }
     problems.extend(ignored_constraint_warnings(document, machines));
     problems.extend(undeployable_warnings(inventory));
     let pools = report.pools.iter();
-    let pools = pools.map(|it| format!("{} need {}, {} fit", it.pool, it.need, it.fitting));
-    Check::new(NAME, Vec::from_iter(pools).join(", "), problems)
+    let pools = pools.map(|it| format!("{}: need {}, found {}", it.pool, it.need, it.fitting));
+    Check::new(NAME, Vec::from_iter(pools).join("; "), problems)
 }
 
 pub(crate) fn undeployable_warnings(inventory: &MaasInventory) -> impl Iterator<Item = Problem> {
     inventory.undeployable.iter().map(|(hostname, reasons)| {
-        let message = format!("{hostname} is free, but {reasons}");
-        let hint =
-            "it may be taken all the same: mend it, or keep it out with a tag or a resource pool";
-        let problem = Problem::new(Code::MachineUnfit, "", message).hint(hint);
+        let message = format!("{hostname} is Ready and may be allocated, but cannot be deployed");
+        let hint = "repair the machine, or exclude it with a tag or a resource pool";
+        let problem = Problem::new(Code::MachineUnfit, "", message)
+            .with_evidence("reason", reasons)
+            .hint(hint);
         problem.arg("machine", hostname.clone())
     })
 }
@@ -225,16 +258,18 @@ pub(crate) fn ignored_constraint_warnings(
     let chooser = match document.managed_by {
         ManagedBy::Engine => return Vec::new(),
         ManagedBy::Palette => "Palette",
-        ManagedBy::ClusterApi => "the provider",
+        ManagedBy::ClusterApi => "the Cluster API provider",
     };
     let plan = document.plan();
     let mut problems = Vec::new();
-    let mut warn = |pool: &PoolSpec, path: String, message: String, hint: &str| {
-        let problem = Problem::new(Code::Unsupported, path, message).hint(hint);
+    let mut warn = |pool: &PoolSpec, path: String, message: String, reason: &str, hint: &str| {
+        let problem = Problem::new(Code::Unsupported, path, message)
+            .with_evidence("reason", reason)
+            .hint(hint);
         problems.push(problem.arg("pool", pool.id.clone()).into_warning());
     };
-    let servers = pools_with_paths(&plan).into_iter();
-    for (path, pool) in servers.filter(|(_, pool)| !is_vm_pool(pool)) {
+    let pools = pools_with_paths(&plan).into_iter();
+    for (path, pool) in pools.filter(|(_, pool)| !is_vm_pool(pool)) {
         let fitting = machines_matching_sent_constraints(pool, machines);
         let is_small = |it: &&Machine| it.disk_gb.first().copied().unwrap_or(0) < pool.min_disk_gb;
         let is_other = |it: &&Machine| pool.arch.as_ref().is_some_and(|arch| *arch != it.arch);
@@ -244,22 +279,33 @@ pub(crate) fn ignored_constraint_warnings(
             let machines = match &*machines {
                 [] => continue,
                 [only] => only.hostname.clone(),
+                [first, second] => format!("{} or {}", first.hostname, second.hostname),
                 [first, others @ ..] => format!("{} or {} others", first.hostname, others.len()),
             };
             let message = format!(
-                "pool {} may get {machines}, against {field}: {chooser} chooses by CPU, memory, zone, resource pool and tags only",
+                "pool \"{}\" may be allocated {machines} despite `{field}`",
                 pool.id
             );
-            let hint = "give the machines that are meant a tag in MAAS and name it under `tags`, or put them into a resource pool of their own";
-            warn(pool, format!("{path}/machines/{field}"), message, hint);
+            let reason = format!(
+                "{chooser} selects machines only by CPU, memory, zone, resource pool and tags"
+            );
+            let hint = "tag the suitable machines in MAAS, and add that tag to `machines.tags`";
+            warn(
+                pool,
+                format!("{path}/machines/{field}"),
+                message,
+                &reason,
+                hint,
+            );
         }
         if let (ManagedBy::Palette, [_, .., last]) = (document.managed_by, pool.tags.as_slice()) {
             let message = format!(
-                "Palette before 4.9.14 asks MAAS for the last tag only: there machines of pool {} need {last} and no other",
+                "pool \"{}\" may be allocated machines that have only the tag \"{last}\"",
                 pool.id
             );
-            let hint = "put the tag last that matters most, or give the machines one tag that stands for all";
-            warn(pool, format!("{path}/machines/tags"), message, hint);
+            let reason = "Palette before 4.9.14 sends only the last tag to MAAS";
+            let hint = "list the most important tag last, or use a single tag";
+            warn(pool, format!("{path}/machines/tags"), message, reason, hint);
         }
     }
     problems
@@ -284,8 +330,8 @@ pub(crate) fn check_network(
     let free = subnet.map(|subnet| subnet.free_ips);
     if let (Some(cidr), Some(_), None) = (document.network.machine_subnet, inventory, subnet) {
         let names: Vec<String> = subnets.iter().map(|it| it.cidr.to_string()).collect();
-        let message = format!("MAAS has no subnet {cidr}");
-        let hint = format!("its subnets are {}", names.join(", "));
+        let message = format!("subnet {cidr} does not exist in MAAS");
+        let hint = format!("use one of: {}", names.join(", "));
         problems.push(Problem::new(Code::NotFound, "/network/machine_subnet", message).hint(hint));
     }
     let desired = Desired {
@@ -306,30 +352,35 @@ pub(crate) fn check_network(
     }
     let owner = planned.owners.get(&document.name).copied();
     let mut summary = owner.map_or_else(String::new, |owner| {
-        format!("{} addresses, {} while rolling", owner.steady, owner.peak)
+        format!(
+            "{} needed, {} during a rolling update",
+            owner.steady, owner.peak
+        )
     });
     if let (Some(free), Some(cidr)) = (free, document.network.machine_subnet) {
         summary = format!("{summary}; {free} free in {cidr}");
     }
     if inventory.is_none() && problems.is_empty() {
-        let reason = format!("{summary}; MAAS could not be asked for its subnets");
+        let reason = format!("{summary}; subnets not checked without MAAS");
         return (Check::skipped(NAME, &reason), owner);
     }
     (Check::new(NAME, summary, problems), owner)
 }
 
 fn describe_vm_host(host: &VmHost, pool: &PoolSpec, inventory: &MaasInventory) -> String {
-    let server = host.host.as_ref().and_then(|it| it.system_id.as_ref());
-    let reason = match server {
-        None => "has a server that MAAS does not know".to_owned(),
-        _ if !inventory.usable_vm_host_ids.contains(&host.id) => "is not in service".to_owned(),
+    let machine = host.host.as_ref().and_then(|it| it.system_id.as_ref());
+    let reason = match machine {
+        None => "does not run on a MAAS machine".to_owned(),
+        _ if !inventory.usable_vm_host_ids.contains(&host.id) => {
+            "is not deployed, is powered off, or is in maintenance".to_owned()
+        }
         _ if !host_meets_pool_constraints(host, pool) => {
             "is in another resource pool or zone, or lacks a tag".to_owned()
         }
         _ => {
             let available = &host.available;
             format!(
-                "has {} CPUs and {} MiB left",
+                "has {} CPUs and {} MiB memory free",
                 available.cores, available.memory
             )
         }
@@ -343,43 +394,5 @@ pub(crate) fn check_vm_host_capacity(
     inventory: &MaasInventory,
     path: &str,
 ) -> Option<Problem> {
-    let needs_spare = pool.strategy == Strategy::ExpandFirst && pool.size > 0;
-    let (shortage, code, field) = match found.missing() {
-        0 if needs_spare && found.spare == 0 => (
-            "no room for one more, which a new version needs".to_owned(),
-            Code::NoSpare,
-            "rolling_update",
-        ),
-        0 => return None,
-        _ => {
-            let available = found.available;
-            (format!("room for {available}"), Code::Capacity, "size")
-        }
-    };
-    let message = format!(
-        "pool {} needs {} virtual machines with ≥{} CPU/{} MiB/{} GB: VM hosts in {} have {shortage}",
-        pool.id,
-        pool.size,
-        pool.min_cpu,
-        pool.min_mem_mib,
-        pool.min_disk_gb,
-        pool.source()
-    );
-    let hosts = inventory.vm_hosts.iter();
-    let hosts = Vec::from_iter(hosts.map(|it| describe_vm_host(it, pool, inventory)));
-    let hint = match &*hosts {
-        [] => "MAAS has no VM host: create a cluster with `vm_hosts: true` first".to_owned(),
-        hosts => format!(
-            "{}; a cluster with `vm_hosts: true` makes more of them",
-            hosts.join("; ")
-        ),
-    };
-    let problem = Problem::new(code, format!("{path}/{field}"), message).hint(hint);
-    let problem = problem.arg("pool", pool.id.clone());
-    Some(match code {
-        Code::NoSpare => problem.into_warning(),
-        _ => problem
-            .arg("need", found.need)
-            .arg("available", found.available),
-    })
+    check_pool_capacity(&pool.id, pool, found, inventory, path)
 }

@@ -63,8 +63,8 @@ impl CheckName {
             Self::Document => "Document",
             Self::MaasServer => "MAAS server",
             Self::PaletteServer => "Palette server",
-            Self::MaasKey => "MAAS key",
-            Self::PaletteKey => "Palette key",
+            Self::MaasKey => "MAAS API key",
+            Self::PaletteKey => "Palette API key",
             Self::Project => "Project",
             Self::Gateway => "Gateway",
             Self::CloudAccount => "Cloud account",
@@ -77,7 +77,7 @@ impl CheckName {
             Self::Image => "Image",
             Self::Placement => "Zones and pools",
             Self::Machines => "Machines",
-            Self::Network => "Addresses",
+            Self::Network => "IP addresses",
             Self::Plan => "Plan",
         }
     }
@@ -178,6 +178,14 @@ impl Preflight {
         self
     }
 
+    /// Names the file that the positions of the problems refer to.
+    #[must_use]
+    pub fn in_file(mut self, file: &str) -> Self {
+        let problems = self.checks.iter_mut().flat_map(|check| &mut check.problems);
+        problems.for_each(|problem| problem.set_file(file));
+        self
+    }
+
     /// Returns whether no check found an error.
     #[must_use]
     pub fn is_ok(&self) -> bool {
@@ -216,7 +224,11 @@ impl Preflight {
                 return self.with_check(Check::skipped(CheckName::Plan, SEE_ABOVE));
             }
             Err(error) => {
-                return self.with_check(Check::from_error(CheckName::Plan, "not known", &error));
+                return self.with_check(Check::from_error(
+                    CheckName::Plan,
+                    "cannot be computed",
+                    &error,
+                ));
             }
         };
         if !preview.is_new {
@@ -254,7 +266,7 @@ impl Preflight {
     }
 }
 
-/// One line per check, followed by its problems.
+/// One line per check, and then each problem once.
 impl fmt::Display for Preflight {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         for check in &self.checks {
@@ -265,8 +277,12 @@ impl fmt::Display for Preflight {
                 CheckOutcome::Skipped => "skipped",
             };
             write_line!(f, "{mark:<8} {:<16} {}", check.name.title(), check.summary)?;
-            for problem in &check.problems {
-                write_line!(f, "         {problem}")?;
+        }
+        let mut printed = Vec::new();
+        for report in self.problems().map(Problem::report) {
+            if !printed.contains(&report) {
+                writeln!(f, "\n{report}")?;
+                printed.push(report);
             }
         }
         Ok(())
@@ -282,24 +298,22 @@ const CREATION_ONLY_CHECKS: [CheckName; 4] = [
 ];
 
 /// The summary of the plan check when an earlier check found the cause.
-const SEE_ABOVE: &str = "what failed above has to be mended first";
+const SEE_ABOVE: &str = "an earlier check failed";
 
 /// Returns whether `others` contains the problem with any severity.
 fn contains_problem(problem: &Problem, others: &[Problem]) -> bool {
-    others.iter().any(|it| {
-        it.code == problem.code && it.path == problem.path && it.message == problem.message
-    })
+    others.iter().any(|it| it.is_same_fault(problem))
 }
 
 /// Returns the checks for a failed login. Blames the API key if the server rejected it, and otherwise the server.
 pub(crate) fn failed_login_checks(server: CheckName, key: CheckName, error: &Error) -> Vec<Check> {
     match error.kind() {
         ErrorKind::Unauthorized | ErrorKind::Forbidden | ErrorKind::ClockSkew => {
-            vec![Check::from_error(key, "not accepted", error)]
+            vec![Check::from_error(key, "rejected", error)]
         }
         _ => vec![
-            Check::from_error(server, "does not answer as it should", error),
-            Check::skipped(key, "the server could not be asked"),
+            Check::from_error(server, "request failed", error),
+            Check::skipped(key, "the request to the server failed"),
         ],
     }
 }
