@@ -17,6 +17,7 @@ use crate::Problem;
 use crate::cluster_worker_access::ClusterManager;
 use crate::document::{ReferencedFiles, read_checked_pools, read_file};
 use crate::kubernetes::ApiServer;
+use crate::problem::problems_to_input_error;
 
 /// The `size` that the document gives each pool, by pool name, before any `scale` override.
 pub(super) type DocumentSizes = BTreeMap<String, u32>;
@@ -101,9 +102,7 @@ impl PoolsFile {
         if problems.is_empty() {
             return Ok(());
         }
-        Err(Error::invalid_input("")
-            .with_lines(&problems)
-            .with_details(serde_json::json!({ "problems": problems })))
+        Err(problems_to_input_error(&problems))
     }
 
     pub(super) fn to_spec(&self) -> Result<ClusterSpec, Error> {
