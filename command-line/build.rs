@@ -1,4 +1,4 @@
-//! Lets `--version` name the commit of a build that is no release.
+//! Adds the commit to `--version`, unless the build is a tagged release.
 
 use std::path::Path;
 use std::process::Command;
@@ -6,7 +6,7 @@ use std::process::Command;
 fn main() {
     println!("cargo::rerun-if-changed=build.rs");
     // Without these guards a published crate would name a commit of the repository that it is compiled in,
-    // and each commit would have the tests compiled anew.
+    // and every commit would recompile the tests.
     let is_repository = Path::new("../.git").exists();
     if !is_repository || std::env::var("PROFILE").as_deref() == Ok("debug") {
         return;
@@ -20,7 +20,7 @@ fn main() {
         return;
     }
     if let Some(commit) = git(&["rev-parse", "--short=10", "HEAD"]) {
-        // What clap prints as the version.
+        // clap prints this variable as the version.
         println!("cargo::rustc-env=CARGO_PKG_VERSION={version} ({commit})");
     }
 }

@@ -1,4 +1,5 @@
-//! The clap definitions of the top-level command. Doc comments on clap types become `--help` text.
+//! The clap definitions of the top-level command. Doc comments on clap types become `--help` text,
+//! which [`crate::help`] lays out.
 
 use std::path::PathBuf;
 
@@ -12,7 +13,7 @@ use crate::commands::delete::DeleteArguments;
 use crate::commands::plan::{CheckArguments, PlanArguments};
 use crate::commands::region_snapshot::TwinCommand;
 use crate::commands::repair::RepairArguments;
-use crate::commands::scale::ScaleArguments;
+use crate::commands::scale::{PoolSizeArgs, ScaleArguments};
 use crate::commands::service_machines::ServiceArguments;
 use crate::commands::simulate::SimulateArguments;
 use crate::commands::status::StatusArguments;
@@ -20,20 +21,20 @@ use crate::context::driver_selection::BackendArgs;
 use crate::output::format::OutputArgs;
 use crate::output::progress::LogArgs;
 
-/// Kubernetes on bare metal: clusters of Spectro Cloud Palette on machines of Canonical MAAS.
-///
-/// Servers are those of the variables MAAS_URL, MAAS_API_KEY, PALETTE_URL, PALETTE_API_KEY and PALETTE_PROJECT, or those that `login` has stored.
+/// Manage Kubernetes clusters and machine pools on MAAS
 #[derive(Debug, Parser)]
-#[command(
-    name = "palette-maas",
-    version,
-    arg_required_else_help = true,
-    after_help = "To try it on simulated servers:\n  \
-                  eval \"$(palette-maas simulate --background --speed 1000)\"\n  \
-                  palette-maas init cluster edge-lab\n  \
-                  palette-maas apply cluster.yaml\n\n\
-                  Exit codes: 0 done, 1 failed or wrong usage, 130 stopped by Ctrl-C."
-)]
+#[command(name = "palette-maas", version, arg_required_else_help = true)]
+#[command(after_help = "\
+    A document is a YAML file that describes a cluster, a gateway or machine pools. Add --help to a \
+    command to list its options.\n\n\
+    To connect, run `palette-maas login`, or set MAAS_URL and MAAS_API_KEY. For Palette, also set PALETTE_URL, \
+    PALETTE_API_KEY and optionally PALETTE_PROJECT.\n\n\
+    Exit codes: 0 success, 1 failure or invalid usage, 130 interrupted.\n\n\
+    Examples:\n  \
+    eval \"$(palette-maas simulate --background --speed 1000)\"  # try it locally\n  \
+    palette-maas init cluster edge-lab\n  \
+    palette-maas plan cluster.yaml\n  \
+    palette-maas apply cluster.yaml")]
 pub(crate) struct Arguments {
     #[command(flatten)]
     pub(crate) global_args: GlobalArgs,
@@ -43,7 +44,7 @@ pub(crate) struct Arguments {
 
 #[derive(Args, Clone, Debug, Default)]
 pub(crate) struct GlobalArgs {
-    /// Servers that `login` has stored under this name
+    /// Use the URLs and API keys that `login` saved as NAME
     #[arg(
         long,
         global = true,
@@ -71,89 +72,157 @@ impl GlobalArgs {
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum Command {
-    /// Write a commented document to begin with
-    #[command(after_help = "Example: palette-maas init cluster edge-lab")]
+    /// Write a starter document for a cluster, gateway or pools
+    ///
+    /// If MAAS is configured, the document uses your zones, resource pools, images and subnets. An existing file is
+    /// never overwritten.
+    #[command(after_help = "\
+        Examples:\n  \
+        palette-maas init cluster edge-lab\n  \
+        palette-maas init pools lab --write lab.yaml")]
     Init(InitArguments),
-    /// Check all that a document needs, and change nothing
-    #[command(
-        alias = "validate",
-        after_help = "Example: palette-maas check cluster.yaml"
-    )]
+    /// Validate documents and check their prerequisites
+    ///
+    /// This command changes nothing.
+    #[command(alias = "validate")]
+    #[command(after_help = "\
+        Exit codes: 0 all checks passed, 1 a check failed.\n\n\
+        Examples:\n  \
+        palette-maas check cluster.yaml\n  \
+        palette-maas check gateway.yaml cluster.yaml -o json")]
     Check(CheckArguments),
-    /// Show what `apply` would do, node by node
-    #[command(aliases = ["diff", "preview"], after_help = "Example: palette-maas plan cluster.yaml -o html > plan.html\n\nExit codes: 0 possible, 1 not possible; with --detailed-exitcode 0 nothing to do, 2 something to do."
-    )]
+    /// Show the changes that `apply` would make
+    #[command(aliases = ["diff", "preview"])]
+    #[command(after_help = "\
+        Exit codes: 0 the plan can be applied, 1 it cannot. With --detailed-exitcode: 0 no changes, 2 changes \
+        are pending.\n\n\
+        Examples:\n  \
+        palette-maas plan cluster.yaml\n  \
+        palette-maas plan cluster.yaml --out plan.json\n  \
+        palette-maas plan cluster.yaml -o html > plan.html")]
     Plan(PlanArguments),
-    /// Create what a document describes, make it as described, or go on after an interruption
-    #[command(after_help = "Example: palette-maas apply cluster.yaml --yes")]
+    /// Create or update clusters, gateways and machine pools
+    ///
+    /// Shows the plan and prompts for confirmation. To resume an interrupted run, run the same command again.
+    #[command(after_help = "\
+        Examples:\n  \
+        palette-maas apply cluster.yaml\n  \
+        palette-maas apply cluster.yaml --plan plan.json\n  \
+        palette-maas apply pools.yaml --watch --yes")]
     Apply(ApplyArguments),
-    /// Show all clusters, or the nodes of one, or the machines of pools
-    #[command(after_help = "Example: palette-maas status edge-lab")]
+    /// Show the status of clusters, gateways or machine pools
+    #[command(after_help = "\
+        Examples:\n  \
+        palette-maas status\n  \
+        palette-maas status edge-lab --watch\n  \
+        palette-maas status pools.yaml -o wide")]
     Status(StatusArguments),
-    /// Write the document of a running cluster, or of machine pools
-    #[command(after_help = "Example: palette-maas describe edge-lab > cluster.yaml")]
+    /// Export a running cluster or machine pools as a document
+    #[command(after_help = "\
+        To export the configuration of one MAAS machine, use `describe machine HOSTNAME`.\n\n\
+        Examples:\n  \
+        palette-maas describe edge-lab > edge-lab.yaml\n  \
+        palette-maas describe lab -o json")]
     Describe {
-        /// The cluster or the machine pools, also by a document of them
-        #[arg(value_parser = NonEmptyStringValueParser::new())]
+        /// Name of the cluster or machine pools, or their document
+        #[arg(value_name = "NAME|FILE", value_parser = NonEmptyStringValueParser::new())]
         name: String,
         #[command(flatten)]
         backend: BackendArgs,
     },
-    /// Write a cluster as manifests for Cluster API, which needs no Palette
-    #[command(
-        after_help = "Example: palette-maas manifests cluster.yaml | kubectl apply -f -\n\n\
-                      Asks no server, except with --check. Warnings go to standard error."
-    )]
+    /// Convert a cluster document to Cluster API manifests
+    ///
+    /// Converting a file needs no connection to MAAS or Palette, unless you pass --check. Warnings go to standard
+    /// error.
+    #[command(after_help = "\
+        Examples:\n  \
+        palette-maas manifests cluster.yaml > manifests.yaml\n  \
+        palette-maas manifests cluster.yaml --earlier manifests.yaml > new.yaml\n  \
+        palette-maas manifests --read manifests.yaml")]
     Manifests(ManifestsArguments),
-    /// Write the kubeconfig of an administrator
-    #[command(
-        after_help = "Example: palette-maas kubeconfig edge-lab > edge-lab.kubeconfig\n\nWhoever has it is the cluster's administrator."
-    )]
+    /// Print the admin kubeconfig of a cluster
+    ///
+    /// The kubeconfig grants full access to the cluster. Keep it secret.
+    #[command(after_help = "\
+        Examples:\n  \
+        palette-maas kubeconfig edge-lab --write edge-lab.kubeconfig")]
     Kubeconfig {
-        /// The cluster, or its document
-        #[arg(value_parser = NonEmptyStringValueParser::new())]
+        /// Name of the cluster, or its document
+        #[arg(value_name = "CLUSTER|FILE", value_parser = NonEmptyStringValueParser::new())]
         name: String,
-        /// Write it into this file, which only you can read
+        /// Save the kubeconfig to FILE, readable only by you
         #[arg(long, alias = "file", value_name = "FILE")]
         write: Option<PathBuf>,
         #[command(flatten)]
         backend: BackendArgs,
     },
-    /// Give a worker pool of a cluster another size
-    #[command(after_help = "Example: palette-maas scale edge-lab workers 5")]
+    /// Change the number of nodes in a cluster's worker pool
+    ///
+    /// Update `size` in your cluster document too, or the next `apply` restores the old size. For machine pools, use
+    /// `palette-maas pools scale`.
+    #[command(override_usage = "palette-maas scale [OPTIONS] <CLUSTER> [POOL] <SIZE>")]
+    #[command(after_help = "\
+        Examples:\n  \
+        palette-maas scale edge-lab workers 3\n  \
+        palette-maas scale edge-lab --pool workers --replicas 3")]
     Scale(ScaleArguments),
-    /// Delete clusters, gateways or pools, and give their machines back
-    #[command(
-        alias = "destroy",
-        after_help = "Example: palette-maas delete edge-lab"
-    )]
+    /// Delete clusters, gateways or machine pools
+    ///
+    /// Deleting also releases the machines in MAAS. If Palette is configured and you pass --yes, NAME always refers to a cluster:
+    /// to delete machine pools, pass their document.
+    #[command(alias = "destroy")]
+    #[command(after_help = "\
+        Examples:\n  \
+        palette-maas delete edge-lab --dry-run\n  \
+        palette-maas delete edge-lab\n  \
+        palette-maas delete pools.yaml --yes")]
     Delete(DeleteArguments),
-    /// Private cloud gateways, through which Palette reaches MAAS
-    #[command(
-        subcommand,
-        after_help = "Example: palette-maas gateway init && palette-maas apply gateway.yaml"
-    )]
+    /// Manage the gateways that connect Palette to MAAS
+    ///
+    /// To install a Private Cloud Gateway, run `palette-maas apply` on its document.
+    #[command(subcommand)]
+    #[command(after_help = "\
+        Examples:\n  \
+        palette-maas gateway init\n  \
+        palette-maas apply gateway.yaml\n  \
+        palette-maas gateway status")]
     Gateway(GatewayCommand),
-    /// Pools of machines: list them, let a machine leave, have some left alone, pause
-    #[command(
-        subcommand,
-        alias = "pool",
-        after_help = "Example: palette-maas pools remove lab node09 && palette-maas apply pools.yaml"
-    )]
+    /// List, scale, pause and maintain machine pools
+    ///
+    /// A machine pool is a group of MAAS machines that run the same image. To create machine pools, run `palette-maas
+    /// init pools`, then `palette-maas apply`.
+    #[command(subcommand, alias = "pool")]
+    #[command(after_help = "\
+        Examples:\n  \
+        palette-maas pools list\n  \
+        palette-maas pools remove lab node09")]
     Pools(PoolsCommand),
-    /// Restart or test the servers of machine pools in turns, while the others carry on
+    /// Run a rolling restart or hardware test of machines
     #[command(
-        after_help = "Example: palette-maas service pools.yaml --test smartctl-validate --between 10m"
+        override_usage = "palette-maas service [OPTIONS] <--reboot|--test <SCRIPT>> <FILE|CLUSTER>"
     )]
+    #[command(after_help = "\
+        Hook commands run in a shell, with the environment variables MACHINE_NAME, MACHINE_ADDRESSES, \
+        MACHINE_POOL and MACHINE_ID.\n\n\
+        Examples:\n  \
+        palette-maas service pools.yaml --reboot --allow-power-cut --dry-run\n  \
+        palette-maas service pools.yaml --test smartctl-validate --between 10m")]
     Service(ServiceArguments),
-    /// Bring servers back that do not answer: restart them, cut their power, test them, or replace them, as their document allows it
-    #[command(after_help = "Example: palette-maas repair pools.yaml --watch")]
+    /// Restart, power-cycle or replace unhealthy machines
+    ///
+    /// The `repair` section of a machine pool sets which repairs are allowed. The policy options apply to pools without
+    /// that section, such as cluster workers.
+    #[command(after_help = "\
+        Examples:\n  \
+        palette-maas repair pools.yaml --dry-run\n  \
+        palette-maas repair pools.yaml --watch\n  \
+        palette-maas repair edge-lab --restart-after 10m --watch")]
     Repair(RepairArguments),
-    /// Any call of MAAS
-    #[command(
-        disable_help_flag = true,
-        after_help = "Example: palette-maas maas machines list --status Ready"
-    )]
+    /// Call the MAAS API directly
+    #[command(disable_help_flag = true)]
+    #[command(after_help = "\
+        Examples:\n  \
+        palette-maas maas machines list --status Ready")]
     Maas {
         #[arg(
             trailing_var_arg = true,
@@ -162,11 +231,11 @@ pub(crate) enum Command {
         )]
         words: Vec<std::ffi::OsString>,
     },
-    /// Any call of Palette
-    #[command(
-        disable_help_flag = true,
-        after_help = "Example: palette-maas palette clusters list"
-    )]
+    /// Call the Palette API directly
+    #[command(disable_help_flag = true)]
+    #[command(after_help = "\
+        Examples:\n  \
+        palette-maas palette clusters list")]
     Palette {
         #[arg(
             trailing_var_arg = true,
@@ -175,49 +244,71 @@ pub(crate) enum Command {
         )]
         words: Vec<std::ffi::OsString>,
     },
-    /// Deployed machines as an inventory for Ansible
-    #[command(
-        after_help = "Example: printf '#!/bin/sh\\nexec palette-maas inventory \"$@\"\\n' > machines.sh; chmod +x machines.sh\n         \
-                      ansible -i machines.sh zone_default -m ping"
-    )]
+    /// Print deployed machines as an Ansible inventory
+    #[command(after_help = "\
+        To use it as a dynamic inventory, call it from an executable script, as in the last three lines below.\n\n\
+        Examples:\n  \
+        palette-maas inventory --zone zone-a -o table\n  \
+        printf '#!/bin/sh\\nexec palette-maas inventory \"$@\"\\n' > machines.sh\n  \
+        chmod +x machines.sh\n  \
+        ansible -i machines.sh zone_default -m ping")]
     Inventory(InventoryArguments),
-    /// Start simulated servers, to try everything without a data centre
-    #[command(after_help = "Example: eval \"$(palette-maas simulate --background --speed 1000)\"")]
+    /// Start a local simulator of MAAS and Palette
+    ///
+    /// Prints shell commands that set the environment variables for the simulator.
+    #[command(after_help = "\
+        Examples:\n  \
+        eval \"$(palette-maas simulate --background --speed 1000)\"\n  \
+        palette-maas simulate --stop")]
     Simulate(SimulateArguments),
-    /// Save your MAAS region without secrets, to try changes on a simulated one like it
-    #[command(
-        subcommand,
-        after_help = "Example: palette-maas twin save region.json && eval \"$(palette-maas simulate --background --like region.json)\""
-    )]
+    /// Save a snapshot of your MAAS region for the simulator
+    #[command(subcommand)]
+    #[command(after_help = "\
+        Examples:\n  \
+        palette-maas twin save region.json\n  \
+        eval \"$(palette-maas simulate --background --like region.json)\"")]
     Twin(TwinCommand),
-    /// Ask your servers whether they answer as this program expects, and change nothing
-    #[command(
-        after_help = "Example: palette-maas doctor\n\nAsks MAAS, Palette or both, whatever is named. Exit codes: 0 all is as expected, 1 it is not."
-    )]
+    /// Test the connection to MAAS and Palette
+    ///
+    /// Sends read-only requests to each configured API, and reports failures and unexpected responses.
+    #[command(after_help = "\
+        Exit codes: 0 all calls succeeded, 1 a call failed.\n\n\
+        Examples:\n  \
+        palette-maas doctor\n  \
+        palette-maas doctor --profile lab -o wide")]
     Doctor,
-    /// Store addresses and keys of servers, after a look whether they work
-    #[command(
-        after_help = "Example: palette-maas login --profile lab\n\nWhat the variables MAAS_URL, MAAS_API_KEY, PALETTE_URL, PALETTE_API_KEY and PALETTE_PROJECT say is not asked for."
-    )]
+    /// Verify and save API URLs and keys as a profile
+    ///
+    /// Reads MAAS_URL, MAAS_API_KEY, PALETTE_URL, PALETTE_API_KEY and PALETTE_PROJECT from the environment, and prompts
+    /// for the values that are not set.
+    #[command(after_help = "\
+        Examples:\n  \
+        palette-maas login\n  \
+        palette-maas login --profile lab")]
     Login,
-    /// List the servers that `login` has stored
-    #[command(
-        visible_alias = "profile",
-        alias = "contexts",
-        after_help = "Example: palette-maas profiles"
-    )]
+    /// List the profiles that `login` has saved
+    #[command(visible_alias = "profile", alias = "contexts")]
+    #[command(after_help = "\
+        Examples:\n  \
+        palette-maas profiles")]
     Profiles {
-        /// The only thing that there is to do with them here
+        /// Accepted so that `profiles list` works
         #[arg(hide = true, value_parser = ["list", "ls"])]
         list: Option<String>,
     },
-    /// Forget stored servers
-    #[command(after_help = "Example: palette-maas logout --profile lab")]
+    /// Delete a saved profile
+    ///
+    /// The API keys stay valid in MAAS and Palette.
+    #[command(after_help = "\
+        Examples:\n  \
+        palette-maas logout --profile lab")]
     Logout,
-    /// Write what a shell needs to complete commands, options and names
-    #[command(
-        after_help = "Examples: eval \"$(palette-maas completion bash)\"\n          eval \"$(palette-maas completion zsh)\"\n          palette-maas completion fish | source"
-    )]
+    /// Print a shell completion script
+    #[command(after_help = "\
+        Examples:\n  \
+        eval \"$(palette-maas completion bash)\"\n  \
+        eval \"$(palette-maas completion zsh)\"\n  \
+        palette-maas completion fish | source")]
     Completion(CompletionArguments),
 }
 
@@ -237,11 +328,11 @@ impl Command {
 
 #[derive(Args, Debug)]
 pub(crate) struct InitArguments {
-    /// What the document describes
+    /// Kind of document
     pub(crate) kind: DocumentKind,
-    /// Its name [default: edge-lab, maas-gateway or lab]
+    /// Name of the cluster, gateway or machine pools [default: edge-lab, maas-gateway or lab]
     pub(crate) name: Option<String>,
-    /// Where it is written; `-` for standard output [default: cluster.yaml, gateway.yaml or pools.yaml]
+    /// File to create, or `-` for standard output [default: cluster.yaml, gateway.yaml or pools.yaml]
     #[arg(long, value_name = "FILE")]
     pub(crate) write: Option<PathBuf>,
 }
@@ -256,53 +347,69 @@ pub(crate) enum DocumentKind {
 
 #[derive(Args, Debug)]
 pub(crate) struct ManifestsArguments {
-    /// The document of a cluster, or the name of one in Palette; `-` reads standard input
+    /// Cluster document (`-` for standard input), or the name of a Palette cluster
+    #[arg(value_name = "FILE|CLUSTER")]
     pub(crate) file: PathBuf,
-    /// The namespace of all objects, which has to exist
+    /// Existing Kubernetes namespace to put the objects in
     #[arg(long, value_name = "NAME", value_parser = NonEmptyStringValueParser::new())]
     pub(crate) namespace: Option<String>,
-    /// The manifests that are in use: what means the same stays as it is there, and no machine is replaced for another spelling
-    #[arg(long, value_name = "MANIFESTS")]
+    /// Copy unchanged values from the manifests that are in use, to avoid replacing machines unnecessarily
+    #[arg(long, value_name = "FILE")]
     pub(crate) earlier: Option<PathBuf>,
-    /// Ask MAAS first whether it has what they need; write nothing if it has not
+    /// Check the cluster's prerequisites in MAAS first, and print no manifests if a check fails
     #[arg(long)]
     pub(crate) check: bool,
-    /// The other way round: FILE has manifests, and the document of their cluster is written
+    /// Convert the manifests in FILE to a cluster document instead
     #[arg(long, conflicts_with_all = ["namespace", "earlier", "check"])]
     pub(crate) read: bool,
 }
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum GatewayCommand {
-    /// Ask what Palette's installer asks, with what MAAS has to offer, and write the document
-    #[command(after_help = "Example: palette-maas gateway init --write gateway.yaml")]
+    /// Create a gateway document interactively
+    ///
+    /// Prompts for the same settings as Palette's installer, with choices from MAAS. To write a document without
+    /// prompts, run `palette-maas init gateway`.
+    #[command(after_help = "\
+        Examples:\n  \
+        palette-maas gateway init --write gateway.yaml")]
     Init {
-        /// Where the document is written
+        /// File to create
         #[arg(long, value_name = "FILE", default_value = "gateway.yaml")]
         write: PathBuf,
     },
-    /// Show all gateways
-    #[command(aliases = ["list", "ls"], after_help = "Example: palette-maas gateway status")]
+    /// List the gateways and their status
+    #[command(aliases = ["list", "ls"])]
+    #[command(after_help = "\
+        Examples:\n  \
+        palette-maas gateway status\n  \
+        palette-maas gateway status --watch")]
     Status {
-        /// Write a line for each change as it happens, until Ctrl-C
+        /// Print each change as it happens, until you press Ctrl-C
         #[arg(short, long)]
         watch: bool,
     },
-    /// Install the updates that Palette has for a gateway
-    #[command(after_help = "Example: palette-maas gateway upgrade maas-gateway")]
+    /// Install the available updates for a gateway
+    ///
+    /// Palette may replace the gateway's nodes during the upgrade.
+    #[command(after_help = "\
+        Examples:\n  \
+        palette-maas gateway upgrade maas-gateway")]
     Upgrade {
-        /// The gateway
+        /// Name of the gateway
         name: String,
-        /// Do not ask first
+        /// Skip the confirmation prompt
         #[arg(short, long)]
         yes: bool,
     },
-    /// Delete a gateway and give its machines back
-    #[command(after_help = "Example: palette-maas gateway delete maas-gateway")]
+    /// Delete a gateway and release its machines
+    #[command(after_help = "\
+        Examples:\n  \
+        palette-maas gateway delete maas-gateway")]
     Delete {
-        /// The gateway
+        /// Name of the gateway
         name: String,
-        /// Do not ask first
+        /// Skip the confirmation prompt
         #[arg(short, long)]
         yes: bool,
     },
@@ -310,58 +417,95 @@ pub(crate) enum GatewayCommand {
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum PoolsCommand {
-    /// Show all pools that machines of MAAS belong to
-    #[command(aliases = ["ls", "status"], after_help = "Example: palette-maas pools list")]
+    /// List the machine pools and their status
+    #[command(aliases = ["ls", "status"])]
+    #[command(after_help = "\
+        Examples:\n  \
+        palette-maas pools list\n  \
+        palette-maas pools list --watch")]
     List {
-        /// Write a line for each change as it happens, until Ctrl-C
+        /// Print each change as it happens, until you press Ctrl-C
         #[arg(short, long)]
         watch: bool,
     },
-    /// Have a machine leave: the next `apply` gets another one in its place
-    #[command(after_help = "Example: palette-maas pools remove lab node09")]
+    /// Mark a machine for replacement by the next `apply`
+    ///
+    /// The pools do not allocate the machine again for a week, unless you run `palette-maas pools readmit`.
+    #[command(after_help = "\
+        Examples:\n  \
+        palette-maas pools remove lab node09\n  \
+        palette-maas apply pools.yaml")]
     Remove {
-        /// The name of the pools, or their document
+        /// Name of the machine pools, or their document
+        #[arg(value_name = "NAME|FILE")]
         name: String,
-        /// The machine, by its host name or system id
+        /// Hostname or system ID of the machine
         machine: String,
     },
-    /// Let pools take a machine again that was removed, or that they avoid because it has failed
-    #[command(after_help = "Example: palette-maas pools readmit lab node09")]
+    /// Allow a removed or failed machine to be used again
+    ///
+    /// Also cancels a removal that has not been applied yet.
+    #[command(after_help = "\
+        Examples:\n  \
+        palette-maas pools readmit lab node09")]
     Readmit {
-        /// The name of the pools, or their document
+        /// Name of the machine pools, or their document
+        #[arg(value_name = "NAME|FILE")]
         name: String,
-        /// The machine, by its host name or system id
+        /// Hostname or system ID of the machine
         machine: String,
     },
-    /// Give a pool another size without its document, within `min_size` and `max_size` that this sets
-    #[command(
-        after_help = "Example: palette-maas pools scale lab 5\n         palette-maas pools scale lab workers 5"
-    )]
+    /// Resize a machine pool without editing its document
+    ///
+    /// The size must be between the pool's `min_size` and `max_size`. It takes effect at the next `apply`, or within a
+    /// minute if `apply --watch` is running.
+    #[command(override_usage = "palette-maas pools scale [OPTIONS] <NAME|FILE> [POOL] <SIZE>")]
+    #[command(after_help = "\
+        Examples:\n  \
+        palette-maas pools scale lab 5\n  \
+        palette-maas pools scale lab --pool workers --replicas 5")]
     Scale {
-        /// The name of the pools, or their document
+        /// Name of the machine pools, or their document
+        #[arg(value_name = "NAME|FILE")]
         name: String,
-        /// The pool, which can be left out where only one can be scaled, and the number of its machines
-        #[arg(value_name = "POOL SIZE", num_args = 1..=2, required = true)]
-        wanted: Vec<String>,
-        /// Nothing is asked here; `scale` of a cluster takes it
+        #[command(flatten)]
+        size: PoolSizeArgs,
+        /// Has no effect; accepted because `scale` has it
         #[arg(short, long, hide = true)]
         yes: bool,
     },
-    /// Have machines left alone: neither replaced nor given back nor taken
+    /// Put machines into maintenance mode, or take them out
+    ///
+    /// palette-maas does not allocate, replace or release a machine in maintenance mode. Requires a MAAS admin API key.
     #[command(
-        after_help = "Example: palette-maas pools maintenance --zone zone-a\n         palette-maas pools maintenance --zone zone-a --end"
+        override_usage = "palette-maas pools maintenance [OPTIONS] <MACHINE|--zone NAME|--tag NAME>"
     )]
+    #[command(after_help = "\
+        Examples:\n  \
+        palette-maas pools maintenance node09\n  \
+        palette-maas pools maintenance --zone zone-a\n  \
+        palette-maas pools maintenance --zone zone-a --end")]
     Maintenance(MaintenanceArguments),
-    /// Have nobody change anything of these pools until they are resumed
-    #[command(after_help = "Example: palette-maas pools pause lab")]
+    /// Stop `apply` from changing machine pools
+    ///
+    /// Also stops any `apply` that is in progress. `delete` still works.
+    #[command(after_help = "\
+        Examples:\n  \
+        palette-maas pools pause lab")]
     Pause {
-        /// The name of the pools, or their document
+        /// Name of the machine pools, or their document
+        #[arg(value_name = "NAME|FILE")]
         name: String,
     },
-    /// End a pause, or try a rollout again that was suspended because its machines failed
-    #[command(after_help = "Example: palette-maas pools resume lab")]
+    /// Resume paused pools or a suspended rolling update
+    ///
+    /// A rolling update is suspended when its new machines fail.
+    #[command(after_help = "\
+        Examples:\n  \
+        palette-maas pools resume lab")]
     Resume {
-        /// The name of the pools, or their document
+        /// Name of the machine pools, or their document
+        #[arg(value_name = "NAME|FILE")]
         name: String,
     },
 }
@@ -370,7 +514,7 @@ pub(crate) enum PoolsCommand {
 pub(crate) struct MaintenanceArguments {
     #[command(flatten)]
     pub(crate) machines: MachineSelector,
-    /// End their maintenance
+    /// Take the machines out of maintenance mode
     #[arg(long)]
     pub(crate) end: bool,
 }
@@ -378,12 +522,12 @@ pub(crate) struct MaintenanceArguments {
 #[derive(Args, Debug)]
 #[group(required = true, multiple = false)]
 pub(crate) struct MachineSelector {
-    /// One machine, by its host name or system id
+    /// Hostname or system ID of one machine
     pub(crate) machine: Option<String>,
-    /// All machines of a zone
+    /// Select all machines in this availability zone
     #[arg(long, value_name = "NAME")]
     pub(crate) zone: Option<String>,
-    /// All machines with a tag
+    /// Select all machines with this tag
     #[arg(long, value_name = "NAME")]
     pub(crate) tag: Option<String>,
 }

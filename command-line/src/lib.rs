@@ -16,6 +16,7 @@ mod api;
 mod args;
 mod commands;
 mod context;
+mod help;
 mod input;
 mod invocation;
 mod metrics;
@@ -23,9 +24,9 @@ mod output;
 
 use std::ffi::OsString;
 
-use clap::Parser;
-use clap::error::ErrorKind;
-use sdk_transport::{Error, suggestion};
+use clap::builder::PossibleValue;
+use clap::{FromArgMatches, ValueEnum};
+use sdk_transport::{Error, Report, suggestion};
 
 use crate::api::{ApiCall, aliases};
 use crate::args::{Arguments, Command};
@@ -33,6 +34,7 @@ use crate::commands::{
     ansible_inventory, apply, completion, delete, describe, doctor, gateway, init, login,
     manifests, plan, pools, region_snapshot, repair, scale, service_machines, simulate, status,
 };
+use crate::help::usage_error;
 use crate::input::argument_masking;
 use crate::invocation::{ExitReason, Invocation};
 use crate::output::Output;
@@ -49,8 +51,8 @@ pub fn run(program: Vec<OsString>, arguments: Vec<OsString>) -> u8 {
     argument_masking::register_secrets_for_masking(&arguments);
     let words = std::iter::once(OsString::from("palette-maas")).chain(arguments);
     let words = aliases::expand_top_level_aliases(words.collect());
-    let mut arguments = match Arguments::try_parse_from(&words) {
-        Ok(arguments) => arguments,
+    let (mut arguments, is_dry_run) = match parse_arguments(&words) {
+        Ok(parsed) => parsed,
         Err(error) => {
             if simulate::is_mistyped_simulator_start_command(&words, &error) {
                 // Standard output may be closed.
@@ -59,12 +61,12 @@ pub fn run(program: Vec<OsString>, arguments: Vec<OsString>) -> u8 {
                     Shell::from_unparsed_command_line(&words),
                 );
             }
-            return print_usage_error(&error);
+            return usage_error::print(&error, &words);
         }
     };
     let call = match ApiCall::from_command(&arguments.command) {
         Ok(call) => call,
-        Err(error) => return print_usage_error(&error),
+        Err(error) => return usage_error::print(&error, &words),
     };
     if let Some(call) = &call {
         arguments
@@ -78,7 +80,10 @@ pub fn run(program: Vec<OsString>, arguments: Vec<OsString>) -> u8 {
     let runtime = match runtime {
         Ok(runtime) => runtime,
         Err(error) => {
-            log!("palette-maas: {error}");
+            log_lines!(
+                "{}",
+                Report::error("", format!("cannot start the async runtime: {error}"))
+            );
             return 1;
         }
     };
@@ -98,6 +103,7 @@ pub fn run(program: Vec<OsString>, arguments: Vec<OsString>) -> u8 {
             runtime.block_on(invocation.run(dispatch_subcommand(
                 arguments.command,
                 call,
+                is_dry_run,
                 &invocation,
             )))
         },
@@ -114,47 +120,41 @@ pub fn definitions() -> clap::Command {
     completion::build_full_command_tree()
 }
 
-/// Prints the help, the version or a one-line usage error, and returns the exit code.
-pub(crate) fn print_usage_error(error: &clap::Error) -> u8 {
-    let is_help = matches!(
-        error.kind(),
-        ErrorKind::DisplayHelp
-            | ErrorKind::DisplayVersion
-            | ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand
-    );
-    if is_help {
-        // Standard output may be closed.
-        let _ = error.print();
-    } else {
-        log!(
-            "palette-maas: {}",
-            join_clap_error_lines(&argument_masking::mask_registered_secrets(
-                &argument_masking::format_masked_usage_error(error)
-            ))
-        );
-    }
-    u8::from(error.use_stderr())
+/// Fails if `-o` selects a format for plans, and the command does not print a plan in that format.
+fn reject_unsupported_plan_format(
+    format: Option<Format>,
+    command: &Command,
+    is_dry_run: bool,
+) -> Result<(), Error> {
+    let format = format.and_then(|format| format.to_possible_value());
+    let (message, hint) = match format.as_ref().map(PossibleValue::get_name) {
+        _ if matches!(command, Command::Plan(_)) => return Ok(()),
+        Some("html") => (
+            "only `palette-maas plan` supports `-o html`",
+            "for an HTML report of a run, use `palette-maas apply --report FILE`",
+        ),
+        Some("markdown") if !is_dry_run => (
+            "only `palette-maas plan` and `--dry-run` support `-o markdown`",
+            "remove `-o markdown`",
+        ),
+        _ => return Ok(()),
+    };
+    Err(Error::invalid_input(message).with_hint(hint))
 }
 
-/// Joins the message, suggestion and usage of a clap error into one line.
-fn join_clap_error_lines(error: &str) -> String {
-    let parts = error.split("\n\n").map(|part| {
-        let words: Vec<&str> = part.split_whitespace().collect();
-        // clap suggests passing an unknown option as a value, which is never what the user wants here.
-        match words.join(" ") {
-            text if text.starts_with("tip: to pass ") => "`--help` shows all options".to_owned(),
-            text => text,
-        }
-    });
-    let parts = parts.filter(|part| !part.is_empty() && !part.starts_with("For more information"));
-    let line = parts.collect::<Vec<_>>().join("; ");
-    let line = line.strip_prefix("error: ").unwrap_or(&line);
-    line.replace("; Usage: ", "; usage: ")
+/// Parses the command line. Also returns whether the command has `--dry-run` set.
+fn parse_arguments(words: &[OsString]) -> Result<(Arguments, bool), clap::Error> {
+    let matches = help::build_cli().try_get_matches_from(words)?;
+    let is_dry_run = matches
+        .subcommand()
+        .is_some_and(|(_, options)| matches!(options.try_get_one("dry_run"), Ok(Some(true))));
+    Ok((Arguments::from_arg_matches(&matches)?, is_dry_run))
 }
 
 async fn dispatch_subcommand(
     command: Command,
     call: Option<ApiCall>,
+    is_dry_run: bool,
     invocation: &Invocation,
 ) -> Result<(), ExitReason> {
     if let Some(call) = call {
@@ -165,12 +165,7 @@ async fn dispatch_subcommand(
     {
         simulate::print_command_to_unset_endpoint_variables(&invocation.output, arguments.shell)?;
     }
-    if invocation.output.format == Some(Format::Html) && !matches!(command, Command::Plan(_)) {
-        let error = Error::invalid_input("only `palette-maas plan` writes HTML");
-        return Err(error
-            .with_hint("`apply --report FILE` writes a page of what happened")
-            .into());
-    }
+    reject_unsupported_plan_format(invocation.output.format, &command, is_dry_run)?;
     match command {
         Command::Init(arguments) => init::run(invocation, arguments).await,
         Command::Check(arguments) => plan::run_preflight_checks(invocation, arguments).await,

@@ -4,13 +4,13 @@
 
 use std::ffi::OsString;
 
-use clap::{CommandFactory, ValueEnum};
+use clap::{Arg, Command, ValueEnum};
 
 use crate::api::normalize_args::{
     canonicalize_subcommand_names, find_resources_matching_user_spelling, singularize_resource_name,
 };
 use crate::api::{self, ApiCommands};
-use crate::args::Arguments;
+use crate::help;
 use crate::output::format::Format;
 
 /// Call names and their aliases.
@@ -61,6 +61,9 @@ const MACHINE_SHORTCUTS: [&str; 11] = [
 /// Verbs that can precede the resource, as in `kubectl get machines`.
 const KUBECTL_VERBS: [&str; 4] = ["get", "list", "ls", "show"];
 
+/// Options that Terraform spells with one dash.
+const TERRAFORM_OPTIONS: [&str; 3] = ["-auto-approve", "-detailed-exitcode", "-out"];
+
 pub(crate) fn resolve_subcommand_alias(typed: &str) -> Option<&'static str> {
     let found = CALL_ALIASES
         .iter()
@@ -70,7 +73,8 @@ pub(crate) fn resolve_subcommand_alias(typed: &str) -> Option<&'static str> {
 
 /// Expands top-level shortcuts such as `machines list`, `get clusters` and `deploy node09` to full commands.
 pub(crate) fn expand_top_level_aliases(mut words: Vec<OsString>) -> Vec<OsString> {
-    let Some(index) = first_positional_index(&words) else {
+    let root = help::build_cli();
+    let Some(&index) = positional_indices(&words, &root).first() else {
         if let [_, only] = &mut *words
             && *only == "-v"
         {
@@ -88,9 +92,21 @@ pub(crate) fn expand_top_level_aliases(mut words: Vec<OsString>) -> Vec<OsString
     if first == "kubeconfig" {
         return rewrite_kubeconfig_output_flag(words);
     }
-    let command = Arguments::command();
-    if first == "help" || command.find_subcommand(&first).is_some() {
-        return words;
+    // `help COMMAND` and `pools help COMMAND` print the same page as `--help`.
+    let is_group = root
+        .find_subcommand(&first)
+        .is_some_and(Command::has_subcommands);
+    if first == "help" || is_group && second == "help" {
+        words.remove(index + usize::from(is_group));
+        words.push("--help".into());
+        return expand_top_level_aliases(words);
+    }
+    if let Some(command) = root.find_subcommand(&first) {
+        return match command.get_name() {
+            "describe" => rewrite_describe_kind(words, index, command),
+            name if help::is_api_command(name) => words,
+            _ => rewrite_terraform_options(words),
+        };
     }
     let maas = api::group_api_calls_by_resource::<maas_client::Client>();
     let is_call = |call: &str| {
@@ -144,16 +160,67 @@ fn rewrite_kubeconfig_output_flag(mut words: Vec<OsString>) -> Vec<OsString> {
     words
 }
 
-fn first_positional_index(words: &[OsString]) -> Option<usize> {
-    let mut index = 1;
-    while let Some(word) = words.get(index).and_then(|word| word.to_str()) {
-        index += match word {
-            "--profile" | "-o" | "--output" | "--sort-by" => 2,
-            word if word.starts_with('-') => 1,
-            _ => return Some(index),
-        };
+/// Rewrites `-out FILE`, `-out=FILE` and the other [`TERRAFORM_OPTIONS`] to their spelling with two dashes.
+fn rewrite_terraform_options(mut words: Vec<OsString>) -> Vec<OsString> {
+    let mut is_value = false;
+    for word in words.iter_mut().take_while(|word| *word != "--") {
+        let text = word.to_string_lossy();
+        let name = text.split('=').next().unwrap_or_default();
+        if !is_value && TERRAFORM_OPTIONS.contains(&name) {
+            let mut long = OsString::from("-");
+            long.push(&word);
+            *word = long;
+        }
+        // Only the value of this option can start with a dash.
+        is_value = word == "--sort-by";
     }
-    None
+    words
+}
+
+/// Rewrites kubectl's `describe KIND NAME`. A single operand is always a name, so a cluster can be named `machine`.
+fn rewrite_describe_kind(
+    mut words: Vec<OsString>,
+    index: usize,
+    describe: &Command,
+) -> Vec<OsString> {
+    let [kind, _name] = positional_indices(&words[index..], describe)[..] else {
+        return words;
+    };
+    let kind = index + kind;
+    match words[kind].to_str().unwrap_or_default() {
+        "machine" | "machines" | "node" | "nodes" => {
+            words.remove(kind);
+            words.splice(index..index, ["maas".into(), "machine".into()]);
+        }
+        "cluster" | "clusters" => drop(words.remove(kind)),
+        _ => {}
+    }
+    words
+}
+
+/// Returns the indices of the words that are neither options of `command` nor their values. The first word is the
+/// name of the command.
+pub(crate) fn positional_indices(words: &[OsString], command: &Command) -> Vec<usize> {
+    let takes_value = |word: &str| {
+        let is_named = |option: &&Arg| match word.strip_prefix("--") {
+            Some(long) => option.get_long() == Some(long),
+            None => option
+                .get_short()
+                .is_some_and(|short| word == format!("-{short}")),
+        };
+        let option = command.get_arguments().find(is_named);
+        option.is_some_and(|option| option.get_action().takes_values())
+    };
+    let (mut indices, mut index) = (Vec::new(), 1);
+    while let Some(word) = words.get(index) {
+        if !starts_with_dash(word) {
+            indices.push(index);
+        } else if word.to_str().is_some_and(takes_value) {
+            index += 1;
+        }
+        index += 1;
+    }
+    indices
 }
 
 fn find_api_offering_resource(resource: &str, maas: &ApiCommands) -> Option<&'static str> {
@@ -342,4 +409,55 @@ fn rewrite_shorthand_arguments(resource: &str, words: &[OsString]) -> Option<Vec
 
 fn to_os_strings(words: &[&str]) -> Vec<OsString> {
     words.iter().map(OsString::from).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn expand(line: &str) -> String {
+        let words = std::iter::once("palette-maas").chain(line.split(' '));
+        let words = expand_top_level_aliases(words.map(OsString::from).collect());
+        let words: Vec<_> = words[1..]
+            .iter()
+            .map(|word| word.to_string_lossy())
+            .collect();
+        words.join(" ")
+    }
+
+    #[test]
+    fn terraform_and_kubectl_spellings_are_rewritten() {
+        for (typed, expanded) in [
+            ("plan a.yaml -out p", "plan a.yaml --out p"),
+            (
+                "plan -out=p -detailed-exitcode a.yaml",
+                "plan --out=p --detailed-exitcode a.yaml",
+            ),
+            ("destroy lab -auto-approve", "destroy lab --auto-approve"),
+            ("describe machine node09", "maas machine describe node09"),
+            (
+                "--profile p describe node -o json node09",
+                "--profile p maas machine describe -o json node09",
+            ),
+            ("describe cluster machine", "describe machine"),
+            ("pools help scale", "pools scale --help"),
+            ("help pools scale", "pools scale --help"),
+        ] {
+            assert_eq!(expand(typed), expanded);
+        }
+    }
+
+    #[test]
+    fn names_and_values_are_not_rewritten() {
+        for typed in [
+            "describe machine",
+            "describe machine -o json",
+            "describe --context machine machine --namespace lab",
+            "plan -- -out",
+            "status --sort-by -out",
+            "maas machine update node09 --description -out",
+        ] {
+            assert_eq!(expand(typed), typed);
+        }
+    }
 }

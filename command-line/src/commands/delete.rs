@@ -6,7 +6,7 @@ use lifecycle_core::Code;
 use lifecycle_driver::any::{AnyDocument, AnyDriver, AnyOutcome};
 use lifecycle_driver::pools::PoolDriver;
 use lifecycle_driver::{DeletionPreview, Look};
-use sdk_transport::Error;
+use sdk_transport::{Error, Report};
 
 use crate::commands::plan::set_target;
 use crate::commands::pools::{self, HookArgs};
@@ -14,6 +14,7 @@ use crate::commands::status::fetch_status;
 use crate::context::api_clients;
 use crate::context::driver_selection::BackendArgs;
 use crate::context::target_endpoints::TargetEndpoints;
+use crate::help::APPROVAL_OPTIONS;
 use crate::input::documents::{FilenameArgs, is_resource_name_not_file_path, read_documents};
 use crate::input::inapplicable_options::{self, OptionScope};
 use crate::input::saved_plan::PlanFileArgs;
@@ -25,30 +26,32 @@ use crate::output::plans::{print_plans, shows_all};
 use crate::output::progress::{LogArgs, run_with_progress};
 use crate::output::prompt_for_plan_approval;
 
+const DELETION: &str = "Deletion options";
+
 #[derive(Args, Debug)]
 pub(crate) struct DeleteArguments {
-    /// The cluster or the machine pools, or the document of anything
-    #[arg(required_unless_present = "filename", value_parser = NonEmptyStringValueParser::new())]
+    /// Names of clusters or machine pools, or documents of clusters, gateways or machine pools
+    #[arg(value_name = "NAME|FILE", required_unless_present = "filename", value_parser = NonEmptyStringValueParser::new())]
     name: Vec<String>,
-    #[command(flatten)]
-    filename_args: FilenameArgs,
-    /// Do not ask first; where there is Palette, a name is that of a cluster then, and pools are named by their document
-    #[arg(short, long)]
+    /// Succeed even if there is nothing to delete
+    #[arg(long, help_heading = DELETION)]
+    ignore_not_found: bool,
+    /// Force delete a Palette cluster whose deletion is stuck. Its machines are listed, but not released
+    #[arg(long, value_name = "REASON", help_heading = DELETION)]
+    force: Option<String>,
+    /// Machine pools: run CMD before releasing each machine, as `apply` does
+    #[arg(long, value_name = "CMD", help_heading = DELETION)]
+    before_release: Option<String>,
+    /// Skip the confirmation prompt
+    #[arg(short, long, help_heading = APPROVAL_OPTIONS)]
     yes: bool,
-    /// Only show what would be deleted; `-o json` writes it for `--plan`
-    #[arg(long)]
+    /// Show the plan without deleting anything. To save it for --plan, add `-o json`
+    #[arg(long, help_heading = APPROVAL_OPTIONS)]
     dry_run: bool,
     #[command(flatten)]
     plan: PlanFileArgs,
-    /// Of machine pools: run this before each machine is given back, as `apply` does
-    #[arg(long, value_name = "COMMAND")]
-    before_release: Option<String>,
-    /// End well if there is nothing of this name
-    #[arg(long)]
-    ignore_not_found: bool,
-    /// Have Palette forget a cluster whose deletion does not end; machines stay behind, and are named
-    #[arg(long, value_name = "REASON")]
-    force: Option<String>,
+    #[command(flatten)]
+    filename_args: FilenameArgs,
     #[command(flatten)]
     pub(crate) log_args: LogArgs,
     #[command(flatten)]
@@ -158,7 +161,10 @@ async fn delete_targets(
                         .await
                         .is_ok_and(|preview| preview.feasible()) =>
             {
-                log!("{} is gone; something was left of it", resource.name);
+                log!(
+                    "\"{}\" is already deleted, but left resources behind.",
+                    resource.name
+                );
             }
             Ok(snapshot) => {
                 if let Some(project) =
@@ -171,11 +177,11 @@ async fn delete_targets(
             }
             Err(error) if is_missing => {
                 if !is_single {
-                    log!("is not there");
+                    log!("  not found");
                 }
                 let error = match resource.driver {
                     AnyDriver::Pools(_) => error,
-                    _ => error.with_hint("look at its name and at the project; machine pools go by their document: `palette-maas delete FILE`"),
+                    _ => error.with_hint("check the name and the Palette project; for machine pools, run `palette-maas delete FILE`"),
                 };
                 if !arguments.ignore_not_found {
                     deleted.push(resource.to_document_result(Err(error)));
@@ -183,7 +189,13 @@ async fn delete_targets(
                 continue;
             }
             // A cluster that was just created, or whose gateway is gone, can still be deleted.
-            Err(error) => log!("{} cannot be read: {}", resource.name, error.message()),
+            Err(error) => {
+                let message = format!("cannot read the status of \"{}\"", resource.name);
+                log_lines!(
+                    "{}",
+                    Report::warning("", message).with_evidence("cause", error.message())
+                );
+            }
         }
         if !is_single {
             log!("");
@@ -265,8 +277,10 @@ impl DeleteArguments {
                 .is_none_or(|document| document.cluster().is_ok())
         };
         if self.force.is_some() && !documents.iter().all(is_cluster) {
-            let error = Error::invalid_input("`--force` is for clusters, and others are named");
-            return Err(error.with_hint("delete those by themselves"));
+            let error = Error::invalid_input("`--force` applies only to clusters");
+            return Err(error.with_hint(
+                "delete gateways and machine pools in a separate command, without `--force`",
+            ));
         }
         let mut names = names.into_iter();
         let named = documents.into_iter().map(|document| {
@@ -339,19 +353,17 @@ impl DeleteArguments {
         resources: &[DeletionTarget],
         targets: &TargetEndpoints,
     ) -> String {
-        let all_are_pools = resources.iter().all(DeletionTarget::is_machine_pools);
-        match resources {
-            [_] if self.force.is_some() => {
-                format!("Have Palette forget it, and leave its machines as they are, {targets}?")
-            }
-            _ if self.force.is_some() => {
-                format!(
-                    "Have Palette forget these clusters, and leave their machines as they are, {targets}?"
-                )
-            }
-            _ if all_are_pools => format!("Give these machines back {targets}?"),
-            [_] => format!("Delete it {targets}, and give its machines back?"),
-            _ => format!("Delete all of this {targets}, and give the machines back?"),
+        let names = resources
+            .iter()
+            .map(|resource| format!("\"{}\"", resource.name));
+        let names = names.collect::<Vec<_>>().join(", ");
+        let their = if resources.len() == 1 { "its" } else { "their" };
+        if self.force.is_some() {
+            format!("Force delete {names} {targets}, without releasing {their} machines?")
+        } else if resources.iter().all(DeletionTarget::is_machine_pools) {
+            format!("Release all machines of {names} {targets}?")
+        } else {
+            format!("Delete {names} {targets}, and release {their} machines?")
         }
     }
 }

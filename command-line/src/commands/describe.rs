@@ -51,7 +51,7 @@ pub(crate) async fn run_kubeconfig_command(
         Error::invalid_input(format!("cannot write {}: {error}", file.display()))
     })?;
     log!(
-        "Wrote {}: `kubectl --kubeconfig {0}` takes it",
+        "Wrote {0}. Use it with `kubectl --kubeconfig {0}`.",
         file.display()
     );
     Ok(())

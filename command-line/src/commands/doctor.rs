@@ -1,13 +1,13 @@
 //! `palette-maas doctor`: sends each read-only request of the driver once, and reports unexpected responses.
 
 use lifecycle_driver::doctor::{Calls, Made, NEWEST_MAAS, OLDEST_MAAS, read_maas, read_palette};
-use sdk_transport::Error;
+use sdk_transport::{Error, Report};
 use serde_json::{Value, json};
 
 use crate::context::target_endpoints::format_url_without_credentials;
 use crate::invocation::{ExitReason, Invocation};
 
-const COLUMNS: &str = "SERVER:.server,CALL:.call,MS:.took_ms,ANSWER:.answer,MESSAGE:.message,+CODE:.code,+NEW-FIELDS:.new_fields";
+const COLUMNS: &str = "SERVER:.server,CALL:.call,MS:.took_ms,RESULT:.answer,MESSAGE:.message,+CODE:.code,+NEW-FIELDS:.new_fields";
 
 pub(crate) async fn run(invocation: &Invocation) -> Result<(), ExitReason> {
     let servers = invocation.resolve_api_config()?;
@@ -15,7 +15,7 @@ pub(crate) async fn run(invocation: &Invocation) -> Result<(), ExitReason> {
     if servers.has_maas_url() {
         let maas = servers.maas_client()?;
         log!(
-            "Asking MAAS {} …",
+            "Checking MAAS at {}",
             format_url_without_credentials(maas.base_url())
         );
         let mut calls = Calls::new(|_| ());
@@ -23,7 +23,7 @@ pub(crate) async fn run(invocation: &Invocation) -> Result<(), ExitReason> {
         if let Some(version) =
             version.filter(|version| !(OLDEST_MAAS..=NEWEST_MAAS).contains(version))
         {
-            log!("{}", untested_version_warning(version));
+            log_lines!("{}", Report::warning("", untested_version_warning(version)));
         }
         failed += calls.failed();
         rows.extend(
@@ -36,7 +36,7 @@ pub(crate) async fn run(invocation: &Invocation) -> Result<(), ExitReason> {
     if servers.has_palette_url() {
         let palette = servers.palette_client()?;
         log!(
-            "Asking Palette {} …",
+            "Checking Palette at {}",
             format_url_without_credentials(palette.base_url())
         );
         let mut calls = Calls::new(|_| ());
@@ -51,17 +51,16 @@ pub(crate) async fn run(invocation: &Invocation) -> Result<(), ExitReason> {
     }
     let count = rows.len();
     if count == 0 {
-        let error = Error::invalid_input("neither MAAS nor Palette is named");
-        let hint =
-            "`palette-maas login` stores servers, the variables MAAS_URL and PALETTE_URL name them";
+        let error = Error::invalid_input("neither MAAS nor Palette is configured");
+        let hint = "run `palette-maas login`, or set MAAS_URL and MAAS_API_KEY";
         return Err(error.with_hint(hint).into());
     }
     let written = invocation.output.print_table(COLUMNS, rows);
     if failed == 0 {
-        log!("All {count} calls were answered as expected.");
+        log!("All {count} API calls succeeded.");
         return written;
     }
-    log!("{failed} of {count} calls were not answered as expected.");
+    log!("{failed} of {count} API calls failed.");
     match written {
         Err(ExitReason::Failed(error)) => Err(error.into()),
         _ => Err(ExitReason::Exit(1)),
@@ -71,13 +70,13 @@ pub(crate) async fn run(invocation: &Invocation) -> Result<(), ExitReason> {
 fn untested_version_warning((major, minor): (u32, u32)) -> String {
     let ((first, second), (third, fourth)) = (OLDEST_MAAS, NEWEST_MAAS);
     format!(
-        "MAAS {major}.{minor} has not been tried with this program, which knows {first}.{second} to {third}.{fourth}"
+        "MAAS {major}.{minor} is untested: palette-maas supports MAAS {first}.{second} to {third}.{fourth}"
     )
 }
 
 fn api_check_to_table_row(server: &str, made: &Made) -> Value {
     let error = made.error.as_ref();
-    let answer = match (error, made.unknown.is_empty()) {
+    let result = match (error, made.unknown.is_empty()) {
         (Some(_), _) => "failed",
         (None, true) => "ok",
         (None, false) => "ok, with new fields",
@@ -87,7 +86,7 @@ fn api_check_to_table_row(server: &str, made: &Made) -> Value {
         "call": made.name,
         "took_ms": made.took.as_millis(),
         "ok": error.is_none(),
-        "answer": answer,
+        "answer": result,
         "code": error.map(Error::code),
         "message": error.map(ToString::to_string),
         "new_fields": made.unknown,

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use sdk_transport::{Error, ErrorKind};
+use sdk_transport::{Error, ErrorKind, Report};
 use serde_json::json;
 
 use crate::context::api_clients::{ApiConfig, VARIABLES, non_empty_env_var};
@@ -18,11 +18,11 @@ const VERIFY_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// The prompt for each of the [`VARIABLES`].
 const PROMPTS: [&str; 5] = [
-    "Address of MAAS, such as http://10.11.12.13:5240/MAAS (empty: none): ",
-    "API key of MAAS, from your user's preferences: ",
-    "Address of Palette, such as https://api.spectrocloud.com (empty: none): ",
-    "API key of Palette: ",
-    "Project in Palette (empty: that of the key): ",
+    "MAAS URL, such as http://10.11.12.13:5240/MAAS (Enter to skip): ",
+    "MAAS API key (from your user preferences in the MAAS UI): ",
+    "Palette URL, such as https://api.spectrocloud.com (Enter to skip): ",
+    "Palette API key: ",
+    "Palette project (Enter for the API key's default project): ",
 ];
 
 const COLUMNS: &str = "NAME:.name,MAAS:.maas,PALETTE:.palette,PROJECT:.project,IN-USE:.in_use";
@@ -51,7 +51,7 @@ pub(crate) fn list_profiles(invocation: &Invocation) -> Result<(), ExitReason> {
     });
     let rows = rows.collect::<Result<Vec<_>, Error>>()?;
     if rows.is_empty() && is_human_readable_format(invocation) {
-        log!("No servers are stored: `palette-maas login` does that.");
+        log!("No profiles found. To create one, run `palette-maas login`.");
         return Ok(());
     }
     invocation.output.print_table(COLUMNS, rows)
@@ -65,14 +65,14 @@ pub(crate) async fn login(invocation: &Invocation) -> Result<(), ExitReason> {
     let profiles_before = Profiles::read()?;
     let names = profiles_before.names();
     if can_prompt && names.contains(&name) {
-        log!(
-            "This replaces {name}; `--profile NAME` stores under another name. There are: {}",
-            names.join(", ")
-        );
+        let warning = Report::warning("", format!("this login will overwrite profile \"{name}\""))
+            .with_evidence("saved profiles", names.join(", "))
+            .with_hint("pass `--profile NAME` to save under another name");
+        log_lines!("{warning}");
     }
     let mut stored = Variables::new();
     let mut exported = Vec::new();
-    for (variable, question) in VARIABLES.into_iter().zip(PROMPTS) {
+    for (variable, prompt) in VARIABLES.into_iter().zip(PROMPTS) {
         let is_needed = match variable {
             "MAAS_API_KEY" => stored.contains_key("MAAS_URL"),
             "PALETTE_API_KEY" | "PALETTE_PROJECT" => stored.contains_key("PALETTE_URL"),
@@ -90,14 +90,14 @@ pub(crate) async fn login(invocation: &Invocation) -> Result<(), ExitReason> {
                 }
             }
             None if can_prompt && is_needed => {
-                prompt_until_valid(variable, question, &mut stored).await?;
+                prompt_until_valid(variable, prompt, &mut stored).await?;
             }
             None => {}
         }
     }
     if stored.is_empty() {
-        return Err(Error::invalid_input("no server was named")
-            .with_hint("set MAAS_URL and MAAS_API_KEY, PALETTE_URL and PALETTE_API_KEY, or run this in a terminal")
+        return Err(Error::invalid_input("no MAAS or Palette URL was given")
+            .with_hint("enter a URL at the prompt in a terminal, or set MAAS_URL and MAAS_API_KEY")
             .into());
     }
     for (server, last) in [
@@ -116,10 +116,10 @@ pub(crate) async fn login(invocation: &Invocation) -> Result<(), ExitReason> {
     let servers = format_saved_profile_urls(&stored, &exported);
     let profiles = Profiles::save_or_delete_profile(name, Some(stored))?;
     let file = profiles.file_path().display();
-    log!("Stored as {name} in {file}: {servers}");
+    log!("Saved profile \"{name}\" to {file}: {servers}");
     if can_prompt && !exported.is_empty() {
         let exported = exported.join(" ");
-        log!("To log in to others, `unset {exported}`, and do it again.");
+        log!("To enter other values, run `unset {exported}` and log in again.");
     }
     Ok(())
 }
@@ -130,7 +130,7 @@ fn format_saved_profile_urls(stored: &Variables, exported: &[&str]) -> String {
     let urls = urls.iter().filter_map(|(server, variable)| {
         let url = stored.get(*variable)?;
         let origin = match exported.contains(variable) {
-            true => format!(", which the variable {variable} names"),
+            true => format!(" (from {variable})"),
             false => String::new(),
         };
         Some(format!("{server} at {url}{origin}"))
@@ -140,35 +140,39 @@ fn format_saved_profile_urls(stored: &Variables, exported: &[&str]) -> String {
 
 async fn prompt_until_valid(
     variable: &str,
-    question: &str,
+    prompt: &str,
     stored: &mut Variables,
 ) -> Result<(), ExitReason> {
     let is_secret = variable.ends_with("KEY");
     for _ in 0..MAX_PROMPT_ATTEMPTS {
-        let answer = if is_secret {
-            prompt_for_secret(question).await?
+        let reply = if is_secret {
+            prompt_for_secret(prompt).await?
         } else {
-            prompt_for_line(question).await?
+            prompt_for_line(prompt).await?
         };
         // Input that ends with Ctrl-D has no line break.
-        if !is_secret && !answer.ends_with('\n') {
-            return Err(Error::invalid_input("the answers ended before the questions").into());
+        if !is_secret && !reply.ends_with('\n') {
+            return Err(
+                Error::invalid_input("input ended before all prompts were answered").into(),
+            );
         }
-        match answer.trim() {
+        match reply.trim() {
             "" if is_secret => continue,
             "" => return Ok(()),
-            answer => stored.insert(variable.to_owned(), answer.to_owned()),
+            value => stored.insert(variable.to_owned(), value.to_owned()),
         };
         match verify_url_or_api_key_with_timeout(variable, stored).await {
             Ok(confirmation) => {
                 log!("  {confirmation}");
                 return Ok(());
             }
-            Err(error) => log!("  {error}"),
+            Err(error) => log_lines!("{}", error.report()),
         }
         stored.remove(variable);
     }
-    let message = format!("no answer worked for {variable}: nothing was stored");
+    let message = format!(
+        "no valid {variable} after {MAX_PROMPT_ATTEMPTS} attempts, so the profile was not saved"
+    );
     Err(Error::invalid_input(message).into())
 }
 
@@ -180,8 +184,11 @@ async fn verify_url_or_api_key_with_timeout(
     match tokio::time::timeout(VERIFY_TIMEOUT, verify_url_or_api_key(variable, stored)).await {
         Ok(result) => result,
         Err(_) => {
-            let message = format!("no answer within {} seconds", VERIFY_TIMEOUT.as_secs());
-            let hint = "check the address, and any proxy or firewall on the way";
+            let message = format!(
+                "cannot verify {variable}: no response within {}s",
+                VERIFY_TIMEOUT.as_secs()
+            );
+            let hint = "check the URL, and any proxy or firewall in between";
             Err(Error::new(ErrorKind::Timeout, message).with_hint(hint))
         }
     }
@@ -197,11 +204,15 @@ async fn verify_url_or_api_key(variable: &str, stored: &Variables) -> Result<Str
                 .build()?
                 .version()
                 .await?;
-            format!("MAAS {} answers at {value}", version.version)
+            format!("Found MAAS {} at {value}", version.version)
         }
         "MAAS_API_KEY" => {
             let user = servers.maas_client()?.whoami().await?;
-            format!("MAAS at {} knows you as {}", url("MAAS_URL"), user.username)
+            format!(
+                "Logged in to MAAS at {} as {}",
+                url("MAAS_URL"),
+                user.username
+            )
         }
         "PALETTE_URL" => {
             // Every Palette endpoint needs a key, so rejecting a dummy key shows that this is Palette.
@@ -210,13 +221,13 @@ async fn verify_url_or_api_key(variable: &str, stored: &Variables) -> Result<Str
                 .build()?;
             match anonymous.whoami().await {
                 Err(error) if error.kind() != ErrorKind::Unauthorized => return Err(error),
-                _ => format!("Palette answers at {value}"),
+                _ => format!("Found Palette at {value}"),
             }
         }
         "PALETTE_API_KEY" => {
             let user = servers.palette_client()?.whoami().await?;
             let (url, organization) = (url("PALETTE_URL"), user.org_name);
-            format!("Palette at {url} knows you as a user of {organization}")
+            format!("Logged in to Palette at {url}, organization \"{organization}\"")
         }
         _ => {
             let projects = servers.palette_client()?.tenant().projects();
@@ -226,10 +237,15 @@ async fn verify_url_or_api_key(variable: &str, stored: &Variables) -> Result<Str
             let Some(found) = found else {
                 let names = projects.iter().map(|project| &*project.metadata.name);
                 let names = names.collect::<Vec<_>>().join(", ");
-                let error = Error::new(ErrorKind::Scope, format!("there is no project `{value}`"));
-                return Err(error.with_hint(format!("the key may see: {names}")));
+                let error = Error::new(
+                    ErrorKind::Scope,
+                    format!("Palette project \"{value}\" not found"),
+                );
+                return Err(error
+                    .with_evidence("available projects", names)
+                    .with_hint("use a project that this API key can access"));
             };
-            format!("The project is {}", found.name)
+            format!("Using Palette project \"{}\"", found.name)
         }
     })
 }
@@ -239,15 +255,15 @@ pub(crate) fn logout(invocation: &Invocation) -> Result<(), ExitReason> {
     let name = invocation.global_args.profile.as_deref().unwrap_or(DEFAULT);
     let profiles = Profiles::read()?;
     if profiles.names().is_empty() {
-        return Err(Error::invalid_input("no servers are stored").into());
+        return Err(Error::invalid_input("cannot log out: no profiles are saved").into());
     }
     if !profiles.names().contains(&name) {
         return Err(profiles.unknown_profile_error(name).into());
     }
     let remaining = Profiles::save_or_delete_profile(name, None)?;
     match remaining.names().join(", ") {
-        names if names.is_empty() => log!("Forgot {name}"),
-        names => log!("Forgot {name}. There are still: {names}"),
+        names if names.is_empty() => log!("Deleted profile \"{name}\"."),
+        names => log!("Deleted profile \"{name}\". Remaining profiles: {names}"),
     }
     Ok(())
 }

@@ -24,9 +24,9 @@ pub(crate) async fn run(
     let file = arguments.file.display().to_string();
     let (name, document) = parse_name_or_document_file_argument(&file)?;
     let cluster = match &document {
-        Some(document) => document
-            .cluster()
-            .map_err(|error| error.with_hint("only clusters become manifests for Cluster API"))?,
+        Some(document) => document.cluster().map_err(|error| {
+            error.with_hint("pass a cluster document: only clusters can be converted to manifests")
+        })?,
         None => {
             let driver = invocation.resolve_api_config()?.palette_driver()?;
             ClusterFile {
@@ -71,28 +71,29 @@ fn missing_cluster_api_fields_error(cluster: &ClusterDocument, file: &str) -> Op
         .image
         .as_ref()
         .is_some_and(|image| !image.is_empty());
+    if has_image && cluster.kubernetes_version.is_some() {
+        return None;
+    }
     let fields = [
         (
             has_image,
-            "`image: custom/u-2204-0-k-1335-0` (one in MAAS with containerd, kubelet and kubeadm)",
+            "`image`, a MAAS image with containerd, kubelet and kubeadm, such as `image: custom/u-2204-0-k-1335-0`",
         ),
         (
             cluster.kubernetes_version.is_some(),
-            "`kubernetes_version: \"1.33.5\"` (the one in that image)",
+            "`kubernetes_version`, the version in the image, such as `kubernetes_version: \"1.33.5\"`",
         ),
         (
             !cluster.addons.is_empty(),
-            "`addons: [calico.yaml]` (a network plugin beside the document, unless you install one)",
+            "`addons`, unless you install a network plugin yourself, such as `addons: [calico.yaml]`",
         ),
     ];
-    if fields[0].0 && fields[1].0 {
-        return None;
-    }
-    let missing = fields.iter().filter(|(is_set, _)| !is_set);
-    let missing: Vec<&str> = missing.map(|(_, field)| *field).collect();
-    let message = format!("{file} lacks what a profile has in Palette");
-    let hint = format!("for Cluster API add {}", missing.join(", "));
-    Some(Error::invalid_input(message).with_hint(hint))
+    let error = Error::invalid_input(format!("{file} lacks fields that Cluster API requires"));
+    let missing = fields.into_iter().filter(|(is_set, _)| !is_set);
+    let error = missing.fold(error, |error, (_, field)| {
+        error.with_evidence("missing", field)
+    });
+    Some(error.with_hint("add these fields to the document"))
 }
 
 fn convert_manifests_to_document(

@@ -14,7 +14,7 @@ use serde::Serialize;
 use serde_json::json;
 
 use crate::args::{MachineSelector, MaintenanceArguments, PoolsCommand};
-use crate::commands::scale::parse_pool_and_size;
+use crate::help::HOOK_OPTIONS;
 use crate::input::documents::parse_name_or_document_file_argument;
 use crate::invocation::{ExitReason, Invocation};
 use crate::output::apply_report::RunReport;
@@ -26,11 +26,11 @@ use crate::output::watch::{WatchLine, watch_list_until_stdout_closes};
 /// Shell commands that run for individual machines of a pool.
 #[derive(Args, Clone, Debug, Default)]
 pub(crate) struct HookArgs {
-    /// Of machine pools: run this before a machine that was in use is given back; it finds MACHINE_NAME, MACHINE_ADDRESSES, MACHINE_POOL and MACHINE_ID
-    #[arg(long, value_name = "COMMAND")]
+    /// Machine pools: run CMD before releasing an in-use machine, with MACHINE_NAME, MACHINE_ADDRESSES, MACHINE_POOL and MACHINE_ID in its environment
+    #[arg(long, value_name = "CMD", help_heading = HOOK_OPTIONS)]
     pub(crate) before_release: Option<String>,
-    /// Of machine pools: run this in the same way when a new machine is deployed
-    #[arg(long, value_name = "COMMAND")]
+    /// Machine pools: run CMD after deploying a machine, with the same environment variables
+    #[arg(long, value_name = "CMD", help_heading = HOOK_OPTIONS)]
     pub(crate) after_deploy: Option<String>,
 }
 
@@ -80,10 +80,11 @@ pub(crate) async fn run_shell_hook(command: String, machine: NodeSeen) -> Result
         Ok(Ok((status, errors))) => {
             let stderr = String::from_utf8_lossy(&errors);
             let last = stderr.lines().next_back().unwrap_or_default();
-            failed(format!("`{command}` ended with {status}: {last}"))
+            let separator = if last.is_empty() { "" } else { ": " };
+            failed(format!("`{command}` failed ({status}){separator}{last}"))
         }
-        Ok(Err(error)) => failed(format!("`{command}` cannot be run: {error}")),
-        Err(error) => failed(format!("`{command}`: {error}")),
+        Ok(Err(error)) => failed(format!("cannot run `{command}`: {error}")),
+        Err(error) => failed(format!("cannot run `{command}`: {error}")),
     }
 }
 
@@ -106,8 +107,9 @@ pub(crate) async fn reconcile_continuously(
     }
     let on_event = move |event| {
         report.record_event(event);
-        let hint =
-            format!("{name}: its machines stay as they are, and `palette-maas apply` goes on");
+        let hint = format!(
+            "The machines of \"{name}\" stay as they are. To resume, run `palette-maas apply` again."
+        );
         invocation.set_interrupt_message_callback(move || Some(hint.clone()));
     };
     let operation = driver.pools("`--watch`")?.keep(source);
@@ -125,19 +127,22 @@ pub(crate) async fn run(invocation: &Invocation, command: PoolsCommand) -> Resul
         PoolsCommand::Remove { name, machine } => {
             let name = resolve_pools_document_name(&driver, &name).await?;
             driver.remove(&name, &machine).await?;
-            log!("The next `palette-maas apply` of {name} gets another machine for {machine}.");
+            log!(
+                "Marked {machine} for removal from \"{name}\". The next `palette-maas apply` will replace it."
+            );
         }
         PoolsCommand::Readmit { name, machine } => {
             let name = resolve_pools_document_name(&driver, &name).await?;
             driver.readmit(&name, &machine).await?;
-            log!("{name} can take {machine} again.");
+            log!("Readmitted {machine}: the machine pools \"{name}\" can use it again.");
         }
-        PoolsCommand::Scale { name, wanted, .. } => {
-            let (pool, size) = parse_pool_and_size(&wanted, "pools scale lab workers 5")?;
+        PoolsCommand::Scale { name, size, .. } => {
+            let (pool, size) = size.parse(&format!("pools scale {name}"))?;
             let name = resolve_pools_document_name(&driver, &name).await?;
             let pool = driver.scale(&name, pool.as_deref(), size).await?;
+            log!("Set the size of pool \"{pool}\" in \"{name}\" to {size}.");
             log!(
-                "{pool} of {name} gets {size} machines with the next `palette-maas apply`, or within a minute where `--watch` keeps it."
+                "It takes effect at the next `palette-maas apply`, or within a minute if `apply --watch` is running."
             );
         }
         PoolsCommand::Maintenance(MaintenanceArguments { machines, end }) => {
@@ -145,12 +150,17 @@ pub(crate) async fn run(invocation: &Invocation, command: PoolsCommand) -> Resul
             let zone = zone.map(MachineSet::Zone);
             let set = machine.map(MachineSet::Machine).or(zone);
             let Some(set) = set.or(tag.map(MachineSet::Tag)) else {
-                return Err(Error::invalid_input("no machine is named").into());
+                return Err(Error::invalid_input("no machines were selected")
+                    .with_hint("pass a hostname, `--zone` or `--tag`")
+                    .into());
             };
             let (names, label) = if end {
-                (driver.end_maintenance(&set).await?, "Out of maintenance")
+                (
+                    driver.end_maintenance(&set).await?,
+                    "Taken out of maintenance mode",
+                )
             } else {
-                (driver.begin_maintenance(&set).await?, "Left alone")
+                (driver.begin_maintenance(&set).await?, "In maintenance mode")
             };
             let names = if names.is_empty() {
                 "none".to_owned()
@@ -162,12 +172,12 @@ pub(crate) async fn run(invocation: &Invocation, command: PoolsCommand) -> Resul
         PoolsCommand::Pause { name } => {
             let name = resolve_pools_document_name(&driver, &name).await?;
             driver.pause(&name).await?;
-            log!("Nobody changes {name} until `palette-maas pools resume {name}`.");
+            log!("Paused \"{name}\". To resume, run `palette-maas pools resume {name}`.");
         }
         PoolsCommand::Resume { name } => {
             let name = resolve_pools_document_name(&driver, &name).await?;
             driver.resume(&name).await?;
-            log!("{name} can be changed again.");
+            log!("Resumed \"{name}\".");
         }
     }
     Ok(())
@@ -209,7 +219,7 @@ async fn list_pools(
     }
     let all = all().await?;
     if all.is_empty() && is_human_readable_format(invocation) {
-        log!("No machine belongs to a pool. `palette-maas init pools` begins with one.");
+        log!("No machine pools found. To get started, run `palette-maas init pools`.");
         return Ok(());
     }
     let columns = "NAME:.name,POOL:.pool,MACHINES:.machines,STATE:.state,+READY:.ready";

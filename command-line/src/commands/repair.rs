@@ -19,35 +19,38 @@ use crate::output::plans::{print_plan, shows_all};
 use crate::output::progress::{LogArgs, run_with_progress};
 use crate::output::prompt_for_confirmation;
 
+const REPAIR: &str = "Repair options";
+const POLICY: &str = "Policy options";
+
 #[derive(Args, Debug)]
 pub(crate) struct RepairArguments {
-    /// The document of machine pools, a cluster whose workers are meant, or the host name of one server
-    #[arg(value_parser = NonEmptyStringValueParser::new())]
+    /// Machine pool document, cluster name (to repair its workers), or hostname of a pool machine to repair now
+    #[arg(value_name = "FILE|CLUSTER|HOSTNAME", value_parser = NonEmptyStringValueParser::new())]
     name: String,
-    /// Repair this server now, whatever it answers, by its host name; as often as there are servers
-    #[arg(long, value_name = "NAME")]
+    /// Repair this machine now, even if it is healthy (repeatable)
+    #[arg(long, value_name = "HOSTNAME", help_heading = REPAIR)]
     machine: Vec<String>,
-    /// Without a document that says it: restart servers after so much silence, such as `10m`
-    #[arg(long, value_name = "TIME", value_parser = parse_seconds)]
-    restart_after: Option<u32>,
-    /// In the same way, cut their power after a longer time
-    #[arg(long, value_name = "TIME", value_parser = parse_seconds)]
-    power_cycle_after: Option<u32>,
-    /// Do what labels on nodes ask for, also without a document that allows it
-    #[arg(long)]
-    on_request: bool,
-    /// Go on until Ctrl-C: nobody is asked, and only what the document allows is done
-    #[arg(long, conflicts_with_all = ["machine", "dry_run"])]
+    /// Keep monitoring and repairing machines, without prompts, until you press Ctrl-C
+    #[arg(long, conflicts_with_all = ["machine", "dry_run"], help_heading = REPAIR)]
     watch: bool,
-    /// With `--watch`: serve /metrics for Prometheus and /healthz there, such as 127.0.0.1:9090
-    #[arg(long, value_name = "ADDRESS", requires = "watch", value_parser = metrics::parse_listen_address)]
+    /// With --watch, serve Prometheus /metrics and /healthz at ADDRESS, such as 127.0.0.1:9090
+    #[arg(long, value_name = "ADDRESS", requires = "watch", value_parser = metrics::parse_listen_address, help_heading = REPAIR)]
     listen: Option<SocketAddr>,
-    /// Only show which servers do not answer, and what comes next
-    #[arg(long)]
+    /// List unhealthy machines and the next repair step, without changing anything
+    #[arg(long, help_heading = REPAIR)]
     dry_run: bool,
-    /// Do not ask first
-    #[arg(short, long)]
+    /// Skip the confirmation prompt
+    #[arg(short, long, help_heading = REPAIR)]
     yes: bool,
+    /// Restart a machine after it has been unreachable for TIME, such as 10m
+    #[arg(long, value_name = "TIME", value_parser = parse_seconds, help_heading = POLICY)]
+    restart_after: Option<u32>,
+    /// Power-cycle a machine after it has been unreachable for TIME
+    #[arg(long, value_name = "TIME", value_parser = parse_seconds, help_heading = POLICY)]
+    power_cycle_after: Option<u32>,
+    /// Restart or replace a machine when a label on its node requests it
+    #[arg(long, help_heading = POLICY)]
+    on_request: bool,
     #[command(flatten)]
     pub(crate) log_args: LogArgs,
     #[command(flatten)]
@@ -113,15 +116,13 @@ pub(crate) async fn run(
             (&name, document),
             preview_repair,
         );
-        let (driver, preview) =
-            named.await.map_err(|error| {
-                match (error.kind(), document) {
-            (ErrorKind::NotFound, None) if options.machines.is_empty() => error.with_hint(format!(
-                "if that is a worker of a cluster: `palette-maas repair CLUSTER --machine {name}`"
+        let may_be_hostname = document.is_none() && options.machines.is_empty();
+        let (driver, preview) = named.await.map_err(|error| match error.kind() {
+            ErrorKind::NotFound if may_be_hostname => error.with_hint(format!(
+                "to repair a cluster worker, run `palette-maas repair CLUSTER --machine {name}`"
             )),
             _ => error,
-        }
-            })?;
+        })?;
         if let Some(metrics) = invocation.metrics() {
             metrics.select_machines_to_count(&driver, &name, document);
         }
@@ -139,7 +140,7 @@ pub(crate) async fn run(
     if !options.machines.is_empty() && !arguments.yes {
         let names = options.machines.join(", ");
         prompt_for_confirmation(&format!(
-            "Restart {names}, and cut the power if that does not help?"
+            "Restart {names}, and power-cycle if the restart does not help?"
         ))
         .await?;
     }

@@ -14,16 +14,12 @@ use crate::output::progress::LogArgs;
 
 #[derive(Args, Debug)]
 pub(crate) struct ScaleArguments {
-    /// The cluster
-    #[arg(value_parser = NonEmptyStringValueParser::new())]
+    /// Name of the cluster
+    #[arg(value_name = "CLUSTER", value_parser = NonEmptyStringValueParser::new())]
     name: String,
-    /// The worker pool, which can be left out where there is only one, and the number of its nodes: `workers 5`
-    #[arg(value_name = "POOL SIZE", num_args = 0..=2)]
-    wanted: Vec<String>,
-    /// The number of nodes, as `kubectl` takes it
-    #[arg(long, value_name = "SIZE")]
-    replicas: Option<u32>,
-    /// Do not ask first
+    #[command(flatten)]
+    size: PoolSizeArgs,
+    /// Skip the confirmation prompt
     #[arg(short, long)]
     yes: bool,
     #[command(flatten)]
@@ -32,28 +28,49 @@ pub(crate) struct ScaleArguments {
     backend: BackendArgs,
 }
 
-impl ScaleArguments {
-    /// Parses the positional arguments together with `--replicas`.
-    fn parse_pool_and_size(&self) -> Result<(Option<String>, u32), Error> {
-        let mut wanted = self.wanted.clone();
-        wanted.extend(self.replicas.map(|size| size.to_string()));
-        parse_pool_and_size(&wanted, "scale edge-lab workers 5")
-    }
+/// The pool to scale and its new size, as operands or as options.
+#[derive(Args, Debug)]
+pub(crate) struct PoolSizeArgs {
+    /// Pool and its new size, such as `workers 5`. POOL is optional if only one pool can be scaled
+    #[arg(value_names = ["POOL", "SIZE"], num_args = 0..=2)]
+    operands: Vec<String>,
+    /// Pool to scale, instead of the POOL argument
+    #[arg(long, value_name = "POOL", value_parser = NonEmptyStringValueParser::new())]
+    pool: Option<String>,
+    /// New size, instead of the SIZE argument
+    #[arg(long, value_name = "SIZE")]
+    replicas: Option<u32>,
 }
 
-/// Parses `workers 5`, `workers=5` or `5`. `example` is shown in the error.
-pub(crate) fn parse_pool_and_size(
-    wanted: &[String],
-    example: &str,
-) -> Result<(Option<String>, u32), Error> {
-    let words = wanted.iter().flat_map(|word| word.split('='));
-    let mut words: Vec<&str> = words.collect();
-    let size = words.pop().and_then(|size| size.parse().ok());
-    match (size, &*words) {
-        (Some(size), []) => Ok((None, size)),
-        (Some(size), [pool]) => Ok((Some((*pool).to_owned()), size)),
-        _ => Err(Error::invalid_input("nothing says how many there shall be")
-            .with_hint(format!("write it like `palette-maas {example}`"))),
+impl PoolSizeArgs {
+    /// Combines `workers 5`, `workers=5` or `5` with the options. `command` precedes the example in the hint.
+    pub(crate) fn parse(&self, command: &str) -> Result<(Option<String>, u32), Error> {
+        let invalid = |message: String| {
+            Error::invalid_input(message).with_hint(format!(
+                "pass the pool and its size once, as in `palette-maas {command} workers 5`"
+            ))
+        };
+        let words = self.operands.iter().flat_map(|word| word.split('='));
+        let mut words: Vec<&str> = words.collect();
+        let size = match self.replicas {
+            Some(size) => size,
+            None => {
+                let size = words
+                    .pop()
+                    .ok_or_else(|| invalid("the new size is missing".to_owned()))?;
+                size.parse().map_err(|_| {
+                    invalid(format!(
+                        "expected a number as the new size, found \"{size}\""
+                    ))
+                })?
+            }
+        };
+        words.extend(self.pool.as_deref());
+        match *words {
+            [] => Ok((None, size)),
+            [pool] => Ok((Some(pool.to_owned()), size)),
+            _ => Err(invalid("more than one pool or size was given".to_owned())),
+        }
     }
 }
 
@@ -61,11 +78,13 @@ pub(crate) async fn run(
     invocation: &Invocation,
     arguments: ScaleArguments,
 ) -> Result<(), ExitReason> {
-    let (pool, size) = arguments.parse_pool_and_size()?;
     let name = arguments.name;
+    let (pool, size) = arguments.size.parse(&format!("scale {name}"))?;
     let describe = async |driver: &AnyDriver| match driver {
-        AnyDriver::Pools(_) => Err(Error::invalid_input(format!("{name} is no cluster"))
-            .with_hint("`palette-maas pools scale` is for machine pools")),
+        AnyDriver::Pools(_) => Err(Error::invalid_input(format!(
+            "\"{name}\" refers to machine pools, not to a cluster"
+        ))
+        .with_hint("use `palette-maas pools scale` to resize a machine pool")),
         driver => driver.describe(&name).await,
     };
     let named = invocation.run_with_matching_driver(&arguments.backend, (&name, None), describe);
@@ -76,7 +95,7 @@ pub(crate) async fn run(
     let apply = ApplyArguments::for_generated_document(arguments.yes, arguments.backend);
     apply_documents(invocation, apply, documents).await?;
     log!(
-        "Write `size: {size}` for {pool} into your document of {name}, too: applied again, it would undo this."
+        "Set `size: {size}` for pool \"{pool}\" in your cluster document, or the next `apply` will restore the old size."
     );
     Ok(())
 }
@@ -98,20 +117,65 @@ fn resize_pool(
         .iter_mut()
         .find(|pool| is_selected(&pool.name))
     else {
+        let cluster = &cluster.name;
         let message = match name {
-            Some(name) => format!("{} has no worker pool {name}", cluster.name),
-            None => format!("{} has several worker pools", cluster.name),
+            Some(name) => format!("cluster \"{cluster}\" has no worker pool \"{name}\""),
+            None if names.is_empty() => format!("cluster \"{cluster}\" has no worker pools"),
+            None => format!("cluster \"{cluster}\" has more than one worker pool"),
         };
-        return Err(
-            Error::invalid_input(message).with_hint(format!("there are: {}", names.join(", ")))
-        );
+        let hint = match names.is_empty() {
+            true => "add a pool to `workers` in the cluster document, and apply it",
+            false => "pass one of these pools with `--pool`",
+        };
+        let error = Error::invalid_input(message).with_evidence("worker pools", names.join(", "));
+        return Err(error.with_hint(hint));
     };
     if pool.bounds().is_some() {
-        let message = format!("the autoscaler chooses the size of {}", pool.name);
-        return Err(Error::invalid_input(message).with_hint(
-            "change `min_size` and `max_size` in the cluster's document, and apply it",
-        ));
+        let message = format!(
+            "cannot scale pool \"{}\": the autoscaler manages its size",
+            pool.name
+        );
+        return Err(Error::invalid_input(message)
+            .with_hint("change `min_size` and `max_size` in the cluster document, and apply it"));
     }
     pool.size = size;
     Ok(pool.name.clone())
+}
+
+#[cfg(test)]
+mod tests {
+    use clap::{Command, FromArgMatches};
+
+    use super::*;
+
+    fn parse(line: &str) -> Option<(Option<String>, u32)> {
+        let command = PoolSizeArgs::augment_args(Command::new("scale")).no_binary_name(true);
+        let matches = command.try_get_matches_from(line.split(' ')).unwrap();
+        PoolSizeArgs::from_arg_matches(&matches)
+            .unwrap()
+            .parse("scale")
+            .ok()
+    }
+
+    #[test]
+    fn pool_and_size_can_be_operands_or_options() {
+        for line in [
+            "gpu 3",
+            "gpu=3",
+            "gpu --replicas 3",
+            "--pool gpu 3",
+            "--pool gpu --replicas 3",
+        ] {
+            assert_eq!(parse(line), Some((Some("gpu".to_owned()), 3)), "{line}");
+        }
+        assert_eq!(parse("3"), Some((None, 3)));
+        assert_eq!(parse("--replicas 3"), Some((None, 3)));
+    }
+
+    #[test]
+    fn missing_or_repeated_values_are_rejected() {
+        for line in ["gpu", "--pool 3", "gpu 2 --replicas 3", "gpu 3 --pool cpu"] {
+            assert_eq!(parse(line), None, "{line}");
+        }
+    }
 }

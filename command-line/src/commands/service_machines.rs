@@ -13,6 +13,7 @@ use crate::api::argument_values::parse_duration;
 use crate::commands::pools::run_shell_hook;
 use crate::context::driver_selection::BackendArgs;
 use crate::context::target_endpoints::TargetEndpoints;
+use crate::help::{APPROVAL_OPTIONS, HOOK_OPTIONS};
 use crate::input::documents::parse_name_or_document_file_argument;
 use crate::input::saved_plan::PlanFileArgs;
 use crate::invocation::{ExitReason, Invocation};
@@ -21,52 +22,55 @@ use crate::output::plans::{print_plan, shows_all};
 use crate::output::progress::{LogArgs, run_with_progress};
 use crate::output::prompt_for_plan_approval;
 
+const ACTION: &str = "Action options";
+const ROLLOUT: &str = "Rollout options";
+
 #[derive(Args, Debug)]
-#[command(group(ArgGroup::new("what").required(true).args(["reboot", "test"])))]
+#[command(group(ArgGroup::new("action").required(true).args(["reboot", "test"])))]
 pub(crate) struct ServiceArguments {
-    /// The document of machine pools, or a cluster whose workers are meant
+    /// Machine pool document, or the name of a cluster to service its workers
     #[arg(value_name = "FILE|CLUSTER", value_parser = NonEmptyStringValueParser::new())]
     name: String,
-    /// Restart the servers
-    #[arg(long, alias = "restart")]
+    /// Restart the machines
+    #[arg(long, alias = "restart", help_heading = ACTION)]
     reboot: bool,
-    /// Run this testing script of MAAS on them, by its name or a tag; as often as there are scripts
-    #[arg(long, value_name = "SCRIPT")]
+    /// Run the MAAS testing script with this name or tag (repeatable)
+    #[arg(long, value_name = "SCRIPT", help_heading = ACTION)]
     test: Vec<String>,
-    /// What a script takes, such as `firmware-r740.version=2.19`
-    #[arg(long, value_name = "SCRIPT.NAME=VALUE", requires = "test", value_parser = parse_test_script_parameter)]
+    /// Set a script parameter. KEY is SCRIPT.NAME, as in `firmware-r740.version=2.19` (repeatable)
+    #[arg(long, value_name = "KEY=VALUE", requires = "test", value_parser = parse_test_script_parameter, help_heading = ACTION)]
     parameter: Vec<(String, String, String)>,
-    /// Only the servers of this pool; as often as there are pools
-    #[arg(long, value_name = "NAME")]
+    /// Service only this pool (repeatable)
+    #[arg(long, value_name = "NAME", help_heading = ROLLOUT)]
     pool: Vec<String>,
-    /// So many servers may be away at the same time, with those that are locked or in maintenance
-    #[arg(long, value_name = "N", default_value_t = 1, value_parser = clap::value_parser!(u32).range(1..))]
+    /// Maximum number of unavailable machines, including machines that are locked or in maintenance
+    #[arg(long, value_name = "N", default_value_t = 1, value_parser = clap::value_parser!(u32).range(1..), help_heading = ROLLOUT)]
     max_parallel: u32,
-    /// The pause after each server, such as `10m`
-    #[arg(long, value_name = "TIME", value_parser = parse_seconds, default_value = "0s")]
+    /// Time to wait after each machine, such as 10m
+    #[arg(long, value_name = "TIME", value_parser = parse_seconds, default_value = "0s", help_heading = ROLLOUT)]
     between: u32,
-    /// Only servers that have not passed the tests for this time, such as `30d`
-    #[arg(long, value_name = "TIME", value_parser = parse_seconds, requires = "test")]
+    /// Skip machines that passed the tests within TIME, such as 30d
+    #[arg(long, value_name = "TIME", value_parser = parse_seconds, requires = "test", help_heading = ROLLOUT)]
     older_than: Option<u32>,
-    /// Run this before a server is taken out of service; it finds MACHINE_NAME, MACHINE_ADDRESSES, MACHINE_POOL and MACHINE_ID
-    #[arg(long, value_name = "COMMAND")]
-    before: Option<String>,
-    /// Run this in the same way once it is in service again
-    #[arg(long, value_name = "COMMAND")]
-    after: Option<String>,
-    /// Run this in the same way to have a drained server shut down that MAAS cannot ask, such as `ssh "$MACHINE_NAME" sudo poweroff`
-    #[arg(long, value_name = "COMMAND")]
-    shut_down: Option<String>,
-    /// Let servers lose their power while their systems run, where MAAS cannot have these shut down and `--shut-down` does not
-    #[arg(long)]
+    /// Cut the power of running machines that neither MAAS nor --shut-down can shut down gracefully
+    #[arg(long, help_heading = ROLLOUT)]
     allow_power_cut: bool,
-    /// Only show what would be done; `-o json` writes it for `--plan`
-    #[arg(long)]
+    /// Run CMD before each machine is taken out of service
+    #[arg(long, value_name = "CMD", help_heading = HOOK_OPTIONS)]
+    before: Option<String>,
+    /// Run CMD after each machine is back in service
+    #[arg(long, value_name = "CMD", help_heading = HOOK_OPTIONS)]
+    after: Option<String>,
+    /// Run CMD to shut down a machine that MAAS cannot shut down gracefully, such as `ssh "$MACHINE_NAME" sudo poweroff`
+    #[arg(long, value_name = "CMD", help_heading = HOOK_OPTIONS)]
+    shut_down: Option<String>,
+    /// Show the plan without changing anything. To save it for --plan, add `-o json`
+    #[arg(long, help_heading = APPROVAL_OPTIONS)]
     dry_run: bool,
     #[command(flatten)]
     plan: PlanFileArgs,
-    /// Do not ask first
-    #[arg(short, long)]
+    /// Skip the confirmation prompt
+    #[arg(short, long, help_heading = APPROVAL_OPTIONS)]
     yes: bool,
     #[command(flatten)]
     pub(crate) log_args: LogArgs,
@@ -79,12 +83,14 @@ fn parse_test_script_parameter(text: &str) -> Result<(String, String, String), S
         let (script, name) = name.rsplit_once('.')?;
         Some((script.to_owned(), name.to_owned(), value.to_owned()))
     });
-    parts.ok_or_else(|| "write it like `firmware-r740.version=2.19`".to_owned())
+    parts.ok_or_else(|| {
+        "expected SCRIPT.NAME=VALUE, such as `firmware-r740.version=2.19`".to_owned()
+    })
 }
 
 pub(crate) fn parse_seconds(text: &str) -> Result<u32, String> {
     let seconds = parse_duration(text).and_then(|duration| u32::try_from(duration.as_secs()).ok());
-    seconds.ok_or_else(|| "write it like `90s`, `10m`, `2h` or `30d`".to_owned())
+    seconds.ok_or_else(|| "expected a duration such as `90s`, `10m`, `2h` or `30d`".to_owned())
 }
 
 impl ServiceArguments {
@@ -182,12 +188,17 @@ pub(crate) async fn run(
         let agreement = preview.agreement.iter().filter(|_| needs_confirmation);
         let agreed = agreement.fold(servers.clone(), Servers::agreed);
         if needs_confirmation {
-            let question = format!("Service these servers {targets}?");
-            prompt_for_plan_approval(&question, is_repeat).await?;
+            let action = if arguments.reboot { "Restart" } else { "Test" };
+            let machines = match preview.machines.len() {
+                1 => "1 machine".to_owned(),
+                count => format!("{count} machines"),
+            };
+            let prompt = format!("{action} {machines} {targets}?");
+            prompt_for_plan_approval(&prompt, is_repeat).await?;
         }
         match run_with_progress(invocation, agreed.service(&options)).await {
             Err(error) if needs_confirmation && error.code() == PLAN_CHANGED => {
-                log_lines!("✗ {error}\n\nThis is how it is now.");
+                log_lines!("{}\n\nUpdated plan:", error.report());
                 preview = servers.preview_service(&options).await?;
                 is_repeat = true;
             }

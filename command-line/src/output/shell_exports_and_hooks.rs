@@ -15,7 +15,7 @@ pub(crate) enum Shell {
     /// PowerShell
     #[value(alias = "pwsh")]
     Powershell,
-    /// The command prompt of Windows
+    /// Windows Command Prompt
     Cmd,
 }
 

@@ -41,7 +41,7 @@ impl ClusterMembership {
         }
         let timed_out = || {
             format!(
-                "Palette has not answered within {} s",
+                "Palette did not respond within {}s",
                 PALETTE_TIMEOUT.as_secs()
             )
         };
@@ -50,7 +50,9 @@ impl ClusterMembership {
             Ok(Err(error)) => error.to_string(),
             Err(_) => timed_out(),
         };
-        log_missing_data_warning(&format!("no clusters are listed: {reason}"));
+        log_missing_data_warning(&format!(
+            "omitting cluster groups from the inventory: {reason}"
+        ));
         Self::default()
     }
 
@@ -59,7 +61,9 @@ impl ClusterMembership {
         let found = palette.clusters().list(&ClusterFilter::default());
         let found = found.collect_all().await?;
         for error in found.unreadable() {
-            log_missing_data_warning(&format!("a cluster is left out: {error}"));
+            log_missing_data_warning(&format!(
+                "skipping a cluster that cannot be decoded: {error}"
+            ));
         }
         let on_maas: Vec<ClusterSummary> = found.into_iter().filter(is_maas_cluster).collect();
         let pools = join_all(
@@ -77,7 +81,7 @@ impl ClusterMembership {
                 Ok(pools) => clusters.add_node_pools(&name, pools),
                 Err(error) => {
                     log_missing_data_warning(&format!(
-                        "the nodes of {name} are not known: {error}"
+                        "cannot list the nodes of cluster \"{name}\": {error}"
                     ));
                 }
             }

@@ -70,7 +70,7 @@ impl Host<'_> {
         match addresses.first() {
             Some(address) => variables["ansible_host"] = json!(address),
             None if machine.status == NodeStatus::Deployed => {
-                let message = "has no address: Ansible looks its name up";
+                let message = "has no IP address in MAAS, so Ansible must resolve its name";
                 log_missing_data_warning(&format!("{} {message}", machine.fqdn));
             }
             None => {}

@@ -12,31 +12,36 @@ const MAX_SUGGESTED_NAMES: usize = 20;
 
 /// The machine filters. Each option is repeatable.
 #[derive(Args, Debug)]
-#[command(next_help_heading = "Which machines, each option as often as it takes")]
+#[command(next_help_heading = "Filter options")]
 pub(crate) struct MachineFilterArgs {
-    /// In one of these availability zones
+    /// Only machines in this availability zone (repeatable)
     #[arg(long, value_name = "NAME")]
     zone: Vec<String>,
-    /// In one of these resource pools
+    /// Only machines in this MAAS resource pool (repeatable)
     #[arg(long, value_name = "NAME")]
     pool: Vec<String>,
-    /// With all of these tags
+    /// Only machines with this tag; if repeated, with all of the tags
     #[arg(long, value_name = "NAME")]
     tag: Vec<String>,
-    /// In one of these DNS domains
+    /// Only machines in this DNS domain (repeatable)
     #[arg(long, value_name = "NAME")]
     domain: Vec<String>,
-    /// Nodes of one of these clusters of Palette
+    /// Only nodes of this Palette cluster (repeatable)
     #[arg(long, value_name = "NAME")]
     cluster: Vec<String>,
-    /// In one of these states of MAAS [default: Deployed]
+    /// Only machines with this MAAS status (repeatable) [default: Deployed]
     #[arg(long, value_name = "STATUS", value_parser = parse_machine_status)]
     status: Vec<NodeStatus>,
 }
 
 fn parse_machine_status(text: &str) -> Result<NodeStatus, String> {
     let labels = || NodeStatus::ALL.iter().map(ToString::to_string);
-    let list_choices = || format!("there are: {}", labels().collect::<Vec<_>>().join(", "));
+    let list_choices = || {
+        format!(
+            "expected one of: {}",
+            labels().collect::<Vec<_>>().join(", ")
+        )
+    };
     NodeStatus::from_name(text).ok_or_else(list_choices)
 }
 
@@ -107,9 +112,10 @@ impl MachineFilterArgs {
             Some(existing) => check_filter_values_exist("cluster", &self.cluster, existing),
             None if self.cluster.is_empty() => Ok(()),
             None => {
-                let error =
-                    Error::invalid_input("--cluster: no Palette says which clusters there are");
-                Err(error.with_hint("PALETTE_URL and PALETTE_API_KEY name one"))
+                let error = Error::invalid_input(
+                    "cannot filter by `--cluster`: Palette is not configured or cannot be reached",
+                );
+                Err(error.with_hint("check PALETTE_URL and PALETTE_API_KEY"))
             }
         }
     }
@@ -136,9 +142,13 @@ fn check_filter_values_exist(
         more => format!(" and {more} more"),
     };
     names.truncate(MAX_SUGGESTED_NAMES);
-    let error = Error::invalid_input(format!("--{option}: there is no {missing}"));
-    Err(error.with_hint(match &*names {
-        [] => "there is none at all".to_owned(),
-        names => format!("there are: {}{more}", names.join(", ")),
-    }))
+    let available = match &*names {
+        [] => "none".to_owned(),
+        names => format!("{}{more}", names.join(", ")),
+    };
+    Err(
+        Error::invalid_input(format!("{option} \"{missing}\" not found"))
+            .with_evidence("available", available)
+            .with_hint(format!("correct or remove `--{option}`")),
+    )
 }

@@ -12,7 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use clap::{Args, ValueEnum};
 use futures_util::future::join3;
 use maas_client::Machine;
-use sdk_transport::List;
+use sdk_transport::{List, Report};
 use serde_json::{Map, Value, json};
 
 use crate::invocation::{ExitReason, Invocation};
@@ -28,16 +28,16 @@ const COLUMNS: &str = "NAME:.name,ADDRESS:.ansible_host,USER:.ansible_user,IMAGE
 
 #[derive(Args, Debug)]
 pub(crate) struct InventoryArguments {
-    /// All groups and machines; this is what happens anyway
+    /// Print all groups and hosts (the default)
     #[arg(long, conflicts_with = "host")]
     list: bool,
-    /// The variables of one machine
+    /// Print the variables of one host
     #[arg(long, value_name = "NAME")]
     host: Option<String>,
-    /// What machines are called [default: their host names, and full names where two have the same]
+    /// How to name hosts. Machines that share a hostname always use their FQDN [default: hostname]
     #[arg(long, value_name = "KIND")]
     names: Option<HostNames>,
-    /// The user that Ansible logs in as on all machines [default: that of the image, where it is known]
+    /// SSH user for all hosts [default: the image's default user, if known]
     #[arg(long, value_name = "NAME")]
     user: Option<String>,
     #[command(flatten)]
@@ -46,9 +46,7 @@ pub(crate) struct InventoryArguments {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 enum HostNames {
-    /// Host names; full names where two machines have the same
     Hostname,
-    /// With the domain
     Fqdn,
 }
 
@@ -166,7 +164,9 @@ async fn fetch_host_variables(
 /// Skips machines that cannot be decoded or whose hostname is a Jinja template, with a warning for each.
 fn skip_unparsable_machines_and_jinja_hostnames(machines: List<Machine>) -> Vec<Machine> {
     for error in machines.unreadable() {
-        log_missing_data_warning(&format!("a machine is left out: {error}"));
+        log_missing_data_warning(&format!(
+            "skipping a machine that cannot be decoded: {error}"
+        ));
     }
     let mut machines = machines.into_items();
     // A hostname is a key in the inventory, and keys cannot be marked as unsafe.
@@ -175,7 +175,7 @@ fn skip_unparsable_machines_and_jinja_hostnames(machines: List<Machine>) -> Vec<
             contains_jinja_syntax(&machine.hostname) || contains_jinja_syntax(&machine.fqdn);
         if is_template {
             log_missing_data_warning(&format!(
-                "skipping {}: Ansible would evaluate its hostname",
+                "skipping {}: Ansible would evaluate its hostname as a template",
                 machine.system_id
             ));
         }
@@ -238,7 +238,7 @@ fn build_inventory(
 
 /// Logs a one-line warning about data that is missing from the inventory.
 fn log_missing_data_warning(message: &str) {
-    log!("Warning: {}", message.replace('\n', " "));
+    log_lines!("{}", Report::warning("", message.replace('\n', " ")));
 }
 
 #[cfg(test)]

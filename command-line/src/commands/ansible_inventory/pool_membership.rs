@@ -32,7 +32,7 @@ pub(super) async fn strip_pool_annotations_from_non_members(
         if members.is_some_and(|nodes| nodes.iter().all(|node| node.uid != machine.system_id)) {
             let owner = machine.owner.as_deref().unwrap_or("another user");
             warn(&format!(
-                "{} is omitted from the groups of {name}: it belongs to {owner} in MAAS",
+                "omitting {} from the groups of machine pools \"{name}\": it belongs to {owner} in MAAS",
                 machine.hostname
             ));
             machine.workload_annotations.clear();

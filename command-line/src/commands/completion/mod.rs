@@ -8,7 +8,7 @@ use std::ffi::OsString;
 use std::sync::Arc;
 
 use clap::error::ErrorKind;
-use clap::{ArgMatches, Args, Command, CommandFactory};
+use clap::{ArgMatches, Args, Command};
 use clap_complete::Shell;
 use clap_complete::engine::{CompletionCandidate, complete};
 use sdk_transport::definition::Api;
@@ -17,16 +17,16 @@ use serde_json::Map;
 use tokio::time::Instant;
 
 use crate::api::{self, PartialCommand};
-use crate::args::Arguments;
+use crate::help;
 use crate::invocation::{ExitReason, Invocation};
 use object_names::{CompletionContext, LOOKUP_TIMEOUT};
 use shell_syntax::ShellLine;
 
 #[derive(Args, Debug)]
 pub(crate) struct CompletionArguments {
-    /// The shell
+    /// Shell to print the script for
     shell: Shell,
-    /// What was typed so far: the shell asks what can stand at its end
+    /// The command line to complete, which the completion script passes
     #[arg(last = true, hide = true)]
     typed: Vec<String>,
 }
@@ -76,12 +76,14 @@ fn completion_script(shell: Shell) -> Vec<u8> {
 
 /// Builds the top-level command, including all API commands.
 pub(crate) fn build_full_command_tree() -> Command {
-    Arguments::command()
+    help::build_cli()
         .mut_subcommand("maas", |_| {
-            api::build_api_command_tree::<maas_client::Client>("maas")
+            help::ensure_help_flag(api::build_api_command_tree::<maas_client::Client>("maas"))
         })
         .mut_subcommand("palette", |_| {
-            api::build_api_command_tree::<palette_client::Client>("palette")
+            help::ensure_help_flag(api::build_api_command_tree::<palette_client::Client>(
+                "palette",
+            ))
         })
 }
 
@@ -91,7 +93,7 @@ fn complete_last_word(words: &[String]) -> Vec<CompletionCandidate> {
     };
     let mut current = current.clone();
     let mut before: Vec<OsString> = before.iter().map(OsString::from).collect();
-    let command = Arguments::command().ignore_errors(true);
+    let command = help::build_cli().ignore_errors(true);
     let Ok(matches) = command.try_get_matches_from(&before) else {
         return Vec::new();
     };
@@ -124,13 +126,7 @@ fn complete_last_word(words: &[String]) -> Vec<CompletionCandidate> {
                 keys: Map::new(),
                 uses_cluster_api,
             });
-            let supports_html = matches.subcommand_name() == Some("plan");
-            value_completers::add_command_completers(
-                Arguments::command(),
-                "",
-                supports_html,
-                &context,
-            )
+            value_completers::add_command_completers(help::build_cli(), "", &context)
         }
     };
     // Nothing can follow an unknown subcommand.
@@ -191,7 +187,7 @@ fn build_command_with_api_completers<A: Api>(
                         None => value_completers::add_option_completer(
                             argument,
                             partial.answer,
-                            false,
+                            &[],
                             &context,
                         ),
                     },
@@ -199,7 +195,7 @@ fn build_command_with_api_completers<A: Api>(
             })
         }
     };
-    Arguments::command().mut_subcommand(name, |_| calls)
+    help::build_cli().mut_subcommand(name, |_| help::ensure_help_flag(calls))
 }
 
 /// Applies `change` to the subcommand at `path`.

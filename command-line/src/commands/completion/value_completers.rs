@@ -11,6 +11,7 @@ use sdk_transport::definition::{Choice, Field, Type};
 use super::object_names::{ApiScope, CompletionContext, ObjectKind, kubeconfig_contexts};
 use crate::api::file_arguments;
 use crate::context::login_profiles::Profiles;
+use crate::help;
 use crate::output::columns;
 use crate::output::format::Format;
 
@@ -25,7 +26,7 @@ enum ValueSource {
     Contexts,
     Choices(&'static [Choice]),
     /// Output formats, and the available columns.
-    Formats(Vec<String>, SupportsHtml),
+    Formats(Vec<String>, ListedFormats),
     /// Columns for `--sort-by`.
     Columns(Vec<String>),
     /// A YAML or JSON file.
@@ -37,7 +38,8 @@ enum ValueSource {
     Variable,
 }
 
-type SupportsHtml = bool;
+/// The output formats in a command's help. Formats for plans are offered only if they are listed there.
+type ListedFormats = &'static [&'static str];
 
 impl ValueSource {
     /// Returns the candidates that start with `current`.
@@ -63,8 +65,8 @@ impl ValueSource {
                 });
                 choices.collect()
             }
-            Self::Formats(columns, supports_html) => {
-                return complete_output_format(columns, *supports_html, current);
+            Self::Formats(columns, listed) => {
+                return complete_output_format(columns, listed, current);
             }
             Self::Columns(columns) => {
                 let prefix = if current.starts_with('-') { "-" } else { "" };
@@ -93,7 +95,7 @@ impl ValueSource {
 /// Completes a format name, or a column after `csv=` or `custom-columns=`.
 fn complete_output_format(
     columns: &[String],
-    supports_html: SupportsHtml,
+    listed: ListedFormats,
     current: &str,
 ) -> Vec<CompletionCandidate> {
     if let Some((format, chosen)) = current.split_once('=') {
@@ -107,9 +109,11 @@ fn complete_output_format(
             .collect();
     }
     let formats = Format::value_variants().iter();
-    let formats = formats.filter(|format| supports_html || **format != Format::Html);
     let formats = formats.filter_map(|format| {
-        let value = format.to_possible_value()?;
+        let value = format.to_possible_value();
+        let value = value.filter(|value| {
+            listed.contains(&value.get_name()) || !help::PLAN_FORMATS.contains(&value.get_name())
+        })?;
         let prefix = if *format == Format::CustomColumns {
             "="
         } else {
@@ -210,22 +214,22 @@ pub(super) fn add_api_argument_completer(
     attach_value_completer(argument, sources, context)
 }
 
-/// Adds a completer to a global option or a path option. `answer` is the response type, which provides the columns.
+/// Adds a completer to a global option or a path option. `response_type` provides the columns.
 pub(super) fn add_option_completer(
     argument: Arg,
-    answer: &Type,
-    supports_html: SupportsHtml,
+    response_type: &Type,
+    listed: ListedFormats,
     context: &Arc<CompletionContext>,
 ) -> Arg {
     let columns = || {
-        let columns = columns::default_columns(answer)
+        let columns = columns::default_columns(response_type)
             .unwrap_or_default()
             .into_iter();
         columns.map(|column| column.title.to_lowercase()).collect()
     };
     let sources = match argument.get_id().as_str() {
         "profile" => vec![ValueSource::Profiles],
-        "output" => vec![ValueSource::Formats(columns(), supports_html)],
+        "output" => vec![ValueSource::Formats(columns(), listed)],
         "sort_by" => vec![ValueSource::Columns(columns())],
         _ if argument.get_value_hint() == ValueHint::AnyPath => vec![ValueSource::File],
         _ => Vec::new(),
@@ -237,23 +241,21 @@ pub(super) fn add_option_completer(
 pub(super) fn add_command_completers(
     command: Command,
     command_path: &str,
-    supports_html: SupportsHtml,
     context: &Arc<CompletionContext>,
 ) -> Command {
     let command_path = match command.get_name() {
         "palette-maas" => String::new(),
         name => format!("{command_path}{name} "),
     };
+    let listed = help::output_formats(command_path.trim_end());
     let command = command.mut_args(|argument| {
         let sources = completion_sources_for_argument(&command_path, argument.get_id().as_str());
         if sources.is_empty() {
-            return add_option_completer(argument, &Type::Nothing, supports_html, context);
+            return add_option_completer(argument, &Type::Nothing, listed, context);
         }
         attach_value_completer(argument, sources, context)
     });
-    command.mut_subcommands(|inner| {
-        add_command_completers(inner, &command_path, supports_html, context)
-    })
+    command.mut_subcommands(|inner| add_command_completers(inner, &command_path, context))
 }
 
 /// Returns the sources for an argument of a non-API command.

@@ -6,7 +6,7 @@ _palette_maas() {
     whence -p -- "$program" >/dev/null || program=palette-maas
     while IFS= read -r line; do
         value=${line%%$'\t'*}
-        # What begins so is quoted already.
+        # A value that starts with ~ is already quoted.
         [[ $value == \~* ]] && how+=(-Q)
         if [[ $value == *[/=] ]]; then
             open+=("$value")

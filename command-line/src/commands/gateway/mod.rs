@@ -37,8 +37,8 @@ pub(crate) async fn delete_gateway(
     yes: bool,
 ) -> Result<(), ExitReason> {
     if !yes {
-        let question = "Delete the gateway {}, and give its machines back to MAAS?";
-        prompt_for_confirmation(&question.replace("{}", name)).await?;
+        let prompt = format!("Delete gateway \"{name}\" and release its machines?");
+        prompt_for_confirmation(&prompt).await?;
     }
     let driver = invocation.resolve_api_config()?.palette_driver()?;
     let deleted = run_with_progress(invocation, driver.delete_gateway(name)).await?;
@@ -47,16 +47,21 @@ pub(crate) async fn delete_gateway(
 
 async fn run_init_wizard(invocation: &Invocation, file: &Path) -> Result<(), ExitReason> {
     if !std::io::stdin().is_terminal() {
-        let error = Error::invalid_input("there is no terminal to ask on");
+        let error = Error::invalid_input(
+            "`gateway init` is interactive, but standard input is not a terminal",
+        );
         return Err(error
-            .with_hint("`palette-maas init gateway` writes a document without questions")
+            .with_hint("run `palette-maas init gateway` to write a document without prompts")
             .into());
     }
     let driver = invocation.resolve_api_config()?.palette_driver()?;
-    log!("An empty line takes what stands in brackets, `<` goes back.");
+    log!("Press Enter to accept the default in brackets, or type `<` to go back.");
     let gateway = driver.guide_gateway(prompt_for_wizard_answer).await?;
     write_new_file(invocation, file, &format!("---\n{}", write(&gateway)?))?;
-    log!("Next: palette-maas apply {}", file.display());
+    log!(
+        "To install the gateway, run `palette-maas apply {}`.",
+        file.display()
+    );
     Ok(())
 }
 
@@ -78,7 +83,7 @@ pub(crate) async fn print_gateway_status(
     }
     let gateways = gateways().await?;
     if gateways.is_empty() && is_human_readable_format(invocation) {
-        log!("There are no gateways. `palette-maas gateway init` begins with one.");
+        log!("No gateways found. To configure one, run `palette-maas gateway init`.");
         return Ok(());
     }
     let columns = "NAME:.metadata.name,STATE:.status.state,CONNECTED:.status.is_active,READY:.status.is_ready,UID:.metadata.uid";
@@ -109,27 +114,29 @@ async fn upgrade_gateway(invocation: &Invocation, name: &str, yes: bool) -> Resu
     let handle = palette.gateway(&gateway.metadata.uid);
     let updates = handle.updates().await?;
     if updates.is_empty() {
-        log!("{name} is up to date.");
+        log!("Gateway \"{name}\" is up to date.");
         return Ok(());
     }
+    log!("Available updates for gateway \"{name}\":");
     for update in &updates {
         let (name, version) = (&update.name, &update.profile_version);
-        log!("{name} {version}");
+        log!("  {name} {version}");
     }
     if !yes {
-        prompt_for_confirmation("Install these? Palette may replace the gateway's nodes.").await?;
+        prompt_for_confirmation("Upgrade the gateway? Palette may replace the gateway's nodes.")
+            .await?;
     }
     handle.apply_updates().await?;
     invocation.set_interrupt_message_callback(|| {
-        Some("Palette goes on with the upgrade by itself".to_owned())
+        Some("Palette continues the upgrade in the background".to_owned())
     });
     match handle.wait_running(&WaitOptions::default()).await {
         Ok(_) => {
-            log!("{name} runs.");
+            log!("Gateway \"{name}\" is running.");
             Ok(())
         }
         Err(error) if error.kind() == ErrorKind::Timeout => Err(error
-            .with_hint("`palette-maas gateway status` shows how it goes")
+            .with_hint("run `palette-maas gateway status --watch` to follow the upgrade")
             .into()),
         Err(error) => Err(error.into()),
     }

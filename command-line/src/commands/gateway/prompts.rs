@@ -16,7 +16,7 @@ pub(crate) async fn prompt_for_wizard_answer(question: GatewayQuestion) -> Resul
         OneLine(&question.explanation)
     );
     for problem in &question.problems {
-        log!("  ! {problem}");
+        log_lines!("{}", problem.report());
     }
     let is_numbered = can_select_choice_by_number(&question);
     for (number, choice) in (1..).zip(&question.choices) {
@@ -42,7 +42,7 @@ pub(crate) async fn prompt_for_wizard_answer(question: GatewayQuestion) -> Resul
     };
     // Input that ends with Ctrl-D has no line break.
     if !answer.ends_with('\n') {
-        let message = "the answers ended before the questions";
+        let message = "input ended before all prompts were answered";
         return Err(Error::invalid_input(message));
     }
     Ok(parse_wizard_answer(&question, answer.trim()))
@@ -128,7 +128,7 @@ mod tests {
             json!({"path": "/x", "text": "", "explanation": "", "kind": kind, "choices": choices});
         match parse_wizard_answer(&serde_json::from_value(question).unwrap(), typed) {
             Reply::Answer(answer) => answer,
-            Reply::Back => panic!("nobody goes back"),
+            Reply::Back => panic!("unexpected Reply::Back"),
         }
     }
 

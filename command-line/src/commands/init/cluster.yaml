@@ -3,51 +3,52 @@
 # For all fields, see docs/reference/cluster.md in the palette-maas repository.
 schema_version: 1
 
-# Lower-case letters, digits and dashes.
+# Lowercase letters, digits and dashes.
 name: @name
 
-# Operating system, Kubernetes, network and storage come from a cluster profile in Palette.
-# There are: @profiles
+# The Palette cluster profile that provides the OS, Kubernetes, network and storage layers.
+# Available: @profiles
 cluster_profile:
   name: @profile
 
-# How Palette reaches MAAS: through a private cloud gateway. The account is created if there is none of this name.
-# There are: @gateways
+# The cloud account and Private Cloud Gateway that Palette uses to reach MAAS. The account is created if it does not exist.
+# Available: @gateways
 cloud_account:
   name: @account
   gateway: @gateway
 
-# The DNS domain in MAAS in which the API server gets its name. It cannot change later.
-# There are: @domains
+# The MAAS DNS domain for the hostname of the Kubernetes API server. You cannot change it later.
+# Available: @domains
 domain: @domain
 
-# The profile says which image is deployed. Named here too, MAAS is asked beforehand whether it is there.
-# There are: @images
+# The cluster profile selects the image. If you also set it here, palette-maas first checks that MAAS has it.
+# Available: @images
 # image: @image
 
-# Who may log in to the nodes: public keys only.
+# SSH public keys that can log in to the nodes.
 ssh_keys: @keys
 
-# Ranges must not touch each other. Nodes get their addresses from the first.
-# There are: @subnets
+# These ranges must not overlap. Nodes get their IP addresses from machine_subnet.
+# Available: @subnets
 network:
   machine_subnet: @subnet
   pod_cidr: 10.244.0.0/16
   service_cidr: 10.96.0.0/12
 
-# 1 node to try it, 3 or 5 for production.
+# Use 1 node for a trial, and 3 or 5 for production.
 control_plane:
   size: 1
   machines:
-    # Machines must meet all of this.
-    # There are: @pools
+    # Constraints. A machine must meet all of them.
+    # Available: @pools
     resource_pool: @pool
-    # Any zone, unless some are named.
-    # There are: @zones
+    # Limit the machines to these availability zones. Default: any zone.
+    # Available: @zones
     # availability_zones: [@zone]
     min_cpu: 4
     min_memory_mib: 8192
-  # Expand First needs a spare machine and is never below its size; Contract First needs none, and at least 3 nodes.
+  # expand_first adds a new node before it removes an old one, so it needs a spare machine.
+  # contract_first removes the old node first. It needs no spare machine, but at least 3 nodes.
   rolling_update: expand_first
 
 workers:

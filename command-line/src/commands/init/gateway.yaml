@@ -4,10 +4,10 @@
 # For all fields, see docs/reference/gateway.md in the palette-maas repository.
 schema_version: 1
 
-# Lower-case letters, digits and dashes. The documents of clusters name the gateway by it.
+# Lowercase letters, digits and dashes. Cluster documents refer to the gateway by this name.
 name: @name
 
-# No secret is written here, only where it is read from: {env: NAME}, {file: PATH}, or prompt.
+# Do not put API keys in this file. Give the source of each key instead: {env: NAME}, {file: PATH}, or prompt.
 palette:
   url: @palette_url
   api_key: {env: PALETTE_API_KEY}
@@ -16,25 +16,25 @@ maas:
   api_key: {env: MAAS_API_KEY}
   share_with_projects: true
 
-# The DNS domain of the machines in MAAS.
-# There are: @domains
+# The MAAS DNS domain of the gateway's machines.
+# Available: @domains
 domain: @domain
 
-# 1 node to try it, 3 for production. 1 can grow to 3, 3 cannot shrink.
+# Use 1 node for a trial, and 3 for production. You can scale from 1 to 3, but not back.
 size: 1
 machines:
-  # Machines must meet all of this.
-  # There are: @pools
+  # Constraints. A machine must meet all of them.
+  # Available: @pools
   resource_pool: @pool
-  # Any zone, unless some are named.
-  # There are: @zones
+  # Limit the machines to these availability zones. Default: any zone.
+  # Available: @zones
   # availability_zones: [@zone]
   min_cpu: 4
   min_memory_mib: 8192
   min_disk_gb: 65
 
-# Ranges that nothing else uses.
-# There are: @subnets
+# These ranges must not overlap. Choose a pod_cidr and service_cidr that are unused in your network.
+# Available: @subnets
 network:
   machine_subnet: @subnet
   pod_cidr: 10.245.0.0/16

@@ -10,7 +10,7 @@ use lifecycle_driver::any::AnyDocument;
 use lifecycle_driver::stored_file;
 use maas_client::{BootResource, BootResourceFilter, Subnet};
 use palette_client::{CloudAccountFilter, ClusterProfileFilter};
-use sdk_transport::Error;
+use sdk_transport::{Error, Report};
 
 use crate::args::{DocumentKind, InitArguments};
 use crate::context::api_clients::ApiConfig;
@@ -39,13 +39,27 @@ pub(crate) async fn run(
                 fetch_names_in_use(&servers, arguments.kind, wanted)
             );
             fetched.unwrap_or_else(|error| {
-                log!("The servers were not asked what they have: {error}");
+                let warning = Report::warning(
+                    "",
+                    "cannot query MAAS or Palette, so the document has example values",
+                );
+                log_lines!(
+                    "{}",
+                    warning
+                        .with_evidence("cause", error.message())
+                        .with_hint(error.hint().unwrap_or_default())
+                );
                 Default::default()
             })
         }
         Err(_) => {
-            log!(
-                "No servers are known, so that the document has examples in it. `palette-maas login` changes that."
+            let warning = Report::warning(
+                "",
+                "MAAS is not configured, so the document has example values",
+            );
+            log_lines!(
+                "{}",
+                warning.with_hint("run `palette-maas login` first to get values from your MAAS")
             );
             Default::default()
         }
@@ -57,7 +71,10 @@ pub(crate) async fn run(
     validate_document_name(&text)?;
     write_new_file(invocation, &file, &text)?;
     if file.as_os_str() != "-" {
-        log!("Wrote {0}. Next: palette-maas check {0}", file.display());
+        log!(
+            "Wrote {0}. Review it, then run `palette-maas check {0}`.",
+            file.display()
+        );
     }
     Ok(())
 }
@@ -90,8 +107,8 @@ pub(crate) fn write_new_file(
     stored_file::create(file, text.as_bytes()).map_err(|error| {
         let shown = file.display();
         let error = match error.kind() {
-            ErrorKind::AlreadyExists => Error::invalid_input(format!("{shown} exists already"))
-                .with_hint("name another file with --write, or remove this one"),
+            ErrorKind::AlreadyExists => Error::invalid_input(format!("{shown} already exists"))
+                .with_hint("remove the file, or pass another path with `--write`"),
             _ => Error::invalid_input(format!("cannot write {shown}: {error}")),
         };
         ExitReason::Failed(error)
@@ -210,7 +227,7 @@ const FALLBACK_VALUES: [(&str, &str); 10] = [
 ];
 
 /// Starts a template comment that lists all candidates for a placeholder.
-const LIST_MARKER: &str = "# There are: @";
+const LIST_MARKER: &str = "# Available: @";
 
 /// Replaces each placeholder with its first candidate, and lists all candidates in the marked comments. Inserted text
 /// is not expanded again.
@@ -221,7 +238,7 @@ fn render_template(template: &str, values: &TemplateValues) -> String {
             let choices = values.get(kinds.trim_end().trim_end_matches('s'));
             let choices = choices.filter(|choices| choices.len() > 1)?;
             let listed = choices.join(", ").replace(char::is_control, " ");
-            Some(format!("{indent}# There are: {listed}\n"))
+            Some(format!("{indent}# Available: {listed}\n"))
         }
         None => Some(render_template_line(line, values)),
     });
@@ -301,7 +318,7 @@ mod tests {
             read_checked_gateway(&gateway).expect(&gateway);
             let pools = render_template(include_str!("pools.yaml"), &values);
             read_checked_pools(&pools).expect(&pools);
-            assert!(!(cluster_text + &gateway + &pools).contains("There are: @"));
+            assert!(!(cluster_text + &gateway + &pools).contains("Available: @"));
         }
     }
 }

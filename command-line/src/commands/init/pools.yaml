@@ -4,34 +4,36 @@
 # For all fields, see docs/reference/pools.md in the palette-maas repository.
 schema_version: 1
 
-# Lower-case letters, digits and dashes. It is written on the machines in MAAS: whose they are.
+# Lowercase letters, digits and dashes. The name is stored on each machine in MAAS to record which pools own it.
 name: @name
 
-# How many machines of all pools MAAS deploys at a time. Raise it if its network and its image servers bear more.
+# Maximum number of simultaneous deployments across all pools. Raise it if your network and image servers can handle more.
 max_concurrent_deploys: 10
 
 pools:
   - name: workers
     size: 1
-    # Between these two `palette-maas pools scale` gives it another size, without this document.
+    # Set these limits to resize the pool with `palette-maas pools scale`, without editing this file.
     # min_size: 1
     # max_size: 10
-    # Machines must meet all of this; each condition can be left out.
-    # There are: @pools
+    # Constraints. A machine must meet all of them. Each constraint is optional.
+    # Available: @pools
     machines:
       resource_pool: @pool
-      # Any zone, unless some are named.
-      # There are: @zones
+      # Limit the machines to these availability zones. Default: any zone.
+      # Available: @zones
       # availability_zones: [@zone]
       min_cpu: 2
-    # Machines with another image are replaced.
-    # There are: @images
+    # The image to deploy. Changing it replaces the machines.
+    # Available: @images
     image: @image
-    # What cloud-init gets: a file beside this document, or the text itself after `|`. Machines with another text are replaced.
+    # cloud-init user data: a path relative to this file, or inline text after `|`. Changing it replaces the machines.
     # user_data: |
     #   #cloud-config
     #   packages: [jq]
-    # Expand First deploys the new machine before the old one goes; Contract First needs no spare machine.
+    # expand_first deploys a new machine before it releases an old one, so it needs a spare machine.
+    # contract_first releases the old machine first.
     rolling_update: expand_first
-    # How many machines are replaced at a time. Raise it for a large pool: one after the other, 300 machines take more than three days.
+    # Maximum number of machines to replace at a time.
+    # Raise it for a large pool: replacing 300 machines one at a time takes more than three days.
     max_parallel: 1

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use lifecycle_driver::pools::PoolDriver;
 use palette_client::{ClusterFilter, Gateway};
-use sdk_transport::Error;
+use sdk_transport::{Error, Report};
 
 use crate::args::DocumentKind;
 use crate::context::api_clients::ApiConfig;
@@ -33,15 +33,15 @@ pub(crate) async fn fetch_names_in_use(
             .project_meta
             .filter(|project| !project.name.is_empty());
         let project = project.map_or_else(String::new, |project| {
-            format!(" in the project {}", project.name)
+            format!(" in project \"{}\"", project.name)
         });
         let name = cluster.metadata.name;
-        let description = format!("there is a cluster named {name}{project}");
+        let description = format!("cluster \"{name}\" already exists{project}");
         (name, description)
     });
     let gateways = palette.tenant().gateways().list().await?.complete()?;
     let gateways = gateways.into_iter().map(|Gateway { metadata, .. }| {
-        let description = format!("there is a gateway named {}", metadata.name);
+        let description = format!("gateway \"{}\" already exists", metadata.name);
         (metadata.name, description)
     });
     Ok(clusters.chain(gateways).collect())
@@ -57,15 +57,15 @@ async fn fetch_machine_pool_names_in_use(
             1 => "1 machine".to_owned(),
             count => format!("{count} machines"),
         };
-        let mut description = format!("machine pools named {found} have {machines}");
+        let mut description = format!("machine pools \"{found}\" already exist with {machines}");
         if let Some(machine) = snapshot.machines.first().filter(|_| found == name) {
             let machine = maas.machine(&machine.system_id).get().await?;
             let user = machine.owner.unwrap_or_default();
             // The annotation has the format `TIME HOST/PROCESS`.
             let controller = machine.workload_annotations.get("palette-maas.by");
             let host = controller.and_then(|value| value.split_once(' ')?.1.split_once('/'));
-            let host = host.map_or_else(String::new, |(host, _)| format!(" from the host {host}"));
-            description = format!("{description}, which the user {user} of MAAS took{host}");
+            let host = host.map_or_else(String::new, |(host, _)| format!(" from host {host}"));
+            description = format!("{description}, allocated by MAAS user {user}{host}");
         }
         existing.insert(found, description);
     }
@@ -91,20 +91,20 @@ pub(crate) fn choose_unused_name(
     let free = free.unwrap_or_default();
     match (given, kind) {
         (None, _) => {
-            log!("{description}: the new document says {free}.");
+            log!("Using the name \"{free}\", because {description}.");
             Ok(free)
         }
         // This is how a gateway that was installed by other means gets its document.
         (Some(_), DocumentKind::Gateway) => {
-            log!("Warning: {description}. Applied, the document would change it.");
+            let message = format!("{description}, and applying this document would change it");
+            log_lines!("{}", Report::warning("", message));
             Ok(name.to_owned())
         }
         (Some(_), _) => {
-            let message = format!("{description}: a new document would change them");
             let hint = format!(
-                "take another name, such as {free}; `palette-maas describe {name}` writes the document of what there is"
+                "choose another name, such as \"{free}\", or export the existing document with `palette-maas describe {name}`"
             );
-            Err(Error::invalid_input(message).with_hint(hint))
+            Err(Error::invalid_input(description.clone()).with_hint(hint))
         }
     }
 }

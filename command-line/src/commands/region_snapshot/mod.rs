@@ -21,12 +21,18 @@ use crate::invocation::{ExitReason, Invocation};
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum TwinCommand {
-    /// Read machines, networks, zones, pools, tags and images into a file
-    #[command(after_help = "Example: palette-maas twin save region.json --anonymous")]
+    /// Save a snapshot of your MAAS region to a file
+    ///
+    /// The snapshot has your machines, networks, zones, resource pools, tags and image names, but no secrets. Load it
+    /// with `palette-maas simulate --like FILE`.
+    #[command(after_help = "\
+        Examples:\n  \
+        palette-maas twin save region.json\n  \
+        palette-maas twin save shared.json --anonymous")]
     Save {
-        /// A new file; `-` for standard output
+        /// File to create, or `-` for standard output
         file: PathBuf,
-        /// Keep sizes, states and public names alone: all other names and addresses are replaced, and text of people is left out
+        /// Replace your names, IDs and addresses with placeholders, and omit descriptions and other free text
         #[arg(long)]
         anonymous: bool,
     },
@@ -55,9 +61,9 @@ pub(crate) async fn run(invocation: &Invocation, command: TwinCommand) -> Result
     let TwinCommand::Save { file, anonymous } = command;
     // Fail now, because fetching the region can take minutes.
     if file.exists() {
-        let error = Error::invalid_input(format!("{} exists already", file.display()));
+        let error = Error::invalid_input(format!("{} already exists", file.display()));
         return Err(error
-            .with_hint("name another file, or remove this one")
+            .with_hint("remove the file, or pass another path")
             .into());
     }
     let maas = invocation.resolve_api_config()?.maas_client()?;
@@ -65,7 +71,11 @@ pub(crate) async fn run(invocation: &Invocation, command: TwinCommand) -> Result
     for path in LIST_ENDPOINTS {
         let response = maas.call(Method::GET, path, &Fields::new(), None).await?;
         let mut objects: Vec<Map<String, Value>> = serde_json::from_slice(response.body())
-            .map_err(|error| Error::decode(format!("{path}: {error}")))?;
+            .map_err(|error| {
+                Error::decode(format!(
+                    "cannot decode the MAAS response for `{path}`: {error}"
+                ))
+            })?;
         objects
             .iter_mut()
             .for_each(field_allowlist::retain_allowed_fields);
@@ -81,8 +91,9 @@ pub(crate) async fn run(invocation: &Invocation, command: TwinCommand) -> Result
         region = anonymize::anonymize(&region);
     }
     write_new_file(invocation, &file, &region.write())?;
+    let machines = if count == 1 { "machine" } else { "machines" };
     log!(
-        "Saved {count} machines. Next: palette-maas simulate --like {}",
+        "Saved {count} {machines}. To load the snapshot, run `palette-maas simulate --like {}`.",
         file.display()
     );
     Ok(())
@@ -152,7 +163,7 @@ async fn fetch_machines(maas: &Client, region: &SavedRegion) -> Result<Vec<Saved
                 found.insert((first_interface_id, system_id), saved);
             }
             if found.len() / PROGRESS_INTERVAL > before {
-                log!("{} machines are read.", found.len());
+                log!("Fetched {} machines.", found.len());
             }
         }
     }

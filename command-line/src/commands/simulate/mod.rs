@@ -22,41 +22,44 @@ use crate::output::Output;
 use crate::output::shell_exports_and_hooks::Shell;
 use background_process::BackgroundProcess;
 
+const SIMULATION: &str = "Simulation options";
+
 #[derive(Args, Debug)]
 pub(crate) struct SimulateArguments {
-    /// Simulated seconds per second
+    /// Run the simulated clock N times as fast as real time
     #[arg(
         long,
         default_value_t = 1.0,
         value_name = "N",
-        allow_negative_numbers = true
+        allow_negative_numbers = true,
+        help_heading = SIMULATION
     )]
     speed: f64,
-    /// Port on 127.0.0.1; 0 takes any free one
+    /// Port to listen on at 127.0.0.1; 0 selects a free port
     #[arg(long, default_value_t = 0)]
     port: u16,
-    /// Seed of everything random
-    #[arg(long, default_value_t = 0)]
+    /// Random seed, for reproducible runs
+    #[arg(long, default_value_t = 0, value_name = "N", help_heading = SIMULATION)]
     seed: u64,
-    /// So many machines, at most 25000: copies of the recorded ones fill the region up
-    #[arg(long, default_value_t = 0, value_name = "COUNT")]
+    /// Add machines until the region has COUNT (maximum: 25000)
+    #[arg(long, default_value_t = 0, hide_default_value = true, value_name = "COUNT", help_heading = SIMULATION)]
     machines: usize,
-    /// Begin with the region that `twin save` has written
-    #[arg(long, value_name = "FILE")]
+    /// Load a region snapshot that `twin save` wrote
+    #[arg(long, value_name = "FILE", help_heading = SIMULATION)]
     like: Option<PathBuf>,
-    /// Serve HTTPS with a certificate of its own authority
+    /// Serve HTTPS, with a certificate from the simulator's own CA
     #[arg(long)]
     tls: bool,
-    /// The shell that reads the variables
+    /// Shell syntax for the printed environment variables
     #[arg(long, value_enum, default_value_t = Shell::platform_default())]
     pub(crate) shell: Shell,
-    /// Go on in the background, until `simulate --stop`
+    /// Run in the background until `simulate --stop`
     #[arg(long, conflicts_with = "stop")]
     background: bool,
-    /// Stop the servers that MAAS_URL or PALETTE_URL names
+    /// Stop the simulator at PALETTE_URL or MAAS_URL
     #[arg(long)]
     pub(crate) stop: bool,
-    /// Where servers in the background write their `Answer`
+    /// File in which a background simulator reports its `StartupResult`
     #[arg(long, hide = true)]
     answer: Option<PathBuf>,
 }
@@ -67,8 +70,8 @@ const MAX_SNAPSHOT_BYTES: usize = 1 << 30;
 /// The environment variables that point to the simulator.
 type Variables = Vec<(String, String)>;
 
-/// What a background simulator reports to its parent: its variables, or an error message.
-type StartupResult = Result<Variables, String>;
+/// What a background simulator reports to its parent: its variables, or an error message and its hint.
+type StartupResult = Result<Variables, (String, String)>;
 
 /// Prints a line that clears the endpoint variables. It comes first, so that `eval` never leaves the previous endpoints
 /// active after a failed start.
@@ -101,17 +104,24 @@ pub(crate) async fn run(
     if let Some(file) = &arguments.answer {
         let startup: StartupResult = match &started {
             Ok((_, variables)) => Ok(variables.clone()),
-            Err(error) => Err(error.to_string()),
+            Err(error) => Err((
+                error.message().to_owned(),
+                error.hint().unwrap_or_default().to_owned(),
+            )),
         };
         let written =
             stored_file::replace(file, json!(startup).to_string().as_bytes(), Readers::Owner);
-        written.map_err(|error| Error::invalid_input(format!("nobody waits: {error}")))?;
+        written.map_err(|error| {
+            Error::invalid_input(format!(
+                "cannot report the simulator's status to the parent process: {error}"
+            ))
+        })?;
     }
     let (testbed, variables) = started?;
-    let end = "Ctrl-C or `palette-maas simulate --stop` ends the servers";
+    let comment = "To stop the simulator, press Ctrl-C or run `palette-maas simulate --stop`";
     invocation
         .output
-        .print_text(&format_shell_exports(arguments.shell, &variables, end))?;
+        .print_text(&format_shell_exports(arguments.shell, &variables, comment))?;
     testbed.asked_to_stop().await;
     testbed.stop().await;
     Ok(())
@@ -147,7 +157,7 @@ fn format_shell_exports(shell: Shell, variables: &Variables, comment: &str) -> S
 /// Reads a region snapshot that `twin save` has written.
 fn read_region_snapshot(file: &Path) -> Result<SavedRegion, Error> {
     let unreadable = |reason: String| {
-        let message = format!("cannot read {}: {reason}", file.display());
+        let message = format!("cannot read region snapshot {}: {reason}", file.display());
         Error::invalid_input(message)
     };
     let text = sdk_transport::file::read_at_most(file, MAX_SNAPSHOT_BYTES);
@@ -160,9 +170,8 @@ fn read_region_snapshot(file: &Path) -> Result<SavedRegion, Error> {
     check(&text, 0)?;
     let region = SavedRegion::read(&text).map_err(|error| match error {
         TestbedError::NewerRegion(_) => unreadable(error.to_string()),
-        error => {
-            unreadable(error.to_string()).with_hint("`palette-maas twin save FILE` writes one")
-        }
+        error => unreadable(error.to_string())
+            .with_hint("create a snapshot with `palette-maas twin save FILE`"),
     })?;
     region
         .lists()
@@ -176,10 +185,14 @@ async fn start_in_background(
     arguments: &SimulateArguments,
 ) -> Result<(), ExitReason> {
     let Some((program, first)) = invocation.self_command.split_first() else {
-        return Err(Error::invalid_input("nobody knows how this program starts").into());
+        return Err(Error::invalid_input(
+            "cannot start a background process: the path of this CLI is unknown",
+        )
+        .with_hint("remove `--background`")
+        .into());
     };
     let failed =
-        |reason: String| Error::invalid_input(format!("the servers do not start: {reason}"));
+        |reason: String| Error::invalid_input(format!("cannot start the simulator: {reason}"));
     let folder = tempfile::tempdir().map_err(|error| failed(error.to_string()))?;
     let file = folder.path().join("answer.json");
     let numbers = [
@@ -195,35 +208,40 @@ async fn start_in_background(
     if let Some(like) = &arguments.like {
         words.extend(["--like".into(), like.into()]);
     }
-    let mut servers =
+    let mut simulator =
         BackgroundProcess::new(program, &words).map_err(|error| failed(error.to_string()))?;
     let startup: StartupResult = loop {
-        let has_exited = servers.has_exited();
+        let has_exited = simulator.has_exited();
         match std::fs::read(&file).map(|text| serde_json::from_slice(&text)) {
             Ok(Ok(startup)) => break startup,
-            _ if has_exited => break Err("they were stopped".to_owned()),
+            _ if has_exited => break Err(("its process exited".to_owned(), String::new())),
             _ => tokio::time::sleep(Duration::from_millis(5)).await,
         }
     };
-    let variables = startup.map_err(failed)?;
-    servers.detach();
-    let end = "`palette-maas simulate --stop` ends the servers";
+    let variables = startup.map_err(|(reason, hint)| match hint.is_empty() {
+        true => failed(reason),
+        false => failed(reason).with_hint(hint),
+    })?;
+    simulator.detach();
+    let comment = "To stop the simulator, run `palette-maas simulate --stop`";
     invocation
         .output
-        .print_text(&format_shell_exports(arguments.shell, &variables, end))
+        .print_text(&format_shell_exports(arguments.shell, &variables, comment))
 }
 
 async fn stop_simulator() -> Result<(), ExitReason> {
     let urls = ["PALETTE_URL", "MAAS_URL"];
     let url = urls.iter().find_map(|name| non_empty_env_var(name));
     let url = url.ok_or_else(|| {
-        Error::invalid_input("nothing says which servers")
-            .with_hint("set the variables that `palette-maas simulate` has printed")
+        Error::invalid_input("cannot find the simulator: neither PALETTE_URL nor MAAS_URL is set")
+            .with_hint("set the environment variables that `palette-maas simulate` printed")
     })?;
     let server = Url::parse(url.trim()).ok().filter(is_loopback_url);
     let mut server = server.ok_or_else(|| {
-        Error::invalid_input(format!("{url} names no simulated servers"))
-            .with_hint("set the variables that `palette-maas simulate` has printed")
+        Error::invalid_input(format!(
+            "{url} is not a simulator: the simulator only listens on loopback"
+        ))
+        .with_hint("set the environment variables that `palette-maas simulate` printed")
     })?;
     // Both APIs share one port, and its control endpoints need no key.
     server.set_path("");
