@@ -25,7 +25,7 @@ fn parts<T: DeserializeOwned + Default>(
         content,
     } = read(&Value::Object(arguments).to_string())?;
     let method = Method::from_bytes(method.to_uppercase().as_bytes())
-        .map_err(|_| Error::invalid_input("`method` is no HTTP method"))?;
+        .map_err(|_| Error::invalid_input("`method` must be an HTTP method, such as GET"))?;
     let content = content.map(|content| read(&content.to_string()));
     Ok((method, path, content.transpose()?.unwrap_or_default()))
 }
@@ -44,7 +44,7 @@ pub(crate) async fn maas(
         "status": response.status().as_u16(),
         "headers": head.as_ref().map(|head| &head.headers),
         "attempts": head.as_ref().map_or(1, |head| head.attempts),
-        // Bytes that are no text would not survive as a JSON string.
+        // A JSON string cannot hold bytes that are not UTF-8.
         "body": STANDARD.encode(response.body()),
     }))
 }

@@ -181,20 +181,13 @@ impl Asked {
 
 /// Deserializes JSON text that the TypeScript layer built from the caller's objects.
 pub(crate) fn read<T: DeserializeOwned>(json: &str) -> Result<T, Error> {
-    from_json("", json, Quoting::Never).map_err(|error| {
-        // A position would be one in our own JSON text, which the caller never saw.
-        let plain = Error::invalid_input(without_position(error.message()));
-        match error.hint() {
-            Some(hint) => plain.with_hint(hint),
-            None => plain,
-        }
-    })
+    from_json("", json, Quoting::Never)
 }
 
 /// Parses the caller's environment variables from a JSON object. Errors never include the values.
 pub(crate) fn environment(json: &str) -> Result<Environment, Error> {
     let variables: BTreeMap<String, Value> = read(json)?;
-    // An object that a program has put in the place of `process.env` can have any values.
+    // If `process.env` was replaced, its values may not be strings.
     let texts = variables.into_iter().filter_map(|(name, value)| {
         let text = match value {
             Value::Null => return None,
@@ -204,19 +197,6 @@ pub(crate) fn environment(json: &str) -> Result<Environment, Error> {
         Some((name, text))
     });
     Ok(Environment::new(texts.collect()))
-}
-
-/// serde_json's message without ` at line 1 column 9`.
-fn without_position(message: &str) -> String {
-    match message.split_once(" at line ") {
-        Some((before, after)) => {
-            let rest = after.trim_start_matches(|c: char| c.is_ascii_digit());
-            let rest = rest.strip_prefix(" column ").unwrap_or(rest);
-            let rest = rest.trim_start_matches(|c: char| c.is_ascii_digit());
-            format!("{before}{rest}")
-        }
-        None => message.to_owned(),
-    }
 }
 
 /// Serializes a value as the result of a call.
@@ -288,7 +268,7 @@ fn render_suggestion(suggestion: &Suggestion) -> Option<String> {
 pub(crate) fn error_json(error: &Error) -> Value {
     let (text, hint) = suggestion::sync_scope(render_suggestion, || {
         let hint = error.hint_message().map(ToString::to_string);
-        (error.to_string(), hint)
+        (format!("{error:#}"), hint)
     });
     json!({
         "kind": error.kind().code(),

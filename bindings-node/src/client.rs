@@ -60,7 +60,7 @@ impl NativeClient {
     #[napi]
     #[allow(
         clippy::needless_pass_by_value,
-        reason = "Node hands text over by value"
+        reason = "napi passes strings by value"
     )]
     pub fn open(
         &self,
@@ -121,7 +121,7 @@ impl NativeClient {
     #[napi(ts_return_type = "Promise<string>")]
     #[allow(
         clippy::too_many_arguments,
-        reason = "they stand in one place of the facade"
+        reason = "only the TypeScript layer calls this function"
     )]
     pub fn call<'env>(
         &self,
@@ -159,8 +159,9 @@ impl NativeClient {
             .lock()
             .clone()
             .filter(|_| !self.closed.load(Ordering::Relaxed));
-        client
-            .ok_or_else(|| Error::invalid_input("the client is closed").with_hint("make a new one"))
+        client.ok_or_else(|| {
+            Error::invalid_input("the client is closed").with_hint("create a new client")
+        })
     }
 
     fn lock(&self) -> std::sync::MutexGuard<'_, Option<Client>> {
@@ -224,7 +225,7 @@ fn configure(
             Some(project) => builder.project(project),
             None => builder,
         };
-        // Simulated servers answer as fast as they can.
+        // The simulator needs no rate limit.
         let is_simulated = clock.is_some();
         Client::Palette(build!(if is_simulated {
             builder.no_rate_limits()
@@ -238,8 +239,8 @@ fn take(options: &mut CallArgs, name: &str) -> Result<Option<String>, Error> {
     match options.remove(name) {
         None | Some(Value::Null) => Ok(None),
         Some(Value::String(text)) => Ok(Some(text)),
-        // The value is not named: it may be a key in the wrong place.
-        Some(_) => Err(Error::invalid_input(format!("`{name}` is no text"))),
+        // Do not quote the value: it may be a misplaced API key.
+        Some(_) => Err(Error::invalid_input(format!("`{name}` must be a string"))),
     }
 }
 

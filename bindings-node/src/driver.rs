@@ -69,7 +69,7 @@ impl NativeDriver {
     #[napi]
     #[allow(
         clippy::needless_pass_by_value,
-        reason = "Node hands text over by value"
+        reason = "napi passes strings by value"
     )]
     pub fn open(
         &self,
@@ -90,7 +90,7 @@ impl NativeDriver {
                     Ok(AnyDriver::Pools(Box::new(driver)))
                 }
                 _ => Err(Error::invalid_input(
-                    "a driver takes a client of MAAS and a client of Palette, in this order",
+                    "expected a MAAS client and a Palette client, in this order",
                 )),
             }
         };
@@ -104,7 +104,7 @@ impl NativeDriver {
     #[napi]
     #[allow(
         clippy::needless_pass_by_value,
-        reason = "Node hands text over by value"
+        reason = "napi passes strings by value"
     )]
     pub fn open_cluster_api(
         &self,
@@ -117,7 +117,7 @@ impl NativeDriver {
             let options = read::<Options>(&options)?;
             let management = read::<ManagementCluster>(&management)?;
             let Client::Maas(maas) = maas.client()? else {
-                return Err(Error::invalid_input("`maas` is no client of MAAS"));
+                return Err(Error::invalid_input("`maas` must be a MAAS client"));
             };
             let environment = call::environment(&environment)?;
             let driver = environment.within(|| Driver::cluster_api(management, maas))?;
@@ -134,7 +134,7 @@ impl NativeDriver {
     #[napi(ts_return_type = "Promise<string>")]
     #[allow(
         clippy::too_many_arguments,
-        reason = "they stand in one place of the facade"
+        reason = "only the TypeScript layer calls this function"
     )]
     pub fn ask<'env>(
         &self,
@@ -189,7 +189,7 @@ impl NativeOperation {
     #[napi]
     #[allow(
         clippy::needless_pass_by_value,
-        reason = "Node hands text over by value"
+        reason = "napi passes strings by value"
     )]
     pub fn begin(
         &self,
@@ -238,8 +238,8 @@ impl NativeOperation {
             handle,
             listener,
             move |asked| async move {
-                let (mut operation, environment) =
-                    begun.ok_or_else(|| Error::invalid_input("an operation cannot run twice"))?;
+                let (mut operation, environment) = begun
+                    .ok_or_else(|| Error::invalid_input("the operation has already started"))?;
                 let carry_out = async {
                     while let Some(told) = operation.next().await {
                         match told {
@@ -270,7 +270,7 @@ impl NativeOperation {
 #[napi]
 #[allow(
     clippy::needless_pass_by_value,
-    reason = "Node hands text over by value"
+    reason = "napi passes strings by value"
 )]
 pub fn read_document(kind: String, text: String, file: String) -> String {
     envelope(ffi::read_document(&kind, &text, &file))
@@ -280,7 +280,7 @@ pub fn read_document(kind: String, text: String, file: String) -> String {
 #[napi]
 #[allow(
     clippy::needless_pass_by_value,
-    reason = "Node hands bytes over by value"
+    reason = "napi passes buffers by value"
 )]
 pub fn document_text(bytes: Buffer, file: String) -> String {
     envelope(document::decode(&bytes, &file).map(|text| Value::String(text).to_string()))
@@ -290,7 +290,7 @@ pub fn document_text(bytes: Buffer, file: String) -> String {
 #[napi]
 #[allow(
     clippy::needless_pass_by_value,
-    reason = "Node hands text over by value"
+    reason = "napi passes strings by value"
 )]
 pub fn write_document(kind: String, fields: String) -> String {
     let text = read::<Value>(&fields).and_then(|fields| ffi::write_document(&kind, &fields));
@@ -301,7 +301,7 @@ pub fn write_document(kind: String, fields: String) -> String {
 #[napi]
 #[allow(
     clippy::needless_pass_by_value,
-    reason = "Node hands text over by value"
+    reason = "napi passes strings by value"
 )]
 pub fn cluster_api(name: String, arguments: String) -> String {
     envelope(read::<Value>(&arguments).and_then(|given| ffi::cluster_api(&name, given)))
@@ -311,7 +311,7 @@ pub fn cluster_api(name: String, arguments: String) -> String {
 #[napi]
 #[allow(
     clippy::needless_pass_by_value,
-    reason = "Node hands text over by value"
+    reason = "napi passes strings by value"
 )]
 pub fn in_words(kind: String, value: String) -> String {
     let words = read::<Value>(&value).and_then(|value| ffi::format_value(&kind, value));

@@ -16,7 +16,7 @@ use crate::call::{Answer, envelope};
 #[napi]
 #[allow(
     clippy::needless_pass_by_value,
-    reason = "Node hands text over by value"
+    reason = "napi passes strings by value"
 )]
 pub fn lifecycle(function: String, arguments: Vec<String>) -> String {
     envelope(call(&function, &arguments))

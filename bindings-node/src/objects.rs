@@ -9,7 +9,7 @@ use crate::call::{answer, envelope, read};
 #[napi]
 #[allow(
     clippy::needless_pass_by_value,
-    reason = "Node hands text over by value"
+    reason = "napi passes strings by value"
 )]
 pub fn key_of(api: String, class: String, name: String, given: String) -> String {
     let key = read(&given).and_then(|given| {
@@ -26,7 +26,7 @@ pub fn key_of(api: String, class: String, name: String, given: String) -> String
 #[napi]
 #[allow(
     clippy::needless_pass_by_value,
-    reason = "Node hands text over by value"
+    reason = "napi passes strings by value"
 )]
 pub fn kinds(api: String) -> String {
     let kinds = if api == "maas" {

@@ -73,7 +73,7 @@ impl<'de> Deserialize<'de> for Milliseconds {
 #[derive(Default, Deserialize)]
 #[serde(rename_all = "camelCase", default, deny_unknown_fields)]
 struct CallOptions {
-    // The facade has taken it out; named here for whoever misspells it.
+    // The TypeScript layer removes this option. It is listed here so that errors can suggest it.
     #[serde(rename = "signal")]
     _signal: Option<IgnoredAny>,
     timeout_ms: Option<Milliseconds>,
@@ -128,7 +128,7 @@ pub(crate) fn durations(
     definition: &Definition,
     given: &mut Map<String, Value>,
 ) -> Result<(), Error> {
-    // That of the call itself, which was given in milliseconds.
+    // The call's own timeout, already converted from milliseconds.
     let timeout = given.get("timeout").and_then(Value::as_f64);
     let is_duration = |field: &&Field| matches!(field.kind.required().0, Type::Duration);
     for Field { name, .. } in definition.fields().filter(is_duration) {
@@ -141,32 +141,34 @@ pub(crate) fn durations(
         }
         let refused = |what: String| {
             Error::invalid_input(what)
-                .with_hint(format!("`{in_milliseconds}` counts milliseconds"))
+                .with_hint(format!("use `{in_milliseconds}`, which is in milliseconds"))
                 .with_operation(definition.name)
         };
         let seconds = given.get(*name).and_then(Value::as_f64);
         if let Some(time) = given.remove(&in_milliseconds) {
             if given.contains_key(*name) {
                 return Err(refused(format!(
-                    "`{name}` and `{in_milliseconds}` are the same"
+                    "`{name}` and `{in_milliseconds}` cannot both be set"
                 )));
             }
             let Some(time) = time.as_f64().filter(|time| *time >= 0.0) else {
                 return Err(refused(format!(
-                    "`{in_milliseconds}` is no number of 0 or more"
+                    "`{in_milliseconds}` must be a number of 0 or more"
                 )));
             };
             given.insert((*name).to_owned(), json!(time / 1000.0));
         } else if let Some(seconds) = seconds.filter(|seconds| *seconds >= UNLIKELY) {
             let what = format!(
-                "`{name}` counts seconds: {seconds} are {:.1} hours",
+                "`{name}` is in seconds, so {seconds} means {:.1} hours",
                 seconds / 3600.0
             );
-            // The same number beside it means milliseconds.
+            // A value as large as `timeoutMs` was certainly meant as milliseconds.
             if timeout.is_some_and(|timeout| seconds >= timeout * 1000.0) {
                 return Err(refused(what));
             }
-            warning::warn(&format!("{what}; `{in_milliseconds}` counts milliseconds"));
+            warning::warn(&format!(
+                "{what}; for milliseconds, use `{in_milliseconds}`"
+            ));
         }
     }
     Ok(())

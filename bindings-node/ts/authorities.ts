@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 export function extraAuthorities(): string | undefined {
   const file = process.env['NODE_EXTRA_CA_CERTS'];
   if (!file) return undefined;
-  let reason = `there is no certificate in ${file}`;
+  let reason = `${file} contains no certificate`;
   try {
     if (readFileSync(file, 'latin1').includes('-----BEGIN CERTIFICATE-----')) return file;
   } catch (error) {

@@ -74,14 +74,14 @@ process.on('exit', () => {
 /** @internal Starts an operation and waits for it, or for the caller's signal. */
 export async function call(start: Start, arguments_: object | string | null, options?: CallOptions | null, hearing: Hearing = {}): Promise<unknown> {
   const { signal, ...others } = optionsOf(options);
-  // Signals and listeners stay here, and whoever has misspelt one is told its name.
+  // Signals and listeners never reach the native module, so their spelling is checked here.
   const stays = (value: unknown): boolean => typeof value === 'function' || value instanceof AbortSignal;
   const rest = Object.fromEntries(Object.entries(others).map(([name, value]) => [name, stays(value) || value]));
   if (signal !== undefined && signal !== null && typeof signal.throwIfAborted !== 'function') {
-    throw invalidInput('`signal` is no AbortSignal');
+    throw invalidInput('`signal` must be an AbortSignal');
   }
   if (hearing.onProgress !== undefined && hearing.onProgress !== null && typeof hearing.onProgress !== 'function') {
-    throw invalidInput('`onProgress` is no function');
+    throw invalidInput('`onProgress` must be a function');
   }
   signal?.throwIfAborted();
   const logger = hearing.logger === undefined ? undefined : currentLogger();
@@ -93,7 +93,7 @@ export async function call(start: Start, arguments_: object | string | null, opt
   const handle = new CallHandle(wanted);
   const cancel = (): void => handle.cancel();
   let thrown: { reason: unknown } | undefined;
-  // What a listener throws ends the call, as it would in a loop of the caller's own; one that promises something may throw later.
+  // An error in a listener cancels the call. An async listener may reject later.
   const fail = (reason: unknown): void => {
     thrown ??= { reason };
     handle.cancel();
@@ -122,7 +122,7 @@ export async function call(start: Start, arguments_: object | string | null, opt
     const envelope = await start(stringify(arguments_), stringify(rest), handle, listen);
     listen();
     if (thrown) throw ended(thrown.reason, handle.left());
-    // A result that came in spite of the signal is not thrown away: the deed is done.
+    // Return a result that arrived despite the signal, because the request has taken effect.
     if (signal?.aborted && isCancelled(envelope)) throw ended(signal.reason, handle.left());
     const value = open(envelope);
     if (hearing.elements) await take(handle, hearing.elements, hearing.onAnswer);
@@ -136,7 +136,7 @@ export async function call(start: Start, arguments_: object | string | null, opt
 
 async function take(handle: CallHandle, elements: unknown[], onAnswer?: (answer: unknown) => void): Promise<void> {
   for (let piece = handle.takeElements(); piece !== null; piece = handle.takeElements()) {
-    // A long list must not hold up whatever else the process does.
+    // A long list must not block the event loop.
     if (elements.length > 0) await setImmediate();
     const found = JSON.parse(piece) as unknown[];
     onAnswer?.(found);

@@ -80,7 +80,7 @@ export abstract class Calls {
     [options, settings] = apart(options, settings);
     [given, settings] = apart(given, settings);
     const [missing] = Object.entries(given).find(([, value]) => value === undefined) ?? [];
-    // A list or a flag that is left out would be empty: no tags, not paused.
+    // An omitted list or flag would be sent as empty or false.
     if (missing !== undefined) throw invalidInput(`\`${missing}\` is missing`);
     const { native, api: logger, log } = this.#connection;
     const all = { ...optionsOf(options), ...given, ...this.#keys };
@@ -122,8 +122,8 @@ function check(conditions: unknown, within: string): void {
   if (typeof conditions !== 'object') return;
   for (const [name, value] of Object.entries(conditions ?? {})) {
     const place = within + name;
-    if (value === undefined) throw invalidInput(`\`${place}\` is undefined`, 'leave it out or give `ANY` if anything will do');
-    // Disks and interfaces have conditions of their own.
+    if (value === undefined) throw invalidInput(`\`${place}\` is undefined`, 'omit it, or pass `ANY` to match any value');
+    // Disks and interfaces have nested constraints.
     if (name.endsWith('_constraints')) {
       for (const [index, one] of [value].flat().entries()) check(one, `${place}[${index}].`);
     }

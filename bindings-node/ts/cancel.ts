@@ -18,7 +18,7 @@ export function cancelOn(signal: AbortSignal | null | undefined, cancel: () => v
   if (!signal) return () => {};
   const calls = waiting.get(signal) ?? new Set();
   waiting.set(signal, calls.add(cancel));
-  // A listener that is there already is not added again.
+  // Adding the same listener twice has no effect.
   signal.addEventListener('abort', cancelAll);
   return () => {
     calls.delete(cancel);

@@ -99,7 +99,7 @@ export function connect(api: Connection['api'], ...all: unknown[]): Connection {
   const [first, apiKey, more] = all;
   if (first instanceof Connection) return first;
   if (all.length > 0 && (first === undefined || first === null)) {
-    throw invalidInput("the server's URL is missing", 'without any argument, URL and key are read from the environment');
+    throw invalidInput("the server's URL is missing", 'pass `url`, or pass no arguments to read the URL and API key from the environment');
   }
   const url = typeof first === 'string' || first instanceof URL;
   const key = all.length > 1 ? { apiKey: apiKey ?? null } : {};
@@ -107,12 +107,12 @@ export function connect(api: Connection['api'], ...all: unknown[]): Connection {
   const given = url ? { ...options, url: String(first), ...key } : options;
   const isNamed = 'url' in given || 'apiKey' in given;
   decided(given, 'url', 'apiKey');
-  // With a server that is named, `null` says that there is no project.
+  // With an explicit URL, `null` means that there is no project.
   if (!(isNamed && 'project' in given && given.project === null)) decided(given, 'project');
   const source = new Source(() => {
     const { clock = isNamed ? undefined : clockOfEnvironment(api), ...options } = given;
     if (clock !== undefined && clock !== null && !(clock instanceof SimulatedClock)) {
-      throw invalidInput('`clock` is not the clock of a testbed');
+      throw invalidInput('`clock` must be a testbed's `clock`');
     }
     const native = new NativeClient();
     const authorities = options.onlyTheseCa === true ? undefined : extraAuthorities();

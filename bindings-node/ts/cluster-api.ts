@@ -54,7 +54,7 @@ export function manifests(document: ClusterFields, options: ManifestsOptions = {
  * messages.
  */
 export function document(manifests: string, file = 'manifests'): ClusterDocument {
-  if (typeof manifests !== 'string') throw invalidInput(`expected the text of manifests, not ${typeof manifests}`);
+  if (typeof manifests !== 'string') throw invalidInput(`expected the manifests as a string, not ${typeof manifests}`);
   const read = open(clusterApi('document', stringify([manifests, file]))) as { document: ClusterFields; warnings: Problem[] };
   return ClusterDocument._of(read.document, read.warnings);
 }
@@ -70,7 +70,7 @@ export function document(manifests: string, file = 'manifests'): ClusterDocument
  * - The API key belongs to an admin.
  */
 export async function check(document: ClusterFields, maas: MaasClient, options?: OperationOptions): Promise<Preflight> {
-  if (!(maas instanceof MaasClient)) throw invalidInput('`maas`: expected a client of MAAS');
+  if (!(maas instanceof MaasClient)) throw invalidInput('`maas` must be a MAAS client');
   const driver = new NativeDriver();
   open(driver.open(maas._connection.native, undefined, '{}'));
   const answer = await call((...parts) => driver.ask('check_manifests', environment(), ...parts), written(document), checked(options), { logger: 'driver' });

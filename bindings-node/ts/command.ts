@@ -3,6 +3,6 @@
 
 import { runCommand } from './native.js';
 
-// The command hears these signals itself, and says then what there is by now. Node alone would end at once.
+// The CLI handles these signals and reports what it has changed. Without a listener, Node would exit immediately.
 for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => {});
 process.exit(runCommand([process.execPath, __filename], process.argv.slice(2)));

@@ -11,7 +11,7 @@ export function decided(options: object, ...names: string[]): void {
   for (const name of names) {
     const value = (options as Record<string, unknown>)[name];
     if (name in options && (value === undefined || value === null)) {
-      throw invalidInput(`\`${name}\` is ${value}`, 'set the variable that it comes from, or leave the option out');
+      throw invalidInput(`\`${name}\` is ${value}`, 'pass a value, or omit the option');
     }
   }
 }

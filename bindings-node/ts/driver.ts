@@ -43,7 +43,7 @@ export abstract class Written<Fields extends object> {
   declare readonly warnings: readonly Problem[];
 
   protected constructor(fields: Fields, warnings: readonly Problem[] = []) {
-    if (typeof fields !== 'object' || fields === null) throw invalidInput(`a document is made by ${new.target.name}.read() and ${new.target.name}.parse()`);
+    if (typeof fields !== 'object' || fields === null) throw invalidInput(`expected the document's fields; for a file or a string, use ${new.target.name}.read() or ${new.target.name}.parse()`);
     Object.assign(this, { schema_version: 1 }, fields);
     Object.defineProperty(this, 'warnings', { value: inWordsToo('Problem', [...warnings]) });
   }
@@ -57,7 +57,7 @@ export abstract class Written<Fields extends object> {
 export function parsed<Document extends object>(
   kind: string, text: string, file: string, make: (fields: never, warnings: Problem[]) => Document,
 ): Document {
-  if (typeof text !== 'string') throw invalidInput(`expected the text of a document, not ${typeof text}`);
+  if (typeof text !== 'string') throw invalidInput(`expected the document as a string, not ${typeof text}`);
   const { document, warnings } = open(readDocument(kind, text, file)) as { document: never; warnings: Problem[] };
   const read = make(document, warnings);
   sources.set(read, { text, file });
@@ -229,7 +229,7 @@ export function written(document: object): object {
   if (typeof document !== 'object' || document === null) {
     throw invalidInput(`expected a ClusterDocument or its fields, not ${typeof document}`, 'read a file with ClusterDocument.read()');
   }
-  if ('then' in document) throw invalidInput('expected a ClusterDocument, not the promise of one', 'await ClusterDocument.read()');
+  if ('then' in document) throw invalidInput('expected a ClusterDocument, not a promise', 'await ClusterDocument.read()');
   const fields = plain(document);
   said(fields, '');
   return { fields, ...sources.get(document) };
@@ -238,7 +238,7 @@ export function written(document: object): object {
 /** Rejects `undefined` values in a document. Otherwise, `{ workers: undefined }` would remove all worker pools. */
 function said(value: unknown, path: string): void {
   if (value === undefined) {
-    throw invalidInput(`${path} is undefined in the document`, 'give it the value that is wanted, or null for none');
+    throw invalidInput(`${path} is undefined in the document`, 'set it to a value, or to null for none');
   }
   if (typeof value === 'object' && value !== null) for (const [name, part] of Object.entries(value)) said(part, `${path}/${name}`);
 }
@@ -246,7 +246,7 @@ function said(value: unknown, path: string): void {
 /** @internal */
 export function nameOf(cluster: string | { name: string }): string {
   const name = typeof cluster === 'object' && cluster !== null ? cluster.name : cluster;
-  if (typeof name !== 'string' || name === '') throw invalidInput('expected the name of a cluster or its document');
+  if (typeof name !== 'string' || name === '') throw invalidInput('expected a cluster name or document');
   return name;
 }
 
@@ -295,15 +295,15 @@ function limitsOf(limits: ApplyLimits): object {
 export function checked(options: OperationLimits | null | undefined, known = ['signal']): OperationOptions {
   const given = optionsOf(options);
   const other = Object.keys(given).find((name) => !known.includes(name));
-  if (other !== undefined) throw invalidInput(`\`${other}\` is no option here`, `known: \`${known.join('`, `')}\``);
+  if (other !== undefined) throw invalidInput(`unknown option \`${other}\``, `valid options are \`${known.join('`, `')}\``);
   const { signal } = given;
-  if (signal !== undefined && !(signal instanceof AbortSignal)) throw invalidInput('`signal` is no AbortSignal');
+  if (signal !== undefined && !(signal instanceof AbortSignal)) throw invalidInput('`signal` must be an AbortSignal');
   return signal ? { signal } : {};
 }
 
 /** Builds an operation's request, separating the limits from the operation's own options. */
 function withLimits(document: object, own: object, options?: OperationOptions): Wanted {
-  if ('plan' in optionsOf(own)) throw invalidInput('`plan` is no option here', 'a preview that somebody has agreed to is given as `agreed`');
+  if ('plan' in optionsOf(own)) throw invalidInput('unknown option `plan`', 'pass an approved preview as `agreed`');
   const limits: Record<string, unknown> = {};
   const others: Record<string, unknown> = {};
   for (const [name, value] of Object.entries({ ...optionsOf(own), ...optionsOf(options) })) (APPLY_LIMITS.includes(name) ? limits : others)[name] = value;
@@ -344,14 +344,14 @@ interface Question {
 }
 
 /** Running operations. If the process exits, their leftover resources are printed. */
-const underWay = new Set<Operation<unknown>>();
+const running = new Set<Operation<unknown>>();
 
 /** Operations that failed before any code awaited them. A later `await` still receives the error. */
-const unheard = new Set<Operation<unknown>>();
+const unhandled = new Set<Operation<unknown>>();
 
 process.on('exit', () => {
-  for (const operation of underWay) operation._lastWords();
-  if (unheard.size > 0) process.exitCode ||= 1;
+  for (const operation of running) operation._reportAtExit();
+  if (unhandled.size > 0) process.exitCode ||= 1;
 });
 
 /**
@@ -381,7 +381,7 @@ export class Operation<T> extends Awaitable<T> implements AsyncIterableIterator<
   readonly #result: Promise<T>;
   #waiting: (() => void)[] = [];
   #ended = false;
-  #isHeard = false;
+  #isHandled = false;
 
   /** @internal */
   constructor(driver: NativeDriver, name: string, kind: string, wanted: () => Wanted) {
@@ -389,16 +389,20 @@ export class Operation<T> extends Awaitable<T> implements AsyncIterableIterator<
     this.#name = name;
     this.#result = this.#run(driver, kind, wanted);
     this.#result.catch((error: unknown) => {
-      if (this.#isHeard) return;
-      unheard.add(this as Operation<unknown>);
-      process.emitWarning(`${name} failed, and nobody awaits it: ${error instanceof Error ? error.message : String(error)}`, 'PaletteMaasWarning');
+      if (this.#isHandled) return;
+      unhandled.add(this as Operation<unknown>);
+      // `await` attaches its handler in a later microtask, so wait for those as Node does for unhandled rejections.
+      setImmediate(() => {
+        if (this.#isHandled) return;
+        process.emitWarning(`${name} failed, but was not awaited: ${error instanceof Error ? error.message : String(error)}`, 'PaletteMaasWarning');
+      });
     });
   }
 
   /** Marks the result as handled by the caller, and returns it. */
-  #heard(): Promise<T> {
-    this.#isHeard = true;
-    unheard.delete(this as Operation<unknown>);
+  #markHandled(): Promise<T> {
+    this.#isHandled = true;
+    unhandled.delete(this as Operation<unknown>);
     return this.#result;
   }
 
@@ -432,13 +436,13 @@ export class Operation<T> extends Awaitable<T> implements AsyncIterableIterator<
 
   /** Stops the operation without rolling anything back. Code that awaits it gets an {@link OperationStopped} error. */
   stop(): void {
-    void this.#heard();
+    void this.#markHandled();
     this.#stopper.abort();
   }
 
   /** Returns the next progress event. If the operation failed, throws its error after the last event. */
   async next(): Promise<IteratorResult<Event, undefined>> {
-    const result = this.#heard();
+    const result = this.#markHandled();
     while (this.#events.length === 0) {
       if (this.#ended) {
         await result;
@@ -454,7 +458,7 @@ export class Operation<T> extends Awaitable<T> implements AsyncIterableIterator<
     if (!this.#ended) {
       this.stop();
       const { words } = this.#left();
-      if (words !== '') process.emitWarning(this.#naming(words), 'PaletteMaasWarning');
+      if (words !== '') process.emitWarning(this.#stoppedMessage(words), 'PaletteMaasWarning');
     }
     return { done: true, value: undefined };
   }
@@ -464,18 +468,18 @@ export class Operation<T> extends Awaitable<T> implements AsyncIterableIterator<
   }
 
   [inspect.custom](): string {
-    return `Operation ${this.#name}${this.#ended ? ' (ended)' : ''}`;
+    return `Operation ${this.#name}${this.#ended ? ' (finished)' : ''}`;
   }
 
   /** @internal */
   _begin(): Promise<T> {
-    return this.#heard();
+    return this.#markHandled();
   }
 
   /** @internal Prints the leftover resources if the process exits while the operation is running. */
-  _lastWords(): void {
+  _reportAtExit(): void {
     const { words } = this.#left();
-    if (words !== '') console.error(`(palette-maas) ${this.#naming(words)}`);
+    if (words !== '') console.error(`(palette-maas) ${this.#stoppedMessage(words)}`);
   }
 
   async #run(driver: NativeDriver, kind: string, wanted: () => Wanted): Promise<T> {
@@ -488,7 +492,7 @@ export class Operation<T> extends Awaitable<T> implements AsyncIterableIterator<
       if (its) signals.push(its);
       const signal = AbortSignal.any(signals);
       open(this.#native.begin(driver, this.#name, stringify(given as object), Object.keys(hooks), stringify(limitsOf(limits)), environment()));
-      underWay.add(this);
+      running.add(this);
       const onEvent = (event: unknown): void => {
         this.#events.push(inWordsToo('Event', event as Event));
         this.#wake();
@@ -497,14 +501,14 @@ export class Operation<T> extends Awaitable<T> implements AsyncIterableIterator<
       const answer = await call((_, ...parts) => this.#native.run(...parts), {}, { signal }, { logger: 'driver', onEvent, onQuestion });
       return inWordsToo(kind, answer as T);
     } catch (error) {
-      // What the operation itself says has everything in its details.
+      // The operation's own error already lists the resources in its details.
       if (error instanceof PaletteMaasError || !signals.some((signal) => signal.aborted)) throw error;
       this.#events.length = 0;
       const { created, words } = this.#left();
-      throw new OperationStopped(this.#naming(words), created, error);
+      throw new OperationStopped(this.#stoppedMessage(words), created, error);
     } finally {
       this.#ended = true;
-      underWay.delete(this as Operation<unknown>);
+      running.delete(this as Operation<unknown>);
       this.#wake();
     }
   }
@@ -513,7 +517,7 @@ export class Operation<T> extends Awaitable<T> implements AsyncIterableIterator<
   async #answer({ id, hook, machine }: Question): Promise<void> {
     try {
       const outcome = await this.#hooks[hook]?.(machine);
-      if (hook === 'is_ready' && typeof outcome !== 'boolean') throw new TypeError(`isReady returned ${inspect(outcome)}, neither true nor false`);
+      if (hook === 'is_ready' && typeof outcome !== 'boolean') throw new TypeError(`isReady must return true or false, not ${inspect(outcome)}`);
       this.#native.answer(id, undefined, outcome !== false);
     } catch (error) {
       this.#native.answer(id, String(error), false);
@@ -532,8 +536,8 @@ export class Operation<T> extends Awaitable<T> implements AsyncIterableIterator<
     return left;
   }
 
-  #naming(words: string): string {
-    return `${this.#name} was stopped before its end. ${words === '' ? 'It leaves nothing' : `It leaves:\n${words}`}`;
+  #stoppedMessage(words: string): string {
+    return `${this.#name} was stopped before it finished. ${words === '' ? 'Nothing was changed.' : `Current state:\n${words}`}`;
   }
 }
 
@@ -654,13 +658,13 @@ export class Driver {
     const [maas, palette] = all as [MaasClient, PaletteClient];
     const options = optionsOf(all[2] as DriverOptions | undefined);
     if ((palette as unknown) instanceof ManagementCluster) {
-      if (!(maas instanceof MaasClient)) throw invalidInput('`maas` is no client of MAAS');
+      if (!(maas instanceof MaasClient)) throw invalidInput('`maas` must be a MAAS client');
       const { places } = palette as unknown as ManagementCluster;
       open(this.#native.openClusterApi(maas._connection.native, stringify(places), stringify(options), environment()));
       return;
     }
     if (!(maas instanceof MaasClient) || !(palette instanceof PaletteClient)) {
-      throw invalidInput('a driver takes a client of MAAS and a client of Palette, in this order');
+      throw invalidInput('expected a MAAS client and a Palette client, in this order');
     }
     decided(options, 'maasApiKey', 'maasEndpoint');
     open(this.#native.open(maas._connection.native, palette._connection.native, stringify(options)));
@@ -896,14 +900,14 @@ export class Driver {
    * validation error if the previous answer was rejected. It returns the answer, or {@link BACK} to go back one prompt.
    */
   async guideGateway(ask: (question: GatewayQuestion) => unknown, options?: OperationOptions): Promise<GatewayDocument> {
-    if (typeof ask !== 'function') throw invalidInput('`ask` is no function');
+    if (typeof ask !== 'function') throw invalidInput('`ask` must be a function');
     const answers: Record<string, unknown> = {};
     for (;;) {
       const step: GatewayStep = await this.#ask('gateway_question', 'GatewayStep', answers, options);
       if ('done' in step) return GatewayDocument._of(step.done);
       const { path, before } = step.ask;
       const answer = await ask(step.ask);
-      if (answer === undefined) throw invalidInput(`the answer to ${path} is undefined`, 'return null where nothing is to be said');
+      if (answer === undefined) throw invalidInput(`\`ask\` returned undefined for ${path}`, 'return null to leave the field empty');
       if (answer !== BACK) answers[path] = answer;
       else for (const back of [path, before]) if (back != null) delete answers[back];
     }
@@ -928,7 +932,7 @@ export class Driver {
    */
   installGateway(gateway: GatewayFields, manifest: string, options?: OperationLimits): Operation<InstalledGateway> {
     return new Operation(this.#native, 'install_gateway', 'InstalledGateway', () => {
-      if (typeof manifest !== 'string') throw invalidInput('`manifest` is the file to write to, as text');
+      if (typeof manifest !== 'string') throw invalidInput('`manifest` must be a file path, as a string');
       return { given: [written(gateway), manifest], options, known: LIMITS };
     });
   }

@@ -51,7 +51,7 @@ export interface ErrorDetails {
 }
 
 /** Builds the underlying error, with a Node-style `code` such as `ECONNREFUSED`. */
-function below(text: string): Error {
+function causeWithCode(text: string): Error {
   const cause = new Error(text);
   const number = Number(/\(os error (\d+)\)/.exec(text)?.[1]);
   const known = Object.entries(constants.errno).find(([, value]) => value === number);
@@ -115,7 +115,7 @@ export class PaletteMaasError extends Error {
 
   /** @internal */
   constructor(info: ErrorInfo) {
-    super(info.text, info.cause === null ? undefined : { cause: below(info.cause) });
+    super(info.text, info.cause === null ? undefined : { cause: causeWithCode(info.cause) });
     this.code = info.code;
     this.hint = info.hint;
     this.operation = info.operation;
@@ -224,7 +224,7 @@ const classes: Record<string, new (info: ErrorInfo) => PaletteMaasError> = {
 
 /** @internal Creates an error that originates in the TypeScript layer. */
 export function failure(code: string, message: string, hint: string | null = null): PaletteMaasError {
-  const text = `${code}: ${message}${hint === null ? '' : `; ${hint}`}`;
+  const text = `${code}: ${message}${hint === null ? '' : `\n  hint: ${hint}`}`;
   return toError({
     kind: code, code, message, text, hint, operation: null, serverCode: null, reference: null, status: null, attempts: 0,
     body: null, fields: {}, details: null, retryAfterMs: null, retryable: false, cause: null,

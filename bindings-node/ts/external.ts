@@ -2,11 +2,11 @@
 
 /** @internal The hint that explains how to exclude this package from a bundle. */
 export const KEEP_OUT =
-  'keep `palette-maas` out of bundles: name it in `serverExternalPackages` of Next.js, `external` of esbuild or `externals` of webpack';
+  'exclude `palette-maas` from your bundle: add it to `serverExternalPackages` (Next.js), `external` (esbuild) or `externals` (webpack)';
 
 try {
-  // Bundles in the form of ES modules have no `require`, not even for Node's own modules.
+  // ES module bundles have no `require`, not even for Node's own modules.
   require('node:fs');
 } catch (cause) {
-  throw new Error(`palette-maas: its native part cannot be loaded from here; ${KEEP_OUT}`, { cause });
+  throw new Error(`palette-maas: cannot load the native module from a bundle; ${KEEP_OUT}`, { cause });
 }

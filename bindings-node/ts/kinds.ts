@@ -51,7 +51,7 @@ function alias([name, place]: [string, string]): [string, PropertyDescriptor] {
     get(this: unknown) {
       return way.reduce((within, field) => (within as Record<string, unknown> | undefined)?.[field], this);
     },
-    // A program may have given the object a field of this name itself.
+    // The caller may have added a field with this name.
     set(this: object, value: unknown) {
       Object.defineProperty(this, name, { value, configurable: true, enumerable: true, writable: true });
     },
@@ -75,7 +75,7 @@ function see(value: unknown, record: RecordName, records: Kinds['records']): voi
   const kind = records.get(typeof record === 'string' ? record : (record[String(fields['kind'])] ?? record[''] ?? ''));
   if (kind === undefined) return;
   known.set(value, kind.kinds);
-  // What a newer server sends under such a name stays.
+  // Keep a field that a newer server sends under this name.
   for (const name in kind.also) if (!(name in value)) Object.defineProperty(value, name, kind.also[name] as PropertyDescriptor);
   for (const [name, inner] of kind.fields) see(fields[name], inner, records);
 }

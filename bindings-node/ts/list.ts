@@ -18,7 +18,7 @@ export class List<T> extends Array<T> {
   /** @internal */
   [inspect.custom](depth: number, options: InspectOptions): string {
     const shown = Array.from(this, (element) => new Shown(element));
-    const errors = this.unreadable.length > 0 ? ` and ${this.unreadable.length} that could not be read, see \`unreadable\`` : '';
+    const errors = this.unreadable.length > 0 ? ` and ${this.unreadable.length} that could not be decoded, see \`unreadable\`` : '';
     return `List(${this.length}) ${inspect(shown, { ...options, depth })}${errors}`;
   }
 }
@@ -96,9 +96,9 @@ export class Pages<T> extends Awaitable<List<T>> implements AsyncIterable<T> {
         });
         if (list === undefined) return;
         if (next) {
-          if (seen.has(next)) throw failure('SERVER_ERROR', 'the server names the same next page twice');
+          if (seen.has(next)) throw failure('SERVER_ERROR', 'the server returned the same next page twice');
           seen.add(next);
-          // The next page is on its way while this one is read; if it fails, that is said when its turn comes.
+          // Prefetch the next page. A failure is thrown when that page is needed.
           coming = ask(next);
           coming.catch(() => {});
         }

@@ -33,7 +33,7 @@ let current: Logger | undefined;
  * ```
  */
 export function setLogger(logger?: Logger | null): void {
-  if (logger != null && typeof logger !== 'function') throw invalidInput('a logger is a function that takes a record');
+  if (logger != null && typeof logger !== 'function') throw invalidInput('the logger must be a function that takes a log record');
   current = logger ?? undefined;
 }
 
@@ -44,7 +44,7 @@ export function currentLogger(): Logger | undefined {
 
 /** @internal */
 export function tellLogger(logger: Logger, record: LogRecord): void {
-  const failed = (error: unknown): void => process.emitWarning(`a logger failed: ${String(error)}`, 'PaletteMaasWarning');
+  const failed = (error: unknown): void => process.emitWarning(`the logger threw an error: ${String(error)}`, 'PaletteMaasWarning');
   try {
     const heard = logger(record) as unknown;
     if (types.isPromise(heard)) heard.catch(failed);

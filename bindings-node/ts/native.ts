@@ -72,7 +72,7 @@ interface Native {
 
 function load(): Native {
   const platform = `${process.platform}-${process.arch}`;
-  // From npm's package for this platform; within the sources, from where it was built.
+  // Load from the platform's npm package, or from the build folder in a source checkout.
   // Paths that begin with `__dirname` are understood by tools that copy the files of a program, as Next.js does for `output: 'standalone'`.
   const places = [
     `@palette-maas/${platform}`,
@@ -82,7 +82,7 @@ function load(): Native {
   let failed: NodeJS.ErrnoException | undefined;
   for (const name of places) {
     try {
-      // Bundlers would try to take in what `require` itself names, and fail with words of their own.
+      // Bundlers would try to include the target of a literal `require`, and fail with their own error.
       return createRequire(__filename)(name) as Native;
     } catch (error) {
       const why = error as NodeJS.ErrnoException;
@@ -90,9 +90,9 @@ function load(): Native {
     }
   }
   const reason = failed
-    ? `its native part for ${platform} cannot be loaded: ${failed.message}`
-    : `its native part for ${platform} is missing. It comes with the package @palette-maas/${platform}, which npm leaves out with ` +
-      `\`--omit=optional\`, after a copy of \`node_modules\` from another platform, and where there is none; ${KEEP_OUT}`;
+    ? `cannot load the native module for ${platform}: ${failed.message}`
+    : `the native module for ${platform} is missing. Install the package @palette-maas/${platform}: run npm install on this platform, without ` +
+      `\`--omit=optional\`. If there is no such package, this platform is not supported. If you use a bundler, ${KEEP_OUT}`;
   throw new Error(`palette-maas: ${reason}`, { cause: failed });
 }
 

@@ -60,7 +60,7 @@ export class Client extends ClientCalls {
 
   /** Returns a client scoped to a project, given by name or UID. A name is resolved on the first call. */
   project(nameOrUid: string): this {
-    if (typeof nameOrUid !== 'string' || nameOrUid === '') throw invalidInput('`project` is no name and no uid');
+    if (typeof nameOrUid !== 'string' || nameOrUid === '') throw invalidInput('`project` must be a project name or UID');
     return this.#scoped(nameOrUid);
   }
 

@@ -17,7 +17,7 @@ import { isSecret } from './secret.js';
  * await client.machines.list({ owner: process.env.OWNER ?? ANY });
  * ```
  */
-// A symbol is left out of JSON text, and `never` fits every type.
+// JSON omits symbols, and `never` fits every type.
 export const ANY = Symbol.for('palette-maas.ANY') as never;
 
 type Fields = Record<string, unknown>;
@@ -44,8 +44,8 @@ export function plain(given: unknown, note = (fields: object, _original: object)
       case 'object':
         return value === null ? null : readObject(value);
       case 'bigint':
-        // Some programs say how it is written.
-        return 'toJSON' in BigInt.prototype ? value : refuse(path, 'a BigInt', 'write `Number(…)` or `String(…)`');
+        // Some applications define how a BigInt is serialized.
+        return 'toJSON' in BigInt.prototype ? value : refuse(path, 'a BigInt', 'convert it with `Number(…)` or `String(…)`');
       case 'symbol':
         return value === ANY ? value : refuse(path, 'a symbol');
       case 'function':
@@ -56,7 +56,7 @@ export function plain(given: unknown, note = (fields: object, _original: object)
   }
 
   function readObject(value: object): unknown {
-    if (around.includes(value)) refuse(path, 'an object within itself');
+    if (around.includes(value)) refuse(path, 'a circular reference');
     around.push(value);
     const found = Array.isArray(value) ? readList(value) : readFields(value);
     around.pop();
@@ -98,7 +98,7 @@ export function plain(given: unknown, note = (fields: object, _original: object)
 export function optionsOf<Options extends object>(given: Options | null | undefined, expected = 'an object with options'): Options {
   const options = isObject(given) ? meaningOf(given, []) : (given ?? {});
   if (!isObject(options)) {
-    const kind = typeof options === 'object' ? 'a list' : typeof options === 'string' ? 'text' : `a ${typeof options}`;
+    const kind = typeof options === 'object' ? 'an array' : `a ${typeof options}`;
     throw invalidInput(`expected ${expected}, not ${kind}`);
   }
   return options as Options;
@@ -121,15 +121,15 @@ function meaningOf(value: object, path: Path): unknown {
   const { toJSON } = value as { toJSON?: unknown };
   if (typeof toJSON === 'function') {
     const said: unknown = toJSON.call(value, String(path.at(-1) ?? ''));
-    // A date that is none says `null`.
+    // An invalid Date serializes as `null`.
     if (said !== value) return said ?? refuse(path, `${kindOf(value)} without a value`);
   }
   if (isPlain && Object.keys(value).length > 0) return value;
-  if (typeof (value as { then?: unknown }).then === 'function') refuse(path, 'a promise', 'a forgotten `await`?');
-  if (Symbol.iterator in value) refuse(path, kindOf(value), 'write `Object.fromEntries(…)` for an object of its entries, or `[...…]` for a list');
+  if (typeof (value as { then?: unknown }).then === 'function') refuse(path, 'a promise', 'add the missing `await`');
+  if (Symbol.iterator in value) refuse(path, kindOf(value), 'convert it with `Object.fromEntries(…)` or `Array.from(…)`');
   const { fields, hides } = readable(value);
   if (Object.keys(fields).length > 0) return fields;
-  if (hides) refuse(path, `${kindOf(value)} whose fields cannot be read`, 'give a plain object');
+  if (hides) refuse(path, `${kindOf(value)} whose fields cannot be read`, 'pass a plain object');
   return isPlain ? value : fields;
 }
 
@@ -141,12 +141,12 @@ function isLast(prototype: object): boolean {
 /** Returns an object's own and inherited fields, including getters, and whether it may have hidden state. */
 function readable(value: object): { fields: Fields; hides: boolean } {
   const fields: Fields = { ...value };
-  // What the language and the platform bring along says nothing by its accessors, such as the size of a file.
+  // Accessors of built-in classes, such as a File's `size`, are not fields.
   const isForeign = Object.prototype.toString.call(value) !== '[object Object]' && Object.keys(fields).length === 0;
   let hides = isForeign || types.isProxy(value);
   for (let from: object | null = value; from !== null && !isForeign && !isLast(from); from = Object.getPrototypeOf(from) as object | null) {
     for (const [name, { get, enumerable, value: inherited }] of Object.entries(Object.getOwnPropertyDescriptors(from))) {
-      // By custom, `_` begins the name of what is private.
+      // By convention, private names start with `_`.
       const isField = get ? !name.startsWith('_') : enumerable && typeof inherited !== 'function';
       if (isField && !(name in fields)) fields[name] = (value as Fields)[name];
       hides ||= !isField && name !== 'constructor';
@@ -164,6 +164,6 @@ function kindOf(value: object): string {
 
 function refuse(path: Path, what: string, hint?: string): never {
   const place = path.map((part) => (typeof part === 'number' ? `[${part}]` : `.${part}`)).join('');
-  const name = place === '' ? 'what was given' : `\`${place.replace(/^\./, '')}\``;
-  throw invalidInput(`${name} is ${what}, not plain data`, hint);
+  const name = place === '' ? 'the argument' : `\`${place.replace(/^\./, '')}\``;
+  throw invalidInput(`${name} is ${what}, which cannot be converted to JSON`, hint);
 }

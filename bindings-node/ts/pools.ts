@@ -167,12 +167,12 @@ export class PoolDriver {
   constructor(maas: MaasClient, options?: PoolDriverOptions);
   constructor(...given: unknown[]) {
     const [maas, options] = (given.length > 0 ? given : [new MaasClient()]) as [MaasClient, PoolDriverOptions?];
-    if (!(maas instanceof MaasClient)) throw invalidInput('a driver of pools takes a client of MAAS');
+    if (!(maas instanceof MaasClient)) throw invalidInput('`PoolDriver` requires a MAAS client');
     const { isReady, beforeRelease, afterDeploy, beforeService, afterService, shutDown, ...others } = optionsOf(options);
     const hooks = { isReady, beforeRelease, afterDeploy, beforeService, afterService, shutDown };
-    for (const [name, hook] of Object.entries(hooks)) if (hook !== undefined && typeof hook !== 'function') throw invalidInput(`\`${name}\` is no function`);
+    for (const [name, hook] of Object.entries(hooks)) if (hook !== undefined && typeof hook !== 'function') throw invalidInput(`\`${name}\` must be a function`);
     const [other] = Object.entries(others).find(([, value]) => typeof value === 'function') ?? [];
-    if (other !== undefined) throw invalidInput(`there is no hook \`${other}\``, 'there are `isReady`, `beforeRelease`, `afterDeploy`, `beforeService`, `afterService` and `shutDown`');
+    if (other !== undefined) throw invalidInput(`unknown hook \`${other}\``, 'valid hooks are `isReady`, `beforeRelease`, `afterDeploy`, `beforeService`, `afterService` and `shutDown`');
     if (isReady) this.#hooks['is_ready'] = isReady;
     if (beforeRelease) this.#hooks['before_release'] = beforeRelease;
     if (afterDeploy) this.#hooks['after_deploy'] = afterDeploy;

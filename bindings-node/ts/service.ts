@@ -75,7 +75,7 @@ export interface ClusterServiceOptions extends ServiceOptions {
 /** Splits cluster service options into the native module's options and the hooks. */
 export function clusterServiceOf(what: ClusterServiceOptions): { service: object; hooks: Record<string, (machine: NodeSeen) => unknown> } {
   const { beforeService, afterService, shutDown, ...others } = optionsOf(what);
-  for (const [name, hook] of Object.entries({ beforeService, afterService, shutDown })) if (hook !== undefined && typeof hook !== 'function') throw invalidInput(`\`${name}\` is no function`);
+  for (const [name, hook] of Object.entries({ beforeService, afterService, shutDown })) if (hook !== undefined && typeof hook !== 'function') throw invalidInput(`\`${name}\` must be a function`);
   const hooks = { ...(beforeService && { before_service: beforeService }), ...(afterService && { after_service: afterService }), ...(shutDown && { shut_down: shutDown }) };
   return { service: serviceOf(others), hooks };
 }

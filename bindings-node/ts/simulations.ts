@@ -27,7 +27,7 @@ export function simulate(servers: object, variables: Record<string, string>): ()
     const index = running.indexOf(simulation);
     running.splice(index, 1);
     for (const [name, value] of simulation.before) {
-      // Whoever came next has found the variables of these servers, and would bring them back.
+      // A later testbed saved this testbed's values, and must restore the earlier ones instead.
       const next = running.slice(index).find(({ before }) => before.has(name));
       if (next) next.before.set(name, value);
       else if (value === undefined) delete process.env[name];

@@ -358,13 +358,13 @@ export class Testbed implements AsyncDisposable {
 
 /** Starts the simulated MAAS and Palette servers on loopback. */
 export async function start(options: TestbedOptions = {}): Promise<Testbed> {
-  // Without it the program under test goes on to reach the servers of the environment.
+  // Otherwise the code under test would connect to the real servers in the environment.
   const given = optionsOf(options);
   decided(given, 'environment');
   const native = new NativeTestbed();
   const { startTime, environment, ...rest } = given;
   if (startTime !== undefined && startTime !== null && !(startTime instanceof Date && Number.isFinite(startTime.getTime()))) {
-    throw invalidInput('`startTime` is no valid Date');
+    throw invalidInput('`startTime` must be a valid Date');
   }
   const urls = await call((...parts) => native.call('start', ...parts), { ...rest, startTime: startTime?.getTime() });
   const testbed = new Testbed(native, urls as Urls);
@@ -401,7 +401,7 @@ export interface Hooks {
 export function useTestbed(hooks: Hooks, options?: TestbedOptions): () => Testbed {
   const before = hooks.before ?? hooks.beforeAll;
   const after = hooks.after ?? hooks.afterAll;
-  if (!before || !after) throw invalidInput('the hooks of the test runner are missing', 'give `{ before, after }` or `{ beforeAll, afterAll }`');
+  if (!before || !after) throw invalidInput("the test runner's hooks are missing", 'pass `{ before, after }` or `{ beforeAll, afterAll }`');
   let running: Testbed | undefined;
   before(async () => {
     running = await start({ speed: 1000, healthy: true, environment: true, ...optionsOf(options) });
@@ -414,7 +414,7 @@ export function useTestbed(hooks: Hooks, options?: TestbedOptions): () => Testbe
     running = undefined;
   });
   return () => {
-    if (!running) throw invalidInput('the testbed is not running', 'use it within a test');
+    if (!running) throw invalidInput('the testbed is not running', 'use it inside a test');
     return running;
   };
 }

@@ -98,7 +98,7 @@ impl From<sdk_transport::WaitProgress> for WaitProgress {
 impl WaitProgress {
     fn __repr__(&self) -> String {
         format!(
-            "WaitProgress({}: {}, look {}, {:.0} s)",
+            "WaitProgress({}: {}, poll {}, {:.0} s)",
             self.subject, self.state, self.looks, self.elapsed
         )
     }
@@ -148,7 +148,7 @@ impl Prepared {
         Self {
             future: Box::pin(async move {
                 let ended = future.await;
-                // An error of the call itself says what there is to say.
+                // The call's own error already describes the changes.
                 if ended.is_err() {
                     log.clear();
                 }
@@ -220,7 +220,7 @@ impl Prepared {
             let ended = done.lock().unwrap_or_else(PoisonError::into_inner).take();
             if let Some(ended) = ended {
                 drop(task);
-                // What was told before the end is heard before the end.
+                // Deliver pending progress reports before the result.
                 while let Some(job) = next(&jobs) {
                     run(job).map_err(interrupted)?;
                 }
@@ -257,13 +257,13 @@ pub(crate) fn done(py: Python<'_>, value: Py<PyAny>) -> PyResult<Py<PyAny>> {
 
 /// Builds the error for a callback that returns an awaitable during a blocking call, which has no event loop.
 fn cannot_await(py: Python<'_>, awaitable: &Py<PyAny>) -> PyErr {
-    // Otherwise Python would complain, too, that it was never awaited.
+    // Otherwise Python would also warn that it was never awaited.
     let _ = awaitable.call_method0(py, "close");
     raise(
         &Error::invalid_input(
             "a callback returned a coroutine, which a blocking call cannot await",
         )
-        .with_hint("give an ordinary function, or make the call with an AsyncClient"),
+        .with_hint("pass a regular function, or use an `AsyncClient`"),
     )
 }
 
@@ -273,7 +273,7 @@ fn next(jobs: &Mutex<Receiver<Job>>) -> Option<Job> {
 }
 
 fn send(to: &Mutex<Sender<Job>>, job: Job) {
-    // A caller that is gone hears nothing any more.
+    // The caller may be gone.
     let _ = to.lock().unwrap_or_else(PoisonError::into_inner).send(job);
 }
 
@@ -348,11 +348,11 @@ impl AwaitedCall {
             .unwrap_or_else(PoisonError::into_inner)
             .take()
         else {
-            return Err(PyRuntimeError::new_err("a call cannot begin twice"));
+            return Err(PyRuntimeError::new_err("the call has already started"));
         };
         let post: Arc<Post> = Arc::new(move |job| {
             visit_python(|py| {
-                // A loop that is closed hears nothing any more.
+                // The event loop may be closed.
                 let _ = Py::new(py, AwaitedJob(Mutex::new(Some(job))))
                     .and_then(|job| post.call1(py, (job,)));
             });

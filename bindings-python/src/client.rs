@@ -23,7 +23,7 @@ use crate::{
     data::{IntoPython, argument, arguments, from_value, plain_data, seconds, text, type_name},
     elsewhere,
     error::raise,
-    list::List,
+    list::new_list,
     model::Part,
     pages::Pages,
     response::{Response, ResponseLog},
@@ -92,7 +92,7 @@ impl Client {
         }
         let server = self.server.lock().map_err(|error| raise(&error))?;
         server.clone().ok_or_else(|| {
-            raise(&Error::invalid_input("the client is closed").with_hint("make a new one"))
+            raise(&Error::invalid_input("the client is closed").with_hint("create a new client"))
         })
     }
 
@@ -168,7 +168,7 @@ impl Client {
         let mut closed = self.closed.subscribe();
         async move {
             let closed = async {
-                // A client that nobody has any more was not closed.
+                // Dropping the client does not close it.
                 if is_one_request || closed.wait_for(|closed| *closed).await.is_err() {
                     pending::<()>().await;
                 }
@@ -213,9 +213,12 @@ impl IntoPython for Answered {
                 items, unreadable, ..
             } => {
                 let (Type::Elements(kind) | Type::Pages(kind) | Type::List(kind)) = self.0 else {
-                    return Err(raise(&Error::new(ErrorKind::Internal, "a list came")));
+                    return Err(raise(&Error::new(
+                        ErrorKind::Internal,
+                        "expected a single value, but the response is a list",
+                    )));
                 };
-                Ok(Bound::new(py, List::new(py, *kind, items, &unreadable)?)?.into_any())
+                new_list(py, *kind, items, &unreadable)
             }
         }
     }
@@ -233,7 +236,7 @@ fn settings(
         Some((_, Ok(clock))) => Some(clock.get().clock()),
         Some((clock, Err(_))) => {
             return Err(raise(&Error::invalid_input(format!(
-                "`clock`: expected the clock of a testbed, not {}",
+                "`clock`: expected `testbed.clock`, not {}",
                 type_name(clock)
             ))));
         }
@@ -322,7 +325,7 @@ impl Client {
             if let Some(project) = project {
                 builder = builder.project(project);
             }
-            // Simulated servers answer as fast as they can.
+            // The simulator needs no rate limit.
             if clock.is_some() {
                 builder = builder.no_rate_limits();
             }
@@ -353,14 +356,14 @@ impl Client {
         if let Some(callback) = on_progress {
             if !callback.is_callable() {
                 return Err(raise(&Error::invalid_input(
-                    "`on_progress` is not callable",
+                    "`on_progress` must be callable",
                 )));
             }
             let inspect = py.import("inspect")?;
             let is_coroutine = inspect.call_method1("iscoroutinefunction", (&callback,))?;
             if !self.awaited && is_coroutine.is_truthy()? {
                 return Err(raise(&Error::invalid_input(
-                    "`on_progress` is a coroutine function: AsyncClient awaits it, Client cannot",
+                    "`on_progress` is a coroutine function, which requires an `AsyncClient`",
                 )));
             }
             let (progress, callback) = (progress.clone(), Arc::new(callback.unbind()));
@@ -390,7 +393,7 @@ impl Client {
             Value::String(_) | Value::Number(_) | Value::Object(_)
         ) {
             return Err(raise(&Error::invalid_input(format!(
-                "`{name}`: expected a key or an object that has one, not {}",
+                "`{name}`: expected an ID, a name or an object from a response, not {}",
                 type_name(value)
             ))));
         }
@@ -442,7 +445,10 @@ impl Client {
                             .collect(),
                         next,
                     }),
-                    Answer::Value(_) => Err(Error::new(ErrorKind::Internal, "no list came")),
+                    Answer::Value(_) => Err(Error::new(
+                        ErrorKind::Internal,
+                        "expected a list, but the response is a single value",
+                    )),
                 }
             }
         };
@@ -465,12 +471,17 @@ impl Client {
     ) -> PyResult<Py<PyAny>> {
         let (method, path) = (text("method", method)?, text("path", path)?);
         let Value::Object(mut content) = plain_data(content, "")? else {
-            return Err(raise(&Error::invalid_input("arguments have names")));
+            return Err(raise(&Error::invalid_input(
+                "arguments must be passed by keyword",
+            )));
         };
         content.retain(|_, value| !value.is_null());
         let server = self.timed(timeout)?;
         let method = Method::from_bytes(method.as_bytes()).map_err(|_| {
-            raise(&Error::invalid_input("`method` is no HTTP method").with_operation("call"))
+            raise(
+                &Error::invalid_input("`method` must be an HTTP method, such as GET")
+                    .with_operation("call"),
+            )
         })?;
         let named = |error: Error| error.with_operation("call");
         match server.clone() {

@@ -88,7 +88,7 @@ fn data(
         raise(&Error::invalid_input(format!("{place}{what}")))
     };
     if depth > DEEPEST {
-        return Err(refuse("it is nested too deeply, or contains itself"));
+        return Err(refuse("the value is nested too deeply or contains itself"));
     }
     if value.is_none() {
         return Ok(Value::Null);
@@ -99,7 +99,9 @@ fn data(
     if let Ok(text) = value.cast::<PyString>() {
         return match text.to_str() {
             Ok(text) => Ok(text.into()),
-            Err(_) => Err(refuse("the text has characters that are none (surrogates)")),
+            Err(_) => Err(refuse(
+                "the string contains surrogates, which are not valid Unicode",
+            )),
         };
     }
     if let Ok(bytes) = value.cast::<PyBytes>() {
@@ -123,7 +125,7 @@ fn data(
             }
             let Ok(name) = name.extract::<String>() else {
                 return Err(refuse(&format!(
-                    "expected str as keys, not {}",
+                    "dict keys must be str, not {}",
                     type_name(&name)
                 )));
             };
@@ -156,7 +158,7 @@ fn data(
     if value.hasattr("__fspath__")? {
         return data(&value.call_method0("__fspath__")?, place, depth + 1, model);
     }
-    // Also what is a number to Python without being its own kind of number.
+    // This includes other numeric types, such as NumPy's.
     if let Ok(number) = value.extract::<i64>() {
         return Ok(number.into());
     }
@@ -164,15 +166,15 @@ fn data(
         return Ok(number.into());
     }
     if value.cast::<PyInt>().is_ok() {
-        return Err(refuse("the number has more than 64 bits"));
+        return Err(refuse("the number does not fit in 64 bits"));
     }
     match value.extract::<f64>() {
         Ok(number) => match serde_json::Number::from_f64(number) {
             Some(number) => Ok(number.into()),
-            None => Err(refuse("the number is not finite")),
+            None => Err(refuse("the number must be finite")),
         },
         Err(_) => Err(refuse(&format!(
-            "expected plain data, not {}",
+            "expected a JSON-compatible value, not {}",
             type_name(value)
         ))),
     }
@@ -187,7 +189,7 @@ pub(crate) fn type_name(value: &Bound<'_, PyAny>) -> String {
     value
         .get_type()
         .name()
-        .map_or_else(|_| "something else".to_owned(), |name| name.to_string())
+        .map_or_else(|_| "an unknown type".to_owned(), |name| name.to_string())
 }
 
 /// Converts one call argument to JSON, replacing models with references to them.
@@ -199,7 +201,9 @@ pub(crate) fn argument(value: &Bound<'_, PyAny>, name: &str) -> PyResult<Value> 
 pub(crate) fn arguments(arguments: &Bound<'_, PyAny>) -> PyResult<Map<String, Value>> {
     match argument(arguments, "")? {
         Value::Object(arguments) => Ok(arguments),
-        _ => Err(raise(&Error::invalid_input("arguments have names"))),
+        _ => Err(raise(&Error::invalid_input(
+            "arguments must be passed by keyword",
+        ))),
     }
 }
 
@@ -241,13 +245,13 @@ pub(crate) fn seconds(name: &str, value: &Bound<'_, PyAny>) -> PyResult<Duration
     } else {
         value.extract().map_err(|_| {
             raise(&Error::invalid_input(format!(
-                "`{name}` is neither seconds nor a timedelta"
+                "`{name}` must be a number of seconds or a timedelta"
             )))
         })?
     };
     Duration::try_from_secs_f64(seconds).map_err(|_| {
         raise(&Error::invalid_input(format!(
-            "`{name}` is {seconds}: give a time span of 0 seconds or more"
+            "`{name}` must be 0 seconds or more, not {seconds}"
         )))
     })
 }

@@ -109,13 +109,13 @@ impl Driver {
             (maas, Some(palette)) => (maas, palette),
             (Server::Palette(_), None) => {
                 return Err(raise(&Error::invalid_input(
-                    "a driver of pools takes a client of MAAS",
+                    "`PoolDriver` requires a MAAS client",
                 )));
             }
         };
         let (Server::Maas(maas), Server::Palette(palette)) = (maas, palette) else {
             return Err(raise(&Error::invalid_input(
-                "a driver takes a client of MAAS and a client of Palette, in this order",
+                "expected a MAAS client and a Palette client, in this order",
             )));
         };
         let driver = lifecycle_driver::Driver::new(maas, palette).watch(watch);
@@ -141,7 +141,7 @@ impl Driver {
         let watch: WatchOptions = from_python("", watch, Quoting::Plain)?;
         let management: ManagementCluster = from_python("", management, Quoting::Plain)?;
         let Server::Maas(maas) = maas.server()? else {
-            let error = Error::invalid_input("`maas`: expected a client of MAAS");
+            let error = Error::invalid_input("`maas`: expected a MAAS client");
             return Err(raise(&error));
         };
         let driver = lifecycle_driver::Driver::cluster_api(management, maas);
@@ -172,10 +172,7 @@ impl Driver {
     ///
     /// `hooks` names the hooks that the caller provides. `limits` holds `timeout_ms`, `agreed` and `max_lost`.
     #[pyo3(signature = (name, given, hooks = Vec::new(), limits = None))]
-    #[allow(
-        clippy::needless_pass_by_value,
-        reason = "Python hands a list over by value"
-    )]
+    #[allow(clippy::needless_pass_by_value, reason = "PyO3 passes lists by value")]
     fn start(
         &self,
         name: &str,
@@ -255,13 +252,17 @@ impl Operation {
         carry_out(py, awaited, async move {
             let mut work = work.lock().await;
             let Some(operation) = work.as_mut() else {
-                return Err(Error::invalid_input("the operation has given its result"));
+                return Err(Error::invalid_input(
+                    "the operation has already returned its result",
+                ));
             };
-            // What is cancelled here is still there to be asked again.
+            // If this call is cancelled, the operation remains available for the next call.
             while operation.next().await.is_some() {}
             match work.take() {
                 Some(operation) => operation.finish().await.map(Json),
-                None => Err(Error::invalid_input("the operation has given its result")),
+                None => Err(Error::invalid_input(
+                    "the operation has already returned its result",
+                )),
             }
         })
     }

@@ -15,7 +15,7 @@ fn class(py: Python<'_>, kind: ErrorKind) -> PyResult<Bound<'_, PyAny>> {
 
 /// The exception for an error.
 pub(crate) fn exception<'py>(py: Python<'py>, error: &Error) -> PyResult<Bound<'py, PyAny>> {
-    let exception = class(py, error.kind())?.call1((error.to_string(),))?;
+    let exception = class(py, error.kind())?.call1((format!("{error:#}"),))?;
     exception.setattr("code", error.code())?;
     exception.setattr("message", error.message())?;
     exception.setattr("hint", error.hint())?;

@@ -28,7 +28,7 @@ mod testbed;
 
 use std::ffi::OsString;
 
-use pyo3::{prelude::*, types::PySequence};
+use pyo3::prelude::*;
 
 /// Runs the `palette-maas` CLI and returns its exit code. `program` is the command that relaunches the CLI.
 #[pyfunction]
@@ -47,8 +47,6 @@ fn _native(module: &Bound<'_, PyModule>) -> PyResult<()> {
     module.add_class::<client::Client>()?;
     module.add_class::<pages::Pages>()?;
     module.add_class::<model::Model>()?;
-    module.add_class::<list::List>()?;
-    PySequence::register::<list::List>(module.py())?;
     module.add_class::<secret::Secret>()?;
     module.add_class::<call::AwaitedCall>()?;
     module.add_class::<call::WaitProgress>()?;
@@ -68,6 +66,6 @@ fn _native(module: &Bound<'_, PyModule>) -> PyResult<()> {
     let end_visits = wrap_pyfunction!(runtime::end_visits, module)?;
     let at_exit = module.py().import("atexit")?;
     at_exit.call_method1("register", (end_visits,))?;
-    // What users may import is said by the Python modules.
+    // The Python modules define the public names.
     module.dict().del_item("__all__")
 }

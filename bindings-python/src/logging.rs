@@ -63,7 +63,7 @@ fn log(logger: &Bound<'_, PyAny>, record: &Record) -> PyResult<()> {
     let py = logger.py();
     let keywords = PyDict::new(py);
     keywords.set_item("extra", pythonize::pythonize(py, &record.fields)?)?;
-    // The line that made the call stands above the method and its decorator.
+    // Skip the method and its decorator, to reach the caller's frame.
     keywords.set_item("stacklevel", 3)?;
     let arguments: Bound<'_, PyTuple> =
         (number(record.level), "%s", record.to_string()).into_pyobject(py)?;

@@ -182,7 +182,7 @@ impl<'de> DeserializeSeed<'de> for Name {
 
 /// Builds the error for unparsable JSON. Responses are normalized on arrival, so this indicates a bug in the package.
 pub(crate) fn unreadable(error: serde_json::Error) -> PyErr {
-    raise(&Error::decode("the answer cannot be read").with_source(error))
+    raise(&Error::decode("could not decode the response").with_source(error))
 }
 
 /// Returns the Python package that corresponds to a Rust client module.
@@ -308,7 +308,7 @@ impl Model {
         match model.cast::<Self>() {
             Ok(model) => Ok(Self::new(model.get().record, model.get().part.clone())),
             Err(_) => Err(PyTypeError::new_err(
-                "models come out of answers; from_dict() makes one of plain data",
+                "models cannot be constructed directly; use from_dict()",
             )),
         }
     }
@@ -317,9 +317,7 @@ impl Model {
     fn _get<'py>(&self, py: Python<'py>, name: &str) -> PyResult<Bound<'py, PyAny>> {
         let known = (self.record)().fields;
         let Some(index) = known.iter().position(|field| field.name == name) else {
-            return Err(PyAttributeError::new_err(format!(
-                "there is no field {name}"
-            )));
+            return Err(PyAttributeError::new_err(format!("unknown field {name}")));
         };
         let read = || self.field(index)?.read(py, &known[index].kind);
         if !is_worth_keeping(&known[index].kind) {
@@ -334,7 +332,7 @@ impl Model {
                 value
             }
         };
-        // The program may change its list, but not this object.
+        // Return a copy, so that the caller cannot modify the cached list.
         match value.cast::<PyList>() {
             Ok(list) => Ok(list.get_slice(0, list.len()).into_any()),
             Err(_) => Ok(value),
@@ -407,7 +405,10 @@ impl Model {
     #[classmethod]
     fn from_json<'py>(cls: &Bound<'py, PyType>, text: &str) -> PyResult<Bound<'py, PyAny>> {
         let Some(record) = described(cls)? else {
-            return Err(PyTypeError::new_err(format!("{} is no model", cls.name()?)));
+            return Err(PyTypeError::new_err(format!(
+                "{} is not a model class",
+                cls.name()?
+            )));
         };
         let text = normal(&Type::Record(record), text.as_bytes()).map_err(|error| raise(&error))?;
         cls.call1((Self::new(record, text.into_boxed_str().into()),))

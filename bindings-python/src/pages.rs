@@ -11,7 +11,7 @@ use crate::{
     call::Progress,
     client::{Client, Server},
     data::IntoPython,
-    list::List,
+    list::new_list,
     runtime::Connected,
 };
 
@@ -68,7 +68,7 @@ impl IntoPython for Option<Chunk> {
                 Err(error) => unreadable.push(error),
             }
         }
-        Ok(Bound::new(py, List::new(py, kind, items, &unreadable)?)?.into_any())
+        new_list(py, kind, items, &unreadable)
     }
 }
 
@@ -80,9 +80,9 @@ impl Asked {
         let Some(mut found) = self.chunks.next().await else {
             return Ok(None);
         };
-        // An element that cannot be read spoils only itself.
-        let spoils_all = |item: &Result<_, Error>| matches!(item, Err(error) if error.kind() != ErrorKind::Decode);
-        if let Some(at) = found.iter().position(spoils_all) {
+        // An item that cannot be decoded does not affect the others.
+        let is_fatal = |item: &Result<_, Error>| matches!(item, Err(error) if error.kind() != ErrorKind::Decode);
+        if let Some(at) = found.iter().position(is_fatal) {
             self.failed = found.split_off(at).into_iter().find_map(Result::err);
             if found.is_empty() {
                 return self.failed.take().map_or(Ok(None), Err);

@@ -129,7 +129,7 @@ impl Response {
     fn decoded(&self) -> PyResult<&str> {
         std::str::from_utf8(&self.body).map_err(|error| {
             raise(&sdk_transport::Error::decode(format!(
-                "the body is no text: {error}"
+                "the response body is not valid UTF-8: {error}"
             )))
         })
     }
@@ -170,7 +170,7 @@ impl Response {
     fn json<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
         let value: serde_json::Value = serde_json::from_str(self.decoded()?).map_err(|error| {
             raise(&sdk_transport::Error::decode(format!(
-                "the body is no JSON: {error}"
+                "the response body is not valid JSON: {error}"
             )))
         })?;
         plain(py, &value)

@@ -135,11 +135,11 @@ impl<T> Connected<T> {
         Err(Error::new(
             ErrorKind::InvalidInput,
             format!(
-                "this {} was made in another process and cannot be used after a fork",
+                "this {} was created in another process and cannot be used after a fork",
                 self.what
             ),
         )
-        .with_hint("make a new one in the child, or start processes with the `spawn` method"))
+        .with_hint("create it in the child process, or start processes with the `spawn` method"))
     }
 
     /// Takes the value out. Returns `None` in a forked child, because the parent owns the value.

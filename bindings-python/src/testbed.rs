@@ -114,7 +114,7 @@ fn timestamp(time: &Bound<'_, PyAny>) -> PyResult<Timestamp> {
     let text: String = time.call_method0("isoformat")?.extract()?;
     text.parse().map_err(|_| {
         raise(&Error::invalid_input(format!(
-            "`start_time` is {text}: give a datetime with a time zone"
+            "`start_time` must have a time zone, but is {text}"
         )))
     })
 }
@@ -150,7 +150,7 @@ impl Testbed {
         match &*self.running.lock().map_err(|error| raise(&error))? {
             Some(running) => Ok(look(running)),
             None => Err(raise(
-                &Error::invalid_input("the testbed is stopped").with_hint("start a new one"),
+                &Error::invalid_input("the testbed is stopped").with_hint("start a new testbed"),
             )),
         }
     }

@@ -15,7 +15,8 @@ record each API call at DEBUG level.
 import logging
 
 from . import errors
-from ._native import ANY, KEEP, List, Response, ResponseLog, ResponseMeta, Secret, WaitProgress, __version__
+from ._list import List
+from ._native import ANY, KEEP, Response, ResponseLog, ResponseMeta, Secret, WaitProgress, __version__
 from ._pages import AsyncPages, Pages
 from .errors import *  # noqa: F403
 
@@ -34,5 +35,5 @@ __all__ = [
 ]
 __all__ += errors.__all__
 
-# What a program does not want to hear is not printed by default.
+# Print no log records unless the application configures logging.
 logging.getLogger(__name__).addHandler(logging.NullHandler())

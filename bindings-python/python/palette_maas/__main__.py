@@ -8,7 +8,7 @@ from . import _native
 
 def main() -> None:
     """Runs the command with the arguments of this process."""
-    # The command hears Ctrl-C itself, and says then what there is by now.
+    # The CLI handles Ctrl-C itself, and reports what it has changed.
     signal.signal(signal.SIGINT, signal.SIG_DFL)
     sys.exit(_native.run_command([sys.executable, "-m", "palette_maas"], sys.argv[1:]))
 

@@ -62,16 +62,16 @@ def _checking(
                 _refuse_unset(decisive, {**dict(zip(known, arguments)), **named}, unless)
             return method(*arguments, **named)
         except BaseException as error:
-            # Reports of errors show local variables, and know secrets by the names of these.
+            # Error reporters show local variables and detect secrets only by name, so clear the arguments.
             if error.__traceback__ and error.__traceback__.tb_next is None:
-                _say_where_else(error, arguments, method.__name__)
+                _suggest_other_method(error, arguments, method.__name__)
             arguments, named = (), {}
-            _forget(error.__traceback__)
+            _clear_locals(error.__traceback__)
             raise
 
     mark: Callable[[Callable[..., Any]], object] | None = getattr(inspect, "markcoroutinefunction", None)
     if mark and inspect.iscoroutinefunction(method):
-        mark(refusing)  # Python 3.12 or newer: mocks of the class then know what is awaited.
+        mark(refusing)  # Python 3.12 or newer: mocks of the class then know which methods are async.
     return refusing
 
 
@@ -89,18 +89,18 @@ def keyed(*calls: str) -> Decorator:
 
 
 def _without_keys(line: str, *_arguments: object, **_named: object) -> NoReturn:
-    raise AttributeError(f"write {line}")
+    raise AttributeError(f"missing ID; use {line}")
 
 
-def _say_where_else(error: BaseException, arguments: tuple[Any, ...], call: str) -> None:
+def _suggest_other_method(error: BaseException, arguments: tuple[Any, ...], call: str) -> None:
     """Adds the correct call to the error if the arguments fit another method, as in `machines.deploy("p77gwg")`."""
     if isinstance(error, (TypeError, errors.InvalidInputError)) and arguments and isinstance(arguments[0], Calls):
         line = arguments[0]._client.elsewhere(type(arguments[0]).__name__, call)
         if line:
-            error.args = (f"{error}; for one alone: {line}",)
+            error.args = (f"{error}; for a single object, use {line}",)
 
 
-def _forget(traceback: TracebackType | None) -> None:
+def _clear_locals(traceback: TracebackType | None) -> None:
     """Clears the local variables in this package's traceback frames. Frames of user callbacks are unchanged."""
     while traceback is not None:
         if str(traceback.tb_frame.f_globals.get("__name__")).startswith(f"{__package__}."):
@@ -115,7 +115,7 @@ def _refuse_unset(decisive: tuple[str, ...], given: dict[str, Any], unless: str 
     for name in decisive:
         if name in given and given[name] is None:
             raise errors.InvalidInputError(
-                f"`{name}`: expected a str, not NoneType; set the variable that it comes from, or leave the argument out if the environment is to decide"
+                f"`{name}`: expected a str, not NoneType; pass a value, or omit the argument to read it from the environment"
             )
 
 
@@ -123,8 +123,8 @@ def missing(of: object, name: str, elsewhere: Callable[[], str | None]) -> Attri
     """Builds the `AttributeError` for an unknown attribute, with the correct call if there is one."""
     message = f"{type(of).__name__!r} object has no attribute {name!r}"
     if not name.startswith("_") and (line := elsewhere()):
-        return AttributeError(f"{message}; write {line}")
-    # Python itself would take `power_state` for `power_cycle`, not for `query_power_state`.
+        return AttributeError(f"{message}; use {line}")
+    # For `power_state`, Python's own suggestion would be `power_cycle` instead of `query_power_state`.
     longer = [known for known in dir(type(of)) if known.endswith(f"_{name}") and not known.startswith("_")]
     if len(longer) == 1:
         return AttributeError(f"{message}; did you mean {longer[0]!r}?")
@@ -142,7 +142,7 @@ class Calls:
     def __repr__(self) -> str:
         return f"{type(self).__name__}()"
 
-    if not TYPE_CHECKING:  # Type checkers know the calls, and what is none.
+    if not TYPE_CHECKING:  # Hidden so that type checkers report unknown methods.
 
         def __getattr__(self, name: str) -> Any:
             raise missing(self, name, lambda: self._client.elsewhere(type(self).__name__, name))

@@ -40,7 +40,7 @@ async def drive(call: AwaitedCall) -> Any:
         return ended[0]
     except BaseException as error:
         if left := call.interrupt():
-            # Nobody sees what ends a task that was cancelled.
+            # The exception of a cancelled task is usually discarded.
             explain(error, left, unseen=isinstance(error, (asyncio.CancelledError, GeneratorExit)))
         raise
     finally:

@@ -36,9 +36,10 @@ class Data(dict[str, Any]):
     _of: ClassVar[str]
     _defaults: ClassVar[dict[str, Any]]
 
-    def __init_subclass__(cls, of: str | None = None) -> None:
+    def __init_subclass__(cls, of: str | None = None, init: bool = True) -> None:
+        # `init=False` only tells type checkers to keep the inherited constructor.
         cls._of = of or cls.__name__
-        # What stands in the class would hide what stands in the dict.
+        # A class attribute would shadow the value in the dict.
         cls._defaults = getattr(cls, "_defaults", {}) | {
             name: value for name, value in vars(cls).items() if not name.startswith("_") and not isinstance(value, METHODS)
         }
@@ -54,7 +55,7 @@ class Data(dict[str, Any]):
             made[key] = shaped(hints.get(key, Any), value)
         return made
 
-    if not TYPE_CHECKING:  # Type checkers know the fields, and what is none.
+    if not TYPE_CHECKING:  # Hidden so that type checkers report unknown fields.
 
         def __init__(self, *given: Any, **fields: Any) -> None:
             super().__init__(*given)
@@ -69,17 +70,17 @@ class Data(dict[str, Any]):
                 return self[key]
             if name not in self._defaults:
                 known = ", ".join(_hints(type(self)))
-                raise AttributeError(f"{type(self).__name__} has no field {name!r}; it has {known}", name=name, obj=self)
+                raise AttributeError(f"{type(self).__name__} has no field {name!r}; its fields are {known}", name=name, obj=self)
             value = shaped(_hints(type(self))[key], copy.deepcopy(self._defaults[name]))
             if isinstance(value, (dict, list)):
-                self[key] = value  # So that what is added to it stays.
+                self[key] = value  # Stored, so that changes to the default persist.
             return value
 
         def __setattr__(self, name: str, value: Any) -> None:
             if name.startswith("_"):
                 object.__setattr__(self, name, value)
             elif hasattr(dict, name):
-                raise AttributeError(f"{name!r} is a method of dicts: the field is {name}_", name=name, obj=self)
+                raise AttributeError(f"{name!r} is a dict method; use {name}_ for the field", name=name, obj=self)
             elif name.removesuffix("_") not in (known := _hints(type(self))):
                 near = difflib.get_close_matches(name, known, n=1)
                 hint = f"; did you mean {near[0]!r}?" if near else ""
@@ -93,7 +94,7 @@ class Data(dict[str, Any]):
 
         def load(fields: dict[str, Any]) -> Any:
             if not _fits(cls, fields):
-                raise ValueError(f"these are not the fields of {cls.__name__}")
+                raise ValueError(f"the fields do not match {cls.__name__}")
             return cls._shaped(fields)
 
         return _pydantic.of_object(cls, load, dict)
@@ -113,6 +114,9 @@ class Data(dict[str, Any]):
 
     def __str__(self) -> str:
         return _native.in_words(self._of, self) or repr(self)
+
+    def __format__(self, spec: str) -> str:
+        return format(str(self), spec)
 
     def _repr_html_(self) -> str | None:
         """Renders the value as HTML for Jupyter notebooks."""

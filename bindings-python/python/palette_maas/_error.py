@@ -50,7 +50,7 @@ class Error(Exception):
     retryable: bool = False
     """Whether retrying the same call later may succeed."""
 
-    if not TYPE_CHECKING:  # Type checkers know the attributes, and what is none.
+    if not TYPE_CHECKING:  # Hidden so that type checkers report unknown attributes.
 
         def __getattr__(self, name: str) -> Any:
             from ._near import no_attribute

@@ -27,7 +27,7 @@ def checked(hooks: Mapping[str, Any], awaited: bool, driver: str) -> dict[str, C
         if not callable(hook):
             raise errors.InvalidInputError(f"`{name}`: expected a function, not {hook!r}")
         if not awaited and inspect.iscoroutinefunction(hook):
-            raise errors.InvalidInputError(f"`{name}` is a coroutine function: Async{driver} awaits it, {driver} cannot")
+            raise errors.InvalidInputError(f"`{name}` is a coroutine function, which requires an `Async{driver}`")
     return present
 
 
@@ -48,7 +48,7 @@ class Hooks:
             if inspect.isawaitable(outcome):
                 if inspect.iscoroutine(outcome):
                     outcome.close()
-                raise TypeError(f"{name} has to be awaited: go through the operation with `async for`, or await it")
+                raise TypeError(f"{name} returned an awaitable; use `await` or `async for` on the operation")
             ready = _ready(name, outcome)
         except Exception as error:
             _failed(operation, question, error)
@@ -57,7 +57,7 @@ class Hooks:
 
     def begin(self, operation: _native.Operation, question: dict[str, Any]) -> None:
         """Starts the requested hook in a background task while the operation continues."""
-        import asyncio  # As below: whoever imports a driver may never need an event loop.
+        import asyncio  # Imported late, because blocking callers never need it.
 
         task = asyncio.get_running_loop().create_task(self._answered(operation, question))
         self._tasks.add(task)
@@ -88,11 +88,11 @@ def _ready(name: str, outcome: object) -> bool:
     if name != "is_ready":
         return True
     if not isinstance(outcome, bool):
-        raise TypeError(f"is_ready returned {outcome!r}, neither True nor False")
+        raise TypeError(f"is_ready must return True or False, not {outcome!r}")
     return outcome
 
 
 def _failed(operation: _native.Operation, question: dict[str, Any], error: Exception) -> None:
-    # The event has one line of it; whoever looks for the mistake needs the traceback.
-    _logger.debug("%s of %s failed", question["hook"], question["machine"]["name"], exc_info=error)
+    # The event has only the message, so log the traceback.
+    _logger.debug("hook %s failed for %s", question["hook"], question["machine"]["name"], exc_info=error)
     operation.answer(question["id"], f"{type(error).__name__}: {error}")

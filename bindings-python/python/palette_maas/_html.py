@@ -15,9 +15,9 @@ def plan(plan: Plan) -> str:
     peak = ", ".join(f"{pool} {count}" for pool, count in plan.peak_machines.items())
     least = ", ".join(f"{pool} {count}" for pool, count in plan.min_available.items())
     figures = {
-        "duration": f"{plan.duration_p50_s // 60} min, at most {plan.duration_p90_s // 60} min in nine of ten cases",
-        "most machines": peak,
-        "fewest available": least,
+        "estimated time": f"{plan.duration_p50_s // 60}m (90th percentile: {plan.duration_p90_s // 60}m)",
+        "peak machines": peak,
+        "minimum available nodes": least,
     }
     notes = [("blocker", finding) for finding in plan.blockers] + [("risk", finding) for finding in plan.risks]
     start = plan.steps[0].at_ms if plan.steps else 0
@@ -30,7 +30,7 @@ def plan(plan: Plan) -> str:
     return (
         f"<p><b>{'Feasible' if plan.feasible else 'NOT feasible'}</b></p>"
         f"<table>{''.join(_row([name, value]) for name, value in figures.items())}</table>"
-        f"<table><thead>{_row(['when', 'what', 'machine', 'why'], 'th')}</thead><tbody>{''.join(rows)}</tbody></table>"
+        f"<table><thead>{_row(['time', 'action', 'machine', 'reason'], 'th')}</thead><tbody>{''.join(rows)}</tbody></table>"
         f"<ul>{''.join(f'<li>{kind}: {escape(str(finding))}</li>' for kind, finding in notes)}</ul>"
     )
 

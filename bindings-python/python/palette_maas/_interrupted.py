@@ -19,6 +19,6 @@ def explain(error: BaseException, left: str, unseen: bool) -> None:
     if add_note:
         add_note(left)
     if unseen or not add_note:
-        # Where warnings are errors, this one must not take the place of the exception.
+        # If warnings are errors, this warning must not replace the exception.
         with suppress(RuntimeWarning):
             warn(left, RuntimeWarning)

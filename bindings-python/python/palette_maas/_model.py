@@ -10,7 +10,7 @@ from typing import Any
 from . import _native
 from ._calls import missing
 
-# What people call a thing by, and where they read how it is; the first that there is.
+# The fields that `repr` shows: the first title that the model has, and its state.
 TITLES = ("hostname", "name", "username", "cidr", "version")
 STATES = ("status", "state")
 
@@ -39,6 +39,9 @@ class Model(_native.Model):
         name = self._name()
         return repr(self) if name is None else name
 
+    def __format__(self, spec: str) -> str:
+        return format(str(self), spec)
+
     def _shown(self) -> list[str]:
         """Returns the identifying fields and the state to show in `repr`."""
         names = set(self._names())
@@ -57,7 +60,7 @@ class Model(_native.Model):
                     shown.append(str(state))
         return shown
 
-    if not typing.TYPE_CHECKING:  # Type checkers know the fields, and what is none.
+    if not typing.TYPE_CHECKING:  # Hidden so that type checkers report unknown fields.
 
         def __getattr__(self, name: str) -> Any:
             raise missing(self, name, lambda: self._elsewhere(name))

@@ -1,17 +1,14 @@
 """Type stubs for the native extension module."""
 
 import builtins
-from collections.abc import Awaitable, Callable, Coroutine, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Coroutine, Mapping, Sequence
 from datetime import datetime, timedelta
-from typing import Any, Generic, Literal, NoReturn, TypeVar, final, overload
+from typing import Any, Generic, Literal, NoReturn, TypeVar, final
 
 from typing_extensions import Self, disjoint_base
 
-from ._error import Error
-
 _T = TypeVar("_T", covariant=True)
 _R = TypeVar("_R")
-_U = TypeVar("_U")
 _Seconds = float | timedelta | None
 
 __version__: str
@@ -110,36 +107,6 @@ class Secret(Generic[_T]):
         """Returns the secret in plain text. Do not log or store the result."""
     @classmethod
     def __get_pydantic_core_schema__(cls, _source: Any, _handler: Any) -> Any: ...
-    @classmethod
-    def __class_getitem__(cls, item: Any, /) -> Any: ...
-
-@final
-class List(Sequence[_T]):
-    """The sequence of items that a list call returns.
-
-    An item that cannot be decoded is omitted. `unreadable` has an error for each omitted item, with its position and
-    the reason.
-    """
-
-    def __len__(self) -> int: ...
-    @overload
-    def __getitem__(self, index: int, /) -> _T: ...
-    @overload
-    def __getitem__(self, index: slice, /) -> builtins.list[_T]: ...
-    def __iter__(self) -> Iterator[_T]: ...
-    def __contains__(self, item: object, /) -> bool: ...
-    def __add__(self, other: Iterable[_U], /) -> builtins.list[_T | _U]: ...
-    def __eq__(self, other: object, /) -> bool: ...
-    def __reduce__(self) -> tuple[Any, ...]: ...
-    def index(self, value: Any) -> int: # type: ignore[override]
-        """Returns the index of the first item that equals `value`."""
-    def count(self, value: Any) -> int:
-        """Returns the number of items that equal `value`."""
-    @property
-    def unreadable(self) -> builtins.list[Error]:
-        """One error for each item in the response that could not be decoded."""
-    @classmethod
-    def __get_pydantic_core_schema__(cls, source: Any, handler: Any) -> Any: ...
     @classmethod
     def __class_getitem__(cls, item: Any, /) -> Any: ...
 

@@ -11,7 +11,7 @@ from pydantic.json_schema import JsonSchemaValue
 from pydantic_core import core_schema
 
 from . import errors
-from ._native import List
+from ._list import List
 from ._typing import TypedDict
 
 
@@ -22,7 +22,7 @@ def of_object(cls: type[Any], load: Callable[[Any], Any], dump: Callable[[Any], 
         if isinstance(value, cls):
             return value
         if not isinstance(value, Mapping):
-            raise ValueError(f"expected {cls.__name__} or its fields, not {type(value).__name__}")
+            raise ValueError(f"expected {cls.__name__} or a dict of its fields, not {type(value).__name__}")
         try:
             return load(value)
         except errors.Error as error:
@@ -38,7 +38,7 @@ def of_object(cls: type[Any], load: Callable[[Any], Any], dump: Callable[[Any], 
 def described(cls: type[Any], fields: Mapping[str, tuple[Any, str | None]], handler: GetJsonSchemaHandler) -> JsonSchemaValue:
     """Builds the JSON Schema of an object from the types and descriptions of its fields."""
     hints: dict[str, Any] = {name: Annotated[hint, Field(description=doc)] for name, (hint, doc) in fields.items()}
-    # What a program writes out has every field; what it takes in may leave some out.
+    # Output has every field. Input may omit fields.
     shape = TypedDict(f"{cls.__name__}Fields", hints, total=handler.mode == "serialization")  # type: ignore[misc]
     schema = handler.resolve_ref_schema(handler(TypeAdapter(shape).core_schema))
     return {**schema, "title": cls.__name__, "description": (cls.__doc__ or "").partition("\n\n")[0]}

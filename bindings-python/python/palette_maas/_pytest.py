@@ -12,7 +12,7 @@ if TYPE_CHECKING:
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    config.addinivalue_line("markers", "testbed(**options): how the fixture `testbed` starts its servers, as `palette_maas.testbed.start()`")
+    config.addinivalue_line("markers", "testbed(**options): options that the `testbed` fixture passes to `palette_maas.testbed.start()`")
 
 
 @pytest.fixture

@@ -11,7 +11,7 @@ elif sys.version_info >= (3, 12):
     from typing import NotRequired, Self, TypedDict
 else:
     try:
-        # Its TypedDict is the one that pydantic takes before Python 3.12.
+        # Before Python 3.12, pydantic accepts only this TypedDict.
         from typing_extensions import NotRequired, Self, TypedDict
     except ImportError:
         import typing

@@ -73,7 +73,7 @@ def check(document: Document, maas: maas.Client | maas.AsyncClient) -> Preflight
     try:
         client = maas._client
     except AttributeError:
-        raise errors.InvalidInputError("`maas`: expected a client of MAAS") from None
+        raise errors.InvalidInputError("`maas`: expected a MAAS client") from None
     from .maas import AsyncClient
 
     awaited = isinstance(maas, AsyncClient)

@@ -197,7 +197,7 @@ class _Document:
         return getattr(self, "_warnings", [])
 
 
-class ClusterDocument(_Document, lifecycle_types.ClusterDocument, of="ClusterDocument"):
+class ClusterDocument(_Document, lifecycle_types.ClusterDocument, of="ClusterDocument", init=False):
     """The desired state of a Kubernetes cluster, usually read from `cluster.yaml`.
 
     The document sets the control plane, the worker pools and the MAAS machines that they need. Pass it to a `Driver` to
@@ -218,7 +218,7 @@ class ClusterDocument(_Document, lifecycle_types.ClusterDocument, of="ClusterDoc
     _schema = "cluster-document.json"
 
 
-class GatewayDocument(_Document, lifecycle_types.GatewayDocument, of="GatewayDocument"):
+class GatewayDocument(_Document, lifecycle_types.GatewayDocument, of="GatewayDocument", init=False):
     """The desired state of a Palette private cloud gateway (PCG), usually read from `gateway.yaml`.
 
     The document contains no secrets, only the names of the environment variables or files that hold them. Pass it to
@@ -279,10 +279,10 @@ class Operation(Generic[T]):
     ```
     """
 
-    __slots__ = ("_native", "_kind", "_name", "_begun", "_outcome", "_hooks", "_is_awaited", "__weakref__")
+    __slots__ = ("_native", "_kind", "_name", "_started", "_outcome", "_hooks", "_is_awaited", "__weakref__")
 
     def __init__(self, native: _native.Operation, kind: type[T], name: str, hooks: Hooks | None = None, is_awaited: bool = False) -> None:
-        self._native, self._kind, self._name, self._begun, self._is_awaited = native, kind, name, False, is_awaited
+        self._native, self._kind, self._name, self._started, self._is_awaited = native, kind, name, False, is_awaited
         self._outcome: T | errors.Error | None = None
         self._hooks = hooks
 
@@ -297,7 +297,7 @@ class Operation(Generic[T]):
     def stop(self) -> None:
         """Stops the operation without rolling anything back. Code that is waiting for it gets a `CancelledError`."""
         if self._outcome is None:
-            self._outcome = errors.CancelledError(f"{self._name} was stopped before its end")
+            self._outcome = errors.CancelledError(f"{self._name} was stopped before it finished")
             self._outcome.details = {"created": self.created}
         self._native.stop()
         if self._hooks is not None:
@@ -311,10 +311,10 @@ class Operation(Generic[T]):
         the loop.
         """
         if self._is_awaited and _within_event_loop():
-            raise errors.InvalidInputError(f"`result()` would stop the event loop: write `await driver.{self._name}(…)`")
+            raise errors.InvalidInputError(f"`result()` would block the event loop; use `await driver.{self._name}(…)`")
         for _event in self:
             pass
-        return self._told()
+        return self._result_or_raise()
 
     def __await__(self) -> Generator[Any, None, T]:
         return self._awaited().__await__()
@@ -322,9 +322,9 @@ class Operation(Generic[T]):
     async def _awaited(self) -> T:
         async for _event in self:
             pass
-        return self._told()
+        return self._result_or_raise()
 
-    def _told(self) -> T:
+    def _result_or_raise(self) -> T:
         if isinstance(self._outcome, errors.Error):
             raise self._outcome
         assert self._outcome is not None
@@ -336,7 +336,7 @@ class Operation(Generic[T]):
     def __next__(self) -> Event:
         """Returns the next progress event. If the operation failed, raises its error after the last event."""
         if self._outcome is None:
-            with self._under_way():
+            with self._running():
                 while (event := self._native.next(awaited=False)) is not None:
                     if self._hooks is None or (question := event.get("question")) is None:
                         return given(Event, event)  # type: ignore[arg-type]
@@ -344,7 +344,7 @@ class Operation(Generic[T]):
                 # Another thread may have stopped it meanwhile.
                 if self._outcome is None:
                     self._outcome = given(self._kind, self._native.finish(awaited=False))
-        self._told()
+        self._result_or_raise()
         raise StopIteration
 
     def __aiter__(self) -> AsyncIterator[Event]:
@@ -353,14 +353,14 @@ class Operation(Generic[T]):
     async def __anext__(self) -> Event:
         """Returns the next progress event. If the operation failed, raises its error after the last event."""
         if self._outcome is None:
-            with self._under_way():
+            with self._running():
                 while (event := await self._native.next(awaited=True)) is not None:
                     if self._hooks is None or (question := event.get("question")) is None:
                         return given(Event, event)  # type: ignore[arg-type]
                     self._hooks.begin(self._native, question)
                 if self._outcome is None:
                     self._outcome = given(self._kind, await self._native.finish(awaited=True))
-        self._told()
+        self._result_or_raise()
         raise StopAsyncIteration
 
     def __enter__(self) -> Self:
@@ -377,8 +377,8 @@ class Operation(Generic[T]):
         self.__exit__(kind, error, traceback)
 
     @contextmanager
-    def _under_way(self) -> Generator[None, None, None]:
-        self._begun = True
+    def _running(self) -> Generator[None, None, None]:
+        self._started = True
         try:
             yield
         except errors.Error as error:
@@ -390,7 +390,7 @@ class Operation(Generic[T]):
             raise
 
     def _stopped_by(self, error: BaseException | None) -> None:
-        # Nobody sees what ends a generator; Python 3.10 has no notes.
+        # GeneratorExit is never shown, and Python 3.10 has no exception notes.
         if error is None or isinstance(error, GeneratorExit) or not self._add_note(error):
             self._warn()
         self.stop()
@@ -398,29 +398,29 @@ class Operation(Generic[T]):
     def _add_note(self, error: BaseException) -> bool:
         add_note = getattr(error, "add_note", None)
         if add_note and (left := self._native.left()):
-            add_note(f"{self._name} was not finished. It leaves:\n{left}")
+            add_note(f"{self._name} did not finish. Current state:\n{left}")
         return add_note is not None
 
     def _warn(self) -> None:
         if left := self._native.left():
-            message = f"{self._name} was stopped before its end. It leaves:\n{left}"
+            message = f"{self._name} was stopped before it finished. Current state:\n{left}"
             warnings.warn(message, RuntimeWarning, stacklevel=3, source=self)
 
     def __repr__(self) -> str:
-        return f"<Operation {self._name}{'' if self._outcome is None else ' (ended)'}>"
+        return f"<Operation {self._name}{'' if self._outcome is None else ' (finished)'}>"
 
     def __del__(self) -> None:
         if getattr(self, "_outcome", self) is not None:
             return
-        if self._begun:
+        if self._started:
             self._warn()
         else:
-            message = f"{self._name} was never begun: go through its events, or take its result"
+            message = f"{self._name} was never started; call `result()`, await it, or iterate over its events"
             warnings.warn(message, RuntimeWarning, stacklevel=2, source=self)
 
 
 def _within_event_loop() -> bool:
-    import asyncio  # Whoever imports a driver may never need an event loop.
+    import asyncio  # Imported late, because blocking callers never need it.
 
     try:
         asyncio.get_running_loop()
@@ -444,7 +444,7 @@ def _limits(timeout: float | timedelta | None = None, agreed: Agreed = ANY, max_
 def _name_of(cluster: str | Document | Gateway) -> str:
     name = cluster.get("name") if isinstance(cluster, Mapping) else cluster
     if not isinstance(name, str) or not name:
-        raise errors.InvalidInputError(f"`cluster`: expected the name of a cluster or its document, not {cluster!r}")
+        raise errors.InvalidInputError(f"`cluster`: expected a cluster name or document, not {cluster!r}")
     return name
 
 
@@ -511,7 +511,7 @@ class _Driver:
         try:
             clients = maas._client, palette._client
         except AttributeError:
-            raise errors.InvalidInputError("a driver takes a client of MAAS and a client of Palette, in this order") from None
+            raise errors.InvalidInputError("expected a MAAS client and a Palette client, in this order") from None
         self._native = _native.Driver(*clients, self._awaited, watch, maas_endpoint, key)
 
     @classmethod
@@ -592,7 +592,7 @@ class _Driver:
         try:
             client = maas._client
         except AttributeError:
-            raise errors.InvalidInputError(f"`maas`: expected a client of MAAS, not {maas!r}") from None
+            raise errors.InvalidInputError(f"`maas`: expected a MAAS client, not {maas!r}") from None
         driver = cls.__new__(cls)
         driver._native = _native.Driver.cluster_api(client, cls._awaited, watch, management)
         return driver
@@ -987,7 +987,7 @@ class Driver(_Driver):
             answer = ask(question)
             if inspect.iscoroutine(answer):
                 answer.close()
-                raise errors.InvalidInputError("`ask` is a coroutine function: AsyncDriver awaits it, Driver cannot")
+                raise errors.InvalidInputError("`ask` is a coroutine function, which requires an `AsyncDriver`")
             _answered(answers, question, answer)
         return cast(GatewayDocument, GatewayDocument._shaped(step["done"]))
 

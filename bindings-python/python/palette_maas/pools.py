@@ -77,7 +77,7 @@ __all__ = [
 __all__ += errors.__all__
 
 
-class PoolsDocument(_Document, lifecycle_types.PoolsDocument, of="PoolsDocument"):
+class PoolsDocument(_Document, lifecycle_types.PoolsDocument, of="PoolsDocument", init=False):
     """The desired state of a named set of machine pools, usually read from `pools.yaml`.
 
     Each pool has a size, allocation constraints, an image and a rolling update strategy. Pass the document to a
@@ -156,7 +156,7 @@ class _PoolDriver:
         try:
             client = maas._client
         except AttributeError:
-            raise errors.InvalidInputError("a driver of pools takes a client of MAAS") from None
+            raise errors.InvalidInputError("`PoolDriver` requires a MAAS client") from None
         self._native = _native.Driver(client, None, self._awaited, watch, None, None)
 
     @classmethod
@@ -285,7 +285,7 @@ class _PoolDriver:
 def _machines(machine: str | None, zone: str | None, tag: str | None) -> dict[str, str]:
     meant = {name: value for name, value in (("machine", machine), ("zone", zone), ("tag", tag)) if value is not None}
     if len(meant) != 1:
-        raise errors.InvalidInputError("expected the name of one machine, or `zone=`, or `tag=`")
+        raise errors.InvalidInputError("pass exactly one of a hostname, `zone=` and `tag=`")
     return meant
 
 

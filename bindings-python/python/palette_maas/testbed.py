@@ -78,7 +78,7 @@ def environment(testbed: Testbed) -> Generator[Testbed]:
         del _entered[index]
         _native.set_environment_clock(_entered[-1][0] if _entered else None)
         for name, value in before.items():
-            # Whoever came next has found the variables of this testbed, and would bring them back.
+            # A later block saved this testbed's values, and must restore the earlier ones instead.
             following = next((found for found in later if name in found), None)
             if following is not None:
                 following[name] = value
@@ -92,22 +92,22 @@ def _main() -> None:
     """Starts the servers, prints `export` lines for a shell, and serves until Ctrl-C."""
     parser = argparse.ArgumentParser(
         prog="python -m palette_maas.testbed",
-        description="Starts simulated MAAS and Palette servers on loopback and prints where they are, "
-        "as `export` lines for a shell. Ctrl-C stops them.",
+        description="Start simulated MAAS and Palette servers on loopback, and print their URLs and API keys "
+        "as `export` lines for a shell. Press Ctrl-C to stop them.",
     )
-    parser.add_argument("--port", type=int, default=0, help="port on 127.0.0.1; any free one by default")
-    parser.add_argument("--speed", type=float, default=1.0, help="simulated seconds per second; 1 by default")
-    parser.add_argument("--seed", type=int, default=0, help="seed of everything random; 0 by default")
+    parser.add_argument("--port", type=int, default=0, help="port on 127.0.0.1 (default: any free port)")
+    parser.add_argument("--speed", type=float, default=1.0, help="simulated seconds per real second (default: 1)")
+    parser.add_argument("--seed", type=int, default=0, help="random seed (default: 0)")
     parser.add_argument("--machines", type=int, default=0, help="number of simulated machines (default: the built-in sample inventory)")
-    parser.add_argument("--tls", action="store_true", help="serve HTTPS; the line SSL_CERT_FILE names its certificate")
+    parser.add_argument("--tls", action="store_true", help="serve HTTPS, and export the path of the CA certificate as SSL_CERT_FILE")
     options = vars(parser.parse_args())
-    # A shell starts what runs in the background with Ctrl-C ignored.
+    # A shell starts background jobs with SIGINT ignored.
     signal.signal(signal.SIGINT, signal.default_int_handler)
     try:
         with start(**options) as servers:
             for name, value in servers._environment().items():
                 print(f"export {name}={shlex.quote(value)}", flush=True)
-            while True:  # a wait without an end cannot be interrupted on every system
+            while True:  # On some systems, a wait without a timeout cannot be interrupted.
                 threading.Event().wait(3600)
     except KeyboardInterrupt:
         pass

@@ -373,6 +373,7 @@ impl<'a> Package<'a> {
             ".._calls",
             &["Calls", "Handle", "checked", "decisive", "keyed", "renamed"].map(is_base),
         );
+        import(".._list", &[named("List")]);
         let model = ("Model", has("(Model)") || has(", Model)"));
         import(".._model", &[model, is_base("other_name")]);
         import(
@@ -380,7 +381,6 @@ impl<'a> Package<'a> {
             &[
                 ("ANY", has("= ANY")),
                 ("KEEP", has("= KEEP")),
-                named("List"),
                 named("Secret"),
                 named("TestbedClock as Clock"),
                 named("WaitProgress"),

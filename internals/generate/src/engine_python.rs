@@ -20,7 +20,7 @@ const HEAD: &str = "\
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any, Literal, Union
+from typing import TYPE_CHECKING, Any, Literal, Union, overload
 
 from ._data import Data, default, resolve
 from ._typing import NotRequired, TypedDict
@@ -206,10 +206,38 @@ fn given(record: &Record, name: &str, fields: &[(&Field, String)]) -> String {
     class(name, "TypedDict", &record.doc, &fields.collect::<String>())
 }
 
+/// The name of a field as an attribute, with a trailing underscore if Python or `dict` reserves it.
+fn attribute_name(field: &Field) -> String {
+    let reserved = KEYWORDS.contains(&&*field.name) || METHODS.contains(&&*field.name);
+    field.name.clone() + if reserved { "_" } else { "" }
+}
+
+/// Declares both constructors of a document for type checkers: from a dict, and from keyword arguments.
+fn document_constructors(fields: &[(&Field, String)]) -> String {
+    let keywords = fields.iter().map(|(field, kind)| {
+        let default = if field.is_required { "" } else { " = ..." };
+        format!("            {}: {kind}{default},\n", attribute_name(field))
+    });
+    [
+        "\n    if TYPE_CHECKING:\n\n",
+        "        @overload\n",
+        "        def __init__(self, fields: Mapping[str, Any], /) -> None: ...\n",
+        "        @overload\n",
+        "        def __init__(\n            self,\n            *,\n",
+        &keywords.collect::<String>(),
+        "        ) -> None: ...\n",
+        "        def __init__(self, *given: Any, **fields: Any) -> None: ...\n",
+    ]
+    .concat()
+}
+
 fn answered(record: &Record, name: &str, of: &str, fields: &[(&Field, String)]) -> String {
+    let constructors = match name {
+        "ClusterDocument" | "GatewayDocument" | "PoolsDocument" => document_constructors(fields),
+        _ => String::new(),
+    };
     let fields = fields.iter().map(|(field, kind)| {
-        let reserved = KEYWORDS.contains(&&*field.name) || METHODS.contains(&&*field.name);
-        let name = field.name.clone() + if reserved { "_" } else { "" };
+        let name = attribute_name(field);
         let value = match &field.default {
             _ if field.is_required => String::new(),
             None if matches!(field.shape, Shape::List(_)) => " = default([])".to_owned(),
@@ -233,7 +261,7 @@ fn answered(record: &Record, name: &str, of: &str, fields: &[(&Field, String)]) 
         of if of == name => "Data".to_owned(),
         of => format!("Data, of='{of}'"),
     };
-    class(name, &base, &record.doc, &fields.collect::<String>())
+    class(name, &base, &record.doc, &fields.collect::<String>()) + &constructors
 }
 
 fn class(name: &str, bases: &str, doc: &str, fields: &str) -> String {
