@@ -1,4 +1,4 @@
-// Deploys a machine and gives it back, on a simulated MAAS.
+// Deploys and releases a machine on a simulated MAAS.
 //
 //     node deploy-machine.mjs
 //
@@ -25,7 +25,7 @@ try {
 
   await handle.release({ comment: 'example' });
   await handle.waitReleased();
-  console.log(`${deployed.hostname} is given back`);
+  console.log(`${deployed.hostname} is released`);
 } catch (error) {
   if (!(error instanceof PaletteMaasError)) throw error;
   console.error(error.message);

@@ -1,4 +1,4 @@
-"""Deploys a machine and gives it back: `python deploy_machine.py`.
+"""Deploys and releases a machine: `python deploy_machine.py`.
 
 With MAAS_URL and MAAS_API_KEY set it talks to that MAAS, otherwise to a simulated one that it starts itself.
 """

@@ -33,7 +33,7 @@ enum Task {
         #[arg(long, default_value_t = 40)]
         minutes: u64,
     },
-    /// Gives a machine back
+    /// Release a machine
     Release { hostname: String },
 }
 

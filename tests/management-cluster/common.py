@@ -67,7 +67,7 @@ def spawn(name, *command, **environment):
 
 
 def restart(name, pause):
-    """Ends a process, and starts it again after so many seconds."""
+    """Stops a process, and restarts it after a pause in seconds."""
     with open(f"{RUN}/logs/{name}.json") as file:
         name, command, environment = json.load(file)
     end(name)

@@ -94,7 +94,7 @@ def whoever_stops_a_watch_hears_what_there_is(event: int, flags: int) -> None:
     assert watch.returncode == 130 and "Stopped." in said, (watch.returncode, said)
 
 
-# Whoever started this may have had Ctrl-C ignored, which the command would inherit.
+# The parent process may ignore Ctrl-C, and the command would inherit that.
 ctypes.WinDLL("kernel32").SetConsoleCtrlHandler(None, False)
 signal.signal(signal.SIGINT, lambda *_: None)
 powershell_is_not_kept_waiting()

@@ -43,6 +43,6 @@ fn the_licences_of_all_libraries_are_there() {
         .collect();
     assert!(
         missing.is_empty(),
-        "`make licences` writes THIRD-PARTY.txt anew, which lacks {missing:?}"
+        "THIRD-PARTY.txt lacks {missing:?}; run `make licences` to regenerate it"
     );
 }

@@ -323,7 +323,7 @@ fn clients_stay_usable_alone() {
     }
 }
 
-/// Together the members have each other's features; whoever installs one alone has only what it asks for.
+/// A workspace build unifies the members' features, but a crate that is installed alone has only its own.
 #[test]
 fn who_records_requests_asks_for_that_feature() {
     for package in metadata().workspace_packages() {

@@ -296,8 +296,8 @@ impl<'a> Package<'a> {
 
     /// A type as an annotation, within a class with these members.
     ///
-    /// What other files of the package define hangs on the package, which imports a file when one of its names is asked for: whoever reads
-    /// annotations while a program runs finds everything, and nothing is imported before.
+    /// Qualifies names from other files with the package, which imports each file on first use. Annotations can then be
+    /// resolved at run time without importing everything up front.
     fn annotation(&self, kind: &str, members: &BTreeSet<&str>, module: &mut Module) -> String {
         const BUILT_IN: [&str; 7] = ["list", "dict", "str", "int", "bool", "bytes", "float"];
         module.types += &format!("{kind} ");
@@ -397,7 +397,7 @@ impl<'a> Package<'a> {
         );
         import(".", &[("_by_hand", has("_by_hand."))]);
         let text = text.replacen("\nfrom .", "\n\nfrom .", 1);
-        // Two blank lines stand before whatever comes first.
+        // Two blank lines precede the first definition.
         format!("{}\n\n\n{}", text.trim_end(), module.body.trim_start())
     }
 
@@ -762,7 +762,7 @@ impl<'a> Package<'a> {
                 && matches!(&positional[..], [only] if only.name == *present)
         });
         let decorator = match renamed {
-            // Type checkers know both names; whoever reads the signature sees the present one.
+            // Type checkers accept both names, and the signature shows the current name.
             Some([_, present, former]) => {
                 let argument = parameters[1].replacen(present, former, 1);
                 let by_former_name = [&["self", "*", &argument], &parameters[3..]].concat();

@@ -230,7 +230,7 @@ impl<'a> File<'a> {
         self.doc(record.doc, "")?;
         self.put(format!("export interface {} {{\n", record.name));
         let is_given = record.input.is_some();
-        // A condition that is undefined is refused: it would let everything through.
+        // An undefined filter is rejected, because it would match everything.
         let unset = match &record.input {
             Some(input) if !input.filter => " | undefined",
             _ => "",

@@ -56,7 +56,7 @@ pub(crate) fn written<C>(blocks: &[&Block<C>], block: &Block<C>, call: &Definiti
         }
         None => String::new(),
     };
-    // A private request belongs to the call that makes it, which stands before it or gives it its name.
+    // A private request belongs to the call that sends it, which either precedes it or shares its name.
     let upwards = block.calls.iter().rev().map(|entry| &entry.definition);
     let maker = upwards
         .skip_while(|other| !std::ptr::eq(*other, call))

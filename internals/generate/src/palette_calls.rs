@@ -94,7 +94,7 @@ fn scope(operation: &Operation) -> &'static str {
     }
 }
 
-/// Whether a call's path is the published one: arguments may have other names, or stand there as constants.
+/// Whether a call's path matches the published path. Arguments may be renamed, or replaced by constants.
 fn fits(published: &str, path: &str) -> bool {
     let path = path.split('?').next().unwrap_or_default();
     let (published, path) = (published.split('/'), path.split('/'));

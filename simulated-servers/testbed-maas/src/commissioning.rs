@@ -112,7 +112,7 @@ pub(crate) fn unknown_commissioning_script<'s>(state: &State, scripts: &'s str) 
 pub(crate) struct Skip {
     pub(crate) networking: bool,
     pub(crate) storage: bool,
-    /// The machine is not switched off afterwards, so that somebody can log in.
+    /// The machine stays powered on afterwards, so that a user can log in.
     pub(crate) power: bool,
 }
 
@@ -140,7 +140,7 @@ impl State {
         self.nodes[at].set("current_testing_result_id", set);
     }
 
-    /// Begins to commission; the network and storage configuration is found anew.
+    /// Starts commissioning, which rediscovers the network and storage configuration.
     pub(crate) fn commission(&mut self, at: usize, user: &str, tests: &Tests, skip: Skip) {
         self.user_event(at, "User starting node commissioning", user, "");
         self.event(at, Level::Info, "Commissioning", "", None);
@@ -253,7 +253,7 @@ impl State {
         }
     }
 
-    /// Begins to test. A machine that is on is started again afterwards, any other is switched off.
+    /// Starts testing. Afterwards, a machine that was on is restarted, and any other machine is powered off.
     pub(crate) fn test(&mut self, at: usize, user: &str, tests: &Tests) {
         self.nodes[at].was_on = self.nodes[at].is_on();
         self.cut_power(at);
@@ -336,7 +336,7 @@ impl State {
         Ok(())
     }
 
-    /// The machine is switched off first. What it was to have, such as its system and its addresses, it keeps.
+    /// The machine is powered off first. It keeps its requested settings, such as its operating system and addresses.
     pub(crate) fn abort_ends(&mut self, at: usize) {
         self.fire(at, Act::PowerOff);
         let (scripts, next): (&[u64], Status) = match self.nodes[at].status() {

@@ -7,7 +7,7 @@ use super::object::kinds::SUBNET;
 use super::state::State;
 use super::status::Status;
 
-/// So many machines find an address in the recorded subnets; for more these are wider.
+/// The number of machines that fit in the recorded subnets. For more machines, the subnets are widened.
 const ADDRESSES: usize = 200;
 
 impl State {

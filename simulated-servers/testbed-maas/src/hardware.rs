@@ -215,7 +215,7 @@ impl super::Region {
         let at = nodes.position(|node| node.is_machine() && node.hostname() == hostname);
         let at = at.ok_or_else(|| RegionError {
             status: 404,
-            message: format!("no machine is named '{hostname}'"),
+            message: format!("machine '{hostname}' does not exist"),
         })?;
         Ok(act(&mut state, at))
     }

@@ -2,7 +2,7 @@
 
 use super::state::State;
 
-/// Why a host name, with or without a domain, is none.
+/// Returns why a hostname, with or without a domain, is invalid.
 pub(crate) fn refusal(name: &str) -> Option<String> {
     let host = name.split('.').next().unwrap_or_default();
     if name.chars().count() > 255 {
@@ -29,7 +29,7 @@ pub(crate) fn refusal(name: &str) -> Option<String> {
     })
 }
 
-/// Checks the host name of a node, which keeps its own.
+/// Validates a node's hostname. The node may keep its current hostname.
 pub(crate) fn check(state: &State, name: &str, own: Option<&str>) -> Result<(), String> {
     if let Some(refusal) = refusal(name) {
         return Err(refusal);

@@ -76,7 +76,8 @@ impl State {
                 self.setting_text("default_distro_series")
             ));
         }
-        // A system may stand before the series. Alone, it means its newest series, and so does the beginning of a name, but not of Ubuntu's.
+        // The series may be prefixed with an operating system. An operating system alone selects its newest series, and
+        // so does a prefix of a series name, except for Ubuntu.
         let (of_system, wanted) = wanted
             .split_once('/')
             .map_or((None, wanted), |(system, series)| (Some(system), series));

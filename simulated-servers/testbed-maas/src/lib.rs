@@ -115,7 +115,7 @@ pub struct MachineChange {
 
 /// An error from the simulated region, with the status and message that the MAAS API would return.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("MAAS answers {status}: {message}")]
+#[error("MAAS returned HTTP {status}: {message}")]
 #[non_exhaustive]
 pub struct RegionError {
     /// The HTTP status that the MAAS API would return.
@@ -508,7 +508,7 @@ impl Region {
     ) -> Result<MachineSummary, RegionError> {
         self.on_machine(system_id, |state, at| {
             let node = &mut state.nodes[at];
-            // The recorded machines do not move, but Palette's first gateway runs on one of them, and gives it back.
+            // Recorded machines never change state, but Palette's first gateway runs on one of them and releases it.
             if node.quirk == node::Quirk::Frozen {
                 node.quirk = node::Quirk::None;
             }

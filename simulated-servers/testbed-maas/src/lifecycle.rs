@@ -223,7 +223,7 @@ impl State {
         Err(Reply::model_field_errors("storage", &issues))
     }
 
-    /// Somebody must be able to switch it on; of a machine without a power type nobody knows who.
+    /// The machine must have a power type, so that it can be powered on.
     pub(crate) fn check_reachable(&mut self, at: usize, ephemeral: bool) -> Result<(), Reply> {
         let node = &self.nodes[at];
         if node.quirk != Quirk::NoRack && !node.text("power_type").is_empty() {

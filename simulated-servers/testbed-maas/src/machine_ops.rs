@@ -282,7 +282,7 @@ pub(crate) fn release_many(state: &mut State, call: &Call) -> Answer {
     outcome.map(|()| Reply::json(&released))
 }
 
-/// Locking is allowed to whoever may see the machine, locked or not.
+/// Any user who can see the machine may lock it, even if it is already locked.
 pub(crate) fn lock(state: &mut State, call: &Call, at: usize) -> Answer {
     let user = call.user()?.name.clone();
     let node = &state.nodes[at];
@@ -428,7 +428,7 @@ pub(crate) fn test(state: &mut State, call: &Call, at: usize) -> Answer {
     state.test(at, &user, &tests);
     let answer = started(state, at, &user);
     if answer.is_err() && tests.need_network() {
-        // MAAS gives back what it would have claimed for the scripts, though a running system has it.
+        // MAAS releases the addresses that it would have claimed for the scripts, even if a running system uses them.
         state.nodes[at].network.release();
     }
     answer
@@ -507,7 +507,7 @@ pub(crate) fn accept(state: &mut State, call: &Call) -> Answer {
     };
     let chosen = chosen(state, call)?;
     check_permission(state, &chosen, "accept", |_| user.admin)?;
-    // Whoever is accepted already stays so.
+    // A machine that is already accepted is unchanged.
     let is_wrong =
         |status: Status| !matches!(status, Status::New | Status::Ready | Status::Commissioning);
     let mut nodes = chosen.iter().map(|at| &state.nodes[*at]);

@@ -40,7 +40,7 @@ pub(crate) fn disk(name: &str, size: u64, tags: &[&str]) -> HardwareDisk {
 }
 
 impl State {
-    /// A machine that is deleted from MAAS stays in its rack: whoever adds it again finds the same hardware.
+    /// A machine that is deleted from MAAS stays in its rack, so it has the same hardware when it is added again.
     pub(crate) fn remember_hardware(&mut self, node: Node) {
         if node.is_machine() && !node.disks.is_empty() && !node.is_virtual() {
             self.removed.push(node);

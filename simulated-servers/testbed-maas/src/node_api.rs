@@ -16,9 +16,9 @@ use super::{
 /// Who may do something with a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Who {
-    /// Whoever may see it.
+    /// Any user who can see the node.
     Viewer,
-    /// Whoever may use it, unless it is locked.
+    /// Any user who can use the node, unless it is locked.
     User,
     /// The same, but as long as nobody has the machine only administrators.
     Formatter,

@@ -12,7 +12,7 @@ const VENDOR: &str = "1234";
 const PRODUCT: &str = "5678";
 const DRIVER: &str = "mydriver";
 
-/// A PCI device, which is a network card.
+/// A PCI device for a NIC.
 #[derive(Clone, Debug)]
 pub(crate) struct PciDevice {
     pub(crate) id: u64,

@@ -110,7 +110,7 @@ pub(crate) fn power_on(state: &mut State, call: &Call, at: usize) -> Answer {
     shown(state, at)
 }
 
-/// Whether a deployed machine has to get its system anew each time that it is switched on. Its status stays.
+/// Whether a deployed machine is reinstalled each time it is powered on. Its status does not change.
 fn runs_from_memory(state: &State, at: usize) -> bool {
     let node = &state.nodes[at];
     node.status() == Status::Deployed && node.flag("ephemeral_deploy")

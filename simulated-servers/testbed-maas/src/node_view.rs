@@ -195,7 +195,7 @@ impl State {
             .unwrap_or_default()
     }
 
-    /// The host name with the domain.
+    /// The hostname with the domain.
     pub(crate) fn fqdn(&self, node: &Node) -> String {
         format!("{}.{}", node.hostname(), self.domain_name(node))
     }

@@ -15,7 +15,7 @@ pub struct PowerCut(pub String);
 /// The only power type with which MAAS has a system shut down, if a request asks for that.
 const SHUTS_DOWN: &str = "ipmi";
 
-/// Power types with which MAAS switches a machine off first when it is to switch it on and finds it running.
+/// Power types for which MAAS powers a running machine off before it powers the machine on.
 const RESTARTS: [&str; 11] = [
     "amt", "apc", "dli", "eaton", "hmc", "ipmi", "msftocs", "mscm", "openbmc", "raritan", "redfish",
 ];
@@ -32,7 +32,7 @@ pub(crate) struct Bmc {
 }
 
 impl State {
-    /// A request has a machine switched off, or off and on again: if its system runs, that loses its power.
+    /// Handles a request to power off or power-cycle a machine. A running system loses power.
     pub(crate) fn cut_power(&mut self, at: usize) {
         let node = &self.nodes[at];
         let is_switched = node.bmc_error().is_none();

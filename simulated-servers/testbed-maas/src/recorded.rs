@@ -262,7 +262,7 @@ pub(crate) fn node(json: Map<String, Value>) -> Node {
         storage,
         results: Vec::new(),
         devices: Vec::new(),
-        // MAAS shows it in no list, but whoever saves a region may know it.
+        // MAAS omits it from lists, but a region snapshot may include it.
         agent_name: text(field("agent_name")),
         power_parameters: power_parameters(&text(field("power_type")), &text(field("description"))),
         quirk: Quirk::None,

@@ -124,7 +124,7 @@ pub(crate) fn answer(state: &mut State, parts: &http::request::Parts, body: &Byt
     handle(state, parts, body, &path, raw_query).unwrap_or_else(|refusal| refusal)
 }
 
-/// Scheme, host and port as the client wrote them, also where a proxy stands before the region.
+/// The scheme, host and port that the client used, even if the region is behind a proxy.
 fn origin(headers: &http::HeaderMap) -> String {
     let text = |name: &str| headers.get(name).and_then(|value| value.to_str().ok());
     let scheme = text("x-forwarded-proto").unwrap_or("http");
@@ -302,7 +302,7 @@ fn split_op(path: &str) -> (String, Option<String>) {
 
 /// The template that a path fits, and what its placeholders stand for.
 fn find(path: &str) -> Option<(&'static str, Vec<String>)> {
-    /// Each with what stands before its first placeholder: most are ruled out by that, before anything is taken apart.
+    /// Each route has the prefix before its first placeholder, which rules out most routes without parsing the path.
     static TEMPLATES: LazyLock<Vec<(&str, &str)>> = LazyLock::new(|| {
         let mut templates: Vec<&str> = ROUTES.iter().map(|route| &*route.path).collect();
         templates.dedup();

@@ -17,7 +17,7 @@ impl Sequences {
         }
     }
 
-    /// Lets a sequence go on after this number.
+    /// Makes a sequence continue after this number.
     pub(crate) fn go_on_after(&mut self, noun: &'static str, number: u64) {
         let last = self.last.entry(noun).or_insert(0);
         *last = number.max(*last);

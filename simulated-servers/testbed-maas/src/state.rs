@@ -111,13 +111,13 @@ pub(crate) struct State {
     last_timer: u64,
     pub(crate) timings: Timings,
     pub(crate) deploy_orders: HashMap<String, DeployOrder>,
-    /// Simulated microseconds that systems take to start, by the host names of their machines.
+    /// Boot times in simulated microseconds, by hostname.
     pub(crate) slow_starts: HashMap<String, i64>,
     /// What the request that is being answered has done to a running system.
     pub(crate) power_cut: Option<PowerCut>,
     /// Whether the region runs MAAS 4, which has no VM hosts.
     pub(crate) is_maas_4: bool,
-    /// By the host name of the machine.
+    /// Keyed by hostname.
     pub(crate) failing_tests: HashMap<String, Vec<FailingTest>>,
     pub(crate) rng: fastrand::Rng,
     /// What existed at the start.
@@ -277,7 +277,8 @@ impl State {
         Ok(state)
     }
 
-    /// Adds nodes as the region shows them. One with the host name of another takes its place, and so does a region controller.
+    /// Adds nodes in the API's format. A node replaces an existing node with the same hostname, and a region controller
+    /// replaces the existing region controller.
     fn add_nodes(&mut self, kind: Kind, nodes: &[Value]) {
         for shown in nodes {
             let mut own = Value::Object(blank(kind));
@@ -322,7 +323,7 @@ impl State {
         }
     }
 
-    /// Numbers of new objects go on after the recorded ones.
+    /// Makes the IDs of new objects continue after the recorded IDs.
     fn number_on(&mut self) {
         let mut last = Vec::new();
         for node in &self.nodes {
@@ -358,7 +359,8 @@ impl State {
             })
     }
 
-    /// The host name of the machine with this system id; any other text is one already, also of a machine that is still to come.
+    /// The hostname of the machine with this system ID. Any other text is taken as a hostname, even if no such machine
+    /// exists yet.
     pub(crate) fn hostname_of(&self, name: &str) -> String {
         let node = self.nodes.iter().find(|node| node.system_id() == name);
         node.map_or(name, Node::hostname).to_owned()

@@ -315,7 +315,7 @@ impl Status {
         )
     }
 
-    /// Whether a machine that is switched off keeps its automatic addresses.
+    /// Whether a machine that is powered off keeps its automatic addresses.
     pub(crate) fn needs_addresses(self) -> bool {
         matches!(
             self,

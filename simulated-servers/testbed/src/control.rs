@@ -31,7 +31,7 @@ use crate::fault::Fault;
 use crate::maas::{Disk, RegionError};
 use crate::server::Shared;
 
-/// What there is, for those who come with curl: methods, path, an example of a body.
+/// The index of the control API for curl users: methods, path and an example body.
 const ROUTES: [&str; 16] = [
     "GET, PUT /_testbed/clock {\"speed\": 1000, \"paused\": false}",
     "POST /_testbed/clock/advance {\"seconds\": 60}",
@@ -57,7 +57,7 @@ type Answer = Result<Response<Bytes>, Refused>;
 struct Refused {
     status: StatusCode,
     why: String,
-    /// The methods that there are.
+    /// The allowed methods.
     allowed: Option<&'static str>,
 }
 
@@ -143,7 +143,7 @@ fn read<T: DeserializeOwned>(body: &[u8]) -> Result<T, Refused> {
         } else {
             StatusCode::BAD_REQUEST
         };
-        refused(status, format!("the body cannot be read: {error}"))
+        refused(status, format!("invalid request body: {error}"))
     })
 }
 
@@ -164,12 +164,12 @@ fn unknown(names: &[&str]) -> Refused {
             allowed: Some(methods),
             ..refused(
                 StatusCode::METHOD_NOT_ALLOWED,
-                format!("this control takes {methods}"),
+                format!("this endpoint accepts only {methods}"),
             )
         },
         None => refused(
             StatusCode::NOT_FOUND,
-            "there is no such control: GET /_testbed/ lists them",
+            "unknown control endpoint; GET /_testbed/ lists the endpoints",
         ),
     }
 }
@@ -217,7 +217,7 @@ struct Advance {
 
 fn duration(seconds: f64) -> Result<Duration, Refused> {
     Duration::try_from_secs_f64(seconds).map_err(|_| {
-        let message = format!("seconds is {seconds}: a number of seconds from 0 on is needed");
+        let message = format!("`seconds` must be 0 or more, not {seconds}");
         refused(StatusCode::BAD_REQUEST, message)
     })
 }
@@ -232,7 +232,7 @@ fn cancel_fault(shared: &Shared, id: &str) -> Answer {
     if id.parse().is_ok_and(|id| shared.faults.cancel(id)) {
         return done(|| ());
     }
-    let message = format!("no fault has the number {id}");
+    let message = format!("fault {id} does not exist");
     Err(refused(StatusCode::NOT_FOUND, message))
 }
 
@@ -254,7 +254,7 @@ fn check_machine(shared: &Shared, hostname: &str) -> Result<(), Refused> {
     match shared.region.machine_named(hostname) {
         Some(_) => Ok(()),
         None => {
-            let message = format!("no machine is named '{hostname}'");
+            let message = format!("machine '{hostname}' does not exist");
             Err(refused(StatusCode::NOT_FOUND, message))
         }
     }
@@ -286,7 +286,7 @@ fn set_tests(shared: &Shared, hostname: &str, body: &[u8]) -> Answer {
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct PowerChange {
-    /// Whether MAAS reaches its power controller.
+    /// Whether MAAS can reach the machine's BMC.
     reachable: Option<bool>,
     /// `false` shuts its system down from inside.
     on: Option<bool>,

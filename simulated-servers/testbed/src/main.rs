@@ -18,7 +18,7 @@ use tracing_subscriber::{filter::Targets, layer::SubscriberExt, util::Subscriber
 #[derive(Parser)]
 #[command(
     version,
-    after_help = "Exit codes: 0 stopped by Ctrl-C, 1 could not start, 2 wrong usage."
+    after_help = "Exit status: 0 after Ctrl-C, 1 if the servers could not start, 2 for a usage error."
 )]
 struct Arguments {
     /// Port on 127.0.0.1; 0 selects a free port

@@ -65,7 +65,7 @@ impl Shared {
 
 /// The answer was withheld on purpose: hyper closes the connection.
 #[derive(Debug, thiserror::Error)]
-#[error("answer withheld by a fault")]
+#[error("response dropped by an injected fault")]
 struct Withheld;
 
 /// A certificate for 127.0.0.1 and localhost, and the authority that signed it in PEM.
@@ -288,7 +288,7 @@ fn break_answer(
             let status = StatusCode::from_u16(status).unwrap_or(StatusCode::SERVICE_UNAVAILABLE);
             let text = body.unwrap_or_else(|| {
                 format!(
-                    "{} (ordered fault)",
+                    "{} (injected fault)",
                     status.canonical_reason().unwrap_or("Error")
                 )
             });

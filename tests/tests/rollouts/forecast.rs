@@ -89,7 +89,7 @@ fn world(start: &Start, free: u32, managed_by: ManagedBy) -> World {
     world
 }
 
-/// The plan for a change of a cluster, or for its deletion, while so many machines are free.
+/// The plan for a change or deletion of a cluster, with the given number of free machines.
 pub fn plan(start: &Start, change: Option<&Change>, free: u32) -> Plan {
     plan_by(None, ManagedBy::Palette, start, change, free)
 }

@@ -14,7 +14,7 @@ use crate::recording::{CONTROL_PLANE, Event, Start, What, name};
 
 /// How often machines are looked at: nothing that happens to one takes less.
 const STEP: Duration = Duration::from_secs(50);
-/// Palette may take a change on one look later than another; everything else lies further apart.
+/// Palette may pick up one change a poll later than another. All other events are further apart.
 pub const APART_MS: i64 = 101_000;
 /// Nothing lasts longer, so that a cluster in which nothing happened for so long is at rest.
 const REST_MS: i64 = 600_000;
@@ -63,7 +63,7 @@ impl Stage {
             .build()
             .unwrap();
         let ready = maas_client::MachineFilter::new().status(maas_client::NodeStatus::Ready);
-        // MAAS has machines back at once that it cannot switch: nobody would see them go.
+        // MAAS releases machines without power control immediately, so their release could not be observed.
         for machine in maas.machines().list(&ready).await.unwrap() {
             if machine.power_type == "manual" {
                 region.allocate(&machine.system_id, "admin", "").unwrap();
@@ -175,7 +175,7 @@ impl Stage {
         machines.find(|(_, seen)| seen.name == name).unwrap().0
     }
 
-    /// Forgets what has happened: from now on it counts. Machines are numbered anew, the oldest first.
+    /// Clears the history, and renumbers the machines from the oldest.
     pub fn begin(&mut self) {
         self.numbers.clear();
         let mut machines: Vec<&mut Seen> = self.machines.values_mut().collect();

@@ -402,7 +402,8 @@ impl Show {
         }
     }
 
-    /// A line that the terminal wraps. Whoever reads our output may go away in the middle of it; what was begun goes on.
+    /// Prints a line that the terminal wraps. Write errors are ignored, so that a closed pipe does not stop the
+    /// operation.
     fn line(&self, text: &str) {
         let _ = writeln!(std::io::stdout(), "{text}");
     }

@@ -1,4 +1,4 @@
-//! The five parts of a cluster's life.
+//! The five stages of the demo, from reading the document to deleting the cluster.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -437,7 +437,7 @@ impl Story<'_> {
     ) -> Result<T, Stop> {
         let begun_ms = self.servers.now_ms();
         self.show.begin(begun_ms);
-        // A fast simulation would have given everything back before the question is asked.
+        // At full speed, the simulator would finish the deletion before the force delete is tried.
         let hold = || {
             let testbed = self.servers.testbed.as_ref()?;
             Some(StandingClock::new(testbed.clock()))
@@ -465,7 +465,7 @@ impl Story<'_> {
                         }
                     }
                 }
-                // Whoever waits for the next look waits on this clock.
+                // The wait for the next poll uses this clock.
                 EventKind::Progress { .. } | EventKind::LookFailed { .. } => held = None,
                 _ => {}
             }

@@ -161,7 +161,7 @@ impl Trial {
         Some(file.with_file_name(format!("{stem}-{}.{ending}", step.name)))
     }
 
-    /// Makes the cluster as described, and prints what happens.
+    /// Applies the document to the cluster, and prints the events.
     async fn update(&self, uid: &str, document: &ClusterDocument) -> Result<UpdatedCluster, Error> {
         let found = self.palette.clusters().find(&self.cluster).await?;
         if found.metadata.uid != uid {

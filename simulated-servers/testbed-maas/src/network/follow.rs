@@ -43,7 +43,7 @@ impl Network {
         })
     }
 
-    /// What no interface may be, whoever changes it.
+    /// Validation that applies to every change of an interface.
     fn check(&self, interface: &Interface) -> Result<(), Reply> {
         let parents = interface.parents.iter();
         let mut kinds = parents.filter_map(|id| Some(self.interface(*id)?.kind));

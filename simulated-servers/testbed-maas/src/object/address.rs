@@ -168,7 +168,7 @@ pub(crate) fn summary(
     addresses.into_iter().map(|(_, json)| json).collect()
 }
 
-/// An address that is known already, whoever has it.
+/// An existing address, regardless of its owner.
 pub(crate) fn known(state: &State, ip: &str) -> Option<Value> {
     let number = ip.parse::<IpAddr>().ok().map(to_number)?;
     let reserved = state.all(&ADDRESS).iter();

@@ -135,7 +135,7 @@ pub(crate) fn check(state: &State, draft: &mut Draft) {
     }
 }
 
-/// An address that nobody has is reserved for whoever names it.
+/// An unused address is reserved for the requesting user.
 pub(crate) fn saved(state: &mut State, _old: Option<&Value>, resource: &Value) {
     for ip in items(&resource["_addresses"]) {
         let ip = ip.as_str().unwrap_or_default();
@@ -266,7 +266,7 @@ pub(crate) fn set_addresses(
     Ok(())
 }
 
-/// An address that was given back has no name any more, and a name that stood for it alone goes with it.
+/// Removes a released address from its DNS names, and deletes each name that had no other address.
 pub(crate) fn forget_address(state: &mut State, ip: &str) {
     let mut orphans = Vec::new();
     for resource in state.all_mut(&DNS_RESOURCE) {
@@ -349,7 +349,8 @@ pub(crate) fn list(state: &mut State, call: &Call) -> Answer {
     Ok(Reply::json(&found))
 }
 
-/// Names with their addresses alone, as the DNS server gets them: those of machines by their host names, then by their other cards, and those that users made.
+/// The address records that the DNS server receives: machines' hostnames, then their other NICs, then records that
+/// users created.
 fn implicit(state: &State, call: &Call) -> Vec<Value> {
     let asked = |name: &str| last(&call.query, name);
     let is_asked = |label: &str, domain: &str| {

@@ -61,7 +61,7 @@ fn may(_state: &State, user: &User, notification: &Value, act: Act) -> Result<()
     }
 }
 
-/// Whoever changes a notification and does not say that it can be dismissed says that it cannot.
+/// An update that omits `dismissable` sets it to false.
 fn check(_state: &State, draft: &mut Draft) {
     let dismissable = match draft.said("dismissable") {
         None => draft.is_new(),

@@ -47,7 +47,7 @@ impl State {
         self.sequences.next(sequence)
     }
 
-    /// Lets a sequence go on after this number.
+    /// Makes a sequence continue after this number.
     pub(crate) fn number_after(&mut self, sequence: &'static str, number: u64) {
         self.sequences.go_on_after(sequence, number);
     }

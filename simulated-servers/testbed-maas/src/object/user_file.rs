@@ -119,7 +119,7 @@ fn content(state: &mut State, call: &Call) -> Answer {
     Ok(bytes(&state.all(&FILE)[at]))
 }
 
-/// Whoever knows the key of a file may have it, without a login too.
+/// A file's key gives access to the file, even without a login.
 fn content_by_key(state: &mut State, call: &Call) -> Answer {
     let key = last(&call.query, "key").ok_or_else(|| Reply::error(400, "No provided key!"))?;
     let mut files = state.all(&FILE).iter();

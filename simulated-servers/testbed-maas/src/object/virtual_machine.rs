@@ -217,7 +217,7 @@ pub(crate) fn compose(state: &mut State, call: &Call, at: usize) -> Answer {
     })))
 }
 
-/// The same for those who work on the region in the same process; the machine is gone once it is given back.
+/// The same for in-process callers. The machine is deleted when it is released.
 pub(crate) fn compose_for(
     state: &mut State,
     vm_host: u64,
@@ -242,7 +242,8 @@ pub(crate) fn compose_for(
     Ok(at)
 }
 
-/// A machine for an allocation that no free one matches, from the first host that has room for it. It is gone once it is given back.
+/// Composes a VM on the first host with enough room, for an allocation that no free machine matches. The VM is deleted
+/// when it is released.
 pub(crate) fn compose_for_allocation(state: &mut State, form: &Form) -> Option<usize> {
     let least = |field: &str| {
         let numbers = form.all(field).into_iter();

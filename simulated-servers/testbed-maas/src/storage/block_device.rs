@@ -409,7 +409,7 @@ fn change_tags(
         if let Some((_, partitions)) = &mut device.table {
             let is_it = |found: &Partition| volume == Volume::Partition(found.id);
             if let Some(place) = partitions.iter().position(is_it) {
-                // They are listed in the order in which the database has them, where one that is written anew is the last.
+                // The list follows the database's order, in which an updated row comes last.
                 let mut found = partitions.remove(place);
                 change(&mut found.tags, tag);
                 partitions.push(found);

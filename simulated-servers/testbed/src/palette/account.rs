@@ -244,7 +244,7 @@ pub(crate) fn patch(state: &mut State, region: &Region, call: &Call) -> Answer {
         let (parent, field) = path.rsplit_once('/').unwrap_or_default();
         let Some(parent) = whole.pointer_mut(parent).and_then(Value::as_object_mut) else {
             return Err(Refusal::invalid(format!(
-                "[{at}].path: there is no '{path}'"
+                "[{at}].path: '{path}' does not exist"
             )));
         };
         match text(change, "op") {

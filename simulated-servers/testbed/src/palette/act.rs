@@ -25,7 +25,7 @@ impl From<RegionError> for Failure {
 }
 
 impl State {
-    /// Carries the actions out; answers whether any of them changed anything.
+    /// Executes the actions, and returns whether any of them changed anything.
     pub(crate) fn carry_out(&mut self, region: &Region, decision: &Decision) -> bool {
         let now_ms = self.now_ms;
         let mut acted = false;
@@ -162,7 +162,7 @@ impl State {
                 let is_virtual = nodes.any(|it| it.system_id == *system_id && it.vm_host.is_some());
                 let message = match (self.edge_hosts.get_mut(system_id), self.planner) {
                     (None, _) if is_virtual && is_unmade(region, system_id) => {
-                        format!("machine '{system_id}' is gone before it was made")
+                        format!("machine '{system_id}' was removed before it was created")
                     }
                     (Some(host), _) => {
                         host.reset(now_ms);
@@ -176,7 +176,7 @@ impl State {
                             }
                             Planner::ClusterApi => region.release(system_id, false)?,
                         };
-                        format!("machine '{}' is given back to MAAS", machine.hostname)
+                        format!("machine '{}' is released to MAAS", machine.hostname)
                     }
                 };
                 let mut nodes = self.nodes.iter_mut();
@@ -218,7 +218,7 @@ impl State {
                     now_ms,
                     "Normal",
                     "ClusterDeleted",
-                    "the cluster was deleted; all its machines are given back",
+                    "the cluster was deleted and all its machines were released",
                 );
             }
             Verb::Notify { code, args } => {
@@ -235,7 +235,7 @@ impl State {
         Ok(true)
     }
 
-    /// MAAS refuses whoever comes with a key that it does not know.
+    /// MAAS rejects requests with an unknown API key.
     fn must_be_let_in(&mut self, region: &Region, uid: &str) -> Result<(), Failure> {
         let now_ms = self.now_ms;
         let cluster = self.cluster(uid).map_err(|_| Failure::Missing)?;
@@ -252,7 +252,7 @@ impl State {
         Err(Failure::Region(RegionError::new(
             401,
             format!(
-                "the key of cloud account '{}' is not accepted",
+                "MAAS rejected the API key of cloud account '{}'",
                 account.name
             ),
         )))
@@ -309,7 +309,7 @@ impl State {
             ..Node::default()
         };
         let what = if vm_host.is_some() {
-            "made on a VM host"
+            "composed on a VM host"
         } else {
             "allocated"
         };

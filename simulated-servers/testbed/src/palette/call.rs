@@ -113,7 +113,7 @@ impl Call {
             Some(token) => token
                 .strip_prefix("after-")
                 .and_then(|start| start.parse().ok())
-                .ok_or_else(|| Refusal::invalid("continue: this token was not given out here"))?,
+                .ok_or_else(|| Refusal::invalid("continue: unknown token"))?,
             None => number("offset").unwrap_or(0),
         };
         let count = items.len();

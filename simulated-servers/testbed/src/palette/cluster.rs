@@ -28,7 +28,7 @@ pub(crate) struct Cluster {
     pub(crate) is_gateway: bool,
     /// It was there before anybody asked for it, and nobody works on it until somebody does.
     pub(crate) is_asleep: bool,
-    /// Its nodes are edge hosts, and not machines of MAAS.
+    /// Whether its nodes are edge hosts instead of MAAS machines.
     pub(crate) is_on_edge: bool,
     /// It is a virtual cluster that runs inside another.
     pub(crate) is_nested: bool,
@@ -165,7 +165,7 @@ impl Cluster {
         }
     }
 
-    /// The API server's host name.
+    /// The API server's hostname.
     pub(crate) fn api_host(&self) -> String {
         if self.is_on_edge {
             return text(&self.cloud_config["controlPlaneEndpoint"], "host").to_owned();
@@ -376,7 +376,7 @@ impl Cluster {
                     None => "Pending",
                 };
                 let message = match has_failed {
-                    true => "the pods of the pack do not become ready: CrashLoopBackOff",
+                    true => "the pack's pods are not ready: CrashLoopBackOff",
                     false => "",
                 };
                 let mut json = json!({

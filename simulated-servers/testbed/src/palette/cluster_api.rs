@@ -302,7 +302,7 @@ impl<'s> Controllers<'s> {
         let least = size.saturating_sub(unavailable);
         let leaving = there - pool.count(is_live);
         let old_leaving = pool.count(|node| !is_live(node) && !is_new(node));
-        // Those being deleted are taken off twice: nobody knows whether they were counted as available.
+        // Nodes that are being deleted are subtracted twice, because they may have been counted as available.
         let spare = (pool.count(is_live) + missing).saturating_sub(leaving + least);
         let spare_available = pool.count(is_available).saturating_sub(least + old_leaving);
         let old_available = pool.count(|node| !is_new(node) && is_available(node));
@@ -333,7 +333,7 @@ impl<'s> Controllers<'s> {
         }
     }
 
-    /// Deletes workers that are silent for too long; others take their places.
+    /// Deletes workers that have been `NotReady` for too long, so that they are replaced.
     fn check_health(&mut self, cluster: &Cluster, pool: &Pool<'_>) {
         let mut pools = cluster.pools.iter();
         let Some(known) = pools.find(|it| it.name == pool.spec.id) else {
@@ -497,7 +497,7 @@ impl<'s> Controllers<'s> {
         self.act(cluster, &node.pool, &node.id, verb);
     }
 
-    /// Gives a machine back, unless it is on its way already.
+    /// Releases a machine, unless it is already being released.
     fn release(&mut self, cluster: &Cluster, node: &Node) {
         if ["Releasing", "Disk erasing"].contains(&node.machine_status.as_str()) {
             return;

@@ -42,7 +42,7 @@ pub(crate) fn check_name(state: &State, call: &Call, name: &str) -> Result<(), R
         || !name.starts_with(|c: char| c.is_ascii_lowercase())
     {
         let message = format!(
-            "metadata.name: '{name}' is not a name of lower-case letters, digits and '-' that begins with a letter"
+            "metadata.name: '{name}' must start with a letter and contain only lowercase letters, digits and '-'"
         );
         return Err(Refusal::new(400, "InvalidClusterName", message));
     }
@@ -305,7 +305,7 @@ pub(crate) fn delete(state: &mut State, call: &Call) -> Answer {
         Some(_) => {}
         None if is_forced => {
             return too_early(format!(
-                "Force delete of cluster '{}' is possible only while it is being deleted, it is {}",
+                "Force delete of cluster '{}' is possible only while it is being deleted, but it is {}",
                 cluster.name,
                 cluster.state()
             ));

@@ -50,7 +50,7 @@ pub(crate) fn check_all(profiles: &[Profile], place: &str) -> Result<(), Refusal
         return Ok(());
     }
     let message =
-        format!("{place}: a cluster has exactly one profile with a Kubernetes layer, not {infras}");
+        format!("{place}: a cluster must have exactly one profile with a Kubernetes layer, not {infras}");
     Err(Refusal::forbidden_by_rule(
         "ClusterProfilesNotSupported",
         message,
@@ -98,7 +98,7 @@ pub(crate) fn of_template(
     let is_known = |it: &Value| wanted.iter().any(|known| known["uid"] == it["uid"]);
     if let Some(unknown) = given.iter().position(|it| !is_known(it)) {
         let message = format!(
-            "spec.profiles[{unknown}].uid: the cluster template has no such profile; give variables for its own"
+            "spec.profiles[{unknown}].uid: the cluster template has no such profile; set variables only for the template's profiles"
         );
         return Err(Refusal::forbidden_by_rule("InvalidProfile", message));
     }
@@ -180,7 +180,7 @@ fn check_step(cluster: &Cluster, profiles: &[Profile]) -> Result<(), Refusal> {
         return Ok(());
     };
     let message = if fresh < running {
-        format!("profiles: Kubernetes cannot go back from {running} to {fresh}")
+        format!("profiles: Kubernetes cannot be downgraded from {running} to {fresh}")
     } else if fresh.major != running.major || fresh.minor > running.minor + 1 {
         format!("profiles: Kubernetes cannot skip a minor version from {running} to {fresh}")
     } else {
@@ -236,7 +236,7 @@ pub(crate) fn detach(state: &mut State, call: &Call) -> Answer {
 }
 
 impl State {
-    /// The profiles of a cluster that have been published anew since it took them.
+    /// The cluster's profiles that were republished after the cluster applied them.
     pub(crate) fn updates<'s>(&'s self, cluster: &Cluster) -> Vec<&'s Profile> {
         let known = cluster.profiles.iter().filter(|_| !cluster.is_deleted());
         known

@@ -101,7 +101,7 @@ fn fits_item(
     }
     let found = property(name);
     if *kind == "bool" {
-        // `false` is left out by whoever writes it in Go.
+        // Go's JSON encoder omits `false`.
         return Ok(condition["value"].as_bool().unwrap_or_default() == found);
     }
     let fold = |text: &str| {

@@ -19,7 +19,7 @@ const INSTALLS_MS: i64 = 600_000;
 /// How long it is being reset when its cluster gives it up, milliseconds.
 const RESETS_MS: i64 = 60_000;
 
-/// An edge host as the controllers of clusters see it: like a machine of MAAS, which only one pool can get.
+/// An edge host as the cluster controllers see it: like a MAAS machine that only one pool can allocate.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct EdgeHost {
     pub(crate) machine: MachineSummary,

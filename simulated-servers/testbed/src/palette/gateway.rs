@@ -130,7 +130,7 @@ fn own_cluster(state: &mut State, gateway: &str, config: &Value) -> Result<Clust
     let size = config["size"].as_i64().unwrap_or(1);
     if ![1, 3].contains(&size) {
         return Err(Refusal::invalid(format!(
-            "size: a gateway has 1 or 3 nodes, not {size}"
+            "size: a gateway must have 1 or 3 nodes, not {size}"
         )));
     }
     if text(&config["clusterConfig"], "domain").is_empty() {
@@ -475,7 +475,7 @@ pub(crate) fn set_cloud_config(state: &mut State, call: &Call) -> Answer {
     let known = known.ok().filter(|it| it.terminating_since_ms().is_none());
     if let Some(known) = known {
         if call.operation.method == "POST" {
-            let message = format!("Private gateway '{}' is configured already", gateway.name);
+            let message = format!("Private gateway '{}' is already configured", gateway.name);
             return Err(Refusal::new(
                 409,
                 "OverlordCloudConfigAlreadyExists",
@@ -486,7 +486,7 @@ pub(crate) fn set_cloud_config(state: &mut State, call: &Call) -> Answer {
         if state.rules.gateway_resize == GatewayResize::NodePool {
             return Err(Refusal::forbidden_by_rule(
                 "OperationForbidden",
-                "The size of a running gateway is changed in its node pool",
+                "To resize a running gateway, update its node pool",
             ));
         }
         let pool = fresh.pools.remove(0);
@@ -524,14 +524,14 @@ pub(crate) fn check_resize(rules: &Rules, cluster: &Cluster, fresh: &Pool) -> Re
     let old = cluster.pools.first().map_or(0, |pool| pool.size);
     if ![1, 3].contains(&fresh.size) {
         return Err(Refusal::invalid(format!(
-            "size: a gateway has 1 or 3 nodes, not {}",
+            "size: a gateway must have 1 or 3 nodes, not {}",
             fresh.size
         )));
     }
     if fresh.size < old && !rules.gateways_shrink {
         return Err(Refusal::forbidden_by_rule(
             "OperationForbidden",
-            "A gateway of 3 nodes cannot go back to 1: delete it and install another one",
+            "A gateway cannot be scaled down from 3 nodes to 1; delete and reinstall it",
         ));
     }
     Ok(())
@@ -571,7 +571,7 @@ fn drop_account(state: &mut State, uid: &str) {
     }
 }
 
-/// `PUT /v1/overlords/{uid}/reset`: gives back what it was made of, so that it can be configured again.
+/// `PUT /v1/overlords/{uid}/reset`: releases the gateway's resources, so that it can be configured again.
 pub(crate) fn reset(state: &mut State, call: &Call) -> Answer {
     let gateway = state.gateway(call.id("uid"))?.clone();
     must_be_free(state, &gateway)?;
@@ -614,7 +614,7 @@ pub(crate) fn migrate(state: &mut State, call: &Call) -> Answer {
     let (source, target) = (text(&call.body, "sourceUid"), text(&call.body, "targetUid"));
     if source == target {
         return Err(Refusal::invalid(
-            "targetUid: must be another gateway than sourceUid",
+            "targetUid: must differ from sourceUid",
         ));
     }
     state.must_run(Some(source))?;

@@ -36,7 +36,7 @@ impl State {
         self.forget_projects();
         let mut wakeup_ms = None;
         for _ in 0..ROUNDS {
-            // One look for both: what happened in between would be acted on without having been seen.
+            // Use one snapshot for both. Otherwise the controllers would act on changes that they have not observed.
             let looks_on = self.nodes.iter().any(|node| !node.is_adopted)
                 || self.clusters.iter().any(is_worked_on);
             let mut machines = if looks_on {
@@ -107,7 +107,7 @@ impl State {
                 continue;
             }
             if let Err(error) = region.name_addresses(&cluster.api_host(), &addresses) {
-                let message = format!("{} cannot be named: {error}", cluster.api_host());
+                let message = format!("cannot create the DNS record {}: {error}", cluster.api_host());
                 cluster.event(now_ms, "Warning", "LoadBalancerFailed", message);
             }
             cluster.api_addresses = Some(addresses);
@@ -125,7 +125,7 @@ impl State {
                     (NODE_ANNOTATION, node.id.as_str()),
                 ];
                 if let Err(error) = region.annotate(&node.system_id, marks) {
-                    tracing::debug!(%error, "the machine of a gateway is not what it was");
+                    tracing::debug!(%error, "a gateway's machine changed unexpectedly");
                 }
             }
         }
@@ -162,10 +162,10 @@ impl State {
                         now_ms,
                         "Normal",
                         "ClusterDeleted",
-                        "the cluster was given up before anything was begun",
+                        "the cluster was aborted before provisioning started",
                     );
                 } else if cluster.has(Trouble::StuckDeletion, now_ms) {
-                    let message = "the deletion does not proceed: finalizers of the cluster's machines are not removed";
+                    let message = "the deletion is stuck on the finalizers of the cluster's machines";
                     cluster.event(now_ms, "Warning", "ClusterDeletionStuck", message);
                 } else if gateway_runs {
                     cluster.is_deletion_started = true;
@@ -178,7 +178,7 @@ impl State {
                         now_ms,
                         "Normal",
                         "ClusterImported",
-                        "the cluster's agent reports",
+                        "the cluster's agent is reporting",
                     );
                 }
             } else if !cluster.is_started && now_ms >= cluster.created_ms + TAKE_ON_MS {
@@ -188,14 +188,14 @@ impl State {
                         now_ms,
                         "Normal",
                         "ClusterProvisioning",
-                        "provisioning of the cluster has begun",
+                        "cluster provisioning has started",
                     );
                 } else {
                     cluster.event(
                         now_ms,
                         "Warning",
                         "GatewayNotRunning",
-                        "the cluster waits: the private cloud gateway does not run",
+                        "the cluster is waiting for the private cloud gateway, which is not running",
                     );
                 }
             }
@@ -290,7 +290,7 @@ impl State {
             .filter(|node| node.gone_ms.is_none() && !node.is_adopted)
         {
             let machine = machines.iter().find(|machine| node.owns(machine));
-            let status = machine.map_or("not its machine", |machine| machine.status.as_str());
+            let status = machine.map_or("not allocated to the cluster", |machine| machine.status.as_str());
             if status != node.machine_status || node.is_ready() && status != "Deployed" {
                 let (name, seen) = (&node.hostname, node.instance_state());
                 found.push(format!(
@@ -312,7 +312,7 @@ impl State {
             if !is_known {
                 let (name, status) = (&machine.hostname, &machine.status);
                 found.push(format!(
-                    "machine '{name}' is {status} in MAAS for a cluster that does not know it"
+                    "machine '{name}' is {status} in MAAS, but its cluster has no node for it"
                 ));
             }
         }

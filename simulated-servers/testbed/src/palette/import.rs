@@ -47,7 +47,7 @@ pub(crate) fn create(state: &mut State, call: &Call) -> Answer {
         }),
         ..cluster_call::named(state, call)
     };
-    let message = format!("cluster '{}' is to be imported", cluster.name);
+    let message = format!("cluster '{}' is waiting to be imported", cluster.name);
     cluster.event(state.now_ms, "Normal", "ClusterImporting", message);
     let uid = cluster.uid.clone();
     state.clusters.push(cluster);
@@ -62,7 +62,7 @@ pub(crate) fn manifest(state: &mut State, call: &Call) -> Answer {
     let Some(import) = &mut cluster.import else {
         return Err(super::reply::Refusal::forbidden_by_rule(
             "ClusterNotImported",
-            format!("Cluster '{name}' was made by Palette and has no manifest to import it"),
+            format!("Cluster '{name}' was created by Palette, so it has no import manifest"),
         ));
     };
     import.manifest_ms.get_or_insert(now_ms);

@@ -33,7 +33,7 @@ fn addresses(pool: &Value) -> Result<Vec<Ipv4Addr>, Refusal> {
     let (start, end) = (u32::from(field("start")?), u32::from(field("end")?));
     if end < start {
         return Err(Refusal::invalid(
-            "spec.pool.end: lies before spec.pool.start",
+            "spec.pool.end: must not be lower than spec.pool.start",
         ));
     }
     Ok((start..=end.min(start.saturating_add(LISTED)))

@@ -78,7 +78,7 @@ impl Job {
 impl Cluster {
     /// Begins a job.
     pub(crate) fn begin(&mut self, now_ms: i64, job: Job) {
-        let message = format!("{:?} was asked for", job.task).to_lowercase();
+        let message = format!("{:?} was requested", job.task).to_lowercase();
         self.event(now_ms, "Normal", "FeatureRequested", message);
         self.jobs.push(job);
     }
@@ -230,7 +230,7 @@ pub(crate) fn scan(state: &mut State, call: &Call) -> Answer {
         .map(|(task, name)| (task, call.body[name].clone()))
         .collect();
     if wanted.is_empty() {
-        return Err(Refusal::invalid("body: names no scan with runScan"));
+        return Err(Refusal::invalid("body: at least one scan must set runScan"));
     }
     begin(state, call, wanted)
 }

@@ -318,7 +318,7 @@ pub(crate) static KINDS: &[Kind] = &[
                 500,
                 "OperationForbidden",
                 format!(
-                    "role '{}' is the system's and cannot be changed",
+                    "role '{}' belongs to the system and cannot be changed",
                     role.name()
                 ),
             )),

@@ -153,8 +153,8 @@ pub(crate) fn maintain(state: &mut State, call: &Call) -> Answer {
     if node.is_in_maintenance() != is_on {
         node.maintenance = Some((is_on, now_ms));
     }
-    let what = if is_on { "out of" } else { "back into" };
-    let message = format!("node '{}' is taken {what} service", node.hostname);
+    let what = if is_on { "entered" } else { "left" };
+    let message = format!("node '{}' {what} maintenance mode", node.hostname);
     let uid = node.cluster.clone();
     state
         .cluster_mut(&uid)?
@@ -174,7 +174,7 @@ pub(crate) fn replace(state: &mut State, call: &Call) -> Answer {
         node.revision = Some(Node::UNWANTED.to_owned());
     }
     let (uid, now_ms) = (state.nodes[at].cluster.clone(), state.now_ms);
-    let message = format!("node '{}' is to be replaced", state.nodes[at].hostname);
+    let message = format!("node '{}' will be replaced", state.nodes[at].hostname);
     let cluster = state.cluster_mut(&uid)?;
     cluster.is_asleep = false;
     cluster.event(now_ms, "Normal", "MachineDeleting", message);

@@ -21,7 +21,7 @@ pub(crate) fn wrong(place: &str, body: &Value) -> Option<String> {
                 ("longitude", Value::Number(angle)) => is_within(angle, 180.0),
                 _ => return wrong(&place, value),
             };
-            (!is_right).then(|| format!("{place}: {value} is no {name}"))
+            (!is_right).then(|| format!("{place}: {value} is not a valid {name}"))
         }),
         Value::Array(items) => {
             let mut items = items.iter().enumerate();

@@ -582,7 +582,7 @@ impl Testbed {
 /// Which version this is. Not in the specification, and answered only to those who send no key.
 fn version(headers: &http::HeaderMap) -> Response<Bytes> {
     if headers.contains_key("ApiKey") || headers.contains_key("Authorization") {
-        let message = "this is asked without credentials";
+        let message = "the request has no credentials";
         return Refusal::forbidden_by_rule("InternalServerError", message).into_response("");
     }
     reply::Reply::ok(json!({"version": {"installedVersion": VERSION}})).into_response(None)

@@ -58,7 +58,7 @@ pub(crate) struct Node {
     pub(crate) ready: Tri,
     pub(crate) ready_since_ms: Option<i64>,
     pub(crate) is_cordoned: bool,
-    /// Whether somebody has taken it out of service or given it back, and when.
+    /// Whether the node entered or left maintenance mode, and when.
     pub(crate) maintenance: Option<(bool, i64)>,
     pub(crate) is_attached: bool,
     pub(crate) drain_started_ms: Option<i64>,
@@ -90,7 +90,7 @@ impl Member {
 }
 
 impl Node {
-    /// The revision of a node that is to be replaced: nothing that is wanted is made from it.
+    /// The revision of a node that will be replaced: nothing that is wanted is made from it.
     pub(crate) const UNWANTED: &str = "to-be-replaced";
 
     /// Whether this machine carries this node.
@@ -150,7 +150,7 @@ impl Node {
             return Some(*self.gone_ms.get_or_insert(now_ms) + FORGET_MS);
         }
         let deployed_ms = *self.deployed_ms.get_or_insert(now_ms);
-        // Of one that somebody switches by hand nobody knows; it runs, or it would not be deployed.
+        // With manual power control the state is unknown. A deployed machine is assumed to be on.
         if !["on", "unknown"].contains(&machine.power_state.as_str()) {
             self.set_ready(Tri::False, now_ms);
             return self.drained_ms().filter(|at| *at > now_ms);

@@ -21,7 +21,7 @@ pub(crate) struct Kind {
     pub(crate) key: &'static str,
     /// The parameter that names what it is a part of, if it is.
     pub(crate) parent: Option<&'static str>,
-    /// Whether its objects belong to the tenant, whoever asks.
+    /// Whether its objects always belong to the tenant, regardless of the request's scope.
     pub(crate) is_tenants: bool,
     /// Whether two may have the same name.
     pub(crate) shares_names: bool,
@@ -29,7 +29,7 @@ pub(crate) struct Kind {
     pub(crate) is_single: bool,
     /// Whether the client says the uid.
     pub(crate) has_own_uid: bool,
-    /// Fields of `spec` that are never given back.
+    /// Fields of `spec` that are never returned.
     pub(crate) secrets: &'static [&'static str],
     /// Refuses what is wrong, or completes it.
     pub(crate) check: fn(&mut State, &Call, &mut Object) -> Result<(), Refusal>,
@@ -218,7 +218,7 @@ pub(crate) fn text_fits(condition: &Value, found: &str) -> bool {
         && holds("beginsWith", |found, wanted| found.starts_with(wanted))
 }
 
-/// Whether an object fits the filter of a search; a filter that speaks of what objects do not have lets everything through.
+/// Whether an object matches a search filter. A filter on a field that the object lacks matches everything.
 fn fits(object: &Value, filter: &Value) -> bool {
     let mut conditions = filter.as_object().into_iter().flatten();
     conditions.all(|(name, condition)| {
@@ -321,7 +321,7 @@ fn create(state: &mut State, kind: &Kind, call: &Call) -> Answer {
     };
     object.take(&call.body);
     if kind.is_single && state.objects_of(kind.noun).next().is_some() {
-        let message = format!("There is a {} already", kind.noun);
+        let message = format!("A {} already exists", kind.noun);
         return Err(Refusal::new(409, "SinkAlreadyExists", message));
     }
     check(state, kind, call, &mut object)?;
@@ -479,7 +479,7 @@ const DOCUMENTS: [(&str, &str); 26] = [
 const REMEDIATION: &str =
     r#"{"nodesAutoRemediationSetting": {"disableNodesAutoRemediation": false, "isEnabled": true}}"#;
 
-/// The numbers that the vendor's Terraform provider sets when it gives back a setting.
+/// The values that the vendor's Terraform provider sets when it resets a setting.
 const PASSWORDS: &str = r#"{
     "expiryDurationInDays": 999, "firstReminderInDays": 5, "isRegex": false, "minLength": 6,
     "minNumOfBlockLetters": 1, "minNumOfDigits": 1, "minNumOfSmallLetters": 1, "minNumOfSpecialCharacters": 1

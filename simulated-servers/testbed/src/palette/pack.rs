@@ -460,7 +460,7 @@ pub(crate) fn of_registry(state: &State, call: &Call) -> Answer {
         let added = state.objects_of("registry").filter(|it| !it.is_builtin);
         if added.into_iter().any(|it| it.uid == registry) {
             refusal.message += &format!(
-                ". Say which versions the registries that you add have: PUT /_testbed/palette {{\"packs\": {{\"{name}\": [\"1.0.0\"]}}}}"
+                ". To simulate a pack from your own registry, send PUT /_testbed/palette {{\"packs\": {{\"{name}\": [\"1.0.0\"]}}}}"
             );
         }
         refusal

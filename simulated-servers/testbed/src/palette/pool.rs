@@ -40,7 +40,7 @@ impl Pool {
         let name = text(config, "name");
         if !lifecycle_core::is_id(name) {
             return Err(wrong(format!(
-                "poolConfig.name: '{name}' is not made of lower-case letters, digits and '-'"
+                "poolConfig.name: '{name}' must contain only lowercase letters, digits and '-'"
             )));
         }
         let is_control_plane = config["isControlPlane"] == true;
@@ -89,7 +89,7 @@ impl Pool {
             && !(least..=most).contains(&i64::from(size))
         {
             return Err(wrong(format!(
-                "poolConfig.size: {size} does not lie between minSize {least} and maxSize {most}"
+                "poolConfig.size: {size} must be between minSize {least} and maxSize {most}"
             )));
         }
         if pool.number("minCPU") == 0 && pool.edge_hosts().is_empty() {
@@ -189,7 +189,7 @@ impl Pool {
         self.cloud["useLxdVm"] == true
     }
 
-    /// The edge hosts that are its nodes: `v1EdgeNativeMachinePoolHostEntity`; none if these are machines of MAAS.
+    /// The pool's edge hosts, as `v1EdgeNativeMachinePoolHostEntity`. A pool of MAAS machines has none.
     pub(crate) fn edge_hosts(&self) -> &[Value] {
         items(&self.cloud["edgeHosts"])
     }
@@ -202,7 +202,7 @@ impl Pool {
     pub(crate) fn resource_pool(&self, cluster: &Cluster) -> String {
         match text(&self.cloud, "resourcePool") {
             _ if cluster.is_on_edge => format!("{}/{}", cluster.uid, self.name),
-            // The empty text lets machines of all pools through.
+            // An empty string matches machines in all resource pools.
             pool => pool.to_owned(),
         }
     }
@@ -349,13 +349,13 @@ pub(crate) fn check_all(state: &State, cluster: &str, pools: &[Pool]) -> Result<
     let control_planes = pools.iter().filter(|pool| pool.is_control_plane).count();
     if control_planes != 1 {
         return wrong(format!(
-            "machinepoolconfig: a cluster has exactly one control plane pool, not {control_planes}"
+            "machinepoolconfig: a cluster must have exactly one control plane pool, not {control_planes}"
         ));
     }
     for (at, pool) in pools.iter().enumerate() {
         if pools[..at].iter().any(|other| other.name == pool.name) {
             return wrong(format!(
-                "machinepoolconfig[{at}].poolConfig.name: '{}' is there twice",
+                "machinepoolconfig[{at}].poolConfig.name: '{}' is listed twice",
                 pool.name
             ));
         }
@@ -388,7 +388,7 @@ pub(crate) fn update(state: &mut State, call: &Call) -> Answer {
     let cluster = state.cluster_of_config(call.id("configUid"))?;
     cluster.must_take_changes()?;
     if cluster.is_gateway && rules.gateway_resize == GatewayResize::CloudConfig {
-        let message = "The size of a gateway is changed in its cloud configuration";
+        let message = "To resize a gateway, update its cloud configuration";
         return Err(Refusal::forbidden_by_rule("OperationForbidden", message));
     }
     let name = call.id("machinePoolName");
@@ -459,7 +459,7 @@ pub(crate) fn create(state: &mut State, call: &Call) -> Answer {
     Ok(Reply::created(&uid))
 }
 
-/// `DELETE /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}`: its nodes are drained and given back.
+/// `DELETE /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}`: drains and releases the pool's nodes.
 pub(crate) fn delete(state: &mut State, call: &Call) -> Answer {
     let now_ms = state.now_ms;
     let cluster_uid = state.cluster_of_config(call.id("configUid"))?.uid.clone();

@@ -249,7 +249,7 @@ pub(super) fn check_layers(kind: &str, packs: &[Pack]) -> Result<(), Refusal> {
             return wrong(
                 "ClusterProfilePackNotAllowed",
                 format!(
-                    "spec.template.packs[{at}].name: '{}' is there twice",
+                    "spec.template.packs[{at}].name: '{}' is listed twice",
                     pack.name
                 ),
             );
@@ -259,7 +259,7 @@ pub(super) fn check_layers(kind: &str, packs: &[Pack]) -> Result<(), Refusal> {
             return wrong(
                 "ClusterProfilePackNotAllowed",
                 format!(
-                    "pack '{}' of layer '{}' does not belong into a profile of type '{kind}'",
+                    "pack '{}' of layer '{}' is not allowed in a profile of type '{kind}'",
                     pack.name, pack.layer
                 ),
             );

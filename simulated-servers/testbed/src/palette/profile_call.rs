@@ -9,7 +9,7 @@ use super::profile::{Profile, check_layers};
 use super::reply::{Answer, Refusal, Reply};
 use super::state::{State, items, text};
 
-/// Refuses what is no version, or one that there is.
+/// Rejects an invalid version, or a version that already exists.
 fn check_version(state: &State, call: &Call, name: &str, version: &str) -> Result<(), Refusal> {
     let core = version.split(['-', '+']).next().unwrap_or_default();
     if core.parse::<lifecycle_core::Version>().is_err() {
@@ -154,7 +154,7 @@ impl State {
         let profile = found.ok_or_else(|| Refusal::not_found("clusterprofile", uid))?;
         if profile.kind == "system" {
             let message = format!(
-                "Cluster profile '{}' is the system's and cannot be changed",
+                "Cluster profile '{}' belongs to the system and cannot be changed",
                 profile.name
             );
             return Err(Refusal::forbidden_by_rule("OperationForbidden", message));

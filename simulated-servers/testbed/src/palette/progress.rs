@@ -69,7 +69,7 @@ impl State {
             let shortages = shortages(cluster, decision);
             let has_machines = !nodes.is_empty();
             if has_machines || cluster.is_initialized {
-                let message = format!("DNS name and first machine of '{name}' are there");
+                let message = format!("the DNS record and first machine of '{name}' are ready");
                 cluster.set_condition(
                     now_ms,
                     "CloudInfrastructureReady",
@@ -91,7 +91,7 @@ impl State {
                 );
             }
             if cluster.is_initialized {
-                let message = "the API server answers".to_owned();
+                let message = "the API server is responding".to_owned();
                 cluster.set_condition(now_ms, "KubeConfigReady", true, "KubeConfigReady", message);
             }
             for (is_control_plane, addition, deletion, what) in [
@@ -173,7 +173,7 @@ impl State {
                     .map(|profile| profile.packs.len())
                     .sum();
                 let message = match failed {
-                    Some(pack) => format!("pack '{pack}' does not become ready"),
+                    Some(pack) => format!("pack '{pack}' is not ready"),
                     None => format!(
                         "{} of {packs} packs are deployed",
                         if is_done { packs } else { 2 }

@@ -63,14 +63,14 @@ impl<'r> RegionClient<'r> {
             .header(header::AUTHORIZATION, authorization)
             .header(header::HOST, "127.0.0.1")
             .body(())
-            .map_err(|_| invalid("the API key contains characters that no key has"))?;
+            .map_err(|_| invalid("the API key contains invalid characters"))?;
         let answer = self.region.answer(&request.into_parts().0, &Bytes::new());
         match answer.status().as_u16() {
             200 => serde_json::from_slice(answer.body())
-                .map_err(|error| failed(&format!("MAAS's answer cannot be read: {error}"))),
+                .map_err(|error| failed(&format!("cannot decode the MAAS response: {error}"))),
             401 => Err(invalid("MAAS does not accept the API key (401)")),
             status => Err(failed(&format!(
-                "MAAS answered {status} to a look-up of {resource}"
+                "MAAS returned HTTP {status} for {resource}"
             ))),
         }
     }

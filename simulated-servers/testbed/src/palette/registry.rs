@@ -26,7 +26,7 @@ pub(crate) fn validate(_: &State, call: &Call) -> Answer {
     let endpoint = text(&call.body, "endpoint");
     if endpoint.is_empty() || endpoint.contains(char::is_whitespace) {
         let message =
-            format!("endpoint: '{endpoint}' is no address such as https://registry.example");
+            format!("endpoint: '{endpoint}' is not a URL such as https://registry.example");
         return Err(Refusal::forbidden_by_rule(
             "InvalidRegistryEndpoint",
             message,

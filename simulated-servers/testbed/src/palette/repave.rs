@@ -149,9 +149,9 @@ impl Cluster {
         self.repave.approved = (!is_back).then_some(approved);
         self.repave.changes = changes;
         let message = if is_back {
-            "the change was taken back; no node is replaced"
+            "the change was reverted, so no node is replaced"
         } else {
-            "the change replaces nodes and waits for an approval"
+            "the change replaces nodes and is waiting for approval"
         };
         self.event(
             now_ms,
@@ -214,7 +214,7 @@ pub(crate) fn approve(state: &mut State, call: &Call) -> Answer {
     if !cluster.repave.is_pending() {
         return Err(Refusal::forbidden_by_rule(
             "RepaveNotPending",
-            "No repave of this cluster waits for an approval",
+            "The cluster has no pending repave",
         ));
     }
     cluster.approve(now_ms);

@@ -119,7 +119,7 @@ impl Found<'_> {
             Value::Array(items) => {
                 let is_repeated = |(at, item)| items[..at].contains(item);
                 if schema["uniqueItems"] == true && items.iter().enumerate().any(is_repeated) {
-                    self.tell(place, UNIQUE, "must not hold anything twice");
+                    self.tell(place, UNIQUE, "must not contain duplicates");
                 }
                 for (at, item) in items.iter().enumerate() {
                     self.check(&within(place, &at.to_string()), &schema["items"], item);
@@ -129,7 +129,7 @@ impl Found<'_> {
             Value::String(text)
                 if schema["format"] == "date-time" && text.parse::<jiff::Timestamp>().is_err() =>
             {
-                self.tell(place, TYPE, "must be a time");
+                self.tell(place, TYPE, "must be a timestamp");
             }
             _ => {}
         }
@@ -153,7 +153,7 @@ impl Found<'_> {
                 Some(schema) => self.check(&within(place, name), schema, value),
                 None if others.is_object() => self.check(&within(place, name), others, value),
                 None if known.is_object() && others != true || others == false => {
-                    self.tell(&within(place, name), UNKNOWN, "is not known here");
+                    self.tell(&within(place, name), UNKNOWN, "is not a known field");
                 }
                 None => {}
             }

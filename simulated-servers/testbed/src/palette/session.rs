@@ -57,7 +57,7 @@ impl State {
         let found = self.sessions.all.iter().find(|it| it.token == token);
         let found = found.ok_or_else(|| refused("the session is not known"))?;
         if found.ends_s <= now_s && found.ends_ms <= self.now_ms {
-            return Err(refused("the session has ended"));
+            return Err(refused("the session has expired"));
         }
         Ok(found)
     }

@@ -155,7 +155,7 @@ impl Spec {
         match (&operation.body, body) {
             (None, None) => Vec::new(),
             (None, _) if operation.takes_form => Vec::new(),
-            (None, Some(_)) => vec![Violation::of_body("this operation takes none")],
+            (None, Some(_)) => vec![Violation::of_body("is not allowed for this operation")],
             (Some(_), None) if !operation.needs_body() => Vec::new(),
             (Some(_), None) => vec![Violation::of_body("is required")],
             (Some(schema), Some(body)) => self.check(schema, body),
@@ -189,7 +189,7 @@ impl Spec {
         };
         let Some(answer) = operation.answers.get(&status) else {
             return vec![format!(
-                "{method} {} does not answer {status}",
+                "{method} {} has no documented response {status}",
                 operation.template
             )];
         };
@@ -336,7 +336,7 @@ impl Operation {
                     known.join(", ")
                 };
                 return Some(Violation::unknown(format!(
-                    "query parameter '{name}' is not known here; known: {known}"
+                    "unknown query parameter '{name}'; valid parameters: {known}"
                 )));
             };
             if let Err(wrong) = parameter.check(value) {

@@ -43,9 +43,9 @@ pub(crate) struct State {
     pub(crate) nodes: Vec<Node>,
     /// By their uids.
     pub(crate) edge_hosts: BTreeMap<String, EdgeHost>,
-    /// What is only stored and given back.
+    /// Objects that are only stored and returned.
     pub(crate) objects: Vec<Object>,
-    /// The same for what there is one of, by its path.
+    /// The same for singleton objects, by path.
     pub(crate) documents: BTreeMap<String, Value>,
     /// What the registries have that requests add: the versions of packs and charts by their names, the oldest first.
     pub(crate) added_packs: BTreeMap<String, Vec<String>>,

@@ -7,7 +7,7 @@ use super::cluster::Cluster;
 use super::state::State;
 use crate::maas::{MachineSummary, Region, RegionError, VmHostSummary};
 
-/// Stands before the number of a VM host where else a machine's id stands: there is no machine yet.
+/// The prefix of a VM host's number, which takes the place of a system ID until the VM exists.
 pub(super) const ON_VM_HOST: &str = "vm-host/";
 
 impl Cluster {

@@ -359,7 +359,7 @@ async fn every_call_that_the_region_describes_is_answered() {
         }
     }
     assert!(calls.len() > 250, "{} calls", calls.len());
-    // What is deleted could not be asked any more.
+    // A deleted object can no longer be requested.
     calls.sort_by_key(|(method, _)| method == "DELETE");
     for (method, path) in calls {
         let request = maas.request(method.parse().expect("method"), &path);

@@ -205,7 +205,7 @@ async fn a_broken_machine_is_free_after_tests_and_deployed_after_a_repair() {
     );
 }
 
-/// `Node._start_rescue_mode` makes whoever asks the owner.
+/// `Node._start_rescue_mode` makes the requesting user the owner.
 #[tokio::test]
 async fn rescue_mode_takes_the_machine_from_its_owner() {
     let testbed = start().await;
@@ -611,8 +611,8 @@ async fn tests_that_write_on_disks_are_refused_for_deployed_machines() {
     assert_eq!(state(&maas, &id).await.0, "Deployed");
 }
 
-/// `Node._start` of `src/maasserver/models/node.py`: whatever was claimed for a script's network is given back if the power call fails, and a running system
-/// had it before.
+/// `Node._start` in `src/maasserver/models/node.py` releases the addresses that it claimed for scripts if the power call
+/// fails, even if a running system was using them.
 #[tokio::test]
 async fn a_test_that_cannot_begin_costs_a_running_server_its_addresses() {
     let testbed = start().await;

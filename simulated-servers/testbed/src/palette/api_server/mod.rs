@@ -83,7 +83,7 @@ fn served(
     let (uid, path) = path.split_first().unwrap_or((&"", &[]));
     let cluster = state.clusters.iter().position(|it| it.uid == **uid);
     let cluster = cluster.filter(|at| state.clusters[*at].has_kubeconfig());
-    let at = cluster.ok_or_else(|| Failure::unavailable("there is no such cluster"))?;
+    let at = cluster.ok_or_else(|| Failure::unavailable("the cluster does not exist"))?;
     let cluster = &state.clusters[at];
     if !cluster.lets_in(&parts.headers, state.origin.starts_with("https")) {
         return Err(Failure::new(401, "Unauthorized", "Unauthorized"));
@@ -92,7 +92,7 @@ fn served(
     let nodes: Vec<&Node> = nodes.collect();
     let leads = |node: &&Node| node.is_control_plane && node.is_ready();
     if !cluster.is_nested && !nodes.iter().any(leads) {
-        return Err(Failure::unavailable("no node of the control plane is up"));
+        return Err(Failure::unavailable("no control plane node is running"));
     }
     let request = Request {
         method: parts.method.as_str(),

@@ -174,7 +174,7 @@ impl Pod {
     }
 }
 
-/// `DaemonSet`, for whoever drains a node and wants to know that its pods come back.
+/// Returns a `DaemonSet`. A drain uses it to check that the pods will be recreated.
 pub(super) fn daemon_set(name: &str) -> Result<Value, Failure> {
     if !APPS.contains(&(name, Owner::DaemonSet)) {
         return Err(Failure::not_found("daemonsets.apps", name));

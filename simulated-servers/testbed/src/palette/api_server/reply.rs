@@ -52,7 +52,7 @@ impl Failure {
     pub(super) fn not_simulated(method: &str, path: &[&str]) -> Self {
         let path = path.join("/");
         let message =
-            format!("a simulated cluster has nodes and its own pods only, not {method} /{path}");
+            format!("the simulated cluster serves only nodes and its built-in pods, not {method} /{path}");
         Self::new(405, "MethodNotAllowed", message)
     }
 

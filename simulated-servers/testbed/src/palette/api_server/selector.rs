@@ -27,13 +27,13 @@ impl Selector {
             match &*name {
                 "labelSelector" | "fieldSelector" => {}
                 "watch" if ["1", "true"].contains(&&*value) => {
-                    let message = "a simulated cluster cannot be watched: ask again instead";
+                    let message = "the simulated cluster does not support watches; poll instead";
                     return Err(Failure::new(405, "MethodNotAllowed", message));
                 }
                 _ => continue,
             }
             if value.contains('(') {
-                let message = format!("{value}: simulated servers know =, != and the name alone");
+                let message = format!("{value}: the simulator supports only the selectors `key=value`, `key!=value` and `key`");
                 return Err(Failure::new(400, "BadRequest", message));
             }
             for part in value.split(',').filter(|part| !part.is_empty()) {

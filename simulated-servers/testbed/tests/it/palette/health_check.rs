@@ -1,4 +1,4 @@
-//! Workers that are silent for longer than their cluster allows.
+//! Workers that are `NotReady` for longer than their cluster's health check allows.
 
 use std::time::Duration;
 
@@ -49,7 +49,7 @@ async fn silent_workers_are_replaced_when_their_time_is_over() {
     for (own, minutes, is_kept) in [
         (silence, 89, true),
         (silence, 91, false),
-        // One of two workers is silent.
+        // One of two workers is unreachable.
         ("maxUnhealthy: 0", 60, true),
         ("maxUnhealthy: 1", 11, false),
         ("maxUnhealthy: 2", 11, false),

@@ -9,7 +9,7 @@ use testbed::palette::{GatewayState, Planner};
 
 const SPEED: f64 = 1500.0;
 
-/// Names of the machines of a pool that are not on their way out, and how many there are in all.
+/// Returns the names of a pool's machines that are not being removed, and the total number of its machines.
 fn live(machines: &[Value]) -> (BTreeSet<String>, usize) {
     let live = machines
         .iter()
@@ -151,7 +151,7 @@ async fn a_cluster_is_created_rolled_and_deleted_and_nothing_is_left() {
             {
                 let machines = console.machines(&config, pool).await;
                 let (running, all) = live(&machines);
-                // A machine that is given back still shows until MAAS has it.
+                // A machine is listed until MAAS finishes releasing it.
                 let holds = machines
                     .iter()
                     .filter(|machine| machine["status"]["instanceState"] != "Deleting")

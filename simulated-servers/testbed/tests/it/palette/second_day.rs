@@ -251,7 +251,7 @@ async fn a_profile_is_made_published_taken_changed_and_given_up() {
         )
         .await;
 
-    // What is published anew is offered to the clusters that use it.
+    // A republished profile is offered to the clusters that use it.
     let manifest = json!([{"name": "nginx", "tag": "1.13.1", "values": "a: 1", "manifests": [{"name": "extra", "content": "kind: ConfigMap"}]}]);
     let change = json!({"metadata": {"name": "web"}, "spec": {"version": "1.0.0", "template": {"type": "add-on", "packs": manifest}}});
     console.done(Method::PUT, &path, Some(change)).await;

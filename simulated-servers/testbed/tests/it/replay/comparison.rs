@@ -32,7 +32,8 @@ pub(crate) fn sorted_choices(text: &str) -> Option<Value> {
     Some(format!("{before}{}", choices.join(", ")).into())
 }
 
-/// Replaces what no rule determines: numbers of script results, of events (their distances stay), of what commissioning makes anew, random texts, passing times.
+/// Masks nondeterministic values: IDs of script results, events (keeping their gaps) and objects that commissioning
+/// recreates, random strings and elapsed times.
 pub(crate) fn normalise(value: &mut Value) {
     let newest = value["events"][0]["id"].as_u64();
     normalise_inner(value, newest);
@@ -61,7 +62,7 @@ pub(crate) fn normalise_inner(value: &mut Value, newest_event: Option<u64>) {
                     "id" if is_event => {
                         *inner = inner.as_u64().and_then(relative).into();
                     }
-                    "id" | "resource_uri" if is_new => *inner = "made anew".into(),
+                    "id" | "resource_uri" if is_new => *inner = "recreated".into(),
                     "next_uri" | "prev_uri" => {
                         if let Some((before, number)) =
                             inner.as_str().and_then(|uri| uri.rsplit_once('='))

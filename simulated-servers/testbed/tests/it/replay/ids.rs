@@ -8,7 +8,7 @@ use super::comparison::Answer;
 use super::recording::{Recording, hashes};
 /// Nodes that were added while recording get other ids and other made-up names here.
 pub(crate) struct Ids {
-    /// Where the answer to an addition is kept back, a later one shows the id beside the host name.
+    /// If the response to a creation was not recorded, a later response shows the ID with the hostname.
     by_name: HashMap<String, String>,
     /// This region's and the recorded one.
     pub(crate) pairs: Vec<(String, String)>,

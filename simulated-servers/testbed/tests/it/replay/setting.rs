@@ -9,8 +9,9 @@ use testbed::{Region, Testbed};
 
 use super::recording::{Recording, sign};
 
-/// What was done between two exchanges of the first folder without being recorded: before which one, the method, the path (a host name in braces stands for its machine), the form.
-/// Machines were taken, given back and repaired to prepare the next exchange; the recorded answers show that it happened.
+/// Unrecorded requests between two exchanges of the first folder: the next exchange, the method, the path and the form.
+/// A hostname in braces stands for its machine.
+/// They allocated, released and repaired machines to prepare the next exchange, as the recorded responses show.
 pub(crate) const BETWEEN: &[(u32, &str, &str, &str)] = &[
     (
         151,
