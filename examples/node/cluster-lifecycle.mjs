@@ -51,7 +51,7 @@ try {
   const document = await ClusterDocument.read(process.argv[2] ?? new URL('../cluster.yaml', import.meta.url));
   const preflight = await driver.preflight(document);
   console.log(preflight);
-  if (preflight.checks.some((check) => check.outcome === 'failed')) throw new Error('The cluster cannot be created like this');
+  if (preflight.checks.some((check) => check.outcome === 'failed')) throw new Error('The cluster failed its preflight checks');
 
   console.log(await watch('Create', driver.create(document, { signal })));
 

@@ -29,7 +29,7 @@ try {
 
   await cluster.delete();
   await cluster.waitDeleted({ onProgress });
-  console.log('c1 is gone');
+  console.log('c1 is deleted');
 } catch (error) {
   if (!(error instanceof PaletteMaasError)) throw error;
   console.error(error.message);

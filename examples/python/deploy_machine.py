@@ -29,7 +29,7 @@ def deploy(client: maas.Client) -> None:
     finally:
         handle.release()
         handle.wait_released(timeout=2400)
-        print(f"{machine.hostname} is free again")
+        print(f"{machine.hostname} is released")
 
 
 def show(look: palette_maas.WaitProgress) -> None:

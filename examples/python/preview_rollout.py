@@ -49,7 +49,7 @@ def main() -> None:
     plan = lifecycle.preview(world())
     minutes = plan["duration_p50_s"] // 60
     print(f"{'feasible' if plan['feasible'] else 'NOT feasible'} in {len(plan.get('steps', []))} steps and {minutes} min")
-    print(f"most machines at once: {plan.get('peak_machines')}")
+    print(f"peak machines: {plan.get('peak_machines')}")
 
     for finding in lifecycle.validate(
         {"clusters": [{"id": "c1", "requested_ms": NOW, "control_plane": {

@@ -10,7 +10,7 @@ use palette_maas::{
 };
 
 #[derive(Parser)]
-#[command(about = "Machines of our team")]
+#[command(about = "Manage the team's machines")]
 struct Arguments {
     #[command(subcommand)]
     task: Task,

@@ -14,21 +14,21 @@ use sdk_transport::{Clock, Error};
 use serde_json::{Value, json};
 use testbed::Testbed;
 
-/// Sets up a private cloud gateway.
+/// Set up a private cloud gateway
 #[derive(Parser)]
 struct Arguments {
-    /// A document that is there; nothing is asked then
+    /// Use this gateway document instead of prompting
     #[arg(long)]
     document: Option<PathBuf>,
-    /// Where the answers are written to
+    /// Write the gateway document to this file
     #[arg(long, default_value = "gateway.yaml")]
     write: PathBuf,
-    /// Installs the gateway through Palette's API
+    /// Install the gateway through Palette's API
     #[arg(long)]
     install: bool,
 }
 
-/// Asks in the terminal. `<` goes back, an empty line takes what stands in brackets.
+/// Prompts in the terminal. `<` goes back, and an empty line accepts the default in brackets.
 fn ask(question: &GatewayQuestion) -> Result<Reply, Error> {
     println!("\n{}\n  {}", question.text, question.explanation);
     for problem in &question.problems {
@@ -50,7 +50,7 @@ fn ask(question: &GatewayQuestion) -> Result<Reply, Error> {
     match read {
         Ok(0) => {
             return Err(Error::invalid_input(
-                "the answers ended before the questions",
+                "the input ended before the last prompt",
             ));
         }
         Ok(_) => {}
@@ -111,7 +111,7 @@ async fn run() -> Result<(), Box<dyn std::error::Error>> {
     let driver = match &simulated {
         Some(bed) => {
             println!(
-                "The servers are simulated: set MAAS_URL, MAAS_API_KEY, PALETTE_URL and PALETTE_API_KEY for real ones."
+                "Using the simulator. To use a real MAAS and Palette, set MAAS_URL, MAAS_API_KEY, PALETTE_URL and PALETTE_API_KEY."
             );
             let (now, sleep) = (bed.clock(), bed.clock());
             let clock = Clock::new(
@@ -157,7 +157,7 @@ async fn run() -> Result<(), Box<dyn std::error::Error>> {
         driver.preflight_gateway(&document, &positions).await
     );
     if !arguments.install {
-        println!("`--install` installs it through Palette's API. The vendor's own ways:\n");
+        println!("Pass `--install` to install it through Palette's API, or use one of Spectro Cloud's installers:\n");
         for installer in vendor_installers(&document) {
             println!("{installer}");
         }

@@ -13,19 +13,19 @@ use maas_client::{
     ReserveIpAddress, UpdateTagNodes, UpdateZone, WaitOptions,
 };
 
-/// Makes the main calls against the region that `MAAS_URL` and `MAAS_API_KEY` name.
+/// Test the main API calls against the region in `MAAS_URL` and `MAAS_API_KEY`
 #[derive(Parser)]
 struct Arguments {
-    /// A Ready machine that may be deployed and released, by name
+    /// Hostname of a Ready machine to deploy and release
     #[arg(long)]
     machine: Option<String>,
-    /// The first Ready machine with this tag may be
+    /// Deploy and release the first Ready machine that has this tag
     #[arg(long)]
     with_tag: Option<String>,
-    /// The release to deploy; the region's default if absent
+    /// OS release to deploy [default: the region's default]
     #[arg(long)]
     series: Option<String>,
-    /// The network of a subnet to make for a moment
+    /// CIDR of a temporary subnet to create and delete
     #[arg(long, default_value = "198.51.100.0/24")]
     network: String,
 }
@@ -36,7 +36,7 @@ async fn small_things(maas: &Client, name: &str, table: &mut Calls) {
         .make("zones.create", zones.create(name, &CreateZone::new()))
         .await
     {
-        let change = UpdateZone::new().description("for a moment");
+        let change = UpdateZone::new().description("temporary");
         table
             .make("zones.update", zones.update(&zone.name, &change))
             .await;
@@ -113,7 +113,7 @@ async fn network(maas: &Client, name: &str, network: &str, table: &mut Calls) {
     table.make("fabrics.delete", fabrics.delete(&fabric)).await;
 }
 
-/// The machine that may be touched, if one is named.
+/// Returns the machine that the arguments allow the test to deploy, if any.
 async fn chosen(maas: &Client, arguments: &Arguments) -> Result<Option<Machine>, Error> {
     if let Some(name) = &arguments.machine {
         return maas.machines().find(name).await.map(Some);
@@ -181,7 +181,7 @@ async fn machine(
             table.make("machine.lock", handle.lock(None)).await;
             table.make("machine.unlock", handle.unlock(None)).await;
         }
-        let release = ReleaseOptions::new().comment("palette-maas has tried the client");
+        let release = ReleaseOptions::new().comment("released by the palette-maas client test");
         table
             .make("machine.release", handle.release(&release))
             .await;
@@ -210,17 +210,17 @@ async fn run(arguments: &Arguments) -> Result<Calls, Error> {
         small_things(&maas, &name, &mut table).await;
         network(&maas, &name, &arguments.network, &mut table).await;
     } else {
-        println!("the user is no administrator: nothing is made or deleted");
+        println!("skipping create and delete calls: the user is not an admin");
     }
     match chosen(&maas, arguments).await? {
         Some(found) if found.status == NodeStatus::Ready => {
             machine(&maas, &name, &found, arguments.series.as_ref(), &mut table).await;
         }
         Some(found) => println!(
-            "{} is {}: it is left alone",
+            "skipping {}: it is {}",
             found.hostname, found.status_name
         ),
-        None => println!("no machine is named: none is touched"),
+        None => println!("skipping machine calls: pass --machine to test them"),
     }
     Ok(table)
 }

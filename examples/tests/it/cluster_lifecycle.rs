@@ -99,7 +99,7 @@ fn the_whole_life_runs_within_a_minute_and_says_what_matters() {
         "Running, Healthy",
         "cluster_api",
         "other strategy",
-        "control-plane (3 nodes, Expand First: a new node is ready before an old one goes), then workers (2 nodes",
+        "control-plane (3 nodes, Expand First: each new node is ready before an old node is removed), then workers (2 nodes",
         "of workers is ready",
         "of workers is gone",
         "as planned or better",

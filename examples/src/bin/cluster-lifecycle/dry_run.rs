@@ -158,13 +158,13 @@ pub(crate) async fn run(servers: &Servers, script: &Script, show: &Show) -> Resu
         .driver
         .submit(&script.document, &script.positions)
         .await?;
-    shown("Create: these calls would be sent", 3);
+    shown("Create: requests that would be sent", 3);
 
     let cluster = servers.palette.cluster(NEW_UID);
     match script.next_version(servers).await? {
         None => show.fact(
-            "roll",
-            "the profile has no newer version: nothing would be rolled",
+            "upgrade",
+            "skipped, because the profile has no newer version",
         ),
         Some(next) => {
             let options = servers
@@ -173,7 +173,7 @@ pub(crate) async fn run(servers: &Servers, script: &Script, show: &Show) -> Resu
                 .await?;
             cluster.update_profiles(&options).await?;
             cluster.approve_repave().await?;
-            shown("Roll: these calls would be sent", 4);
+            shown("Upgrade: requests that would be sent", 4);
         }
     }
     cluster.delete().await?;
@@ -188,7 +188,7 @@ pub(crate) async fn run(servers: &Servers, script: &Script, show: &Show) -> Resu
             servers.palette.cloud_account(NEW_UID).delete().await?;
         }
     }
-    shown("Delete: these calls would be sent", 5);
+    shown("Delete: requests that would be sent", 5);
     show.good("dry_run", "Nothing was changed.");
     Ok(())
 }

@@ -17,24 +17,24 @@ use crate::interrupt::Interrupt;
 use crate::servers::{Addresses, Servers};
 use crate::show::Show;
 
-/// Describe, check, create, roll and delete a bare-metal Kubernetes cluster.
+/// Check, create, upgrade and delete a bare-metal cluster
 ///
-/// Without further ado it runs against a simulated MAAS region and a simulated Palette, which it starts on loopback by itself. With
-/// MAAS_URL, MAAS_API_KEY, PALETTE_URL and PALETTE_API_KEY set (and PALETTE_PROJECT, if the key is not bound to one) it talks to these servers.
+/// By default, the demo starts a simulated MAAS region and Palette on loopback. To use real ones, set
+/// MAAS_URL, MAAS_API_KEY, PALETTE_URL, PALETTE_API_KEY and, unless the key is bound to a project, PALETTE_PROJECT.
 #[derive(Debug, Parser)]
 #[command(
     version,
-    after_help = "MAAS_API_URL, SPECTROCLOUD_HOST and SPECTROCLOUD_APIKEY are accepted as second names.\n\
-                  Exit codes: 0 done, 1 failed, 2 wrong usage or a wrong document, 130 stopped by Ctrl-C."
+    after_help = "MAAS_API_URL, SPECTROCLOUD_HOST and SPECTROCLOUD_APIKEY are accepted as aliases.\n\
+                  Exit status: 0 on success, 1 on failure, 2 for a usage error or an invalid document, 130 after Ctrl-C."
 )]
 pub(crate) struct Arguments {
-    /// The cluster to build; the one in examples/cluster.yaml if not given
+    /// Cluster document to apply [default: examples/cluster.yaml]
     #[arg(long, value_name = "FILE")]
     document: Option<PathBuf>,
-    /// Change real servers without asking first
+    /// Do not prompt before changing a real MAAS and Palette
     #[arg(long)]
     yes: bool,
-    /// Print every call that would change something, and change nothing
+    /// Print the write requests instead of sending them
     #[arg(long)]
     dry_run: bool,
     /// Print events as JSON lines
@@ -48,7 +48,7 @@ pub(crate) struct Arguments {
 fn speed(text: &str) -> Result<f64, String> {
     match text.parse::<f64>() {
         Ok(speed) if speed.is_finite() && speed > 0.0 => Ok(speed),
-        _ => Err("give a positive number, such as 1 or 1000".to_owned()),
+        _ => Err("expected a positive number, such as 1 or 1000".to_owned()),
     }
 }
 
@@ -135,15 +135,15 @@ async fn run(arguments: &Arguments, show: &Show, interrupt: &Interrupt) -> Resul
 /// Asks before real servers are changed.
 async fn confirm(real: &Addresses, cluster: &str) -> Result<(), Stop> {
     let what = format!(
-        "This creates the cluster {cluster}, rolls it and deletes it on MAAS {} and Palette {}.",
+        "This creates, upgrades and deletes the cluster {cluster} on MAAS {} and Palette {}.",
         real.maas_url, real.palette_url
     );
     if !std::io::stdin().is_terminal() || !std::io::stderr().is_terminal() {
         return Err(Stop::Usage(format!(
-            "{what} There is no terminal to ask on: repeat with --yes, or look first with --dry-run"
+            "{what} Cannot prompt without a terminal: pass --yes to continue, or --dry-run to preview"
         )));
     }
-    match ask(&format!("{what} Go on?")).await? {
+    match ask(&format!("{what} Continue?")).await? {
         true => Ok(()),
         false => Err(Stop::Usage("nothing was changed".to_owned())),
     }
@@ -166,7 +166,7 @@ pub(crate) async fn ask(question: &str) -> Result<bool, Stop> {
             answer.trim().to_ascii_lowercase().as_str(),
             "y" | "yes"
         )),
-        Ok(Err(error)) => Err(Stop::Usage(format!("cannot read the answer: {error}"))),
+        Ok(Err(error)) => Err(Stop::Usage(format!("cannot read your reply: {error}"))),
         Err(_) => Ok(false),
     }
 }

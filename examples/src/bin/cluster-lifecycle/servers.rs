@@ -74,7 +74,7 @@ impl Addresses {
             }
             _ if missing.len() == 4 => Ok(None),
             _ => Err(format!(
-                "the environment names some of the servers, but lacks {}: set all four to use real servers, or none to use simulated ones",
+                "missing environment variables: {}; set all four to use a real MAAS and Palette, or none to use the simulator",
                 missing.join(", ")
             )),
         }
@@ -184,7 +184,7 @@ impl Servers {
     ) -> Result<Self, Stop> {
         if addresses.is_some() && arguments.speed.is_some() {
             return Err(Stop::Usage(
-                "--speed is for the simulated servers; real ones have their own".to_owned(),
+                "--speed applies only to the simulator".to_owned(),
             ));
         }
         let speed = arguments.speed.unwrap_or(SPEED);
@@ -197,7 +197,7 @@ impl Servers {
                     .await
                     .map_err(|error| {
                         Stop::Failed(Error::invalid_input(format!(
-                            "the simulated servers do not start: {error}"
+                            "cannot start the simulator: {error}"
                         )))
                     })?,
             ),
@@ -218,7 +218,7 @@ impl Servers {
         let addresses = match (addresses, &testbed) {
             (Some(addresses), _) => addresses,
             (None, Some(testbed)) => Addresses::of(testbed),
-            (None, None) => return Err(Stop::Usage("there are no servers".to_owned())),
+            (None, None) => return Err(Stop::Usage("MAAS and Palette are not configured".to_owned())),
         };
         let key: ApiKey = addresses.maas_api_key.expose().parse()?;
         let maas = maas_client::Client::builder(&addresses.maas_url)

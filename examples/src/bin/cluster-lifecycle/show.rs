@@ -129,8 +129,11 @@ impl Show {
             colour.apply_to(&problem.code),
             problem.message
         ));
+        for evidence in &problem.evidence {
+            self.line(&format!("         {}: {}", evidence.label, evidence.value));
+        }
         if !problem.hint.is_empty() {
-            self.line(&format!("         {} {}", style("→").dim(), problem.hint));
+            self.line(&format!("         hint: {}", problem.hint));
         }
     }
 
@@ -141,7 +144,7 @@ impl Show {
         }
         let planner = match plan.planner {
             Planner::Engine => "engine",
-            Planner::ClusterApi => "cluster_api, the rules that Palette follows",
+            Planner::ClusterApi => "cluster_api (Palette follows Cluster API's rules)",
         };
         self.fact("planner", planner);
         for line in in_words.to_string().lines().skip(1) {
@@ -167,7 +170,7 @@ impl Show {
                 &observed.peak_machines,
             ),
             (
-                "least available",
+                "minimum available",
                 &planned.min_available,
                 &observed.min_available,
             ),
@@ -187,7 +190,7 @@ impl Show {
             "   {:width$}  {:>10}  {:>10}",
             "",
             style("planned").dim(),
-            style("seen").dim()
+            style("observed").dim()
         ));
         for (name, planned, observed) in rows {
             self.line(&format!("   {name:width$}  {planned:>10}  {observed:>10}"));
@@ -232,7 +235,7 @@ impl Show {
             .map(|hint| format!("; {hint}"))
             .unwrap_or_default();
         let line = format!(
-            "           {} force delete is refused: {}: {}{hint}",
+            "           {} force delete was rejected, as expected: {}: {}{hint}",
             style("✋").yellow(),
             error.code(),
             error.message()
@@ -437,7 +440,7 @@ impl Show {
     }
 }
 
-/// An event in words, its mark in colour; none for those that only move the bar.
+/// Formats an event as a coloured line. Returns `None` for events that only advance the progress bar.
 fn sentence(kind: &EventKind) -> Option<String> {
     match kind {
         EventKind::Progress { .. } => return None,
@@ -452,15 +455,12 @@ fn sentence(kind: &EventKind) -> Option<String> {
         }
         _ => {}
     }
-    let text = kind.to_string();
-    let (mark, words) = text.split_once(' ')?;
-    let mark = style(mark);
-    let mark = match kind {
-        _ if text.starts_with(['+', '✓', '●']) => mark.green(),
-        _ if text.starts_with(['!', '◌', '≠', '?']) => mark.yellow(),
-        EventKind::Step { .. } => mark.cyan(),
-        EventKind::Removed { .. } => mark.red(),
-        _ => mark.dim(),
+    let text = style(kind);
+    let text = match kind {
+        EventKind::Node { ready: true, .. } => text.green(),
+        EventKind::Warning { .. } | EventKind::Difference { .. } => text.yellow(),
+        EventKind::Condition { .. } | EventKind::PaletteEvent { .. } => text.dim(),
+        _ => text,
     };
-    Some(format!("{mark} {words}"))
+    Some(text.to_string())
 }

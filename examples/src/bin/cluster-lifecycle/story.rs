@@ -54,7 +54,7 @@ impl Script {
                 show.mistakes(&error);
                 let count = error.findings().len();
                 let s = if count == 1 { "" } else { "s" };
-                Err(Stop::Usage(format!("{file} has {count} mistake{s}")))
+                Err(Stop::Usage(format!("{file} has {count} error{s}")))
             }
         }
     }
@@ -174,7 +174,7 @@ pub(crate) async fn tell(servers: &Servers, script: &Script, show: &Show) -> Res
 
 /// Part 1: the servers, their machines, the document.
 pub(crate) async fn introduce(servers: &Servers, script: &Script, show: &Show) -> Result<(), Stop> {
-    show.chapter(1, "Real input");
+    show.chapter(1, "Input");
     let addresses = &servers.addresses;
     let project = addresses
         .project
@@ -187,7 +187,7 @@ pub(crate) async fn introduce(servers: &Servers, script: &Script, show: &Show) -
             &format!("simulated, at {} times real time", servers.speed),
         );
     } else {
-        show.fact("servers", "REAL ones, named by the environment");
+        show.fact("servers", "REAL, from the environment variables");
     }
     show.fact("MAAS", &addresses.maas_url);
     show.fact("Palette", &format!("{}{project}", addresses.palette_url));
@@ -232,7 +232,7 @@ async fn inventory(servers: &Servers) -> Result<String, Stop> {
         .count();
     let version = servers.maas.version().await?.version;
     Ok(format!(
-        "{} machines, {ready} of them Ready, as a real MAAS {version} listed them",
+        "{} machines, {ready} of them Ready, recorded from a real MAAS {version}",
         machines.len()
     ))
 }
@@ -288,11 +288,11 @@ fn order(document: &ClusterDocument, plan: &Plan) -> String {
         .filter(|(name, ..)| renewed.contains(name.as_str()))
         .map(|(name, size, strategy)| {
             let how = match strategy {
-                Strategy::ExpandFirst => "Expand First: a new node is ready before an old one goes",
+                Strategy::ExpandFirst => "Expand First: each new node is ready before an old node is removed",
                 Strategy::ContractFirst => {
-                    "Contract First: an old node goes before a new one comes"
+                    "Contract First: each old node is removed before its replacement is added"
                 }
-                Strategy::Custom { .. } => "within its own limits",
+                Strategy::Custom { .. } => "custom surge and unavailability limits",
             };
             format!("{name} ({size} nodes, {how})")
         })
@@ -341,7 +341,7 @@ impl Story<'_> {
     }
 
     async fn roll(&self, script: &Script) -> Result<(), Stop> {
-        self.show.chapter(4, "Preview, then roll");
+        self.show.chapter(4, "Plan and upgrade");
         let Some(next) = self
             .servers
             .interrupt
@@ -349,8 +349,8 @@ impl Story<'_> {
             .await?
         else {
             self.show.fact(
-                "roll",
-                "the profile has no newer version: nothing is rolled",
+                "upgrade",
+                "skipped, because the profile has no newer version",
             );
             return Ok(());
         };
@@ -376,9 +376,9 @@ impl Story<'_> {
         self.show.gap();
         if self.servers.asks && preview.needs_approval {
             let nodes = preview.replaces.join(", ");
-            let question = format!("Palette replaces the nodes {nodes}. Do you approve that?");
+            let question = format!("Palette will replace the nodes {nodes}. Approve?");
             if !self.servers.interrupt.or(crate::ask(&question)).await? {
-                self.show.fact("roll", "not approved: nothing is rolled");
+                self.show.fact("upgrade", "skipped, because it was not approved");
                 return Ok(());
             }
         }
@@ -417,7 +417,7 @@ impl Story<'_> {
         }
         if left.is_empty() {
             let text = format!(
-                "Nothing is left over: the cluster is gone, all {} machines can be taken again.",
+                "Nothing is left over: the cluster is deleted, and all {} machines are released.",
                 gone.machines.len()
             );
             self.show.good("leftovers", &text);
@@ -505,14 +505,14 @@ impl Story<'_> {
                     ) =>
             {
                 self.show.complain(&format!(
-                    "the early force delete could not be tried: {error}"
+                    "could not try an early force delete: {error}"
                 ));
                 Ok(())
             }
             Err(error) => Err(error.into()),
             Ok(_) => Err(Stop::Failed(sdk_transport::Error::new(
                 ErrorKind::Internal,
-                "an early force delete was carried out",
+                "an early force delete was unexpectedly accepted",
             ))),
         }
     }
@@ -554,17 +554,17 @@ impl Story<'_> {
                 }
                 (exists, "")
             }
-            _ => (known, " (as far as is known: the servers do not answer)"),
+            _ => (known, " (last known state, because the APIs are unreachable)"),
         };
         if exists.is_empty() {
             self.show
-                .headline(&format!("{why}. Nothing exists because of this."));
+                .headline(&format!("{why}. Nothing was created."));
             return;
         }
-        self.show.headline(&format!("{why}. This exists{doubt}:"));
+        self.show.headline(&format!("{why}. These resources remain{doubt}:"));
         self.show.created(&exists);
         if self.servers.testbed.is_some() {
-            self.show.fact("note", "these servers were simulated and end with this program; on real ones it would stay");
+            self.show.fact("note", "the simulator stops with this demo; on a real MAAS and Palette, these resources would remain");
         }
     }
 }

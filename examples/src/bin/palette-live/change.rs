@@ -86,10 +86,10 @@ impl Trial {
         };
         let name = &self.cluster;
         let mut interrupt = listen();
-        println!("{name} is put back as it was; Ctrl-C leaves it as it is");
+        println!("restoring {name}; press Ctrl-C to keep its current state");
         let put_back = unless(&mut interrupt, self.put_back(&before));
-        if table.make("put back", put_back).await.is_none() {
-            println!("{name} is not as it was: {}", before.in_words());
+        if table.make("restore", put_back).await.is_none() {
+            println!("{name} was not restored. Originally, {}", before.in_words());
         }
         kind != ErrorKind::Cancelled
     }
@@ -110,12 +110,12 @@ impl Trial {
             return Err(refused("is a gateway, on which other clusters depend"));
         }
         if found.status.state != Some(ClusterState::Running) {
-            return Err(refused("does not run: only a running cluster is changed"));
+            return Err(refused("is not running, so it cannot be changed"));
         }
         let document = self.driver.describe(&self.cluster).await?;
         let preview = self.driver.preview(&document).await?;
         if !preview.changes.is_empty() || !preview.feasible || preview.needs_approval {
-            let why = format!("could not be put back: its own document would change it\n{preview}");
+            let why = format!("could not be restored afterwards: applying its own description would change it\n{preview}");
             return Err(refused(&why));
         }
         let mut pools = document.workers.iter();
@@ -132,7 +132,7 @@ impl Trial {
     async fn change(&self, uid: &str, step: &Step) -> Result<UpdatedCluster, Error> {
         let preview = self.driver.preview(&step.document).await?;
         if !self.may_replace_nodes && (preview.needs_approval || !preview.replaces.is_empty()) {
-            let message = format!("this replaces nodes, which --replace-nodes allows\n{preview}");
+            let message = format!("this change replaces nodes; pass --replace-nodes to allow that\n{preview}");
             return Err(Error::refused(APPROVAL_NEEDED, message));
         }
         let Some(file) = self.file_of(step) else {
@@ -165,7 +165,7 @@ impl Trial {
     async fn update(&self, uid: &str, document: &ClusterDocument) -> Result<UpdatedCluster, Error> {
         let found = self.palette.clusters().find(&self.cluster).await?;
         if found.metadata.uid != uid {
-            let message = format!("{} is another cluster by now", self.cluster);
+            let message = format!("{} was deleted and recreated during the test", self.cluster);
             return Err(Error::new(ErrorKind::StateConflict, message));
         }
         let options = UpdateOptions::new().approve_repave(self.may_replace_nodes);
@@ -173,7 +173,7 @@ impl Trial {
         while let Some(event) = operation.next().await {
             println!("  {event}");
             if matches!(event.kind, EventKind::RepavePending { .. }) && !self.may_replace_nodes {
-                let message = "Palette would replace nodes, which --replace-nodes allows";
+                let message = "Palette would replace nodes; pass --replace-nodes to allow that";
                 return Err(Error::refused(APPROVAL_NEEDED, message));
             }
         }
@@ -218,19 +218,19 @@ impl Before {
             steps.extend([
                 step(
                     "replace",
-                    "A worker pool asks for other machines.",
+                    "The machine constraints of a worker pool change.",
                     &replaced,
                 ),
                 step(
                     "replace-again",
-                    "A worker pool asks for other machines.",
+                    "The machine constraints of a worker pool change.",
                     &labelled,
                 ),
             ]);
         }
         steps.push(step(
             "shrink",
-            "A worker pool gets one node less, and its nodes lose a label.",
+            "A worker pool loses one node, and its nodes lose a label.",
             &self.document,
         ));
         steps
@@ -240,7 +240,7 @@ impl Before {
     fn in_words(&self) -> String {
         let pool = &self.document.workers[self.pool];
         format!(
-            "the pool {} had the size {}, asked for {} MiB of memory, and its nodes had no label {LABEL}",
+            "the pool {} had size {}, required {} MiB of memory, and its nodes had no label {LABEL}",
             pool.name, pool.size, pool.machines.min_memory_mib
         )
     }

@@ -16,28 +16,28 @@ use palette_client::{Client, ClientBuilder, Error};
 use crate::change::Trial;
 use crate::record::Recorder;
 
-/// Makes the main calls against the Palette that `PALETTE_URL` and `PALETTE_API_KEY` name. Changes nothing without `--cluster`.
+/// Test the main API calls against the Palette in `PALETTE_URL` and `PALETTE_API_KEY`. Read-only without `--cluster`.
 #[derive(Parser)]
 #[command(
-    after_help = "PALETTE_PROJECT names the project, if the key is not bound to one.\n\
+    after_help = "Set PALETTE_PROJECT unless the key is bound to a project.\n\
                   Exit codes: 0 all calls succeeded, 1 some failed, 2 wrong usage, 130 stopped by Ctrl-C."
 )]
 struct Arguments {
-    /// A running cluster that may be changed: a worker pool gets a node more, a label, and is put back. Needs MAAS_URL and MAAS_API_KEY, too
+    /// Add a node and a label to a worker pool of this cluster, then restore it. Requires MAAS_URL and MAAS_API_KEY
     #[arg(long, value_name = "NAME", group = "subject")]
     cluster: Option<String>,
-    /// Also replaces all nodes of that pool, twice
+    /// Also replace all nodes of that pool, twice
     #[arg(long, requires = "cluster")]
     replace_nodes: bool,
-    /// Follows the nodes of a cluster that somebody else changes, until Ctrl-C
+    /// Record the nodes of this cluster while you change it in Palette, until Ctrl-C
     #[arg(long, value_name = "NAME", group = "subject")]
     watch: Option<String>,
-    /// Writes what happens to the nodes, without names, addresses and keys; with --cluster one file for each change: a.json becomes a-grow.json
+    /// Save an anonymized recording of the node changes. With --cluster, writes one file per change, such as a-grow.json for a.json
     #[arg(long, value_name = "FILE", requires = "subject")]
     record: Option<PathBuf>,
 }
 
-/// The same error with the name of what it is about.
+/// Prefixes an error with its subject.
 fn about(subject: &str, error: &Error) -> Error {
     let named = Error::invalid_input(format!("{subject}: {}", error.message()));
     match error.hint() {
@@ -46,7 +46,7 @@ fn about(subject: &str, error: &Error) -> Error {
     }
 }
 
-/// The clients: that of MAAS only if a cluster is to be changed.
+/// Creates the Palette client, and a MAAS client if a cluster will be changed.
 fn clients(arguments: &Arguments) -> Result<(Client, Option<maas_client::Client>), Error> {
     let palette = ClientBuilder::from_env()?.build();
     let palette = palette.map_err(|error| about("PALETTE_URL or PALETTE_API_KEY", &error))?;
@@ -58,20 +58,20 @@ fn clients(arguments: &Arguments) -> Result<(Client, Option<maas_client::Client>
     Ok((palette, Some(maas)))
 }
 
-/// Follows a cluster until Ctrl-C, or until it is gone.
+/// Records a cluster until Ctrl-C, or until it is deleted.
 async fn watch(palette: &Client, name: &str, record: Option<PathBuf>) -> Result<(), Error> {
     let uid = palette.clusters().find(name).await?.metadata.uid;
     let about = "What happened to the nodes of a cluster that Palette manages.";
     let mut recorder = Recorder::begin(palette, &uid, record, about).await?;
-    println!("following {name} until Ctrl-C: change it now");
+    println!("recording {name} until Ctrl-C; change the cluster now");
     tokio::select! {
-        () = recorder.follow(|line| println!("{line}")) => println!("{name} is gone"),
+        () = recorder.follow(|line| println!("{line}")) => println!("{name} is deleted"),
         _ = tokio::signal::ctrl_c() => {}
     }
     Ok(())
 }
 
-/// Does what was asked for beside reading. `false` if Ctrl-C stopped it.
+/// Runs the requested changes or recording. Returns `false` after Ctrl-C.
 async fn go_on(
     arguments: Arguments,
     palette: Client,
@@ -110,7 +110,7 @@ async fn main() -> ExitCode {
     println!("Palette at {}", palette.base_url());
     let read = read_palette(&palette, name, &mut table).await;
     if let Some(cluster) = &read {
-        println!("that was all of the cluster {cluster}");
+        println!("finished testing the cluster {cluster}");
     }
     let is_found = read.is_some() || name.is_none() && !table.is_cut_off();
     let is_finished = !is_found || go_on(arguments, palette, maas, &mut table).await;

@@ -388,7 +388,7 @@ impl Recorder {
             changes.push("the cluster is deleted".to_owned());
         }
         if self.now.software != self.before.software {
-            changes.push("other profiles or packs".to_owned());
+            changes.push("profiles or packs changed".to_owned());
         }
         for (pool, name) in &self.pools {
             let find = |shape: &Shape| shape.pools.iter().find(|it| it.name == *pool).cloned();
@@ -420,10 +420,10 @@ fn difference(before: &NodePool, now: &NodePool) -> String {
         (before, now) => format!("size {before} → {now}"),
     }];
     if machines(before) != machines(now) {
-        parts.push("other machines".to_owned());
+        parts.push("machine constraints changed".to_owned());
     }
     if labels(before) != labels(now) {
-        parts.push("other labels or taints".to_owned());
+        parts.push("labels or taints changed".to_owned());
     }
     let strategy = now.update_strategy.clone().unwrap_or_default();
     parts.push(match strategy.kind {
