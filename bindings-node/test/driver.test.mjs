@@ -230,7 +230,7 @@ test('an operation that nobody awaits is carried out all the same', () => {
   assert.doesNotMatch(stderr, /palette-maas/);
   const failed = run("driver.delete('nobody');");
   assert.equal(failed.status, 1);
-  assert.match(failed.stderr, /delete failed, and nobody awaits it: NOT_FOUND/);
+  assert.match(failed.stderr, /delete failed, but was not awaited: NOT_FOUND/);
 });
 
 test('a process that ends under an operation names what it leaves', () => {

@@ -107,7 +107,18 @@ describe('on simulated servers', () => {
     const run = (...given) => spawnSync(process.execPath, ['--input-type=module', '--eval', program, ...given], { cwd: import.meta.dirname, encoding: 'utf8' });
     const [left, heard] = [run(), run('listen')];
     assert.deepEqual([left.status, heard.status, heard.stdout], [1, 0, 'E_CAPACITY\n'], left.stderr + heard.stderr);
-    assert.match(left.stderr, /apply failed, and nobody awaits it: E_CAPACITY/);
-    assert.match(left.stderr, /a logger failed: Error: the disk for logs is full/);
+    assert.match(left.stderr, /apply failed, but was not awaited: E_CAPACITY/);
+    assert.match(left.stderr, /the logger threw an error: Error: the disk for logs is full/);
+  });
+
+  test('an error that was awaited and caught causes no warning', () => {
+    const program = `
+      import { PoolDriver } from 'palette-maas/pools';
+      const document = { name: 'lab', pools: [] };
+      try { await new PoolDriver().apply(document, { force: true }); } catch (error) { console.log(error.code); }
+      await new Promise((resolve) => setTimeout(resolve, 50));
+    `;
+    const ended = spawnSync(process.execPath, ['--input-type=module', '--eval', program], { cwd: import.meta.dirname, encoding: 'utf8' });
+    assert.deepEqual([ended.status, ended.stdout, ended.stderr], [0, 'INVALID_INPUT\n', '']);
   });
 });

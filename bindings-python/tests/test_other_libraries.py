@@ -16,6 +16,20 @@ pandas = pytest.importorskip("pandas")
 pydantic = pytest.importorskip("pydantic")
 
 
+def test_named_objects_take_a_format_width(client: maas.Client) -> None:
+    machine = client.machines.find("node02")
+    assert f"{machine.zone:12}|{machine.pool:>12}|" == f"{machine.zone.name:12}|{machine.pool.name:>12}|"
+    assert f"{machine}" == repr(machine)
+
+
+def test_list_call_returns_a_real_list(client: maas.Client) -> None:
+    zones = client.zones.list()
+    assert isinstance(zones, list) and zones.unreadable == []
+    zones.sort(reverse=True)
+    assert [zone.name for zone in zones] == sorted((zone.name for zone in client.zones.list()), reverse=True)
+    assert zones + ("other",) == [*zones, "other"]
+
+
 def test_a_frame_of_machines_can_be_grouped_compared_and_written(client: maas.Client) -> None:
     machines = client.machines.list()
     frame = pandas.DataFrame(machines)
@@ -114,6 +128,10 @@ def test_fastapi_answers_with_machines_and_takes_them(bed: testbed.Testbed, clie
     def zones() -> palette_maas.List[maas.Zone]:
         return client.zones.list()
 
+    @application.get("/untyped")
+    def untyped():
+        return client.machines.list(status="Ready")
+
     @application.post("/name")
     def name(machine: maas.Machine) -> str:
         return machine.hostname
@@ -128,6 +146,7 @@ def test_fastapi_answers_with_machines_and_takes_them(bed: testbed.Testbed, clie
     web = TestClient(application)
     assert web.get("/machines").json() == [machine.to_dict() for machine in client.machines.list()]
     assert [zone["name"] for zone in web.get("/zones").json()] == [zone.name for zone in client.zones.list()]
+    assert [it["hostname"] for it in web.get("/untyped").json()] == [it.hostname for it in client.machines.list(status="Ready")]
     assert web.get("/names").json() == [zone.name for zone in client.zones.list()]
     assert web.post("/name", json=client.machines.find("node02").to_dict()).json() == "node02"
     assert web.post("/name", json=7).status_code == 422

@@ -42,6 +42,18 @@ def machines(client: maas.Client) -> None:
     print(first.hostnam)  # type: ignore[attr-defined]
 
 
+def documents() -> None:
+    assert_type(pools.PoolsDocument({"name": "lab", "pools": []}), pools.PoolsDocument)
+    assert_type(pools.PoolsDocument(name="lab", pools=[]), pools.PoolsDocument)
+    assert_type(driver.ClusterDocument({"name": "edge"}), driver.ClusterDocument)
+    assert_type(driver.GatewayDocument({"name": "edge"}), driver.GatewayDocument)
+    pools.PoolsDocument(name="lab")  # type: ignore[call-overload]
+
+
+def as_a_list(client: maas.Client) -> list[maas.Machine]:
+    return client.machines.list()
+
+
 def one_machine(client: maas.Client, machine: maas.Machine) -> None:
     handle = client.machine(machine)
     assert_type(handle, maas.MachineHandle)

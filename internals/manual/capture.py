@@ -12,7 +12,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from comparison import comparable
-from pages import PageError, manual
+from pages import PageError, manual, transcripts
 from shell import ShellError, simulated_shell
 from transcript import Command, File, rewritten, steps, trimmed
 
@@ -83,13 +83,13 @@ def process(page: Path, binary: Path, check: bool, attempts: int) -> list[PageEr
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("pages", nargs="*", type=Path, metavar="PAGE", help="default: the READMEs and every page under docs/")
+    parser.add_argument("pages", nargs="*", type=Path, metavar="PAGE", help="default: the READMEs, the pages under docs/ and the CLI transcripts")
     parser.add_argument("--binary", type=Path, required=True, help="the palette-maas program to run")
     parser.add_argument("--check", action="store_true", help="report stale output instead of updating the pages")
     parser.add_argument("--attempts", type=int, default=ATTEMPTS, help="number of runs before a page counts as stale (default: %(default)s)")
     parser.add_argument("--times", action="store_true", help="print how long each page took")
     arguments = parser.parse_args()
-    pages: list[Path] = arguments.pages or manual()
+    pages: list[Path] = arguments.pages or [*manual(), *transcripts()]
     for path in (arguments.binary, *pages):
         if not path.is_file():
             parser.error(f"{path} does not exist")

@@ -46,6 +46,11 @@ def manual() -> list[Path]:
     return [*(ROOT / name for name in READMES), *sorted((ROOT / "docs").rglob("*.md"))]
 
 
+def transcripts() -> list[Path]:
+    """Returns the snapshot tests of the CLI's output, which have the same format as the pages."""
+    return sorted((ROOT / "command-line/tests/transcripts").glob("*.md"))
+
+
 def repository_files() -> list[Path]:
     """Returns the files that Git tracks, and the new files that it does not ignore."""
     command = ["git", "ls-files", "-z", "--cached", "--others", "--exclude-standard"]

@@ -6,6 +6,7 @@ mod api;
 mod commands;
 mod context;
 mod documented_commands;
+mod help;
 mod input;
 mod metrics;
 mod output;

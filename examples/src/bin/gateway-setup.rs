@@ -157,7 +157,9 @@ async fn run() -> Result<(), Box<dyn std::error::Error>> {
         driver.preflight_gateway(&document, &positions).await
     );
     if !arguments.install {
-        println!("Pass `--install` to install it through Palette's API, or use one of Spectro Cloud's installers:\n");
+        println!(
+            "Pass `--install` to install it through Palette's API, or use one of Spectro Cloud's installers:\n"
+        );
         for installer in vendor_installers(&document) {
             println!("{installer}");
         }

@@ -216,10 +216,7 @@ async fn run(arguments: &Arguments) -> Result<Calls, Error> {
         Some(found) if found.status == NodeStatus::Ready => {
             machine(&maas, &name, &found, arguments.series.as_ref(), &mut table).await;
         }
-        Some(found) => println!(
-            "skipping {}: it is {}",
-            found.hostname, found.status_name
-        ),
+        Some(found) => println!("skipping {}: it is {}", found.hostname, found.status_name),
         None => println!("skipping machine calls: pass --machine to test them"),
     }
     Ok(table)

@@ -218,7 +218,11 @@ impl Servers {
         let addresses = match (addresses, &testbed) {
             (Some(addresses), _) => addresses,
             (None, Some(testbed)) => Addresses::of(testbed),
-            (None, None) => return Err(Stop::Usage("MAAS and Palette are not configured".to_owned())),
+            (None, None) => {
+                return Err(Stop::Usage(
+                    "MAAS and Palette are not configured".to_owned(),
+                ));
+            }
         };
         let key: ApiKey = addresses.maas_api_key.expose().parse()?;
         let maas = maas_client::Client::builder(&addresses.maas_url)

@@ -288,7 +288,9 @@ fn order(document: &ClusterDocument, plan: &Plan) -> String {
         .filter(|(name, ..)| renewed.contains(name.as_str()))
         .map(|(name, size, strategy)| {
             let how = match strategy {
-                Strategy::ExpandFirst => "Expand First: each new node is ready before an old node is removed",
+                Strategy::ExpandFirst => {
+                    "Expand First: each new node is ready before an old node is removed"
+                }
                 Strategy::ContractFirst => {
                     "Contract First: each old node is removed before its replacement is added"
                 }
@@ -378,7 +380,8 @@ impl Story<'_> {
             let nodes = preview.replaces.join(", ");
             let question = format!("Palette will replace the nodes {nodes}. Approve?");
             if !self.servers.interrupt.or(crate::ask(&question)).await? {
-                self.show.fact("upgrade", "skipped, because it was not approved");
+                self.show
+                    .fact("upgrade", "skipped, because it was not approved");
                 return Ok(());
             }
         }
@@ -504,9 +507,8 @@ impl Story<'_> {
                             | ErrorKind::ServerError
                     ) =>
             {
-                self.show.complain(&format!(
-                    "could not try an early force delete: {error}"
-                ));
+                self.show
+                    .complain(&format!("could not try an early force delete: {error}"));
                 Ok(())
             }
             Err(error) => Err(error.into()),
@@ -554,14 +556,17 @@ impl Story<'_> {
                 }
                 (exists, "")
             }
-            _ => (known, " (last known state, because the APIs are unreachable)"),
+            _ => (
+                known,
+                " (last known state, because the APIs are unreachable)",
+            ),
         };
         if exists.is_empty() {
-            self.show
-                .headline(&format!("{why}. Nothing was created."));
+            self.show.headline(&format!("{why}. Nothing was created."));
             return;
         }
-        self.show.headline(&format!("{why}. These resources remain{doubt}:"));
+        self.show
+            .headline(&format!("{why}. These resources remain{doubt}:"));
         self.show.created(&exists);
         if self.servers.testbed.is_some() {
             self.show.fact("note", "the simulator stops with this demo; on a real MAAS and Palette, these resources would remain");

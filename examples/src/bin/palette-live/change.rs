@@ -115,7 +115,9 @@ impl Trial {
         let document = self.driver.describe(&self.cluster).await?;
         let preview = self.driver.preview(&document).await?;
         if !preview.changes.is_empty() || !preview.feasible || preview.needs_approval {
-            let why = format!("could not be restored afterwards: applying its own description would change it\n{preview}");
+            let why = format!(
+                "could not be restored afterwards: applying its own description would change it\n{preview}"
+            );
             return Err(refused(&why));
         }
         let mut pools = document.workers.iter();
@@ -132,7 +134,9 @@ impl Trial {
     async fn change(&self, uid: &str, step: &Step) -> Result<UpdatedCluster, Error> {
         let preview = self.driver.preview(&step.document).await?;
         if !self.may_replace_nodes && (preview.needs_approval || !preview.replaces.is_empty()) {
-            let message = format!("this change replaces nodes; pass --replace-nodes to allow that\n{preview}");
+            let message = format!(
+                "this change replaces nodes; pass --replace-nodes to allow that\n{preview}"
+            );
             return Err(Error::refused(APPROVAL_NEEDED, message));
         }
         let Some(file) = self.file_of(step) else {

@@ -49,8 +49,9 @@ pub(crate) fn check_all(profiles: &[Profile], place: &str) -> Result<(), Refusal
     if infras == 1 {
         return Ok(());
     }
-    let message =
-        format!("{place}: a cluster must have exactly one profile with a Kubernetes layer, not {infras}");
+    let message = format!(
+        "{place}: a cluster must have exactly one profile with a Kubernetes layer, not {infras}"
+    );
     Err(Refusal::forbidden_by_rule(
         "ClusterProfilesNotSupported",
         message,

@@ -613,9 +613,7 @@ pub(crate) fn delete(state: &mut State, call: &Call) -> Answer {
 pub(crate) fn migrate(state: &mut State, call: &Call) -> Answer {
     let (source, target) = (text(&call.body, "sourceUid"), text(&call.body, "targetUid"));
     if source == target {
-        return Err(Refusal::invalid(
-            "targetUid: must differ from sourceUid",
-        ));
+        return Err(Refusal::invalid("targetUid: must differ from sourceUid"));
     }
     state.must_run(Some(source))?;
     state.must_run(Some(target))?;

@@ -107,7 +107,10 @@ impl State {
                 continue;
             }
             if let Err(error) = region.name_addresses(&cluster.api_host(), &addresses) {
-                let message = format!("cannot create the DNS record {}: {error}", cluster.api_host());
+                let message = format!(
+                    "cannot create the DNS record {}: {error}",
+                    cluster.api_host()
+                );
                 cluster.event(now_ms, "Warning", "LoadBalancerFailed", message);
             }
             cluster.api_addresses = Some(addresses);
@@ -165,7 +168,8 @@ impl State {
                         "the cluster was aborted before provisioning started",
                     );
                 } else if cluster.has(Trouble::StuckDeletion, now_ms) {
-                    let message = "the deletion is stuck on the finalizers of the cluster's machines";
+                    let message =
+                        "the deletion is stuck on the finalizers of the cluster's machines";
                     cluster.event(now_ms, "Warning", "ClusterDeletionStuck", message);
                 } else if gateway_runs {
                     cluster.is_deletion_started = true;
@@ -290,7 +294,9 @@ impl State {
             .filter(|node| node.gone_ms.is_none() && !node.is_adopted)
         {
             let machine = machines.iter().find(|machine| node.owns(machine));
-            let status = machine.map_or("not allocated to the cluster", |machine| machine.status.as_str());
+            let status = machine.map_or("not allocated to the cluster", |machine| {
+                machine.status.as_str()
+            });
             if status != node.machine_status || node.is_ready() && status != "Deployed" {
                 let (name, seen) = (&node.hostname, node.instance_state());
                 found.push(format!(

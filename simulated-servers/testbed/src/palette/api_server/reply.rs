@@ -51,8 +51,9 @@ impl Failure {
 
     pub(super) fn not_simulated(method: &str, path: &[&str]) -> Self {
         let path = path.join("/");
-        let message =
-            format!("the simulated cluster serves only nodes and its built-in pods, not {method} /{path}");
+        let message = format!(
+            "the simulated cluster serves only nodes and its built-in pods, not {method} /{path}"
+        );
         Self::new(405, "MethodNotAllowed", message)
     }
 

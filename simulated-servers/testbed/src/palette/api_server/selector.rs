@@ -33,7 +33,9 @@ impl Selector {
                 _ => continue,
             }
             if value.contains('(') {
-                let message = format!("{value}: the simulator supports only the selectors `key=value`, `key!=value` and `key`");
+                let message = format!(
+                    "{value}: the simulator supports only the selectors `key=value`, `key!=value` and `key`"
+                );
                 return Err(Failure::new(400, "BadRequest", message));
             }
             for part in value.split(',').filter(|part| !part.is_empty()) {
