@@ -16,5 +16,5 @@ open() { "$browser" --headless --no-sandbox --disable-gpu --window-size=1150,620
 mkdir -p target/prove
 open --screenshot="$PWD/target/prove/plan.png"
 # What the browser made of it: a bar for each phase of a node.
-open --dump-dom | grep -q '<rect class="coming"'
+open --dump-dom | grep -q '<rect class="deploying"'
 echo "target/prove/plan.png shows the page"

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use lifecycle_core::spec::PoolsDocument;
-use lifecycle_core::{ClusterSpec, Owner};
+use lifecycle_core::{ClusterSpec, Decision, Owner, Verb};
 use maas_client::{Client, EventFilter, Machine, MachineFilter, NodeStatus};
 use sdk_transport::warning::warn;
 use sdk_transport::{Error, ErrorKind};
@@ -331,7 +331,7 @@ impl Observer {
         &self.last_status
     }
 
-    pub(super) fn report_changes(&mut self, status: &Look, report: &Reporter) {
+    pub(super) fn report_changes(&mut self, status: &Look, decision: &Decision, report: &Reporter) {
         // Other changes of a node repeat the MAAS status, which the machine's own event has.
         let is_reported = |change: &EventKind| match change {
             EventKind::Node { state, ready, .. } => {
@@ -340,7 +340,24 @@ impl Observer {
             _ => true,
         };
         let changes = status.changes(&self.last_status).into_iter();
-        changes.filter(is_reported).for_each(|it| report.emit(it));
+        // A machine that is redeployed leaves its pool only until it is allocated again.
+        let is_redeployed = |hostname: &str| {
+            let machines = self.last_status.machines.iter();
+            let mut machines = machines.filter(|it| it.hostname == hostname);
+            machines.any(|machine| {
+                decision.actions.iter().any(|action| {
+                    matches!(&action.verb, Verb::Allocate { system_id, .. } if *system_id == machine.system_id)
+                })
+            })
+        };
+        for change in changes.filter(is_reported) {
+            match &change {
+                EventKind::Node {
+                    node, ready: false, ..
+                } if is_redeployed(node) => report.emit_detail(change),
+                _ => report.emit(change),
+            }
+        }
         self.last_status = status.clone();
         self.peak_members = self.peak_members.max(count(status.machines.iter()));
     }

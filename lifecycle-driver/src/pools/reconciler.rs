@@ -285,7 +285,9 @@ pub(super) async fn persist_state(
             Resource::machine(&machine.hostname, id).with_owner(to_resource_owner(owner));
         report.update_created_resources(|created| created.put(resource.clone()));
     }
-    state.observer.report_changes(&plan.status, report);
+    state
+        .observer
+        .report_changes(&plan.status, &plan.decision, report);
     Ok(())
 }
 

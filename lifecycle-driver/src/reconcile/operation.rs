@@ -411,9 +411,14 @@ impl Reporter {
 
     /// Like [`Reporter::report_step`], for a step whose result gets its own event.
     pub(crate) fn report_minor_step(&self, message: String) {
+        self.emit_detail(EventKind::Step { message });
+    }
+
+    /// Emits an event that the CLI shows only with `--verbose`.
+    pub(crate) fn emit_detail(&self, kind: EventKind) {
         self.send(Event {
             is_detail: true,
-            ..self.new_event(EventKind::Step { message })
+            ..self.new_event(kind)
         });
     }
 

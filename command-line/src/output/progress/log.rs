@@ -187,6 +187,7 @@ impl ProgressLog {
             Running | NotReady if is_starting => return (intermediate, false),
             Deploying | Deleting if previous == Some(state) => Tone::Dim,
             Pending | Joining => intermediate,
+            Gone if event.is_detail => intermediate,
             Deploying | Deleting | Gone => Tone::Plain,
             _ if self.detail == Detail::AllStates => Tone::Plain,
             _ => Tone::Warning,
