@@ -188,7 +188,7 @@ impl ChangeSet {
         );
         let problem = problem.with_evidence("difference", message);
         self.problems.push(problem.hint(format!(
-            "{alternative}, or revert the field in the document"
+            "revert the field in the document, or {alternative}"
         )));
     }
 

@@ -20,10 +20,10 @@ impl MachinePlan {
         let stored = Some(&self.decision.incident.reason).filter(|it| !it.is_empty());
         let reason = self.input.health_failure.as_ref().or(stored);
         match (self.input.label, reason) {
-            (repair::Label::Replace, _) => "a node label requests its replacement".to_owned(),
-            (repair::Label::Restart, _) => "a node label requests its restart".to_owned(),
+            (repair::Label::Replace, _) => "replacement requested by a node label".to_owned(),
+            (repair::Label::Restart, _) => "restart requested by a node label".to_owned(),
             (_, Some(reason)) => reason.clone(),
-            (_, None) => "its repair was requested".to_owned(),
+            (_, None) => "repair requested".to_owned(),
         }
     }
 }
