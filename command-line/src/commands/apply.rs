@@ -330,7 +330,10 @@ async fn show_plans_and_get_approval(
         // The prompt asks for this approval too.
         view.needs_approval &= !arguments.approve_repave && (arguments.yes || !can_prompt());
         if arguments.is_generated {
-            view.forget_positions();
+            for problem in view.problems_mut() {
+                problem.position = None;
+                problem.set_file("");
+            }
             view.needs_approval = false;
         }
         log_plan(&view);

@@ -153,7 +153,13 @@ pub(crate) async fn build_view(
     let mut view = preview.view(shows_all(invocation) || format == Some(Format::Html));
     set_target(&mut view, invocation, backend, driver, Some(document))?;
     let is_pools = matches!(preview, AnyPreview::PoolsPreview(_));
-    view.locate_problems(&document.file, is_pools.then_some(&document.positions));
+    for problem in view.problems_mut() {
+        problem.set_file(&document.file);
+        // The warnings of machine pools have only a path.
+        if is_pools && problem.path.starts_with('/') {
+            problem.position = document.positions.locate(&problem.path);
+        }
+    }
     let shows_steps = matches!(format, Some(Format::Wide | Format::Markdown | Format::Html));
     if shows_steps && !is_pools && preview.feasible() {
         view.steps = timed_steps(preview.plan(), &driver.describe_plan(preview.plan()).await?);

@@ -27,7 +27,7 @@ impl<T> DocumentResult<T> {
         Self {
             name: document.name().to_owned(),
             heading: format_document_heading(document),
-            result,
+            result: result.map_err(|error| error.in_file(&document.file)),
         }
     }
 }

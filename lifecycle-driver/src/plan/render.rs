@@ -5,7 +5,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::{self, Formatter};
 
-use lifecycle_core::spec::tree::Positions;
 use lifecycle_core::{DeployMode, Plan, Verb, duration_text};
 use maas_client::{Client, MachineFilter};
 use sdk_transport::text::{OneLine, into_one_line};
@@ -135,7 +134,6 @@ pub struct PlanView {
     /// Whether lists are complete, and the steps are shown.
     pub(crate) shows_all: bool,
     problems: Vec<Problem>,
-    file: Option<String>,
 }
 
 /// The nodes that leave and join a pool. Not every node that leaves is known by name.
@@ -340,22 +338,9 @@ impl PlanView {
         self
     }
 
-    /// Shows problems at their place in `file`. `positions` locates those that have only a path.
-    pub fn locate_problems(&mut self, file: &str, positions: Option<&Positions>) {
-        self.file = Some(file.to_owned());
-        let Some(positions) = positions else { return };
-        for problem in self
-            .problems
-            .iter_mut()
-            .filter(|it| it.path.starts_with('/'))
-        {
-            *problem = problem.clone().with_position(positions);
-        }
-    }
-
-    /// Shows the paths of problems instead of their lines, for a document that the user has not written.
-    pub fn forget_positions(&mut self) {
-        self.problems.iter_mut().for_each(|it| it.position = None);
+    /// Gives access to the problems, so that a front end can say where they are.
+    pub fn problems_mut(&mut self) -> &mut [Problem] {
+        &mut self.problems
     }
 
     /// Merges problems that many machines have for the same reason.
@@ -438,17 +423,13 @@ impl PlanView {
         lines.collect()
     }
 
-    fn problem_lines(&self, problem: &Problem) -> Vec<Line> {
-        let report = match (&self.file, problem.position) {
-            (Some(file), Some(position)) => problem.report().at(format!("{file}:{position}")),
-            _ => problem.report(),
-        };
+    fn problem_lines(problem: &Problem) -> Vec<Line> {
         let kind = if problem.is_error() {
             LineKind::Error
         } else {
             LineKind::Warning
         };
-        let report = report.to_string();
+        let report = problem.report().to_string();
         let lines = report.lines().enumerate().map(|(index, line)| {
             let (label, text) = line.split_at(line.find(": ").map_or(0, |at| at + 2));
             match index {
@@ -465,11 +446,7 @@ impl PlanView {
         let intro = self.intro.iter().map(|it| Line::plain(it)).collect();
         let notes = self.notes.iter().map(|it| Line::plain(it)).collect();
         let mut paragraphs = vec![intro, self.change_lines(), notes];
-        paragraphs.extend(
-            self.group_problems()
-                .iter()
-                .map(|it| self.problem_lines(it)),
-        );
+        paragraphs.extend(self.group_problems().iter().map(Self::problem_lines));
         paragraphs.retain(|lines| !lines.is_empty());
         paragraphs
     }
