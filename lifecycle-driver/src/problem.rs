@@ -1,19 +1,18 @@
 //! [`Problem`], its conversions to and from errors, and helpers for expected errors and name suggestions.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::fmt;
 
 use call_definitions::data;
 use lifecycle_core::spec::Located;
 use lifecycle_core::spec::tree::{Position, Positions};
-use lifecycle_core::{Args, Code, Constraint, Finding, Plan, Refusal, Severity};
+use lifecycle_core::{Args, Code, Finding, Plan, Refusal, Severity};
 use sdk_transport::{Error, ErrorKind, Message, Report, write_escaped};
 use serde_json::{Value, json};
 use strsim::normalized_damerau_levenshtein;
 
-/// The hint for too few machines, until the position of the pool in the document is known.
-pub(crate) const SHORTAGE_HINT: &str =
-    "add a matching machine, or lower the requirements of the pool";
+/// The engine's hint for too few machines. It cannot name a field, because it does not know the document.
+const SHORTAGE_HINT: &str = "add a matching machine, or lower the requirements of the pool";
 
 /// An error or warning with a stable code and, if it concerns the document, a position.
 #[data(Eq)]
@@ -144,6 +143,7 @@ impl Problem {
         }
         if self.hint == SHORTAGE_HINT && self.path.starts_with('/') {
             let field = match Vec::from_iter(self.path.split('/'))[1..] {
+                ["size" | "machines", ..] => "`machines`".to_owned(),
                 ["control_plane", ..] => "control_plane.machines".to_owned(),
                 [list @ ("workers" | "pools"), index, ..] => format!("{list}[{index}].machines"),
                 _ => return self,
@@ -208,72 +208,25 @@ impl From<Located<Finding>> for Problem {
 
 impl From<Finding> for Problem {
     fn from(finding: Finding) -> Self {
+        let evidence = finding.args.evidence().into_iter();
         Self {
             code: finding.code.as_str().to_owned(),
             severity: finding.severity,
             position: None,
             path: finding.path,
             message: finding.message,
-            evidence: shortage_evidence(&finding.args),
+            evidence: evidence
+                .map(|(label, value)| Evidence {
+                    label: label.to_owned(),
+                    value,
+                })
+                .collect(),
             hint: finding.hint,
             args: finding.args,
             typed_texts: Vec::new(),
             file: String::new(),
         }
     }
-}
-
-/// Describes what a pool requires and why machines are excluded. Empty unless `args` describe a machine shortage.
-fn shortage_evidence(args: &Args) -> Vec<Evidence> {
-    if !args.contains_key("cpu") || !args.contains_key("mem_mib") {
-        return Vec::new();
-    }
-    let number = |name: &str| args.get(name).and_then(Value::as_u64).unwrap_or(0);
-    let amount = |count: u64, unit: &str| (count > 0).then(|| format!("{count} {unit}"));
-    let names = |name: &str, label: &str| {
-        let value = args.get(name).filter(|it| !it.is_null() && *it != "")?;
-        let names = value
-            .as_array()
-            .map_or(std::slice::from_ref(value), Vec::as_slice);
-        let plural = if names.len() > 1 { "s" } else { "" };
-        let names = Vec::from_iter(names.iter().map(Value::to_string)).join(", ");
-        (!names.is_empty()).then(|| format!("{label}{plural} {names}"))
-    };
-    let requires = vec![
-        amount(
-            number("cpu"),
-            if number("cpu") == 1 { "CPU" } else { "CPUs" },
-        ),
-        amount(number("mem_mib"), "MiB memory"),
-        amount(number("disk_gb"), "GB disk"),
-        names("resource_pool", "resource pool"),
-        names("zones", "zone"),
-        names("tags", "tag"),
-        names("arch", "architecture"),
-    ];
-    let excluded = args.get("excluded_by").cloned().unwrap_or_default();
-    let excluded: BTreeMap<Constraint, u64> = serde_json::from_value(excluded).unwrap_or_default();
-    let excluded = excluded
-        .iter()
-        .map(|(reason, count)| amount(*count, reason.text()));
-    let unavailable = vec![
-        amount(
-            number("fitting").saturating_sub(number("available")),
-            "needed by other pools",
-        ),
-        amount(number("returning"), "being released"),
-        amount(number("quarantined"), "quarantined after a failure"),
-    ];
-    let lines = [
-        ("requires", requires),
-        ("excluded", excluded.collect()),
-        ("matching but unavailable", unavailable),
-    ];
-    let lines = lines.into_iter().map(|(label, parts)| Evidence {
-        label: label.to_owned(),
-        value: Vec::from_iter(parts.into_iter().flatten()).join(", "),
-    });
-    lines.filter(|line| !line.value.is_empty()).collect()
 }
 
 /// `12:5: E_CAPACITY: message (hint)`. Shows the path if there is no position.
@@ -307,7 +260,7 @@ pub(crate) fn plan_rejection_to_error(refusal: Refusal) -> Error {
         .with_details(details)
         .with_retry_after(refusal.retry_after_ms.map(std::time::Duration::from_millis))
         .with_retryable(refusal.retry_after_ms.is_some());
-    for Evidence { label, value } in shortage_evidence(&refusal.args) {
+    for (label, value) in refusal.args.evidence() {
         error = error.with_evidence(label, value);
     }
     if !refusal.hint.is_empty() {
@@ -451,6 +404,9 @@ pub(crate) fn did_you_mean_hint<'a>(
 
 #[cfg(test)]
 mod tests {
+    use std::collections::BTreeMap;
+
+    use lifecycle_core::Constraint;
     use sdk_transport::suggestion::sync_scope;
     use sdk_transport::{Suggestion, message};
 
@@ -479,9 +435,9 @@ mod tests {
                 .to_string(),
             r#"error: too few [E_CAPACITY]
   at: cluster.yaml:56:9
-  requires: 1 CPU, 8192 MiB memory, resource pool "default", zones "a", "b"
+  requires: 1 CPU, 8192 MiB memory, resource pool "default", zone "a" or "b"
   excluded: 14 in another resource pool, 6 with too little memory
-  matching but unavailable: 1 needed by other pools
+  assigned elsewhere: 1 matching machine, to pools with a higher priority
   hint: add a matching machine, or lower the requirements in workers[1].machines"#
         );
     }

@@ -4,13 +4,13 @@ use cluster_api::{Options, zone_sizes};
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::spec::tree::Positions;
 use lifecycle_core::{
-    ClusterSpec, Code, MachineStatus, ManagedBy, PoolCapacity, PoolRole, PoolSpec, Power, Strategy,
-    World, check_capacity,
+    ClusterSpec, Code, MachineStatus, ManagedBy, PoolCapacity, PoolRole, PoolSpec, Power, World,
+    check_capacity,
 };
 
 use crate::inventory::vm_hosts::is_vm_pool;
 use crate::inventory::{MaasInventory, check_in_memory_support};
-use crate::preflight::maas::check_vm_host_capacity;
+use crate::preflight::maas::check_pool_capacity;
 use crate::preflight::{failed_login_checks, maas};
 use crate::{Check, CheckName, Preflight, Problem};
 
@@ -175,43 +175,12 @@ impl ZoneGroup {
     }
 
     fn check_capacity(&self, found: &PoolCapacity, inventory: &MaasInventory) -> Option<Problem> {
-        if is_vm_pool(&self.spec) {
-            return check_vm_host_capacity(&self.spec, found, inventory, &self.path);
-        }
-        let (min_cpu, min_mem_mib) = (self.spec.min_cpu, self.spec.min_mem_mib);
-        let tags = match self.spec.tags.as_slice() {
-            [] => String::new(),
-            tags => format!(", tag \"{}\"", tags.join("\", \"")),
-        };
-        let cpus = if min_cpu == 1 { "CPU" } else { "CPUs" };
-        let requirements = format!(
-            "{min_cpu} {cpus}, {min_mem_mib} MiB memory{tags}, {}",
-            self.spec.source()
-        );
-        let group = format!("pool \"{}\"{}", self.pool, self.zone_suffix());
-        if found.missing() > 0 {
-            let message = format!(
-                "not enough machines for {group}: need {}, found {}",
-                found.need,
-                found.need.saturating_sub(found.missing())
-            );
-            let problem = Problem::new(Code::Capacity, format!("{}/size", self.path), message)
-                .with_evidence("requires", requirements)
-                .hint(maas::machine_shortage_hint(&self.spec, found, inventory))
-                .arg("pool", self.pool.clone())
-                .arg("need", found.need);
-            return Some(problem.arg("missing", found.missing()));
-        }
-        let needs_spare = self.spec.strategy == Strategy::ExpandFirst && self.spec.size > 0;
-        (needs_spare && found.spare == 0).then(|| {
-            let message = format!(
-                "{group} has no spare machine, so a rolling update would wait indefinitely"
-            );
-            let place = format!("{}/rolling_update", self.path);
-            Problem::new(Code::NoSpare, place, message)
-                .into_warning()
-                .with_evidence("requires", requirements)
-                .hint("add a matching machine, or set `rolling_update: contract_first`")
-        })
+        check_pool_capacity(
+            (&self.pool, &self.zone_suffix()),
+            &self.spec,
+            found,
+            inventory,
+            &self.path,
+        )
     }
 }

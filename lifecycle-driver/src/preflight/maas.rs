@@ -8,12 +8,11 @@ use lifecycle_core::{
     PoolCapacity, PoolSpec, Strategy, check_capacity, plan_network,
 };
 use maas_client::VmHost;
-use serde_json::json;
 
 use super::{Check, CheckName};
 use crate::inventory::MaasInventory;
 use crate::inventory::vm_hosts::{host_meets_pool_constraints, is_vm_pool};
-use crate::problem::{Problem, SHORTAGE_HINT, did_you_mean_hint};
+use crate::problem::{Problem, did_you_mean_hint};
 use crate::status::planning_input::EngineInput;
 
 pub(crate) fn skipped_maas_checks() -> [Check; 4] {
@@ -122,67 +121,44 @@ pub(crate) fn pools_with_paths(plan: &lifecycle_core::ClusterSpec) -> Vec<(Strin
     control_plane.chain(workers).collect()
 }
 
-pub(crate) fn machine_shortage_hint(
-    pool: &PoolSpec,
-    found: &PoolCapacity,
-    inventory: &MaasInventory,
-) -> String {
-    check_pool_capacity(&pool.id, pool, found, inventory, "")
-        .map(|it| it.hint)
-        .unwrap_or_default()
-}
-
 /// Returns an error if the pool at `path` lacks machines, or a warning if it lacks the spare that Expand First needs.
+///
+/// `scope` follows the name of the pool in the message if `pool` is only a part of it, such as ` in zone a`.
 pub(crate) fn check_pool_capacity(
-    name: &str,
+    (name, scope): (&str, &str),
     pool: &PoolSpec,
     found: &PoolCapacity,
     inventory: &MaasInventory,
     path: &str,
 ) -> Option<Problem> {
-    let PoolCapacity {
-        need, available, ..
-    } = *found;
     let needs_spare = pool.strategy == Strategy::ExpandFirst && pool.size > 0;
-    let machines = if is_vm_pool(pool) {
-        "VM host capacity"
-    } else {
-        "machines"
-    };
     let mut finding = if found.missing() > 0 {
-        let message =
-            format!("not enough {machines} for pool \"{name}\": need {need}, found {available}");
-        Finding::new(Code::Capacity, format!("{path}/size"), message)
-            .hint(SHORTAGE_HINT)
-            .arg("need", need)
-            .arg("available", available)
-            .arg("missing", found.missing())
-            .arg("fitting", found.fitting)
-            .arg("returning", found.returning)
+        let PoolCapacity {
+            need, available, ..
+        } = found;
+        let message = format!(
+            "not enough machines for pool \"{name}\"{scope}: need {need}, found {available}"
+        );
+        let finding = found.shortage(pool, format!("{path}/size"));
+        Finding { message, ..finding }.arg("missing", found.missing())
     } else if needs_spare && found.spare == 0 {
         let message = format!(
-            "pool \"{name}\" has no spare machine, so an Expand First update would wait for one"
+            "pool \"{name}\"{scope} has no spare machine, so a rolling update would wait for one"
         );
-        Finding::new(Code::NoSpare, format!("{path}/rolling_update"), message)
-            .hint("add a matching machine, or set `rolling_update: contract_first`")
+        let finding = Finding::new(Code::NoSpare, format!("{path}/rolling_update"), message);
+        Finding {
+            args: found.args(pool),
+            ..finding
+        }
+        .hint("add a matching machine, or set `rolling_update: contract_first`")
     } else {
         return None;
     };
-    if found.missing() > 0 && !is_vm_pool(pool) {
-        finding = finding.arg("excluded_by", json!(found.excluded));
+    if is_vm_pool(pool) {
+        // Physical machines are irrelevant to a pool of VMs.
+        finding.args.insert("excluded_by", serde_json::json!({}));
     }
-    let finding = finding
-        .arg("pool", name)
-        .arg("cpu", pool.min_cpu)
-        .arg("mem_mib", pool.min_mem_mib)
-        .arg("disk_gb", pool.min_disk_gb)
-        .arg("resource_pool", &*pool.resource_pool)
-        .arg("zones", pool.azs.clone())
-        .arg("tags", pool.tags.clone());
-    let problem = Problem::from(match &pool.arch {
-        Some(arch) => finding.arg("arch", &**arch),
-        None => finding,
-    });
+    let problem = Problem::from(finding).arg("pool", name);
     if !is_vm_pool(pool) {
         let note = inventory
             .vm_composition_note(pool)
@@ -219,7 +195,13 @@ pub(crate) fn check_machines(
     let report = check_capacity(&plan, &parts.into_planner_state(now_ms, policy));
     let mut problems = Vec::new();
     for ((path, pool), found) in pools_with_paths(&plan).into_iter().zip(&report.pools) {
-        problems.extend(check_pool_capacity(&pool.id, pool, found, inventory, &path));
+        problems.extend(check_pool_capacity(
+            (&pool.id, ""),
+            pool,
+            found,
+            inventory,
+            &path,
+        ));
     }
     problems.extend(ignored_constraint_warnings(document, machines));
     problems.extend(undeployable_warnings(inventory));
@@ -386,13 +368,4 @@ fn describe_vm_host(host: &VmHost, pool: &PoolSpec, inventory: &MaasInventory) -
         }
     };
     format!("{} {reason}", host.name)
-}
-
-pub(crate) fn check_vm_host_capacity(
-    pool: &PoolSpec,
-    found: &PoolCapacity,
-    inventory: &MaasInventory,
-    path: &str,
-) -> Option<Problem> {
-    check_pool_capacity(&pool.id, pool, found, inventory, path)
 }
