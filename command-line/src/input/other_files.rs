@@ -7,7 +7,7 @@ use serde_json::Value;
 
 use crate::input::saved_plan::text_is_saved_plan;
 
-const DESCRIBE_HINT: &str = "run `palette-maas describe NAME` to generate a document from a running cluster, or `palette-maas init` to start a new one";
+const DESCRIBE_HINT: &str = "run `palette-maas describe NAME` to generate a document from a running cluster, or `palette-maas init cluster` to start a new one";
 
 /// A file that is not a document.
 pub(crate) struct OtherFile {

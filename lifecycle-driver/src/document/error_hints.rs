@@ -36,7 +36,7 @@ impl ForeignFile {
             "output",
             "locals",
         ];
-        let root = super::read_tree(text)
+        let root = super::yaml::parse_generated_file(text)
             .map(|it| it.to_json())
             .unwrap_or_default();
         let opens_block = |line: &str| {

@@ -55,6 +55,16 @@ impl DocumentError {
         Self::new(vec![finding])
     }
 
+    /// Replaces a syntax error by what the text is, if it belongs to another tool.
+    fn not_yaml(text: &str, mut finding: Located<Finding>) -> Self {
+        if let Some(kind) = ForeignFile::detect(text) {
+            finding.item.message = format!("expected YAML or JSON, found {}", kind.description());
+            finding.item.hint = "check the path".to_owned();
+            finding.position = None;
+        }
+        Self::syntax(finding)
+    }
+
     /// Replaces the findings by a single one if the text belongs to another tool.
     fn in_text(text: &str, findings: Vec<Located<Finding>>) -> Self {
         Self::new(ForeignFile::detect(text).map_or(findings, |it| vec![it.to_finding()]))
@@ -184,7 +194,7 @@ pub fn read_gateway(text: &str) -> Result<(GatewayDocument, Positions), Document
 /// One `E_SYNTAX` finding if the text is invalid, ambiguous (a duplicate key, several documents) or too large. The
 /// limits are 32 MiB, 100 levels and two million values, of which aliases may copy 200,000.
 pub fn read_tree(text: &str) -> Result<Node, DocumentError> {
-    yaml::parse_generated_file(text).map_err(DocumentError::syntax)
+    yaml::parse_generated_file(text).map_err(|it| DocumentError::not_yaml(text, it))
 }
 
 /// Parses a YAML stream, such as a manifest, into one tree for each document.
@@ -192,7 +202,7 @@ pub fn read_tree(text: &str) -> Result<Node, DocumentError> {
 /// # Errors
 /// One `E_SYNTAX` finding if the text is invalid or exceeds the size limits of [`read_tree`].
 pub fn read_trees(text: &str) -> Result<Vec<Node>, DocumentError> {
-    yaml::parse_manifest_stream(text).map_err(DocumentError::syntax)
+    yaml::parse_manifest_stream(text).map_err(|it| DocumentError::not_yaml(text, it))
 }
 
 /// Splits a YAML stream into the text of each document, padded so that line numbers stay those of the stream.

@@ -66,7 +66,7 @@ pub(super) fn parse_document(text: &str) -> Result<Node, SyntaxError> {
     parse_single_doc(
         text,
         DOCUMENT_LIMITS,
-        "generate a document with `palette-maas init`",
+        "generate a document with `palette-maas init cluster`",
     )
 }
 
@@ -102,7 +102,8 @@ fn parse_limited_stream(text: &str, limits: Limits) -> Result<Vec<Node>, SyntaxE
     };
     for event in Parser::new_from_str(&text) {
         let (event, span) = event.map_err(|error| {
-            let error = syntax_error(Some(marker_to_position(error.marker())), error.info(), "");
+            let message = format!("invalid YAML: {}", error.info());
+            let error = syntax_error(Some(marker_to_position(error.marker())), message, "");
             error_hints::explain_syntax_error(&text, error)
         })?;
         if builder.alias_copies.is_none() && has_yaml_anchor(&event) {
