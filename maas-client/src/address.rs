@@ -26,22 +26,22 @@ pub(crate) fn api_base(text: &str) -> Result<Url, Error> {
         let version = segments.get(position + 1).map_or("2.0", String::as_str);
         if version != "2.0" {
             return Err(Error::invalid_input(format!(
-                "the server's URL names version `{version}` of the API; this client speaks 2.0"
+                "the MAAS URL specifies API version `{version}`, but this client uses 2.0"
             ))
-            .with_hint("give the URL up to `/MAAS`"));
+            .with_hint("remove everything after `/MAAS` from the URL"));
         }
         if segments.len() > position + 2 {
-            return Err(
-                Error::invalid_input("the server's URL names a single object of the API")
-                    .with_hint("give the URL up to `/MAAS`"),
-            );
+            return Err(Error::invalid_input(
+                "the MAAS URL points to an API endpoint instead of the MAAS root",
+            )
+            .with_hint("remove everything after `/MAAS` from the URL"));
         }
         segments.truncate(position);
     } else if after_maas("a").is_some() {
-        return Err(
-            Error::invalid_input("the server's URL names API v3; this client speaks 2.0")
-                .with_hint("give the URL up to `/MAAS`"),
-        );
+        return Err(Error::invalid_input(
+            "the MAAS URL specifies API v3, but this client uses 2.0",
+        )
+        .with_hint("remove everything after `/MAAS` from the URL"));
     } else if let Some(position) = after_maas("r").or_else(|| after_maas("l")) {
         segments.truncate(position);
     }
@@ -57,13 +57,15 @@ pub(crate) fn redirect_hint(target: &str) -> String {
     if let Some((base, _)) = target.split_once("/api/2.0/")
         && base.starts_with("http")
     {
-        return format!("configure `{base}` as the server's URL");
+        return format!("set the MAAS URL to `{base}`");
     }
     if target.contains("?next=") || target.ends_with("/r/") || target.ends_with("/MAAS/") {
-        return "this is the web page, not the API: configure the URL up to and including `/MAAS`, e.g. `http://10.11.12.13:5240/MAAS`"
+        return "use a URL that ends with `/MAAS`, such as `http://10.11.12.13:5240/MAAS`, instead of a web UI page"
             .to_owned();
     }
-    format!("redirects are never followed: configure the server's own address ({target})")
+    format!(
+        "use the server's direct URL, because the client does not follow redirects (redirected to {target})"
+    )
 }
 
 #[cfg(test)]
@@ -105,7 +107,7 @@ mod tests {
             ("http://h/MAAS/api/1.0/", "`1.0`"),
             ("http://h/MAAS/api/3.0", "`3.0`"),
             ("http://h/MAAS/a/v3/zones", "v3"),
-            ("http://h/MAAS/api/2.0/machines/", "single object"),
+            ("http://h/MAAS/api/2.0/machines/", "API endpoint"),
             ("h:5240/MAAS", "http://"),
         ] {
             let error = api_base(text).unwrap_err();
@@ -120,7 +122,7 @@ mod tests {
                 "https://maas.example.com:5443/MAAS/api/2.0/zones/",
                 "`https://maas.example.com:5443/MAAS`",
             ),
-            ("/MAAS/?next=%2FMAAS%2Fapi%2F3.0%2Fzones%2F", "web page"),
+            ("/MAAS/?next=%2FMAAS%2Fapi%2F3.0%2Fzones%2F", "web UI page"),
             (
                 "https://sso.example.com/login",
                 "https://sso.example.com/login",

@@ -37,14 +37,14 @@ impl AnyCall {
             }),
             (Some(_), _, _) => {
                 return Err(Error::invalid_input(message![
-                    "`form` fits with neither `body` nor ",
+                    "`form` cannot be combined with `body` or ",
                     Suggestion::argument("content_type")
                 ]));
             }
             (None, None, Some(_)) => {
                 return Err(Error::invalid_input(message![
                     Suggestion::argument("content_type"),
-                    " is of no use without `body`"
+                    " requires `body`"
                 ]));
             }
         };

@@ -40,7 +40,7 @@ impl ApiKey {
                 .position(|byte| !byte.is_ascii_alphanumeric() && !b"-._~".contains(&byte))
             {
                 return Err(malformed(format!(
-                    "the {name} of the API key has a character at position {} that no key has",
+                    "the {name} of the API key has an invalid character at position {}",
                     position + 1
                 )));
             }
@@ -55,7 +55,7 @@ impl ApiKey {
 
 fn malformed(message: String) -> Error {
     Error::invalid_input(message).with_hint(
-        "copy the whole key from your MAAS preferences: three parts, `consumer:token:secret`",
+        "copy the complete key from the MAAS web UI; its format is `consumer:token:secret`",
     )
 }
 
@@ -132,7 +132,7 @@ impl Client {
             match error.status() {
                 Some(400 | 401 | 403) => Error::new(
                     ErrorKind::Unauthorized,
-                    "the server does not accept name and password",
+                    "MAAS rejected the username or password",
                 )
                 .with_operation("api_key.log_in"),
                 _ => error,
@@ -141,7 +141,7 @@ impl Client {
         let token: BTreeMap<String, String> =
             serde_json::from_slice(&answer.map_err(explained)?).unwrap_or_default();
         let key = joined(&token).ok_or_else(|| {
-            Error::decode("the answer has not all three parts of a key")
+            Error::decode("the MAAS response does not contain a complete API key")
                 .with_operation("api_key.log_in")
         })?;
         self.learn_secret(&key);
@@ -174,7 +174,7 @@ impl ApiKeys {
     pub async fn create(&self, name: Option<&str>) -> Result<Secret, Error> {
         let token = self.make(name).await?;
         joined(&token).ok_or_else(|| {
-            Error::decode("the answer has not all three parts of a key")
+            Error::decode("the MAAS response does not contain a complete API key")
                 .with_operation("api_key.create")
         })
     }

@@ -51,33 +51,37 @@ impl Service for Maas {
             return Ok(());
         }
         let key = self.key.as_ref().ok_or_else(|| {
-            Error::invalid_input("the client has no API key").with_hint(message![
-                "give it one, `consumer:token:secret`, or get one with ",
+            Error::invalid_input("no MAAS API key is configured").with_hint(message![
+                "set an API key in the format `consumer:token:secret`, or create one with ",
                 Suggestion::LogIn
             ])
         })?;
         let timestamp = self.now().saturating_add(self.skew.load(Ordering::Relaxed));
         let value = authorization(key, timestamp);
-        let mut value = HeaderValue::try_from(value)
-            .map_err(|_| Error::new(ErrorKind::Internal, "the signature is no header value"))?;
+        let mut value = HeaderValue::try_from(value).map_err(|_| {
+            Error::new(
+                ErrorKind::Internal,
+                "the OAuth signature is not a valid header value",
+            )
+        })?;
         value.set_sensitive(true);
         request.headers_mut().insert(header::AUTHORIZATION, value);
         Ok(())
     }
 
     fn failure(&self, call: &Call, response: &Response<Bytes>) -> Failure {
-        // Newer servers say 400 here.
+        // Newer MAAS versions respond with 400.
         let refused = matches!(response.status().as_u16(), 400 | 401);
         if refused && String::from_utf8_lossy(response.body()).contains("Expired timestamp") {
             let mut failure = Failure::new(
                 ErrorKind::ClockSkew,
-                "the server refuses the time of the request",
+                "MAAS rejected the request's timestamp",
             );
             failure.keep_body = false;
             if let Some(skew) = self.correct(response) {
                 failure.retry = Retryability::Mended;
                 failure.hint = Some(format!(
-                    "set the clocks: this one differs from the server's by {} s",
+                    "synchronize the clocks: this host and the MAAS server differ by {}s",
                     skew.unsigned_abs()
                 ));
             }

@@ -115,13 +115,13 @@ impl BootResource {
             Some(_) => return false,
             None => name,
         };
-        // Its title begins with the number of the release.
+        // The title starts with the release number.
         let number = self.title.split_whitespace().next();
         named == release || (system == "ubuntu" && number == Some(named))
     }
 
-    /// The images that MAAS would deploy by a name, one for each architecture and kernel. Those that are called so, or else the latest release of the
-    /// system that is, or, but for Ubuntu, whose release begins so.
+    /// Returns the images that MAAS would deploy for a name, one per architecture and kernel: exact matches, or else
+    /// the latest release of that OS, or else (except for Ubuntu) releases with that prefix.
     pub(crate) fn named<'a>(images: &'a [Self], name: &str) -> Vec<&'a Self> {
         let called: Vec<&Self> = images
             .iter()

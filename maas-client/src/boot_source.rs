@@ -107,7 +107,8 @@ impl BootSources {
         options: &UpdateBootSource,
     ) -> Result<BootSource, Error> {
         let mut options = options.clone();
-        // `BootSourceForm` in MAAS's source fails on a key that it has stored, unless the key comes again, and takes no key beside a file's name.
+        // MAAS's `BootSourceForm` fails on a stored keyring unless it is sent again, and rejects keyring data together
+        // with a file name.
         if options.keyring_data.is_none() && options.keyring_filename.is_none() {
             let stored = STANDARD.decode(self.get(boot_source).await?.keyring_data);
             options.keyring_data = stored.ok().filter(|key| !key.is_empty()).map(Into::into);

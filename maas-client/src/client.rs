@@ -248,14 +248,18 @@ impl Client {
         self.http.execute(&call).await.map(Response::into_body)
     }
 
-    /// What a described call sends, and the client that knows its secrets. `None` if the answer is known to be empty.
+    /// Builds the request for a call, and a client that redacts its secrets. `None` if the response is known to be
+    /// empty.
     async fn prepare(
         &self,
         definition: &'static Definition,
         given: CallArgs,
     ) -> Result<Option<(HttpClient, Call)>, Error> {
         let Some(operation) = &definition.operation else {
-            return Err(Error::new(ErrorKind::Internal, "the call sends nothing"));
+            return Err(Error::new(
+                ErrorKind::Internal,
+                "the call has no HTTP request defined",
+            ));
         };
         let limits =
             definition.limits(|name| given.values().get(name).is_some_and(|v| !v.is_null()));
@@ -282,7 +286,7 @@ impl Client {
         Ok(Some((http, call)))
     }
 
-    /// Sends a described call, and answers how, too. `None` if the answer is known to be empty.
+    /// Sends a call, and returns the request along with the response. `None` if the response is known to be empty.
     async fn execute(
         &self,
         definition: &'static Definition,
@@ -298,7 +302,7 @@ impl Client {
                 continue;
             }
             let answer = match answer {
-                // A deletion that finds nothing is no error.
+                // Deleting an object that does not exist is not an error.
                 Err(error) if call.request.method() != Method::DELETE => {
                     Err(asked.explained(self, error).await)
                 }
@@ -308,7 +312,7 @@ impl Client {
         }
     }
 
-    /// Sends a described call that answers a list.
+    /// Sends a call that returns a list.
     async fn execute_list<T: Send>(
         &self,
         definition: &'static Definition,
@@ -325,7 +329,7 @@ impl Client {
                 continue;
             }
             return match answer {
-                // MAAS fails where it is asked for the partitions of a disk that never had any.
+                // MAAS fails to list the partitions of a disk that has never had any.
                 Err(error) if error.message().starts_with("PartitionTable matching query") => {
                     Ok(List::default())
                 }
@@ -346,7 +350,7 @@ impl Client {
         Ok(answer)
     }
 
-    /// Hands the JSON that a call answers to `read`.
+    /// Passes the JSON response of a call to `read`.
     async fn read(
         &self,
         definition: &'static Definition,
@@ -354,7 +358,10 @@ impl Client {
         read: &mut (dyn FnMut(&[u8]) -> Result<(), Error> + Send),
     ) -> Result<(), Error> {
         let Some(operation) = &definition.operation else {
-            return Err(Error::new(ErrorKind::Internal, "the call sends nothing"));
+            return Err(Error::new(
+                ErrorKind::Internal,
+                "the call has no HTTP request defined",
+            ));
         };
         let (http, call, answer) = match self.execute(definition, given).await {
             Ok(Some(sent)) => sent,
@@ -366,7 +373,7 @@ impl Client {
             Err(error) => return Err(error),
         };
         let body = match (answer, operation.already) {
-            // Deletions that answer anything say whether there was something to delete.
+            // A delete call returns whether the object existed.
             (Ok(_), _) if operation.method == "DELETE" => Bytes::from_static(b"true"),
             (Err(error), _) if operation.method == "DELETE" && is_gone(&error) => {
                 Bytes::from_static(b"false")
@@ -380,7 +387,7 @@ impl Client {
             (answer, _) => answer?.into_body(),
         };
         if matches!(definition.answer, Type::Secrets) {
-            // A later refusal may repeat them.
+            // A later error may quote them.
             self.learn_secrets(&serde_json::from_slice(&body).unwrap_or_default());
         }
         let meant = match operation.answer {
@@ -392,7 +399,7 @@ impl Client {
             .map_err(|error| http.unreadable(definition.name, &error))
     }
 
-    /// An answer as it came.
+    /// Returns the unparsed response.
     async fn raw(
         &self,
         definition: &'static Definition,
@@ -415,7 +422,8 @@ impl Client {
         }
     }
 
-    /// The object that a refused call is about, if it is as asked: `locked=true`. It says that nothing was done.
+    /// Returns the target of a rejected call if it is already in the requested state, such as `locked=true`, marked as
+    /// unchanged.
     async fn already(&self, http: &HttpClient, call: &Call, wanted: &str) -> Option<Bytes> {
         let (place, values) = wanted.split_once('=')?;
         let uri = call.request.uri().to_string();
@@ -438,7 +446,7 @@ impl Client {
         serde_json::to_vec(&object).ok().map(Bytes::from)
     }
 
-    /// The server's version, asked for once; `None` if it does not tell.
+    /// The cached MAAS version, or `None` if it is unavailable.
     pub(crate) async fn known_version(&self) -> Option<(u32, u32)> {
         if let Some(known) = self.version.get() {
             return *known;
@@ -452,7 +460,7 @@ impl Client {
         *self.version.get_or_init(|| version)
     }
 
-    /// For answers that are no JSON.
+    /// For responses that are not JSON.
     pub(crate) async fn bytes(
         &self,
         definition: &'static Definition,
@@ -483,7 +491,7 @@ impl Client {
         self.execute_list(definition, given, read).await
     }
 
-    /// For answers that say nothing.
+    /// For responses without content.
     pub(crate) async fn done(
         &self,
         definition: &'static Definition,
@@ -513,12 +521,12 @@ impl Client {
         &self.reserving
     }
 
-    /// Notes a machine with which something goes on if the call that begins it is ended early.
+    /// Records a machine that is left behind if the call is interrupted.
     pub(crate) fn begins(&self, machine: &Machine) {
         self.http.begins(&known_as(machine));
     }
 
-    /// Nothing goes on with the machine that the call would have to answer for.
+    /// Records that the machine needs no cleanup if the call is interrupted.
     pub(crate) fn ended(&self, machine: &Machine) {
         self.http.ended(&known_as(machine));
     }
@@ -643,9 +651,15 @@ impl Api for Client {
     }
 
     fn where_to_look(operation: &str) -> Option<Message> {
-        (operation == "machine.allocate").then(||
-            message![Suggestion::call_on("machines", "list"), " with the call's ", Suggestion::argument("agent_name"), ", or with yourself as `owner`, shows the machine and its status; by `owner` also those of your other programs"],
-        )
+        (operation == "machine.allocate").then(|| {
+            message![
+                "before you retry, check whether a machine was allocated: run ",
+                Suggestion::call_on("machines", "list"),
+                " and filter by ",
+                Suggestion::argument("agent_name"),
+                " or `owner`"
+            ]
+        })
     }
 }
 
@@ -701,7 +715,7 @@ impl ClientBuilder {
                 .filter(|value| !value.trim().is_empty())
                 .map(|value| (name, value))
         };
-        // One that is set and empty was to name another server than the second name does.
+        // An empty `MAAS_URL` was probably meant to select another server, so do not fall back to `MAAS_API_URL`.
         let second = || read("MAAS_API_URL").filter(|_| lookup("MAAS_URL").is_none());
         let url = read("MAAS_URL").or_else(second);
         let key = read("MAAS_API_KEY");
@@ -712,7 +726,7 @@ impl ClientBuilder {
         let (Some((url_name, url)), Some((key_name, key))) = (url, key) else {
             let are = if missing.len() == 1 { "is" } else { "are" };
             return Err(Error::invalid_input(format!(
-                "{} {are} not set in the environment",
+                "{} {are} not set",
                 missing.join(" and ")
             )));
         };

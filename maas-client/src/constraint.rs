@@ -74,15 +74,15 @@ pub struct InterfaceConstraint {
     pub min_link_speed: Option<u32>,
 }
 
-/// Refuses nothing in the place of a condition, as a filter does: `{"label": "nic0", "space": null}` is no interface on any space.
+/// Rejects empty constraints, as filters do: `{"label": "nic0", "space": null}` does not mean "any space".
 fn conditions(given: &Map<String, Value>, _: &mut Map<String, Value>) -> Result<(), Problem> {
     for (name, value) in given {
         let what = match value {
-            Value::Null => "is null: leave it out if anything will do",
-            Value::String(text) if text.is_empty() => "is empty: leave it out if anything will do",
+            Value::Null => "is null; omit it to match any value",
+            Value::String(text) if text.is_empty() => "is empty; omit it to match any value",
             _ => continue,
         };
-        // A label is a name in the answer.
+        // A label only names the match in the response.
         if name != "label" {
             return Err(Problem::new(name, what));
         }
@@ -100,14 +100,14 @@ fn checked(what: &str, text: &str) -> Result<String, String> {
         return Ok(text.to_owned());
     }
     Err(format!(
-        "has the {what} `{text}`: it needs at least one character, and none of `: ; , = ( )` or a space"
+        "has an invalid {what} `{text}`: it must not be empty or contain spaces or any of `: ; , = ( )`"
     ))
 }
 
 fn disk(value: &Value) -> Result<String, String> {
     let size = value["min_size_gb"].as_f64().unwrap_or_default();
     if size <= 0.0 {
-        return Err("has a disk without a size: give `min_size_gb`".to_owned());
+        return Err("has a disk without `min_size_gb`".to_owned());
     }
     let label = match value["label"].as_str() {
         Some(label) => format!("{}:", checked("label", label)?),
@@ -149,14 +149,14 @@ fn interface(value: &Value) -> Result<String, String> {
             Value::String(text) => text.clone(),
             other => other.to_string(),
         };
-        // An IPv6 address is no list of labels.
+        // The colons of an IPv6 address are not label separators.
         if !matches!(name, "ip" | "subnet" | "subnet_cidr") {
             checked(name, &text)?;
         }
         conditions.push(format!("{name}={text}"));
     }
     if conditions.is_empty() {
-        return Err(format!("says nothing of the interface `{label}`"));
+        return Err(format!("has no constraints for interface \"{label}\""));
     }
     Ok(format!("{label}:{}", conditions.join(",")))
 }
@@ -207,7 +207,9 @@ impl fmt::Display for InterfaceConstraint {
 }
 
 fn unreadable(text: &str, like: &str) -> Error {
-    Error::invalid_input(format!("`{text}` is no constraint like `{like}`"))
+    Error::invalid_input(format!(
+        "invalid constraint `{text}`: expected a value such as `{like}`"
+    ))
 }
 
 /// Parses a constraint such as `root:50(ssd,nvme)`. The label and tags are optional.
@@ -266,7 +268,7 @@ impl FromStr for InterfaceConstraint {
         };
         match pairs.keys().next() {
             None => Ok(interface),
-            Some(name) => Err(wrong().with_hint(format!("`{name}` is no condition"))),
+            Some(name) => Err(wrong().with_hint(format!("remove the unknown key `{name}`"))),
         }
     }
 }

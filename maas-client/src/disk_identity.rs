@@ -6,7 +6,7 @@ use sdk_transport::Error;
 
 use crate::BlockDevice;
 
-/// Where the kernel's own device manager names disks by what they say of themselves.
+/// The directory where udev names disks by their hardware identifiers.
 const BY_ID: &str = "/dev/disk/by-id/";
 
 /// A stable identifier for a disk, made up of its serial number, model and persistent path.
@@ -47,7 +47,7 @@ impl DiskIdentity {
     /// Returns `None` if the values do not identify one disk, such as a model alone or a kernel path like `/dev/sdb`.
     pub fn new(model: Option<&str>, serial: Option<&str>, id_path: Option<&str>) -> Option<Self> {
         let serial = serial.and_then(plain);
-        // Some controllers say `0000` or `-` for a disk without a serial number.
+        // Some controllers report `0000` or `-` for a disk without a serial number.
         let serial = serial.filter(|text| text.contains(|c: char| c.is_alphanumeric() && c != '0'));
         let id_path = id_path.and_then(lasting);
         (serial.is_some() || id_path.is_some()).then(|| Self {
@@ -95,7 +95,7 @@ impl DiskIdentity {
             _ => {
                 let names: Vec<_> = found.iter().map(|disk| disk.name.as_str()).collect();
                 let message = format!(
-                    "{} cannot be told apart: each is the disk with {self}",
+                    "cannot distinguish the disks {}: each has {self}",
                     names.join(" and ")
                 );
                 Err(Error::new(crate::ErrorKind::StateConflict, message))
@@ -117,7 +117,7 @@ fn plain(text: &str) -> Option<String> {
     (!text.is_empty()).then_some(text)
 }
 
-/// Whether two texts that hardware says of itself are the same, whatever tool wrote them.
+/// Compares two hardware identifiers, ignoring formatting differences between tools.
 pub(crate) fn is_same_text(one: &str, other: &str) -> bool {
     plain(one) == plain(other)
 }
@@ -147,8 +147,8 @@ impl BlockDevice {
         identity.filter(|_| self.kind == crate::BlockDeviceType::Physical)
     }
 
-    /// Whether the installer may take another disk for this one: it finds disks by model and serial number where MAAS knows both, and some
-    /// controllers say the same of all their disks.
+    /// Whether the installer could confuse the two disks. It finds disks by model and serial number if MAAS has both,
+    /// and some controllers report the same values for all disks.
     pub(crate) fn looks_like(&self, other: &Self) -> bool {
         let text = |text: &Option<String>| text.as_deref().and_then(plain);
         let is_same = |one: &Option<String>, other: &Option<String>| {
@@ -187,8 +187,8 @@ impl FromStr for DiskIdentity {
             words.find_map(|word| word.strip_prefix(name)?.strip_prefix('='))
         };
         Self::new(value("model"), value("serial"), value("id_path")).ok_or_else(|| {
-            Error::invalid_input("this names no disk")
-                .with_hint("write `serial=…`, or `id_path=…` with its name in /dev/disk/by-id")
+            Error::invalid_input("the disk identity has no serial number or path")
+                .with_hint("use `serial=…`, or `id_path=…` with a path in /dev/disk/by-id")
         })
     }
 }

@@ -60,14 +60,14 @@ fn takes_no_server_away(
     match body.get("forward_dns_servers") {
         Some(servers) if matches!(servers.as_str(), None | Some("")) => Err(Problem::new(
             "forward_dns_servers",
-            "cannot be taken away: delete the domain and create it anew",
+            "cannot be cleared; delete the domain and create it again",
         )),
         _ => Ok(()),
     }
 }
 
 impl Client {
-    /// The name and the domain of a full name that begins with `_` or `*`. `separate_fqdn` in MAAS's source gets them wrong or fails.
+    /// Splits an FQDN that starts with `_` or `*` into name and domain. MAAS's `separate_fqdn` mishandles these.
     pub(crate) async fn name_and_domain(
         &self,
         fqdn: &str,

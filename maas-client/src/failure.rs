@@ -1,4 +1,4 @@
-//! What MAAS's unsuccessful answers mean.
+//! Classifies the error responses of MAAS.
 
 use std::collections::BTreeMap;
 
@@ -25,32 +25,36 @@ pub(crate) fn classify(call: &Call, response: &Response<Bytes>) -> Failure {
         404 => not_found(call, response.headers(), &body),
         405 => body.failure(
             ErrorKind::BadRequest,
-            &format!("the server does not take {} here", call.request.method()),
+            &format!(
+                "this MAAS endpoint does not support {} requests",
+                call.request.method()
+            ),
         ),
         409 => conflict(&body, asked_to_wait),
         410 => hinted(
-            body.failure(ErrorKind::Gone, "the server no longer has this"),
-            "the server's version is newer than this operation",
+            body.failure(ErrorKind::Gone, "MAAS no longer provides this endpoint"),
+            "check the MAAS release notes for a replacement",
         ),
         413 => hinted(
             body.failure(ErrorKind::BadRequest, "the request is too large"),
-            "the server takes at most 10 MiB at once",
+            "keep the request under 10 MiB",
         ),
         414 => hinted(
-            body.failure(ErrorKind::BadRequest, "the address is too long"),
-            "give fewer values at once; some 250 system ids fit",
+            body.failure(ErrorKind::BadRequest, "the request URL is too long"),
+            "pass fewer values per call; the limit is about 250 system IDs",
         ),
         429 => retried(
             body.failure(ErrorKind::RateLimited, "too many requests"),
             Retryability::NotCarriedOut,
         ),
         503 if asked_to_wait => retried(
-            body.failure(ErrorKind::Unavailable, "the server cannot answer now"),
+            body.failure(ErrorKind::Unavailable, "MAAS is temporarily unavailable"),
             Retryability::NotCarriedOut,
         ),
         503 => {
-            let mut failure = body.failure(ErrorKind::Unavailable, "the server cannot answer now");
-            // MAAS itself says so only where it misses a rack controller. All else comes from a proxy: text, HTML, or no words at all.
+            let mut failure =
+                body.failure(ErrorKind::Unavailable, "MAAS is temporarily unavailable");
+            // MAAS itself returns 503 only when a rack controller is unavailable. Any other 503 comes from a proxy.
             let is_of_maas = body.text().contains("rack controller");
             if call.idempotent && !is_of_maas {
                 failure.retry = Retryability::Unknown;
@@ -60,22 +64,22 @@ pub(crate) fn classify(call: &Call, response: &Response<Bytes>) -> Failure {
         502 | 504 => retried(
             body.failure(
                 ErrorKind::Unavailable,
-                "a proxy got no answer from the server",
+                "a proxy received no response from MAAS",
             ),
             Retryability::Unknown,
         ),
         _ if status.is_server_error() => server_error(&body),
         _ => body.failure(
             ErrorKind::BadRequest,
-            &format!("the server refused the request with status {status}"),
+            &format!("MAAS rejected the request with status {status}"),
         ),
     }
 }
 
 pub(crate) const URL_HINT: &str =
-    "check the server's URL: it ends with `/MAAS`, perhaps behind a path of your proxy";
+    "check that the MAAS URL ends with `/MAAS` and includes any proxy path prefix";
 
-const ADMINISTRATOR_HINT: &str = "use the API key of an administrator";
+const ADMINISTRATOR_HINT: &str = "use an administrator's API key";
 
 /// The longest message; the whole text stays in the error's body.
 const LONGEST_MESSAGE: usize = 500;
@@ -89,7 +93,7 @@ fn sentence(text: &str) -> String {
     }
 }
 
-/// The body of an answer, for people.
+/// The parsed body of an error response.
 enum Said {
     Nothing,
     Text(String),
@@ -180,7 +184,7 @@ fn retried(mut failure: Failure, retry: Retryability) -> Failure {
     failure
 }
 
-/// Whether something is refused because another object has it: a name, a MAC address, an IP address.
+/// Whether the message says that another object already has the name, MAC address or IP address.
 fn is_taken(message: &str) -> bool {
     ["already exists", "already in use", "already been added"]
         .iter()
@@ -192,61 +196,61 @@ fn refused(body: &Said) -> Failure {
         if fields.is_empty() {
             return body.failure(
                 ErrorKind::BadRequest,
-                "the server did not read the request's body",
+                "MAAS could not parse the request body",
             );
         }
         if fields.values().flatten().any(|message| is_taken(message)) {
-            return body.failure(ErrorKind::AlreadyExists, "it exists already");
+            return body.failure(ErrorKind::AlreadyExists, "the object already exists");
         }
     }
     if is_taken(body.text()) {
-        return body.failure(ErrorKind::AlreadyExists, "it exists already");
+        return body.failure(ErrorKind::AlreadyExists, "the object already exists");
     }
-    let failure = body.failure(ErrorKind::BadRequest, "the server refused the request");
+    let failure = body.failure(ErrorKind::BadRequest, "MAAS rejected the request");
     if body.text().starts_with("Unrecognised signature") {
         return hinted(
             failure,
-            "the server has no such operation, or only for users who are logged in",
+            "check that your MAAS version supports this operation and that an API key is set",
         );
     }
     failure
 }
 
-/// Only the reason: the rest of the text may be the key itself.
+/// Reports only the reason, because the rest of the response may contain the key.
 fn unauthorized(body: &Said) -> Failure {
     let text = body.text();
     let (message, hint) = if text.contains("Nonce already used") {
         let mut failure = Failure::new(
             ErrorKind::Unauthorized,
-            "the server saw this request's nonce before",
+            "MAAS rejected the request because its nonce was already used",
         );
         failure.keep_body = false;
         failure.retry = Retryability::Mended;
         return failure;
     } else if text.contains("Invalid API key") || text.contains("Invalid consumer") {
         (
-            "the server does not know the API key's first part (consumer key)",
-            "the key was deleted, or belongs to another MAAS",
+            "MAAS does not recognize the first part of the API key (consumer key)",
+            "check that the key belongs to this MAAS and has not been deleted",
         )
     } else if text.contains("Invalid access token") {
         (
-            "the server does not know the API key's second part (token key)",
-            "the key was deleted, or belongs to another MAAS",
+            "MAAS does not recognize the second part of the API key (token key)",
+            "check that the key belongs to this MAAS and has not been deleted",
         )
     } else if text.contains("Invalid signature") {
         (
-            "the API key's third part (token secret) is wrong",
-            "copy the whole key again from your MAAS preferences",
+            "the third part of the API key (token secret) is wrong",
+            "copy the complete key again from the MAAS web UI",
         )
     } else if text == "Forbidden" {
         (
-            "the server saw no credentials",
-            "a proxy may have removed the `Authorization` header",
+            "MAAS received no credentials",
+            "check whether a proxy removes the `Authorization` header",
         )
     } else {
         (
-            "the server does not accept the API key",
-            "copy the whole key again from your MAAS preferences",
+            "MAAS rejected the API key",
+            "copy the complete key again from the MAAS web UI",
         )
     };
     let mut failure = hinted(Failure::new(ErrorKind::Unauthorized, message), hint);
@@ -255,15 +259,15 @@ fn unauthorized(body: &Said) -> Failure {
 }
 
 fn forbidden(call: &Call, body: &Said) -> Failure {
-    let failure = body.failure(ErrorKind::Forbidden, "the user may not do this");
+    let failure = body.failure(ErrorKind::Forbidden, "permission denied");
     match body {
         Said::Nothing if call.operation.ends_with(".mark_broken") => hinted(
             failure,
-            "only the owner of a machine may mark it as broken: allocate a free one first",
+            "allocate the machine first, because only its owner can mark it as broken",
         ),
         Said::Nothing if call.request.uri().path().contains("/machines/") => hinted(
             failure,
-            "the machine may be locked (unlock it first) or another user's, or this needs an administrator",
+            "unlock the machine if it is locked, or use the API key of its owner or an administrator",
         ),
         Said::Nothing => hinted(failure, ADMINISTRATOR_HINT),
         Said::Text(text) if text.contains("reserved for admin") => {
@@ -274,9 +278,9 @@ fn forbidden(call: &Call, body: &Said) -> Failure {
 }
 
 fn not_found(call: &Call, headers: &HeaderMap, body: &Said) -> Failure {
-    // An address that another machine has is answered with 404.
+    // MAAS responds with 404 to an address that another machine uses.
     if is_taken(body.text()) {
-        return body.failure(ErrorKind::AlreadyExists, "it exists already");
+        return body.failure(ErrorKind::AlreadyExists, "the object already exists");
     }
     let text = body.text();
     let is_endpoint = text.starts_with(NO_ENDPOINT);
@@ -288,7 +292,7 @@ fn not_found(call: &Call, headers: &HeaderMap, body: &Said) -> Failure {
     let always_there = *call.request.method() == Method::GET
         && call.operation != ANY_CALL
         && !call.template.contains('{');
-    // MAAS says in a sentence what it lacks, or nothing as a text.
+    // A 404 from MAAS has a plain-text body, which may be empty.
     let is_of_maas = match body {
         Said::Text(text) => text != "404 page not found",
         Said::Nothing => headers.contains_key(header::CONTENT_TYPE),
@@ -303,18 +307,18 @@ fn not_found(call: &Call, headers: &HeaderMap, body: &Said) -> Failure {
         let message = format!("{NO_MAAS}{server}{separator}{said}");
         return hinted(Failure::new(ErrorKind::NotFound, message), URL_HINT);
     }
-    let failure = body.failure(ErrorKind::NotFound, "there is no such object");
+    let failure = body.failure(ErrorKind::NotFound, "object not found");
     match is_endpoint {
         true if call.request.uri().path().ends_with('/') => hinted(failure, URL_HINT),
-        true => hinted(failure, "most paths of the API end with a slash"),
+        true => hinted(failure, "add a trailing slash to the path"),
         false => failure,
     }
 }
 
-/// How MAAS begins to say that it has no such path.
+/// The start of the MAAS response for an unknown path.
 const NO_ENDPOINT: &str = "Unknown API endpoint";
-/// How an error begins if something else answers than MAAS.
-const NO_MAAS: &str = "no MAAS answers at ";
+/// The start of the error message when the response does not come from MAAS.
+const NO_MAAS: &str = "no MAAS API found at ";
 
 /// Returns whether the error is a response from MAAS that the object does not exist. Returns `false` for a
 /// [`NotFound`](ErrorKind::NotFound) error that comes from another server at a wrong URL.
@@ -332,7 +336,7 @@ fn conflict(body: &Said, asked_to_wait: bool) -> Failure {
         return retried(
             body.failure(
                 ErrorKind::Unavailable,
-                "the database is busy with conflicting changes",
+                "the MAAS database is busy with conflicting changes",
             ),
             Retryability::NotCarriedOut,
         );
@@ -341,17 +345,20 @@ fn conflict(body: &Said, asked_to_wait: bool) -> Failure {
     let none = text.starts_with("No available machine")
         || text.starts_with("No machine") && text.contains("available");
     if none {
-        let mut failure = body.failure(ErrorKind::NoMatchingMachine, "no machine matches");
-        // The conditions once more, as MAAS has read them.
+        let mut failure = body.failure(
+            ErrorKind::NoMatchingMachine,
+            "no available machine matches the constraints",
+        );
+        // Drop the second copy of the constraints that MAAS appends.
         if let Some(end) = failure.message.find(" (resolved to ") {
             failure.message.truncate(end);
         }
-        return hinted(
-            failure,
-            "list the Ready machines with the same conditions to see which one is too strict",
-        );
+        return hinted(failure, "relax the constraints, or add a matching machine");
     }
-    body.failure(ErrorKind::StateConflict, "the object's state forbids this")
+    body.failure(
+        ErrorKind::StateConflict,
+        "the object's current state does not allow this action",
+    )
 }
 
 /// A 500 is text of an exception. Its transaction was rolled back, and some are the caller's own doing.
@@ -364,7 +371,7 @@ fn server_error(body: &Said) -> Failure {
     } else {
         ErrorKind::ServerError
     };
-    let failure = body.failure(kind, "the server failed");
+    let failure = body.failure(kind, "MAAS reported an internal error");
     for (part, hint) in [
         (
             "Unconfigured power type",
@@ -372,13 +379,16 @@ fn server_error(body: &Said) -> Failure {
         ),
         (
             "Error determining BMC task queue",
-            "no rack controller reaches the machine's power controller; it stays Allocated",
+            "check that a rack controller can reach the machine's BMC; the machine is still Allocated",
         ),
         (
             "Invalid character in key name",
-            "keys have letters, digits, `.`, `-` and `_`",
+            "use only letters, digits, `.`, `-` and `_` in keys",
         ),
-        ("has no attribute 'lists'", "send a form, not JSON"),
+        (
+            "has no attribute 'lists'",
+            "send the arguments as form data instead of JSON",
+        ),
         (
             "Unable to power control",
             "check the machine's power parameters",

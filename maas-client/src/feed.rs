@@ -11,7 +11,7 @@ use tokio::sync::Mutex;
 
 use crate::{Client, EventFilter};
 
-/// So long an answer does for everybody.
+/// How long all waiters share one response.
 const FRESH: Duration = Duration::from_secs(4);
 /// After so long without an event a machine is read all the same.
 pub(crate) const FULL_POLL: Duration = Duration::from_secs(120);

@@ -56,7 +56,7 @@ impl Files {
 
     /// Deletes a file. Returns whether it existed.
     pub async fn delete(&self, #[of(File)] filename: &str) -> Result<bool, Error> {
-        // A path has no place for `a//b` and `..`.
+        // `a//b` and `..` cannot appear in a URL path.
         if filename
             .split('/')
             .any(|part| matches!(part, "" | "." | ".."))

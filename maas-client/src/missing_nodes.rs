@@ -1,4 +1,4 @@
-//! Which nodes that a call names are not there. MAAS passes them over, or does not say which they are.
+//! Finds the nodes in a call that do not exist. MAAS ignores them, or fails without naming them.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,12 +16,12 @@ use crate::{
 /// Names that no node has as its system id.
 #[derive(Debug, Default)]
 pub(crate) struct Missing {
-    /// By name; the system id of the node that has it as host name, if there is one.
+    /// Each unknown ID, with the system ID of the node that has it as a hostname.
     names: BTreeMap<String, Option<String>>,
 }
 
 impl Missing {
-    /// Those of the names that are no system ids of nodes.
+    /// Returns the names that are not the system ID of a node.
     pub(crate) async fn among(client: &Client, names: &BTreeSet<&str>) -> Result<Self, Error> {
         let by_id = |names| MachineFilter::new().system_id(names);
         let all: Vec<String> = names.iter().map(|&name| name.to_owned()).collect();
@@ -36,14 +36,14 @@ impl Missing {
             (name, node.map(|node| node.system_id.clone()))
         });
         Ok(Self {
-            // Those that can be no system ids were replaced before the call was sent.
+            // Names that cannot be system IDs were resolved before the call was sent.
             names: names
                 .filter(|(name, node)| node.is_none() || looks_like_system_id(name))
                 .collect(),
         })
     }
 
-    /// Leaves out what may have been the system id of a node that is gone.
+    /// Omits names that may be the system ID of a deleted node.
     pub(crate) fn without_former(mut self) -> Self {
         self.names
             .retain(|name, node| node.is_some() || !looks_like_system_id(name));
@@ -63,7 +63,7 @@ impl Missing {
         if self.names.is_empty() {
             return None;
         }
-        let message = format!("no node has the system id {}", self.names().join(", "));
+        let message = format!("no node has the system ID {}", self.names().join(", "));
         let error = Error::new(ErrorKind::NotFound, message);
         Some(match self.advice() {
             Some(advice) => error.with_hint(advice),
@@ -71,11 +71,13 @@ impl Missing {
         })
     }
 
-    /// The system ids of nodes that were named by their host names.
+    /// Suggests system IDs for nodes that were given by hostname.
     fn advice(&self) -> Option<String> {
         let named = self.names.iter().filter_map(|(name, node)| {
             let node = node.as_ref()?;
-            Some(format!("the machine {name} has the system id {node}"))
+            Some(format!(
+                "use the system ID {node} instead of the hostname {name}"
+            ))
         });
         let named: Vec<_> = named.collect();
         (!named.is_empty()).then(|| named.join(", "))
@@ -99,7 +101,7 @@ pub(crate) fn named(definition: &Definition, given: &Map<String, Value>) -> BTre
     ids.map(str::to_owned).collect()
 }
 
-/// Whether MAAS refused all nodes because of some that are not there, without saying which.
+/// Whether MAAS rejected the whole call because of unknown nodes, without naming them.
 pub(crate) fn is_cause_of(error: &Error) -> bool {
     let said = error.fields().get("system_id").into_iter().flatten();
     said.into_iter()
@@ -109,7 +111,7 @@ pub(crate) fn is_cause_of(error: &Error) -> bool {
 /// The same error with the names of the nodes that are not there.
 pub(crate) async fn explain(client: &Client, named: &BTreeSet<String>, error: Error) -> Error {
     let names = named.iter().map(String::as_str).collect();
-    // Without this answer the error says what MAAS said.
+    // If this lookup fails, the error keeps the message from MAAS.
     let missing = Missing::among(client, &names).await.unwrap_or_default();
     match missing.error() {
         Some(why) => error.with_hint(match why.hint() {

@@ -1,4 +1,4 @@
-//! Machines, devices and controllers by their host names.
+//! Looks up machines, devices and controllers by hostname.
 
 use sdk_transport::{Error, definition::Named};
 use serde::Deserialize;
@@ -8,10 +8,10 @@ use crate::{Client, MachineFilter};
 /// The key of all nodes.
 pub(crate) const SYSTEM_ID: &str = "system_id";
 
-/// So many nodes are asked for in one request: longer addresses are refused on the way.
+/// Maximum number of nodes in one request. Longer URLs are rejected.
 const AT_ONCE: usize = 250;
 
-/// What a node is called.
+/// The names of a node.
 #[derive(Deserialize)]
 pub(crate) struct Node {
     pub(crate) system_id: String,
@@ -25,15 +25,15 @@ impl Node {
     }
 }
 
-/// MAAS draws ids from these letters and digits, which are hard to mistake. People write `zzzzzz` for one that there is not.
+/// The characters of a system ID. `z` is included because users type `zzzzzz` for a nonexistent ID.
 const IDS_HAVE: &str = "34678abcdefghkmnpqrstwxyz";
 
-/// Whether this is no host name but a system id, of six characters.
+/// Whether the text has the format of a six-character system ID.
 pub(crate) fn looks_like_system_id(name: &str) -> bool {
     name.len() == 6 && name.chars().all(|letter| IDS_HAVE.contains(letter))
 }
 
-/// Whether a system id may as well be a host name, such as `master`. MAAS draws ids from letters and digits: few read like a word.
+/// Whether a system ID could also be a hostname, such as `master`. Few random IDs look like a word.
 pub(crate) fn reads_like_name(id: &str) -> bool {
     let is_vowel = |letter: u8| b"aeiou".contains(&letter);
     id.bytes().all(|letter| letter.is_ascii_lowercase()) && id.bytes().any(is_vowel)
@@ -54,7 +54,7 @@ pub(crate) async fn found(
     Ok(found)
 }
 
-/// The nodes of these host names, with or without a domain.
+/// Looks up nodes by hostname, with or without the domain.
 pub(crate) async fn look_up(client: &Client, names: &[String]) -> Result<Vec<Named>, Error> {
     let hosts = names.iter().map(|name| match name.split_once('.') {
         Some((host, _)) => host.to_owned(),

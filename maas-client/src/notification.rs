@@ -117,7 +117,7 @@ impl Notifications {
         options: &UpdateNotification,
     ) -> Result<Notification, Error> {
         let mut options = options.clone();
-        // What is not said here is false to MAAS.
+        // MAAS treats an omitted flag as false.
         if options.dismissable.is_none() {
             options.dismissable = Some(self.get(notification).await?.dismissable);
         }

@@ -85,7 +85,7 @@ pub struct UpdateOidcProvider {
 impl OidcProviders {
     /// Lists all OIDC providers.
     pub async fn list(&self) -> Result<Vec<OidcProvider>, Error> {
-        // Without any, the server answers a sentence.
+        // If there are none, MAAS responds with a message instead of a list.
         let answer = self.read_all().await?;
         if answer.is_string() {
             return Ok(Vec::new());

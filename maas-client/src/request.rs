@@ -99,7 +99,7 @@ pub(crate) fn build(
     let mut request = http::Request::builder().method(method.clone()).uri(&uri);
     let bytes = match body {
         None => Bytes::new(),
-        // Without a content type the server reads no body at all, so it is there even if the form is empty.
+        // MAAS ignores a body without a content type, so set one even for an empty form.
         Some(Body::Form(fields)) => {
             request = request.header(
                 header::CONTENT_TYPE,
@@ -115,7 +115,7 @@ pub(crate) fn build(
             bytes
         }
     };
-    request.body(bytes).map_err(|error| {
-        Error::invalid_input(format!("no request can be made of `{path}`: {error}"))
-    })
+    request
+        .body(bytes)
+        .map_err(|error| Error::invalid_input(format!("invalid request path `{path}`: {error}")))
 }

@@ -56,7 +56,7 @@ impl ResourcePools {
         let pools = self.list().await?.complete()?;
         let found = pools.into_iter().find(|one| one.name == pool.as_str());
         found.ok_or_else(|| {
-            let message = format!("no resource pool is called `{}`", pool.as_str());
+            let message = format!("resource pool \"{}\" not found", pool.as_str());
             Error::new(ErrorKind::NotFound, message).with_operation("resource_pool.get")
         })
     }

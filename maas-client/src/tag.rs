@@ -129,7 +129,7 @@ impl Tags {
             return Ok(update);
         };
         let error = match (error.hint(), update.added) {
-            (None, 1..) => error.with_hint("the others have the tag"),
+            (None, 1..) => error.with_evidence("note", "the other nodes were tagged"),
             _ => error,
         };
         Err(error

@@ -21,7 +21,7 @@ use crate::{
 /// The size of a part, in bytes; the server takes at most 10 MiB at once.
 const PART: usize = 4 * 1024 * 1024;
 
-/// So many attempts may bring nothing further.
+/// Maximum number of attempts that make no progress.
 const IN_VAIN: u32 = 3;
 
 /// Optional settings for uploading a custom image.
@@ -37,7 +37,7 @@ pub struct UploadOptions {
 }
 
 fn unreadable(error: &std::io::Error) -> Error {
-    Error::invalid_input(format!("the image cannot be read: {error}"))
+    Error::invalid_input(format!("cannot read the image: {error}"))
 }
 
 /// Opens an image. A character device such as `/dev/zero` is rejected, because hashing it would never end.
@@ -98,12 +98,12 @@ fn is_shared(error: &Error) -> bool {
     error.kind() == ErrorKind::BadRequest && words.iter().any(|it| error.message().contains(it))
 }
 
-/// What the server means by a file's progress.
+/// The meaning of a file's `progress` value.
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum Progress {
     /// The size of the file, in sizes of what has arrived: before MAAS 3.5.
     Inverse,
-    /// The percentage of all copies, of which each region controller keeps one. An upload goes to one of them.
+    /// A percentage across the copies on all region controllers. An upload goes to one of them.
     Copies(usize),
 }
 
@@ -144,7 +144,7 @@ impl BootResources {
         options: &UploadOptions,
     ) -> Result<BootResource, Error> {
         let file = open_image(Path::new(path)).map_err(|error| {
-            Error::invalid_input(format!("`{path}` cannot be opened: {error}"))
+            Error::invalid_input(format!("cannot open {path}: {error}"))
                 .with_operation("boot_resource.upload")
         })?;
         self.upload_from(name, architecture, file, options).await
@@ -165,6 +165,7 @@ impl BootResources {
             })
         };
         let waiter = self.client.waiter(options, "images imported".to_owned());
+        let waiter = waiter.waiting_for("the image import");
         let ended = waiter.wait(poll).await;
         ended.map_err(|error| error.with_operation("boot_resource.wait"))
     }
@@ -210,26 +211,23 @@ impl BootResources {
                 && let Some(error) = refused.take()
             {
                 return Err(error.with_hint(
-                    "another image has the same content: delete this one and upload it anew",
+                    "delete this image and upload it again; another image has the same content",
                 ));
             }
             in_vain = if start > most { 0 } else { in_vain + 1 };
             most = most.max(start);
             if in_vain > IN_VAIN {
-                let message = format!(
-                    "the server takes no more of the image: it has {start} of {size} bytes"
-                );
+                let message =
+                    format!("the upload stalled: MAAS has received {start} of {size} bytes");
                 return Err(Error::new(ErrorKind::ServerError, message)
-                    .with_hint("delete the image and upload it anew")
+                    .with_hint("delete the image and upload it again")
                     .with_operation("boot_resource.upload"));
             }
             let upload = file.upload_uri.as_deref().unwrap_or_default();
             let number = upload.trim_end_matches('/').rsplit('/').next();
             let Some(number) = number.and_then(|number| number.parse().ok()) else {
-                return Err(
-                    Error::decode("the server does not say where the image goes")
-                        .with_operation("boot_resource.upload"),
-                );
+                return Err(Error::decode("the MAAS response contains no upload URL")
+                    .with_operation("boot_resource.upload"));
             };
             content
                 .seek(SeekFrom::Start(start))
@@ -244,10 +242,10 @@ impl BootResources {
                     .await
                 {
                     Ok(()) => {}
-                    // Parts carry no place, so the server must say how much it has before any is sent again.
+                    // Parts have no offset, so ask MAAS how much it has received before sending more.
                     Err(error) if error.kind() == ErrorKind::OutcomeUnknown => break,
-                    // From 3.8 on, images with the same content share a file, to which MAAS appends what is there already. Then it removes the file,
-                    // so that all of them are without content until it is sent again.
+                    // Since MAAS 3.8, images with the same content share a file. MAAS appends the duplicate and then
+                    // deletes the file, which empties all of them until the content is sent again.
                     Err(error) if is_shared(&error) => {
                         refused = Some(error);
                         break;

@@ -70,9 +70,9 @@ impl Users {
         password: &Secret,
         options: &CreateUser,
     ) -> Result<User, Error> {
-        // MAAS answers a name that is taken as a conflict that might pass, and it would be repeated in vain.
+        // MAAS reports a duplicate username as a transient conflict, which would be retried pointlessly.
         if self.get(username).await.is_ok() {
-            let message = format!("there is a user `{username}` already");
+            let message = format!("user \"{username}\" already exists");
             return Err(Error::new(ErrorKind::AlreadyExists, message).with_operation("user.create"));
         }
         self.add(username, email, password, options).await

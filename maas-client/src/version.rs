@@ -35,13 +35,13 @@ fn major_minor(text: &str) -> Option<(u32, u32)> {
     Some((numbers.next()?.parse().ok()?, numbers.next()?.parse().ok()?))
 }
 
-/// Conditions of which older servers take one value, and drop all but the last of several.
+/// Filters for which older MAAS versions use only the last of several values.
 const ONE_VALUE: &[&str] = &["architecture", "pool", "status", "zone"];
 
 /// The first version that takes several values of them.
 const SEVERAL_VALUES: &str = "3.3";
 
-/// The condition for which several values are given, if there is one that not every server takes so.
+/// Returns the first such filter that has several values.
 pub(crate) fn several_values(
     call: &Definition,
     given: &Map<String, Value>,
@@ -56,20 +56,20 @@ pub(crate) fn several_values(
     ONE_VALUE.iter().find(is_several).copied()
 }
 
-/// Refuses several values of a condition where the server would look at one of them only.
+/// Rejects several values for a filter if MAAS would use only one.
 pub(crate) fn check_several(name: &str, server: (u32, u32)) -> Result<(), Error> {
     if major_minor(SEVERAL_VALUES) <= Some(server) {
         return Ok(());
     }
     let (major, minor) = server;
     let message = format!(
-        "several values of {} need MAAS {SEVERAL_VALUES} or newer; the server has {major}.{minor}",
+        "passing several values for {} requires MAAS {SEVERAL_VALUES} or later, but the server runs {major}.{minor}",
         Suggestion::argument(name)
     );
     Err(Error::new(ErrorKind::ServerTooOld, message).with_hint("make one call for each value"))
 }
 
-/// Refuses what a server of this version does not know: it would say so in other words, or silently do without.
+/// Rejects calls and arguments that this MAAS version does not support. MAAS would fail obscurely or ignore them.
 pub(crate) fn check(limits: &[Limit], server: (u32, u32)) -> Result<(), Error> {
     let (major, minor) = server;
     for limit in limits {
@@ -81,23 +81,25 @@ pub(crate) fn check(limits: &[Limit], server: (u32, u32)) -> Result<(), Error> {
             .since
             .filter(|since| major_minor(since) > Some(server))
         {
-            let message =
-                format!("{what} needs MAAS {since} or newer; the server has {major}.{minor}");
+            let message = format!(
+                "{what} requires MAAS {since} or later, but the server runs {major}.{minor}"
+            );
             return Err(Error::new(ErrorKind::ServerTooOld, message));
         }
         if let Some(until) = limit
             .until
             .filter(|until| major_minor(until) < Some(server))
         {
-            let message =
-                format!("{what} exists only up to MAAS {until}; the server has {major}.{minor}");
+            let message = format!(
+                "{what} was removed after MAAS {until}, and the server runs {major}.{minor}"
+            );
             return Err(Error::new(ErrorKind::Gone, message));
         }
     }
     Ok(())
 }
 
-/// What was warned of already.
+/// The warnings that have already been emitted.
 static WARNED: Mutex<BTreeSet<String>> = Mutex::new(BTreeSet::new());
 
 /// Warns, once for each, of what the server's next version does not know any more.
@@ -116,7 +118,7 @@ pub(crate) fn warn_of_last(call: &str, limits: &[Limit], server: (u32, u32)) {
         let mut warned = WARNED.lock().unwrap_or_else(PoisonError::into_inner);
         if warned.insert(what.clone()) {
             warn(&format!(
-                "{what} exists only up to MAAS {until}: the next version of this server does not have it"
+                "{what} is not available after MAAS {until}, and will stop working when you upgrade MAAS"
             ));
         }
     }

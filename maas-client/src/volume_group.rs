@@ -130,7 +130,7 @@ impl VolumeGroups {
         options: &CreateLogicalVolume,
     ) -> Result<BlockDevice, Error> {
         let made = self.add_volume(volume_group, name, options).await?;
-        // MAAS answers little of the new device, not even that it is a virtual one.
+        // The response omits most fields of the new device, including its type.
         let devices = self.client.block_devices(&*self.system_id);
         Ok(devices.get(made.id).await.unwrap_or(BlockDevice {
             kind: BlockDeviceType::Virtual,

@@ -321,7 +321,7 @@ impl ClusterHandle {
                 .into_iter();
             let Some(request) = found.into_iter().find(|request| request.uid == request_uid) else {
                 return Ok(Observation::Pending {
-                    state: "not begun".to_owned(),
+                    state: "not started".to_owned(),
                 });
             };
             let backups = request.backups.iter();
@@ -386,7 +386,7 @@ impl ClusterHandle {
             let found = self.restores_of(Some(request_uid)).await?.status.restores;
             let Some(restore) = found.into_iter().find(|restore| restore.uid == request_uid) else {
                 return Ok(Observation::Pending {
-                    state: "not begun".to_owned(),
+                    state: "not started".to_owned(),
                 });
             };
             let reason = restore.result.as_ref().map(|result| result.message.clone());

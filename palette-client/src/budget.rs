@@ -12,7 +12,7 @@ use std::{
 use jiff::Timestamp;
 use sdk_transport::Clock;
 
-/// How many requests a resource prefix takes.
+/// The rate limit of a resource prefix.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct RateLimit {
     per_second: u32,
@@ -92,7 +92,7 @@ pub(crate) struct Budget {
 }
 
 impl Budget {
-    /// Waits until the prefix of `path` may be asked again.
+    /// Waits until the rate limit for the prefix of `path` allows a request.
     pub(crate) async fn take(&self, clock: &Clock, path: &str) {
         let wait = self.reserve(clock.now(), path);
         if !wait.is_zero() {

@@ -64,7 +64,7 @@ pub struct Client {
     remembered: NameCache,
 }
 
-/// What a handle's calls apply to.
+/// The project or tenant that a client's calls apply to.
 #[derive(Clone)]
 enum Scope {
     Tenant,
@@ -219,14 +219,17 @@ impl Client {
         self.http.waiter(options, subject)
     }
 
-    /// Sends what a described call sends; `None` if the answer is known to be empty.
+    /// Sends a call. Returns `None` if the response is known to be empty.
     async fn send_resolving_names(
         &self,
         definition: &'static Definition,
         given: CallArgs,
     ) -> Result<Option<Response<Bytes>>, Error> {
         let Some(operation) = &definition.operation else {
-            return Err(Error::new(ErrorKind::Internal, "the call sends nothing"));
+            return Err(Error::new(
+                ErrorKind::Internal,
+                "the call has no HTTP request defined",
+            ));
         };
         let mut asked = NameResolver::new(self, definition, given).await?;
         loop {
@@ -315,9 +318,8 @@ impl Client {
             let found = found.map_err(|error| match (error.kind(), error.status()) {
                 (ErrorKind::NotFound, None) => Error::new(ErrorKind::Scope, error.message())
                     .with_hint(message![
-                        "check the name, or give the project's uid; ",
-                        Suggestion::GetRequest("/v1/dashboard/projects/metadata"),
-                        " lists those that the key may see"
+                        "check the project name, or pass its UID; list your projects with ",
+                        Suggestion::GetRequest("/v1/dashboard/projects/metadata")
                     ]),
                 _ => error,
             })?;
@@ -327,7 +329,7 @@ impl Client {
         Ok(Some(uid.clone()))
     }
 
-    /// Reads the part of an answer that is meant; one that is known to be empty is a list.
+    /// Decodes the relevant part of a response. A response that is known to be empty is a list.
     fn read<T>(
         &self,
         definition: &'static Definition,
@@ -357,7 +359,7 @@ impl Client {
         Ok(value)
     }
 
-    /// For answers that say no more than that it was done.
+    /// For responses without content.
     pub(crate) async fn done(
         &self,
         definition: &'static Definition,
@@ -366,7 +368,7 @@ impl Client {
         self.send_resolving_names(definition, given).await.map(drop)
     }
 
-    /// For answers that are no JSON.
+    /// For responses that are not JSON.
     pub(crate) async fn bytes(
         &self,
         definition: &'static Definition,
@@ -560,7 +562,7 @@ impl ClientBuilder {
     /// # Errors
     /// The same errors as [`ClientBuilder::from_env`].
     pub fn from_vars(var: impl Fn(&str) -> Option<String>) -> Result<Self, Error> {
-        // One that is set and empty was to name another server than its second name does.
+        // An empty variable was probably meant to select another server, so do not fall back to its alias.
         let is_absent = |name: &str| var(name).is_none();
         let var = |name: &str| var(name).filter(|value| !value.trim().is_empty());
         let host = || {
@@ -586,7 +588,7 @@ impl ClientBuilder {
                 let mut builder = Client::builder(url).api_key(key);
                 builder.project = var("PALETTE_PROJECT");
                 Ok(match clock {
-                    // Simulated servers answer as fast as they can.
+                    // The simulator has no rate limit.
                     Some(clock) => builder.clock(clock).no_rate_limits(),
                     None => builder,
                 })
@@ -600,11 +602,11 @@ impl ClientBuilder {
                 .flatten()
                 .collect();
                 Err(Error::invalid_input(format!(
-                    "the environment lacks {}",
+                    "missing from the environment: {}",
                     missing.join(" and ")
                 ))
                 .with_hint(
-                    "set PALETTE_URL (like `https://api.spectrocloud.com`) and PALETTE_API_KEY",
+                    "set PALETTE_URL (such as `https://api.spectrocloud.com`) and PALETTE_API_KEY",
                 ))
             }
         }
@@ -644,7 +646,7 @@ impl ClientBuilder {
         for name in ["ApiKey", "Authorization", "ProjectUid"] {
             if self.options.headers.contains_key(name) {
                 return Err(Error::invalid_input(format!(
-                    "the header `{name}` is set by the client itself"
+                    "cannot override the `{name}` header, which the client sets"
                 )));
             }
         }
@@ -660,7 +662,7 @@ impl ClientBuilder {
         };
         let credentials = Arc::new(credentials);
         if self.project.as_deref().is_some_and(str::is_empty) {
-            return Err(Error::invalid_input("the project's name is empty"));
+            return Err(Error::invalid_input("the project name is empty"));
         }
         let redactor = Redactor::new();
         if let Some(key) = &self.api_key {
@@ -704,17 +706,17 @@ fn key_header(key: &Secret) -> Result<HeaderValue, Error> {
     }
     if !text.bytes().all(|byte| byte.is_ascii_graphic()) {
         return Err(Error::invalid_input(
-            "the API key has blanks, line breaks or characters beyond ASCII: it was not copied whole or not alone",
+            "the API key contains whitespace or non-ASCII characters; copy it again from Palette",
         ));
     }
     let mut header = HeaderValue::try_from(text).map_err(|_| {
-        Error::invalid_input("the API key has characters that a header cannot hold")
+        Error::invalid_input("the API key contains characters that are not valid in an HTTP header")
     })?;
     header.set_sensitive(true);
     Ok(header)
 }
 
-/// How Palette's requests are signed and its failures read.
+/// Authenticates Palette requests and classifies their errors.
 struct PaletteService {
     credentials: Arc<Credentials>,
     /// Length of the path before `/v1`.
@@ -742,15 +744,15 @@ impl Service for PaletteService {
     }
 
     fn url_hint(&self) -> &'static str {
-        "Palette's URL is its address without `/v1`, e.g. `https://api.spectrocloud.com`"
+        "use the Palette URL without `/v1`, such as `https://api.spectrocloud.com`"
     }
 
     fn redirect_hint(&self, target: &str) -> String {
         match target.split_once("/v1/") {
             Some((origin, _)) if origin.starts_with("http") => {
-                format!("configure `{origin}` as Palette's URL")
+                format!("set the Palette URL to `{origin}`")
             }
-            _ => "this may not be Palette: configure the address up to, and without, `/v1`, e.g. `https://api.spectrocloud.com`"
+            _ => "check that the URL points to Palette and omits `/v1`, such as `https://api.spectrocloud.com`"
                 .to_owned(),
         }
     }

@@ -77,7 +77,7 @@ impl ClusterHandle {
         let request = self.request_logs(options).await?;
         let poll = || async {
             let found = self.log_request(&request).await?;
-            let reason = "the logs could not be collected".to_owned();
+            let reason = "Palette could not collect the logs".to_owned();
             Ok(observe(&found.status.state.clone(), reason, found))
         };
         let found = self

@@ -326,7 +326,7 @@ pub(crate) fn at_least_one(
     if profiles.is_none_or(Vec::is_empty) {
         return Err(Problem::new(
             "profiles",
-            "is empty: at least one profile is needed",
+            "must contain at least one profile",
         ));
     }
     Ok(())

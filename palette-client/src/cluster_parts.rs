@@ -64,9 +64,9 @@ impl ClusterHandle {
         let tags = options.tags.as_deref().map(labels_from_tags);
         metadata.labels = match (tags, options.labels.clone()) {
             (Some(_), Some(_)) => {
-                return Err(Error::invalid_input("`labels` are given beside `tags`")
+                return Err(Error::invalid_input("`labels` cannot be combined with `tags`")
                     .with_operation("cluster.update")
-                    .with_hint("the tag `env:prod` is the label `env` with the value `prod`"));
+                    .with_hint("pass only one of them; the tag `env:prod` is equivalent to the label `env` with the value `prod`"));
             }
             (Some(labels), None) | (None, Some(labels)) => Some(labels),
             (None, None) => metadata.labels,

@@ -235,12 +235,12 @@ pub struct ClusterProfileOptions {
     pub publish: Option<bool>,
 }
 
-/// Warns of a version that is not a semantic one: Palette refuses it from 4.10 on.
+/// Warns about a version that is not semantic, which Palette 4.10 and later reject.
 fn check_version(given: &Map<String, Value>, _: &mut Map<String, Value>) -> Result<(), Problem> {
     let version = given.get("version").and_then(Value::as_str);
     if let Some(version) = version.filter(|version| !is_semantic(version)) {
         warn(&format!(
-            "`version` {version:?} is refused by Palette 4.10 and newer: write three numbers, such as 1.2.0 or 1.2.0-rc.1"
+            "Palette 4.10 and later reject the version {version:?}; use a semantic version such as 1.2.0 or 1.2.0-rc.1"
         ));
     }
     Ok(())

@@ -411,7 +411,7 @@ impl ClusterHandle {
         self.update_metadata(&metadata).await
     }
 
-    /// What an edit has to send again.
+    /// Returns the metadata that an update must send again.
     pub(crate) async fn metadata(&self) -> Result<ClusterMetadataOptions, Error> {
         let now = self.get().await?.metadata;
         let mut annotations = now.annotations;

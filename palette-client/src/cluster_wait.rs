@@ -1,6 +1,8 @@
 //! Waits for a cluster to become healthy or to be deleted.
 
-use sdk_transport::{Error, Observation, Suggestion, WaitOptions, definition::calls};
+use sdk_transport::{
+    Error, ErrorKind, Observation, Suggestion, WaitOptions, definition::calls, message,
+};
 
 use crate::{
     Cluster, ClusterHandle, ClusterOverview, ClusterState, Condition, Health, RepaveState,
@@ -26,6 +28,7 @@ impl ClusterHandle {
         let subject = format!("cluster {} running and healthy", self.uid);
         self.client
             .waiter(options, subject)
+            .waiting_for(format!("cluster {} to be running and healthy", self.uid))
             .wait(|| self.poll_running())
             .await
     }
@@ -40,8 +43,16 @@ impl ClusterHandle {
         let subject = format!("cluster {} deleted", self.uid);
         self.client
             .waiter(options, subject)
+            .waiting_for(format!("cluster {} to be deleted", self.uid))
             .wait(|| self.poll_deleted())
             .await
+            .map_err(|error| match error.kind() {
+                ErrorKind::Timeout if error.attempts() == 0 => error.with_hint(message![
+                    "if the deletion has been stuck for 15 minutes, force it with ",
+                    Suggestion::ClusterCall("force_delete")
+                ]),
+                _ => error,
+            })
     }
 }
 
@@ -70,7 +81,7 @@ impl ClusterHandle {
     }
 }
 
-/// What keeps the cluster from running; `None` if it does.
+/// Returns why the cluster is not running, or `None` if it is.
 fn not_running<T>(cluster: &Cluster) -> Option<Observation<T>> {
     let Some((status, state)) = cluster
         .status
@@ -95,7 +106,7 @@ fn not_running<T>(cluster: &Cluster) -> Option<Observation<T>> {
         _ if repave == Some(&RepaveState::Pending) => Observation::Failed {
             state: format!("{state}, repave pending"),
             reason: format!(
-                "a change that replaces nodes waits for approval; look at {} and call {}",
+                "a change that replaces nodes needs approval; review it with {} and approve it with {}",
                 Suggestion::call("repave"),
                 Suggestion::call("approve_repave")
             ),
@@ -146,7 +157,7 @@ fn describe(state: &ClusterState, conditions: &[Condition]) -> String {
 fn reason(conditions: &[Condition]) -> String {
     let steps: Vec<_> = open(conditions).collect();
     if steps.is_empty() {
-        "the server gives no reason".to_owned()
+        "Palette reported no reason".to_owned()
     } else {
         steps.join("; ")
     }
@@ -154,7 +165,7 @@ fn reason(conditions: &[Condition]) -> String {
 
 fn unhealthy(health: Option<&Health>) -> String {
     match health {
-        None => "Running, no health yet".to_owned(),
+        None => "Running, health not reported yet".to_owned(),
         Some(health) => {
             let messages: Vec<_> = health
                 .conditions
@@ -162,7 +173,7 @@ fn unhealthy(health: Option<&Health>) -> String {
                 .map(|condition| condition.message.as_str())
                 .collect();
             let word = if health.state.is_empty() {
-                "no health yet"
+                "health not reported yet"
             } else {
                 &health.state
             };

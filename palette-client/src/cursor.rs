@@ -29,7 +29,7 @@ impl Cursor {
     pub(crate) fn advance(mut self, next: String) -> Result<String, Error> {
         let next = Some(next);
         if next == self.token || next == self.checkpoint {
-            let message = "the server names the same next page twice";
+            let message = "Palette returned the same page token twice";
             return Err(Error::new(ErrorKind::ServerError, message));
         }
         if self.size.pages().is_power_of_two() {

@@ -11,14 +11,14 @@ use serde::{Deserialize, Serialize};
 
 use crate::{Metadata, Reference, cluster::ClusterHandle};
 
-/// How often to look for new events.
+/// The polling interval.
 const PACE: Duration = Duration::from_secs(5);
 /// After so many polls without an event the caller gets an empty page, so that it can stop.
 const PATIENCE: u64 = 6;
 /// The API's largest page.
 const PAGE: u32 = 50;
 const NEWEST_FIRST: &str = "metadata.creationTimestamp=-1";
-/// How much later than its time an event may arrive, in milliseconds.
+/// Maximum delay between an event's timestamp and its arrival, in milliseconds.
 const OVERLAP: i64 = 60_000;
 /// More events than that in such a time are not compared.
 const SEEN: usize = 500;
@@ -105,10 +105,10 @@ impl ClusterHandle {
     ) -> Result<List<Event>, Error>;
 }
 
-/// What a stream of events remembers between two polls.
+/// The state of an event stream between polls.
 #[derive(Default, Deserialize, Serialize)]
 struct Followed {
-    // Programs may have kept tokens with this name.
+    // Callers may have stored tokens with this field name.
     #[serde(rename = "looks")]
     polls: u64,
     /// The time of the newest event, in milliseconds.
@@ -118,7 +118,7 @@ struct Followed {
 }
 
 impl Followed {
-    /// Takes note of an event; false if it was reported before.
+    /// Returns false if the event has already been reported.
     fn is_news(&self, event: &Event) -> bool {
         time(event) + OVERLAP >= self.newest && !self.seen.contains(&event.metadata.uid)
     }

@@ -1,4 +1,4 @@
-//! What Palette's unsuccessful answers mean.
+//! Classifies the error responses of Palette.
 
 use http::{Response, StatusCode, header};
 use sdk_transport::{Call, ErrorKind, Failure, Retryability, web_page};
@@ -28,14 +28,14 @@ fn text(value: &Value) -> Option<String> {
     }
 }
 
-/// Reads an answer that is neither a success nor a redirect. A pure function of the call and the answer.
+/// Classifies a response that is neither a success nor a redirect. A pure function of the call and the response.
 pub(crate) fn classify<B: AsRef<[u8]>>(call: &Call, response: &Response<B>) -> Failure {
     let status = response.status();
     let bytes = response.body().as_ref();
     let body = serde_json::from_slice::<Body>(bytes).ok();
     let code = body.as_ref().and_then(|body| text(&body.code));
     let message = body.as_ref().and_then(|body| text(&body.message));
-    // The router answers before any operation is reached; its code is the status.
+    // An error from the router, before any operation runs, has the HTTP status as its code.
     let named = body
         .as_ref()
         .is_some_and(|body| body.code.is_string())
@@ -92,7 +92,7 @@ fn by_code(code: &str, message: &str, status: StatusCode) -> (ErrorKind, Retryab
         {
             ErrorKind::AlreadyExists
         }
-        // Gateways answer through a message bus; without a listener nothing was done.
+        // Gateways are reached through a message bus. Without a subscriber, the request had no effect.
         _ if lower.contains("no subscriber found") => ErrorKind::Unavailable,
         "InternalServerError" | "InternalError" | "ServerError" => by_status(status).0,
         code if code.contains("Conflict")
@@ -116,7 +116,7 @@ fn by_code(code: &str, message: &str, status: StatusCode) -> (ErrorKind, Retryab
         {
             ErrorKind::StateConflict
         }
-        // With a code of its own, a 500 is a refusal and no crash.
+        // A 500 with a specific code is a rejection, not a crash.
         _ if status == StatusCode::INTERNAL_SERVER_ERROR => ErrorKind::BadRequest,
         _ => by_status(status).0,
     };
@@ -145,31 +145,33 @@ fn by_status(status: StatusCode) -> (ErrorKind, Retryability) {
     }
 }
 
-/// Tells a missing permission from a missing project: Palette answers both with the same code.
+/// Distinguishes a missing permission from a missing project. Palette uses the same code for both.
 fn refine_scope(failure: &mut Failure, code: Option<&str>, in_project: bool) {
     let hint = match (code, in_project) {
         (Some("OperationForbidden" | "ResOperationForbidden"), false) => {
             failure.kind = ErrorKind::Scope;
-            "no project was set; if the object belongs to one, set PALETTE_PROJECT or the client's `project`"
+            "if the object belongs to a project, set PALETTE_PROJECT or the client's `project`"
         }
         (Some("ProjectNotFoundInTenant"), _) => {
-            "this tenant has no such project, or the key may not see it; check PALETTE_PROJECT or the client's `project`"
+            "check that PALETTE_PROJECT or the client's `project` names a project that your API key can access"
         }
         (Some("ProjectUidIsNotEmpty"), _) => {
-            "it belongs to the tenant: ask without a project, with the client's `tenant`"
+            "the object is tenant-scoped: unset PALETTE_PROJECT, or use the client's `tenant` scope"
         }
         (Some("AccessDenied"), _) => {
-            "no role of the key's user allows this: ask an administrator of the tenant"
+            "ask a tenant administrator for a role that allows this action"
         }
-        (Some("NoRolesAssociated"), _) => "the key's user has no role here",
+        (Some("NoRolesAssociated"), _) => {
+            "ask a tenant administrator to assign you a role in this scope"
+        }
         (Some("ResourceAccessDenied"), true) => {
-            "the key may not use this object, or not in this project"
+            "check that your API key has access to this object in the selected project"
         }
         (Some("ResourceNotFound"), true) => {
-            "it may belong to another project or to the tenant, or the project itself does not exist"
+            "check that the selected project exists and that the object belongs to it"
         }
         (Some("ResourceNotFound"), false) => {
-            "it may be deleted; if it belongs to a project, set PALETTE_PROJECT or the client's `project`"
+            "check that the object still exists; if it belongs to a project, set PALETTE_PROJECT or the client's `project`"
         }
         _ => return,
     };
@@ -178,15 +180,15 @@ fn refine_scope(failure: &mut Failure, code: Option<&str>, in_project: bool) {
 
 fn hint(failure: &Failure, named: bool, status: StatusCode, html: bool) -> Option<&'static str> {
     match failure.kind {
-        ErrorKind::Unauthorized => Some(
-            "check the API key or the password: it may be wrong, expired, disabled, or of another tenant",
-        ),
+        ErrorKind::Unauthorized => {
+            Some("check that the API key or password is correct, active, and for this tenant")
+        }
         _ if html => Some(
-            "a web page came instead of Palette's JSON: check the URL, and any proxy in between",
+            "check the Palette URL and any proxy, because the response was a web page instead of JSON",
         ),
         _ if named => None,
         _ if matches!(status.as_u16(), 404 | 405) => {
-            Some("the server has no such operation: check the URL and the server's version")
+            Some("check the Palette URL, and that your Palette version supports this operation")
         }
         _ => None,
     }
@@ -200,12 +202,12 @@ fn is_html<B: AsRef<[u8]>>(response: &Response<B>) -> bool {
     by_type || web_page::is_web_page(response.body().as_ref())
 }
 
-/// A sentence for an answer that is not Palette's.
+/// Describes a response that does not come from Palette.
 fn describe(status: StatusCode, body: &[u8]) -> String {
     let reason = status.canonical_reason().unwrap_or("an unknown status");
     match web_page::title(&String::from_utf8_lossy(body)) {
-        Some(title) => format!("the server answered {reason}: {title}"),
-        None => format!("the server answered {reason}"),
+        Some(title) => format!("the server responded with {reason}: {title}"),
+        None => format!("the server responded with {reason}"),
     }
 }
 

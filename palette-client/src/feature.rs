@@ -19,7 +19,7 @@ pub struct Schedule {
     pub cron: String,
 }
 
-/// What a waiter makes of a free word like `Completed`, `Failed` or `InProgress`.
+/// Converts a free-form state such as `Completed`, `Failed` or `InProgress` to an observation.
 pub(crate) fn observe<T>(state: &str, reason: String, reached: T) -> Observation<T> {
     let lower = state.to_ascii_lowercase();
     if lower.contains("fail") || lower.contains("error") {
@@ -36,7 +36,7 @@ pub(crate) fn observe<T>(state: &str, reason: String, reached: T) -> Observation
     }
 }
 
-/// Makes the function that sends a list also if it is empty: it replaces what is there.
+/// Defines a function that sends a list even if it is empty, because it replaces the stored list.
 macro_rules! whole_list {
     ($name:ident) => {
         fn $name(
@@ -52,7 +52,7 @@ macro_rules! whole_list {
 
 pub(crate) use whole_list;
 
-/// Nothing in place of an error that says that there is none.
+/// Converts a not-found error to `None`.
 pub(crate) fn optional<T>(answer: Result<T, Error>) -> Result<Option<T>, Error> {
     match answer {
         Ok(found) => Ok(Some(found)),
@@ -61,7 +61,7 @@ pub(crate) fn optional<T>(answer: Result<T, Error>) -> Result<Option<T>, Error> 
     }
 }
 
-/// Whether Palette itself says that there is no such thing; a proxy's or a router's 404 says nothing of the kind.
+/// Whether Palette itself reported that the object does not exist, as opposed to a 404 from a proxy or router.
 pub(crate) fn is_none(error: &Error) -> bool {
     match error.server_code() {
         Some("BackupNotConfigured") => true,

@@ -373,12 +373,14 @@ impl GatewayHandle {
             .collect();
         Err(Error::new(
             ErrorKind::StateConflict,
-            format!("clusters need the gateway: {}", names.join(", ")),
+            format!(
+                "cannot delete the gateway while clusters use it: {}",
+                names.join(", ")
+            ),
         )
         .with_hint(message![
-            "hand them to another gateway with ",
-            Suggestion::call("migrate"),
-            "; once no cluster needs it, it can go"
+            "first move the clusters to another gateway with ",
+            Suggestion::call("migrate")
         ])
         .with_operation("gateway.delete"))
     }
@@ -436,6 +438,10 @@ impl GatewayHandle {
                 }
             })
         };
-        self.client.waiter(options, subject).wait(poll).await
+        self.client
+            .waiter(options, subject)
+            .waiting_for(format!("gateway {} to be running", self.uid))
+            .wait(poll)
+            .await
     }
 }

@@ -29,8 +29,9 @@ impl Kubeconfig {
 
     /// Servers send it as it is or in base64.
     fn read(body: &[u8]) -> Result<Self, Error> {
-        let text = std::str::from_utf8(body)
-            .map_err(|error| Error::decode("the kubeconfig is no text").with_source(error))?;
+        let text = std::str::from_utf8(body).map_err(|error| {
+            Error::decode("the kubeconfig is not valid UTF-8").with_source(error)
+        })?;
         let text = text.trim();
         if text.is_empty() {
             return Err(Error::decode("the kubeconfig is empty"));

@@ -32,7 +32,7 @@ impl Client {
         Ok(found.pop())
     }
 
-    /// What [`Api::look_up`](sdk_transport::definition::Api::look_up) answers of clusters.
+    /// Implements [`Api::look_up`](sdk_transport::definition::Api::look_up) for clusters.
     pub(crate) async fn clusters_called(&self, names: &[String]) -> Result<Vec<Named>, Error> {
         let mut named = Vec::new();
         for name in names {

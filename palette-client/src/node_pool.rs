@@ -299,7 +299,7 @@ fn any_or_named(pool: &Value) -> Result<String, String> {
 fn complete(given: &Map<String, Value>, body: &mut Map<String, Value>) -> Result<(), Problem> {
     let is_missing = |name: &str| given.get(name).is_none_or(Value::is_null);
     if is_missing("size") {
-        return Err(Problem::new("size", "is missing: a value is required"));
+        return Err(Problem::new("size", "is required"));
     }
     let labels = given.get("labels").and_then(Value::as_array);
     if labels.is_none_or(Vec::is_empty) {
@@ -501,7 +501,7 @@ impl NodePoolHandle {
                 Err(Error::new(
                     ErrorKind::NotFound,
                     format!(
-                        "the cluster has no node pool `{}`; it has {}",
+                        "node pool \"{}\" not found; the cluster's node pools are: {}",
                         self.pool,
                         names.join(", ")
                     ),

@@ -116,7 +116,11 @@ impl PackRegistries {
         options: &WaitOptions,
     ) -> Result<RegistrySync, Error> {
         let poll = || async { Ok(self.sync_status(uid).await?.observe()) };
-        let subject = format!("registry {uid} read");
-        self.client.waiter(options, subject).wait(poll).await
+        let subject = format!("registry {uid} synced");
+        self.client
+            .waiter(options, subject)
+            .waiting_for(format!("registry {uid} to sync"))
+            .wait(poll)
+            .await
     }
 }

@@ -76,7 +76,7 @@ pub struct PasswordPolicyOptions {
     pub min_special: Option<u32>,
 }
 
-/// The server asks for a flag that says which of the two holds.
+/// Palette requires a flag that selects between the regular expression and the numeric rules.
 fn regex_or_numbers(_: &Map<String, Value>, body: &mut Map<String, Value>) -> Result<(), Problem> {
     let is_regex = body.contains_key("regex");
     body.insert("isRegex".to_owned(), is_regex.into());

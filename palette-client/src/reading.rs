@@ -4,13 +4,13 @@ use sdk_transport::{Error, ErrorKind, lenient};
 use serde::{Deserialize, de::IgnoredAny};
 use serde_json::value::RawValue;
 
-/// What a search by name found.
+/// Returns the result of a lookup by name, or a not-found error.
 pub(crate) fn named<T>(found: Option<T>, noun: &str, name: &str) -> Result<T, Error> {
     found.ok_or_else(|| {
-        let message = format!("there is no {} named `{name}`", noun.replace('_', " "));
+        let message = format!("{} \"{name}\" not found", noun.replace('_', " "));
         Error::new(ErrorKind::NotFound, message)
             .with_operation(format!("{noun}.find"))
-            .with_hint("look at the name, case included, and at the project of the client")
+            .with_hint("check the name, which is case-sensitive, and the selected project")
     })
 }
 
@@ -30,10 +30,10 @@ impl<'a> Items<'a> {
         {
             return Ok(list);
         }
-        // What is no JSON has an error of its own.
+        // Invalid JSON gets a more specific error.
         lenient::decode::<IgnoredAny>(body)?;
         Err(Error::decode(
-            "the answer cannot be read at items: a list is an object with `items`",
+            "cannot parse the response: expected an object with `items`",
         ))
     }
 }

@@ -49,7 +49,7 @@ pub struct RegistrySync {
 }
 
 impl RegistrySync {
-    /// What a waiter makes of it.
+    /// Converts the sync status to an observation.
     pub(crate) fn observe(self) -> Observation<Self> {
         let state = self.state.clone();
         let lower = state.to_ascii_lowercase();

@@ -37,15 +37,15 @@ pub(crate) fn call(
             let (content_type, bytes) = multipart(&[], &files);
             Some((content_type, bytes.into()))
         }
-        // A call that takes nothing beside its path sends no body at all.
+        // A call that has only path arguments sends no body.
         (None, Some(body)) if body.is_empty() && is_in_path(definition, operation) => None,
-        // A body that is a list stands under an empty name.
+        // A list body is stored under the empty name.
         (None, body) => body.map(|mut body| json(&body.remove("").unwrap_or(Value::Object(body)))),
     };
     let mut sent = build(base, method, &request.path, &request.query, body, project)
         .map_err(|error| error.with_operation(definition.name))?;
     if matches!(definition.answer, Type::Bytes) {
-        // Asked for JSON as well, the server describes a download in place of sending it.
+        // If JSON is also accepted, Palette describes the download instead of sending it.
         let bytes = HeaderValue::from_static("application/octet-stream");
         sent.headers_mut().insert(header::ACCEPT, bytes);
     }
@@ -73,7 +73,7 @@ pub(crate) fn build(
 ) -> Result<http::Request<Bytes>, Error> {
     if !path.starts_with('/') {
         return Err(Error::invalid_input(format!(
-            "the path `{path}` does not begin with `/`, like `/v1/users/info`"
+            "the path `{path}` must start with `/`, as in `/v1/users/info`"
         )));
     }
     let mut url = base.clone();
@@ -90,7 +90,9 @@ pub(crate) fn build(
         .header(header::ACCEPT, "application/json, application/octet-stream");
     if let Some(project) = project {
         let value = HeaderValue::try_from(project).map_err(|_| {
-            Error::invalid_input("the project's uid has characters that a header cannot hold")
+            Error::invalid_input(
+                "the project UID contains characters that are not valid in an HTTP header",
+            )
         })?;
         request = request.header(PROJECT_HEADER, value);
     }
@@ -102,6 +104,6 @@ pub(crate) fn build(
         None => Bytes::new(),
     };
     request.body(bytes).map_err(|error| {
-        Error::invalid_input(format!("`{path}` cannot be a path")).with_source(error)
+        Error::invalid_input(format!("invalid request path `{path}`")).with_source(error)
     })
 }

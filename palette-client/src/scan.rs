@@ -122,7 +122,7 @@ fn scans(given: &Map<String, Value>, _: &mut Map<String, Value>) -> Result<(), P
     {
         return Err(Problem::new(
             "kube_bench",
-            "is not set, and no other kind of scan is: choose at least one",
+            "or another scan type must be set",
         ));
     }
     Ok(())

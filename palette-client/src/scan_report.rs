@@ -38,7 +38,7 @@ impl ScanReports {
         self
     }
 
-    /// What a waiter makes of them: they are done when all are.
+    /// Converts the reports to an observation, which is complete when all of them are.
     pub(crate) fn observe(self) -> Observation<Self> {
         let kube_bench = self
             .kube_bench

@@ -15,7 +15,7 @@ use tokio::sync::Mutex;
 
 use crate::{Client, client::KEY_HEADER};
 
-/// How long a session lasts if its token does not say so.
+/// The session lifetime if the token has no expiry.
 const LIFETIME: SignedDuration = SignedDuration::from_mins(15);
 
 /// The session token that a login returns. Mirrors `v1UserToken`.
@@ -28,7 +28,7 @@ pub struct SessionToken {
     pub is_mfa: bool,
 }
 
-/// What calls are signed with.
+/// The credentials that authenticate calls.
 #[derive(Default)]
 pub(crate) struct Credentials {
     key: Option<HeaderValue>,
@@ -55,7 +55,7 @@ struct Token {
 impl Token {
     fn new(secret: Secret, now: Timestamp) -> Result<Self, Error> {
         let mut header = HeaderValue::try_from(secret.expose())
-            .map_err(|_| Error::decode("the session's token cannot stand in a header"))?;
+            .map_err(|_| Error::decode("the session token is not a valid HTTP header value"))?;
         header.set_sensitive(true);
         let life = end(secret.expose()).map_or(LIFETIME, |end| end.duration_since(now));
         Ok(Self {
@@ -66,7 +66,7 @@ impl Token {
     }
 }
 
-/// When a token ends, if it is a JSON Web Token that says so.
+/// Returns the expiry time of a JSON Web Token.
 fn end(token: &str) -> Option<Timestamp> {
     let claims = URL_SAFE_NO_PAD.decode(token.split('.').nth(1)?).ok()?;
     let claims: Value = serde_json::from_slice(&claims).ok()?;
@@ -96,10 +96,12 @@ impl Credentials {
             return Ok((header::AUTHORIZATION, token.header));
         }
         let key = self.key.clone().ok_or_else(|| {
-            Error::new(ErrorKind::Unauthorized, "the client has no API key").with_hint(message![
-                "give it one (in Palette under My API Keys), or call ",
-                Suggestion::LogIn
-            ])
+            Error::new(ErrorKind::Unauthorized, "no Palette API key is configured").with_hint(
+                message![
+                    "set an API key (create one in Palette under My API Keys), or log in with ",
+                    Suggestion::LogIn
+                ],
+            )
         })?;
         Ok((KEY_HEADER, key))
     }
@@ -156,19 +158,19 @@ impl Client {
         if answer.is_mfa {
             return Err(Error::new(
                 ErrorKind::Unauthorized,
-                "the user logs in with a second factor, which a program does not have",
+                "cannot log in with a password: the account requires multi-factor authentication",
             )
             .with_hint("use an API key"));
         }
         let secret = answer
             .token
             .filter(|token| !token.expose().is_empty())
-            .ok_or_else(|| Error::decode("the log-in was answered without a token"))?;
+            .ok_or_else(|| Error::decode("the login response contains no token"))?;
         self.learn(&secret);
         Token::new(secret, self.now())
     }
 
-    /// The token to send now, renewed if it is about to end, or if it is the one that was refused.
+    /// Returns the token to send, and renews it first if it is about to expire or was rejected.
     pub(crate) async fn renew(
         &self,
         refused: Option<&HeaderValue>,

@@ -325,7 +325,7 @@ pub struct UpdateWorkspace {
     pub gpu_limit: Option<i32>,
 }
 
-/// Empty lists are sent too: they replace what is there.
+/// Empty lists are sent too, because they replace the stored lists.
 fn whole_lists(_: &Map<String, Value>, body: &mut Map<String, Value>) -> Result<(), Problem> {
     for list in ["clusterRefs", "clusterNamespaces"] {
         body.entry(list).or_insert_with(|| json!([]));

@@ -51,7 +51,10 @@ pub(crate) fn parse_argument_values(field: &Field, texts: &[&str]) -> Result<Val
     let kind = field.kind.required().0;
     let with_option_name = |error: Error| {
         let message = format!("--{}: {}", field.name.replace('_', "-"), error.message());
-        let with_option_name = Error::invalid_input("").with_lines(message.lines());
+        let mut with_option_name = Error::invalid_input("").with_lines(message.lines());
+        for (label, value) in error.evidence() {
+            with_option_name = with_option_name.with_evidence(label, value.clone());
+        }
         match error.hint() {
             Some(hint) => with_option_name.with_hint(hint),
             None => with_option_name,
@@ -196,7 +199,7 @@ fn parse_key_value_pairs(element: &Type, texts: &[&str]) -> Result<Value, Error>
                 shown if holds_secrets && shown == *text => MASK.to_owned(),
                 shown => shown,
             };
-            Error::invalid_input(format!("`{shown}` is no NAME=VALUE"))
+            Error::invalid_input(format!("expected NAME=VALUE, found `{shown}`"))
         })?;
         let value = match element {
             Type::Secrets if value.starts_with("env:") || value.starts_with('@') => {
@@ -215,14 +218,14 @@ fn parse_value_as_type(kind: &Type, text: &str) -> Result<Value, Error> {
         serde_json::from_str::<Value>(text)
             .ok()
             .filter(Value::is_number)
-            .ok_or_else(|| Error::invalid_input(format!("`{text}` is no number")))
+            .ok_or_else(|| Error::invalid_input(format!("`{text}` is not a number")))
     };
     match kind.required().0 {
         Type::Boolean => match text.to_ascii_lowercase().as_str() {
             "true" | "yes" | "on" | "1" => Ok(json!(true)),
             "false" | "no" | "off" | "0" => Ok(json!(false)),
             _ => Err(Error::invalid_input(format!(
-                "`{text}` is neither true nor false"
+                "expected `true` or `false`, found `{text}`"
             ))),
         },
         Type::Integer | Type::Count | Type::Number => number(),
@@ -279,7 +282,8 @@ fn parse_seconds(text: &str) -> Result<Value, Error> {
         return Ok(json!(seconds));
     }
     let duration = parse_duration(text).ok_or_else(|| {
-        Error::invalid_input(format!("`{text}` is no time")).with_hint("write `90s`, `30m` or `2h`")
+        Error::invalid_input(format!("`{text}` is not a duration"))
+            .with_hint("use a value such as `90s`, `30m` or `2h`")
     })?;
     Ok(json!(duration.as_secs_f64()))
 }
@@ -299,9 +303,9 @@ fn read_secret_from_env_or_file(text: &str) -> Result<Value, Error> {
         SecretSource::File(file.to_owned())
     } else {
         return Err(Error::invalid_input(
-            "a secret on the command line is seen by all users of this machine",
+            "secrets are not accepted on the command line, where other users can see them",
         )
-        .with_hint("write `env:NAME` for a variable, or `@FILE`"));
+        .with_hint("pass `env:NAME` to read an environment variable, or `@FILE` to read a file"));
     };
     Ok(json!(read_secret("the secret", &source)?.expose()))
 }
@@ -336,7 +340,9 @@ pub(crate) fn read_options_file(
 ) -> Result<Map<String, Value>, Error> {
     let file = file.strip_prefix('@').unwrap_or(file);
     let Value::Object(options) = parse_json_or_yaml(&format!("@{file}"))? else {
-        return Err(Error::invalid_input(format!("{file} has no options")));
+        return Err(Error::invalid_input(format!(
+            "{file} must contain a mapping of option names to values"
+        )));
     };
     let mut given = Map::new();
     // `extra` holds the fields that this version does not know, and is usually empty.

@@ -3,14 +3,16 @@
 use std::collections::BTreeMap;
 
 use clap::{Arg, ArgAction, Args, Command, ValueHint};
-use sdk_transport::definition::{Api, Definition, Field, Type};
+use sdk_transport::definition::{Api, Definition, Field, RecordOf, Type};
 
-use super::hardware_filter;
-use super::help_summary::summarize_api_call;
+use super::help_summary::{
+    first_paragraph, first_sentence, summarize_api_call, summarize_resource,
+};
+use super::{hardware_filter, help_arguments, help_examples};
 use crate::api::argument_values;
 use crate::api::partial_failure::is_delete_call;
 use crate::args::GlobalArgs;
-use crate::output::hints;
+use crate::output::{api_response, hints};
 
 /// The option that reads other options from a JSON or YAML file.
 pub(super) const OPTIONS_FILE: &str = "filename";
@@ -62,14 +64,10 @@ pub(super) fn build_command_tree_for_resources<A: Api>(
     name: &'static str,
     is_selected: &dyn Fn(&str) -> bool,
 ) -> Command {
-    let mut command = Command::new(name)
-        .about(format!(
-            "Any call of {}",
-            if name == "maas" { "MAAS" } else { "Palette" }
-        ))
-        .subcommand_required(true)
-        .arg_required_else_help(true)
-        .disable_help_subcommand(true);
+    let api = if name == "maas" { "MAAS" } else { "Palette" };
+    let mut command =
+        build_resource_command(name.to_owned(), format!("Call the {api} API directly"))
+            .after_help(help_examples::for_client(name));
     let all = group_api_calls_by_resource::<A>();
     for (resource, calls) in &all {
         // `subnet get` is an alias of `subnets get`, unless both resources exist.
@@ -82,19 +80,21 @@ pub(super) fn build_command_tree_for_resources<A: Api>(
         let is_selected = resource.is_empty()
             || is_selected(resource)
             || singular.as_deref().is_some_and(is_selected);
-        let calls = calls
-            .values()
-            .filter(|_| is_selected)
+        let selected: Vec<&ApiCommand> = calls.values().filter(|_| is_selected).collect();
+        let calls = selected
+            .iter()
             .map(|known| build_api_call_subcommand::<A>(name, resource, known));
         command = if resource.is_empty() {
             command.subcommands(calls)
         } else {
             let mut blocks = A::BLOCKS.iter();
             let block = blocks.find(|block| block.accessor == Some(resource));
-            let about = first_sentence(block.map_or("", |block| block.doc));
-            let about = hints::rustdoc_to_help_text::<A>(name, &about, &[]);
-            let group =
-                build_resource_command(resource.replace('_', "-"), about).subcommands(calls);
+            let doc = first_paragraph(block.map_or("", |block| block.doc));
+            let doc = hints::rustdoc_to_help_text::<A>(name, &doc, &[]);
+            let about = summarize_resource(resource, first_sentence(&doc));
+            let group = build_resource_command(resource.replace('_', "-"), about)
+                .after_help(help_examples::for_resource(name, resource, &selected))
+                .subcommands(calls);
             command.subcommand(group.aliases(singular.map(|noun| noun.replace('_', "-"))))
         };
     }
@@ -115,7 +115,8 @@ fn use_short_help_for_both_help_flags(command: Command) -> Command {
         .short('h')
         .long("help")
         .action(ArgAction::HelpShort)
-        .help("Print help");
+        .help("Print help")
+        .help_heading(GLOBAL_OPTIONS_HEADING);
     command.disable_help_flag(true).arg(help)
 }
 
@@ -126,11 +127,17 @@ fn build_api_call_subcommand<A: Api>(client: &str, resource: &str, known: &ApiCo
         let others = options.iter().filter(|option| **option != own);
         hints::rustdoc_to_help_text::<A>(client, text, &others.copied().collect::<Vec<_>>())
     };
-    let command = Command::new(known.call.function.replace('_', "-"));
-    let sentence = help(&first_sentence(known.call.doc), "");
-    let mut command = use_short_help_for_both_help_flags(
-        command.about(summarize_api_call(known, resource, &sentence)),
-    );
+    let doc = help(&first_paragraph(known.call.doc), "");
+    let (summary, description) = summarize_api_call(known, resource, &doc);
+    let mut command = Command::new(known.call.function.replace('_', "-"))
+        .about(summary)
+        .after_help(help_examples::for_call(client, resource, known));
+    if !description.is_empty() {
+        command = command
+            .before_help(description)
+            .help_template(TEMPLATE_WITH_DESCRIPTION);
+    }
+    let heading = takes_filter(known).then_some("Filter options");
     let takes_file = can_read_options_from_file(known);
     for (place, (field, is_positional)) in arguments.into_iter().enumerate() {
         let mut argument = build_clap_arg_from_api_field(field, is_positional);
@@ -143,13 +150,14 @@ fn build_api_call_subcommand<A: Api>(client: &str, resource: &str, known: &ApiCo
                 .required(false)
                 .required_unless_present(OPTIONS_FILE);
         }
-        let text = argument.get_help().map(ToString::to_string);
-        command = command.arg(argument.help(help(&text.unwrap_or_default(), field.name)));
+        if !is_positional && !matches!(field.kind, Type::Wait) {
+            argument = argument.help_heading(heading);
+        }
+        let text = help_arguments::describe_argument(known, field);
+        command = command.arg(argument.help(help(&text, field.name)));
     }
-    command = command.args(hardware_filter::build_client_side_filter_args(
-        known.class,
-        known.call,
-    ));
+    let filters = hardware_filter::build_client_side_filter_args(known.class, known.call);
+    command = command.args(filters.into_iter().map(|arg| arg.help_heading(heading)));
     if takes_file {
         let file = Arg::new(OPTIONS_FILE)
             .short('f')
@@ -157,17 +165,26 @@ fn build_api_call_subcommand<A: Api>(client: &str, resource: &str, known: &ApiCo
             .alias("file")
             .value_name("FILE")
             .value_hint(ValueHint::AnyPath)
-            .help("Take what is not given here from a document, JSON or YAML, with these names");
+            .help("Read options from a JSON or YAML file. Command-line values take precedence");
         command = command.arg(file);
     }
     if is_delete_call(known.call) {
         let ignore = Arg::new(IGNORE_NOT_FOUND)
             .long(IGNORE_NOT_FOUND)
             .action(ArgAction::SetTrue)
-            .help("End well if it is not there");
+            .help("Exit with status 0 if the object does not exist");
         command = command.arg(ignore);
     }
-    with_global_args(command)
+    use_short_help_for_both_help_flags(with_global_args(command, known.call))
+}
+
+/// Whether the options of a call select the objects that it returns.
+fn takes_filter(known: &ApiCommand) -> bool {
+    let is_filter = |argument: &Field| match argument.kind {
+        Type::Record(record) => record().input.as_ref().is_some_and(|input| input.filter),
+        _ => false,
+    };
+    known.call.arguments.iter().any(is_filter) && !can_read_options_from_file(known)
 }
 
 /// Whether the call accepts `--filename`: it has an options record that is not a filter, and the name is free.
@@ -182,40 +199,84 @@ pub(crate) fn can_read_options_from_file(known: &ApiCommand) -> bool {
 }
 
 /// Adds the global options, except those that conflict with an argument of the call.
-fn with_global_args(mut command: Command) -> Command {
-    let common = GlobalArgs::augment_args(Command::new("common"));
-    for option in common.get_arguments() {
+///
+/// Output options that have no effect on the call's response are accepted, but hidden from the help.
+fn with_global_args(mut command: Command, call: &Definition) -> Command {
+    let response = call.answer.required().0;
+    let is_list = api_response::returns_list(call);
+    let is_table = is_list || matches!(response, Type::Record(_) | Type::OneOf(_));
+    let formats = match is_table {
+        true => {
+            "Output format: table, wide, json, yaml, name, csv or custom-columns=NAME:.field,..."
+        }
+        false => "Output format: json or yaml",
+    };
+    let has_no_format = matches!(response, Type::Nothing | Type::Bytes);
+    let show_secrets = Arg::new(SHOW_SECRETS)
+        .long(SHOW_SECRETS)
+        .action(ArgAction::SetTrue)
+        .help("Show passwords and keys instead of masking them");
+    let common = GlobalArgs::augment_args(Command::new("common")).arg(show_secrets);
+    let mut options: Vec<&Arg> = common.get_arguments().collect();
+    // Headings appear in the order of their first option.
+    options.sort_by_key(|option| option.get_id() == "profile");
+    for option in options {
         let is_taken = |other: &Arg| {
             other.get_id() == option.get_id()
                 || other.get_long() == option.get_long()
                 || other.get_short().is_some() && other.get_short() == option.get_short()
         };
-        if !command.get_arguments().any(is_taken) {
-            let option = option.clone().global(false);
-            command = command.arg(option.help_heading(GLOBAL_OPTIONS_HEADING));
+        if command.get_arguments().any(is_taken) {
+            continue;
         }
+        let option = option
+            .clone()
+            .global(false)
+            .display_order(None)
+            .help_heading("Output options");
+        command = command.arg(match option.get_id().as_str() {
+            "output" => option.help(formats).hide(has_no_format),
+            "sort_by" => option.hide(!is_list || api_response::is_streaming_call(call)),
+            "no_headers" => option.hide(!is_table),
+            SHOW_SECRETS => option.hide(!can_contain_secrets(response, 0)),
+            _ => option.help_heading(GLOBAL_OPTIONS_HEADING),
+        });
     }
-    let show = Arg::new(SHOW_SECRETS)
-        .long(SHOW_SECRETS)
-        .action(ArgAction::SetTrue)
-        .help("Show passwords and keys within the answer")
-        .help_heading(GLOBAL_OPTIONS_HEADING);
-    command.arg(show)
+    command
 }
 
-const GLOBAL_OPTIONS_HEADING: &str = "For all calls";
+/// Whether a response of this type has fields that are masked by default: secrets, and URLs that may have a password.
+fn can_contain_secrets(kind: &Type, depth: usize) -> bool {
+    /// Some records are recursive.
+    const MAX_DEPTH: usize = 6;
+    let in_record = |record: &RecordOf| {
+        record().fields.iter().any(|field| {
+            let is_url = field.name.ends_with("url") || field.name.contains("proxy");
+            is_url || can_contain_secrets(&field.kind, depth + 1)
+        })
+    };
+    match kind.required().0 {
+        _ if depth > MAX_DEPTH => false,
+        // A response that is itself a secret is never masked.
+        Type::Secret => depth > 0,
+        Type::Json | Type::Text => depth == 0,
+        Type::Secrets => true,
+        Type::List(kind) | Type::Elements(kind) | Type::Pages(kind) | Type::Map(kind) => {
+            can_contain_secrets(kind, depth + 1)
+        }
+        Type::Record(record) => in_record(record),
+        Type::OneOf(records) => records.iter().any(|(_, record)| in_record(record)),
+        _ => false,
+    }
+}
+
+const GLOBAL_OPTIONS_HEADING: &str = "Global options";
+
+/// Like clap's default template, but with the description (`before_help`) after the summary.
+const TEMPLATE_WITH_DESCRIPTION: &str =
+    "{about}\n\n{before-help}{usage-heading} {usage}\n\n{all-args}{after-help}";
 
 pub(super) const SHOW_SECRETS: &str = "show-secrets";
-
-fn first_sentence(doc: &str) -> String {
-    let doc = strip_markdown_links(doc).replace('\n', " ");
-    // `e.g. ` ends no sentence.
-    let ends = doc.match_indices(". ").map(|(end, _)| end);
-    let mut ends =
-        ends.filter(|end| !doc[..*end].ends_with("e.g") && !doc[..*end].ends_with("i.e"));
-    let end = ends.next().unwrap_or(doc.len());
-    doc[..end].trim().trim_end_matches('.').to_owned()
-}
 
 /// Returns the arguments of a call, and whether each is positional. The keys of the resource come first.
 pub(crate) fn list_api_call_arguments(known: &ApiCommand) -> Vec<(&'static Field, bool)> {
@@ -250,19 +311,12 @@ pub(super) fn non_positional_argument_names(
 
 fn build_clap_arg_from_api_field(field: &'static Field, is_positional: bool) -> Arg {
     let (kind, _) = field.kind.required();
-    let help = match field.doc {
-        "" if field.name == "system_id" => "Its id or host name".to_owned(),
-        "" if field.name == "uid" => "Its uid or name".to_owned(),
-        "" if matches!(kind, Type::Wait) => "How long to wait at most, such as `30m`".to_owned(),
-        "" if argument_values::is_repeatable_argument(kind) => {
-            "Several, or `@FILE` with one in each line".to_owned()
-        }
-        "" if !field.of.is_empty() => "Its name or id".to_owned(),
-        doc => strip_markdown_links(doc).replace('\n', " "),
+    let value_name = match kind {
+        // Adjacent positional numbers would all be called NUMBER.
+        Type::Integer | Type::Count | Type::Number if is_positional => field.name.to_uppercase(),
+        _ => argument_values::value_placeholder_for_help(field),
     };
-    let mut argument = Arg::new(field.name)
-        .help(help.trim_end_matches('.').to_owned())
-        .value_name(argument_values::value_placeholder_for_help(field));
+    let mut argument = Arg::new(field.name).value_name(value_name);
     if argument_values::is_repeatable_argument(kind) {
         argument = argument.action(ArgAction::Append);
         if is_positional {
@@ -288,23 +342,6 @@ fn build_clap_arg_from_api_field(field: &'static Field, is_positional: bool) -> 
     argument.long(dashed).allow_hyphen_values(true)
 }
 
-fn strip_markdown_links(text: &str) -> String {
-    let mut plain = String::new();
-    let mut rest = text;
-    while let Some((before, after)) = rest.split_once('[') {
-        let Some((words, after)) = after.split_once(']') else {
-            break;
-        };
-        plain.push_str(before);
-        plain.push_str(words);
-        rest = match after.strip_prefix('(') {
-            Some(after) => after.split_once(')').map_or(after, |(_, after)| after),
-            None => after,
-        };
-    }
-    plain + rest
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -321,9 +358,66 @@ mod tests {
         }
     }
 
+    fn collect_help_problems(path: &str, command: &Command, problems: &mut Vec<String>) {
+        let summary = command.get_about().unwrap().to_string();
+        let verb = summary.split([' ', ',']).next().unwrap();
+        if summary.chars().count() > 60 || verb.ends_with('s') && verb != "Dismiss" {
+            problems.push(format!("{path}: not a short imperative summary: {summary}"));
+        }
+        for argument in command.get_arguments() {
+            if argument
+                .get_help()
+                .is_none_or(|help| help.to_string().is_empty())
+            {
+                problems.push(format!("{path}: {} has no help", argument.get_id()));
+            }
+        }
+        let examples = command.get_after_help().unwrap().to_string();
+        if !examples.starts_with(&format!("Examples:\n  palette-maas {path}")) {
+            problems.push(format!("{path}: no example"));
+        }
+        for inner in command.get_subcommands() {
+            collect_help_problems(&format!("{path} {}", inner.get_name()), inner, problems);
+        }
+    }
+
     #[test]
-    fn markdown_links_are_replaced_by_their_text() {
-        let text = "See [`Key`](crate::Key), [Error] and [here](x).";
-        assert_eq!(strip_markdown_links(text), "See `Key`, Error and here.");
+    fn every_page_has_a_summary_described_arguments_and_examples() {
+        let mut problems = Vec::new();
+        for command in [
+            build_api_command_tree::<maas_client::Client>("maas"),
+            build_api_command_tree::<palette_client::Client>("palette"),
+        ] {
+            collect_help_problems(command.get_name(), &command, &mut problems);
+        }
+        assert!(problems.is_empty(), "{problems:#?}");
+    }
+
+    #[test]
+    fn help_lists_only_the_output_options_that_apply() {
+        let mut maas = build_api_command_tree::<maas_client::Client>("maas");
+        let mut help = |resource: &str, call: &str| {
+            let resource = maas.find_subcommand_mut(resource).unwrap();
+            resource
+                .find_subcommand_mut(call)
+                .unwrap()
+                .render_help()
+                .to_string()
+        };
+        let list = help("machines", "list");
+        let headings = [
+            "Filter options:",
+            "Output options:",
+            "--sort-by",
+            "Global options:",
+            "Examples:",
+        ];
+        assert!(
+            headings.map(|text| list.find(text).unwrap()).is_sorted(),
+            "{list}"
+        );
+        assert!(!help("zones", "get").contains("--sort-by"));
+        assert!(!help("zones", "get").contains("--show-secrets"));
+        assert!(help("machine", "power-parameters").contains("--show-secrets"));
     }
 }

@@ -49,8 +49,9 @@ pub(crate) fn reject_file_name_without_at_sign(text: &str) -> Result<(), Error> 
     if text.starts_with('@') || !is_name && !path.is_file() {
         return Ok(());
     }
-    let message = format!("`{text}` is the name of a file, and its text is wanted");
-    Err(Error::invalid_input(message).with_hint(format!("write `@{text}`")))
+    let message =
+        format!("`{text}` looks like a file name, but this argument takes the file's contents");
+    Err(Error::invalid_input(message).with_hint(format!("pass `@{text}` to read the file")))
 }
 
 #[cfg(test)]

@@ -46,7 +46,9 @@ pub(super) fn build_client_side_filter_args(class: &str, call: &Definition) -> V
         Arg::new(name).long(name).value_name(value).help(help)
     };
     let age = |help| {
-        let parse = |text: &str| parse_duration(text).ok_or("write it like `12h`, `30d` or `6w`");
+        let parse = |text: &str| {
+            parse_duration(text).ok_or("expected a duration such as `12h`, `30d` or `6w`")
+        };
         option("older-than", "TIME", help).value_parser(parse)
     };
     match &*format!("{class}.{}", call.function) {
@@ -54,21 +56,20 @@ pub(super) fn build_client_side_filter_args(class: &str, call: &Definition) -> V
             option(
                 "serial",
                 "NUMBER",
-                "The serial number of the server, its board or its chassis",
+                "Only machines with this system, mainboard or chassis serial number",
             )
             .alias("serial-number"),
-            option("ip", "ADDRESS", "One of its own addresses"),
-            option(
-                "bmc",
-                "ADDRESS",
-                "The address of the controller that switches it (BMC)",
-            )
-            .aliases(["bmc-address", "power-address", "ipmi"]),
-            age("Only deployed machines that were installed so long ago, such as `30d`")
+            option("ip", "ADDRESS", "Only machines with this IP address"),
+            option("bmc", "ADDRESS", "Only machines with this BMC address").aliases([
+                "bmc-address",
+                "power-address",
+                "ipmi",
+            ]),
+            age("Only machines that were deployed more than TIME ago, such as `30d`")
                 .aliases(["deployed-before", "installed-before"]),
         ],
         LIST_IMAGES => vec![age(
-            "Only images whose newest version is so old, such as `30d`",
+            "Only images whose newest version is older than TIME, such as `30d`",
         )],
         _ => Vec::new(),
     }
@@ -206,8 +207,10 @@ pub(super) async fn find_system_id_by_serial_or_address(
         (Some(id), None) => Ok(Some(id)),
         (None, _) => Ok(None),
         (Some(first), Some(second)) => {
-            let message = format!("`{text}` belongs to several machines");
-            Err(Error::invalid_input(message).with_hint(format!("name one of {first}, {second}")))
+            let message = format!("`{text}` matches more than one machine");
+            Err(Error::invalid_input(message).with_hint(format!(
+                "use a system ID instead, such as {first} or {second}"
+            )))
         }
     }
 }

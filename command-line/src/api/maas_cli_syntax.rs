@@ -189,7 +189,7 @@ fn find_first_key_value_argument(
             let known: Vec<&str> = own.iter().map(|(field, _)| field.name).collect();
             let known = known.join(", ");
             Err(format!(
-                "`{name}=***`: the call has no `{name}`; it takes {known}"
+                "unknown argument `{name}=***`; valid arguments: {known}"
             ))
         }
         _ => Ok(None),

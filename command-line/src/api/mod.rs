@@ -10,17 +10,20 @@ mod compatibility_tests;
 mod completion_parser;
 pub(crate) mod file_arguments;
 mod hardware_filter;
+mod help_arguments;
+mod help_examples;
 mod help_summary;
 mod maas_cli_syntax;
 pub(crate) mod machine_display_names;
 mod normalize_args;
 mod partial_failure;
+mod pending_change;
 
 use std::ffi::OsString;
 
 use clap::ArgMatches;
 use sdk_transport::definition::{Answer, Api, CallArgs, Type, find, interrupted, invoke, resolve};
-use sdk_transport::{ChangeLog, Error, ErrorKind};
+use sdk_transport::{ChangeLog, Error, ErrorKind, Report};
 use serde_json::{Map, Value};
 
 use crate::args::{self, GlobalArgs};
@@ -31,6 +34,7 @@ use crate::output::format::OutputArgs;
 use crate::output::watch::run_until_stdout_closes;
 use machine_display_names::MachineNames;
 use partial_failure::{CallRequest, is_delete_call};
+use pending_change::PendingChange;
 
 pub(crate) use clap_builder::group_api_calls_by_resource;
 pub(crate) use clap_builder::{
@@ -181,7 +185,11 @@ async fn execute_api_call<A: Api>(
                 let value: Value = serde_json::from_str(&text)
                     .map_err(|error| Error::decode(error.to_string()))?;
                 failed.extend(request.find_partial_failures(&value));
-                return report_partial_failures(printer.print_value(value), &failed);
+                let written = match PendingChange::from_response(&entry.definition, &value) {
+                    Some(change) => change.print(&invocation.output, printer, value),
+                    None => printer.print_value(value),
+                };
+                return report_partial_failures(written, &failed);
             }
             Ok(Answer::Elements {
                 items,
@@ -192,11 +200,13 @@ async fn execute_api_call<A: Api>(
                     Some((_, parts)) => concatenate_json_arrays_in_field(&items, parts)?,
                     None => items,
                 })?;
-                let unreadable = unreadable.iter().map(ToString::to_string);
                 if printer.is_streaming() {
-                    unreadable.for_each(|reason| log!("palette-maas: {reason}"));
+                    for error in &unreadable {
+                        let message = format!("skipping an item: {}", error.message());
+                        log_lines!("{}", Report::warning(error.code(), message));
+                    }
                 } else {
-                    failed.extend(unreadable);
+                    failed.extend(unreadable.iter().map(Error::report));
                 }
                 if let Some(next) = next {
                     given.page = Some(next);
@@ -235,7 +245,7 @@ impl CallRequest<'_> {
             error.to_string(),
         );
         match error.kind() == ErrorKind::NotFound && !text.contains(&name) {
-            true => report_partial_failures(Ok(()), &[format!("{name}: {text}")]),
+            true => Err(error.with_evidence("requested", name).into()),
             false => Err(error.into()),
         }
     }
@@ -244,13 +254,13 @@ impl CallRequest<'_> {
 /// Logs partial failures and fails if there are any, even if standard output is closed.
 fn report_partial_failures(
     written: Result<(), ExitReason>,
-    failed: &[String],
+    failed: &[Report],
 ) -> Result<(), ExitReason> {
     if failed.is_empty() {
         return written;
     }
     for failed in failed {
-        log!("palette-maas: {failed}");
+        log_lines!("{failed}");
     }
     match written {
         Err(ExitReason::Failed(error)) => Err(error.into()),
@@ -334,7 +344,7 @@ impl ApiCall {
         let Some((known, matches)) = find_selected_subcommand(&known, &matches) else {
             return Err(command.error(
                 clap::error::ErrorKind::MissingSubcommand,
-                "no call is named",
+                "a subcommand is required",
             ));
         };
         let is_maas = name == "maas";

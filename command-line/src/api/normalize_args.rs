@@ -81,7 +81,10 @@ pub(crate) fn normalize_api_arguments(
     {
         return Err(UsageError {
             call: Vec::new(),
-            message: "servers are those that `palette-maas login` has stored, or that variables name, such as MAAS_URL and MAAS_API_KEY".to_owned(),
+            message: format!(
+                "`{0}` is a top-level command: run `palette-maas {0}`",
+                word.to_string_lossy()
+            ),
         });
     }
     let (mut normalized, call) =

@@ -4,8 +4,8 @@
 
 use std::collections::BTreeSet;
 
-use sdk_transport::Error;
 use sdk_transport::definition::{Definition, Field, Record, Type};
+use sdk_transport::{Error, ErrorKind, Report};
 use serde_json::{Map, Value};
 
 use crate::api::machine_display_names::{MachineNames, argument_refers_to_maas_node};
@@ -20,15 +20,18 @@ pub(crate) struct CallRequest<'a> {
 }
 
 impl CallRequest<'_> {
-    /// Returns a message for each failure in the response.
-    pub(crate) fn find_partial_failures(&self, response: &Value) -> Vec<String> {
+    /// Returns an error for each failure in the response.
+    pub(crate) fn find_partial_failures(&self, response: &Value) -> Vec<Report> {
         match (&self.call.answer, response) {
             (_, Value::Array(rows)) => self.find_failed_machines_in_list_response(rows),
             (_, Value::Bool(false)) if is_delete_call(self.call) && !self.ignores_not_found => {
-                vec![format!("{}: not found", self.target_display_name())]
+                vec![not_found(&self.target_display_name())]
             }
+            // `power_off` is the only such call.
             (Type::Optional(_), Value::Null) if is_mutating_call(self.call) => {
-                vec![format!("{}: nothing was done", self.target_display_name())]
+                let name = self.target_display_name();
+                let message = format!("cannot power off {name}: its power type is `manual`");
+                vec![Report::error("", message)]
             }
             (_, Value::Object(fields)) => {
                 let missing =
@@ -41,8 +44,8 @@ impl CallRequest<'_> {
         }
     }
 
-    /// Returns a message for each failed or missing machine in a list response.
-    pub(crate) fn find_failed_machines_in_list_response(&self, rows: &[Value]) -> Vec<String> {
+    /// Returns an error for each failed or missing machine in a list response.
+    pub(crate) fn find_failed_machines_in_list_response(&self, rows: &[Value]) -> Vec<Report> {
         let ids = rows.iter().filter_map(|row| match row {
             Value::Object(row) => row.get("system_id")?.as_str(),
             id => id.as_str(),
@@ -57,9 +60,12 @@ impl CallRequest<'_> {
             let name = row["hostname"].as_str();
             let name = name.unwrap_or_else(|| self.machine_names.display_name(id));
             match (row["code"].as_str(), row["message"].as_str()) {
-                (Some(code), message) => Some(format!("{name}: {}", message.unwrap_or(code))),
+                (Some(code), message) => Some(Report::error(
+                    code,
+                    format!("{name}: {}", message.unwrap_or("failed")),
+                )),
                 (None, _) if row["unchanged"] == true && !self.ignores_not_found => {
-                    Some(format!("{name}: not found"))
+                    Some(not_found(name))
                 }
                 (None, _) => None,
             }
@@ -67,11 +73,11 @@ impl CallRequest<'_> {
         failed.chain(missing).collect()
     }
 
-    /// Returns a message for each requested machine that the response does not mention.
+    /// Returns an error for each requested machine that the response does not mention.
     fn find_machines_missing_from_response<'a>(
         &'a self,
         is_mentioned: impl Fn(&str) -> bool + 'a,
-    ) -> impl Iterator<Item = String> + 'a {
+    ) -> impl Iterator<Item = Report> + 'a {
         let arguments = self.call.arguments.iter();
         let lists = arguments.filter(|argument| {
             argument_refers_to_maas_node(argument)
@@ -80,10 +86,8 @@ impl CallRequest<'_> {
         let ids = lists.filter_map(|argument| self.given.get(argument.name)?.as_array());
         let ids = ids.flatten().filter_map(Value::as_str);
         ids.filter(move |id| !is_mentioned(id)).map(|id| {
-            format!(
-                "{}: not found, or nothing was done",
-                self.machine_names.display_name(id)
-            )
+            let name = self.machine_names.display_name(id);
+            Report::error("", format!("{name} was not found, or MAAS skipped it"))
         })
     }
 
@@ -148,6 +152,10 @@ impl CallRequest<'_> {
     }
 }
 
+fn not_found(name: &str) -> Report {
+    Report::error(ErrorKind::NotFound.code(), format!("{name} not found"))
+}
+
 pub(crate) fn is_delete_call(call: &Definition) -> bool {
     call.function == "delete" || call.function.starts_with("delete_")
 }
@@ -174,11 +182,14 @@ fn schema_has_optional_field(record: &Record, name: &str) -> bool {
 /// Returns the failures that Palette reports for a batch deletion.
 fn extract_batch_delete_failures(
     response: &Map<String, Value>,
-) -> impl Iterator<Item = String> + '_ {
+) -> impl Iterator<Item = Report> + '_ {
     let failures = response.get("failures").and_then(Value::as_array);
     failures.into_iter().flatten().map(|failure| {
         let text = |name: &str| failure[name].as_str().unwrap_or_default();
-        format!("{}: {}", text("name"), text("message"))
+        Report::error(
+            "",
+            format!("cannot delete \"{}\": {}", text("name"), text("message")),
+        )
     })
 }
 

@@ -87,7 +87,9 @@ impl<'a> ResponsePrinter<'a> {
         let has_failed = status.starts_with("Failed") || ["Broken", "Missing"].contains(&status);
         if is_machine && is_shown && has_failed {
             let name = row_display_name(value);
-            log!("`palette-maas maas machine diagnose {name}` says why it is {status}");
+            log!(
+                "hint: run `palette-maas maas machine diagnose {name}` to see why its status is {status}"
+            );
         }
     }
 
@@ -201,7 +203,7 @@ impl<'a> ResponsePrinter<'a> {
             Some(Format::Name) => self.output.print_lines(rows.iter().map(row_display_name)),
             Some(Format::Csv) => self.output.print_text(&self.table_writer.render(&rows)),
             _ if rows.is_empty() => {
-                log!("There are none.");
+                log!("No resources found.");
                 Ok(())
             }
             _ if rows.iter().all(|row| !row.is_object()) => self
@@ -225,6 +227,13 @@ impl<'a> ResponsePrinter<'a> {
             _ => self.output.print_text(&self.table_writer.render(rows)),
         }
     }
+}
+
+/// Whether the response of a call is printed as a list of rows.
+pub(crate) fn returns_list(call: &Definition) -> bool {
+    let kind = call.answer.required().0;
+    matches!(kind, Type::List(_) | Type::Elements(_) | Type::Pages(_))
+        || paginated_items_field(kind).is_some()
 }
 
 /// Whether a call runs until it is stopped.

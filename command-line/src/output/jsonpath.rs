@@ -30,8 +30,8 @@ impl FieldPath {
     /// Parses `.a.b[*]`, `a.b[*]`, `{.a.b[*]}` or `$.a.b[*]`. A dot within a name is escaped as `\.`.
     pub(crate) fn parse(text: &str) -> Result<Self, Error> {
         let invalid = |what: &str| {
-            Error::invalid_input(format!("`{text}` is no path to a field: {what}"))
-                .with_hint("write it like `.hostname` or `.interface_set[*].mac_address`")
+            Error::invalid_input(format!("invalid field path `{text}`: {what}"))
+                .with_hint("use a path such as `.hostname` or `.interface_set[*].mac_address`")
         };
         let trimmed = text.trim();
         let inner = match trimmed.strip_prefix('{') {
@@ -291,12 +291,12 @@ fn unknown_field_error(name: &str, kinds: &[Type]) -> Error {
     let known: Vec<&str> = known.map(|field| field.name).collect();
     let error = input::unknown(name, &known);
     let place = match records.first() {
-        Some(record) => format!("there is no field `{name}` in {}", record.name),
-        None => format!("there is no field `{name}` in a plain value"),
+        Some(record) => format!("{} has no field `{name}`", record.name),
+        None => format!("cannot select the field `{name}` of a value that is not an object"),
     };
     let hint = match error.hint() {
         Some(hint) if !known.is_empty() => hint,
-        _ => "end the path before it",
+        _ => "remove that field from the path",
     };
     Error::invalid_input(place).with_hint(hint)
 }

@@ -39,9 +39,9 @@ pub fn model(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// | type | when nothing is said | |
 /// |---|---|---|
 /// | `Option<T>` | nothing is sent | |
-/// | `Option<Vec<T>>` | nothing is sent | an empty list lets nothing through |
+/// | `Option<Vec<T>>` | nothing is sent | an empty list matches nothing |
 /// | `Patch<T>` | the stored value is kept | `null` clears it |
-/// | `Option` of a map | nothing is sent | an empty one takes away what there is |
+/// | `Option` of a map | nothing is sent | an empty map clears the stored value |
 /// | `Vec<T>`, maps | nothing is sent | |
 /// | `bool` | `false` is sent | |
 /// | anything else | is an error | |

@@ -12,7 +12,7 @@ use crate::Error;
 
 /// A future for one API call. It owns its data, so you can `.await` it or pass it to `tokio::spawn`, `join_all` or
 /// `select!`.
-#[must_use = "nothing is sent until it is awaited"]
+#[must_use = "no request is sent until the call is awaited"]
 pub struct Call<T>(Pin<Box<dyn Future<Output = Result<T, Error>> + Send>>);
 
 impl<T> Call<T> {
@@ -40,7 +40,7 @@ impl<T> fmt::Debug for Call<T> {
 /// The child objects of a resource, such as a machine's interfaces.
 ///
 /// `.await` it to list them, or call a method of the collection `C`, such as `.get("eth0")`.
-#[must_use = "nothing is sent until it is awaited"]
+#[must_use = "no request is sent until the call is awaited"]
 #[derive(Debug)]
 pub struct Parts<T, C> {
     list: Call<T>,

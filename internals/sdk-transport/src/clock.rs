@@ -24,7 +24,7 @@ type CorrectSkewFn = dyn Fn(Timestamp) -> Timestamp + Send + Sync;
 pub struct Clock {
     now: Arc<NowFn>,
     sleep: Arc<SleepFn>,
-    /// Where the time does not only depend on what the clock shows.
+    /// An optional source of elapsed time that is independent of the wall clock.
     passed: Option<Arc<PassedFn>>,
     correct_skew: Option<Arc<CorrectSkewFn>>,
 }
@@ -32,7 +32,7 @@ pub struct Clock {
 impl Clock {
     /// Returns a clock that uses the system time and the async runtime's timer.
     pub fn system() -> Self {
-        // Somebody may set the host's clock while a call waits; a test may pause the timer.
+        // The host's clock can be adjusted during a wait, and a test can pause the timer.
         let began = tokio::time::Instant::now();
         Self {
             passed: Some(Arc::new(move || began.elapsed())),
@@ -142,20 +142,20 @@ impl fmt::Debug for Clock {
 #[doc(hidden)]
 pub use format_duration as in_words;
 
-/// Formats a duration for display: `300 ms`, `1.5 s`, `2 min`, `1 h 30 min`.
+/// Formats a duration for display: `300ms`, `1.5s`, `2m`, `1h30m`.
 pub fn format_duration(span: Duration) -> String {
     let seconds = span.as_secs();
     if seconds == 0 {
-        return format!("{} ms", span.as_micros() as f64 / 1000.0);
+        return format!("{}ms", span.as_micros() as f64 / 1000.0);
     }
     let (hours, minutes) = (seconds / 3600, seconds / 60 % 60);
     let rest = (seconds % 60 * 1000 + u64::from(span.subsec_millis())) as f64 / 1000.0;
     let parts = [
-        (hours > 0).then(|| format!("{hours} h")),
-        (minutes > 0).then(|| format!("{minutes} min")),
-        (rest > 0.0).then(|| format!("{rest} s")),
+        (hours > 0).then(|| format!("{hours}h")),
+        (minutes > 0).then(|| format!("{minutes}m")),
+        (rest > 0.0).then(|| format!("{rest}s")),
     ];
-    parts.into_iter().flatten().collect::<Vec<_>>().join(" ")
+    parts.into_iter().flatten().collect()
 }
 
 #[cfg(test)]
@@ -163,15 +163,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_time_span_reads_as_people_write_it() {
+    fn durations_use_compact_units() {
         for (ms, words) in [
-            (0, "0 ms"),
-            (300, "300 ms"),
-            (1_500, "1.5 s"),
-            (120_000, "2 min"),
-            (90_000, "1 min 30 s"),
-            (5_400_000, "1 h 30 min"),
-            (86_400_000, "24 h"),
+            (0, "0ms"),
+            (300, "300ms"),
+            (1_500, "1.5s"),
+            (120_000, "2m"),
+            (90_000, "1m30s"),
+            (5_400_000, "1h30m"),
+            (86_400_000, "24h"),
         ] {
             assert_eq!(format_duration(Duration::from_millis(ms)), words);
         }

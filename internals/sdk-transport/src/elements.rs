@@ -4,7 +4,7 @@ use memchr::memchr2;
 
 use crate::{Error, file::size_text, list_size::exceeded, web_page};
 
-/// What means something between the texts of an array: one look at a table is quicker than six comparisons.
+/// The structural characters outside strings. One table lookup is faster than six comparisons.
 static MARKS: [bool; 256] = {
     let mut marks = [false; 256];
     let mut rest: &[u8] = b"\",[]{}";
@@ -86,10 +86,10 @@ impl ElementSplitter {
                 (State::Before, b'<') => return Err(web_page::error(&piece[at..])),
                 (State::Before, _) => return Err(Error::decode("expected a JSON array")),
                 (State::After, _) => {
-                    return Err(Error::decode("text follows the end of the JSON array"));
+                    return Err(Error::decode("unexpected text after the JSON array"));
                 }
                 (State::Text, b'\\') => State::Escaped,
-                // Most of a list are names and texts, behind which always stands the same.
+                // Most of a list consists of keys and strings, which are followed by predictable bytes.
                 (State::Text, _) => match piece[at + 1..] {
                     [b':', b' ', b'"', ..] => {
                         at += 3;
@@ -107,7 +107,7 @@ impl ElementSplitter {
                     }
                     _ => State::Gap,
                 },
-                // What is no mark begins here.
+                // A bare value, such as a number, starts here.
                 (State::Gap, _) if !MARKS[usize::from(byte)] => State::Inside,
                 (State::Escaped, _) | (_, b'"') => State::Text,
                 (_, b',' | b']') if self.depth == 0 => {
@@ -154,12 +154,12 @@ impl ElementSplitter {
         if self.state == State::After {
             Ok(())
         } else {
-            Err(Error::decode("the JSON array ends early"))
+            Err(Error::decode("the JSON array is truncated"))
         }
     }
 }
 
-/// How many blanks stand in front. Most of them are indentation, which is counted by eights.
+/// Counts leading whitespace. Most of it is indentation, so it is scanned eight bytes at a time.
 fn blanks(text: &[u8]) -> usize {
     let line = usize::from(text.first() == Some(&b'\n'));
     let (eights, _) = text[line..].as_chunks::<8>();

@@ -74,17 +74,21 @@ impl HttpClient {
             user_agent = format!("{user_agent} {application}");
         }
         let user_agent_value = HeaderValue::try_from(&user_agent).map_err(|_| {
-            Error::invalid_input("the application's name has characters that a header cannot hold")
+            Error::invalid_input(
+                "the application name contains characters that are not valid in an HTTP header",
+            )
         })?;
         if options.max_in_flight == 0 {
-            return Err(Error::invalid_input("max_in_flight must be at least 1"));
+            return Err(Error::invalid_input("`max_in_flight` must be at least 1"));
         }
         for (name, time) in [
             ("timeout", options.timeout),
             ("connect_timeout", Some(options.connect_timeout)),
         ] {
             if time.is_some_and(|time| time.is_zero()) {
-                return Err(Error::invalid_input(format!("{name} must be more than 0")));
+                return Err(Error::invalid_input(format!(
+                    "`{name}` must be greater than 0"
+                )));
             }
         }
         let transport: Arc<dyn Transport> = match &options.transport {
@@ -249,12 +253,14 @@ impl HttpClient {
         let unreadable = self.listen(call, &mut listener).await?;
         if let Some(first) = unreadable.first() {
             let (operation, count) = (&call.operation, unreadable.len());
-            tracing::warn!("{operation} leaves {count} elements out that cannot be read: {first}");
+            tracing::warn!(
+                "{operation}: skipped unreadable list items ({count} in total): {first}"
+            );
         }
         Ok(List::new(items, unreadable))
     }
 
-    /// Tells the elements of a list and returns the errors of those that could not be read.
+    /// Reports each element of a list, and returns the errors for those that could not be decoded.
     async fn listen(&self, call: &Call, listener: &mut Listener<'_>) -> Result<Vec<Error>, Error> {
         let mut elements = Elements::new(self.limits(), listener);
         let timeouts = self.list_timeouts(call);
@@ -263,7 +269,8 @@ impl HttpClient {
         Ok(elements.unreadable.iter().map(about).collect())
     }
 
-    /// The call under names that may stand in errors and traces: those of any call have the caller's path in them.
+    /// Returns the call with names that are safe for errors and traces. The name of a raw call contains the caller's
+    /// path.
     fn named<'a>(&self, call: &'a Call) -> Cow<'a, Call> {
         let operation = self.redactor.clean(&call.operation);
         let template = self.redactor.clean(&call.template);
@@ -309,10 +316,12 @@ impl HttpClient {
         let completed =
             Error::new(error.kind(), clean(error.message())).with_operation(clean(operation));
         match error.hint() {
-            Some(hint) => {
+            Some(_) => {
                 let origin = self.shared.origin.origin().ascii_serialization();
                 let url_hint = self.shared.service.url_hint();
-                completed.with_hint(clean(&format!("{hint}: {origin}; {url_hint}")))
+                completed
+                    .with_evidence("server", clean(&origin))
+                    .with_hint(url_hint)
             }
             None => completed,
         }
@@ -323,7 +332,7 @@ impl HttpClient {
             .unreadable(&call.operation, error)
             .with_status(status.as_u16())
             .with_attempts(1);
-        // The server said yes: what it made is there, although its answer cannot be read.
+        // The request succeeded, so the change took effect even though the response is unreadable.
         if call.idempotent {
             error
         } else {
@@ -368,8 +377,8 @@ fn over_the_network(
 #[cfg(not(feature = "reqwest"))]
 fn over_the_network(_: &Url, _: &ClientOptions, _: &str) -> Result<Arc<dyn Transport>, Error> {
     Err(
-        Error::invalid_input("this program has no way to the network").with_hint(
-            "switch on the feature `ring` or `aws-lc-rs`, or give the client a `transport`",
+        Error::invalid_input("this build has no HTTP transport").with_hint(
+            "enable the Cargo feature `ring` or `aws-lc-rs`, or pass a `transport` to the client",
         ),
     )
 }

@@ -67,14 +67,17 @@ pub fn refused(
         };
     }
     let (message, hint) = match names(message, "unknown variant `") {
-        // A name that is almost a known one is no secret.
+        // A near miss of a known name is not a secret.
         Some((name, known)) => match (nearest(name, &known), quoting) {
             (Some(nearest), _) => (
-                format!("there is no `{name}`"),
+                format!("unknown value `{name}`"),
                 Some(format!("did you mean `{nearest}`?")),
             ),
             (None, Quoting::Plain) => (
-                format!("there is no `{name}`, only {}", known.join(", ")),
+                format!(
+                    "unknown value `{name}`, expected one of: {}",
+                    known.join(", ")
+                ),
                 None,
             ),
             (None, Quoting::Never) => (format!("expected one of {}", known.join(", ")), None),
@@ -105,13 +108,13 @@ pub fn unknown_among(name: &str, known: &[&str], others: &[(&str, &str)]) -> Err
     let shown = without_value(name);
     let hint = match (meant(name, known, others), known) {
         (Some(meant), _) => format!("did you mean `{meant}`?"),
-        (None, []) => "there are no options here".to_owned(),
-        (None, known) => format!("known are {}", known.join(", ")),
+        (None, []) => "remove it, because no options are accepted here".to_owned(),
+        (None, known) => format!("use one of: {}", known.join(", ")),
     };
-    Error::invalid_input(format!("there is no `{shown}`")).with_hint(hint)
+    Error::invalid_input(format!("unknown field `{shown}`")).with_hint(hint)
 }
 
-/// The known name that somebody meant who wrote this one.
+/// Returns the known name that the user probably meant.
 pub(crate) fn meant<'a>(
     given: &str,
     known: &[&'a str],
@@ -176,7 +179,7 @@ pub(crate) fn by_likeness<'a>(name: &str, known: impl Iterator<Item = &'a str>) 
     known
 }
 
-/// The name that serde does not know, and those that it says it does.
+/// Extracts the unknown name and the expected names from a serde error.
 fn names<'a>(message: &'a str, before: &str) -> Option<(&'a str, Vec<&'a str>)> {
     let (_, rest) = message.split_once(before)?;
     // From the end: the name itself may hold anything.
@@ -186,7 +189,7 @@ fn names<'a>(message: &'a str, before: &str) -> Option<(&'a str, Vec<&'a str>)> 
     Some((name, known.split('`').skip(1).step_by(2).collect()))
 }
 
-/// serde's sentence about a value that does not fit, as users of any language understand it.
+/// Rewrites a serde type error without Rust terms.
 fn in_plain_words(message: &str, quoting: Quoting) -> String {
     if message.contains("did not match any variant of untagged enum") {
         return "expected a value of another type".to_owned();
@@ -204,7 +207,7 @@ fn in_plain_words(message: &str, quoting: Quoting) -> String {
     };
     // From the end: the value may hold anything.
     let Some((found, expected)) = rest.rsplit_once(", expected ") else {
-        return format!("{before}it does not fit");
+        return format!("{before}invalid value");
     };
     let (expected, position) = match expected.find(" at line ") {
         Some(at) => expected.split_at(at),
@@ -219,16 +222,16 @@ fn in_plain_words(message: &str, quoting: Quoting) -> String {
     format!("{before}expected {}{found}{position}", in_words(expected))
 }
 
-/// Types and kinds of values as users of any language know them.
+/// Returns a language-neutral name for a serde type.
 fn in_words(name: &str) -> &str {
     match name {
-        "u8" => "a whole number from 0 to 255",
-        "u16" => "a whole number from 0 to 65535",
-        "u32" => "a whole number from 0 to 4294967295",
-        "u64" | "usize" => "a whole number of 0 or more",
-        "i8" | "i16" | "i32" | "i64" | "isize" | "integer" => "a whole number",
+        "u8" => "an integer from 0 to 255",
+        "u16" => "an integer from 0 to 65535",
+        "u32" => "an integer from 0 to 4294967295",
+        "u64" | "usize" => "a non-negative integer",
+        "i8" | "i16" | "i32" | "i64" | "isize" | "integer" => "an integer",
         "f32" | "f64" => "a number",
-        "floating point" => "a fraction",
+        "floating point" => "a decimal number",
         "a boolean" | "boolean" => "true or false",
         "a string" | "string" => "text",
         "a sequence" | "sequence" => "a list",
@@ -289,38 +292,38 @@ mod tests {
         for (json, said) in [
             (
                 json!({"cuont": 1}),
-                "there is no `cuont`; did you mean `count`?",
+                "unknown field `cuont`; did you mean `count`?",
             ),
-            (json!({"flag:hunter2": null}), "there is no `flag:***`"),
+            (json!({"flag:hunter2": null}), "unknown field `flag:***`"),
             (
                 json!({"zzz": 1}),
-                "known are count, flag, list, mode, deep, size, disk",
+                "use one of: count, flag, list, mode, deep, size, disk",
             ),
             (
                 json!({"deep": {"flog": true}}),
-                "deep: there is no `flog`; did you mean `flag`?",
+                "deep: unknown field `flog`; did you mean `flag`?",
             ),
             (
                 json!({"count": "x"}),
-                "`count`: expected a whole number from 0 to 255, not text",
+                "`count`: expected an integer from 0 to 255, not text",
             ),
             (
                 json!({"count": 300}),
-                "`count`: expected a whole number from 0 to 255",
+                "`count`: expected an integer from 0 to 255",
             ),
             (
                 json!({"list": [1, "x"]}),
-                "`list[1]`: expected a whole number from 0 to 4294967295, not text",
+                "`list[1]`: expected an integer from 0 to 4294967295, not text",
             ),
             (
                 json!({"mode": "hrad"}),
-                "`mode`: there is no `hrad`; did you mean `hard`?",
+                "`mode`: unknown value `hrad`; did you mean `hard`?",
             ),
             (
                 json!({"mode": "loud"}),
                 "`mode`: expected one of hard, soft",
             ),
-            (json!(3), "expected an object, not a whole number"),
+            (json!(3), "expected an object, not an integer"),
         ] {
             let error = error(&json).to_string();
             assert!(error.contains(said), "{error}");
@@ -332,15 +335,15 @@ mod tests {
         for (text, said) in [
             (
                 r#"{"mode": "loud"}"#,
-                "`w.mode`: there is no `loud`, only hard, soft",
+                "`w.mode`: unknown value `loud`, expected one of: hard, soft",
             ),
             (
                 r#"{"count": "x"}"#,
-                "`w.count`: expected a whole number from 0 to 255, not \"x\"",
+                "`w.count`: expected an integer from 0 to 255, not \"x\"",
             ),
             (
                 r#"{"count": 300}"#,
-                "`w.count`: expected a whole number from 0 to 255, not 300",
+                "`w.count`: expected an integer from 0 to 255, not 300",
             ),
             (
                 r#"{"size": true}"#,

@@ -157,7 +157,7 @@ pub(crate) fn unreadable_element<'de>(
 
 fn unreadable(place: &str, error: serde_json::Error) -> Error {
     let reason = json_error::reason(&error);
-    Error::decode(format!("the answer cannot be read at {place}: {reason}")).with_source(error)
+    Error::decode(format!("cannot parse the response at {place}: {reason}")).with_source(error)
 }
 
 /// Deserializes a number, also from a string. Returns `None` for `null` and `""`.
@@ -181,7 +181,7 @@ pub fn optional_number<'de, D: Deserializer<'de>>(
 
         #[allow(
             clippy::cast_precision_loss,
-            reason = "what is no whole number here is inexact anyway"
+            reason = "the value is a floating-point number, so it is inexact anyway"
         )]
         fn visit_i64<E>(self, value: i64) -> Result<Self::Value, E> {
             Ok(Some(value as f64))
@@ -189,7 +189,7 @@ pub fn optional_number<'de, D: Deserializer<'de>>(
 
         #[allow(
             clippy::cast_precision_loss,
-            reason = "what is no whole number here is inexact anyway"
+            reason = "the value is a floating-point number, so it is inexact anyway"
         )]
         fn visit_u64<E>(self, value: u64) -> Result<Self::Value, E> {
             Ok(Some(value as f64))

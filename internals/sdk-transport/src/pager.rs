@@ -84,7 +84,7 @@ impl<T: Send + 'static> Pager<T> {
         if self.seen.contains(&token) {
             self.ready.push_back(Err(Error::new(
                 crate::ErrorKind::ServerError,
-                "the server names the same next page twice",
+                "the server returned the same page token twice",
             )));
             return;
         }
@@ -142,8 +142,8 @@ impl<T: Send + 'static> IntoFuture for Pager<T> {
     fn into_future(self) -> Self::IntoFuture {
         Call::new(async move {
             if self.is_endless {
-                let error = Error::invalid_input("this list has no end, and cannot be awaited");
-                return Err(error.with_hint("read it as a `Stream`, one element after the other"));
+                let error = Error::invalid_input("cannot await an endless list");
+                return Err(error.with_hint("iterate over it as a `Stream`"));
             }
             self.collect_all().await
         })

@@ -19,7 +19,7 @@ use tracing_subscriber::{
 
 use crate::text::{OneLine, into_one_line};
 
-/// Where our own spans and events come from. Those of the libraries below have headers and addresses in them.
+/// The targets of our own spans and events. Those of dependencies can contain headers and addresses.
 const OURS: [&str; 4] = [
     "sdk_transport",
     "maas_client",
@@ -27,7 +27,7 @@ const OURS: [&str; 4] = [
     "lifecycle_driver",
 ];
 
-/// What `HttpClient` says of a call that failed, before its span ends.
+/// The message that `HttpClient` logs for a failed call, before its span ends.
 const FAILED: &str = "call failed";
 
 /// A log record from an API call. Secrets known to the client are redacted.
@@ -72,7 +72,7 @@ impl fmt::Display for Record {
 /// Attach it only to a call's future, with [`WithSubscriber`](tracing::instrument::WithSubscriber). The listener runs
 /// during the call, on the call's thread, so it must not block.
 pub fn tell(listener: impl Fn(Record) + Send + Sync + 'static) -> Dispatch {
-    // While there is one subscriber alone, `tracing` lets whichever thread comes to a span first decide for good whether anybody wants it.
+    // With only one subscriber, `tracing` caches the interest of the first thread that reaches a span.
     static SECOND: LazyLock<Dispatch> = LazyLock::new(|| Dispatch::new(NoSubscriber::new()));
     LazyLock::force(&SECOND);
     Dispatch::new(Registry::default().with(Tell(listener)))
@@ -80,7 +80,7 @@ pub fn tell(listener: impl Fn(Record) + Send + Sync + 'static) -> Dispatch {
 
 struct Tell<F>(F);
 
-/// What is known of a call so far.
+/// The fields recorded for a call so far.
 struct Known {
     fields: Map<String, Value>,
     is_reported: bool,

@@ -95,7 +95,7 @@ impl RecordedTransport {
             TransportError::new(
                 TransportErrorKind::Refused,
                 format!(
-                    "nothing is recorded for {method} {path_and_query}; there is: {}",
+                    "no recorded response for {method} {path_and_query}; recorded requests: {}",
                     known.join(", ")
                 ),
             )

@@ -78,7 +78,7 @@ impl Serialize for Secret {
 
 impl<'de> Deserialize<'de> for Secret {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        // The error of a value that is no string would repeat it.
+        // serde's error for a non-string value would quote it.
         String::deserialize(deserializer)
             .map(Self::new)
             .map_err(|_| serde::de::Error::custom("expected a string"))
@@ -115,7 +115,7 @@ pub fn names_secret(name: &str) -> bool {
 /// Minimum length of a secret to redact, in bytes. Redacting shorter strings would make text unreadable.
 pub const SHORTEST_SECRET: usize = 4;
 
-/// Of a longer secret, so many bytes at its beginning give it away: servers cut what they quote.
+/// A prefix of this many bytes also counts as the secret, because servers truncate what they quote.
 const HEAD: usize = 16;
 
 /// Redacts a client's secrets from text.
@@ -134,7 +134,7 @@ pub struct Redactor {
 struct Needle {
     text: String,
     whole: Finder<'static>,
-    /// Of a long one, its beginning.
+    /// Finds the prefix of a long secret.
     head: Option<Finder<'static>>,
 }
 
@@ -237,7 +237,7 @@ fn cut_beginning(text: &str, needle: &Needle) -> Option<String> {
 /// A secret up to this length is also looked for escaped twice, like JSON in a form field that is quoted in JSON.
 const TWICE: usize = 1024;
 
-/// How a secret may be written in an answer.
+/// The encodings in which a secret can appear in a response.
 fn forms(secret: &str) -> Vec<String> {
     if secret.len() < SHORTEST_SECRET {
         return Vec::new();
@@ -304,7 +304,7 @@ fn unicode_escaped(json: &str, escape: impl Fn(char) -> bool) -> String {
 fn base64(bytes: &[u8]) -> Vec<String> {
     use base64::{Engine, engine::general_purpose::STANDARD_NO_PAD};
     let mut forms = vec![STANDARD_NO_PAD.encode(bytes)];
-    // Behind 0, 1 or 2 other bytes; the characters that those and the following bytes share are left out.
+    // Base64 at byte offsets 0, 1 and 2, without the characters that depend on neighbouring bytes.
     for (before, shared) in [(0, 0), (1, 2), (2, 3)] {
         let mut longer = vec![0; before];
         longer.extend_from_slice(bytes);

@@ -15,7 +15,7 @@ use crate::{
     environment, url::is_loopback,
 };
 
-/// What a [`ReqwestTransport`] is made of.
+/// The settings of a [`ReqwestTransport`].
 #[derive(Clone, Debug)]
 pub(crate) struct ReqwestOptions<'a> {
     pub(crate) origin: &'a Url,
@@ -48,7 +48,7 @@ impl ReqwestTransport {
             _ => None,
         };
         let tls = options.tls;
-        // A proxy has to be asked for the real host.
+        // A proxy needs the real host.
         let server_name = tls.server_name.as_ref().filter(|_| proxy.is_none());
         builder =
             builder.tls_backend_preconfigured(tls.client_config(options.origin, proxy.is_some())?);
@@ -65,7 +65,7 @@ impl ReqwestTransport {
         let client = builder.build().map_err(|error| {
             Error::new(
                 ErrorKind::Tls,
-                format!("the HTTP client cannot be built: {}", deepest(&error)),
+                format!("cannot create the HTTP client: {}", deepest(&error)),
             )
             .with_source(error)
         })?;
@@ -79,8 +79,8 @@ impl ReqwestTransport {
 fn at(url: &str) -> Result<reqwest::Proxy, Error> {
     // The URL may hold a password, so neither it nor reqwest's text is repeated.
     reqwest::Proxy::all(url).map_err(|_| {
-        Error::invalid_input("the proxy's URL is malformed")
-            .with_hint("write it like `http://proxy.example.com:3128`")
+        Error::invalid_input("invalid proxy URL")
+            .with_hint("use a URL such as `http://proxy.example.com:3128`")
     })
 }
 
@@ -150,7 +150,7 @@ impl Transport for ReqwestTransport {
             if request.url_mut().set_host(Some(name)).is_err() {
                 return Err(TransportError::new(
                     TransportErrorKind::Refused,
-                    "the expected server name is no host name",
+                    "the TLS server name is not a valid hostname",
                 ));
             }
         }
@@ -164,7 +164,7 @@ impl Transport for ReqwestTransport {
 }
 
 fn classify(error: reqwest::Error) -> TransportError {
-    // Without the URL: a token may stand in it.
+    // Omit the URL, which may contain a token.
     let error = error.without_url();
     let kind = if is_tls(&error) {
         TransportErrorKind::Tls

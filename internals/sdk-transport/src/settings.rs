@@ -105,10 +105,8 @@ impl Settings {
             options.connect_timeout = time;
         }
         if self.max_attempts == Some(0) {
-            return Err(
-                Error::invalid_input("`max_attempts` is 0: the first attempt counts")
-                    .with_hint("write 1 for a client that repeats nothing"),
-            );
+            return Err(Error::invalid_input("`max_attempts` must be at least 1")
+                .with_hint("set it to 1 to disable retries"));
         }
         if let Some(attempts) = self.max_attempts {
             options.retry = RetryPolicy::default().max_attempts(attempts);

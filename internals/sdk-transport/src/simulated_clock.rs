@@ -19,7 +19,7 @@ use crate::{Clock, Error};
 /// URLs.
 pub const SIMULATED_CLOCK: &str = "PALETTE_MAAS_SIMULATED_CLOCK";
 
-/// How long, at most, a sleeper does not notice that the clock was moved, paused or set to another speed.
+/// Maximum delay before a sleeping task notices that the clock was moved, paused or changed speed.
 const NOTICE: Duration = Duration::from_millis(20);
 
 /// Simulated time as of an instant of wall time, both in microseconds since the Unix epoch. The speed is 0 while the clock stands still.
@@ -66,8 +66,7 @@ pub fn simulated_clock(
     };
     let first = Reading::read(&file).map_err(|error| {
         let message = format!("{SIMULATED_CLOCK}: cannot read {}: {error}", file.display());
-        Error::invalid_input(message)
-            .with_hint("start the simulated servers again, or unset the variable")
+        Error::invalid_input(message).with_hint("restart the simulator, or unset the variable")
     })?;
     let last = Mutex::new(first);
     // Once the servers have stopped, their clock runs on as it last did.

@@ -1,7 +1,7 @@
 //! Verifies certificates with rustls, according to [`TlsOptions`].
 #![cfg_attr(
     not(feature = "reqwest"),
-    allow(dead_code, reason = "an own transport has its own TLS")
+    allow(dead_code, reason = "a custom transport must provide its own TLS")
 )]
 
 use std::{
@@ -69,8 +69,8 @@ impl TlsOptions {
         };
         let expected = self.server_name.as_deref().map(ServerName::try_from);
         let expected = expected.transpose().map_err(|_| {
-            Error::invalid_input("the expected server name is no host name")
-                .with_hint("write it as it stands in the server's certificate, without a port")
+            Error::invalid_input("the TLS server name is not a valid hostname")
+                .with_hint("use the name in the server's certificate, without a port")
         })?;
         let verifier = Verifier {
             trust,
@@ -100,8 +100,11 @@ impl TlsOptions {
             let before = given.len();
             given.extend(CertificateDer::pem_slice_iter(without_mark(pem)).flatten());
             if given.len() == before {
-                return Err(Error::invalid_input("the CA certificate is not PEM text")
-                    .with_hint("it begins with `-----BEGIN CERTIFICATE-----`"));
+                return Err(
+                    Error::invalid_input("the CA certificate is not in PEM format").with_hint(
+                        "use a certificate that starts with `-----BEGIN CERTIFICATE-----`",
+                    ),
+                );
             }
         }
         Ok(given)
@@ -119,16 +122,16 @@ impl TlsOptions {
         let path = Path::new(&path);
         let found = certificates_in(path).map_err(|error| error.to_string());
         let found = found.and_then(|found| match found.is_empty() {
-            true => Err("there is no certificate in it".to_owned()),
+            true => Err("no certificates found".to_owned()),
             false => Ok(found),
         });
         found.map_err(|error| {
             let message = format!(
-                "{name} names {}, which cannot be used: {error}",
+                "cannot load CA certificates from {name}={}: {error}",
                 path.display()
             );
             Error::invalid_input(message)
-                .with_hint("let it name a PEM file of certificates, or unset it")
+                .with_hint("point the variable to a PEM file of certificates, or unset it")
         })
     }
 
@@ -151,9 +154,9 @@ impl TlsOptions {
                 WebPkiServerVerifier::builder_with_provider(Arc::new(roots), Arc::clone(provider));
             return Ok(these.build().map_err(|_| {
                 Error::invalid_input(match self.only_these_ca {
-                    true => "only the given CA certificates are trusted, and none is given",
+                    true => "the client trusts only the specified CA certificates, but none were specified",
                     false => {
-                        "neither SSL_CERT_FILE nor SSL_CERT_DIR leads to a CA certificate: let one name a PEM file, or unset both"
+                        "no CA certificates found in SSL_CERT_FILE or SSL_CERT_DIR; point one to PEM certificates, or unset both"
                     }
                 })
             })?);
@@ -176,7 +179,7 @@ impl ClientIdentity {
     pub fn renew(&self, pem: &Secret) -> Result<(), Error> {
         let (certificates, key) = identity(pem.expose().as_bytes()).ok_or_else(|| {
             Error::invalid_input(
-                "the client certificate is not PEM text of a certificate and its private key",
+                "the client certificate must be PEM text with a certificate and its private key",
             )
         })?;
         let renewed = CertifiedKey::from_der(certificates, key, &*provider()?).map_err(unusable)?;
@@ -208,7 +211,7 @@ impl fmt::Debug for ClientIdentity {
     }
 }
 
-/// Those that the system trusts, and the given ones.
+/// Trusts the system CAs and the specified certificates.
 #[cfg(feature = "reqwest")]
 fn usual_of_system(
     given: &[CertificateDer<'static>],
@@ -220,7 +223,7 @@ fn usual_of_system(
     );
     let usual = usual.map_err(|error| match given {
         [] => unusable(error).with_hint(
-            "install the system's CA certificates (`ca-certificates`), or give the server's own",
+            "install the `ca-certificates` package, or pass the server's CA certificate",
         ),
         _ => unusable(error),
     });
@@ -234,11 +237,11 @@ fn usual_of_system(
 ) -> Result<Arc<dyn ServerCertVerifier>, Error> {
     Err(Error::new(
         ErrorKind::Tls,
-        "an own transport has its own TLS",
+        "a custom transport must provide its own TLS",
     ))
 }
 
-/// The usual authorities, where the call has other variables for them than the process, which the usual verifier asks.
+/// Loads the system CAs if the call overrides the environment variables that the default verifier reads.
 fn usual_of_call() -> Option<Vec<CertificateDer<'static>>> {
     const FILE: &str = "SSL_CERT_FILE";
     const FOLDERS: &str = "SSL_CERT_DIR";
@@ -287,14 +290,14 @@ fn without_mark(pem: &[u8]) -> &[u8] {
     pem.strip_prefix(b"\xef\xbb\xbf").unwrap_or(pem)
 }
 
-/// What the program has chosen. A library leaves that choice to it.
+/// Returns the application's crypto provider, if it has installed one.
 fn provider() -> Result<Arc<CryptoProvider>, Error> {
     let chosen = CryptoProvider::get_default().cloned();
     chosen
         .or_else(|| own_provider().map(Arc::new))
         .ok_or_else(|| {
-            Error::new(ErrorKind::Tls, "the program has no provider for TLS")
-                .with_hint("install one of rustls, or switch on the feature `ring` or `aws-lc-rs`")
+            Error::new(ErrorKind::Tls, "no TLS crypto provider is available")
+                .with_hint("install a rustls crypto provider, or enable the Cargo feature `ring` or `aws-lc-rs`")
         })
 }
 
@@ -314,7 +317,7 @@ fn identity(pem: &[u8]) -> Option<(Vec<CertificateDer<'static>>, PrivateKeyDer<'
 }
 
 fn unusable(error: rustls::Error) -> Error {
-    Error::new(ErrorKind::Tls, format!("TLS cannot be set up: {error}"))
+    Error::new(ErrorKind::Tls, format!("cannot set up TLS: {error}"))
         .with_hint("check the CA and client certificates")
         .with_source(error)
 }
@@ -325,7 +328,7 @@ enum Trust {
     Anybody,
     Nobody,
     These {
-        /// These very certificates, whoever has signed them.
+        /// Certificates that are trusted directly, regardless of their issuer.
         given: Vec<CertificateDer<'static>>,
         /// And those that these authorities have signed.
         authorities: Arc<dyn ServerCertVerifier>,
@@ -359,7 +362,7 @@ impl Verifier {
         );
         match checked {
             Ok(()) | Err(rustls::Error::InvalidCertificate(CertificateError::UnknownIssuer)) => {}
-            // What signs itself is an authority to most tools that make such certificates.
+            // Most tools mark a self-signed certificate as a CA.
             Err(rustls::Error::InvalidCertificate(CertificateError::Other(other)))
                 if other.to_string() == "CaUsedAsEndEntity" => {}
             Err(error) => return Err(error),

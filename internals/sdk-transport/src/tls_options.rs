@@ -98,7 +98,7 @@ impl TlsOptions {
     }
 }
 
-/// What the client shows a server that asks who it is.
+/// The client certificate for mutual TLS.
 #[derive(Clone, Debug, Default)]
 pub(crate) enum Identity {
     #[default]

@@ -14,24 +14,24 @@ use crate::Error;
 pub fn parse_base(text: &str) -> Result<Url, Error> {
     let text = text.trim();
     if text.is_empty() {
-        return Err(Error::invalid_input("the server's URL is empty").with_hint(
-            "write it like `http://10.11.12.13:5240/MAAS` or `https://palette.example.com`",
+        return Err(Error::invalid_input("the server URL is empty").with_hint(
+            "use a URL such as `http://10.11.12.13:5240/MAAS` or `https://palette.example.com`",
         ));
     }
     let url = Url::parse(text).map_err(|error| match error {
         ::url::ParseError::RelativeUrlWithoutBase => {
-            Error::invalid_input("the server's URL has no scheme")
-                .with_hint("begin it with `http://` or `https://`")
+            Error::invalid_input("the server URL has no scheme")
+                .with_hint("start the URL with `http://` or `https://`")
         }
-        other => Error::invalid_input(format!("the server's URL is malformed: {other}")),
+        other => Error::invalid_input(format!("invalid server URL: {other}")),
     })?;
     let problem = if !matches!(url.scheme(), "http" | "https") {
         // `localhost:5240/MAAS` parses as scheme `localhost`.
-        Some("the server's URL must begin with `http://` or `https://`")
+        Some("the server URL must start with `http://` or `https://`")
     } else if !url.username().is_empty() || url.password().is_some() {
-        Some("the server's URL must not hold a user or password")
+        Some("the server URL must not contain a username or password")
     } else if url.query().is_some() || url.fragment().is_some() {
-        Some("the server's URL must not have a query or a fragment")
+        Some("the server URL must not contain a query or fragment")
     } else {
         None
     };
@@ -78,11 +78,11 @@ mod tests {
     fn bad_urls_say_what_is_wrong() {
         for (text, part) in [
             ("", "empty"),
-            ("10.0.0.1:5240/MAAS", "malformed"),
+            ("10.0.0.1:5240/MAAS", "invalid server URL"),
             ("maas/MAAS", "no scheme"),
-            ("localhost:5240/MAAS", "must begin"),
-            ("ftp://h/", "must begin"),
-            ("http://user:pass@h/", "user or password"),
+            ("localhost:5240/MAAS", "must start"),
+            ("ftp://h/", "must start"),
+            ("http://user:pass@h/", "username or password"),
             ("http://h/?x=1", "query"),
         ] {
             let error = parse_base(text).unwrap_err().to_string();

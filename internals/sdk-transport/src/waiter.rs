@@ -138,7 +138,7 @@ impl fmt::Debug for WaitOptions {
     }
 }
 
-/// What was seen at most so long ago says how things stand at the end of a wait.
+/// Maximum age of the last observation when a wait times out.
 const FRESH: Duration = Duration::from_secs(1);
 
 /// Polls until a target state is reached.
@@ -157,6 +157,8 @@ pub struct Waiter<'a> {
     clock: &'a Clock,
     options: &'a WaitOptions,
     subject: String,
+    /// The phrase that follows "waiting for" in errors.
+    goal: String,
     redactor: Redactor,
     usual: Duration,
 }
@@ -164,13 +166,23 @@ pub struct Waiter<'a> {
 impl<'a> Waiter<'a> {
     /// Creates a waiter. `subject` describes the target state, such as `machine p77gwg deployed`.
     pub fn new(clock: &'a Clock, options: &'a WaitOptions, subject: impl Into<String>) -> Self {
+        let subject = subject.into();
         Self {
             clock,
             options,
-            subject: subject.into(),
+            goal: subject.clone(),
+            subject,
             redactor: Redactor::new(),
             usual: Duration::from_secs(3600),
         }
+    }
+
+    /// Sets the phrase that follows "waiting for" in errors, such as `machine p77gwg to be deployed`. Default: the
+    /// subject.
+    #[must_use]
+    pub fn waiting_for(mut self, goal: impl Into<String>) -> Self {
+        self.goal = goal.into();
+        self
     }
 
     /// Sets the default timeout, which applies if the options have no timeout.
@@ -208,8 +220,11 @@ impl<'a> Waiter<'a> {
             let state = match seen {
                 Ok(Observation::Reached(value)) => return Ok(value),
                 Ok(Observation::Failed { state, reason }) => {
-                    let mut message = format!("{}: the state is {state}", self.subject);
-                    // Some servers have no more to say than the state's name.
+                    let mut message = format!(
+                        "failed while waiting for {}: the state is {state}",
+                        self.goal
+                    );
+                    // Some APIs repeat the state as the reason.
                     if !reason.is_empty() && reason != state {
                         message.push_str(": ");
                         message.push_str(&reason);
@@ -234,15 +249,16 @@ impl<'a> Waiter<'a> {
                     elapsed,
                 });
             }
-            // A clock may jump while a poll is under way, above all a simulated one: what the poll has seen is then too old to decide.
+            // The clock can jump during a poll, especially in a simulation. The observation is then too old to time out
+            // on.
             let is_fresh = asked >= timeout || elapsed.saturating_sub(asked) < FRESH;
             if elapsed >= timeout && is_fresh {
                 return Err(Error::new(
                     ErrorKind::Timeout,
                     format!(
-                        "{}: not reached within {}; the last state seen is {state}",
-                        self.subject,
-                        format_duration(timeout)
+                        "timed out after {} waiting for {}; last state: {state}",
+                        format_duration(timeout),
+                        self.goal
                     ),
                 ));
             }
@@ -266,7 +282,7 @@ impl<'a> Waiter<'a> {
         };
         tokio::select! {
             biased;
-            () = token.cancelled() => Err(Error::new(ErrorKind::Cancelled, format!("{}: the wait was cancelled", self.subject))),
+            () = token.cancelled() => Err(Error::new(ErrorKind::Cancelled, format!("cancelled while waiting for {}", self.goal))),
             value = future => Ok(value),
         }
     }
@@ -296,7 +312,7 @@ mod tests {
     ) -> Result<u8, Error> {
         let clock = clock();
         let looks = Mutex::new(looks.into_iter());
-        Waiter::new(&clock, options, "thing done")
+        Waiter::new(&clock, options, "the thing")
             .wait(|| {
                 let next = looks.lock().unwrap().next();
                 async { next.unwrap_or_else(|| pending("Deploying")) }
@@ -324,7 +340,7 @@ mod tests {
         assert_eq!(error.kind(), ErrorKind::Timeout);
         assert_eq!(
             error.message(),
-            "thing done: not reached within 1 h; the last state seen is Deploying"
+            "timed out after 1h waiting for the thing; last state: Deploying"
         );
 
         let said_once = Observation::Failed {
@@ -332,7 +348,10 @@ mod tests {
             reason: "Ready".into(),
         };
         let error = wait(&options, vec![Ok(said_once)]).await.unwrap_err();
-        assert_eq!(error.message(), "thing done: the state is Ready");
+        assert_eq!(
+            error.message(),
+            "failed while waiting for the thing: the state is Ready"
+        );
 
         let token = CancellationToken::new();
         token.cancel();
@@ -350,11 +369,7 @@ mod tests {
         let later = vec![pending("Deploying"), Ok(Observation::Reached(7))];
         let error = wait(&options, later).await.unwrap_err();
         assert_eq!(error.kind(), ErrorKind::Timeout);
-        assert!(
-            error
-                .message()
-                .ends_with("the last state seen is Deploying")
-        );
+        assert!(error.message().ends_with("last state: Deploying"));
     }
 
     #[tokio::test]
@@ -362,9 +377,9 @@ mod tests {
         let clock = clock();
         let options = WaitOptions::default().timeout(Duration::from_secs(600));
         let began = clock.now();
-        let done = Waiter::new(&clock, &options, "thing done")
+        let done = Waiter::new(&clock, &options, "the thing")
             .wait(|| async {
-                // What takes five minutes is done after the jump, but the answer was written before.
+                // The five-minute operation is complete after the jump, but this response was produced before it.
                 let seen = clock.since(began);
                 clock.sleep(Duration::from_secs(7200)).await;
                 if seen >= Duration::from_secs(300) {
@@ -398,7 +413,7 @@ mod tests {
         let start = clock.now();
         let times = Mutex::new(Vec::new());
         let options = WaitOptions::default().timeout(Duration::from_secs(600));
-        let error = Waiter::new(&clock, &options, "thing done")
+        let error = Waiter::new(&clock, &options, "the thing")
             .wait(|| {
                 times.lock().unwrap().push(clock.since(start));
                 async { pending("x") }

@@ -18,7 +18,7 @@ tokio::task_local! {
 pub fn warn(message: &str) {
     let message = &*crate::text::one_line(message);
     tracing::warn!("{message}");
-    // A call from Rust has no listener beside `tracing`.
+    // Rust callers have no listener other than `tracing`.
     let _ = LISTENER.try_with(|listener| listener(message));
 }
 

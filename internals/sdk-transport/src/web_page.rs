@@ -23,15 +23,15 @@ pub fn title(page: &str) -> Option<String> {
     (!title.is_empty()).then_some(title)
 }
 
-/// The error of a successful answer that is a web page.
+/// Builds the error for a successful response that is a web page.
 pub(crate) fn error(body: &[u8]) -> Error {
     let title = title(&String::from_utf8_lossy(body))
         // Secrets are cut out later, and half of one would not be found.
         .filter(|title| title.chars().count() < LONGEST_TITLE)
         .map(|title| format!(" (\"{title}\")"))
         .unwrap_or_default();
-    Error::decode(format!("a web page{title} came instead of JSON"))
-        .with_hint("another server or a proxy's log-in answers here")
+    Error::decode(format!("expected JSON, but received a web page{title}"))
+        .with_hint("check the URL, and whether a proxy requires a login")
 }
 
 #[cfg(test)]

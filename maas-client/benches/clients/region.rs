@@ -13,7 +13,7 @@ use hyper_util::rt::TokioIo;
 use serde_json::{Map, Value, json, ser::PrettyFormatter};
 use tokio::net::TcpListener;
 
-/// A host with many network cards and disks; the recorded ones have two or three.
+/// A machine with many NICs and disks. The recorded machines have two or three.
 const MACHINE: usize = 45_000;
 
 pub(crate) struct Region {

@@ -3,7 +3,6 @@
 use sdk_transport::{
     Error, ErrorKind,
     definition::{ToArg, Value, calls},
-    message,
     warning::warn,
 };
 use serde_json::{Map, json};
@@ -17,16 +16,16 @@ use super::{
 };
 use crate::MachineHandle;
 
-/// So often is looked whether everything is as described. More means that the server takes a step and does something else.
+/// Maximum number of apply rounds. If more are needed, MAAS accepts a step without applying it.
 const ROUNDS: usize = 3;
 
-/// So often the steps are planned anew because another program changes the same machine.
+/// Maximum number of times that the steps are replanned because another process changed the machine.
 const ROUNDS_WITH_OTHERS: usize = 20;
 
 /// How a list of steps ended.
 enum Ended {
     Done,
-    /// Somebody else has changed the machine meanwhile, so that the rest may no longer fit.
+    /// Another process changed the machine, so the remaining steps may no longer apply.
     Overtaken,
     Failed(Error, Option<Box<Step>>),
 }
@@ -40,7 +39,7 @@ fn is_sure(error: &Error) -> bool {
 }
 
 impl MachineHandle {
-    /// What `plan` answers.
+    /// Computes the result of `plan`.
     pub(super) async fn differences(
         &self,
         description: &MachineDescription,
@@ -69,10 +68,14 @@ impl MachineHandle {
                 return Ok(());
             };
             if rounds == ROUNDS || overtaken == ROUNDS_WITH_OTHERS {
-                let message = format!("`{}` has no lasting effect", step.what);
+                let message = format!(
+                    "MAAS accepted the step `{}`, but the machine still does not match the description",
+                    step.what
+                );
                 let mut error = Error::new(ErrorKind::ServerError, message);
                 if overtaken > 0 {
-                    error = error.with_hint("another program changes the machine, too");
+                    error =
+                        error.with_hint("check whether another process is changing this machine");
                 }
                 return Err(self.give_up(error, &before, &mut seen, done).await);
             }
@@ -80,7 +83,7 @@ impl MachineHandle {
             match self.take(&mut snapshot, &mut seen, steps, done).await {
                 Ended::Done => rounds += 1,
                 Ended::Overtaken => overtaken += 1,
-                // Another program may have done the same a moment before.
+                // Another process may just have made the same change.
                 Ended::Failed(error, _)
                     if is_sure(&error) && self.is_overtaken(&mut seen).await =>
                 {
@@ -93,7 +96,7 @@ impl MachineHandle {
                         self.expect(&snapshot, description, step, &mut seen).await;
                     }
                     let error = match step {
-                        Some(step) => also(error, &format!("this was to {}", step.what), true),
+                        Some(step) => error.with_evidence("failed step", step.what.clone()),
                         None => error,
                     };
                     return Err(self.give_up(error, &before, &mut seen, done).await);
@@ -106,7 +109,7 @@ impl MachineHandle {
         }
     }
 
-    /// Takes these steps as long as nobody else changes the machine: it is read again right before each.
+    /// Runs the steps until another process changes the machine, which is read again before each step.
     async fn take(
         &self,
         snapshot: &mut Snapshot,
@@ -133,7 +136,7 @@ impl MachineHandle {
         self.get().await.is_ok_and(|now| seen.compare(&now))
     }
 
-    /// Counts as this program's own what a step may have changed, whose outcome is unknown.
+    /// Attributes to this call whatever a step with an unknown outcome may have changed.
     async fn expect(
         &self,
         snapshot: &Snapshot,
@@ -147,7 +150,7 @@ impl MachineHandle {
         }
     }
 
-    /// Puts back what was changed, except where somebody else has changed it since, and says what is different after all.
+    /// Rolls back the applied steps, except where another process has made changes since, and reports what remains.
     async fn give_up(
         &self,
         error: Error,
@@ -166,17 +169,17 @@ impl MachineHandle {
         };
         let state = match &different {
             Ok((own, theirs)) if own.is_empty() && theirs.is_empty() => {
-                "the machine is as it was before".to_owned()
+                "the previous configuration was restored".to_owned()
             }
             Ok((own, theirs)) if own.is_empty() => format!(
-                "the machine is as it was before, except for what another program has changed since: {}",
+                "the previous configuration was restored, except for changes by another process: {}",
                 names(theirs)
             ),
-            Ok((own, _)) => format!("different from before: {}", names(own)),
+            Ok((own, _)) => format!("incomplete, could not restore {}", names(own)),
             Err(_) => format!(
-                "the machine could not be put back; done until then: {}",
+                "failed; steps already applied: {}",
                 if done.is_empty() {
-                    "nothing for certain".to_owned()
+                    "none confirmed".to_owned()
                 } else {
                     done.join(", ")
                 }
@@ -184,11 +187,12 @@ impl MachineHandle {
         };
         let (own, theirs) = different.unwrap_or_default();
         let different: Vec<Value> = own.iter().chain(&theirs).map(|it| json!(it)).collect();
-        also(error, &state, false)
+        error
+            .with_evidence("rollback", state)
             .with_details(json!({ "done": done, "put_back": put_back, "different": different }))
     }
 
-    /// Answers what is different from before after all: by this program's doing, and by that of others.
+    /// Rolls back, and returns the remaining differences: those made by this call, and those made by other processes.
     async fn put_back(
         &self,
         before: &Snapshot,
@@ -213,16 +217,6 @@ impl MachineHandle {
             rounds += 1;
         }
     }
-}
-
-/// An error that says this, too: before its own hint or behind it.
-fn also(error: Error, what: &str, is_first: bool) -> Error {
-    let hint = match error.hint_message().cloned() {
-        Some(hint) if is_first => message![what, "; ", hint],
-        Some(hint) => message![hint, "; ", what],
-        None => what.into(),
-    };
-    error.with_hint(hint)
 }
 
 #[calls(noun = "machine", part = "description")]
@@ -277,7 +271,7 @@ impl MachineHandle {
         let description = self.description().await?;
         match description.give() {
             Some(Value::Object(mut fields)) => {
-                // That it has no tags is said too, as the description is complete.
+                // Keep an empty tag list, because the description is complete.
                 let tags = fields.get("tags").cloned();
                 fields.values_mut().for_each(drop_empty);
                 fields.retain(|_, value| !value.is_null() && *value != json!([]));
@@ -298,7 +292,7 @@ impl MachineHandle {
         let snapshot = Snapshot::whole(&self.client, &self.system_id).await?;
         let mut description = snapshot.named_description();
         let tags = description.tags.get_or_insert_default();
-        // The name of such a tag says nothing, and another region would not know its options.
+        // The tag's name is meaningless, and another region would not have its kernel options.
         if let Some(place) = tags.iter().position(|tag| tag.starts_with(KERNEL_TAG)) {
             let tag = self.client.tags().get(&tags.remove(place)).await?;
             description.kernel_opts = Some(tag.kernel_opts);
@@ -314,7 +308,7 @@ impl MachineHandle {
     }
 }
 
-/// Takes away what says nothing: missing values, empty text and lists, and `false`.
+/// Removes nulls, empty strings, empty collections and `false`.
 fn drop_empty(value: &mut Value) {
     let says_something = |value: &Value| match value {
         Value::Null | Value::Bool(false) => false,

@@ -43,10 +43,10 @@ pub struct Planned {
 
 fn read(description: &Map<String, Value>) -> Result<MachineDescription, Error> {
     serde_json::from_value(description.clone().into())
-        .map_err(|error| Error::invalid_input(format!("`description`: {error}")))
+        .map_err(|error| Error::invalid_input(format!("invalid `description`: {error}")))
 }
 
-/// One forgotten condition must not divide the disks of a whole region anew.
+/// Requires a filter, so that a forgotten one cannot repartition every machine in the region.
 fn check_condition(
     machines: &MachineFilter,
     description: &MachineDescription,
@@ -59,7 +59,7 @@ fn check_condition(
         || description.only
         || !description.remove_tags.is_empty()
     {
-        "what goes"
+        "existing configuration"
     } else {
         return Ok(());
     };
@@ -67,10 +67,10 @@ fn check_condition(
         return Ok(());
     }
     Err(Error::invalid_input(format!(
-        "the description is about {what}, and no condition says which machines it is for"
+        "the description changes {what}, but no filter selects the machines to apply it to"
     ))
     .with_hint(
-        message!["name them, e.g. by `pool`, `tags` or `hostname`; `status: Ready` means every free machine of the region. ", Suggestion::Method("plan_each"), " shows beforehand what would be done"],
+        message!["select machines by `pool`, `tags` or `hostname` (`status: Ready` selects all free machines), and preview the changes with ", Suggestion::Method("plan_each")],
     ))
 }
 

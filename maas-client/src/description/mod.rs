@@ -278,7 +278,7 @@ pub struct MachineDescription {
     pub only: bool,
 }
 
-/// Whether a description says something about devices.
+/// Whether a description covers storage.
 fn describes_storage(description: &MachineDescription) -> bool {
     description
         .disks
@@ -289,7 +289,7 @@ fn describes_storage(description: &MachineDescription) -> bool {
         || !description.bcaches.is_empty()
 }
 
-/// Whether a description says something about interfaces.
+/// Whether a description covers interfaces.
 fn describes_network(description: &MachineDescription) -> bool {
     description
         .interfaces
@@ -302,9 +302,9 @@ fn describes_network(description: &MachineDescription) -> bool {
 
 fn stands_on_gone(name: &str, below: &str) -> Error {
     Error::invalid_input(format!(
-        "`{name}` is to stand on `{below}`, which has to go for the rest of the description"
+        "\"{name}\" depends on \"{below}\", which must be deleted to apply the description"
     ))
-    .with_hint(format!("describe `{below}` as well"))
+    .with_hint(format!("add \"{below}\" to the description"))
 }
 
 impl MachineDescription {

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::{Filesystem, Interface, LinkMode, Machine};
 
-/// Something that programs change of a machine. Numbers stay the same where names move.
+/// A mutable part of a machine. IDs stay the same when names change.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Thing {
     Setting(&'static str),
@@ -21,12 +21,12 @@ pub(super) enum Thing {
     Interface(i64),
 }
 
-/// What a write has done, as the server answered it.
+/// The effect of a write, according to the response.
 #[derive(Debug, Default)]
 pub(super) struct Written {
-    /// What is written, and how it is now; `None` if it is gone.
+    /// The written parts and their new state, or `None` if deleted.
     pub(super) things: Vec<(Thing, Option<String>)>,
-    /// What MAAS changes along with it.
+    /// The parts that MAAS changes as a side effect.
     pub(super) around: BTreeSet<Thing>,
 }
 
@@ -39,7 +39,7 @@ impl Written {
     }
 }
 
-/// A filesystem as far as somebody can change it. One that is made anew has another UUID.
+/// A fingerprint of a filesystem's configuration. A recreated filesystem has a new UUID.
 pub(super) fn of_filesystem(filesystem: Option<&Filesystem>) -> String {
     filesystem.map_or_else(String::new, |it| {
         let text = |text: &Option<String>| text.clone().unwrap_or_default();
@@ -48,7 +48,7 @@ pub(super) fn of_filesystem(filesystem: Option<&Filesystem>) -> String {
     })
 }
 
-/// An interface as far as somebody can change it.
+/// A fingerprint of an interface's configuration.
 pub(super) fn of_interface(interface: &Interface) -> String {
     // MAAS lists links in no order, and brings interfaces without an address up by itself.
     let chosen = interface.links.iter();
@@ -107,7 +107,7 @@ fn of_machine(machine: &Machine) -> BTreeMap<Thing, String> {
         .collect()
 }
 
-/// What a machine looked like last, and what other programs have changed of it since this one began.
+/// The last observed state of a machine, and the changes that other processes have made since this call started.
 #[derive(Debug)]
 pub(super) struct Seen {
     last: BTreeMap<Thing, String>,
@@ -124,7 +124,7 @@ impl Seen {
         }
     }
 
-    /// Notes a write of this program.
+    /// Records a write by this call.
     pub(super) fn write(&mut self, written: Written) {
         for (thing, state) in written.things {
             match state {
@@ -135,7 +135,7 @@ impl Seen {
         self.around.extend(written.around);
     }
 
-    /// Compares the machine with its last state. Answers whether somebody else has changed it.
+    /// Compares the machine with its last state. Returns whether another process has changed it.
     pub(super) fn compare(&mut self, machine: &Machine) -> bool {
         let now = of_machine(machine);
         let before = std::mem::replace(&mut self.last, now);
@@ -156,7 +156,7 @@ impl Seen {
         is_changed
     }
 
-    /// Counts these as this program's own, whatever they look like next: it does not know whether its write was carried out.
+    /// Attributes the next change of these parts to this call, whose write has an unknown outcome.
     pub(super) fn expect(&mut self, things: impl IntoIterator<Item = Thing>, machine: &Machine) {
         let now = of_machine(machine);
         for thing in things {
@@ -167,13 +167,13 @@ impl Seen {
         }
     }
 
-    /// What others have changed.
+    /// The parts that other processes have changed.
     pub(super) fn theirs(&self) -> &BTreeSet<Thing> {
         &self.theirs
     }
 }
 
-/// Something that stands on disks or cards.
+/// A device or interface that depends on disks or NICs.
 pub(super) struct Carried {
     /// The names of these.
     pub(super) by: BTreeSet<String>,
@@ -181,7 +181,7 @@ pub(super) struct Carried {
     pub(super) is_theirs: bool,
 }
 
-/// The disks or cards on which others have changed something. Those that carry something together count as one.
+/// The disks or NICs that other processes have changed. Those that back the same device count as one.
 pub(super) fn carriers_of_others(carried: &[Carried]) -> BTreeSet<String> {
     let mut theirs = BTreeSet::new();
     loop {

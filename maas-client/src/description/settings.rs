@@ -62,7 +62,7 @@ fn settings(machine: &Machine, wanted: &MachineDescription) -> Vec<(&'static str
     .collect()
 }
 
-/// What the region knows that a description may name.
+/// The objects in the region that a description can refer to.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Region {
     zones: Option<Vec<String>>,
@@ -125,7 +125,7 @@ impl Region {
         self.power.as_ref()
     }
 
-    /// That a name is known where MAAS would refuse it.
+    /// Rejects a name that MAAS would reject.
     fn check(&self, name: &str, should: &str) -> Result<(), Error> {
         let known = match name {
             "zone" => &self.zones,
@@ -133,7 +133,7 @@ impl Region {
             "domain" => &self.domains,
             "hostname" if self.hostname_is_taken => {
                 return Err(Error::invalid_input(format!(
-                    "`hostname`: another machine has the name `{should}`"
+                    "`hostname`: another machine is already named {should}"
                 )));
             }
             "hostname" => return check_hostname(should),
@@ -141,9 +141,9 @@ impl Region {
         };
         match known {
             Some(known) if !known.iter().any(|known| known == should) => Err(Error::invalid_input(
-                format!("`{name}`: there is no `{should}`"),
+                format!("`{name}`: \"{should}\" not found"),
             )
-            .with_hint(format!("there is {}", known.join(", ")))),
+            .with_hint(format!("use one of: {}", known.join(", ")))),
             _ => Ok(()),
         }
     }
@@ -160,8 +160,8 @@ fn check_hostname(name: &str) -> Result<(), Error> {
         return Ok(());
     }
     Err(
-        Error::invalid_input(format!("`hostname`: `{name}` is no name of a host")).with_hint(
-            "it has up to 63 letters, digits and hyphens, and begins and ends without a hyphen",
+        Error::invalid_input(format!("`hostname`: \"{name}\" is not a valid hostname")).with_hint(
+            "use at most 63 letters, digits and hyphens, with no hyphen at the start or end",
         ),
     )
 }
@@ -178,11 +178,11 @@ fn wanted_tags(
         return Err(Error::invalid_input(message![
             "`tags` and ",
             Suggestion::argument("remove_tags"),
-            format!(" both name `{tag}`")
+            format!(" both contain \"{tag}\"")
         ]));
     }
     let is_kernel = |tag: &String| tag.starts_with(KERNEL_TAG);
-    // MAAS gives back the tags that it gives by a definition.
+    // MAAS reapplies automatic tags, which have a definition.
     let is_automatic = |tag: &String| region.tags.get(tag).copied().unwrap_or_default();
     if wanted.only && wanted.tags.is_some() {
         let names_kernel = given.iter().any(is_kernel);
@@ -204,14 +204,14 @@ fn wanted_tags(
         .filter(|tag| !region.tags.contains_key(*tag))
     {
         return Err(
-            Error::invalid_input(format!("`tags`: `{tag}` is no name of a tag"))
-                .with_hint("it has letters, digits, `_` and `-`"),
+            Error::invalid_input(format!("`tags`: \"{tag}\" is not a valid tag name"))
+                .with_hint("use only letters, digits, `_` and `-`"),
         );
     }
     Ok(tags)
 }
 
-/// Whether the power parameters that are asked for are there.
+/// Whether the machine already has the requested power parameters.
 fn has_power(region: &Region, wanted: &MachineDescription) -> bool {
     let Some(wanted) = &wanted.power_parameters else {
         return true;
@@ -249,11 +249,11 @@ pub(super) fn steps(
         update.power_parameters.clone_from(&wanted.power_parameters);
         differences.push(Difference::new(
             "power_parameters",
-            Some("others".to_owned()),
-            Some("those that are given".to_owned()),
+            Some("current values".to_owned()),
+            Some("new values".to_owned()),
         ));
     } else if !has_type {
-        // Another type wants all of its parameters anew.
+        // A new power type needs all of its parameters.
         update.power_parameters.clone_from(&wanted.power_parameters);
     }
     if !differences.is_empty() {
@@ -293,19 +293,19 @@ pub(super) fn tag_steps(
             };
             let name = tag.clone();
             push(
-                format!("create the tag {tag}"),
+                format!("create tag {tag}"),
                 Act::CreateTag { name, kernel_opts },
             );
         }
-        push(format!("add the tag {tag}"), Act::AddTag(tag.clone()));
+        push(format!("add tag {tag}"), Act::AddTag(tag.clone()));
     }
     for tag in has.difference(&tags) {
-        push(format!("remove the tag {tag}"), Act::RemoveTag(tag.clone()));
+        push(format!("remove tag {tag}"), Act::RemoveTag(tag.clone()));
     }
     Ok(steps)
 }
 
-/// Takes out of a description what others have changed: it stays as it is now.
+/// Removes the settings that other processes have changed from a description, so that they are kept.
 pub(super) fn leave_to_others(
     wanted: &mut MachineDescription,
     now: &Machine,

@@ -14,7 +14,7 @@ use super::{
 };
 use crate::{Client, Machine, NodeStatus, UpdateTagNodes};
 
-/// What there is. Parts that a description does not concern are not read.
+/// The machine's current configuration. Only the parts that the description covers are read.
 #[derive(Clone, Debug)]
 pub(super) struct Snapshot {
     machine: Machine,
@@ -62,7 +62,7 @@ impl Snapshot {
         })
     }
 
-    /// What was read, as a description that leads back to it.
+    /// Converts the snapshot to a description that restores it.
     pub(super) fn description(&self) -> MachineDescription {
         let mut description = settings::describe(&self.machine);
         if let Some(storage) = &self.storage {
@@ -74,7 +74,7 @@ impl Snapshot {
         description
     }
 
-    /// The same for people and for other machines: with names and tags in the place of numbers.
+    /// Like `description`, but portable: with names and VLAN tags instead of IDs.
     pub(super) fn named_description(&self) -> MachineDescription {
         let mut description = self.description();
         if let Some(network) = &self.network {
@@ -83,7 +83,7 @@ impl Snapshot {
         description
     }
 
-    /// The same with what a description for people leaves out: power parameters, and that there is no text or kernel option.
+    /// Like `description`, but with power parameters and explicitly empty text and kernel options, for a rollback.
     pub(super) fn to_put_back(&self) -> MachineDescription {
         let mut description = self.description();
         description.power_parameters = self.region.power().cloned();
@@ -96,8 +96,7 @@ impl Snapshot {
         description
     }
 
-    /// The same, except for these things, which others have changed: they stay as they are now, with all that stands on the
-    /// same disks and cards.
+    /// Like `to_put_back`, but keeps the parts that other processes changed, and everything on the same disks and NICs.
     pub(super) fn to_put_back_beside(
         &self,
         now: &Self,
@@ -143,14 +142,14 @@ impl Snapshot {
         &self.machine
     }
 
-    /// Takes over what a newer answer says of interfaces, which MAAS changes along with others.
+    /// Updates the interfaces from a newer response, because MAAS changes related interfaces together.
     pub(super) fn refresh_interfaces(&mut self, machine: &Machine) {
         if let Some(network) = &mut self.network {
             network.refresh_interfaces(machine);
         }
     }
 
-    /// Remembers what goes by these steps. When some of them are done, the rest may no longer tell why.
+    /// Records what these steps delete. After some have run, replanning may no longer be able to tell.
     pub(super) fn remember_what_goes(&mut self, steps: &[Step]) {
         let Some(storage) = &mut self.storage else {
             return;
@@ -259,13 +258,13 @@ impl Snapshot {
                 return Err(Error::new(
                     ErrorKind::StateConflict,
                     format!(
-                        "{} is {}, and MAAS changes {what} only while a machine is {}",
+                        "{} is {}, but MAAS can only change {what} when a machine is {}",
                         self.machine.hostname,
                         self.machine.status_name,
                         allowed.join(" or ")
                     ),
                 )
-                .with_hint(format!("this would be to {}", step.what)));
+                .with_evidence("blocked step", step.what.clone()));
             }
         }
         Ok(())
@@ -319,7 +318,7 @@ impl Snapshot {
     }
 }
 
-/// Whether a step says that it changes this setting.
+/// Whether a step lists this setting among its differences.
 fn is_named(step: &Step, thing: &Thing) -> bool {
     let mut named = step.differences.iter();
     matches!(thing, Thing::Setting(setting) if named.any(|it| it.name == *setting))

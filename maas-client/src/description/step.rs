@@ -42,10 +42,10 @@ impl Difference {
 /// One call.
 #[derive(Clone, Debug)]
 pub(super) struct Step {
-    /// What it does, in words.
+    /// A description of the step.
     pub(super) what: String,
     pub(super) act: Act,
-    /// What it changes. Several steps may be needed for one difference.
+    /// The differences that it resolves. One difference can take several steps.
     pub(super) differences: Vec<Difference>,
 }
 
@@ -64,7 +64,7 @@ pub(super) enum Act {
     Interface(String, network::Act),
 }
 
-/// What a list of steps changes, each thing once.
+/// Returns the differences that the steps resolve, without duplicates.
 pub(super) fn differences(
     steps: Vec<Step>,
     wiped_disks: &[String],

@@ -1,4 +1,5 @@
-//! Deployments side by side, in rounds. Each round asks once for all machines, sees to those that ended, and begins the next.
+//! Runs deployments concurrently. Each round polls all machines once, handles finished deployments, and starts new
+//! ones.
 
 use std::{
     collections::{BTreeMap, HashMap, HashSet, VecDeque},
@@ -23,11 +24,11 @@ use super::{
     watch::{Changed, IDS, Position},
 };
 
-/// How long a deployment may take if the caller does not say.
+/// The default timeout for one deployment.
 const USUAL: Duration = Duration::from_secs(3600);
-/// Rounds in which nothing has happened cost little, so there is no need to make them rare.
+/// Maximum delay between rounds. An idle round is cheap.
 const SLOWEST: Duration = Duration::from_secs(8);
-/// What is known of a free machine holds so long: then it is read again before anybody asks for it.
+/// Maximum age of a cached free machine before it is read again for allocation.
 const FRESH: Duration = Duration::from_secs(10);
 /// The note by which an operation knows its machines where the caller has named them for purposes of his own.
 const OPERATION: &str = "palette-maas.operation";
@@ -49,7 +50,7 @@ enum Cause {
     TimedOut,
     /// MAAS would not begin.
     Refused(Error),
-    /// Somebody else released or took it.
+    /// Another process released or reallocated the machine.
     Gone,
 }
 
@@ -58,15 +59,15 @@ struct Failure {
     timed_out: bool,
 }
 
-/// What came of an attempt to begin, or to give up.
+/// The result of starting or abandoning a deployment.
 enum Begun {
     Deploying(Active),
     Failed(Failure),
-    /// Somebody else was faster.
+    /// Another process allocated the machine first.
     Taken(String),
     /// It was about to be given up, and is Deployed.
     Deployed(Machine),
-    /// The server cannot answer now.
+    /// MAAS is temporarily unavailable.
     Later(Machine, Error),
     /// No other machine would do better.
     Wrong(Error),
@@ -80,9 +81,9 @@ pub(super) struct Batch<'a> {
     count: usize,
     /// How to deploy each of them.
     deployment: DeployOptions,
-    /// By this name the machines of this operation are found. MAAS forgets it when a machine is given back, whoever does that.
+    /// Identifies the machines of this operation. MAAS clears it whenever a machine is released.
     agent_name: String,
-    /// What is noted on them, if others may use the same name.
+    /// The annotation that marks the machines, if other callers may use the same agent name.
     mark: Option<String>,
     ready: MachineFilter,
     facts: Option<Facts>,
@@ -102,9 +103,9 @@ pub(super) struct Batch<'a> {
     refusal: Option<Error>,
     /// Since when there are too few free machines.
     searching: Option<Timestamp>,
-    /// Whether no machine can become free that was not tried, once that was asked.
+    /// Whether no untried machine can become free. `None` until checked.
     is_hopeless: Option<bool>,
-    /// When the server answered last.
+    /// The time of the last response.
     answered: Timestamp,
 }
 
@@ -118,7 +119,7 @@ impl<'a> Batch<'a> {
     ) -> Result<Self, Error> {
         if let Some(attempts) = options.attempts.filter(|attempts| *attempts < count) {
             return Err(Error::invalid_input(format!(
-                "`attempts`: {count} machines are wanted, and only {attempts} may be tried"
+                "`attempts` ({attempts}) must be at least the number of machines to deploy ({count})"
             )));
         }
         let client = &machines.client;
@@ -144,7 +145,7 @@ impl<'a> Batch<'a> {
         };
         let listed = client.clock().now();
         let candidates = machines.list(&ready).await?.into_items();
-        // Without these facts MAAS itself says what is wrong, only later.
+        // Without these facts, MAAS reports the same problems later.
         let facts = match &candidates[..] {
             [] => None,
             some => Facts::gather(client, some).await.ok(),
@@ -177,7 +178,7 @@ impl<'a> Batch<'a> {
         Ok(batch)
     }
 
-    /// Deploys until all machines are there, or no more can come; the error says why.
+    /// Deploys until enough machines are deployed or no candidates remain.
     pub(super) async fn run(self) -> (Self, Result<(), Error>) {
         let mut options = self.wait.clone();
         // Each deployment has a limit of its own.
@@ -190,25 +191,24 @@ impl<'a> Batch<'a> {
         let client = self.machines.client.clone();
         let batch = Mutex::new(self);
         let poll = || async { batch.lock().await.poll().await };
-        let ended = client.waiter(&options, subject).wait(poll).await;
+        let waiter = client.waiter(&options, subject);
+        let ended = waiter.waiting_for("the deployment").wait(poll).await;
         let mut batch = batch.into_inner();
         let ended = match ended {
             Ok(()) if batch.deployed.len() == batch.count => Ok(()),
             Ok(()) => Err(batch.shortage().await),
             Err(error) => Err(match &batch.under_way()[..] {
                 [] => error,
-                left => {
-                    let left = format_names(left.iter().copied());
-                    let left = format!("allocated, or still being deployed: {left}");
-                    let hint = error.hint().map(|hint| format!("{hint}; {left}"));
-                    error.with_hint(hint.unwrap_or(left))
-                }
+                left => error.with_evidence(
+                    "still allocated or deploying",
+                    format_names(left.iter().copied()),
+                ),
             }),
         };
         (batch, ended)
     }
 
-    /// The machines that were begun and have not ended.
+    /// The machines whose deployment has started but not finished.
     fn under_way(&self) -> Vec<&str> {
         let deployed = self.deployed.iter().map(|machine| &machine.system_id);
         let failed = self.failures.iter().map(|it| &it.diagnosis.system_id);
@@ -220,7 +220,7 @@ impl<'a> Batch<'a> {
         left
     }
 
-    /// What is known of each machine that failed.
+    /// The diagnosis of each failed machine.
     pub(super) fn diagnoses(&self) -> Vec<Diagnosis> {
         let failures = self.failures.iter();
         failures.map(|failure| failure.diagnosis.clone()).collect()
@@ -284,7 +284,7 @@ impl<'a> Batch<'a> {
         self.wait.timeout.unwrap_or(USUAL)
     }
 
-    /// So many machines can be begun now.
+    /// The number of deployments that can start now.
     fn open(&self) -> usize {
         let begun = self.deployed.len() + self.active.len();
         let attempts = self
@@ -378,7 +378,7 @@ impl<'a> Batch<'a> {
             .any(|seen| !self.tried.contains_key(&seen.system_id)))
     }
 
-    /// Begins as many deployments as there is room for.
+    /// Starts as many deployments as the limits allow.
     async fn begin(&mut self) -> Result<(), Error> {
         loop {
             self.refresh().await?;
@@ -455,9 +455,9 @@ impl<'a> Batch<'a> {
 
     async fn begin_one(&self, candidate: Machine) -> Begun {
         let client = &self.machines.client;
-        // From here on it may be ours, whoever ends the call.
+        // From here on the machine may be allocated, even if the call is interrupted.
         client.begins(&candidate);
-        // Until it is ours nothing may be done with it, whatever goes wrong.
+        // Never touch the machine until the allocation has succeeded.
         let machine = match self.allocate(&candidate.system_id).await {
             Ok(Some(machine)) => machine,
             nothing => {
@@ -490,7 +490,7 @@ impl<'a> Batch<'a> {
         .await
     }
 
-    /// Notes on a machine which operation has it, where its name does not say so.
+    /// Annotates a machine with its operation, if the agent name does not identify it.
     async fn note(&self, machine: &Machine) -> Result<(), Error> {
         let Some(mark) = &self.mark else {
             return Ok(());
@@ -500,10 +500,10 @@ impl<'a> Batch<'a> {
         handle.set_workload_annotations(&note).await.map(drop)
     }
 
-    /// Those of these machines that this operation still has, by system id, as they are now.
+    /// Returns the current state of the machines that this operation still owns, by system ID.
     ///
-    /// MAAS has no lock on a machine: `deploy` and `release` act on whatever it is by then, and programs often share a user. What was
-    /// given back has lost the name and the note, so whoever takes it next is not mistaken for this operation.
+    /// `deploy` and `release` have no preconditions in MAAS, and processes often share a user. Releasing a machine
+    /// clears its agent name and annotation, so its next owner is not mistaken for this operation.
     async fn ours(&self, system_ids: &[String]) -> Result<HashMap<String, Machine>, Error> {
         let mut ours = HashMap::new();
         for ids in system_ids.chunks(IDS) {
@@ -537,7 +537,7 @@ impl<'a> Batch<'a> {
         note.is_some() && note != self.mark.as_ref()
     }
 
-    /// Allocates this machine; `None` if somebody else was faster.
+    /// Allocates this machine. Returns `None` if another process allocated it first.
     async fn allocate(&self, system_id: &str) -> Result<Option<Machine>, Error> {
         let wanted = AllocateOptions::new()
             .system_id(system_id)
@@ -561,7 +561,7 @@ impl<'a> Batch<'a> {
         Ok(None)
     }
 
-    /// Gives the order to deploy a machine that is ours.
+    /// Starts deploying an allocated machine.
     async fn install(&self, active: Active) -> Begun {
         let handle = self.machines.client.machine(&active.machine.system_id);
         let error = match handle.deploy(&self.deployment).await {
@@ -580,7 +580,7 @@ impl<'a> Batch<'a> {
             .keys()
             .any(|field| field == "storage" || field == "network");
         match error.kind() {
-            // The next poll says whether the order has arrived.
+            // The next poll shows whether the request took effect.
             ErrorKind::OutcomeUnknown
             | ErrorKind::Connect
             | ErrorKind::Transport
@@ -593,12 +593,12 @@ impl<'a> Batch<'a> {
         }
     }
 
-    /// Gives a machine back after what any other would have met as well, so that it is as good as before.
+    /// Releases a machine after an error that any other machine would have caused too.
     async fn refuse(&self, machine: Machine, error: Error) -> Begun {
         let client = &self.machines.client;
         let ids = std::slice::from_ref(&machine.system_id);
         let released = match self.under_our_name(ids).await {
-            // What failed may have been the note itself.
+            // The annotation itself may be what failed.
             Ok(found) if found.iter().any(|it| !self.is_of_another(it)) => {
                 let handle = client.machine(&machine.system_id);
                 handle.release(&ReleaseOptions::new()).await.map(drop)
@@ -607,7 +607,7 @@ impl<'a> Batch<'a> {
             Err(error) => Err(error),
         };
         if released.is_err() {
-            let hint = format!("{} is still allocated: release it", machine.hostname);
+            let hint = format!("release {}, which is still allocated", machine.hostname);
             return Begun::Wrong(error.with_hint(hint));
         }
         client.ended(&machine);
@@ -625,7 +625,7 @@ impl<'a> Batch<'a> {
         let is_due =
             |active: &&Active| is_late(active) || !active.began || has_changed(&active.machine);
         let active = self.active.iter().filter(is_due).map(|it| &it.machine);
-        // While the last machines are installed, somebody may release the first ones, and another program take them.
+        // While the last machines are deploying, another process may release and reallocate the first ones.
         let deployed = self.deployed.iter().filter(|it| has_changed(it));
         let due: Vec<_> = active
             .chain(deployed)
@@ -685,7 +685,7 @@ impl<'a> Batch<'a> {
         Ok(())
     }
 
-    /// Finds out why, and does with the machine what was asked. That a machine resists is a part of its diagnosis.
+    /// Diagnoses a failure and runs the `after_failure` action. An error in that action is added to the diagnosis.
     async fn give_up(&self, mut machine: Machine, mut cause: Cause) -> Begun {
         let client = &self.machines.client;
         let handle = client.machine(&machine.system_id);
@@ -715,7 +715,7 @@ impl<'a> Batch<'a> {
                         began: true,
                     });
                 }
-                // Somebody has begun it anew, and waits for it.
+                // Another process has restarted the deployment and is waiting for it.
                 (Ok(Some(now)), Cause::Failed)
                     if matches!(now.status, NodeStatus::Deploying | NodeStatus::Deployed) =>
                 {
@@ -728,7 +728,7 @@ impl<'a> Batch<'a> {
         }
         match &cause {
             Cause::Failed if machine.status == NodeStatus::Allocated => {
-                "its deployment was stopped".clone_into(&mut diagnosis.reason);
+                "the deployment was aborted".clone_into(&mut diagnosis.reason);
             }
             Cause::Failed if diagnosis.reason.is_empty() && diagnosis.failed_scripts.is_empty() => {
                 diagnosis.reason.clone_from(&machine.status_name);
@@ -736,14 +736,15 @@ impl<'a> Batch<'a> {
             Cause::Failed => {}
             Cause::TimedOut => {
                 diagnosis.reason = format!(
-                    "not Deployed within {}; the last status is {}",
+                    "the deployment timed out after {}; last status: {}",
                     format_duration(self.limit()),
                     machine.status_name
                 );
             }
             Cause::Refused(error) => error.message().clone_into(&mut diagnosis.reason),
             Cause::Gone => {
-                "somebody else released or took it".clone_into(&mut diagnosis.reason);
+                "another user or process released or reallocated the machine"
+                    .clone_into(&mut diagnosis.reason);
             }
         }
         let comment = format!("deployment failed: {diagnosis}");
@@ -763,7 +764,7 @@ impl<'a> Batch<'a> {
         match after {
             Ok(()) => client.ended(&machine),
             Err(error) => {
-                diagnosis.reason = format!("{}; afterwards: {error}", diagnosis.reason);
+                diagnosis.reason = format!("{}; cleanup also failed: {error}", diagnosis.reason);
             }
         }
         Begun::Failed(Failure {
@@ -772,26 +773,31 @@ impl<'a> Batch<'a> {
         })
     }
 
-    /// Why machines are missing.
+    /// Builds the error that explains why too few machines were deployed.
     async fn shortage(&mut self) -> Error {
         if let Some(refusal) = self.refusal.take() {
             return refusal;
         }
         let there = match self.count {
             1 => String::new(),
-            count => format!("{} of {count} machines are deployed; ", self.deployed.len()),
+            count => format!(
+                "deployed only {} of {count} machines: ",
+                self.deployed.len()
+            ),
         };
         if let Some(Failure { diagnosis, .. }) = self.failures.last() {
             let took_too_long = self.failures.iter().all(|failure| failure.timed_out);
             let (kind, what) = if took_too_long {
-                (ErrorKind::Timeout, "took too long")
+                (ErrorKind::Timeout, "timed out")
             } else {
                 (ErrorKind::FailedState, "failed")
             };
             let last = format!("{}: {diagnosis}", diagnosis.hostname);
             let message = match self.failures.len() {
-                1 => format!("{there}1 machine {what}, and there is no other to try: {last}"),
-                count => format!("{there}{count} machines {what}, the last of them {last}"),
+                1 => format!(
+                    "{there}the deployment {what} and no other machine is available: {last}"
+                ),
+                count => format!("{there}{count} deployments {what}, most recently {last}"),
             };
             return Error::new(kind, message);
         }
@@ -808,7 +814,7 @@ impl<'a> Batch<'a> {
                     "{there}no machine became free within {}",
                     format_duration(waited)
                 ),
-                None => format!("{there}no free machine meets all conditions"),
+                None => format!("{there}no available machine matches the constraints"),
             };
         let error = Error::new(ErrorKind::NoMatchingMachine, message);
         let named = match &self.options.deployment.agent_name {
@@ -820,13 +826,10 @@ impl<'a> Batch<'a> {
         };
         let strict = self.machines.why_none(self.options.machines.give()).await;
         let reasons: Vec<_> = named.into_iter().chain(strict).collect();
-        if reasons.is_empty() {
-            return error;
-        }
-        error.with_hint(reasons.join("; "))
+        error.with_evidence("reason", reasons.join("; "))
     }
 
-    /// What is wrong with every machine alike is wrong with the call.
+    /// A problem that affects every machine is an error in the arguments.
     fn kind_of_skipped(&self) -> ErrorKind {
         let all = |codes: &[&str]| {
             let mut skipped = self.skipped.iter();
@@ -845,7 +848,7 @@ impl<'a> Batch<'a> {
     }
 }
 
-/// Whether the server may answer later. Where it says nothing of that, a second attempt could do harm, but a later poll does none.
+/// Whether the error may be temporary. Retrying the request could be harmful, but polling again is not.
 pub(super) fn is_passing(error: &Error) -> bool {
     error.is_retryable() || error.kind() == ErrorKind::Unavailable
 }
@@ -854,7 +857,12 @@ pub(super) fn is_passing(error: &Error) -> bool {
 fn unique_name() -> Result<String, Error> {
     let mut bytes = [0; 12];
     let drawn = SystemRandom::new().fill(&mut bytes);
-    drawn.map_err(|_| Error::new(ErrorKind::Internal, "the system has no random numbers"))?;
+    drawn.map_err(|_| {
+        Error::new(
+            ErrorKind::Internal,
+            "the system's random number generator failed",
+        )
+    })?;
     Ok(format!("palette-maas-{}", URL_SAFE_NO_PAD.encode(bytes)))
 }
 

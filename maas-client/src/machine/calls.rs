@@ -8,7 +8,6 @@ use http::Method;
 use sdk_transport::{
     Error, ErrorKind, List, Secret, Suggestion, WaitOptions,
     definition::{IntoMany, ToArg, calls},
-    message,
 };
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
@@ -91,12 +90,9 @@ impl Machines {
             .into_iter()
             .find(|machine| domain.is_empty() || machine.fqdn == hostname);
         found.ok_or_else(|| {
-            Error::new(
-                ErrorKind::NotFound,
-                format!("no machine has the hostname `{hostname}`"),
-            )
-            .with_operation("machine.find")
-            .with_hint("give the name in the right case")
+            Error::new(ErrorKind::NotFound, format!("machine {hostname} not found"))
+                .with_operation("machine.find")
+                .with_hint("check the spelling; hostnames are case-sensitive")
         })
     }
 
@@ -120,17 +116,14 @@ impl Machines {
         };
         Err(match (error.kind(), &options.agent_name) {
             (ErrorKind::NoMatchingMachine, _) => match self.why_none(options.give()).await {
-                Some(reason) => {
-                    let hint = error.hint().map(|hint| format!("{reason}; {hint}"));
-                    error.with_hint(hint.unwrap_or(reason))
-                }
+                Some(reason) => error.with_evidence("reason", reason),
                 None => error,
             },
             (ErrorKind::OutcomeUnknown, Some(name)) => error.with_hint(format!(
-                "list the machines with agent_name `{name}`: one more than before means that it was allocated"
+                "before you retry, list the machines with agent name \"{name}\" to see whether one was allocated"
             )),
             (ErrorKind::OutcomeUnknown, None) => error.with_hint(
-                message!["look for a machine that is Allocated to you; with ", Suggestion::argument("agent_name"), " set, you could list by it"],
+                "before you retry, check whether a new machine is Allocated to you",
             ),
             _ => error,
         })
@@ -593,7 +586,7 @@ impl MachineHandle {
         Ok(released.unwrap_or(begun))
     }
 
-    // A second release would do no harm to a machine that is free, but somebody else may have taken it by then.
+    // Repeating a release is harmless for a free machine, but another user may have allocated it by then.
     #[post("machines/{system_id}/", op = "release", called = "release", owner)]
     async fn begin_release(&self, options: &ReleaseOptions) -> Result<Machine, Error>;
 
@@ -716,7 +709,7 @@ impl MachineHandle {
             .call(Method::POST, &path, &op, Some(Body::Form(fields.clone())))
             .await;
         let answer = match written {
-            // Nothing was done: operations that only read are asked for with GET.
+            // Nothing happened: read-only operations require GET.
             Err(error) if error.message().starts_with("Unrecognised signature") => {
                 let query = op.and(fields);
                 self.client.call(Method::GET, &path, &query, None).await?

@@ -7,7 +7,7 @@ use std::{collections::HashMap, ops::Range};
 
 use saphyr_parser::{Event, Parser, ScalarStyle, ScanError, Span, Tag};
 
-/// What cloud-init expects at the top.
+/// The top-level YAML type that cloud-init expects.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Top {
     /// `#cloud-config`.
@@ -16,7 +16,7 @@ pub(super) enum Top {
     List,
 }
 
-/// A mistake and where it is. It quotes nothing: a cloud-config holds passwords.
+/// An error and its line. It quotes no content, because a cloud-config can contain passwords.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct Mistake {
     /// From 1.
@@ -24,42 +24,41 @@ pub(super) struct Mistake {
     pub(super) what: &'static str,
 }
 
-const TAB: &str = "a tab, where YAML takes only spaces";
-const CONTROL: &str = "an invisible control character, which YAML does not take";
-const TEMPLATE: &str = "a template that was not filled in: put the value where the braces are; where cloud-init has to do that, the first line is `## template: jinja`";
-const MERGE: &str = "a mark that Git leaves where a merge has a conflict";
-const COLON: &str = "a space is missing behind a colon";
-const QUOTE: &str = "a quote that does not end";
-const TEXT_AT_TOP: &str =
-    "a text, where cloud-init expects names with values, such as `packages: [htop]`";
-const OTHER: &str = "this is no YAML: check the indentation, brackets and quotes";
+const TAB: &str = "YAML requires spaces instead of tabs";
+const CONTROL: &str = "YAML does not allow control characters";
+const TEMPLATE: &str = "unexpanded template placeholder; replace it, or make `## template: jinja` the first line so that cloud-init expands it";
+const MERGE: &str = "unresolved Git merge conflict marker";
+const COLON: &str = "missing space after a colon";
+const QUOTE: &str = "unterminated quote";
+const TEXT_AT_TOP: &str = "expected a mapping such as `packages: [htop]`, found a string";
+const OTHER: &str = "invalid YAML; check the indentation, brackets and quotes";
 
-/// What the parser says, and what that is to a reader.
+/// Parser messages, and their explanations for users.
 const CAUSES: [(&str, &str); 7] = [
     (
         "unknown escape character",
-        "a backslash that means nothing in double quotes: use single quotes",
+        "invalid escape sequence in double quotes; use single quotes",
     ),
     (
         "trailing content after",
-        "a text goes on behind its closing quote: put all of it in quotes",
+        "unexpected text after a closing quote; quote the whole value",
     ),
     ("quoted scalar", QUOTE),
     (
         "unexpected character",
-        "a value begins with a character that has a meaning in YAML, such as `@`, `%` or a backtick: put it in quotes",
+        "a value starts with a reserved character such as `@`, `%` or a backtick; quote the value",
     ),
     (
         "unknown anchor",
-        "a value begins with `*`, which refers to another one in YAML: put it in quotes",
+        "a value starts with `*`, which YAML reads as an alias; quote the value",
     ),
     (
         "mapping values are not allowed",
-        "a colon does not fit here: check the indentation, and put a text with a colon in quotes",
+        "unexpected colon; check the indentation, and quote values that contain a colon",
     ),
     ("", OTHER),
 ];
-/// What the parser refuses and PyYAML takes.
+/// Errors that this parser reports for input that PyYAML accepts.
 const STRICTER: [&str; 5] = [
     "invalid indentation",
     "invalid indentation in flow construct",
@@ -67,9 +66,9 @@ const STRICTER: [&str; 5] = [
     "comments must be separated from other tokens by whitespace",
     "plain scalar cannot start with '-' followed by ,[]{}",
 ];
-/// What the parser says of a quoted text whose next lines are indented less, which PyYAML takes as well.
+/// The parser's error for a quoted string with outdented continuation lines, which PyYAML also accepts.
 const OUTDENTED_QUOTE: &str = "invalid indentation in quoted scalar";
-/// How many such texts are read.
+/// Maximum number of such strings to tolerate.
 const OUTDENTED_QUOTES: usize = 50;
 /// The types that PyYAML knows by name.
 const TYPES: [&str; 12] = [
@@ -87,7 +86,7 @@ const TYPES: [&str; 12] = [
     "map",
 ];
 
-/// The first mistake for which cloud-init would leave out all of `text`.
+/// Returns the first error that would make cloud-init ignore all of `text`.
 pub(super) fn mistake(text: &str, top: Top) -> Option<Mistake> {
     let mut letters: Vec<char> = text.chars().collect();
     for _ in 0..OUTDENTED_QUOTES {
@@ -133,7 +132,7 @@ enum Kind {
     Mapping,
 }
 
-/// A list or mapping that has begun and not yet ended.
+/// An unfinished list or mapping.
 struct Open {
     kind: Kind,
     /// In a mapping: the name was read, its value was not.
@@ -184,8 +183,7 @@ impl Reader {
         let (kind, anchor, tag) = match event {
             Event::DocumentStart(_) => {
                 self.documents += 1;
-                return (self.documents > 1)
-                    .then_some("a second document begins, and cloud-init takes only one");
+                return (self.documents > 1).then_some("cloud-init accepts only one YAML document");
             }
             Event::SequenceEnd | Event::MappingEnd => {
                 self.open.pop();
@@ -198,7 +196,7 @@ impl Reader {
             Event::Scalar(text, style, anchor, tag) => {
                 let is_plain = *style == ScalarStyle::Plain && tag.is_none();
                 if is_plain && text == "=" {
-                    return Some("`=` alone has a meaning in YAML: put it in quotes");
+                    return Some("a bare `=` is reserved in YAML; quote it");
                 }
                 merges = is_plain && text == "<<";
                 let is_nothing = is_plain && ["", "~", "null", "Null", "NULL"].contains(&&**text);
@@ -214,7 +212,7 @@ impl Reader {
             _ => return None,
         };
         if tag.as_deref().is_some_and(|tag| !is_known(tag)) {
-            return Some("a tag (`!…`) that cloud-init does not know");
+            return Some("cloud-init does not support this YAML tag (`!…`)");
         }
         if anchor > 0 {
             self.anchors.insert(anchor, kind);
@@ -230,17 +228,17 @@ impl Reader {
         mistake
     }
 
-    /// Puts a value where it stands, and says why it may not stand there.
+    /// Adds a value at the current position. Returns the reason if it is not allowed there.
     fn place(&mut self, kind: Kind, merges: bool) -> Option<&'static str> {
         let is_single = matches!(kind, Kind::Text | Kind::Nothing);
         let Some(open) = self.open.last_mut() else {
             return match (self.top, kind) {
                 (_, Kind::Nothing) | (Top::Names, Kind::Mapping) | (Top::List, Kind::List) => None,
-                (Top::Names, Kind::List) => Some(
-                    "a list, where cloud-init expects names with values, such as `packages: [htop]`",
-                ),
+                (Top::Names, Kind::List) => {
+                    Some("expected a mapping such as `packages: [htop]`, found a list")
+                }
                 (Top::Names, _) => Some(TEXT_AT_TOP),
-                (Top::List, _) => Some("an archive has to be a list"),
+                (Top::List, _) => Some("a cloud-config archive must be a list"),
             };
         };
         if open.kind == Kind::List {
@@ -250,10 +248,10 @@ impl Reader {
         if open.has_name {
             open.merges = merges;
             return (!is_single).then_some(
-                "a list or mapping, where a name is expected: put a text with brackets or braces in quotes",
+                "expected a key, found a list or mapping; quote text that contains brackets or braces",
             );
         }
-        (open.merges && is_single).then_some("`<<` takes an alias of a mapping, such as `*base`")
+        (open.merges && is_single).then_some("`<<` requires an alias of a mapping, such as `*base`")
     }
 }
 
@@ -274,7 +272,7 @@ fn is_known(tag: &Tag) -> bool {
         || tag.is_yaml_core_schema() && TYPES.contains(&tag.suffix.as_str())
 }
 
-/// Where a quoted or block text is. The parser adds the white space behind a closing quote.
+/// The span of a quoted or block scalar. The parser includes the whitespace after a closing quote.
 fn extent(letters: &[char], style: ScalarStyle, span: Span) -> Range<usize> {
     let (start, end) = (span.start.index(), span.end.index().min(letters.len()));
     if matches!(style, ScalarStyle::Literal | ScalarStyle::Folded) {
@@ -285,7 +283,7 @@ fn extent(letters: &[char], style: ScalarStyle, span: Span) -> Range<usize> {
     start..start + length.unwrap_or_default()
 }
 
-/// The index of the quote that ends the text which begins at `start`.
+/// The index of the closing quote of the string that starts at `start`.
 fn closing_quote(letters: &[char], start: usize) -> Option<usize> {
     let quote = *letters.get(start)?;
     let mut index = start + 1;
@@ -330,7 +328,7 @@ fn odd_character(
     None
 }
 
-/// The mistake by its cause, which the parser often notices only on a later line.
+/// Finds the root cause of an error, which the parser often reports on a later line.
 fn explained(text: &str, line: usize, what: &'static str) -> Mistake {
     let is_mark = |line: &str| line.starts_with("<<<<<<< ") || line.starts_with(">>>>>>> ");
     if let Some((_, line)) = text.lines().zip(1..).find(|(line, _)| is_mark(line)) {
@@ -355,7 +353,7 @@ fn explained(text: &str, line: usize, what: &'static str) -> Mistake {
     Mistake { line: last, what }
 }
 
-/// Whether a line begins like `name:value`.
+/// Whether a line starts like `name:value`.
 fn lacks_space(line: &str) -> bool {
     let line = line.trim_start_matches([' ', '-']);
     let is_part = |letter: char| letter.is_alphanumeric() || "_-.".contains(letter);

@@ -149,7 +149,7 @@ impl Machines {
             (Err(error), _) => Err(error),
             (Ok(()), None) => Err(Error::new(
                 ErrorKind::Internal,
-                "the deployment ended without a machine",
+                "the deployment finished without returning a machine",
             )),
         }
     }

@@ -103,7 +103,8 @@ fn image(machine: &Machine, options: &DeployOptions, facts: &DeployFacts, proble
             .map(|image| image.name.as_str())
             .collect();
         let known = known.into_iter().collect::<Vec<_>>().join(", ");
-        let message = format!("there is no image `{series}` for {wanted}; there is {known}");
+        let message =
+            format!("MAAS has no image \"{series}\" for {wanted}; available images: {known}");
         return problems.add(true, "image", message);
     }
     let kernels = kernels_of(fitting.iter().map(|image| **image), &wanted);
@@ -112,11 +113,11 @@ fn image(machine: &Machine, options: &DeployOptions, facts: &DeployFacts, proble
         .any(|image| image.name.starts_with("ubuntu/"));
     if is_ubuntu && kernels.is_empty() {
         let message = format!(
-            "`{series}` has no kernel, and MAAS installs Ubuntu only with one: upload the image under `custom/`"
+            "image \"{series}\" has no kernel, which MAAS requires for Ubuntu; upload the image under `custom/`"
         );
         return problems.add(true, "kernel", message);
     }
-    // MAAS chooses a kernel itself where the name is that of none, such as `generic`.
+    // MAAS chooses the kernel if the name is not a specific kernel, such as `generic`.
     let is_kernel = |name: &&String| name.split('-').any(|part| ["ga", "hwe"].contains(&part));
     let named = options.hwe_kernel.as_ref().filter(is_kernel);
     // Other systems are installed with a kernel of Ubuntu: of the release that their image names, or else of one that the region chooses.
@@ -131,7 +132,8 @@ fn image(machine: &Machine, options: &DeployOptions, facts: &DeployFacts, proble
         && !offered.contains(&kernel.as_str())
     {
         let offered = offered.join(", ");
-        let message = format!("`{series}` has no kernel `{kernel}`; it has {offered}");
+        let message =
+            format!("image \"{series}\" has no kernel \"{kernel}\"; available kernels: {offered}");
         problems.add(true, "kernel", message);
     }
     let oldest = machine.min_hwe_kernel.as_deref().and_then(kernel_age);
@@ -142,7 +144,7 @@ fn image(machine: &Machine, options: &DeployOptions, facts: &DeployFacts, proble
             .all(|kernel| kernel_age(kernel) < Some(oldest))
     {
         let message = format!(
-            "`{series}` has only kernels that are older than the machine's minimum `{}`",
+            "all kernels of image \"{series}\" are older than the machine's minimum kernel \"{}\"",
             machine.min_hwe_kernel.as_deref().unwrap_or_default()
         );
         problems.add(true, "kernel", message);
@@ -170,7 +172,7 @@ fn network(machine: &Machine, facts: &DeployFacts, problems: &mut Problems) {
             true,
             "network",
             format!(
-                "no interface is linked to a subnet: link one with {}",
+                "no interface is linked to a subnet; link one with {}",
                 Suggestion::Method("link_subnet")
             ),
         );
@@ -180,12 +182,12 @@ fn network(machine: &Machine, facts: &DeployFacts, problems: &mut Problems) {
         _ => problems.add(
             true,
             "network",
-            "the interface that it boots from is on no VLAN: connect it",
+            "the boot interface is not connected to a VLAN",
         ),
     }
     for subnet in automatic(machine).collect::<BTreeSet<_>>() {
         if facts.free.get(&subnet).is_some_and(|free| *free < 1.0) {
-            let message = format!("subnet {subnet} has no free address: widen it or free some");
+            let message = format!("subnet {subnet} has no free IP addresses");
             problems.add(true, "addresses", message);
         }
     }
@@ -196,17 +198,17 @@ fn power(machine: &Machine, problems: &mut Problems) {
         "" => problems.add(
             true,
             "power",
-            "no power type is set: MAAS cannot switch it on",
+            "no power type is set, so MAAS cannot power on the machine",
         ),
         "manual" => problems.add(
             false,
             "power",
-            "its power is manual: somebody must switch it on when the deployment begins",
+            "the power type is `manual`, so you must power on the machine when the deployment starts",
         ),
         _ if machine.power_state == PowerState::Error => problems.add(
             false,
             "power",
-            "its power controller did not answer last time: check its address and password",
+            "the last BMC query failed; check the BMC address and credentials",
         ),
         _ => {}
     }
@@ -218,19 +220,25 @@ fn state(machine: &Machine, facts: &DeployFacts, problems: &mut Problems) {
         NodeStatus::Ready => {}
         NodeStatus::Allocated if owner == Some(&facts.user.username) => {}
         NodeStatus::Allocated => {
-            let message = format!("it belongs to {}", owner.unwrap_or("another user"));
+            let message = format!(
+                "the machine is allocated to {}",
+                owner.unwrap_or("another user")
+            );
             problems.add(true, "owner", message);
         }
         _ => {
-            let message = format!("it is {}, neither Ready nor Allocated", machine.status_name);
+            let message = format!(
+                "the machine is {}, but must be Ready or Allocated",
+                machine.status_name
+            );
             problems.add(true, "status", message);
         }
     }
     if machine.locked {
-        problems.add(true, "locked", "it is locked: unlock it first");
+        problems.add(true, "locked", "the machine is locked");
     }
     if machine.testing_status.is_failed() {
-        problems.add(false, "tests", "its last hardware tests failed");
+        problems.add(false, "tests", "the machine failed its last hardware tests");
     }
 }
 
@@ -272,7 +280,11 @@ pub(super) fn check(
     let wiped = disks.filter(|_| !from_memory).map(|disk| disk.name.clone());
     let as_host = [options.install_kvm, options.register_vmhost].contains(&Some(true));
     if as_host && facts.user.is_no_administrator() {
-        problems.add(true, "right", "only administrators may make it a VM host");
+        problems.add(
+            true,
+            "right",
+            "only administrators can deploy a machine as a VM host",
+        );
     }
     DeployCheck {
         system_id: machine.system_id.clone(),

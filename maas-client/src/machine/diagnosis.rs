@@ -11,13 +11,13 @@ use sdk_transport::{
 use super::{Machine, MachineHandle, NodeStatus, ScriptStatus};
 use crate::{Event, EventFilter, ResultType, ScriptResultFilter};
 
-/// So much of what a script wrote is kept, from its end.
+/// How much of the end of a script's output is kept.
 const TAIL: usize = 2000;
-/// What MAAS says of an installation that failed, in the place of a reason.
+/// The text that MAAS reports instead of a reason when an installation fails.
 const REFERENCE: &str = "refer to the installation log";
 /// The installer's log, as MAAS names it.
 const INSTALLATION_LOG: &str = "install.log";
-/// So many lines at the end of a log say what went wrong: the command, its exit code, what it wrote.
+/// The number of final log lines that show a failure: the command, its exit code and its output.
 const LINES: usize = 5;
 
 /// A script that failed on a machine.
@@ -79,7 +79,7 @@ impl fmt::Display for Diagnosis {
             reported.extend(self.events.iter().map(ToString::to_string));
         }
         if reported.is_empty() {
-            return f.write_str("the server gives no reason");
+            return f.write_str("MAAS reported no reason");
         }
         sdk_transport::write_escaped!(f, "{}", reported.join("; "))
     }
@@ -108,7 +108,7 @@ impl MachineHandle {
         };
         let installations = self.script_results(&installation).await?;
         let Some(latest) = installations.into_items().into_iter().next() else {
-            let message = "MAAS has no log of an installation of this machine";
+            let message = "MAAS has no installation log for this machine";
             return Err(
                 Error::new(ErrorKind::NotFound, message).with_operation("machine.installation_log")
             );
@@ -121,7 +121,7 @@ impl MachineHandle {
 }
 
 impl MachineHandle {
-    /// What cannot be read is left out: a reason is worth more calls, but not a second failure.
+    /// Omits whatever cannot be read, so that diagnosing a failure cannot cause a second one.
     pub(crate) async fn diagnosis(&self, machine: &Machine) -> Diagnosis {
         let latest = EventFilter::new().system_id(&self.system_id).limit(5);
         let events = self.client.events();
@@ -214,7 +214,7 @@ mod tests {
             ..FailedScript::default()
         };
         let mut diagnosis = Diagnosis::default();
-        assert_eq!(diagnosis.to_string(), "the server gives no reason");
+        assert_eq!(diagnosis.to_string(), "MAAS reported no reason");
         // One disk after the other.
         diagnosis.failed_scripts = vec![script.clone(), script];
         assert_eq!(

@@ -35,9 +35,9 @@ const ESXI_LAYOUTS: [&[Option<u64>]; 3] = [
     ],
 ];
 
-/// Something that stands in the way of an installation.
+/// A problem that can prevent an installation.
 pub(super) struct LayoutProblem {
-    /// Whether MAAS refuses for certain.
+    /// Whether MAAS is certain to reject the deployment.
     pub(super) fatal: bool,
     pub(super) code: &'static str,
     pub(super) message: String,
@@ -68,7 +68,7 @@ fn filesystems(machine: &Machine) -> impl Iterator<Item = (&BlockDevice, &Filesy
     })
 }
 
-/// Whether a device is a bcache or lies on one; `None` if the machine does not tell, as it names its bcaches by number only.
+/// Whether a device is or depends on a bcache. `None` if unknown, because the machine lists its bcaches only by ID.
 fn is_on_bcache(machine: &Machine, device: &BlockDevice) -> Option<bool> {
     if device.kind != BlockDeviceType::Virtual || machine.bcaches.is_empty() {
         return Some(false);
@@ -101,12 +101,12 @@ fn problems_for_esxi(machine: &Machine) -> Option<LayoutProblem> {
     (is_laid_out && !has_datastore).then(|| {
         LayoutProblem::new(
             true,
-            "its disk is laid out for VMware ESXi, but has no datastore: create one, or set the storage layout again",
+            "the storage layout is for VMware ESXi but has no datastore; create one, or set the storage layout again",
         )
     })
 }
 
-/// Disks that the installer cannot tell apart.
+/// Finds disks that the installer cannot distinguish.
 pub(super) fn look_alikes(machine: &Machine) -> Option<LayoutProblem> {
     let disks = &machine.physicalblockdevice_set;
     let has_double = |disk: &&BlockDevice| disks.iter().any(|other| disk.looks_like(other));
@@ -117,14 +117,14 @@ pub(super) fn look_alikes(machine: &Machine) -> Option<LayoutProblem> {
         .collect();
     (!names.is_empty()).then(|| {
         let message = format!(
-            "the system may be installed on another disk than MAAS shows: {} have the same model and serial number, by which the installer finds them",
+            "the OS may be installed on the wrong disk, because {} have the same model and serial number",
             names.join(" and ")
         );
         LayoutProblem::new(false, message)
     })
 }
 
-/// What stands in the way of installing this system's release, e.g. `centos` and `centos70`.
+/// Returns the problems with installing an OS release, such as `centos` and `centos70`.
 pub(super) fn problems(machine: &Machine, system: &str, release: &str) -> Vec<LayoutProblem> {
     if system == "esxi" {
         return problems_for_esxi(machine).into_iter().collect();
@@ -142,24 +142,27 @@ pub(super) fn problems(machine: &Machine, system: &str, release: &str) -> Vec<La
     if root_on_bcache.is_none() {
         problems.push(LayoutProblem {
             code: "root_filesystem",
-            ..LayoutProblem::new(true, "nothing is mounted at `/`: set a storage layout")
+            ..LayoutProblem::new(
+                true,
+                "no filesystem is mounted at `/`; set a storage layout",
+            )
         });
     }
     let boots_elsewhere = mounted_at("/boot").any(|on_bcache| on_bcache != Some(true));
     if !boots_elsewhere && root_on_bcache.is_some_and(|on_bcache| on_bcache != Some(false)) {
         problems.push(LayoutProblem::new(
             root_on_bcache == Some(Some(true)),
-            "`/` is on a bcache, from which no machine boots: mount `/boot` elsewhere",
+            "the machine cannot boot from a bcache device; mount `/boot` on another device",
         ));
     }
     let is_arm = machine.architecture.starts_with("arm64/");
     let boot_method = machine.bios_boot_method.as_deref().unwrap_or_default();
     if !boots_elsewhere && is_arm && boot_method != "uefi" {
-        // Without a known way of booting, MAAS asks what the machine's IPMI is set to, which is not shown.
+        // If the boot method is unknown, MAAS uses the machine's IPMI setting, which is not visible here.
         let is_certain = !boot_method.is_empty() || machine.power_type != "ipmi";
         problems.push(LayoutProblem::new(
             is_certain,
-            "an ARM machine without UEFI needs a partition for `/boot`: set a storage layout",
+            "an ARM machine without UEFI needs a `/boot` partition; set a storage layout",
         ));
     }
     let has = |kinds: &[&str]| {
@@ -180,9 +183,8 @@ pub(super) fn problems(machine: &Machine, system: &str, release: &str) -> Vec<La
         ("VMFS", has(&["vmfs6"])),
     ];
     for (kind, _) in unknown_to_system.iter().filter(|(_, is_there)| *is_there) {
-        let message = format!(
-            "{system} {release} cannot use {kind}, which its disks have: set another storage layout"
-        );
+        let message =
+            format!("{system} {release} does not support {kind}; set a different storage layout");
         problems.push(LayoutProblem::new(true, message));
     }
     problems

@@ -15,7 +15,7 @@ use super::{
 };
 use crate::{Domain, form::CommaList, interface::mac_address};
 
-/// The power parameters that say which machine behind a power controller is meant, those of all power types.
+/// The power parameters, of all power types, that select one of several machines behind a BMC.
 const NAMES_BEHIND_A_CONTROLLER: &[&str] = &[
     "blade_id",
     "instance_name",
@@ -35,7 +35,7 @@ const NAMES_BEHIND_A_CONTROLLER: &[&str] = &[
     "uuid",
 ];
 
-/// What firmware says in the place of a serial number that nobody has set, in small letters.
+/// Placeholders that firmware reports for an unset serial number, in lowercase.
 const NO_SERIAL: &[&str] = &[
     "",
     "0",
@@ -125,11 +125,11 @@ impl Machines {
         wait: &WaitOptions,
     ) -> Result<Machine, Error> {
         let user = self.client.whoami().await?;
-        // What a user of an identity provider may do depends on the resource pool.
+        // The permissions of an identity provider's user depend on the resource pool.
         if user.is_no_administrator() {
             return self.as_it_is(machine, &user.username).await;
         }
-        // Each step has room for several machines of its own, which would all stand on the caller's stack.
+        // Each step's future holds several machines, so box it to keep the caller's stack small.
         let found = match Box::pin(self.known(machine)).await? {
             Some(found) => Box::pin(self.corrected(found, machine)).await?,
             None => Box::pin(self.added(machine)).await?,
@@ -152,7 +152,7 @@ fn is_in_use(machine: &Machine) -> bool {
     !machine.osystem.is_empty()
 }
 
-/// Whether somebody else may have done what the server refused, or the server itself before its answer got lost.
+/// Whether the change may have been made anyway: by another process, or by MAAS before its response was lost.
 fn may_be_done(error: &Error) -> bool {
     matches!(
         error.kind(),
@@ -171,30 +171,30 @@ fn format_machines(machines: &[Machine]) -> String {
     machines.collect::<Vec<_>>().join(", ")
 }
 
-/// What MAAS has behind a power controller.
+/// The result of looking up a machine by its BMC.
 enum Behind {
     Nobody,
     This(Box<Machine>),
-    /// Whoever knows the network has to say whether it is one of these.
+    /// The addresses are similar, and the user must decide whether they are the same BMC.
     Unclear(Error),
 }
 
 impl EnsureMachine {
-    /// The address of the power controller.
+    /// The BMC address.
     fn controller(&self) -> Option<PowerAddress> {
         let parameters = self.power_parameters.as_ref()?;
         PowerAddress::read(parameters.expose("power_address")?)
     }
 
-    /// Whether the host name is that of a machine.
+    /// Whether the requested hostname matches this machine.
     fn has_name_of(&self, machine: &Machine) -> bool {
         let hostname = self.hostname.as_deref().unwrap_or_default();
         let (hostname, _) = hostname.split_once('.').unwrap_or((hostname, ""));
         hostname.eq_ignore_ascii_case(&machine.hostname)
     }
 
-    /// Whether the MAC addresses leave open that this machine is meant, which has the same power controller or serial number. Lines of a list are copied,
-    /// and blades have the number of their chassis.
+    /// Whether the MAC addresses are consistent with this machine, which has the same BMC or serial number. Those alone
+    /// are not proof: inventory rows get copied, and blades share the serial number of their chassis.
     fn may_have_cards_of(&self, machine: &Machine) -> bool {
         let cards = &machine.interface_set;
         let is_card = |mac: &String| {
@@ -202,25 +202,32 @@ impl EnsureMachine {
             let mut known = cards.iter().filter_map(|card| card.mac_address.as_ref());
             known.any(|known| known.eq_ignore_ascii_case(&mac))
         };
-        // Another program may have added it since it was looked for by its cards.
+        // Another process may have added it since the lookup by MAC address.
         self.mac_addresses.is_empty() || cards.is_empty() || self.mac_addresses.iter().any(is_card)
     }
 
-    /// The machine that was found by its power controller or serial number alone. If it works under another name, the line of a list may have been copied.
+    /// Rejects a machine that was found only by its BMC or serial number and is in use under another hostname, because
+    /// the inventory row may have been copied.
     fn not_renamed(&self, found: Machine) -> Result<Machine, Error> {
         if self.hostname.is_none() || self.has_name_of(&found) || !is_in_use(&found) {
             return Ok(found);
         }
         let names = format_machines(std::slice::from_ref(&found));
         Err(Error::invalid_input(format!(
-            "{names} is in use under another `hostname`, and has this power controller or serial number"
+            "{names} has the same BMC or serial number, but is in use under a different hostname"
         ))
         .with_operation("machine.ensure")
-        .with_hint(message![format!("if another server is meant, correct `power_address` or `serial`; to rename `{}`, give its ", found.hostname), Suggestion::argument("mac_addresses"), " as well"]))
+        .with_hint(message![
+            format!(
+                "correct `power_address` or `serial`, or to rename {}, also pass its ",
+                found.hostname
+            ),
+            Suggestion::argument("mac_addresses")
+        ]))
     }
 
-    /// The host name under which a machine is added that has no MAC address yet. A MAC address and a host name belong to one machine
-    /// each, and nothing else keeps two programs from adding the same server.
+    /// The temporary hostname of a machine without MAC addresses. Only MAC addresses and hostnames are unique in MAAS,
+    /// so nothing else prevents two processes from adding the same machine.
     fn lock(&self) -> Option<String> {
         let controller = self.controller().filter(|_| self.mac_addresses.is_empty());
         controller.map(|controller| controller.hostname())
@@ -228,16 +235,16 @@ impl EnsureMachine {
 }
 
 impl Machines {
-    /// The machine, for a user who may not change it.
+    /// Returns the machine if it needs no change, for a user who is not an administrator.
     async fn as_it_is(&self, machine: &EnsureMachine, username: &str) -> Result<Machine, Error> {
         let missing = match self.with_card(machine).await? {
-            None => "to add the machine".to_owned(),
+            None => "add the machine".to_owned(),
             Some(found) => {
                 let (_, names) = corrections(&found, machine);
                 if !names.is_empty() {
-                    format!("to correct its {}", names.join(", "))
+                    format!("update the machine's {}", names.join(", "))
                 } else if is_unfinished(&found) {
-                    "to commission the machine".to_owned()
+                    "commission the machine".to_owned()
                 } else {
                     return Ok(Machine {
                         unchanged: true,
@@ -248,13 +255,13 @@ impl Machines {
         };
         Err(Error::new(
             ErrorKind::Forbidden,
-            format!("{username} is no administrator, which it takes {missing}; nothing was done"),
+            format!("cannot {missing}: user \"{username}\" is not a MAAS administrator"),
         )
         .with_operation("machine.ensure")
-        .with_hint("use the API key of an administrator"))
+        .with_hint("use an administrator's API key"))
     }
 
-    /// Adds the machine, unless another program does.
+    /// Adds the machine, unless another process adds it first.
     async fn added(&self, machine: &EnsureMachine) -> Result<Machine, Error> {
         let lock = machine.lock();
         let error = match (self.create_so(machine, lock.as_deref()).await, &lock) {
@@ -269,7 +276,7 @@ impl Machines {
             (Some(found), _) => self.corrected(found, machine).await,
             (None, Some(lock)) if error.kind() == ErrorKind::AlreadyExists => {
                 Err(error.with_hint(format!(
-                    "a machine without MAC addresses is added as `{lock}`, after its power controller, and another machine has this name: rename that one, or give MAC addresses"
+                    "pass the machine's MAC addresses, or rename {lock}: that hostname is needed temporarily to add a machine by its BMC address"
                 )))
             }
             (None, _) => Err(error),
@@ -297,8 +304,8 @@ impl Machines {
         .await
     }
 
-    /// Gives a machine that was added under the name of its power controller the name that was asked for, which lets others use that
-    /// name again. Whoever added the same server before has done so by then, and theirs is the one that stays.
+    /// Renames a machine from its temporary hostname to the requested one. If another process added the same machine
+    /// earlier, its entry is kept.
     async fn only_one(&self, created: Machine, wanted: &EnsureMachine) -> Result<Machine, Error> {
         let handle = self.client.machine(&created.system_id);
         if let Some(found) = self.known(wanted).await?
@@ -308,7 +315,7 @@ impl Machines {
             return self.corrected(found, wanted).await;
         }
         match self.corrected(created, wanted).await {
-            // Without its name it is not what was asked for, and nothing else is known of it yet.
+            // The rename failed, so the entry is not what was requested, and it holds no other data yet.
             Err(error)
                 if matches!(
                     error.kind(),
@@ -334,7 +341,7 @@ impl Machines {
     ) -> Result<Machine, Error> {
         let handle = self.client.machine(&found.system_id);
         if is_unfinished(&found) {
-            // Commissioning restarts the server, whoever uses it by now.
+            // Commissioning restarts the machine, even if it has come into use since.
             found = handle.get().await?;
         }
         if is_unfinished(&found) {
@@ -347,7 +354,7 @@ impl Machines {
             let Err(error) = handle.commission(&options).await else {
                 return handle.wait_ready(wait).await;
             };
-            // Another program may have been faster.
+            // Another process may have done this first.
             found = handle.get().await?;
             if is_unfinished(&found) {
                 return Err(error);
@@ -390,9 +397,8 @@ impl Machines {
         }
         let hostname = &found.hostname;
         handle.update(&update).await.map_err(|error| {
-            let was_for = format!("this was to correct {} of {hostname}", names.join(", "));
-            let hint = error.hint().map(|hint| format!("{was_for}; {hint}"));
-            error.with_hint(hint.unwrap_or(was_for))
+            let step = format!("update {} of {hostname}", names.join(", "));
+            error.with_evidence("failed step", step)
         })
     }
 
@@ -409,15 +415,19 @@ impl Machines {
             let names: Vec<_> = found.iter().map(|it| it.hostname.as_str()).collect();
             return Err(Error::invalid_input(message![
                 Suggestion::argument("mac_addresses"),
-                format!(" belong to {} machines: {}", found.len(), names.join(", "))
+                format!(
+                    " match {} different machines: {}",
+                    found.len(),
+                    names.join(", ")
+                )
             ])
             .with_operation("machine.ensure")
-            .with_hint("give the MAC addresses of one machine"));
+            .with_hint("pass the MAC addresses of a single machine"));
         }
         Ok(found.pop())
     }
 
-    /// The machine that is meant, by the first thing that tells.
+    /// Finds the machine by the first identifier that matches.
     async fn known(&self, machine: &EnsureMachine) -> Result<Option<Machine>, Error> {
         if let Some(found) = self.with_card(machine).await? {
             return Ok(Some(found));
@@ -431,13 +441,13 @@ impl Machines {
             return machine.not_renamed(found).map(Some);
         }
         match doubt {
-            // A MAC address that MAAS does not know tells that it is another machine.
+            // An unknown MAC address shows that this is a different machine.
             Some(error) if machine.mac_addresses.is_empty() => Err(error),
             _ => Ok(None),
         }
     }
 
-    /// The machine that has the power controller.
+    /// Looks up the machine by its BMC.
     async fn behind_controller(&self, machine: &EnsureMachine) -> Result<Behind, Error> {
         let (Some(address), Some(wanted)) = (machine.controller(), &machine.power_parameters)
         else {
@@ -469,7 +479,7 @@ impl Machines {
         let filter = MachineFilter::new().system_id(ids);
         let mut found = self.list(&filter).await?.complete()?;
         if found.len() > 1 {
-            // Another program is adding the same server, and will see that it is there already.
+            // Another process is adding the same machine, and will find that it already exists.
             let lock = machine.lock();
             let is_lock =
                 |it: &Machine| it.status == NodeStatus::New && Some(&it.hostname) == lock.as_ref();
@@ -487,27 +497,27 @@ impl Machines {
                 return Ok(Behind::This(Box::new(only)));
             }
             return Err(Error::invalid_input(format!(
-                "`power_address` is that of {names}, which has other MAC addresses"
+                "`power_address` matches {names}, which has different MAC addresses"
             ))
             .with_operation("machine.ensure")
-            .with_hint(message![format!("if another server is meant, correct `power_address`, or add what names it behind the power controller, e.g. `power_id`; if {} has a new network card, give `{}` as `hostname`, or leave out ", only.hostname, only.hostname), Suggestion::argument("mac_addresses")]));
+            .with_hint(message![format!("for a different machine, correct `power_address` or add an identifier such as `power_id`; if {} has a new NIC, set `hostname` to {} or omit ", only.hostname, only.hostname), Suggestion::argument("mac_addresses")]));
         }
         Ok(match (is_certain, found.len()) {
             (_, 0) => Behind::Nobody,
             (false, _) => Behind::Unclear(
                 Error::invalid_input(format!(
-                    "`power_address` may be that of {names}: it has another port, or is a name without its domain"
+                    "`power_address` may refer to {names}: the addresses differ only in the port or domain"
                 ))
                 .with_operation("machine.ensure")
-                .with_hint("write it as MAAS has it, or give the MAC addresses of the machine"),
+                .with_hint("use the address exactly as it appears in MAAS, or pass the machine's MAC addresses"),
             ),
             (true, count) => {
                 return Err(Error::invalid_input(format!(
-                    "`power_address` belongs to {count} machines: {names}"
+                    "`power_address` matches {count} machines: {names}"
                 ))
                 .with_operation("machine.ensure")
                 .with_hint(
-                    "say which one is meant by its MAC addresses, or by its name behind the power controller, e.g. `power_id`; delete an entry that is there twice",
+                    "select one by its MAC addresses or an identifier such as `power_id`, or delete the duplicate machine",
                 ));
             }
         })
@@ -538,11 +548,11 @@ impl Machines {
         }
         let names = format_machines(std::slice::from_ref(found));
         Err(Error::invalid_input(format!(
-            "`serial` is that of {names}, which has another power controller"
+            "`serial` matches {names}, which has a different BMC"
         ))
         .with_operation("machine.ensure")
         .with_hint(format!(
-            "blades can have the number of their chassis: if another server is meant, leave out `serial`; if the power controller of {0} has a new address, give `{0}` as `hostname`",
+            "for a different machine, such as a blade in the same chassis, omit `serial`; if the BMC address of {0} changed, set `hostname` to {0}",
             found.hostname
         )))
     }
@@ -572,19 +582,19 @@ impl Machines {
             several => {
                 let names: Vec<_> = several.iter().map(|it| it.hostname.as_str()).collect();
                 Err(Error::invalid_input(format!(
-                    "`serial` belongs to {} machines: {}",
+                    "`serial` matches {} machines: {}",
                     several.len(),
                     names.join(", ")
                 ))
                 .with_operation("machine.ensure")
-                .with_hint("give the MAC addresses of the machine that is meant"))
+                .with_hint("select one by its MAC addresses"))
             }
         }
     }
 }
 
-/// Whether the power parameters of a machine lead to the one that is wanted: to the same power controller, and to no other name
-/// behind it. Then whether they have a name there at all.
+/// Returns whether a machine's power parameters select the requested machine (the same BMC, and no conflicting
+/// identifier), and whether they contain an identifier.
 fn behind(
     address: &PowerAddress,
     present: &Map<String, Value>,

@@ -9,7 +9,7 @@ use super::{AllocateOptions, DeployOptions, Machine, MachineHandle, NodeStatus, 
 use crate::{BlockDevice, CreateBlockDevice, Filesystem};
 
 impl MachineHandle {
-    /// Deploys the machine beside disks that keep their content.
+    /// Deploys the machine while preserving the contents of some disks.
     pub(super) async fn deploy_beside(
         &self,
         disks: &[String],
@@ -22,7 +22,8 @@ impl MachineHandle {
         }
         let kept = kept(&self.get().await?, disks)?;
         self.forget_disks(&kept).await?;
-        // MAAS would also deploy what another program of the same user has allocated since; only one of them can allocate it.
+        // MAAS would also deploy a machine that another process of the same user has since allocated. Only one
+        // allocation can succeed.
         if let Err(error) = self
             .client
             .machines()
@@ -42,12 +43,12 @@ impl MachineHandle {
         };
         let error = match released {
             Ok(()) => error,
-            Err(_) => error.with_hint("the machine is still allocated: release it"),
+            Err(_) => error.with_hint("release the machine, which is still allocated"),
         };
         Err(self.list_disks_again(&kept, error).await)
     }
 
-    /// What MAAS takes from a deployment when it allocates the machine itself.
+    /// The deployment options that MAAS uses when it allocates the machine itself.
     fn allocation(&self, deployment: &DeployOptions) -> AllocateOptions {
         let mut options = AllocateOptions::new().system_id(&self.system_id);
         options.agent_name.clone_from(&deployment.agent_name);
@@ -75,7 +76,7 @@ impl MachineHandle {
             let error = match error.kind() {
                 ErrorKind::Forbidden => error.with_hint(message![
                     Suggestion::argument("keep_disks"),
-                    " needs the API key of an administrator"
+                    " requires an administrator's API key"
                 ]),
                 _ => error,
             };
@@ -93,7 +94,7 @@ impl MachineHandle {
         let mut outcomes = Vec::new();
         for disk in disks {
             let mut options = CreateBlockDevice::new();
-            // All that tells the disk from others: commissioning has to find it again.
+            // Keep all identifiers, so that commissioning finds the disk again.
             let known = |text: &Option<String>| text.clone().filter(|text| !text.is_empty());
             options.model = known(&disk.model);
             options.serial = known(&disk.serial);
@@ -103,9 +104,9 @@ impl MachineHandle {
                 .create(&disk.name, disk.size, disk.block_size, &options)
                 .await;
             outcomes.push(match made {
-                Ok(_) => format!("MAAS lists `{}` again, without partitions", disk.name),
+                Ok(_) => format!("disk \"{}\" was added back to MAAS without its partitions", disk.name),
                 Err(_) => format!(
-                    "MAAS no longer lists `{}`: commission the machine, which leaves the disk's content alone",
+                    "disk \"{}\" is missing from MAAS; commission the machine to restore it without erasing its data",
                     disk.name
                 ),
             });
@@ -120,7 +121,7 @@ impl MachineHandle {
     }
 }
 
-/// Whether it is certain that no deployment has begun.
+/// Whether it is certain that no deployment has started.
 fn is_refused(error: &Error) -> bool {
     !matches!(
         error.kind(),
@@ -139,12 +140,12 @@ fn kept(machine: &Machine, names: &[String]) -> Result<Vec<BlockDevice>, Error> 
         return Err(Error::new(
             kind,
             message![
-                format!("{} is {}, and ", machine.hostname, machine.status_name),
+                format!("{} is {}, but ", machine.hostname, machine.status_name),
                 Suggestion::argument("keep_disks"),
-                " needs a machine that is Ready"
+                " requires a Ready machine"
             ],
         )
-        .with_hint("deploy it without allocating it first"));
+        .with_hint("deploy the machine without allocating it first"));
     }
     let mut kept: Vec<BlockDevice> = Vec::new();
     for name in names {
@@ -154,9 +155,9 @@ fn kept(machine: &Machine, names: &[String]) -> Result<Vec<BlockDevice>, Error> 
             let disks: Vec<_> = disks.map(|disk| disk.name.as_str()).collect();
             return Err(Error::invalid_input(message![
                 Suggestion::argument("keep_disks"),
-                format!(": {} has no disk `{name}`", machine.hostname)
+                format!(": {} has no disk \"{name}\"", machine.hostname)
             ])
-            .with_hint(format!("there is {}", disks.join(", "))));
+            .with_hint(format!("use one of: {}", disks.join(", "))));
         };
         machine.check_kept_disk(disk)?;
         if !kept.iter().any(|other| other.id == disk.id) {
@@ -167,8 +168,8 @@ fn kept(machine: &Machine, names: &[String]) -> Result<Vec<BlockDevice>, Error> 
     let cleared = machine.physicalblockdevice_set.iter();
     for cleared in cleared.filter(|disk| !is_kept(disk)) {
         if let Some(disk) = kept.iter().find(|disk| disk.looks_like(cleared)) {
-            return Err(Error::invalid_input(message![Suggestion::argument("keep_disks"), format!(": `{}` and `{}` of {} have the same model and serial number, by which the installer finds the disk that it clears", disk.name, cleared.name, machine.hostname)])
-            .with_hint("have their controller give each disk a number of its own, and commission the machine"));
+            return Err(Error::invalid_input(message![Suggestion::argument("keep_disks"), format!(": disks \"{}\" and \"{}\" of {} have the same model and serial number, so the installer could erase the wrong one", disk.name, cleared.name, machine.hostname)])
+            .with_hint("configure the disk controller to report unique serial numbers, then commission the machine"));
         }
     }
     Ok(kept)
@@ -196,15 +197,22 @@ fn check(machine: &Machine, disk: &BlockDevice) -> Result<(), Error> {
         if is_for_the_system(filesystem) {
             return Err(Error::invalid_input(message![
                 Suggestion::argument("keep_disks"),
-                format!(": the system is installed on `{}`", disk.name)
+                format!(
+                    ": cannot keep disk \"{}\", because the OS is installed on it",
+                    disk.name
+                )
             ])
-            .with_hint("put `/` and `/boot` on another disk first"));
+            .with_hint("move `/` and `/boot` to another disk first"));
         }
         if is_part_of_more(filesystem) {
-            return Err(Error::invalid_input(message![Suggestion::argument("keep_disks"), format!(": `{}` is a part of something else: {used_for}", disk.name)])
-            .with_hint(
-                "take that out of MAAS's configuration first; the content of its disks stays as it is",
-            ));
+            return Err(Error::invalid_input(message![
+                Suggestion::argument("keep_disks"),
+                format!(
+                    ": disk \"{}\" is part of another storage device: {used_for}",
+                    disk.name
+                )
+            ])
+            .with_hint("delete that device in MAAS first, which does not erase its disks"));
         }
     }
     if machine
@@ -214,10 +222,13 @@ fn check(machine: &Machine, disk: &BlockDevice) -> Result<(), Error> {
     {
         return Err(Error::invalid_input(message![
             Suggestion::argument("keep_disks"),
-            format!(": the machine boots from `{}`", disk.name)
+            format!(
+                ": cannot keep disk \"{}\", because it is the boot disk",
+                disk.name
+            )
         ])
         .with_hint(message![
-            "let it boot from another disk first, with ",
+            "choose another boot disk with ",
             Suggestion::call_on("block_devices()", "set_boot_disk")
         ]));
     }

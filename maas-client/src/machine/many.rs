@@ -51,7 +51,7 @@ impl Machines {
             let done = act(self.client.machine(&system_id));
             async move { Outcome::of(system_id, done.await) }
         };
-        // How many are under way at once is limited by the client.
+        // The client limits the number of concurrent requests.
         join_all(system_ids.into_many().into_iter().map(one)).await
     }
 }

@@ -1,4 +1,4 @@
-//! Why no machine fits: what the wanted one is doing, or which condition is too strict.
+//! Explains why no machine matches: the status of the requested machine, or the constraint that is too strict.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -14,14 +14,14 @@ use tokio::sync::Mutex;
 
 use super::{MachineFilter, Machines, NodeStatus, reserved_by};
 
-/// So long an answer does for the same question: programs ask for a machine again and again until there is one.
+/// How long an explanation is cached, because callers often retry an allocation in a loop.
 const FRESH: Duration = Duration::from_secs(60);
-/// Conditions that name machines.
+/// Constraints that select specific machines.
 const NAMES: [&str; 3] = ["hostname", "system_id", "mac_address"];
-/// So many machines are named in a sentence.
+/// Maximum number of machines that a message lists.
 const NAMED: usize = 3;
 
-/// The latest explanation, with the conditions that it is about.
+/// The latest explanation, with its constraints.
 #[derive(Debug, Default)]
 pub(crate) struct Explained(Mutex<Option<(Value, Timestamp, Option<String>)>>);
 
@@ -33,7 +33,7 @@ struct Seen {
     tag_names: Vec<String>,
 }
 
-/// The conditions one by one, each as a filter of its own. What an allocation alone knows is left out.
+/// Converts each constraint to its own filter. Constraints that only allocation supports are omitted.
 fn each_alone(conditions: &Value) -> BTreeMap<String, MachineFilter> {
     let mut alone = BTreeMap::new();
     for (name, value) in conditions.as_object().into_iter().flatten() {
@@ -64,18 +64,21 @@ pub(super) fn format_names<'a>(names: impl Iterator<Item = &'a str>) -> String {
     }
 }
 
-/// The machines that all of these conditions let through.
+/// Returns the machines that match all constraints.
 fn common<'a>(mut conditions: impl Iterator<Item = &'a BTreeSet<String>>) -> BTreeSet<String> {
     let first = conditions.next().cloned().unwrap_or_default();
     conditions.fold(first, |all, machines| &all & machines)
 }
 
-/// Which condition is too strict, by the Ready machines that each lets through alone.
+/// Explains which constraint is too strict, given the Ready machines that match each one.
 fn too_strict(alone: &BTreeMap<String, BTreeSet<String>>) -> String {
     let named = |machines: &BTreeSet<String>| format_names(machines.iter().map(String::as_str));
     let by_now = common(alone.values());
     if !by_now.is_empty() {
-        return format!("free by now: {}", named(&by_now));
+        return format!(
+            "these machines have become available since the request: {}",
+            named(&by_now)
+        );
     }
     let mut counted: Vec<_> = alone
         .iter()
@@ -83,12 +86,9 @@ fn too_strict(alone: &BTreeMap<String, BTreeSet<String>>) -> String {
         .collect();
     counted.sort_unstable();
     let strictest = match counted[..] {
-        [] => return "there is no condition".to_owned(),
+        [] => return "no constraints were given".to_owned(),
         [(_, name)] => {
-            return format!(
-                "{} lets no Ready machine through",
-                Suggestion::argument(name)
-            );
+            return format!("no Ready machine matches {}", Suggestion::argument(name));
         }
         [(_, name), ..] => name,
     };
@@ -100,28 +100,31 @@ fn too_strict(alone: &BTreeMap<String, BTreeSet<String>>) -> String {
         .filter(|(machines, _)| !machines.is_empty())
         .map(|(machines, name)| {
             format!(
-                "{} without {}",
+                "{} would match without {}",
                 named(&machines),
                 Suggestion::argument(name)
             )
         })
         .collect();
     let blamed = match &to_blame[..] {
-        [] => format!("{} excludes most", Suggestion::argument(strictest)),
-        some => format!("there would be {}", some.join(", or ")),
+        [] => format!(
+            "{} excludes the most machines",
+            Suggestion::argument(strictest)
+        ),
+        some => some.join("; "),
     };
     let counts: Vec<_> = counted
         .iter()
         .map(|(count, name)| format!("{} {count}", Suggestion::argument(name)))
         .collect();
     format!(
-        "{blamed}; of the Ready machines each condition alone lets through: {}",
+        "{blamed}; Ready machines that match each constraint: {}",
         counts.join(", ")
     )
 }
 
 impl Machines {
-    /// Why no machine is free that meets the conditions; `None` if there are none, or the server does not tell.
+    /// Explains why no free machine matches. Returns `None` if there are no constraints or the lookup fails.
     pub(super) async fn why_none(&self, conditions: Option<Value>) -> Option<String> {
         let conditions = conditions?;
         let now = self.client.clock().now();
@@ -137,8 +140,8 @@ impl Machines {
         reason
     }
 
-    /// The machines that have an agent name already, and how to go on with them: a program that was started again asks for new ones, while its earlier
-    /// run has those that fit. `None` if there are none beside the `own` ones of this call.
+    /// Describes the machines, other than `own`, that already have this agent name. A restarted process may be
+    /// requesting new machines while its previous run still holds the matching ones.
     pub(super) async fn already_named(&self, agent_name: &str, own: &[&str]) -> Option<String> {
         let filter = MachineFilter::new().agent_name(agent_name);
         let named = self.list_as::<Seen>(&filter).await.ok()?;
@@ -148,7 +151,7 @@ impl Machines {
             .collect();
         (!others.is_empty()).then(|| {
             let others = format_names(others.iter().map(String::as_str));
-            format!("{} `{agent_name}` is that of {others}: if an earlier run of this program has taken them, wait for them with {}, or `release` them", Suggestion::argument("agent_name"), Suggestion::Method("wait_deployed"))
+            format!("{} \"{agent_name}\" is already set on {others}; if an earlier run allocated them, release them or wait for them with {}", Suggestion::argument("agent_name"), Suggestion::Method("wait_deployed"))
         })
     }
 
@@ -171,7 +174,7 @@ impl Machines {
             let wanted = self.list_as::<Seen>(filter).await?;
             if wanted.is_empty() {
                 return Ok(Some(format!(
-                    "no machine has this {}",
+                    "no machine matches {}",
                     Suggestion::argument(name)
                 )));
             }
@@ -216,7 +219,7 @@ mod tests {
     }
 
     #[test]
-    fn the_condition_to_give_up_is_named_with_what_it_would_bring() {
+    fn names_the_machines_that_match_without_each_constraint() {
         let conditions = alone(&[
             ("tags", &["n1"]),
             ("zone", &["n2", "n3"]),
@@ -224,21 +227,21 @@ mod tests {
         ]);
         assert_eq!(
             too_strict(&conditions),
-            "there would be n2 without `tags`, or n1 without `zone`; of the Ready machines each condition alone lets through: `tags` 1, `pool` 2, `zone` 2"
+            "n2 would match without `tags`; n1 would match without `zone`; Ready machines that match each constraint: `tags` 1, `pool` 2, `zone` 2"
         );
     }
 
     #[test]
-    fn where_no_single_one_is_to_blame_the_strictest_is_named() {
+    fn names_the_strictest_constraint_if_dropping_one_is_not_enough() {
         let conditions = alone(&[("tags", &[]), ("min_cpu", &[]), ("zone", &["n2"])]);
-        assert!(too_strict(&conditions).starts_with("`min_cpu` excludes most; "));
+        assert!(too_strict(&conditions).starts_with("`min_cpu` excludes the most machines; "));
         assert_eq!(
             too_strict(&alone(&[("tags", &["n1"]), ("zone", &["n1"])])),
-            "free by now: n1"
+            "these machines have become available since the request: n1"
         );
         assert_eq!(
             too_strict(&alone(&[("tags", &[])])),
-            "`tags` lets no Ready machine through"
+            "no Ready machine matches `tags`"
         );
     }
 }

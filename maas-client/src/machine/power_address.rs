@@ -1,25 +1,25 @@
-//! Addresses of power controllers, compared by what they lead to rather than by how they are written.
+//! Compares BMC addresses regardless of how they are written.
 
 use std::net::{IpAddr, Ipv6Addr};
 
 /// The ports of SSH, HTTP, HTTPS and IPMI: an address that names one of them means the same as one that names none.
 const USUAL_PORTS: [u16; 4] = [22, 80, 443, 623];
 
-/// A power controller as an address names it: `2001:db8::a1`, `[2001:DB8::A1]:623`, `https://BMC5.lab.test./redfish/v1` or
+/// A parsed BMC address, such as `2001:db8::a1`, `[2001:DB8::A1]:623`, `https://BMC5.lab.test./redfish/v1` or
 /// `qemu+ssh://ubuntu@10.0.0.9/system`.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct PowerAddress {
     /// An IP address in its shortest form, or a name in small letters without a dot at its end.
     host: String,
-    /// A port other than the usual ones, as test laboratories have behind one address.
+    /// A non-default port, as in labs that have several BMCs at one address.
     port: Option<u16>,
 }
 
-/// Whether two addresses lead to the same power controller.
+/// Whether two addresses refer to the same BMC.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Likeness {
     Same,
-    /// Only somebody who knows the network can tell: a name with and without its domain, or an unusual port beside none.
+    /// The addresses differ only in that one has a domain or a non-default port.
     Unclear,
     Other,
 }
@@ -64,8 +64,7 @@ impl PowerAddress {
         }
     }
 
-    /// A host name for the machine behind it. Names are unique in MAAS, so two programs that add the machine at once cannot both
-    /// succeed.
+    /// Derives a hostname from the address. Hostnames are unique in MAAS, so two processes cannot both add the machine.
     pub(super) fn hostname(&self) -> String {
         let host = match self.host.parse::<Ipv6Addr>() {
             // Two colons would be two hyphens, which not every resolver takes.
@@ -75,13 +74,13 @@ impl PowerAddress {
         let port = self.port.map(|port| format!("-{port}")).unwrap_or_default();
         let is_allowed = |c: char| c.is_ascii_alphanumeric();
         let name = format!("bmc-{host}{port}").replace(|c| !is_allowed(c), "-");
-        // The longest label of a DNS name. What is cut off stands at the end, where the domain is.
+        // Truncate to the maximum length of a DNS label, which drops the domain first.
         let name: String = name.chars().take(63).collect();
         name.trim_end_matches('-').to_owned()
     }
 }
 
-/// The host and the port behind it. An IPv6 address without brackets has no port.
+/// Splits a host from its port. An IPv6 address without brackets has no port.
 fn divided(host: &str) -> (&str, Option<u16>) {
     if let Some((ip, rest)) = host.strip_prefix('[').and_then(|rest| rest.split_once(']')) {
         return (

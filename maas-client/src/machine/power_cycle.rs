@@ -16,14 +16,14 @@ impl MachineHandle {
         let machine = self.get().await?;
         if machine.status != NodeStatus::Deployed {
             let message = format!(
-                "{} is {}: only a Deployed machine is switched off and on again",
+                "cannot power-cycle {}: it is {}, not Deployed",
                 machine.hostname, machine.status_name
             );
             return Err(Error::new(ErrorKind::StateConflict, message));
         }
         if self.power_off(options).await?.is_none() {
             let message = format!(
-                "MAAS cannot switch {}: its power type is manual",
+                "cannot power-cycle {}: its power type is `manual`",
                 machine.hostname
             );
             return Err(Error::new(ErrorKind::StateConflict, message));

@@ -37,8 +37,8 @@ pub fn reserved_by<'a>(tags: &'a [impl AsRef<str>], named: &[&str]) -> Option<&'
     tags.find(|tag| tag.starts_with(RESERVING_TAG) && !named.contains(tag))
 }
 
-/// The tags of pools that MAAS has offered machines of. They are excluded from the next request on, so that a program that asks again
-/// and again does not take a pool's machine each time.
+/// The pool tags of machines that MAAS has returned. Later requests exclude them, so that a retry loop does not keep
+/// allocating a pool's machines.
 #[derive(Debug, Default)]
 pub(crate) struct Reserving(Mutex<BTreeSet<String>>);
 
@@ -53,7 +53,7 @@ fn texts(tags: Option<&Vec<String>>) -> Vec<&str> {
 }
 
 impl MachineFilter {
-    /// The tag that keeps a free machine from being chosen by these conditions.
+    /// Returns the tag that excludes a free machine from an allocation with these constraints.
     pub(super) fn reserving_tag<'a>(&self, machine: &'a Machine) -> Option<&'a str> {
         let names = [&self.system_id, &self.hostname, &self.mac_address];
         if names.iter().any(|names| names.is_some()) {
@@ -80,7 +80,7 @@ impl DeployProblem {
         Self {
             code: "reserved".to_owned(),
             message: format!(
-                "it is reserved for a pool by its tag `{tag}`: name the machine or the tag to take it all the same"
+                "the machine is reserved for a machine pool by the tag \"{tag}\"; to use it anyway, select it by hostname or by that tag"
             ),
             fatal: true,
             ..Self::default()
@@ -120,7 +120,7 @@ impl Machines {
                 Err(error) if !known.is_empty() && is_none_free(&error) => {
                     let tags: Vec<_> = known.iter().map(String::as_str).collect();
                     return Err(error.with_hint(format!(
-                        "machines that are reserved for pools were left out: name one of them, or its tag, to take it all the same ({})",
+                        "to use a machine that is reserved for a machine pool, select it by hostname or by its tag: {}",
                         tags.join(", ")
                     )));
                 }
@@ -136,7 +136,7 @@ impl Machines {
                 return Err(Error::new(
                     ErrorKind::NoMatchingMachine,
                     format!(
-                        "{} is reserved for a pool by its tag `{tag}`",
+                        "{} is reserved for a machine pool by the tag \"{tag}\"",
                         machine.hostname
                     ),
                 )
@@ -146,7 +146,7 @@ impl Machines {
         }
     }
 
-    /// Gives a machine back that belongs to a pool. It was allocated by the last request, and nothing was written on its disks.
+    /// Releases a machine that is reserved for a pool. It has only just been allocated, so its disks are untouched.
     pub(super) async fn give_back(&self, machine: &Machine, tag: &str) -> Result<(), Error> {
         let comment = format!("reserved for a pool by its tag {tag}");
         let options = ReleaseOptions::new().comment(comment);
@@ -154,7 +154,7 @@ impl Machines {
         let released = handle.release(&options).await;
         released.map(drop).map_err(|error| {
             error.with_hint(format!(
-                "{} is reserved for a pool by its tag `{tag}`, and is allocated now: release it",
+                "release {}, which was allocated although the tag \"{tag}\" reserves it for a machine pool",
                 machine.hostname
             ))
         })

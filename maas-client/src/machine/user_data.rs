@@ -35,7 +35,7 @@ pub(super) fn check(given: &Map<String, Value>, _: &mut Map<String, Value>) -> R
         return Err(Problem::new(
             "user_data_base64",
             format!(
-                "is given beside {}: give one of them",
+                "cannot be combined with {}",
                 Suggestion::argument("user_data")
             ),
         ));

@@ -10,7 +10,7 @@ use super::{
     message_parts,
 };
 
-/// How data begins that does something at a first boot, in small letters: cloud-init's formats, then Ignition's and those of Windows.
+/// The lowercase prefixes of valid user data: the formats of cloud-init, Ignition and Windows.
 const BEGINNINGS: [&str; 12] = [
     "#!",
     "#cloud-config",
@@ -27,54 +27,54 @@ const BEGINNINGS: [&str; 12] = [
 ];
 /// cloud-init looks for a multipart message's version in so many bytes.
 const HEAD: usize = 4096;
-/// How much of compressed data is read.
+/// Maximum size of decompressed data to inspect.
 const UNPACKED: u64 = 16 << 20;
 
-/// What cloud-init takes only from the first byte on, although white space before it does not keep it from telling the kind.
+/// Headers that must be at the very start, although cloud-init ignores leading whitespace when it detects the format.
 const FIRST: [(&str, &str); 5] = [
     (
         "#!",
-        "has an empty line or spaces before `#!`, so that the machine cannot run it: begin with `#!`",
+        "has whitespace before `#!`, so the script will not run; start the file with `#!`",
     ),
     (
         "#cloud-boothook",
-        "has an empty line or spaces before `#cloud-boothook`, so that the machine cannot run it: begin with that line",
+        "has whitespace before `#cloud-boothook`, so the script will not run; start the file with that line",
     ),
     (
         "## template: jinja",
-        "has an empty line or spaces before `## template: jinja`, so that cloud-init skips it: begin with that line",
+        "has whitespace before `## template: jinja`, so cloud-init will ignore it; start the file with that line",
     ),
     ("content-type:", BEFORE_HEADERS),
     ("mime-version:", BEFORE_HEADERS),
 ];
 /// MAAS accepts requests of up to 10 MiB. 4 KiB are left for the other fields of a deployment.
 const MAX_ENCODED: usize = (10 << 20) - 4096;
-const MISPLACED_HEADER: &str = "has a misplaced `#cloud-config` line, so cloud-init skips the whole file: make the first line exactly `#cloud-config`";
-const BEFORE_HEADERS: &str = "has an empty line or spaces before its first header, so that cloud-init skips it: begin with that header";
-/// What editors and shells of Windows write before a text. Nobody sees it, and no program of a first boot expects it.
+const MISPLACED_HEADER: &str = "has a misplaced `#cloud-config` line, so cloud-init will ignore it; make the first line exactly `#cloud-config`";
+const BEFORE_HEADERS: &str = "has whitespace before its first MIME header, so cloud-init will ignore it; start the file with that header";
+/// Byte order marks, which Windows editors and shells add and cloud-init does not expect.
 const MARKS: [(&[u8], &str); 3] = [
     (
         b"\xef\xbb\xbf",
-        "begins with an invisible byte order mark (BOM), so that cloud-init skips it: save it as UTF-8 without BOM",
+        "starts with a byte order mark (BOM), so cloud-init will ignore it; save it as UTF-8 without a BOM",
     ),
     (
         b"\xff\xfe",
-        "is in UTF-16, as its byte order mark (BOM) says, so that cloud-init skips it: save it as UTF-8 without BOM",
+        "is encoded as UTF-16, so cloud-init will ignore it; save it as UTF-8 without a BOM",
     ),
     (
         b"\xfe\xff",
-        "is in UTF-16, as its byte order mark (BOM) says, so that cloud-init skips it: save it as UTF-8 without BOM",
+        "is encoded as UTF-16, so cloud-init will ignore it; save it as UTF-8 without a BOM",
     ),
 ];
 
-/// The first part of the data in small letters, as far as it tells the kind.
+/// Returns the start of the data in lowercase, for format detection.
 fn head(data: &[u8]) -> String {
     let head = data.iter().take(HEAD);
     head.map(|byte| char::from(byte.to_ascii_lowercase()))
         .collect()
 }
 
-/// Whether a program of the first boot knows what to do with the data.
+/// Whether the data has a format that is recognized at first boot.
 fn is_known(data: &[u8]) -> bool {
     let head = head(data);
     let beginning = head.trim_start();
@@ -83,7 +83,7 @@ fn is_known(data: &[u8]) -> bool {
         || head.contains("mime-version:")
 }
 
-/// What is wrong with data whose kind cloud-init knows, so that it fails all the same.
+/// Returns the problem with data that cloud-init recognizes but cannot use.
 fn fault(data: &[u8]) -> Option<&'static str> {
     let head = head(data);
     let beginning = head.trim_start();
@@ -95,7 +95,7 @@ fn fault(data: &[u8]) -> Option<&'static str> {
     }
     if beginning.starts_with("#include") && !before.is_empty() && !before.ends_with('\n') {
         return Some(
-            "has spaces before `#include`, which cloud-init takes for a part of the address: begin the line with it",
+            "has spaces before `#include`, so cloud-init will misread the URL; remove the spaces",
         );
     }
     // The line of a template is cut off, and what follows is looked at in the same way.
@@ -106,7 +106,7 @@ fn fault(data: &[u8]) -> Option<&'static str> {
         && !script.starts_with("#!")
     {
         return Some(
-            "has an empty line or spaces between the template's line and `#!`, so that the machine cannot run it: begin the second line with `#!`",
+            "has whitespace between `## template: jinja` and `#!`, so the script will not run; start the second line with `#!`",
         );
     }
     if let Some((_, template)) = beginning
@@ -124,7 +124,7 @@ fn fault(data: &[u8]) -> Option<&'static str> {
     }
     let is_text = beginning.starts_with('#') && !beginning.starts_with("#ps1");
     if is_text && std::str::from_utf8(data).is_err() {
-        return Some("is not in UTF-8, so that cloud-init cannot read it: save it as UTF-8");
+        return Some("is not valid UTF-8, so cloud-init cannot read it; save it as UTF-8");
     }
     None
 }
@@ -162,7 +162,7 @@ fn unpacked(data: &[u8]) -> Cow<'_, [u8]> {
     }
 }
 
-/// The mistakes in the YAML of a cloud-config, or of each one in a message of several parts.
+/// Returns the YAML errors in a cloud-config, or in each part of a multipart message.
 fn mistakes(data: &[u8]) -> Vec<String> {
     let Ok(text) = std::str::from_utf8(data) else {
         return vec![];
@@ -171,7 +171,7 @@ fn mistakes(data: &[u8]) -> Vec<String> {
         let mistake = top(text, "").and_then(|top| mistake(text, top));
         let mistake = mistake.map(|mistake| {
             format!(
-                "has a mistake in line {}, for which cloud-init leaves out all of it, users and keys too: {}",
+                "has an error on line {}, so cloud-init will ignore all of it, including users and SSH keys: {}",
                 mistake.line, mistake.what
             )
         });
@@ -184,14 +184,14 @@ fn mistakes(data: &[u8]) -> Vec<String> {
             let text = std::str::from_utf8(&content).ok()?;
             let mistake = mistake(text, top(text, &part.content_type)?)?;
             Some(format!(
-                "has a mistake in line {} of part {number}, for which cloud-init leaves out all of that part: {}",
+                "has an error on line {} of part {number}, so cloud-init will ignore that part: {}",
                 mistake.line, mistake.what
             ))
         })
         .collect()
 }
 
-/// What has to be at the top of a text in YAML; `None` for a text that is none, or becomes one only at the first boot.
+/// Returns the required top-level YAML type, or `None` if the text is not YAML or is a template.
 fn top(text: &str, content_type: &str) -> Option<Top> {
     let head = head(text.as_bytes());
     let mut beginning = head.trim_start();
@@ -224,23 +224,21 @@ fn doubt(data: &[u8]) -> Option<&'static str> {
     }
     if head(text).starts_with("content-type:") {
         return Some(
-            "has no header `MIME-Version: 1.0`, by which cloud-init tells a message of several parts, so that cloud-init skips it: add that header",
+            "has no `MIME-Version: 1.0` header, so cloud-init will ignore the multipart message; add that header",
         );
     }
     if has_cloud_config_line(&String::from_utf8_lossy(text)) {
         return Some(MISPLACED_HEADER);
     }
     if names_a_file(text) {
-        return Some(
-            "is the name of a file, and the machine would get that name instead of what the file holds: read the file, and give its text",
-        );
+        return Some("looks like a file name; pass the contents of the file instead");
     }
     Some(match STANDARD.decode(text) {
         Ok(inner) if is_known(&inner) => {
-            "is in base64 already and would be encoded twice, so that cloud-init skips it: give the text itself, or `user_data_base64`"
+            "is already base64-encoded, so cloud-init will ignore it; pass the decoded text"
         }
         _ => {
-            "begins like nothing that cloud-init knows, so that cloud-init skips it: the first line has to be `#cloud-config`, or `#!` with an interpreter"
+            "has no recognized header, so cloud-init will ignore it; start it with `#cloud-config` or a `#!` line"
         }
     })
 }
@@ -284,7 +282,7 @@ pub fn user_data_size_error(data: &[u8]) -> Option<String> {
     let size = encoded.len() + 2 * escaped.count();
     (size > MAX_ENCODED).then(|| {
         format!(
-            "takes {size} bytes after Base64 encoding, but a MAAS request is limited to 10 MiB, of which user data can use {MAX_ENCODED} bytes: make it smaller, or have it download the large parts"
+            "is {size} bytes after base64 encoding, but the 10 MiB request limit of MAAS allows {MAX_ENCODED}; make it smaller, or download large files at boot"
         )
     })
 }
@@ -335,17 +333,21 @@ mod tests {
         assert_eq!(doubt(&[0x1f, 0x8b, 8, 0]), None);
         let encoded = STANDARD.encode("#cloud-config\npackages: [htop]\n");
         assert!(doubt(encoded.as_bytes()).unwrap().contains("base64"));
-        assert!(doubt(b"packages: [htop]").unwrap().contains("first line"));
+        assert!(
+            doubt(b"packages: [htop]")
+                .unwrap()
+                .contains("no recognized header")
+        );
         assert!(
             doubt(b"#cloud-init\npackages: [htop]")
                 .unwrap()
-                .contains("first line")
+                .contains("no recognized header")
         );
         let parts = b"Content-Type: multipart/mixed; boundary=x\n\n--x\n";
         assert!(doubt(parts).unwrap().contains("MIME-Version"));
     }
 
-    /// cloud-init strips white space to tell the kind, and hands the text on as it came: `type_from_starts_with` beside
+    /// cloud-init strips whitespace to detect the format, but passes on the original text. See `type_from_starts_with`,
     /// `ShellScriptPartHandler`, `BootHookPartHandler`, `detect_template` and `_do_include` in its source.
     #[test]
     fn data_of_a_known_kind_that_fails_all_the_same_is_noticed() {
@@ -359,13 +361,13 @@ mod tests {
             ("  #include https://example.com/first\n", "`#include`"),
             (
                 "\nContent-Type: multipart/mixed\nMIME-Version: 1.0\n",
-                "first header",
+                "first MIME header",
             ),
             ("\u{feff}#cloud-config\npackages: [htop]\n", "BOM"),
-            ("\u{feff}#!/bin/bash\ntrue\n", "invisible byte order mark"),
-            ("ci.yaml", "name of a file"),
-            ("@./first boot.SH\n", "name of a file"),
-            ("Cargo.toml", "name of a file"),
+            ("\u{feff}#!/bin/bash\ntrue\n", "byte order mark"),
+            ("ci.yaml", "file name"),
+            ("@./first boot.SH\n", "file name"),
+            ("Cargo.toml", "file name"),
         ] {
             let doubt = doubt(wrong.as_bytes()).unwrap_or_else(|| panic!("{wrong:?}"));
             assert!(doubt.contains(part), "{wrong:?}: {doubt}");
@@ -381,39 +383,35 @@ mod tests {
             (
                 "users:\n  - name: ops\n    passwd:$6$abc\n    shell: /bin/sh\n",
                 4,
-                "behind a colon",
+                "after a colon",
             ),
-            ("packages:htop\n", 2, "behind a colon"),
-            ("packages:\n\t- jq\n", 3, "a tab"),
-            ("hostname: web\t# the first\n", 2, "a tab"),
-            (
-                "hostname: 'web\npackages: [jq]\n",
-                2,
-                "a quote that does not end",
-            ),
-            (
-                "hostname: \"web\npackages: [jq]\n",
-                2,
-                "a quote that does not end",
-            ),
+            ("packages:htop\n", 2, "after a colon"),
+            ("packages:\n\t- jq\n", 3, "tabs"),
+            ("hostname: web\t# the first\n", 2, "tabs"),
+            ("hostname: 'web\npackages: [jq]\n", 2, "unterminated quote"),
+            ("hostname: \"web\npackages: [jq]\n", 2, "unterminated quote"),
             ("runcmd:\n  - \"echo\" ok\n", 3, "closing quote"),
-            ("runcmd: [\"a\\d\"]\n", 2, "backslash"),
+            ("runcmd: [\"a\\d\"]\n", 2, "escape sequence"),
             ("- packages: [jq]\n- runcmd: [ls]\n", 2, "a list"),
-            ("packages\n", 2, "a text"),
-            ("hostname: {{ name }}\n", 2, "a template"),
-            ("a: 1\n{% if b %}\nb: 2\n{% endif %}\n", 3, "a template"),
+            ("packages\n", 2, "a string"),
+            ("hostname: {{ name }}\n", 2, "template placeholder"),
+            (
+                "a: 1\n{% if b %}\nb: 2\n{% endif %}\n",
+                3,
+                "template placeholder",
+            ),
             (
                 "<<<<<<< HEAD\npackages: [jq]\n=======\npackages: [curl]\n>>>>>>> main\n",
                 2,
-                "a merge",
+                "merge conflict",
             ),
             ("runcmd:\n  - [ls\n", 3, "brackets"),
             ("packages: [jq]\n runcmd: [ls]\n", 3, "indentation"),
             ("users:\n - name: a\n  shell: b\n", 4, "indentation"),
-            ("hostname: @web\n", 2, "has a meaning"),
+            ("hostname: @web\n", 2, "reserved character"),
             ("hostname: *web\n", 2, "`*`"),
-            ("hostname: !vault web\n", 2, "a tag"),
-            ("hostname: a\n---\nhostname: b\n", 3, "a second document"),
+            ("hostname: !vault web\n", 2, "YAML tag"),
+            ("hostname: a\n---\nhostname: b\n", 3, "one YAML document"),
             ("hostname: a\u{1b}[0m\n", 2, "control character"),
             ("users: &a\n  b: 1\nc:\n  <<: a\n", 5, "`<<`"),
         ] {
@@ -421,7 +419,7 @@ mod tests {
             let [problem] = &problems[..] else {
                 panic!("{wrong:?}: {problems:?}");
             };
-            let place = format!("has a mistake in line {line}, ");
+            let place = format!("has an error on line {line}, ");
             assert!(
                 problem.starts_with(&place) && problem.contains(part),
                 "{wrong:?}: {problem}"
@@ -469,14 +467,14 @@ mod tests {
         for (wrong, part) in [
             (
                 format!("## template: jinja\n{config}").into_bytes(),
-                "in line 3,",
+                "on line 3,",
             ),
             (
                 b"#cloud-config-archive\ncontent: a\n".to_vec(),
-                "an archive",
+                "archive must be",
             ),
-            (message.into_bytes(), "in line 2 of part 2,"),
-            (packed.finish().unwrap(), "in line 2 of part 2,"),
+            (message.into_bytes(), "on line 2 of part 2,"),
+            (packed.finish().unwrap(), "on line 2 of part 2,"),
         ] {
             let problems = user_data_problems(wrong);
             assert!(

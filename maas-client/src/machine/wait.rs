@@ -14,10 +14,10 @@ use super::{Diagnosis, Machine, MachineHandle, NodeStatus, PowerState};
 use crate::failure::is_gone;
 use crate::feed::FULL_POLL;
 
-/// What takes longest: zeros on a large disk, and a burn-in.
+/// The timeout for the slowest operations: erasing a large disk, and burn-in tests.
 const LONGEST: Duration = Duration::from_secs(2 * 24 * 3600);
 
-/// What a status means to somebody who waits.
+/// What a status means for a wait.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Verdict {
     Reached,
@@ -130,25 +130,27 @@ impl MachineHandle {
                 }
             })
         };
-        named(self.client.waiter(options, subject).wait(poll)).await
+        let goal = format!("machine {} to be powered {state}", self.system_id);
+        let waiter = self.client.waiter(options, subject).waiting_for(goal);
+        named(waiter.wait(poll)).await
     }
 
-    /// Of a machine that people switch MAAS never learns whether it is on.
+    /// Fails if the power type is manual, because MAAS never learns the power state of such a machine.
     async fn check_power_type(&self) -> Result<(), Error> {
         let machine = self.get().await?;
         if !["", "manual"].contains(&machine.power_type.as_str()) {
             return Ok(());
         }
         let message = format!(
-            "MAAS cannot tell whether {} is on: its power is manual",
+            "MAAS cannot query the power state of {}: its power type is `manual`",
             machine.hostname
         );
         Err(Error::new(ErrorKind::FailedState, message)
-            .with_hint("set its power type and parameters, or wait for a port of the machine"))
+            .with_hint("configure the machine's power type and parameters"))
     }
 }
 
-/// The machine as it was seen last, and after which change.
+/// The cached machine, and the last event before it was read.
 struct Seen {
     machine: Machine,
     change: i64,
@@ -182,7 +184,9 @@ impl MachineHandle {
                 }
             })
         };
-        let ended = named(self.client.waiter(&options, subject).wait(poll)).await;
+        let goal = format!("machine {} to be {goal}", self.system_id);
+        let waiter = self.client.waiter(&options, subject).waiting_for(goal);
+        let ended = named(waiter.wait(poll)).await;
         match (ended, diagnosis.into_inner()) {
             (Err(error), Some(found)) => {
                 Err(error.with_details(serde_json::to_value(found).unwrap_or_default()))
@@ -191,7 +195,7 @@ impl MachineHandle {
         }
     }
 
-    /// The machine as it is; it is read anew only if an event says that its status changed, or after some time.
+    /// Returns the machine. It is read again only after a status change event, or when the cached copy is old.
     async fn poll(&self, seen: &Mutex<Option<Seen>>) -> Result<Machine, Error> {
         let mut seen = seen.lock().await;
         // The handle may have the machine's name; events have its id.

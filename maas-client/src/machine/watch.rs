@@ -15,13 +15,13 @@ use sdk_transport::{
 use super::{Machine, MachineFilter, Machines, batch::is_passing};
 use crate::{Client, feed::FULL_POLL};
 
-/// How often to look for changes.
+/// The polling interval.
 const PACE: Duration = Duration::from_secs(5);
 /// After so many polls without a change the caller gets an empty page, so that it can stop.
 const PATIENCE: u32 = 6;
 /// A region that restarts is not there for some minutes.
 const RESTART: Duration = Duration::from_secs(15 * 60);
-/// So many system ids fit into a request.
+/// Maximum number of system IDs in one request.
 pub(super) const IDS: usize = 250;
 
 /// The kind of change that a watch reports.
@@ -51,7 +51,7 @@ pub struct MachineChange {
     pub machine: Option<Machine>,
 }
 
-/// How far somebody has followed what happens to machines. The default has seen nothing.
+/// A watcher's position in the event log. The default is before the first event.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Position {
     event: i64,
@@ -62,12 +62,12 @@ pub(super) struct Position {
 pub(super) enum Changed {
     /// Not every change of a machine is an event.
     All,
-    /// Those whose status has changed, by system id.
+    /// The system IDs of the machines whose status changed.
     These(Vec<String>),
 }
 
 impl Position {
-    /// Where everything is now. Machines that are read afterwards are not older.
+    /// Returns the current position. Machines that are read afterwards are at least as recent.
     pub(super) async fn now(client: &Client) -> Result<Self, Error> {
         let (event, _) = client.changed_since(i64::MAX).await?;
         Ok(Self {
@@ -76,7 +76,7 @@ impl Position {
         })
     }
 
-    /// What has changed since, and the position to keep once that was read.
+    /// Returns the changes since this position, and the position to store after reading them.
     pub(super) async fn follow(&self, client: &Client) -> Result<(Changed, Self), Error> {
         let (event, changed) = client.changed_since(self.event).await?;
         let is_due = client.clock().since(self.full_poll) >= FULL_POLL;
@@ -94,13 +94,13 @@ impl Position {
     }
 }
 
-/// What a watch remembers between two polls.
+/// The state of a watch between polls.
 #[derive(Clone, Debug)]
 pub(crate) struct Watched {
     position: Position,
-    /// The machines that the filter let through, with a fingerprint and the host name of each.
+    /// The machines that match the filter, each with its fingerprint and hostname.
     known: HashMap<String, (u64, String)>,
-    /// When the region answered last.
+    /// The time of the last response.
     answered: Timestamp,
 }
 
@@ -113,7 +113,8 @@ fn fingerprint(machine: &Machine) -> u64 {
 }
 
 impl Watched {
-    /// What these machines are beside what was known; `asked` are those that would be among them if they were let through.
+    /// Compares machines with their last known state. `asked` are the requested IDs, which are absent if they no longer
+    /// match the filter.
     fn compare(&mut self, machines: List<Machine>, asked: &HashSet<String>) -> Vec<MachineChange> {
         let mut changes = Vec::new();
         // A machine that cannot be read is not gone.
@@ -255,9 +256,9 @@ impl Machines {
 }
 
 impl MachineFilter {
-    /// The same conditions for these machines only.
+    /// Restricts the filter to these machines.
     pub(super) fn among(mut self, system_ids: &[String]) -> Self {
-        // A filter that names machines lets only these through.
+        // Keep the filter's own restriction to specific machines.
         let wanted = self.system_id.take();
         let is_wanted = |id: &&String| wanted.as_ref().is_none_or(|wanted| wanted.contains(id));
         self.system_id = Some(system_ids.iter().filter(is_wanted).cloned().collect());

@@ -157,7 +157,7 @@ impl FromArg for Duration {
     fn taken(value: Value) -> Result<Self, serde_json::Error> {
         let seconds: f64 = serde_json::from_value(value)?;
         Self::try_from_secs_f64(seconds)
-            .map_err(|_| serde::de::Error::custom("expected a time of 0 or more"))
+            .map_err(|_| serde::de::Error::custom("expected a non-negative duration"))
     }
 }
 

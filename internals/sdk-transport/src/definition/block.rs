@@ -239,7 +239,7 @@ pub fn find<A: Api>(name: &str) -> Result<(&'static [Field], &'static Entry<A>),
     let entry = blocks()
         .flat_map(|block| block.calls)
         .find(|entry| entry.definition.function == function)
-        .ok_or_else(|| Error::new(ErrorKind::Internal, format!("there is no call `{name}`")))?;
+        .ok_or_else(|| Error::new(ErrorKind::Internal, format!("unknown call `{name}`")))?;
     Ok((
         find_block::<A>(class).map_or(&[], |block| block.keys),
         entry,

@@ -164,7 +164,7 @@ impl<'de> DeserializeSeed<'de> for Present<'_> {
 }
 
 fn parse_timestamp<E: de::Error>(text: &str) -> Result<Timestamp, E> {
-    lenient::time(text).ok_or_else(|| E::invalid_value(Unexpected::Str(text), &"a time"))
+    lenient::time(text).ok_or_else(|| E::invalid_value(Unexpected::Str(text), &"a timestamp"))
 }
 
 fn optional_time<E: de::Error>(time: &mut Timestamp, text: &str) -> Result<bool, E> {

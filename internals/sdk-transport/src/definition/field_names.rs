@@ -30,7 +30,7 @@ impl FieldNames {
         Some(*index)
     }
 
-    /// Where the name stands, or would stand.
+    /// The position of the name, or where it would be inserted.
     fn position(&self, name: &str) -> usize {
         let letter = |at: usize| name.as_bytes().get(at).copied().map_or(0, usize::from);
         let (length, last) = (name.len(), self.0.len() - 1);

@@ -18,21 +18,20 @@ pub fn interrupted<A: Api>(name: &str, changes: &ChangeLog) -> Option<Error> {
     if !left_behind.is_empty() {
         let what = if left_behind.len() == 1 { "it" } else { "them" };
         return Some(error.with_hint(format!(
-            "look at {what} before you repeat the call, and give back what you do not need"
+            "check {what} before you retry, and release what you do not need"
         )));
     }
     let mut sent = changes.unanswered();
     sent.extend(changes.carried_out());
     let look = sent.iter().find_map(|sent| A::where_to_look(sent));
     let listed = || sent.iter().find_map(|sent| list_of::<A>(sent));
-    let hint = match look.or_else(listed) {
-        Some(look) => message![look, "; look there before you repeat it"],
-        None => "read the state back before you repeat it".into(),
-    };
+    let hint = look
+        .or_else(listed)
+        .unwrap_or_else(|| "check the current state before you retry".into());
     Some(error.with_hint(hint))
 }
 
-/// The call that lists what an operation such as `zone.create` is about.
+/// Suggests the list call for the resource of an operation such as `zone.create`.
 fn list_of<A: Api>(operation: &str) -> Option<Message> {
     let (noun, _) = operation.split_once('.')?;
     let blocks = A::BLOCKS.iter().filter(|block| block.noun == noun);
@@ -45,7 +44,7 @@ fn list_of<A: Api>(operation: &str) -> Option<Message> {
         .map(|(accessor, is_whole)| {
             let keys = if is_whole { "" } else { "(…)" };
             let list = Suggestion::call_on(format!("{accessor}{keys}"), "list");
-            message![list, " shows what there is"]
+            message!["check the current state with ", list, " before you retry"]
         })
         .next()
 }

@@ -47,7 +47,7 @@ pub use schema::{
 };
 pub use slot::{Elements, Fields, FromValue, Integer, Optional, Pairs, Readable, Slot};
 
-// Former names, which existing programs use.
+// Former names, kept for compatibility.
 #[doc(hidden)]
 pub use self::{
     CallArgs as Given, FromArg as Taken, NameCache as Remembered, NameResolver as Asked,

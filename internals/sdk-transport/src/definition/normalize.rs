@@ -88,7 +88,7 @@ fn write(kind: &Type, text: &[u8], object_lists_last: bool) -> Result<String, se
     }
     .deserialize(&mut deserializer)?;
     deserializer.end()?;
-    String::from_utf8(out).map_err(|_| de::Error::custom("no UTF-8"))
+    String::from_utf8(out).map_err(|_| de::Error::custom("invalid UTF-8"))
 }
 
 /// Returns the part of a JSON text at a path such as `a/b/c`, or `None` if the path does not exist.
@@ -185,7 +185,7 @@ impl<'a> Normalizer<'a> {
             Type::Choice(choices) => self.choice(choices(), value),
             Type::Text => Err(E::invalid_type(Unexpected::Other("number"), &"text")),
             _ => Err(E::custom(format!(
-                "{value} is a number: {} is expected",
+                "expected {}, found the number {value}",
                 self.kind.describe()
             ))),
         }
@@ -281,7 +281,7 @@ impl<'de> Visitor<'de> for Normalizer<'_> {
             }
             Type::Time => match lenient::time(text) {
                 Some(time) => self.write_value(&time),
-                None => Err(E::invalid_value(Unexpected::Str(text), &"a time")),
+                None => Err(E::invalid_value(Unexpected::Str(text), &"a timestamp")),
             },
             Type::Text | Type::Key | Type::Json | Type::Bytes | Type::Secret | Type::CommaList => {
                 self.write_value(text)
@@ -334,7 +334,7 @@ impl<'de> Visitor<'de> for Normalizer<'_> {
                 out.push(b',');
             }
             let written = list.next_element_seed(Normalizer::part(element, out))?;
-            // `null` among typed elements is left out.
+            // Skip `null` elements in a typed list.
             if written != Some(true) && !(written.is_some() && matches!(element, Type::Json)) {
                 out.truncate(before);
             }

@@ -108,8 +108,8 @@ pub(super) fn keys(
     let wanted = || {
         let names: Vec<_> = expected.iter().map(|record| a(record().name)).collect();
         match names.split_last() {
-            Some((last, [])) => format!("{last} is expected"),
-            Some((last, others)) => format!("{} or {last} is expected", others.join(", ")),
+            Some((last, [])) => format!("expected {last}"),
+            Some((last, others)) => format!("expected {} or {last}", others.join(", ")),
             None => String::new(),
         }
     };
@@ -117,7 +117,7 @@ pub(super) fn keys(
         let kinds = || kinds.iter().filter_map(Value::as_str);
         if !expected.iter().any(|record| record().is_named_by(kinds())) {
             let given = a(kind_of(&object).unwrap_or_default());
-            return Err(place.refuse(format!("is {given}: {}", wanted())));
+            return Err(place.refuse(format!("is {given}; {}", wanted())));
         }
     }
     let key = first.key_for(kind);
@@ -130,7 +130,7 @@ pub(super) fn keys(
         .filter_map(|place| object.pointer(&format!("/{place}")))
         .find(|found| !found.is_null());
     match (found, kind.element()) {
-        (None, _) => Err(place.refuse(format!("is an object without `{key}`: {}", wanted()))),
+        (None, _) => Err(place.refuse(format!("is an object without `{key}`; {}", wanted()))),
         (Some(Value::Number(number)), Type::Text) => Ok(number.to_string().into()),
         (Some(found), _) => Ok(found.clone()),
     }
@@ -220,10 +220,7 @@ pub fn key_of<A: Api>(class: &str, name: &str, given: Value) -> Result<Value, Er
     };
     if !is_one {
         let expected = field.kind.describe();
-        return Err(place.refuse(format!(
-            "is {}: {expected} is expected",
-            describe_value(&key)
-        )));
+        return Err(place.refuse(format!("must be {expected}, not {}", describe_value(&key))));
     }
     Ok(match field.kind {
         Type::Key => text(&key).into(),

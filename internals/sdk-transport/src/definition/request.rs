@@ -15,7 +15,7 @@ use super::{
 };
 use crate::{Error, Secret, Suggestion, input, message, redact::gives_access};
 
-/// What need not be escaped in a path segment; names like `name:lab` stay readable.
+/// The characters to escape in a path segment. Names such as `name:lab` stay readable.
 const SEGMENT: &AsciiSet = &NON_ALPHANUMERIC
     .remove(b'-')
     .remove(b'.')
@@ -42,7 +42,7 @@ pub struct Request {
     pub confidential: Option<Secret>,
 }
 
-/// Where a value stands in what was given.
+/// The path of a value within the arguments.
 pub(super) enum Place<'a> {
     Root,
     Name(&'a Self, &'a str),
@@ -66,21 +66,21 @@ impl Place<'_> {
     }
 
     fn expected(&self, what: &str, value: &Value) -> Error {
-        self.refuse(format!("is {}: {what} is expected", describe_value(value)))
+        self.refuse(format!("must be {what}, not {}", describe_value(value)))
     }
 }
 
-/// What a value is, for people.
+/// Describes the type of a value for an error message.
 pub(super) fn describe_value(value: &Value) -> Cow<'_, str> {
     let what = match value {
         Value::Null => "null",
-        Value::Bool(_) => "true or false",
-        Value::Number(number) if number.is_f64() => "a fraction",
+        Value::Bool(_) => "a boolean",
+        Value::Number(number) if number.is_f64() => "a decimal number",
         Value::Number(_) => "a number",
         Value::String(_) => "text",
         Value::Array(_) => "a list",
         Value::Object(object) => match kind_of(object) {
-            Some(kind) => return format!("an object of the kind {kind}").into(),
+            Some(kind) => return format!("an object of type {kind}").into(),
             None => "an object",
         },
     };
@@ -107,9 +107,9 @@ impl Definition {
             Some(_) if self.answers_a_list() => Ok(None),
             Some(name) => Err(Error::invalid_input(message![
                 Suggestion::argument(name),
-                " is an empty list: nothing can match it"
+                " is an empty list, which matches nothing"
             ])
-            .with_hint("leave it out if anything will do")
+            .with_hint("omit it to match any value")
             .with_operation(self.name)),
         }
     }
@@ -146,7 +146,7 @@ impl Definition {
         writer: &mut Writer,
     ) -> Result<(), Error> {
         let mut known = vec![];
-        // What the server calls them, as people know it from its own tools.
+        // Also recognize the API's own field names, which users know from the vendor's tools.
         let mut others = vec![];
         let other = |field: &'static Field| (field.wire, field.name);
         for argument in arguments {
@@ -163,7 +163,7 @@ impl Definition {
                         let place = Place::Name(&Place::Root, name);
                         match given.remove(name) {
                             None | Some(Value::Null | Value::Number(_)) => {}
-                            Some(other) => return Err(place.expected("a time", &other)),
+                            Some(other) => return Err(place.expected("a duration", &other)),
                         }
                     }
                 }
@@ -224,7 +224,7 @@ impl Definition {
             let place = Place::Name(&Place::Root, name);
             let value = given
                 .remove(name)
-                .ok_or_else(|| place.refuse("is missing"))?;
+                .ok_or_else(|| place.refuse("is required"))?;
             let argument = self.arguments.iter().find(|argument| argument.name == name);
             let value = match argument {
                 Some(argument) => Writer::encode(argument, value, &place, &mut Request::default())?,
@@ -237,8 +237,11 @@ impl Definition {
                 .any(|segment| matches!(segment, "" | "." | ".."))
             {
                 return Err(place
-                    .refuse(format!("is `{text}`, which cannot stand in a path"))
-                    .with_hint(format!("give the {} of one object", name.replace('_', " "))));
+                    .refuse(format!("is `{text}`, which is not valid in a URL path"))
+                    .with_hint(format!(
+                        "pass the {} of a single object",
+                        name.replace('_', " ")
+                    )));
             }
             path.push_str(before);
             path.extend(utf8_percent_encode(&text, set));
@@ -259,7 +262,7 @@ fn options(kind: &Type) -> Option<(&'static Record, &'static Input)> {
     }
 }
 
-/// A value as it stands in a path, a query or a form.
+/// Formats a value for a path, a query or a form.
 pub(super) fn text(value: &Value) -> String {
     match value {
         Value::String(text) => text.clone(),
@@ -289,9 +292,9 @@ struct Writer {
     request: Request,
     in_query: bool,
     prefix: &'static str,
-    /// The list that lets nothing through.
+    /// The name of a list argument that is empty and so matches nothing.
     empty: Option<&'static str>,
-    /// Whether the call puts its arguments in the place of what there is: then an empty list takes all of it away.
+    /// Whether the call replaces the stored values, so that an empty list clears them.
     replaces: bool,
 }
 
@@ -340,7 +343,7 @@ impl Writer {
         let (_, optional) = argument.kind.required();
         match given.remove(argument.name) {
             None | Some(Value::Null) if optional => Ok(()),
-            None => Err(place.refuse("is missing")),
+            None => Err(place.refuse("is required")),
             Some(value) if is_file(argument, &self.request) => {
                 add_file(argument, &value, &place, &mut self.request)
             }
@@ -368,7 +371,7 @@ impl Writer {
         }
     }
 
-    /// Writes the options of a call, which stand beside its other arguments.
+    /// Writes the options of a call, which are passed alongside its other arguments.
     fn options(
         &mut self,
         record: &'static Record,
@@ -382,7 +385,7 @@ impl Writer {
             let place = Place::Name(&Place::Root, field.name);
             if options.filter {
                 check_condition(&field.kind, value.as_ref(), &place)?;
-                // To exclude nothing is no condition.
+                // An empty exclusion list filters nothing.
                 if value
                     .as_ref()
                     .and_then(Value::as_array)
@@ -441,7 +444,7 @@ impl Writer {
                 return Ok(None);
             }
             (None | Some(Value::Null), _) => {
-                return Err(place.refuse("is missing: a value is required"));
+                return Err(place.refuse("is required"));
             }
             (Some(value), _) => value,
         };
@@ -454,7 +457,7 @@ impl Writer {
             (Value::String(text), Type::Text | Type::Secret)
                 if text.is_empty() && field.written.is_none() =>
             {
-                Err(place.refuse("is empty: a value is required"))
+                Err(place.refuse("must not be empty"))
             }
             (Value::Array(values), Type::List(_)) if values.is_empty() => Ok(None),
             (Value::Object(pairs), Type::Map(_)) if pairs.is_empty() => Ok(None),
@@ -483,22 +486,18 @@ impl Writer {
     }
 }
 
-/// Refuses nothing in the place of a condition: taken for "any", it would let through what the caller never meant.
+/// Rejects an empty filter value. Treating it as "any" would match more than the caller intended.
 fn check_condition(kind: &Type, value: Option<&Value>, place: &Place<'_>) -> Result<(), Error> {
     let is_list = matches!(kind.required().0, Type::List(_) | Type::CommaList);
     match value {
-        Some(Value::Null) => {
-            Err(place.refuse("is null: leave it out or give `ANY` if anything will do"))
-        }
+        Some(Value::Null) => Err(place.refuse("is null; omit it or pass `ANY` to match any value")),
         Some(Value::String(text)) if text.trim().is_empty() => {
-            Err(place.refuse("is empty: leave it out if anything will do"))
+            Err(place.refuse("is empty; omit it to match any value"))
         }
-        // Servers leave it out, and divide such a text at its commas.
+        // The APIs ignore an empty string, and split values at commas.
         Some(value) if is_list && has_nothing(value) => Err(place
-            .refuse(
-                "has an empty text among its values, which would let through more than is meant",
-            )
-            .with_hint("a variable may be unset; leave the condition out if anything will do")),
+            .refuse("contains an empty string, which would match more than intended")
+            .with_hint("check for an unset variable, or omit the filter to match any value")),
         _ => Ok(()),
     }
 }
@@ -526,7 +525,7 @@ fn add_file(
         (Value::String(text), _) => text.clone().into_bytes(),
         (_, Some(encoded)) => STANDARD
             .decode(encoded)
-            .map_err(|_| place.refuse("is no base64"))?,
+            .map_err(|_| place.refuse("is not valid base64"))?,
         _ => return Err(place.expected("text or bytes", value)),
     };
     request
@@ -576,7 +575,7 @@ fn encode(
         (Type::Time, Value::String(text)) => {
             return match text.parse::<Timestamp>() {
                 Ok(time) => Ok(format!("{time:.3}").into()),
-                Err(_) => Err(place.refuse("is no time like `2026-01-31T12:00:00Z`")),
+                Err(_) => Err(place.refuse("is not a timestamp such as `2026-01-31T12:00:00Z`")),
             };
         }
         (Type::Secret, Value::String(text)) => {
@@ -681,7 +680,9 @@ fn bytes(value: &Value, place: &Place<'_>, request: &mut Request) -> Result<Opti
         (Value::String(text), _) => (text.clone(), STANDARD.encode(text)),
         (_, Some(encoded)) => {
             let plain = STANDARD.decode(encoded).map_err(|_| {
-                place.refuse("is no base64: give text or bytes, which are encoded for you")
+                place.refuse(
+                    "is not valid base64; pass text or bytes, which the client encodes for you",
+                )
             })?;
             let plain = String::from_utf8_lossy(&plain).into_owned();
             (plain, encoded.to_owned())
@@ -710,14 +711,14 @@ fn choice(choices: &Choices, value: &Value, place: &Place<'_>) -> Result<Value, 
         if choices.values.iter().all(|value| value.number.is_none()) && !is_near_miss {
             return Ok(name.as_str().into());
         }
-        // What is like no name may be a secret in the wrong place.
+        // A value that resembles no known name may be a misplaced secret, so do not quote it.
         let message = if is_near_miss {
             message![
                 Suggestion::argument(place),
-                format!(": {}", error.message())
+                format!(": unknown value `{}`", crate::text::without_value(name))
             ]
         } else {
-            message![Suggestion::argument(place), " is none of the known names"]
+            message![Suggestion::argument(place), " has an unknown value"]
         };
         return Err(Error::invalid_input(message).with_hint(hint));
     };

@@ -172,11 +172,14 @@ async fn reject_numeric_names<A: Api>(
     };
     let message = message![
         Suggestion::argument(field.name),
-        " is a number: text is expected"
+        " must be a name, not a number"
     ];
     Err(Error::invalid_input(message)
         .with_operation(definition.name)
-        .with_hint(format!("{} {number} is called `{name}`", record.name)))
+        .with_hint(format!(
+            "use \"{name}\", the name of {} {number}",
+            record.name
+        )))
 }
 
 async fn replace_names<A: Api>(
@@ -244,10 +247,13 @@ fn reject_ambiguous_delete<A: Api>(
     if !deletes || is_number(field) || !is_key::<A>(field, name) || key == name {
         return Ok(());
     }
-    let message = format!("there is no `{name}`, but something else is called so");
+    let message = format!("no object has the ID \"{name}\", but one has that name");
     Err(Error::invalid_input(message)
         .with_operation(definition.name)
-        .with_hint(format!("to delete that, give `{}`", text(key))))
+        .with_hint(format!(
+            "to delete that object, pass its ID `{}`",
+            text(key)
+        )))
 }
 
 /// A call whose arguments are resolved as names if the server does not find them as keys.
@@ -370,7 +376,7 @@ impl Unknown {
             .of
             .first()
             .map_or("object", |record| record().name);
-        let message = format!("no {kind} is called `{}`", self.name);
+        let message = format!("{kind} \"{}\" not found", self.name);
         Error::new(ErrorKind::NotFound, message)
     }
 
@@ -391,7 +397,7 @@ impl Unknown {
         if names.is_empty() {
             return error;
         }
-        error.with_hint(format!("there are {}", format_names(&names)))
+        error.with_hint(format!("use one of: {}", format_names(&names)))
     }
 }
 
@@ -399,7 +405,7 @@ impl Unknown {
 fn format_names(names: &[&str]) -> String {
     let mut text = String::new();
     for (index, name) in names.iter().take(10).enumerate() {
-        let _ = write!(text, "{}`{name}`", if index == 0 { "" } else { ", " });
+        let _ = write!(text, "{}\"{name}\"", if index == 0 { "" } else { ", " });
     }
     if names.len() > 10 {
         let _ = write!(text, " and {} more", names.len() - 10);
@@ -587,8 +593,8 @@ async fn find_keys<A: Api>(
 /// Builds the error for a name that matches several objects. The error lists unambiguous alternatives.
 pub fn ambiguous<'a>(kind: &str, name: &str, exact: impl Iterator<Item = &'a str>) -> Error {
     let exact: Vec<&str> = exact.collect();
-    Error::invalid_input(format!("more than one {kind} is called `{name}`"))
-        .with_hint(format!("give one of {}", format_names(&exact)))
+    Error::invalid_input(format!("more than one {kind} is named \"{name}\""))
+        .with_hint(format!("use one of: {}", format_names(&exact)))
 }
 
 /// Finds objects by name by listing all objects of the type.

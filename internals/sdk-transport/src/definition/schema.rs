@@ -77,7 +77,7 @@ impl Type {
 }
 
 impl Type {
-    /// The type of a single value: that of a list's elements, or the type itself.
+    /// The element type of a list, or else the type itself.
     pub(crate) fn element(&self) -> &Self {
         match self {
             Self::Optional(inner)
@@ -101,13 +101,13 @@ impl Type {
         match self.required().0 {
             Self::Nothing => "nothing",
             Self::Boolean => "true or false",
-            Self::Integer => "a whole number",
-            Self::Count => "a whole number of 0 or more",
+            Self::Integer => "an integer",
+            Self::Count => "a non-negative integer",
             Self::Number => "a number",
             Self::Text | Self::Secret => "text",
             Self::Key => "a number or a name",
-            Self::Time => "a time",
-            Self::Duration | Self::Wait => "a time of 0 or more seconds",
+            Self::Time => "a timestamp",
+            Self::Duration | Self::Wait => "a non-negative duration",
             Self::Bytes => "text or bytes",
             Self::CommaList | Self::List(_) | Self::Elements(_) | Self::Pages(_) => "a list",
             Self::Map(_) | Self::Record(_) | Self::OneOf(_) | Self::Secrets => "an object",

@@ -35,10 +35,10 @@ struct Sent {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum State {
-    /// No answer yet, or none that says whether it was done.
+    /// No response yet, or one that does not show whether the request took effect.
     Unanswered,
     CarriedOut,
-    /// The answer, or its absence, proves that nothing was changed.
+    /// The response, or the way the request failed, proves that nothing changed.
     Refused,
 }
 
@@ -84,21 +84,20 @@ impl ChangeLog {
         let message = match (&carried_out[..], &unanswered[..]) {
             ([], []) => return None,
             ([], sent) if is_itself(sent) => {
-                format!("interrupted after it was sent{about}: the server may have carried it out")
+                format!("interrupted after the request{about} was sent; it may have taken effect")
             }
             (done, []) if is_itself(done) => {
-                format!("interrupted after it was carried out{about}: only its answer is lost")
+                format!(
+                    "interrupted after the request{about} took effect; only the response was lost"
+                )
             }
-            (done, []) => format!(
-                "interrupted; carried out by then: {}",
-                format_operations(done)
-            ),
+            (done, []) => format!("interrupted; completed: {}", format_operations(done)),
             ([], sent) => format!(
-                "interrupted; sent by then, and perhaps carried out: {}",
+                "interrupted; may have taken effect: {}",
                 format_operations(sent)
             ),
             (done, sent) => format!(
-                "interrupted; carried out by then: {}; sent, and perhaps carried out: {}",
+                "interrupted; completed: {}; may have taken effect: {}",
                 format_operations(done),
                 format_operations(sent)
             ),
@@ -168,7 +167,7 @@ fn format_operations(operations: &[String]) -> String {
     words.collect::<Vec<_>>().join(", ")
 }
 
-/// A changing request, from its first attempt to its answer. One that is dropped in between says so to `tracing`.
+/// A mutating request, from its first attempt to its response. Dropping it in between logs a warning.
 pub(super) struct Change<'a> {
     client: &'a HttpClient,
     call: &'a Call,
@@ -188,7 +187,7 @@ impl<'a> Change<'a> {
         }
     }
 
-    /// An attempt is about to be sent. It is refused if the caller has ended the call.
+    /// Records that an attempt is about to be sent. Fails if the caller has interrupted the call.
     pub(super) fn send(&mut self) -> Result<(), Error> {
         if self.call.reads || self.places.is_some() {
             return Ok(());
@@ -232,7 +231,7 @@ impl<'a> Change<'a> {
 impl Drop for Change<'_> {
     fn drop(&mut self) {
         if self.places.is_some() {
-            tracing::warn!(operation = %self.call.operation, "interrupted after it was sent: the server may have carried it out");
+            tracing::warn!(operation = %self.call.operation, "interrupted after the request was sent; it may have taken effect");
         }
     }
 }

@@ -33,11 +33,11 @@ impl HttpClient {
         Attempt {
             error: Error::new(
                 ErrorKind::Transport,
-                format!("the answer broke off: {error}"),
+                format!("the connection closed before the response was complete: {error}"),
             )
             .with_source(error),
             outcome: Outcome::Unknown { retry_after: None },
-            mended: false,
+            corrected: false,
             status: None,
         }
     }
@@ -51,7 +51,7 @@ impl HttpClient {
             TransportErrorKind::Connect => (
                 ErrorKind::Connect,
                 format!("cannot connect to {origin}: {text}"),
-                Some("check the URL, that the server is up, and any proxy settings".into()),
+                Some("check the URL and proxy settings, and that the server is running".into()),
                 Outcome::NotCarriedOut { retry_after: None },
             ),
             TransportErrorKind::Tls => (
@@ -62,7 +62,7 @@ impl HttpClient {
             ),
             TransportErrorKind::Broken => (
                 ErrorKind::Transport,
-                format!("the connection to {origin} broke: {text}"),
+                format!("the connection to {origin} was lost: {text}"),
                 (self.shared.origin.scheme() == "http" && is_non_http_response(&text))
                     .then(|| TLS_HINT.into()),
                 unknown,
@@ -76,7 +76,7 @@ impl HttpClient {
         Attempt {
             error: reported,
             outcome,
-            mended: false,
+            corrected: false,
             status: None,
         }
     }
@@ -90,7 +90,7 @@ impl HttpClient {
                 .headers()
                 .get(header::LOCATION)
                 .map(|value| clean(&String::from_utf8_lossy(value.as_bytes())));
-            let target = target.as_deref().unwrap_or("an unnamed place");
+            let target = target.as_deref().unwrap_or("an unspecified location");
             return Attempt {
                 error: Error::new(
                     ErrorKind::Redirected,
@@ -99,7 +99,7 @@ impl HttpClient {
                 .with_status(status.as_u16())
                 .with_hint(clean(&shared.service.redirect_hint(target))),
                 outcome: Outcome::Final,
-                mended: false,
+                corrected: false,
                 status: Some(status),
             };
         }
@@ -149,7 +149,7 @@ impl HttpClient {
         Attempt {
             error,
             outcome,
-            mended: failure.retry == Retryability::Mended,
+            corrected: failure.retry == Retryability::Mended,
             status: Some(status),
         }
     }
@@ -160,14 +160,14 @@ pub(super) fn outcome_unknown(error: Error, attempts: u32) -> Error {
     let mut unknown = Error::new(
         ErrorKind::OutcomeUnknown,
         format!(
-            "the call may or may not have been carried out: {}",
+            "the request may or may not have taken effect: {}",
             error.message()
         ),
     )
     .with_attempts(attempts)
     .with_hint(match error.hint() {
-        Some(hint) => format!("{hint}; read the state back before you repeat it"),
-        None => "read the state back before you repeat it".to_owned(),
+        Some(hint) => format!("{hint}; check the current state before you retry"),
+        None => "check the current state before you retry".to_owned(),
     });
     if let Some(operation) = error.operation() {
         unknown = unknown.with_operation(operation);
@@ -181,24 +181,24 @@ pub(super) fn outcome_unknown(error: Error, attempts: u32) -> Error {
 fn unavailable_hint(retry: Retryability) -> &'static str {
     match retry {
         Retryability::NotCarriedOut | Retryability::Unknown => {
-            "the service is not ready; what is safe to repeat was repeated, so wait before you try again"
+            "wait for the server to become available, then try again"
         }
         Retryability::Never | Retryability::Mended => {
-            "something that the server needs for this is not ready; mend that, then try again"
+            "check the services that the server depends on, then try again"
         }
     }
 }
 
-const TLS_HINT: &str = "the server speaks TLS on this port: its URL begins with `https://`";
+const TLS_HINT: &str = "use `https://` in the URL, because this port expects TLS";
 
 /// Returns the hint for a failed handshake, based on the error text of rustls.
 fn tls_hint(error: &str) -> Message {
     if error.contains("InvalidContentType") {
-        "the server does not speak TLS on this port: its URL may begin with `http://`".into()
+        "try `http://` in the URL, because this port does not use TLS".into()
     } else if error.contains("certificate expired") || error.contains("certificate not valid yet") {
-        "renew the server's certificate, or set this machine's clock".into()
+        "renew the server's certificate, or correct this host's clock".into()
     } else if error.contains("not valid for any names") {
-        "the certificate's common name does not count: make one with the server's name as subjectAltName".into()
+        "reissue the certificate with the server's hostname as a subjectAltName; the common name is ignored".into()
     } else {
         Suggestion::TrustCa.into()
     }

@@ -6,10 +6,10 @@ use http::{HeaderMap, HeaderName, HeaderValue, header};
 
 use crate::{Clock, Error, Proxy, RetryPolicy, TlsOptions, Transport};
 
-/// The longest time for one attempt, unless the user says otherwise.
+/// The default timeout for one attempt.
 pub(super) const CALL_TIMEOUT: Duration = Duration::from_secs(120);
 
-/// The longest silence in a list, unless the user says otherwise.
+/// The default idle timeout while a list is streamed.
 pub(super) const LIST_SILENCE: Duration = Duration::from_secs(300);
 
 /// Size limits for responses.
@@ -103,8 +103,9 @@ impl ClientOptions {
     /// [`InvalidInput`](crate::ErrorKind::InvalidInput) if the name or value is malformed, or if the client sets this
     /// header itself.
     pub fn add_header(&mut self, name: &str, value: &str) -> Result<(), Error> {
-        let header = HeaderName::try_from(name)
-            .map_err(|_| Error::invalid_input(format!("`{name}` is no header name")))?;
+        let header = HeaderName::try_from(name).map_err(|_| {
+            Error::invalid_input(format!("`{name}` is not a valid HTTP header name"))
+        })?;
         if matches!(
             header,
             header::AUTHORIZATION
@@ -114,12 +115,12 @@ impl ClientOptions {
                 | header::TRANSFER_ENCODING
         ) {
             return Err(Error::invalid_input(format!(
-                "the header `{name}` is set by the client itself"
+                "cannot override the `{name}` header, which the client sets"
             )));
         }
         let value = HeaderValue::try_from(value).map_err(|_| {
             Error::invalid_input(format!(
-                "the value of the header `{name}` has characters that a header cannot hold"
+                "the value of the `{name}` header contains invalid characters"
             ))
         })?;
         self.headers.insert(header, value);

@@ -20,14 +20,14 @@ use crate::{
     BodyStream, Decision, ElementSplitter, Error, ErrorKind, Outcome, clock::format_duration,
 };
 
-/// The longest time for the body of an error, whose status says most already.
+/// The timeout for reading an error body. The status code already carries most of the information.
 const ERROR_BODY: Duration = Duration::from_secs(10);
 
 /// How one attempt failed.
 pub(super) struct Attempt {
     pub(super) error: Error,
     pub(super) outcome: Outcome,
-    pub(super) mended: bool,
+    pub(super) corrected: bool,
     pub(super) status: Option<StatusCode>,
 }
 
@@ -36,18 +36,18 @@ impl Attempt {
         Self {
             error,
             outcome: Outcome::Final,
-            mended: false,
+            corrected: false,
             status: None,
         }
     }
 }
 
-/// Where the body of a successful answer goes while it arrives.
+/// Receives the body of a successful response as it arrives.
 pub(super) trait Receiver: Send {
-    /// An answer begins: what an earlier attempt brought is void.
+    /// Starts a new response, discarding data from earlier attempts.
     fn begin(&mut self);
 
-    /// Takes the next piece.
+    /// Receives the next chunk.
     fn take(&mut self, piece: &[u8]) -> Result<(), Error>;
 
     /// The answer has ended.
@@ -89,9 +89,9 @@ impl Receiver for BufferedBody {
     }
 }
 
-/// What is reported of a list while it arrives.
+/// An event in a streamed list.
 pub(super) enum ListEvent<'a> {
-    /// A list begins: what an earlier attempt brought is void.
+    /// The list starts. Elements from earlier attempts must be discarded.
     Beginning,
     /// The element with this index, as JSON text.
     Element(usize, &'a [u8]),
@@ -162,9 +162,9 @@ impl Receiver for Elements<'_> {
 }
 
 impl HttpClient {
-    /// Sends a call, hands the body of its answer to `receiver` and returns the answer's head.
+    /// Sends a call, passes the response body to `receiver` and returns the response head.
     ///
-    /// The future is boxed here: one that is not is compiled anew in each crate that awaits it.
+    /// The future is boxed so that it is not compiled again in each crate that awaits it.
     pub(super) fn run<'a>(
         &'a self,
         call: &'a Call,
@@ -173,7 +173,7 @@ impl HttpClient {
     ) -> Pin<Box<dyn Future<Output = Result<Response<()>, Error>> + Send + 'a>> {
         Box::pin(async move {
             if timeouts.silence.is_zero() {
-                return Err(Error::invalid_input("the timeout must be more than 0")
+                return Err(Error::invalid_input("the timeout must be greater than 0")
                     .with_operation(call.operation.clone()));
             }
             let span = tracing::debug_span!("call", operation = %call.operation, method = %call.request.method(), path = %call.template,
@@ -207,7 +207,7 @@ impl HttpClient {
         let shared = &*self.shared;
         let clock = &shared.options.wall_clock;
         let started = clock.now();
-        let mut mended = false;
+        let mut corrected = false;
         for attempt in 1.. {
             let attempted = self.attempt(call, attempt, timeouts, receiver, change);
             let failed = match attempted.await {
@@ -227,8 +227,8 @@ impl HttpClient {
                 .error
                 .with_operation(call.operation.clone())
                 .with_attempts(attempt);
-            if failed.mended && !mended {
-                mended = true;
+            if failed.corrected && !corrected {
+                corrected = true;
                 continue;
             }
             change.in_doubt |= matches!(failed.outcome, Outcome::Unknown { .. });
@@ -240,14 +240,14 @@ impl HttpClient {
             ) {
                 Decision::Retry { at_least, at_most } => {
                     let delay = at_least + (at_most - at_least).mul_f64(fastrand::f64());
-                    tracing::debug!(attempt, ?delay, code = error.code(), "trying again");
+                    tracing::debug!(attempt, ?delay, code = error.code(), "retrying");
                     clock.sleep(delay).await;
                 }
                 Decision::Stop => return Err(error),
                 Decision::OutcomeUnknown => return Err(outcome_unknown(error, attempt)),
             }
         }
-        Err(Error::new(ErrorKind::Internal, "the attempts are used up"))
+        Err(Error::new(ErrorKind::Internal, "no retry attempts remain"))
     }
 
     async fn attempt(
@@ -315,8 +315,8 @@ impl HttpClient {
         Ok(Response::from_parts(head, ()))
     }
 
-    /// Waits for one of the places that `max_in_flight` leaves. Each call that gets one before is a sign of life, so that
-    /// a long queue is no error.
+    /// Waits for a `max_in_flight` permit. The timeout restarts whenever another call gets one, so a long queue is not
+    /// an error.
     async fn permit(&self, standstill: Duration) -> Result<SemaphorePermit<'_>, Attempt> {
         let shared = &*self.shared;
         let mut permit = std::pin::pin!(shared.permits.acquire());
@@ -333,12 +333,12 @@ impl HttpClient {
                     let error = Error::new(
                         ErrorKind::Timeout,
                         format!(
-                            "nothing was sent: as many calls are under way as `max_in_flight` allows ({calls}), and none has ended within {}",
+                            "request not sent: the `max_in_flight` limit of {calls} was reached and no request finished within {}",
                             format_duration(standstill)
                         ),
                     );
                     return Err(Attempt::last(error.with_retryable(true).with_hint(
-                        "allow more at once, or a shorter timeout for those that hang",
+                        "raise `max_in_flight`, or lower the timeout so that stalled requests end sooner",
                     )));
                 }
             }
@@ -361,7 +361,7 @@ impl HttpClient {
             return Ok(());
         }
         Err(Attempt::last(Error::invalid_input(format!(
-            "credentials are only sent to {}, the configured server",
+            "refusing to send credentials to any server other than {}",
             origin.origin().ascii_serialization()
         ))))
     }
@@ -384,13 +384,13 @@ impl HttpClient {
 }
 
 impl Timeouts {
-    /// What the server says next, unless it is silent for too long.
+    /// Waits for the next part of the response, or times out.
     async fn event<T>(self, next: impl Future<Output = Result<T, Attempt>>) -> Result<T, Attempt> {
         match timeout(self.silence, next).await {
             Ok(event) => event,
             Err(_) if self.silence == self.total => Err(self.used_up()),
             Err(_) => Err(timed_out(format!(
-                "the server sent nothing for {}",
+                "timed out: the server sent no data for {}",
                 format_duration(self.silence)
             ))),
         }
@@ -398,7 +398,7 @@ impl Timeouts {
 
     fn used_up(self) -> Attempt {
         timed_out(format!(
-            "no complete answer within {}",
+            "timed out after {} waiting for a complete response",
             format_duration(self.total)
         ))
     }
@@ -408,7 +408,7 @@ fn timed_out(message: String) -> Attempt {
     Attempt {
         error: Error::new(ErrorKind::Timeout, message).with_retryable(true),
         outcome: Outcome::Unknown { retry_after: None },
-        mended: false,
+        corrected: false,
         status: None,
     }
 }

@@ -8,15 +8,15 @@ use jiff::{SignedDuration, Timestamp, fmt::rfc2822::DateTimeParser};
 /// `Date` has whole seconds.
 const RESOLUTION_MS: i64 = 1000;
 
-/// What has to be added to this program's time, in milliseconds. It is 0 until an answer proves that the clocks differ.
+/// The offset from local time to server time, in milliseconds. It is 0 until a response proves that the clocks differ.
 #[derive(Debug, Default)]
 pub(super) struct ServerTime(AtomicI64);
 
 impl ServerTime {
-    /// Takes in an answer. The server wrote its time at some moment between the two of this program.
+    /// Updates the offset from a response, whose `Date` lies between the local send and receive times.
     pub(super) fn learn(&self, headers: &HeaderMap, sent: Timestamp, received: Timestamp) {
         static DATES: DateTimeParser = DateTimeParser::new();
-        // A cache repeats the time of an earlier answer.
+        // A cached response has the time of an earlier one.
         if headers.contains_key(header::AGE) {
             return;
         }
@@ -61,7 +61,7 @@ mod tests {
         time.learn(&answer("Sun, 01 Mar 2026 11:00:01 GMT"), sent, received);
         let ahead = time.of(received).duration_since(received);
         assert_eq!(ahead.as_secs(), 3598);
-        // What agrees with it changes nothing, so that times stay in their order.
+        // A consistent response does not change the offset, so times stay in order.
         time.learn(&answer("Sun, 01 Mar 2026 11:00:00 GMT"), sent, received);
         assert_eq!(time.of(received).duration_since(received), ahead);
     }

@@ -29,7 +29,9 @@ pub trait Service: Send + Sync + 'static {
 
     /// Returns a hint on which base URL to configure when the server redirects to `target`.
     fn redirect_hint(&self, target: &str) -> String {
-        format!("redirects are never followed: configure the server's own address ({target})")
+        format!(
+            "use the server's direct URL, because the client does not follow redirects (redirected to {target})"
+        )
     }
 }
 
@@ -121,7 +123,7 @@ impl Call {
         }
     }
 
-    /// What it is about: what stands in the path in the place of its placeholders.
+    /// The values of the path parameters, which identify the target object.
     pub(super) fn about(&self) -> String {
         let path = self.request.uri().path().trim_end_matches('/');
         let template = self.template.trim_end_matches('/');

@@ -38,7 +38,9 @@ impl Network {
         if let Act::Create(kind, vlan) = act {
             let made = match kind {
                 Kind::Card => {
-                    return Err(Error::invalid_input(format!("there is no card `{name}`")));
+                    return Err(Error::invalid_input(format!(
+                        "physical interface \"{name}\" not found"
+                    )));
                 }
                 Kind::Bond { parents, mode } => {
                     let mut options = CreateBond::new();

@@ -1,4 +1,4 @@
-//! What an interface is, by the names of others, and how it gets its addresses.
+//! Interface types and address assignments.
 
 use std::{collections::BTreeSet, fmt};
 
@@ -6,7 +6,7 @@ use serde_json::Value;
 
 use crate::{BondMode, BridgeType, Interface, InterfaceType, LinkMode};
 
-/// What an interface is, by the names of others.
+/// The type of an interface, with the names of its parents.
 #[derive(Clone, Debug, PartialEq)]
 pub(in crate::description) enum Kind {
     Card,
@@ -33,7 +33,7 @@ impl Kind {
         }
     }
 
-    /// Whether this one, which is there, will do for a wanted one.
+    /// Whether this existing interface satisfies the desired one.
     pub(super) fn does_for(&self, wanted: &Self) -> bool {
         match (self, wanted) {
             (
@@ -54,7 +54,7 @@ impl Kind {
         }
     }
 
-    /// Whether the two cannot stand on the same interface: a card in a bond carries nothing else, one in a bridge only VLANs.
+    /// Whether the two cannot share a parent. A bond member can have no other child, and a bridge member only VLANs.
     pub(super) fn excludes(&self, other: &Self) -> bool {
         let (below, of_other) = (self.below(), other.below());
         let is_bond = |kind: &Self| matches!(kind, Self::Bond { .. });
@@ -72,7 +72,7 @@ impl fmt::Display for Kind {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let list = |names: &BTreeSet<String>| names.iter().cloned().collect::<Vec<_>>().join(", ");
         match self {
-            Self::Card => f.write_str("card"),
+            Self::Card => f.write_str("physical interface"),
             Self::Bond { parents, mode } => {
                 write!(f, "bond of {}", list(parents))?;
                 mode.as_ref().map_or(Ok(()), |mode| write!(f, ", {mode}"))
@@ -86,7 +86,7 @@ impl fmt::Display for Kind {
     }
 }
 
-/// What an interface is.
+/// Returns the type of an interface.
 pub(super) fn kind(interface: &Interface) -> Kind {
     let parameter = |name: &str| interface.params.get(name).and_then(Value::as_str);
     let parent = || interface.parents.first().cloned().unwrap_or_default();
@@ -115,20 +115,20 @@ pub(super) fn kind(interface: &Interface) -> Kind {
     }
 }
 
-/// How an address is got.
+/// How an IP address is assigned.
 #[derive(Clone, Debug, PartialEq)]
 pub(in crate::description) struct Address {
     pub(super) mode: LinkMode,
     pub(super) subnet: Option<i64>,
     /// The address itself, if it is a fixed one.
     pub(super) ip: Option<String>,
-    /// Whether the subnet is the one where commissioning found an address. With DHCP MAAS shows that one, and not the one that
-    /// was asked for, even if that is one of IPv6 and the address one of IPv4.
+    /// Whether commissioning discovered the subnet. For DHCP, MAAS reports that subnet instead of the requested one,
+    /// even across IP families.
     pub(super) is_found: bool,
 }
 
 impl Address {
-    /// Whether this one, which is there, will do for a wanted one.
+    /// Whether this existing link satisfies the desired one.
     pub(super) fn does_for(&self, wanted: &Self) -> bool {
         self.mode == wanted.mode
             && (wanted.subnet.is_none() || self.subnet == wanted.subnet || self.is_found)

@@ -33,7 +33,7 @@ pub(super) struct Network {
     numbers: BTreeMap<String, i64>,
 }
 
-/// The interfaces of a machine, the oldest first: a condition that several cards meet always finds the same one.
+/// The interfaces of a machine, oldest first, so that a selector with several matches is deterministic.
 fn in_order(machine: &Machine) -> Vec<Interface> {
     let mut interfaces = machine.interface_set.clone();
     interfaces.sort_by_key(|interface| interface.id);
@@ -67,7 +67,7 @@ impl Network {
         Ok(network)
     }
 
-    /// Who has what, in the subnets of addresses that are asked for by number.
+    /// Reads the addresses in use in the subnets where static addresses are requested.
     async fn read_addresses(
         &mut self,
         client: &Client,
@@ -126,8 +126,8 @@ impl Network {
                 .iter()
                 .map(|subnet| subnet.cidr.as_str())
                 .collect();
-            Error::invalid_input(format!("`links`: there is no subnet `{wanted}`"))
-                .with_hint(format!("there is {}", known.join(", ")))
+            Error::invalid_input(format!("`links`: subnet \"{wanted}\" not found"))
+                .with_hint(format!("use one of: {}", known.join(", ")))
         })
     }
 
@@ -135,13 +135,13 @@ impl Network {
         self.vlans.iter().find(|vlan| vlan.id == number)
     }
 
-    /// The MTU that was set for an interface, not what follows from its VLAN or from what stands on it.
+    /// The MTU that was set explicitly, as opposed to one inherited from the VLAN or a child interface.
     fn mtu_set(&self, is_it: impl Fn(&Interface) -> bool) -> Option<u32> {
         let interface = self.interfaces.iter().find(|interface| is_it(interface));
         u32::try_from(own_mtu(interface?)?).ok()
     }
 
-    /// Puts tags and networks in the place of numbers, which mean something else in another region, and leaves out what its networks give a machine.
+    /// Replaces region-specific IDs with VLAN tags and CIDRs, and omits settings that follow from the subnets.
     pub(super) fn name_all(&self, description: &mut MachineDescription) {
         let of_name = |name: &str| self.mtu_set(|interface| interface.name == name);
         for card in description.interfaces.iter_mut().flatten() {
@@ -164,7 +164,7 @@ impl Network {
         };
         for card in description.interfaces.iter_mut().flatten() {
             let links = card.links.as_deref().unwrap_or_default();
-            // Its subnets say on which VLAN it is.
+            // The subnets determine the VLAN.
             let is_said = links.iter().any(|link| link.subnet.is_some());
             card.vlan = card.vlan.filter(|_| !is_said).map(tag);
         }

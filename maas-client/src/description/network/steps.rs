@@ -20,13 +20,13 @@ use crate::{
 /// The MTU of an interface on no VLAN.
 const DEFAULT_MTU: i64 = 1500;
 
-/// How the interfaces of one machine become what a description says.
+/// Plans the steps that make a machine's interfaces match a description.
 struct Change<'a> {
     network: &'a Network,
     wanted: BTreeMap<&'a str, &'a Wanted>,
     /// The VLAN that each interface is on in the end.
     vlans: BTreeMap<String, Option<i64>>,
-    /// What has to go.
+    /// The interfaces to delete.
     gone: BTreeSet<&'a str>,
     steps: Vec<Step>,
 }
@@ -60,7 +60,7 @@ impl Network {
         Ok(change.steps)
     }
 
-    /// Interfaces that have to go: they are not wanted, not wanted so, in the way, or stand on such a one.
+    /// Returns the interfaces to delete: unwanted, mismatched or conflicting ones, and their children.
     fn gone<'a>(
         &'a self,
         description: &MachineDescription,
@@ -120,16 +120,16 @@ impl Network {
             names.join(", ")
         };
         Err(Error::invalid_input(format!(
-            "{} would be lost, which the description does not mention",
+            "applying the description would delete {}, which it does not mention",
             list('`')
         ))
         .with_hint(format!(
-            "describe what is to stay, or say what goes: `remove: [{}]`",
+            "add them to the description to keep them, or confirm the deletion with `remove: [{}]`",
             list('"')
         )))
     }
 
-    /// The VLAN that each interface is on in the end. Cards follow the bond or bridge that is made of them.
+    /// The final VLAN of each interface. Members follow their bond or bridge.
     fn vlans_wanted(
         &self,
         wanted: &[Wanted],
@@ -158,7 +158,11 @@ impl Network {
             vlans.insert(name.to_owned(), vlan);
             for parent in parents {
                 let below = vlans.get(parent).copied().flatten();
-                let refuse = |what: String| Err(Error::invalid_input(format!("`{name}`: {what}")));
+                let refuse = |what: String| {
+                    Err(Error::invalid_input(format!(
+                        "interface \"{name}\": {what}"
+                    )))
+                };
                 let parent_kind = wanted
                     .iter()
                     .find(|it| it.name == *parent)
@@ -167,14 +171,16 @@ impl Network {
                 match (&interface.kind, parent_kind) {
                     (Kind::Bond { .. }, Some(kind)) if kind != Kind::Card => {
                         return refuse(format!(
-                            "`{parent}` is no card, and only cards can be in a bond"
+                            "bond member \"{parent}\" is not a physical interface"
                         ));
                     }
                     (Kind::Bridge { .. }, Some(Kind::Bridge { .. })) => {
-                        return refuse(format!("`{parent}` is a bridge itself"));
+                        return refuse(format!("its parent \"{parent}\" is already a bridge"));
                     }
                     (Kind::Vlan { .. }, Some(Kind::Vlan { .. })) => {
-                        return refuse(format!("`{parent}` is on a tagged VLAN itself"));
+                        return refuse(format!(
+                            "its parent \"{parent}\" is already a VLAN interface"
+                        ));
                     }
                     _ => {}
                 }
@@ -182,11 +188,13 @@ impl Network {
                     let fabric = |number| self.vlan(number).map(|vlan| vlan.fabric_id);
                     let tagged = self.vlan(*vlan).is_some_and(|vlan| vlan.vid != 0);
                     if !tagged {
-                        return refuse("its VLAN is the untagged one of the fabric".to_owned());
+                        return refuse(
+                            "a VLAN interface cannot use the fabric's untagged VLAN".to_owned(),
+                        );
                     }
                     if below.and_then(fabric) != fabric(*vlan) {
                         return refuse(format!(
-                            "its VLAN belongs to another fabric than `{parent}`"
+                            "its VLAN is in a different fabric than its parent \"{parent}\""
                         ));
                     }
                 } else if below != vlan {
@@ -203,7 +211,7 @@ impl Network {
                             vlan.map_or("none".to_owned(), |vlan| vlan.to_string())
                         };
                         return refuse(format!(
-                            "it is on VLAN {}, and `{parent}`, which is a part of it, on VLAN {}",
+                            "it is on VLAN {}, but its member \"{parent}\" is on VLAN {}",
                             number(vlan),
                             number(below)
                         ));
@@ -218,12 +226,12 @@ impl Network {
                     && has_links.is_some_and(|links| !links.is_empty())
                 {
                     return refuse(format!(
-                        "`{parent}` is a part of it, and can have no address of its own"
+                        "its member \"{parent}\" cannot have its own IP address"
                     ));
                 }
             }
         }
-        // What is a part of something that stays follows it.
+        // Members of an interface that is kept follow its VLAN.
         for interface in wanted {
             let name = interface.name.as_str();
             let Some(whole) = self.whole(name, gone) else {
@@ -232,16 +240,16 @@ impl Network {
             let has_links = interface.links.as_ref().is_some_and(|it| !it.is_empty());
             if has_links || vlans.get(name) != vlans.get(&whole.name) {
                 return Err(Error::invalid_input(format!(
-                    "`{name}` is a part of `{}`: it has the VLAN of that, and no address of its own",
+                    "interface \"{name}\" is a member of \"{}\" and cannot have its own VLAN or IP address",
                     whole.name
                 ))
-                .with_hint(format!("describe `{}` instead", whole.name)));
+                .with_hint(format!("set the VLAN and links on \"{}\" instead", whole.name)));
             }
         }
         Ok(vlans)
     }
 
-    /// Whether it is to be made of other interfaces than now. It goes to where their cables lead then, unless it has an address elsewhere.
+    /// Whether the interface gets different members. It then moves to their VLAN, unless it has an address elsewhere.
     fn leaves_its_parts(&self, wanted: &Wanted) -> bool {
         self.interface(&wanted.name).is_some_and(|is| {
             let kind = kind(is);
@@ -262,7 +270,7 @@ impl Network {
         })
     }
 
-    /// Whether an interface of this kind stands on another one, directly or not.
+    /// Whether an interface of this kind is a direct or indirect child of another.
     fn stands_on(&self, kind: &Kind, other: &str) -> bool {
         let below = kind.below();
         below.iter().any(|name| *name == other)
@@ -272,7 +280,7 @@ impl Network {
             })
     }
 
-    /// No interface can take larger packets than what it stands on.
+    /// The MTU of an interface cannot exceed that of its parent.
     fn check_mtus(&self, wanted: &BTreeMap<&str, &Wanted>) -> Result<(), Error> {
         for interface in wanted.values() {
             for parent in interface.kind.below() {
@@ -281,7 +289,7 @@ impl Network {
                     && mtu > below
                 {
                     return Err(Error::invalid_input(format!(
-                        "`{}` is to have an MTU of {mtu}, and `{parent}`, on which it stands, of {below}",
+                        "the MTU of \"{}\" ({mtu}) exceeds the MTU of its parent \"{parent}\" ({below})",
                         interface.name
                     )));
                 }
@@ -321,7 +329,7 @@ impl Change<'_> {
         });
     }
 
-    /// What the last step changes beside its own interface.
+    /// Records the effects of the last step on other interfaces.
     fn also<'b>(&mut self, others: impl Iterator<Item = &'b Interface>, wanted: &str) {
         let differences = others.map(|other| {
             let is = Present(other).to_string();
@@ -332,7 +340,7 @@ impl Change<'_> {
         }
     }
 
-    /// Deletes what has to go: what stands on others first.
+    /// Deletes the obsolete interfaces, children before their parents.
     fn delete(&mut self) {
         let mut left = self.gone.clone();
         while let Some(name) = left.iter().copied().find(|name| {
@@ -347,7 +355,7 @@ impl Change<'_> {
         }
     }
 
-    /// Puts what an interface is made of on its VLAN, makes it, and sets the rest.
+    /// Moves the members of an interface to its VLAN, creates it, and configures it.
     fn make(&mut self, wanted: &Wanted) {
         let name = wanted.name.as_str();
         let is = self
@@ -370,7 +378,7 @@ impl Change<'_> {
                 let parts = wanted.kind.below().into_iter();
                 let parts = parts.filter_map(|part| self.network.interface(part));
                 let addressed = parts.filter(|part| !links(part).is_empty());
-                self.also(addressed, &format!("a part of {name}, without an address"));
+                self.also(addressed, &format!("member of {name}, no IP address"));
             }
         } else if is.and_then(|is| is.vlan.as_ref()).map(|vlan| vlan.id) != vlan
             && let Some(vlan) = vlan
@@ -382,10 +390,10 @@ impl Change<'_> {
                 name,
                 &wanted.kind,
                 vlan,
-                format!("put {name} on VLAN {vlan}"),
+                format!("move {name} to VLAN {vlan}"),
             );
         }
-        // What is made anew keeps what is not mentioned.
+        // A recreated interface keeps the settings that the description omits.
         let old = before.filter(|_| is.is_none());
         let old_mtu = old.and_then(own_mtu);
         let mtu = wanted.mtu.or_else(|| u32::try_from(old_mtu?).ok());
@@ -399,7 +407,7 @@ impl Change<'_> {
                 format!("set the MTU of {name} to {mtu}"),
                 Act::Mtu(mtu),
             );
-            // MAAS lets no interface take larger packets than what it stands on.
+            // MAAS keeps the MTU of an interface at or below that of its parent.
             let mtu = i64::from(mtu);
             let related = self.network.interfaces.iter().filter(|other| {
                 own_mtu(other).is_none_or(|own| own < mtu)
@@ -407,13 +415,13 @@ impl Change<'_> {
                     || own_mtu(other).is_some_and(|own| own > mtu)
                         && self.network.stands_on(&kind(other), name)
             });
-            self.also(related, &format!("MTU {mtu}, as {name}"));
+            self.also(related, &format!("MTU {mtu}, same as {name}"));
         }
         let old_links = old.map(|old| links(old).into_iter().map(|(address, _)| address).collect());
         let Some(addresses) = wanted.links.clone().or(old_links) else {
             return;
         };
-        // An address that is asked for by number takes its own link before a vaguer one does.
+        // Match explicit addresses to existing links before less specific ones.
         let mut in_order: Vec<_> = addresses.iter().enumerate().collect();
         in_order.sort_by_key(|(_, address)| (address.ip.is_none(), address.subnet.is_none()));
         let mut missing = BTreeMap::new();
@@ -425,19 +433,22 @@ impl Change<'_> {
             }
         }
         for (address, link) in present {
-            self.push(name, format!("end {address} of {name}"), Act::Unlink(link));
+            self.push(
+                name,
+                format!("remove link from {name}: {address}"),
+                Act::Unlink(link),
+            );
         }
         for address in missing.into_values() {
             self.push(
                 name,
-                format!("give {address} to {name}"),
+                format!("add link to {name}: {address}"),
                 Act::Link(address),
             );
         }
     }
 
-    /// The MTU of an interface in the end, for which this one is set: else it is that of its VLAN, and never less than that of
-    /// what stands on it.
+    /// The final MTU of an interface: its own or else its VLAN's, and never less than that of its children.
     fn effective_mtu(&self, name: &str, own: Option<i64>) -> i64 {
         let vlan = self.vlans.get(name).copied().flatten();
         let of_vlan = vlan.and_then(|vlan| self.network.vlan(vlan));
@@ -464,7 +475,7 @@ impl Change<'_> {
         if kind.takes_parents() {
             let parts = kind.below().into_iter();
             let parts = parts.filter_map(|part| self.network.interface(part));
-            self.also(parts, &format!("on VLAN {vlan}, that of {name}"));
+            self.also(parts, &format!("on VLAN {vlan}, same as {name}"));
         }
     }
 
@@ -477,13 +488,13 @@ impl Change<'_> {
         if is.vlan.as_ref().map(|vlan| vlan.id) != vlan
             && let Some(vlan) = vlan
         {
-            let what = format!("put {card} on VLAN {vlan}, that of {whole}");
+            let what = format!("move {card} to VLAN {vlan} to match {whole}");
             self.put_on_vlan(card, &kind(is), vlan, what);
         }
     }
 }
 
-/// The MTU that was set for an interface. The effective one also follows from its VLAN and what stands on it.
+/// The MTU that was set explicitly. The effective MTU also depends on the VLAN and on child interfaces.
 pub(super) fn own_mtu(interface: &Interface) -> Option<i64> {
     interface
         .params
@@ -491,7 +502,7 @@ pub(super) fn own_mtu(interface: &Interface) -> Option<i64> {
         .and_then(serde_json::Value::as_i64)
 }
 
-/// No interface can be a part of two others that want it for themselves.
+/// Rejects interfaces that each need exclusive use of the same parent.
 fn check_parents(wanted: &[Wanted]) -> Result<(), Error> {
     for (index, one) in wanted.iter().enumerate() {
         if let Some(other) = wanted
@@ -500,7 +511,7 @@ fn check_parents(wanted: &[Wanted]) -> Result<(), Error> {
             .find(|it| it.kind.excludes(&one.kind))
         {
             return Err(Error::invalid_input(format!(
-                "`{}` and `{}` are described on the same interface, and cannot share it",
+                "interfaces \"{}\" and \"{}\" cannot share the same parent interface",
                 one.name, other.name
             )));
         }

@@ -1,4 +1,4 @@
-//! The interfaces of a description, on the cards of one machine.
+//! Maps the interfaces of a description to the NICs of one machine.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -18,7 +18,7 @@ use crate::{
     interface::mac_address,
 };
 
-/// An interface as it should be. What is not said stays as it is.
+/// The desired state of an interface. Omitted settings stay unchanged.
 #[derive(Clone, Debug)]
 pub(super) struct Wanted {
     pub(super) name: String,
@@ -29,7 +29,7 @@ pub(super) struct Wanted {
 }
 
 impl Network {
-    /// How the addresses of one interface are got, and the VLAN on which that is.
+    /// Returns the address assignments of one interface, and the VLAN of their subnets.
     fn addresses(
         &self,
         name: &str,
@@ -39,7 +39,9 @@ impl Network {
         let Some(links) = links.filter(|links| is_exact || !links.is_empty()) else {
             return Ok((None, None));
         };
-        let odd = |what: String| Error::invalid_input(format!("`links` of `{name}`: {what}"));
+        let odd = |what: String| {
+            Error::invalid_input(format!("invalid `links` for interface \"{name}\": {what}"))
+        };
         let refuse = |what: String| Err(odd(what));
         let (mut addresses, mut vlan) = (Vec::new(), None);
         for link in links {
@@ -59,12 +61,12 @@ impl Network {
                 continue;
             }
             if subnet.is_none() && link.mode != LinkMode::Dhcp {
-                return refuse(format!("`{}` needs a subnet", link.mode));
+                return refuse(format!("mode `{}` requires a subnet", link.mode));
             }
             if let Some(ip) = &link.ip_address {
                 if link.mode != LinkMode::Static {
                     return refuse(format!(
-                        "`{}` chooses the address: {ip} needs the mode `static`",
+                        "the address {ip} requires mode `static`, not `{}`",
                         link.mode
                     ));
                 }
@@ -80,7 +82,7 @@ impl Network {
         }
         if !self.allows_dhcp(&addresses) {
             return refuse(
-                "beside `dhcp` there can be no other `dhcp`, and no address of the same family"
+                "a `dhcp` link cannot be combined with another `dhcp` link or an address of the same IP family"
                     .to_owned(),
             );
         }
@@ -108,7 +110,7 @@ impl Network {
 
     fn check_address(&self, text: &str, subnet: Option<IpNet>) -> Result<(), String> {
         let Ok(ip) = text.parse::<IpAddr>() else {
-            return Err(format!("`{text}` is no address"));
+            return Err(format!("`{text}` is not an IP address"));
         };
         if let Some(subnet) = subnet.filter(|subnet| !subnet.contains(&ip)) {
             return Err(format!("{ip} is not in {subnet}"));
@@ -118,13 +120,11 @@ impl Network {
             .iter()
             .find(|(first, last)| (first..=last).contains(&&ip))
         {
-            return Err(format!(
-                "{ip} is in the range {first} to {last}, which DHCP gives out"
-            ));
+            return Err(format!("{ip} is in the DHCP range {first} to {last}"));
         }
         match self.taken.get(&ip) {
-            Some(user) if user.is_empty() => Err(format!("{ip} is taken")),
-            Some(user) => Err(format!("{ip} is taken by {user}")),
+            Some(user) if user.is_empty() => Err(format!("{ip} is already in use")),
+            Some(user) => Err(format!("{ip} is already in use by {user}")),
             None => Ok(()),
         }
     }
@@ -156,23 +156,20 @@ impl Network {
         }
         let known = self.vlans.iter().filter(|vlan| vlan.vid != 0);
         let known: Vec<_> = known
-            .map(|it| {
-                format!(
-                    "{} (number {}, {} of {})",
-                    it.vid, it.id, it.name, it.fabric
-                )
-            })
+            .map(|it| format!("{} (ID {}, {} in {})", it.vid, it.id, it.name, it.fabric))
             .collect();
         let what = if tagged.is_empty() {
-            format!("there is no VLAN {given}")
+            format!("VLAN {given} not found")
         } else {
-            format!("several fabrics have a VLAN {given}, and that of `{interface}` has none")
+            format!(
+                "VLAN {given} exists in several fabrics, but not in the fabric of \"{interface}\""
+            )
         };
         Err(Error::invalid_input(format!("`{field}`: {what}"))
-            .with_hint(format!("there is {}", known.join(", "))))
+            .with_hint(format!("use one of: {}", known.join(", "))))
     }
 
-    /// The card that each description means, by the name that others use for it.
+    /// Selects the NIC for each entry, keyed by the name that other entries use for it.
     pub(super) fn choose(
         &self,
         wanted: &[InterfaceDescription],
@@ -181,7 +178,7 @@ impl Network {
         let has_condition = |card: &InterfaceDescription| {
             card.mac_address.is_some() || card.min_link_speed.is_some()
         };
-        // Those that only one card can be come first, so that no other condition takes it away.
+        // Match unique selectors first, so that a broader one cannot claim their NIC.
         let mut in_order: Vec<_> = wanted.iter().collect();
         in_order.sort_by_key(|card| (has_condition(card), card.mac_address.is_none()));
         for card in in_order {
@@ -207,10 +204,10 @@ impl Network {
                     })
                     .collect();
                 return Err(Error::invalid_input(format!(
-                    "`interfaces`: no card that is left fits `{}`",
+                    "`interfaces`: no remaining physical interface matches \"{}\"",
                     card.name
                 ))
-                .with_hint(format!("the machine has {}", there.join(", "))));
+                .with_evidence("interfaces", there.join(", ")));
             };
             taken.insert(found.name.clone());
             chosen.insert(card.name.clone(), found.name.clone());
@@ -293,7 +290,7 @@ impl Network {
         for interface in &wanted {
             if !names.insert(interface.name.clone()) {
                 return Err(Error::invalid_input(format!(
-                    "`{}` is described twice",
+                    "interface \"{}\" appears twice in the description",
                     interface.name
                 )));
             }
@@ -301,7 +298,7 @@ impl Network {
             let is_card = there == Some(Kind::Card);
             if is_card != (interface.kind == Kind::Card) && there.is_some() {
                 return Err(Error::invalid_input(format!(
-                    "`{}` is described as {}, but is a card of the machine",
+                    "interface \"{}\" is described as a {}, but the machine's interface of that name has another type",
                     interface.name, interface.kind
                 )));
             }
@@ -315,7 +312,7 @@ impl Network {
                 .find(|name| !is_known(name))
             {
                 return Err(Error::invalid_input(format!(
-                    "`{}` stands on `{missing}`, which is no card and not described",
+                    "the parent of \"{}\", \"{missing}\", is neither a physical interface nor in the description",
                     interface.name
                 )));
             }
@@ -329,7 +326,7 @@ impl Network {
             let Some(next) = wanted.iter().position(|interface| !waits(interface)) else {
                 let names: Vec<_> = wanted.iter().map(|it| it.name.as_str()).collect();
                 return Err(Error::invalid_input(format!(
-                    "{} stand on each other",
+                    "circular dependency between interfaces {}",
                     names.join(", ")
                 )));
             };
@@ -339,11 +336,11 @@ impl Network {
     }
 }
 
-/// The VLAN of an interface, which is also that of its subnets.
+/// The VLAN of an interface, which must match that of its subnets.
 fn one_vlan(name: &str, own: Option<i64>, of_links: Option<i64>) -> Result<Option<i64>, Error> {
     match (own, of_links) {
         (Some(own), Some(other)) if own != other => Err(Error::invalid_input(format!(
-            "`{name}` is to be on VLAN {own}, and the subnets of its links are on VLAN {other}"
+            "interface \"{name}\" is on VLAN {own}, but the subnets of its links are on VLAN {other}"
         ))),
         _ => Ok(own.or(of_links)),
     }

@@ -100,12 +100,12 @@ impl<'a> Capacity<'a> {
                 };
                 if members < needed || (*level == RaidLevel::Raid0 && !spares.is_empty()) {
                     let without = if *level == RaidLevel::Raid0 {
-                        " and takes no spares"
+                        " and no spares"
                     } else {
                         ""
                     };
                     return Err(Error::invalid_input(format!(
-                        "`{name}`: {level} needs {needed} devices or more{without}; {members} are named"
+                        "RAID \"{name}\": {level} requires at least {needed} devices{without}, found {members}"
                     )));
                 }
                 let sizes = devices.iter().chain(spares).map(|device| self.size(device));
@@ -141,8 +141,10 @@ impl<'a> Capacity<'a> {
         let size = wanted.map_or(free.min(largest), |size| size / ALIGNMENT * ALIGNMENT);
         if size < ALIGNMENT {
             let message = match wanted {
-                Some(size) => format!("`{name}` is to have {size} bytes; the least is {ALIGNMENT}"),
-                None => format!("nothing is left of `{parent}` for `{name}`"),
+                Some(size) => {
+                    format!("\"{name}\" is too small: {size} bytes, but the minimum is {ALIGNMENT}")
+                }
+                None => format!("no space is left on \"{parent}\" for \"{name}\""),
             };
             return Err(Error::invalid_input(message));
         }
@@ -150,7 +152,7 @@ impl<'a> Capacity<'a> {
             let parts = if is_group { "volumes" } else { "partitions" };
             let free = free.min(largest);
             return Err(Error::invalid_input(format!(
-                "the {parts} of `{parent}` do not fit: `{name}` is to have {size} bytes ({}), and {free} ({}) are left for it",
+                "the {parts} do not fit on \"{parent}\": \"{name}\" needs {size} bytes ({}), but only {free} bytes ({}) are free",
                 Bytes(size),
                 Bytes(free)
             )));

@@ -11,7 +11,7 @@ use crate::{
     disk_identity::is_same_text,
 };
 
-/// How sure a description finds its disk: the surest choose first, so that no vague condition takes a disk away.
+/// How specific a disk selector is. The most specific match first, so that a broad one cannot claim their disk.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum By {
     /// By what `describe` has written.
@@ -38,7 +38,7 @@ fn by(disk: &DiskDescription) -> By {
     }
 }
 
-/// Whether a disk meets all conditions of a description.
+/// Whether a disk matches all selectors of an entry.
 fn fits(disk: &DiskDescription, found: &BlockDevice) -> bool {
     let is_text = |wanted: &Option<String>, is: &Option<String>| {
         wanted
@@ -93,13 +93,10 @@ impl Storage {
                 let there = self.disks.iter();
                 let there = there.map(|it| format!("{} ({} GB)", it.name, it.size / 1_000_000_000));
                 return Err(Error::invalid_input(format!(
-                    "`disks`: no disk that is left fits `{}`",
+                    "`disks`: no remaining disk matches \"{}\"",
                     disk.name
                 ))
-                .with_hint(format!(
-                    "the machine has {}",
-                    there.collect::<Vec<_>>().join(", ")
-                )));
+                .with_evidence("disks", there.collect::<Vec<_>>().join(", ")));
             };
             // Also if a description of another disk has taken the other one: the installer finds disks by the same marks.
             let mut others = self.physical().filter(|it| it.name != found.name);
@@ -107,10 +104,10 @@ impl Storage {
                 && let Some(other) = others.find(|it| fits(disk, it))
             {
                 return Err(Error::invalid_input(format!(
-                    "`disks`: `{}` and `{}` both fit `{}`, and nobody can tell which one is meant",
+                    "`disks`: both \"{}\" and \"{}\" match the entry \"{}\"",
                     found.name, other.name, disk.name
                 ))
-                .with_hint("say more of it: `serial`, `model` and `id_path`"));
+                .with_hint("identify the disk by `serial`, `model` or `id_path`"));
             }
             taken.insert(found.name.clone());
             chosen.insert(disk.name.clone(), found.name.clone());
@@ -127,7 +124,11 @@ impl Storage {
                 continue;
             };
             let identity: DiskIdentity = text.parse().map_err(|error: Error| {
-                let message = format!("`identity` of `{}`: {}", disk.name, error.message());
+                let message = format!(
+                    "invalid `identity` for disk \"{}\": {}",
+                    disk.name,
+                    error.message()
+                );
                 let hint = error.hint().unwrap_or_default();
                 Error::invalid_input(message).with_hint(hint)
             })?;
@@ -138,10 +139,10 @@ impl Storage {
         }
         match missing {
             Some((disk, identity)) if !known.is_empty() => Err(Error::invalid_input(format!(
-                "`disks`: `{}` is not in the machine any more: the disk with {identity}",
+                "`disks`: disk \"{}\" with {identity} is no longer in the machine",
                 disk.name
             ))
-            .with_hint("if another one has taken its place, leave out `identity`")),
+            .with_hint("if the disk was replaced, remove `identity`")),
             _ => Ok(known),
         }
     }
@@ -188,7 +189,7 @@ impl Storage {
         Ok(found.map(|disk| self.instead(disk)).collect())
     }
 
-    /// What to write in the place of a disk's name alone.
+    /// Suggests a stable selector to use instead of a disk's name.
     fn instead(&self, disk: &BlockDevice) -> String {
         let text = |text: &Option<String>| text.clone().filter(|text| !text.trim().is_empty());
         let is_lasting = DiskIdentity::new(None, None, disk.id_path.as_deref()).is_some();
@@ -199,15 +200,15 @@ impl Storage {
         };
         let say = if let Some(serial) = text(&disk.serial).filter(|it| serial.is_some() && only(it))
         {
-            format!("write `serial: {serial:?}`")
+            format!("use `serial: {serial:?}`")
         } else if let Some(path) = text(&disk.id_path).filter(|_| is_lasting) {
-            format!("write `id_path: {path:?}`")
+            format!("use `id_path: {path:?}`")
         } else {
-            "MAAS knows neither a serial number nor a lasting path of it, so write its size or tags"
+            "select it by size or tags, because MAAS has no serial number or persistent path for it"
                 .to_owned()
         };
         format!(
-            "{} may be another disk after the next commissioning: {say}",
+            "the name {} may refer to a different disk after the next commissioning: {say}",
             disk.name
         )
     }

@@ -1,4 +1,4 @@
-//! What a device is, by the names of others.
+//! Storage device types.
 
 use std::{collections::BTreeSet, fmt};
 
@@ -10,7 +10,7 @@ use crate::{
 /// MAAS cuts sizes to whole multiples of this.
 pub(super) const ALIGNMENT: u64 = 4 * 1024 * 1024;
 
-/// What a device is, by the names of others.
+/// The type of a device, with the names of its underlying devices.
 #[derive(Clone, Debug, PartialEq)]
 pub(in crate::description) enum Kind {
     Disk,
@@ -46,7 +46,7 @@ pub(in crate::description) enum Kind {
 }
 
 impl Kind {
-    /// What it stands on.
+    /// The underlying devices.
     pub(super) fn below(&self) -> Vec<&String> {
         match self {
             Self::Disk => Vec::new(),
@@ -61,7 +61,7 @@ impl Kind {
         }
     }
 
-    /// What it takes for itself alone. Volumes share a group, and bcaches a cache.
+    /// The devices that it uses exclusively. Volumes share a group, and bcaches share a cache set.
     pub(super) fn takes(&self) -> Vec<&String> {
         match self {
             Self::Volume { .. } => Vec::new(),
@@ -90,7 +90,7 @@ impl fmt::Display for Bytes {
 
 fn size(size: Option<u64>) -> String {
     size.map_or_else(
-        || "all that is left".to_owned(),
+        || "all remaining space".to_owned(),
         |size| Bytes(size).to_string(),
     )
 }

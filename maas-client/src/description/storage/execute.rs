@@ -54,7 +54,9 @@ impl Storage {
             return Ok(written);
         }
         let Some(device) = self.devices.get(name) else {
-            return Err(Error::invalid_input(format!("there is no `{name}`")));
+            return Err(Error::invalid_input(format!(
+                "storage device \"{name}\" not found"
+            )));
         };
         let (id, carrier) = (device.id, device.block_device);
         let partitions = client.partitions(system_id, carrier);
@@ -124,7 +126,7 @@ impl Storage {
         let mut filesystem = None;
         let id = |name: &String| self.devices.get(name).map_or(0, |device| device.id);
         let (id, block_device) = match kind {
-            Kind::Disk => return Err(Error::invalid_input(format!("there is no disk `{name}`"))),
+            Kind::Disk => return Err(Error::invalid_input(format!("disk \"{name}\" not found"))),
             Kind::Partition {
                 disk,
                 size,

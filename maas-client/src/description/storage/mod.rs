@@ -23,7 +23,7 @@ use crate::{
     VolumeGroup,
 };
 
-/// Filesystems that only say what a device is a part of.
+/// Filesystem types that only mark a device as a member of another.
 const MEMBERSHIP: [&str; 7] = [
     "lvm-pv",
     "raid",
@@ -55,11 +55,11 @@ pub(super) struct Storage {
     devices: BTreeMap<String, Device>,
     disks: Vec<BlockDevice>,
     boot_disk: Option<String>,
-    /// What MAAS keeps of each disk for itself, in bytes.
+    /// The space that MAAS reserves on each disk, in bytes.
     reserved: u64,
-    /// Where filesystems without a device are mounted.
+    /// The mount points of special filesystems.
     places: Vec<String>,
-    /// What goes by a plan of which only a part is done.
+    /// The devices that a partly applied plan deletes.
     leaving: BTreeSet<Thing>,
 }
 
@@ -67,7 +67,7 @@ fn cache_name(device: &str) -> String {
     format!("the cache on {device}")
 }
 
-/// What the partition table takes, and what the firmware needs to boot.
+/// The space for the partition table and the firmware's boot partition.
 fn reserved(machine: &Machine) -> u64 {
     const MIB: u64 = 1024 * 1024;
     let is_uefi = machine.bios_boot_method.as_deref() == Some("uefi");
@@ -79,7 +79,7 @@ fn reserved(machine: &Machine) -> u64 {
     5 * MIB + boot
 }
 
-/// The block devices of a machine in an order that tells which partition is the first one: in MAAS's answers they have none.
+/// Sorts block devices and their partitions, which MAAS returns in no particular order.
 fn in_order(devices: &[BlockDevice]) -> Vec<BlockDevice> {
     let mut devices = devices.to_vec();
     devices.sort_by_key(|device| device.id);
@@ -90,7 +90,7 @@ fn in_order(devices: &[BlockDevice]) -> Vec<BlockDevice> {
     devices
 }
 
-/// What a device is made of, by name.
+/// Resolves the names of a device's members.
 struct Names<'a>(&'a [BlockDevice]);
 
 impl Names<'_> {
@@ -177,7 +177,7 @@ impl Storage {
                 devices.insert(format!("{}-part{}", disk.name, index + 1), device);
             }
         }
-        // The filesystem of what is made of others stands with its block device.
+        // The filesystem of a composite device is on its virtual block device.
         let mut add = |name: &str, kind, id, carrier: Option<&BlockDevice>, size| {
             let carrier = carrier.map_or(0, |device| device.id);
             let found = disks.iter().find(|disk| disk.id == carrier);
@@ -309,7 +309,7 @@ impl Storage {
     fn identity(&self, name: &str) -> Option<String> {
         let disk = self.disks.iter().find(|disk| disk.name == name)?;
         let identity = disk.identity()?;
-        // What two disks say of themselves tells nothing.
+        // An identity that two disks share is useless.
         let is_single = identity.find(&self.disks).is_ok();
         is_single.then(|| identity.to_string())
     }

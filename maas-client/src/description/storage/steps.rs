@@ -15,7 +15,7 @@ use crate::description::{
     step::{self, Difference, Step},
 };
 
-/// What a device is used for. It can be only one of these.
+/// The use of a device. Uses are mutually exclusive.
 #[derive(PartialEq)]
 enum Use<'a> {
     Filesystem,
@@ -24,7 +24,7 @@ enum Use<'a> {
 }
 
 impl Use<'_> {
-    /// Whether this device, which stands on the one in question, is such a use.
+    /// Whether this child device represents this use.
     fn is(&self, name: &str, device: &Device) -> bool {
         match self {
             Self::Filesystem => false,
@@ -34,16 +34,16 @@ impl Use<'_> {
     }
 }
 
-/// How the devices of one machine become what a description says.
+/// Plans the steps that make a machine's storage match a description.
 struct Change<'a> {
     storage: &'a Storage,
     wanted: &'a [(String, Device)],
     described: BTreeMap<&'a str, &'a Device>,
-    /// What each described device, and what those stand on, is used for.
+    /// The use of each described device and of its underlying devices.
     uses: BTreeMap<&'a str, Use<'a>>,
-    /// What is to go unless it is described.
+    /// The devices to delete unless they are described.
     unwanted: BTreeSet<&'a str>,
-    /// What has to go.
+    /// The devices to delete.
     gone: BTreeSet<&'a str>,
 }
 
@@ -86,15 +86,15 @@ impl Storage {
         };
         if let Some(other) = boot.next() {
             return Err(Error::invalid_input(format!(
-                "`disks`: `{}` and `{}` both say `boot`: a machine boots from one disk",
+                "`disks`: both \"{}\" and \"{}\" set `boot`, but a machine has only one boot disk",
                 disk.name, other.name
             )));
         }
         Ok(self.choose(disks)?.remove(&disk.name))
     }
 
-    /// What a description says is to go, unless it is described there: with `only` everything, else what `remove` names, what
-    /// stands on that alone, and what gives its place to something else.
+    /// Returns the devices to delete unless they are described: all with `only`, or else those in `remove`, those that
+    /// depend only on them, and those that are replaced.
     fn unwanted(
         &self,
         description: &MachineDescription,
@@ -116,10 +116,10 @@ impl Storage {
         }) {
             let disk = partition.split("-part").next().unwrap_or_default();
             return Err(Error::invalid_input(format!(
-                "`remove`: `{partition}` is known only by its place, which another partition takes over"
+                "`remove`: cannot remove \"{partition}\" by name, because the next partition would take that name"
             ))
             .with_hint(format!(
-                "name the disk, `{disk}`, and describe the partitions that it is to have"
+                "list the disk \"{disk}\" instead, and describe the partitions that it should have"
             )));
         }
         let mut unwanted: BTreeSet<&str> = names.filter(|name| named.contains(*name)).collect();
@@ -145,8 +145,8 @@ impl Storage {
         }
     }
 
-    /// What is mounted where the description mounts something else, on disks that it divides anew: such as the old system
-    /// behind a boot partition, or in a volume group of its own.
+    /// Returns the devices on repartitioned disks whose mount points the description reuses, such as an old root
+    /// filesystem after a boot partition or in its own volume group.
     fn replaced(&self, wanted: &[(String, Device)]) -> BTreeSet<&str> {
         let place = |device: &Device| device.filesystem.as_ref()?.mount_point.clone();
         let places: BTreeSet<_> = wanted.iter().filter_map(|(_, it)| place(it)).collect();
@@ -166,7 +166,7 @@ impl Storage {
         let devices = self.devices.iter();
         let replaced = devices.filter(|(name, device)| is_replaced(name, device));
         let replaced: BTreeSet<&str> = replaced.map(|(name, _)| name.as_str()).collect();
-        // A volume group goes with its last volume.
+        // A volume group is deleted with its last volume.
         let emptied = self.devices.keys().filter(|group| {
             let mut volumes = self.devices.iter().filter(|(_, device)| {
                 matches!(&device.kind, Kind::Volume { group: of, .. } if of == *group)
@@ -209,11 +209,11 @@ fn uses(wanted: &[(String, Device)]) -> Result<BTreeMap<&str, Use<'_>>, Error> {
             let describe_use = |used: &Use<'_>| match used {
                 Use::Filesystem => "a filesystem".to_owned(),
                 Use::Partitions => "partitions".to_owned(),
-                Use::PartOf(name) => format!("a part of `{name}`"),
+                Use::PartOf(name) => format!("membership in \"{name}\""),
             };
             if let Some(other) = uses.get(carrier).filter(|other| **other != used) {
                 return Err(Error::invalid_input(format!(
-                    "`{carrier}` is described with {} and with {}: it can have only one",
+                    "\"{carrier}\" cannot have both {} and {}",
                     describe_use(other),
                     describe_use(&used)
                 )));
@@ -259,7 +259,7 @@ impl<'a> Change<'a> {
         }
     }
 
-    /// Whether a device that is there will do for the described one of its name.
+    /// Whether an existing device satisfies the described device of the same name.
     fn does_for(&self, name: &str, is: &Device, should: &Device) -> bool {
         let is_near = |wanted: Option<u64>, holder: &str| match wanted {
             Some(wanted) => is.size.abs_diff(wanted) <= ALIGNMENT,
@@ -300,8 +300,8 @@ impl<'a> Change<'a> {
         })
     }
 
-    /// Whether a device must be made anew because another one goes: a partition begins where the one before it ends, and what
-    /// takes all that is left takes more when something else goes.
+    /// Whether a device must be recreated because another one is deleted. A partition starts where the previous one
+    /// ends, and a device that uses all remaining space grows.
     fn must_follow(&self, name: &str, device: &Device) -> bool {
         let described = self.described.get(name).map(|device| &device.kind);
         let takes_rest = matches!(
@@ -330,7 +330,7 @@ impl<'a> Change<'a> {
         })
     }
 
-    /// What is not mentioned stays: where it cannot, nothing is begun.
+    /// Fails before any change if a device that the description omits would be deleted.
     fn refuse_silent_loss(&self) -> Result<(), Error> {
         for (name, device) in self.wanted {
             let goes = |below: &&String| {
@@ -370,11 +370,11 @@ impl<'a> Change<'a> {
             .collect();
         let remove = remove.into_iter().collect::<Vec<_>>().join(", ");
         Err(Error::invalid_input(format!(
-            "{} would be lost, which the description does not mention",
+            "applying the description would delete {}, which it does not mention",
             shown.join(", ")
         ))
         .with_hint(format!(
-            "describe what is to stay, or say what goes: `remove: [{remove}]`"
+            "add them to the description to keep them, or confirm the deletion with `remove: [{remove}]`"
         )))
     }
 
@@ -405,7 +405,7 @@ impl<'a> Change<'a> {
                 filesystem.mount_options.clone_from(&is.mount_options);
             }
         }
-        // Empty text says that there is to be none.
+        // An empty string requests no value.
         for text in [
             &mut filesystem.label,
             &mut filesystem.mount_point,
@@ -424,10 +424,10 @@ impl<'a> Change<'a> {
         let is_whole = matches!(used, Some(Use::Filesystem | Use::PartOf(_)));
         if is_whole || is_new && used.is_none() && self.filesystem(disk).is_some() {
             return Err(Error::invalid_input(format!(
-                "the machine boots from `{disk}`: it needs a partition there, and cannot use the disk as a whole"
+                "the boot disk \"{disk}\" must be partitioned and cannot be used as a whole"
             ))
             .with_hint(format!(
-                "describe `{disk}` with `partitions`, and use `{disk}-part1`"
+                "add `partitions` to \"{disk}\", and use \"{disk}-part1\""
             )));
         }
         Ok(())
@@ -450,13 +450,13 @@ impl<'a> Change<'a> {
                 let is_silent = !self.described.contains_key(other);
                 let hint = if is_silent && special.is_none() {
                     format!(
-                        "the description does not mention `{other}`: say there that it is mounted elsewhere, or that it goes"
+                        "add \"{other}\" to the description with a different mount point, or list it in `remove`"
                     )
                 } else {
-                    "mount one of them elsewhere".to_owned()
+                    "change one of the mount points".to_owned()
                 };
                 return Err(Error::invalid_input(format!(
-                    "`{other}` and `{name}` are both to be mounted at `{place}`"
+                    "\"{other}\" and \"{name}\" have the same mount point `{place}`"
                 ))
                 .with_hint(hint));
             }
@@ -500,7 +500,7 @@ impl<'a> Change<'a> {
         }
     }
 
-    /// Takes away what is on devices that stay.
+    /// Removes the obsolete filesystems from devices that are kept.
     fn clear_filesystems(&self) -> Vec<Step> {
         let mut steps = Vec::new();
         for (name, device) in &self.storage.devices {
@@ -529,7 +529,7 @@ impl<'a> Change<'a> {
         steps
     }
 
-    /// Deletes what has to go: what stands on others first, of partitions the last.
+    /// Deletes the obsolete devices: children first, and the last partition first.
     fn delete(&self) -> Vec<Step> {
         let devices = &self.storage.devices;
         let mut left = self.gone.clone();
@@ -555,7 +555,7 @@ impl<'a> Change<'a> {
         }
     }
 
-    /// Makes what is not there, with its filesystem, in an order in which it can stand.
+    /// Creates the missing devices and their filesystems in dependency order.
     fn make(&self, steps: &mut Vec<Step>) -> Result<(), Error> {
         let mut capacity = Capacity::new(self.storage);
         for (name, device) in &self.storage.devices {
@@ -601,7 +601,7 @@ impl<'a> Change<'a> {
     }
 }
 
-/// Whether a filesystem needs not be made anew to be another one.
+/// Whether the existing filesystem matches the description without reformatting.
 fn is_same(is: &FilesystemDescription, should: &FilesystemDescription) -> bool {
     (&is.fstype, &is.label) == (&should.fstype, &should.label)
 }

@@ -76,7 +76,7 @@ impl Storage {
         self.ordered(wanted)
     }
 
-    /// Each device after what it stands on.
+    /// Sorts each device after its underlying devices.
     fn ordered(&self, mut wanted: Vec<(String, Device)>) -> Result<Vec<(String, Device)>, Error> {
         let mut names = BTreeSet::new();
         let is_cache = |device: &Device| matches!(device.kind, Kind::CacheSet { .. });
@@ -84,7 +84,9 @@ impl Storage {
         let mut names = BTreeSet::new();
         for (name, device) in &wanted {
             if !names.insert(name.clone()) {
-                return Err(Error::invalid_input(format!("`{name}` is described twice")));
+                return Err(Error::invalid_input(format!(
+                    "storage device \"{name}\" appears twice in the description"
+                )));
             }
             let there = self.devices.get(name).map(|found| &found.kind);
             let differs = |found: &Kind| {
@@ -92,7 +94,7 @@ impl Storage {
             };
             if let Some(found) = there.filter(|found| differs(found)) {
                 return Err(Error::invalid_input(format!(
-                    "`{name}` is described as {}, but the machine has a {found} of that name",
+                    "\"{name}\" is described as a {}, but the machine already has a {found} with that name",
                     device.kind
                 ))
                 .with_hint("choose another name"));
@@ -114,9 +116,9 @@ impl Storage {
                     .collect();
                 let known = known.into_iter().collect::<Vec<_>>().join(", ");
                 return Err(Error::invalid_input(format!(
-                    "`{name}` stands on `{missing}`, which is not described and not there"
+                    "\"{name}\" depends on \"{missing}\", which is neither on the machine nor in the description"
                 ))
-                .with_hint(format!("there is {known}")));
+                .with_hint(format!("use one of: {known}")));
             }
         }
         let mut ordered: Vec<(String, Device)> = Vec::new();
@@ -128,7 +130,7 @@ impl Storage {
             let Some(next) = wanted.iter().position(|(_, device)| !waits(device)) else {
                 let names: Vec<_> = wanted.iter().map(|(name, _)| name.as_str()).collect();
                 return Err(Error::invalid_input(format!(
-                    "{} stand on each other",
+                    "circular dependency between storage devices {}",
                     names.join(", ")
                 )));
             };
@@ -138,7 +140,7 @@ impl Storage {
     }
 }
 
-/// The device that a name of a description stands for: `root-part1` is a partition of the disk that `root` means.
+/// Resolves a name in a description: `root-part1` is a partition of the disk that `root` selects.
 pub(super) fn real(chosen: &BTreeMap<String, String>, name: &str) -> String {
     let (disk, part) = match name.rsplit_once("-part") {
         Some((disk, part)) => (disk, format!("-part{part}")),
@@ -160,10 +162,10 @@ fn mounted(wanted: &FilesystemDescription) -> Result<FilesystemDescription, Erro
     let mut filesystem = wanted.clone();
     if !FILESYSTEMS.contains(&filesystem.fstype.as_str()) {
         return Err(Error::invalid_input(format!(
-            "`fstype`: MAAS makes no filesystem `{}`",
+            "`fstype`: MAAS does not support the filesystem \"{}\"",
             filesystem.fstype
         ))
-        .with_hint(format!("it makes {}", FILESYSTEMS.join(", "))));
+        .with_hint(format!("use one of: {}", FILESYSTEMS.join(", "))));
     }
     if filesystem.fstype == "swap" {
         // Swap space is used without a place; MAAS writes it so.
@@ -173,7 +175,7 @@ fn mounted(wanted: &FilesystemDescription) -> Result<FilesystemDescription, Erro
         None | Some("" | "none") => Ok(filesystem),
         Some(place) if place.starts_with('/') => Ok(filesystem),
         Some(place) => Err(Error::invalid_input(format!(
-            "`mount_point`: `{place}` does not begin with `/`"
+            "`mount_point`: `{place}` is not an absolute path"
         ))),
     }
 }
