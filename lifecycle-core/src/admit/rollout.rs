@@ -68,8 +68,8 @@ impl AdmissionContext<'_> {
             return Ok(());
         };
         let mut args = facts! {
-            "pool": pool.id.as_str(), "node": node.id, "system_id": machine.system_id.as_str(),
-            "machine": self.w.names().machine(&machine.system_id),
+            "pool": pool.id.as_str(), "node": node.id, "machine": machine.system_id.as_str(),
+            "hostname": self.w.names().machine(&machine.system_id),
             "constraint": json_name(&why),
         };
         let (cause, hint) = if let Some(reason) = machine.unusable_reason(pool) {

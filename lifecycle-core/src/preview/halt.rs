@@ -46,12 +46,8 @@ const DEFAULT_HINT: &str = "check the status of the nodes and their machines, th
 /// A blocker about one machine gets its display name. A machine shortage gets the same message and arguments as at
 /// admission.
 pub(super) fn complete_blocker(blocker: &mut Finding, world: &World) {
-    // Only a blocker that comes from a rule's explanation still has the system ID.
-    if let Some(system_id) = blocker.args["machine"]
-        .as_str()
-        .filter(|_| blocker.args.contains_key("rule"))
-    {
-        let names = facts! {"machine": world.names().machine(system_id), "system_id": system_id};
+    if let Some(system_id) = blocker.args["machine"].as_str() {
+        let names = facts! {"hostname": world.names().machine(system_id)};
         blocker.args.extend(names);
     }
     if matches!(blocker.code, Code::Capacity | Code::NoSpareSingleNode) {

@@ -526,7 +526,7 @@ impl Cluster {
             } else {
                 let node = nodes.find(|node| node.phase == Phase::Unwell)?;
                 let node = w.names().node(id, &node.id);
-                args.insert("machine", node.into());
+                args.insert("hostname", node.into());
                 let message = format!("the rolling update is blocked: {node} is not ready");
                 (Code::Stuck, message, "repair the node")
             };
@@ -567,7 +567,7 @@ impl Cluster {
             let why = format!("{name} is cordoned or in maintenance");
             let path = cluster_pool_key(&self.spec.id, &node.pool);
             let hint = "finish the node's maintenance first: the node will be replaced even if it is cordoned";
-            would_wait(path, &why, hint, "M-2").arg("machine", name)
+            would_wait(path, &why, hint, "M-2").arg("hostname", name)
         });
         findings.collect()
     }

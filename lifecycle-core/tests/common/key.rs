@@ -347,6 +347,7 @@ impl<'w> Walk<'w> {
             ready_since_ms,
             cordoned,
             maintenance,
+            out_of_service,
             unready,
             failed,
             must_go,
@@ -360,6 +361,7 @@ impl<'w> Walk<'w> {
         k8s_version.map(|v| (v.major, v.minor, v.patch)).hash(to);
         (*maintenance as u8, endpoint_attached, inplace_revision).hash(to);
         (unready, failed, must_go, must_stay).hash(to);
+        out_of_service.is_some().hash(to);
         let broken = self.sim.failed_nodes();
         broken
             .filter(|(c, x)| c == cluster && x == id)
