@@ -61,7 +61,10 @@ fn g2_contract_takes_73_minutes_with_64_at_risk() {
         .iter()
         .find(|r| r.code == Code::ToleranceZero)
         .unwrap();
-    assert_eq!(risk.message, "etcd tolerance 0 for 64 min");
+    assert_eq!(
+        risk.message,
+        "etcd of cluster \"c1\" cannot tolerate a member failure for 1h4m"
+    );
     assert_eq!(plan.machines_reused, 3);
 }
 
@@ -198,7 +201,8 @@ fn without_a_spare_machine_expand_first_waits_and_says_so() {
                 .iter()
                 .all(|a| !matches!(a.verb, Verb::Drain { .. })))
     );
-    assert!(plan.blockers[0].message.contains("spare machine"), "{plan}");
+    let expected = "not enough machines for pool \"cp\": need 1 more, found 0";
+    assert_eq!(plan.blockers[0].message, expected, "{plan}");
     assert!(plan.alternatives.iter().all(|a| a.feasible), "{plan}");
 }
 
@@ -245,8 +249,8 @@ fn what_a_rollout_takes_is_told_by_what_its_strategy_keeps() {
         [(
             Code::BelowSize,
             "c1/w",
-            "2 of 3 nodes available for 67 min",
-            "Expand First keeps the size, if there is a spare machine"
+            "pool \"c1/w\" has only 2 of 3 nodes available for 1h7m",
+            "to keep the pool at its full size, use Expand First with a spare machine"
         )],
     );
     // One node is not ready: Expand First takes nothing, and still there are fewer than it keeps.
@@ -260,8 +264,11 @@ fn what_a_rollout_takes_is_told_by_what_its_strategy_keeps() {
         panic!("{plan}")
     };
     assert_eq!(code, Code::BelowFloor);
-    assert!(message.starts_with("3 of 4 nodes available for"), "{plan}");
-    assert!(hint.contains("repair the nodes"), "{plan}");
+    assert!(
+        message.starts_with("pool \"c1/w\" has only 3 of 4 nodes available for"),
+        "{plan}"
+    );
+    assert!(hint.contains("repair the unavailable nodes"), "{plan}");
 }
 
 #[test]
@@ -276,15 +283,15 @@ fn a_majority_that_is_lost_is_called_so() {
         (
             Code::ToleranceZero,
             "c1",
-            "etcd without a majority until somebody helps",
-            "restore etcd: until then the control plane stands still"
+            "etcd of cluster \"c1\" has no quorum until an operator intervenes",
+            "restore etcd quorum, which the Kubernetes API needs"
         ),
     );
     assert_eq!(plan.blockers.len(), 1, "{plan}");
     let blocker = &plan.blockers[0];
     assert_eq!(
         (blocker.code, &*blocker.path, &*blocker.hint),
-        (Code::QuorumLost, "c1/cp", "restore etcd")
+        (Code::QuorumLost, "c1/cp", "restore etcd quorum")
     );
 }
 
@@ -297,7 +304,7 @@ fn blockers(plan: &Plan) -> Vec<(Code, &str, &str)> {
 
 #[test]
 fn a_plan_that_halts_says_why_and_what_to_do_once() {
-    let more = "add a machine that fits, or relax what the pool asks of one";
+    let more = "add a matching machine, or lower the requirements of the pool";
     let (mut w, plan) = rolled(0, PoolSpec::control_plane("cp", 3));
     assert_eq!(blockers(&plan), [(Code::Capacity, "c1/cp", more)]);
 
@@ -306,7 +313,7 @@ fn a_plan_that_halts_says_why_and_what_to_do_once() {
     assert_eq!(blockers(&planned(&w)), [resume]);
 
     let (_, plan) = rolled(0, PoolSpec::control_plane("cp", 1));
-    let single = (Code::NoSpareSingleNode, "c1/cp", "add a machine that fits");
+    let single = (Code::NoSpareSingleNode, "c1/cp", "add a matching machine");
     assert_eq!(blockers(&plan), [single]);
 
     // A machine is there, an address is not.
@@ -314,7 +321,7 @@ fn a_plan_that_halts_says_why_and_what_to_do_once() {
     w.desired.clusters[0].network.subnet = Some("s1".into());
     w.observed.subnets =
         serde_json::from_str(r#"[{"id": "s1", "cidr": "10.0.0.0/24", "free_ips": 0}]"#).unwrap();
-    let address = "free addresses of the subnet, or take a larger one";
+    let address = "free IP addresses in the subnet, or use a larger subnet";
     let short = (Code::IpShort, "c1/cp", address);
     assert_eq!(blockers(&planned(&w)), [short]);
 
@@ -324,7 +331,7 @@ fn a_plan_that_halts_says_why_and_what_to_do_once() {
         pool(&mut w, "c1", "w").revision,
         pool(&mut w, "c1", "w").min_cpu,
     ) = ("r2".into(), 640);
-    let minimums = "add a machine that meets the new minimums, or lower them";
+    let minimums = "add a machine that meets the pool's new requirements, or lower them";
     let plan = planned(&w);
     assert_eq!(
         blockers(&plan),
@@ -364,7 +371,7 @@ fn what_the_engine_refuses_is_a_blocker_and_for_cluster_api_a_risk() {
     assert!(!theirs.steps.is_empty() && !theirs.feasible, "{theirs}");
 }
 
-/// I-X1: a host that carries the request out, asks also in between, and hands the world in as JSON and in another order, does exactly what
+/// I-X1: a host that applies the request, polls in between, and passes the world as reordered JSON, does exactly what
 /// the plan says, at its moments, and every guard holds.
 fn follows(w: &World, request: &Request) {
     let options = PreviewOptions {
@@ -466,7 +473,10 @@ fn a_single_member_is_no_risk_but_two_are() {
     // The node itself is: while there are two members, from its successor's promotion on, either of them may not fail.
     let (_, plan) = rolled(1, PoolSpec::control_plane("cp", 1));
     let text = risky(&plan).unwrap();
-    assert!(text.starts_with("etcd tolerance 0 for "), "{text}");
+    assert!(
+        text.starts_with("etcd of cluster \"c1\" cannot tolerate a member failure for "),
+        "{text}"
+    );
 }
 
 #[test]

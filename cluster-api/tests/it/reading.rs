@@ -214,27 +214,33 @@ fn what_is_no_whole_cluster_is_refused() {
             .filter(|object| object["kind"] != kind)
             .collect()
     };
-    assert!(refused(&without("MaasCluster")).contains("MaasCluster hand, which is not there"));
+    assert!(
+        refused(&without("MaasCluster"))
+            .contains("MaasCluster hand, which is not in the manifests")
+    );
     assert!(refused(&without("KubeadmConfigTemplate")).contains("KubeadmConfigTemplate md"));
 
     let mut twice = by_hand();
     twice.push(json!({"apiVersion": "cluster.x-k8s.io/v1beta2", "kind": "Cluster", "metadata": {"name": "other"}}));
-    assert!(refused(&twice).contains("several clusters: hand, other"));
+    assert!(refused(&twice).contains("more than one Cluster: hand, other"));
 
     let mut old = by_hand();
     old[3]["apiVersion"] = json!("controlplane.cluster.x-k8s.io/v1alpha4");
-    assert!(refused(&old).contains("v1beta2 and v1beta1 are read"));
+    assert!(refused(&old).contains("only v1beta1 and v1beta2 are supported"));
 
     let topology = json!({
         "apiVersion": "cluster.x-k8s.io/v1beta1", "kind": "Cluster", "metadata": {"name": "lab"},
         "spec": {"topology": {"class": "maas", "version": "v1.31.6"}},
     });
-    assert!(refused(&[topology]).contains("Cluster lab is made from the ClusterClass maas"));
+    assert!(refused(&[topology]).contains("Cluster lab uses ClusterClass maas"));
 
     let mut template = by_hand();
     template[3]["spec"]["replicas"] = json!("${CONTROL_PLANE_MACHINE_COUNT}");
     template[1]["spec"]["dnsDomain"] = json!("${DNS_DOMAIN:=maas}");
-    assert!(refused(&template).contains("CONTROL_PLANE_MACHINE_COUNT, DNS_DOMAIN have no value"));
+    assert!(
+        refused(&template)
+            .contains("unsubstituted variables: CONTROL_PLANE_MACHINE_COUNT, DNS_DOMAIN")
+    );
 }
 
 /// As Cluster API's own conversion has it: `internal/api` of v1.13.

@@ -125,7 +125,7 @@ fn what_is_only_left_out_is_a_warning() {
     assert_eq!(said(&[]), Ok(Vec::new()));
 }
 
-/// The way round that the messages name is one.
+/// The workarounds that the hints name remove the findings.
 #[test]
 fn a_tag_stands_for_what_the_provider_does_not_ask_for() {
     let marked = [
@@ -139,4 +139,47 @@ fn a_tag_stands_for_what_the_provider_does_not_ask_for() {
         ("/workers/0/rolling_update", json!("contract_first")),
     ];
     assert_eq!(said(&contracting), Ok(Vec::new()));
+}
+
+/// The changes that cause a finding, a part of its hint, and the changes that follow the hint.
+#[rustfmt::skip]
+const HINT_CASES: &[[&str; 3]] = &[
+    [r#"{"/domain": ""}"#, "`domain: maas`", r#"{"/domain": "maas"}"#],
+    [r#"{"/image": null}"#, "`image: custom/u-2204-0-k-1335-0`", r#"{"/image": "custom/u-2204-0-k-1335-0"}"#],
+    [r#"{"/image": "ubuntu/jammy"}"#, "`image: custom/u-2204-0-k-1335-0`", r#"{"/image": "custom/u-2204-0-k-1335-0"}"#],
+    [r#"{"/image": "custom/u-2204-0-k-1328-0"}"#, r#"`kubernetes_version: "1.32.8"`"#, r#"{"/kubernetes_version": "1.32.8"}"#],
+    [r#"{"/kubernetes_version": null}"#, r#"`kubernetes_version: "1.33.5"`"#, r#"{"/kubernetes_version": "1.33.5"}"#],
+    [r#"{"/network/pod_cidr": null}"#, "`pod_cidr: 10.244.0.0/16`", r#"{"/network/pod_cidr": "10.244.0.0/16"}"#],
+    [r#"{"/addons": []}"#, "manifest to `addons`", r#"{"/addons": ["kind: Namespace\napiVersion: v1\nmetadata: {name: cni}\n"]}"#],
+    [r#"{"/workers/0/on_no_spare": "refuse"}"#, "`on_no_spare: wait`", r#"{"/workers/0/on_no_spare": "wait"}"#],
+    [r#"{"/workers/0/on_no_spare": "refuse"}"#, "`rolling_update: contract_first`", r#"{"/workers/0/rolling_update": "contract_first"}"#],
+    [r#"{"/control_plane/on_no_spare": "refuse"}"#, "`on_no_spare: wait`", r#"{"/control_plane/on_no_spare": "wait"}"#],
+    [r#"{"/workers/0/min_size": 2, "/workers/0/max_size": 3}"#, "same value as `min_size`", r#"{"/workers/0/size": 2}"#],
+    [r#"{"/workers/0/machines/tags": ["gpu", "nvme"]}"#, "list only that tag", r#"{"/workers/0/machines/tags": ["gpu-nvme"]}"#],
+    [r#"{"/workers/0/machines/arch": "arm64"}"#, "`machines.tags`", r#"{"/workers/0/machines/tags": ["arm"]}"#],
+    [r#"{"/workers/0/machines/min_disk_gb": 100}"#, "`machines.tags`", r#"{"/workers/0/machines/tags": ["large"]}"#],
+    [r#"{"/workers/0/labels": {"kubernetes.io/role": "a"}}"#, "`node.cluster.x-k8s.io/`", r#"{"/workers/0/labels": {"node.cluster.x-k8s.io/role": "a", "node-restriction.kubernetes.io/role": "a", "node-role.kubernetes.io/a": ""}}"#],
+];
+
+#[test]
+fn hints_remove_their_findings() {
+    let findings = |changes: &[&str]| {
+        let objects: Vec<Value> = changes.iter().map(|text| text.parse().unwrap()).collect();
+        let changes = objects
+            .iter()
+            .flat_map(|object| object.as_object().unwrap());
+        let changes: Vec<_> = changes
+            .map(|(pointer, value)| (pointer.as_str(), value.clone()))
+            .collect();
+        manifests(&with(&changes), &Options::new())
+            .map_or_else(|refused| refused.findings, |manifests| manifests.warnings)
+    };
+    for [mistake, hint, fix] in HINT_CASES {
+        let before = findings(&[mistake]);
+        assert!(
+            before.iter().any(|finding| finding.hint.contains(hint)),
+            "{mistake}: {before:?}"
+        );
+        assert_eq!(findings(&[mistake, fix]), [], "{mistake}");
+    }
 }

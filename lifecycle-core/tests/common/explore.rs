@@ -34,9 +34,9 @@ pub enum Fault {
     Blind,
     /// The machines or a cluster's nodes cannot be read, until they can again.
     Unread,
-    /// A machine cannot be switched off when it is released: its node runs on.
+    /// A machine fails to power off when it is released, so its node keeps running.
     StaysOn,
-    /// An operator drains a node, and perhaps gives it back.
+    /// An operator drains a node, and may uncordon it later.
     Hand,
 }
 

@@ -261,7 +261,7 @@ pub fn planned(w: &World, d: &Decision) {
         if !d.actions.iter().filter(own).any(|a| created(&a)) {
             continue;
         }
-        // Giving back comes before taking.
+        // Releases come before allocations.
         let given_back = |m: &Machine| {
             d.actions.iter().any(
                 |a| matches!(&a.verb, Verb::Release { system_id, .. } if *system_id == m.system_id),
@@ -300,7 +300,7 @@ pub fn planned(w: &World, d: &Decision) {
     }
 }
 
-/// Machines of the cluster that somebody still has to give back.
+/// Returns the cluster's machines that still need to be released.
 fn left_over<'w>(w: &'w World, cluster: &'w str) -> impl Iterator<Item = &'w Machine> {
     w.observed.machines.iter().filter(move |m| {
         m.owner.as_ref().is_some_and(|o| o.cluster == cluster)

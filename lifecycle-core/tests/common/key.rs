@@ -293,7 +293,7 @@ impl<'w> Walk<'w> {
         h.finish()
     }
 
-    /// What is remembered of a machine; `back`: since when it is on its way back.
+    /// Hashes the memory of a machine. `back` is the time when its release started.
     fn remembered(&self, m: &Machine, back: Option<Millis>, to: &mut impl Hasher) {
         let Some(k) = self.w.memory.machines.get(&m.system_id) else {
             return;
@@ -567,7 +567,7 @@ impl<'w> Walk<'w> {
                     frozen_ms.is_some(),
                 )
                     .hash(to);
-                // Set anew by each decision while nothing is under way. Read again when a success ends a freeze.
+                // Each decision resets this while nothing is in progress. It is read again when a success ends a suspension.
                 if self.is_busy(key) {
                     let pool = key.split_once('/').and_then(|(c, p)| self.pool(c, p));
                     self.age(*last_progress_ms, self.no_progress_s(pool))

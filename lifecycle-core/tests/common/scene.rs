@@ -113,7 +113,7 @@ impl<'s> Scene<'s> {
     }
 
     /// I-Q5: a control-plane machine goes only when its node is no member; while etcd is not seen, only if it cannot be one yet, or if
-    /// nobody knows a node of it, which is left to the guard.
+    /// it has no known node, in which case the guard decides.
     fn released(&self, a: &Action, system_id: &str) {
         if self.c.etcd != Etcd::Stacked || self.etcd.view == View::Uninitialised {
             return;
@@ -145,7 +145,7 @@ impl<'s> Scene<'s> {
     fn one_operation(&self) {
         let Some(cp) = self.cp() else { return };
         let is_member = |x: &Seen<'_>| x.member.is_some();
-        // CP-8: Leaving, Returning, Unwell and Discarded nodes count only while they are members and on their way out.
+        // CP-8: Leaving, Returning, Unwell and Discarded nodes count only while they are members that are being removed.
         let moving: Vec<&str> = cp
             .nodes
             .iter()
@@ -375,7 +375,7 @@ impl<'s> Scene<'s> {
         }
     }
 
-    /// I-A2: nothing is created above the ceilings, by nodes and by machines, those on their way back included.
+    /// I-A2: no creation exceeds the limits on nodes or machines, including machines that are being released.
     fn ceilings(&self, p: &Counted<'_>) {
         let created = self
             .in_pool(p.spec)
@@ -494,7 +494,7 @@ impl<'s> Scene<'s> {
 
     /// I-L7: workers ≤ control plane ≤ workers + 3, by minor version, of all that is live.
     fn versions(&self) {
-        // A drained control-plane node that etcd does not list is on its way out, also while etcd cannot be asked.
+        // A drained control-plane node that etcd does not list is being removed, even while etcd is unreachable.
         let members = self.w.observed.etcd.get(&self.c.id).map(|v| &v.members);
         let is_member = |id: &str| {
             members.is_some_and(|list| list.iter().any(|m| m.node.as_deref() == Some(id)))

@@ -351,7 +351,7 @@ impl<'w> Counted<'w> {
             Phase::Gone => false,
             _ => true,
         };
-        // A machine on its way back whose node is forgotten already.
+        // A machine that is being released and whose node no longer exists.
         let stray = w.observed.machines.iter().filter(|m| {
             let ours = m
                 .owner

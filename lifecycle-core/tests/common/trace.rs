@@ -147,7 +147,7 @@ pub fn lose(w: &mut World, cluster: &str, node: &str) {
     w.observed.machines.retain(|m| m.system_id != system_id);
 }
 
-/// Not ready since so many seconds.
+/// Marks a node as not ready for the given number of seconds.
 pub fn down(w: &mut World, cluster: &str, node: &str, seconds: i64) {
     let n = node_of(w, cluster, node);
     (n.ready, n.ready_since_ms) = (Tri::False, Some(T0 - seconds * 1000));

@@ -41,6 +41,12 @@ fn refused(world: &World, request: &Request) -> Refusal {
     refusal
 }
 
+/// Returns the evidence line of a refusal that has this label.
+fn evidence(refusal: &Refusal, label: &str) -> Option<String> {
+    let mut lines = refusal.args.evidence().into_iter();
+    lines.find_map(|(name, text)| (name == label).then_some(text))
+}
+
 fn code(world: &World, request: &Request) -> Code {
     refused(world, request).code
 }
@@ -53,7 +59,7 @@ fn warned(admission: &Admission) -> Vec<Code> {
     admission.warnings.iter().map(|w| w.code).collect()
 }
 
-/// Whoever writes a specification decides nothing that is asked for by requests of its own.
+/// A specification cannot set the fields that only dedicated requests may set.
 #[test]
 fn a_specification_brings_no_moments_and_no_orders() {
     let with_orders = |mut spec: ClusterSpec| {

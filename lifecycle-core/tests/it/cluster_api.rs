@@ -105,7 +105,7 @@ impl Case {
 struct Controllers {
     d: MachineDeployment,
     targets: Targets,
-    /// Machines that were moved and counted, and those of them whose change ends at the next look.
+    /// Machines that were moved and counted, and those among them whose change finishes at the next poll.
     counted: u32,
     ending: u32,
 }

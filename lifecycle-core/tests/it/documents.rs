@@ -38,7 +38,7 @@ fn the_nearest_name_is_a_likely_typing_mistake_or_none() {
     ] {
         let wrong = gateway(|document| document["machines"][name] = 1.into()).unwrap_err();
         let hint = near.map_or("did you mean".to_owned(), |near| {
-            format!("did you mean {near}?")
+            format!("did you mean `{near}`?")
         });
         assert_eq!(
             wrong[0].contains(&hint),

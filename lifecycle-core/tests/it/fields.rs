@@ -26,7 +26,7 @@ fn read(document: &Value) -> ClusterDocument {
 fn other(field: &str, value: &Value) -> Value {
     let name = field.rsplit('/').next().unwrap();
     match (name, value) {
-        ("managed_by", _) => panic!("{field} changes who carries the cluster out"),
+        ("managed_by", _) => panic!("{field} changes the back end"),
         ("kubernetes_version", _) => json!("1.33.4"),
         ("ssh_keys", _) => json!(["ssh-ed25519 AAAA"]),
         ("machine_subnet" | "pod_cidr" | "service_cidr", _) => json!("10.77.0.0/16"),

@@ -19,12 +19,12 @@ use replay::{Golden, Replay, statuses};
 fn play(golden: &Golden, arrange: impl Fn(&mut World), wipe_at: Option<usize>) -> Replay {
     replay::replay(golden, arrange, wipe_at, |w, d| {
         invariants::check(w, d);
-        nothing_is_silent(w, d);
+        assert_all_explained(w, d);
     })
 }
 
 /// 3.11: every pool and node that is not as desired has an explanation, and every wait says what ends it.
-fn nothing_is_silent(w: &World, d: &Decision) {
+fn assert_all_explained(w: &World, d: &Decision) {
     let said: BTreeSet<&str> = d.explain.iter().map(|e| e.subject.as_str()).collect();
     for e in d
         .explain
@@ -63,7 +63,7 @@ fn nothing_is_silent(w: &World, d: &Decision) {
             let key = format!("{id}/{pool}");
             assert!(
                 p.live == p.size || said.contains(key.as_str()),
-                "{key} is silent"
+                "{key} has no explanation"
             );
             for n in w
                 .observed
@@ -77,8 +77,14 @@ fn nothing_is_silent(w: &World, d: &Decision) {
                     && n.drain.by == lifecycle_core::DrainBy::None
                     && !is_old;
                 let node = format!("{key}/{}", n.id);
-                assert!(is_calm || said.contains(node.as_str()), "{node} is silent");
-                assert!(is_calm || said.contains(key.as_str()), "{key} is silent");
+                assert!(
+                    is_calm || said.contains(node.as_str()),
+                    "{node} has no explanation"
+                );
+                assert!(
+                    is_calm || said.contains(key.as_str()),
+                    "{key} has no explanation"
+                );
             }
         }
     }

@@ -1,4 +1,4 @@
-//! Proof 6 in short: text that nobody meant. Nothing panics, nothing takes long, every refusal says what to do. `internals/fuzz` runs the same for
+//! Proof 6 in short: malformed input. Nothing panics, nothing takes long, every refusal says what to do. `internals/fuzz` runs the same for
 //! as long as one likes.
 #![allow(clippy::unwrap_used)]
 

@@ -55,7 +55,7 @@ pub fn everything(world: &[u8], request: &[u8]) {
         back(&plan);
         assert!(plan.feasible || !plan.blockers.is_empty(), "{plan}");
         plan.blockers.iter().for_each(telling);
-        assert!(plan.to_string().starts_with("Plan by"));
+        assert!(plan.to_string().starts_with("Plan ("));
     }
     validate(&world.desired).iter().for_each(telling);
     if let Some(request) = &request

@@ -51,28 +51,28 @@ fn what_is_read_is_what_serde_reads() {
 #[test]
 fn a_field_that_there_is_not_is_named_with_its_place_and_the_nearest() {
     for (place, hint) in [
-        ("/desierd", "did you mean desired?"),
-        ("/desired/cluster", "did you mean clusters?"),
-        ("/desired/clusters/0/worker", "did you mean workers?"),
+        ("/desierd", "did you mean `desired`?"),
+        ("/desired/cluster", "did you mean `clusters`?"),
+        ("/desired/clusters/0/worker", "did you mean `workers`?"),
         (
             "/desired/clusters/0/control_plane/sise",
-            "did you mean size?",
+            "did you mean `size`?",
         ),
         (
             "/desired/clusters/0/workers/0/min_cpus",
-            "did you mean min_cpu?",
+            "did you mean `min_cpu`?",
         ),
         (
             "/desired/clusters/0/workers/0/taints/0/effects",
-            "did you mean effect?",
+            "did you mean `effect`?",
         ),
         (
             "/desired/clusters/0/workers/0/strategy/custom/bogus",
-            "known here: max_surge, max_unavailable",
+            "use one of these fields: max_surge, max_unavailable",
         ),
         (
             "/desired/clusters/0/network/service_cidrs",
-            "did you mean service_cidr?",
+            "did you mean `service_cidr`?",
         ),
     ] {
         let refusal = refused::<World>(world(), place, json!(1));

@@ -17,6 +17,7 @@ mod hostile_json;
 mod json_entry;
 mod json_text;
 mod laws;
+mod message_text;
 mod model;
 mod network;
 mod preview_verbs;
@@ -30,6 +31,7 @@ mod specified;
 mod stored_revisions;
 mod update_order;
 mod validate;
+mod validation_hints;
 mod waiting;
 
 #[global_allocator]

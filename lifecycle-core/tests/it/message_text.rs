@@ -1,5 +1,4 @@
-//! The text of shortages, durations and hints.
-use lifecycle_core::spec::{GatewayDocument, MachineRequirements};
+//! The text of shortages and durations.
 use lifecycle_core::{
     ClusterSpec, Machine, PoolSpec, PreviewOptions, Request, World, admit, clock_text,
     duration_text, preview,
@@ -60,16 +59,4 @@ fn duration_text_rounds_to_minutes_from_two_minutes() {
 fn clock_text_rounds_up_to_seconds() {
     let texts = [0, 1, 899_000, 899_001, 6_660_000].map(clock_text);
     assert_eq!(texts, ["0s", "1s", "14m59s", "15m", "1h51m"]);
-}
-
-#[test]
-fn following_the_disk_hint_leaves_no_finding() {
-    let check = |disk_gb| {
-        let machines = MachineRequirements::new("default", 4, 8192).min_disk_gb(disk_gb);
-        GatewayDocument::new("edge-gateway", "lab.test", 1, machines).check()
-    };
-    for disk_gb in [0, 59, 60, 64] {
-        assert_eq!(check(disk_gb)[0].hint, "write `min_disk_gb: 65`");
-    }
-    assert_eq!(check(65), []);
 }

@@ -266,15 +266,15 @@ fn an_endpoint_address_belongs_to_one_cluster_or_gateway() {
         [
             (
                 "/pcgs/0/network/vip",
-                "endpoint address 10.10.0.9 is that of c1 too"
+                "virtual IP 10.10.0.9 is also used by \"c1\""
             ),
             (
                 "/clusters/0/network/vip",
-                "endpoint address 10.10.0.9 is that of g1 too"
+                "virtual IP 10.10.0.9 is also used by \"g1\""
             ),
             (
                 "/clusters/2/network/vip",
-                "endpoint address 10.10.0.9 is that of g1 too"
+                "virtual IP 10.10.0.9 is also used by \"g1\""
             ),
         ]
     );
@@ -298,11 +298,11 @@ fn numbers_are_numbers_and_one_is_not_many() {
     );
     assert_eq!(
         room.message,
-        "pod CIDR 10.244.0.0/24 has room for 1 node of /24 each; the peak is 2"
+        "pod CIDR 10.244.0.0/24 fits 1 node with a /24 each, but the cluster needs up to 2"
     );
     assert_eq!(
         short.message,
-        "c1 needs 2 addresses of subnet s1, 1 too many"
+        "not enough IP addresses in subnet \"s1\" for \"c1\": need 2, short by 1"
     );
     let machines = ClusterSpec::new("m").worker(PoolSpec::worker("w", 1));
     let machines = machines.network(NetSpec {
@@ -316,7 +316,7 @@ fn numbers_are_numbers_and_one_is_not_many() {
     );
     assert_eq!(
         none.findings[0].message,
-        "m needs 1 address of subnet s1, 1 too many"
+        "not enough IP addresses in subnet \"s1\" for \"m\": need 1, short by 1"
     );
 }
 

@@ -232,7 +232,11 @@ fn a_gateway_grows_one_node_after_the_other() {
             }
             Planner::ClusterApi => {
                 assert_eq!(short.risks[0].code, Code::Capacity);
-                assert_eq!(count(&short, "allocate"), 1, "it takes what there is");
+                assert_eq!(
+                    count(&short, "allocate"),
+                    1,
+                    "the only free machine is allocated"
+                );
             }
         }
         let more = short.alternatives.last().unwrap();
@@ -296,7 +300,7 @@ fn a_gateway_of_three_keeps_its_quorum_while_it_is_upgraded() {
         let contract = &plan.alternatives[0];
         assert_eq!(contract.change, Change::OtherStrategy);
         assert!(contract.feasible);
-        // The engine takes the free machine while the drained one is on its way back; Cluster API waits until it is gone.
+        // The engine allocates the free machine while the drained machine is releasing. Cluster API waits for the release.
         let most = if planner == Planner::Engine { 4 } else { 3 };
         let counts = (&contract.peak_machines, &contract.min_available);
         assert_eq!((counts.0["g/cp"], counts.1["g/cp"]), (most, 2));

@@ -1,5 +1,5 @@
 //! Scenarios written from the specification alone: what must happen in small worlds that no golden file shows. Whole stories are one line of the golden files' notation (`+x` created, `x✓` joined, `-x` draining, `x✗` given up, `x!` a
-//! failed creation given back, `↺x` drain cancelled, `on_x`, `cycle_x`); single moments are the first decision's actions.
+//! failed creation released, `↺x` drain cancelled, `on_x`, `cycle_x`); single moments are the first decision's actions.
 #![allow(clippy::unwrap_used, unreachable_pub)]
 
 mod control_plane;

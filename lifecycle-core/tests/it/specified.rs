@@ -190,7 +190,7 @@ fn r3_5_2b_a_resumed_mass_failure_stops_again_once_it_was_over() {
     w.desired.clusters[0].resumed_ms = Some(T0);
     let d = decide(&w);
     assert!(!has(&d, ConditionCode::MassFailure));
-    // Over for one look, then again.
+    // The condition clears for one poll, then returns.
     w.memory = d.memory;
     let failed = w.observed.nodes.clone();
     for n in &mut w.observed.nodes {

@@ -1,4 +1,4 @@
-//! Worker pools get a new version in the order that was asked for, whoever carries the cluster out.
+//! Every back end upgrades worker pools in the requested order.
 
 use crate::common::{add_running, world};
 use lifecycle_core::{ClusterSpec, Plan, PoolSpec, PreviewOptions, Strategy, Verb, preview};

@@ -87,7 +87,7 @@ fn control_plane_sizes() {
         );
         assert_eq!(
             about_size[0].message,
-            format!("control-plane size {size} is not allowed: use 1, 3, 5 or 7")
+            format!("the control plane must have 1, 3, 5 or 7 nodes, found {size}")
         );
     }
     for size in [1, 3, 5, 7] {
@@ -344,7 +344,7 @@ fn ranges_are_judged_without_a_look_at_maas() {
     );
     assert_eq!(
         ranges("10.244.3.0/16", "10.96.0.0/12")[0].hint,
-        "write 10.244.0.0/16"
+        "use 10.244.0.0/16"
     );
 }
 

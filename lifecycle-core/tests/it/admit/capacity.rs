@@ -6,7 +6,10 @@ use lifecycle_core::{
 };
 
 use super::world::*;
-use super::{accepted, code, create, refused, warned};
+use super::{accepted, code, create, evidence, refused, warned};
+
+const REQUIRES: &str =
+    r#"8 CPUs, 16384 MiB memory, 100 GB disk, resource pool "default", zone "z1""#;
 
 fn cluster(id: &str, size: u32) -> ClusterSpec {
     ClusterSpec::new(id).control_plane(PoolSpec::control_plane("cp", size))
@@ -39,8 +42,10 @@ fn a_shortage_is_refused_with_its_figures_or_waits_if_asked() {
     let refusal = refused(&world, &create(wanted.clone()));
     assert_eq!(
         refusal.message,
-        "need 3 machines ≥8 CPU/16384 MiB/100 GB in pool default, zones z1; 2 available, 0 returning"
+        "not enough machines for pool \"cp\": need 3, found 2"
     );
+    assert_eq!(evidence(&refusal, "requires").as_deref(), Some(REQUIRES));
+    assert_eq!(evidence(&refusal, "becoming free"), None);
     assert_eq!(refusal.retry_after_ms, None);
     let queued = accepted(
         &world,
@@ -73,7 +78,13 @@ fn a_shortage_names_every_value_of_its_message_and_quarantine_as_such() {
     let refusal = refused(&world, &create(wanted));
     assert_eq!(
         refusal.message,
-        "need 1 machine ≥8 CPU/16384 MiB/100 GB in pool default, zones z1; 0 available, 0 returning, 1 in quarantine (first 29:00)"
+        "not enough machines for pool \"cp\": need 1, found 0"
+    );
+    assert_eq!(evidence(&refusal, "requires").as_deref(), Some(REQUIRES));
+    let first = lifecycle_core::moment_text(NOW + 1_740_000);
+    assert_eq!(
+        evidence(&refusal, "becoming free"),
+        Some(format!("1 quarantined, the first at {first}"))
     );
     assert_eq!(refusal.retry_after_ms, Some(1_740_000));
     assert_eq!(
@@ -81,6 +92,7 @@ fn a_shortage_names_every_value_of_its_message_and_quarantine_as_such() {
         serde_json::json!({
             "pool": "cp", "need": 1, "cpu": 8, "mem_mib": 16_384, "disk_gb": 100, "resource_pool": "default", "zones": ["z1"],
             "available": 0, "returning": 0, "quarantined": 1, "first_eta_ms": until, "path": "/clusters/0/control_plane/size",
+            "fitting": 0, "excluded_by": {"quarantine": 1},
         })
     );
     // What comes back for another pool shortens no wait.
@@ -122,8 +134,8 @@ fn a_subnet_that_maas_does_not_have_is_named() {
         (refusal.code, &*refusal.message, &*refusal.hint),
         (
             Code::NotFound,
-            "there is no subnet s9",
-            "subnets of MAAS: s1"
+            "subnet \"s9\" does not exist in MAAS",
+            "use one of these subnets: s1"
         )
     );
     wanted.network.subnet = Some("s1".into());
@@ -237,7 +249,7 @@ fn only_what_maas_would_give_is_capacity() {
     assert!(!report.enough);
     assert_eq!(report.pools[0].missing(), 2);
     let table = report.to_string();
-    assert!(table.contains("2 missing (2 not ready, 1 locked, 1 in quarantine, 1 in another zone, 1 with too few cores, 1 of another architecture)"), "{table}");
+    assert!(table.contains("2 missing (excluded: 2 not Ready, 1 locked, 1 quarantined after a failure, 1 in another zone, 1 with too few CPUs, 1 with a different architecture)"), "{table}");
 }
 
 #[test]

@@ -65,7 +65,7 @@ fn an_address_is_in_use_once_its_node_is_there_and_until_its_machine_is_given_ba
         allocating(world);
     };
     assert_eq!(judged(1, &planned), Some(Code::IpShort));
-    // A machine on its way back keeps its address only if the policy says so.
+    // A machine that is being released keeps its address only if the policy says so.
     let returning = |held: bool| {
         move |world: &mut World| {
             node(world, "c1", "w", 3);

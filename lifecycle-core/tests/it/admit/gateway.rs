@@ -46,7 +46,7 @@ fn a_gateway_has_one_or_three_nodes_and_only_grows() {
     let world = only_gateway(3, 3);
     assert_eq!(
         refused(&world, &resize(1)).message,
-        "a gateway cannot be made smaller"
+        "a gateway cannot be scaled down"
     );
     assert_eq!(code(&world, &resize(1)), Code::PcgShrink);
     assert_eq!(code(&world, &resize(2)), Code::PcgSize);
@@ -154,7 +154,7 @@ fn a_gateway_in_use_stays() {
         (refusal.code, refusal.message.as_str()),
         (
             Code::PcgInUse,
-            "1 cluster still needs this gateway: c1 (Deleting)"
+            "gateway \"g1\" is still used by 1 cluster: c1 (Deleting)"
         )
     );
     world.observed.clusters.get_mut("c1").unwrap().state = Some("deleted".into());
@@ -166,7 +166,7 @@ fn a_gateway_in_use_stays() {
     queued.desired.clusters[0].pcg_id = Some("g1".into());
     let refusal = refused(&queued, &delete());
     assert!(
-        refusal.message.ends_with("c1 (Pending)") && refusal.hint.contains("Abort"),
+        refusal.message.ends_with("c1 (Pending)") && refusal.hint.starts_with("abort the clusters"),
         "{refusal}"
     );
 }
@@ -183,7 +183,7 @@ fn many_users_of_a_gateway_are_named_in_part() {
     }
     let refusal = refused(&world, &delete());
     assert!(
-        refusal.message.starts_with("14 clusters")
+        refusal.message.contains("still used by 14 clusters")
             && refusal.message.ends_with("c09 (Pending) and 4 more"),
         "{}",
         refusal.message
@@ -262,7 +262,11 @@ fn a_single_node_without_a_spare_is_told_where_and_when() {
     assert_eq!(refusal.retry_after_ms, Some(50_000));
     assert_eq!(
         serde_json::to_value(&refusal.args).unwrap(),
-        serde_json::json!({"pool": "gw", "resource_pool": "default", "zones": ["z1"]})
+        serde_json::json!({
+            "pool": "gw", "resource_pool": "default", "zones": ["z1"], "cpu": 1, "mem_mib": 0, "disk_gb": 0,
+            "need": 1, "available": 0, "fitting": 0, "returning": 1, "first_eta_ms": NOW + 50_000,
+            "excluded_by": {"status": 2},
+        })
     );
 }
 
@@ -331,11 +335,11 @@ fn a_request_of_the_wrong_kind_names_the_right_one() {
             actor_role: role,
         },
     );
-    assert_eq!(refusal.message, "g1 is a gateway, not a cluster");
-    assert!(refusal.hint.ends_with("delete_pcg"), "{refusal}");
+    assert_eq!(refusal.message, "\"g1\" is a gateway, not a cluster");
+    assert!(refusal.hint.contains("`delete_pcg`"), "{refusal}");
 
     world.desired.clusters.push(ClusterSpec::new("c1"));
     let refusal = refused(&world, &Request::DeletePcg { id: "c1".into() });
-    assert_eq!(refusal.message, "c1 is a cluster, not a gateway");
-    assert!(refusal.hint.ends_with("delete"), "{refusal}");
+    assert_eq!(refusal.message, "\"c1\" is a cluster, not a gateway");
+    assert!(refusal.hint.contains("`delete`"), "{refusal}");
 }

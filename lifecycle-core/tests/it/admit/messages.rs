@@ -172,9 +172,8 @@ fn previewed(world: &World, options: &PreviewOptions) -> Plan {
 
 /// Of the refused and the warned, in the order of 3.8: code, template as the specification writes it (empty: it gives none), what was said.
 fn table() -> Vec<(Code, &'static str, Said)> {
-    let size = "control-plane size {n} is not allowed: use 1, 3, 5 or 7";
-    let no_machine =
-        "a single node can only be replaced Expand First and no machine in pool {p} zone {z} fits";
+    let size = "the control plane must have 1, 3, 5 or 7 nodes, found {n}";
+    let no_machine = "cannot replace the only node of pool \"{pool}\": there is no spare machine";
     let mut out = vec![
         (
             Code::CpSizeEven,
@@ -193,14 +192,14 @@ fn table() -> Vec<(Code, &'static str, Said)> {
         ),
         (
             Code::CpSizeTooLarge,
-            size,
+            "Palette supports at most 5 control-plane nodes, found 7",
             validated(Code::CpSizeTooLarge, |c| {
                 (cp(c).size, c.managed_by) = (7, ManagedBy::Palette);
             }),
         ),
         (
             Code::CpContractSingle,
-            "Contract First needs at least 3 control-plane nodes; {cluster} has {n}",
+            "Contract First requires at least 3 control-plane nodes, but \"{cluster}\" has {n}",
             validated(Code::CpContractSingle, |c| {
                 (cp(c).size, cp(c).strategy) = (1, Strategy::ContractFirst);
             }),
@@ -210,21 +209,25 @@ fn table() -> Vec<(Code, &'static str, Said)> {
             world.desired.pcgs[0].pool.on_no_spare = OnNoSpare::Refuse;
             refusal(&world, &upgrade())
         }),
-        (Code::CpMultiStepLoss, "fix {node} first", {
-            let mut world = running();
-            world.observed.etcd.get_mut("c1").unwrap().members[1].healthy = Tri::False;
-            refusal(&world, &update(changed(&world, |c| cp(c).size = 1)))
-        }),
+        (
+            Code::CpMultiStepLoss,
+            "cannot scale down the control plane: {node} is unhealthy or unreachable",
+            {
+                let mut world = running();
+                world.observed.etcd.get_mut("c1").unwrap().members[1].healthy = Tri::False;
+                refusal(&world, &update(changed(&world, |c| cp(c).size = 1)))
+            },
+        ),
         (
             Code::SurgeAndUnavailableZero,
-            "Max Surge and Max Unavailable cannot both be 0",
+            "`max_surge` and `max_unavailable` cannot both be 0",
             validated(Code::SurgeAndUnavailableZero, |c| {
                 c.workers[0].strategy = custom(Pct::Count(0), Pct::Percent(0));
             }),
         ),
         (
             Code::ContractWouldLoseCapacity,
-            "draining {node} would lose capacity: {machine} has {cpu} CPU, pool now needs {min}",
+            "replacing {node} would shrink pool \"{pool}\": {machine} has {cpu} CPUs, but the pool now requires {min}",
             {
                 let mut world = running();
                 contract_first(&mut world);
@@ -234,7 +237,7 @@ fn table() -> Vec<(Code, &'static str, Said)> {
         ),
         (
             Code::Capacity,
-            "need {k} machines ≥{cpu} CPU/{mem} MiB/{disk} GB in pool {p}, zones {z}; {a} available, {r} returning (first {eta})",
+            "not enough machines for pool \"{pool}\": need {k}, found {a}",
             {
                 let mut world = running();
                 let mut back = Machine::ready("m9", "z1", 16, 32_768, 500);
@@ -246,12 +249,12 @@ fn table() -> Vec<(Code, &'static str, Said)> {
         ),
         (
             Code::DeleteNotProvisioned,
-            "cluster is still being provisioned; use Abort",
+            "cannot delete a cluster that is still being provisioned",
             refusal(&provisioning(), &delete()),
         ),
         (
             Code::AbortAlreadyProvisioned,
-            "cluster is provisioned; use Delete (or Pause/Rollback for an update)",
+            "cannot abort a cluster that is already provisioned",
             refusal(&running(), &abort()),
         ),
         (
@@ -261,7 +264,7 @@ fn table() -> Vec<(Code, &'static str, Said)> {
         ),
         (
             Code::ForceTooEarly,
-            "force delete is available in {mm:ss}",
+            "cannot force delete cluster \"{id}\" for another {time}",
             refusal(&deleting(), &force(Role::TenantAdmin)),
         ),
         (
@@ -284,7 +287,7 @@ fn table() -> Vec<(Code, &'static str, Said)> {
         ),
         (
             Code::PcgInUse,
-            "{n} clusters still need this gateway: {list≤10}",
+            "gateway \"{id}\" is still used by {n} clusters: {list≤10}",
             {
                 let mut world = deleting();
                 gateway(&mut world, 1);
@@ -297,7 +300,7 @@ fn table() -> Vec<(Code, &'static str, Said)> {
         ),
         (
             Code::PcgShrink,
-            "a gateway cannot be made smaller",
+            "a gateway cannot be scaled down",
             refusal(&with_gateway(3, 0), &resize(1)),
         ),
         (Code::PcgSize, "", refusal(&with_gateway(3, 0), &resize(2))),
@@ -403,7 +406,7 @@ fn addresses() -> Vec<(Code, &'static str, Said)> {
         }),
         (
             Code::NoProxy,
-            "{what} ({host}) would be reached through the proxy",
+            "`no_proxy` does not cover {what} ({host}), which the gateway must reach directly",
             {
                 let proxy = "http://proxy.lab.test:3128";
                 let gateway: GatewayDocument = serde_json::from_value(json!({

@@ -48,12 +48,12 @@ fn a_cluster_is_aborted_before_it_is_complete_and_deleted_after() {
     let refusal = refused(&provisioning(), &delete());
     assert_eq!(
         refusal.message,
-        "cluster is still being provisioned; use Abort"
+        "cannot delete a cluster that is still being provisioned"
     );
     let refusal = refused(&running(), &abort());
     assert_eq!(
         refusal.message,
-        "cluster is provisioned; use Delete (or Pause/Rollback for an update)"
+        "cannot abort a cluster that is already provisioned"
     );
     assert_eq!(refusal.args["state"], "running");
 }
@@ -61,16 +61,16 @@ fn a_cluster_is_aborted_before_it_is_complete_and_deleted_after() {
 #[test]
 fn a_force_delete_is_refused_until_fifteen_minutes_have_passed() {
     for (at, remaining_ms, remaining) in [
-        (0, 900_000, "15:00"),
-        (899_000, 1_000, "00:01"),
-        (899_999, 1, "00:01"),
-        (1, 899_999, "15:00"),
+        (0, 900_000, "15m"),
+        (899_000, 1_000, "1s"),
+        (899_999, 1, "1s"),
+        (1, 899_999, "15m"),
     ] {
         let refusal = refused(&deleting_for(at), &force());
         assert_eq!(refusal.code, Code::ForceTooEarly);
         assert_eq!(
             refusal.message,
-            format!("force delete is available in {remaining}")
+            format!("cannot force delete cluster \"c1\" for another {remaining}")
         );
         assert_eq!(
             (&refusal.args["remaining_ms"], &refusal.args["remaining"]),
@@ -99,7 +99,7 @@ fn the_clock_of_a_force_delete_does_not_run_backwards() {
     // The clock had reached 14:00 and now reads 24 minutes earlier.
     let mut world = deleting_for(-600_000);
     world.memory.clock_hwm_ms = Some(NOW + 840_000);
-    assert_eq!(refused(&world, &force()).args["remaining"], "01:00");
+    assert_eq!(refused(&world, &force()).args["remaining"], "1m");
     let mut world = deleting_for(900_000);
     world.memory.clock_hwm_ms = Some(NOW + 840_000);
     accepted(&world, &force());
@@ -128,7 +128,7 @@ fn a_start_in_the_future_counts_as_now() {
         .get_mut("c1")
         .unwrap()
         .terminating_since_ms = Some(NOW + 48 * 3_600_000);
-    assert_eq!(refused(&world, &force()).args["remaining"], "15:00");
+    assert_eq!(refused(&world, &force()).args["remaining"], "15m");
 }
 
 #[test]
@@ -147,7 +147,7 @@ fn only_administrators_may_force() {
 #[test]
 fn an_aborting_cluster_has_the_same_clock() {
     let mut world = aborting();
-    assert_eq!(refused(&world, &force()).args["remaining"], "14:00");
+    assert_eq!(refused(&world, &force()).args["remaining"], "14m");
     world.now_ms += 840_000;
     world.observed.as_of_ms = world.now_ms;
     accepted(&world, &force());

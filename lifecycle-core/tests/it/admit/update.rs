@@ -6,7 +6,7 @@ use lifecycle_core::{
 };
 
 use super::world::*;
-use super::{accepted, code, refused, update, warned};
+use super::{accepted, code, evidence, refused, update, warned};
 
 fn without_spare(mut world: World) -> World {
     world
@@ -64,20 +64,24 @@ fn expand_first_without_a_spare_warns_or_is_refused_as_the_pool_says() {
     assert_eq!(refusal.code, Code::Capacity);
     assert_eq!(
         refusal.message,
-        "need 1 machine ≥1 CPU/0 MiB/0 GB in pool default, zones any; 0 available, 0 returning"
+        "not enough machines for pool \"cp\": need 1, found 0"
     );
+    assert_eq!(
+        evidence(&refusal, "requires").unwrap(),
+        "1 CPU, resource pool \"default\""
+    );
+    assert_eq!(evidence(&refusal, "becoming free"), None);
 
-    let mut on_its_way = lifecycle_core::Machine::ready("m9", "z1", 16, 32_768, 500);
-    on_its_way.status = MachineStatus::Releasing;
-    on_its_way.status_since_ms = Some(NOW - 10_000);
-    world.observed.machines.push(on_its_way);
+    let mut releasing = lifecycle_core::Machine::ready("m9", "z1", 16, 32_768, 500);
+    releasing.status = MachineStatus::Releasing;
+    releasing.status_since_ms = Some(NOW - 10_000);
+    world.observed.machines.push(releasing);
     let refusal = refused(&world, &new_revision(&world));
-    assert!(
-        refusal
-            .message
-            .ends_with("0 available, 1 returning (first 00:50)"),
-        "{}",
-        refusal.message
+    assert!(refusal.message.ends_with("need 1, found 0"), "{refusal}");
+    let first = lifecycle_core::moment_text(NOW + 50_000);
+    assert_eq!(
+        evidence(&refusal, "becoming free"),
+        Some(format!("1 being released, the first at {first}"))
     );
     assert_eq!(refusal.retry_after_ms, Some(50_000));
 }
@@ -101,7 +105,15 @@ fn a_single_control_plane_node_needs_a_spare() {
     assert_eq!(refusal.code, Code::NoSpareSingleNode);
     assert_eq!(
         refusal.message,
-        "a single node can only be replaced Expand First and no machine in pool default zone any fits"
+        "cannot replace the only node of pool \"cp\": there is no spare machine"
+    );
+    assert_eq!(
+        evidence(&refusal, "requires").unwrap(),
+        "1 CPU, resource pool \"default\""
+    );
+    assert!(
+        refusal.hint.ends_with("set `on_no_spare: wait`"),
+        "{refusal}"
     );
     world.desired.clusters[0]
         .control_plane
@@ -125,7 +137,7 @@ fn a_single_control_plane_node_needs_a_spare() {
         (refusal.code, refusal.message.as_str()),
         (
             Code::CpContractSingle,
-            "Contract First needs at least 3 control-plane nodes; c1 has 1"
+            "Contract First requires at least 3 control-plane nodes, but \"c1\" has 1"
         )
     );
 }
@@ -143,7 +155,7 @@ fn contract_first_needs_a_machine_to_come_back_on() {
     assert_eq!(refusal.code, Code::ContractWouldLoseCapacity);
     assert_eq!(
         refusal.message,
-        "draining w-1 would lose capacity: m-c1-w-1 has 16 CPU, pool now needs 32"
+        "replacing w-1 would shrink pool \"w\": m-c1-w-1 has 16 CPUs, but the pool now requires 32"
     );
     accepted(&world, &grow(16));
     let only_limits = update(changed(&world, |c| c.workers[0].min_cpu = 32));
@@ -174,7 +186,7 @@ fn what_a_machine_lacks_is_named_with_what_it_has() {
         (
             lacks(&|p| p.min_mem_mib = 65_536),
             [
-                "32768 MiB of memory, pool now needs 65536",
+                "32768 MiB memory, but the pool now requires 65536",
                 r#""memory""#,
                 "32768",
                 "65536",
@@ -183,7 +195,7 @@ fn what_a_machine_lacks_is_named_with_what_it_has() {
         (
             lacks(&|p| p.min_disk_gb = 900),
             [
-                "500 GB of boot disk, pool now needs 900",
+                "500 GB disk, but the pool now requires 900",
                 r#""disk""#,
                 "500",
                 "900",
@@ -192,7 +204,7 @@ fn what_a_machine_lacks_is_named_with_what_it_has() {
         (
             lacks(&|p| p.arch = Some("arm64/generic".into())),
             [
-                "architecture amd64/generic, pool now needs arm64/generic",
+                "architecture amd64/generic, but the pool now requires arm64/generic",
                 r#""arch""#,
                 r#""amd64/generic""#,
                 r#""arm64/generic""#,
@@ -201,7 +213,7 @@ fn what_a_machine_lacks_is_named_with_what_it_has() {
         (
             lacks(&|p| p.tags = vec!["gpu".into()]),
             [
-                "tags ssd, pool now needs gpu",
+                "tags ssd, but the pool now requires gpu",
                 r#""tags""#,
                 r#"["ssd"]"#,
                 r#"["gpu"]"#,
@@ -210,7 +222,7 @@ fn what_a_machine_lacks_is_named_with_what_it_has() {
         (
             lacks(&|p| p.resource_pool = "gpu".into()),
             [
-                "resource pool default, pool now needs gpu",
+                "resource pool default, but the pool now requires gpu",
                 r#""resource_pool""#,
                 r#""default""#,
                 r#""gpu""#,
@@ -289,7 +301,10 @@ fn a_control_plane_shrinks_only_from_health() {
     let refusal = refused(&world, &smaller(&world));
     assert_eq!(
         (refusal.code, refusal.message.as_str()),
-        (Code::CpMultiStepLoss, "fix cp-2 first")
+        (
+            Code::CpMultiStepLoss,
+            "cannot scale down the control plane: cp-2 is unhealthy or unreachable"
+        )
     );
     let mut world = running();
     world
@@ -299,7 +314,10 @@ fn a_control_plane_shrinks_only_from_health() {
         .find(|n| n.id == "cp-3")
         .unwrap()
         .ready = Tri::Unknown;
-    assert_eq!(refused(&world, &smaller(&world)).message, "fix cp-3 first");
+    assert_eq!(
+        refused(&world, &smaller(&world)).message,
+        "cannot scale down the control plane: cp-3 is unhealthy or unreachable"
+    );
     world.observed.etcd.clear();
     assert_eq!(code(&world, &smaller(&world)), Code::CpMultiStepLoss);
 }
@@ -674,7 +692,7 @@ fn a_fallback_that_could_not_come_back_is_warned_about() {
     assert_eq!(warned(&accepted(&world, &grow(16))), []);
     let admission = accepted(&world, &grow(32));
     assert_eq!(warned(&admission), [Code::NoSpare]);
-    assert_eq!(admission.warnings[0].hint, "add a machine");
+    assert_eq!(admission.warnings[0].hint, "add a matching machine");
 }
 
 #[test]

@@ -40,7 +40,7 @@ pub struct Fleet {
     pub(crate) behind_ms: i64,
     /// The last state of each cluster and gateway.
     pub(crate) states: BTreeMap<String, State>,
-    /// Clusters whose etcd was hit while a member was on its way out.
+    /// Clusters whose etcd had a fault while a member was being removed.
     pub(crate) disturbed: BTreeSet<String>,
     pub(crate) next_id: u32,
     /// How often a drain of each node was taken back.

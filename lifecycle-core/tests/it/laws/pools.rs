@@ -22,7 +22,7 @@ fn replaceable() {
     }
 }
 
-/// I-A2: a machine on its way back is still held.
+/// I-A2: a machine that is being released still counts as held.
 #[test]
 fn held_counts_returning() {
     let mut w = control_plane(3, 2);

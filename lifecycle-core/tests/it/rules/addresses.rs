@@ -36,7 +36,7 @@ fn a_second_rollout_goes_beyond_the_plan_of_the_first_but_not_beyond_what_is_fre
     let created: Vec<_> = taken.actions().filter(|(_, a)| creates(a)).collect();
     assert_eq!(created.len(), 1);
     assert_eq!(created[0].1.id, "c/cp/cp-4/allocate");
-    // Without an address the surge of the workers, whose turn it is not, is given back for it.
+    // No address is free, so the workers' surge node is released for it: the workers are updated later.
     let taken = both_roll(0);
     assert!(!taken.actions().any(|(_, a)| creates(a)));
     assert!(taken.actions().any(|(_, a)| a.id == "c/w/w-3/release"));

@@ -91,7 +91,7 @@ fn a_worker_that_cannot_be_replaced_holds_up_no_other() {
     let taken = first(w);
     assert!(!ids(&taken).iter().any(|id| id.ends_with("/drain")));
     let e = said(&taken, "c/w/w-1").unwrap();
-    let text = "draining w-1 would lose capacity: c-w-1 has 8 CPU, pool now needs 16, and no free machine fits";
+    let text = "replacing w-1 would shrink the pool: no matching machine is free, and c-w-1 has 8 CPUs, but the pool now requires 16";
     assert_eq!((e.verdict, e.message.as_str()), (Verdict::Blocked, text));
 }
 
@@ -101,23 +101,23 @@ fn what_keeps_a_machine_from_its_pool_is_named() {
     let cases: [(Change, &str); 5] = [
         (
             |p| p.min_mem_mib = 99_999,
-            "has 65536 MiB of memory, pool now needs 99999",
+            "has 65536 MiB memory, but the pool now requires 99999",
         ),
         (
             |p| p.min_disk_gb = 600,
-            "has 500 GB of boot disk, pool now needs 600",
+            "has 500 GB disk, but the pool now requires 600",
         ),
         (
             |p| p.tags = vec!["gpu".into()],
-            "has no tags, pool now needs gpu",
+            "has no tags, but the pool now requires gpu",
         ),
         (
             |p| p.arch = Some("arm64".into()),
-            "has architecture amd64/generic, pool now needs arm64",
+            "has architecture amd64/generic, but the pool now requires arm64",
         ),
         (
             |p| p.resource_pool = "x".into(),
-            "has resource pool default, pool now needs x",
+            "has resource pool default, but the pool now requires x",
         ),
     ];
     for (change, expected) in cases {
@@ -145,7 +145,7 @@ fn a_rollout_that_waits_for_the_end_of_a_quarantine_is_woken_by_it() {
     assert!(blocked(&taken, "W-f"));
     assert_eq!(taken.decision.next_wakeup_ms, Some(until));
     let message = &said(&taken, "c/w/w-1").unwrap().message;
-    assert!(message.contains("is in quarantine"), "{message}");
+    assert!(message.contains("is quarantined"), "{message}");
 }
 
 #[test]
@@ -200,7 +200,12 @@ fn a_cluster_behind_a_deleted_gateway_is_an_operators_business() {
     w.observed.pcgs.insert("g".into(), gone.clone());
     let taken = first(w.clone());
     assert!(blocked(&taken, "3.4"));
-    assert!(said(&taken, "c").unwrap().message.ends_with("g is deleted"));
+    assert!(
+        said(&taken, "c")
+            .unwrap()
+            .message
+            .ends_with("gateway \"g\" is deleted")
+    );
     // One that Palette works on is asked for again.
     let busy = PcgObs {
         state: Some("upgrading".into()),
@@ -266,7 +271,7 @@ fn waiting_is_no_progress() {
     assert_eq!(status.last_progress_ms, before);
     assert_eq!(
         status.progress.eta_ms, None,
-        "nobody knows when a machine comes"
+        "no machine is expected to become free"
     );
 }
 
@@ -489,7 +494,7 @@ fn every_pool_and_node_that_goes_says_what_it_waits_for() {
     assert!(ids(&taken).iter().all(|id| !id.starts_with("c/")));
     assert_eq!(
         said(&taken, "c/cp/cp-2").unwrap().message,
-        "deletion waits for the gateway g; force delete is available in 15:00"
+        "the deletion is waiting for gateway \"g\"; force delete is available in 15m"
     );
 }
 
@@ -510,7 +515,7 @@ fn what_is_wrong_with_a_gateway_is_said() {
         .push(spec.worker(PoolSpec::worker("w", 1)));
     down(&mut w, "g", "cp-1", 10);
     let taken = first(w);
-    let text = "place 1 in the queue: its gateway g is not healthy";
+    let text = "queued at position 1: gateway \"g\" is unhealthy";
     assert_eq!(said(&taken, "c").unwrap().message, text);
 }
 
@@ -519,7 +524,7 @@ fn labels_and_taints_that_are_applied_are_told_of_each_node_and_its_pool() {
     let mut w = workers(2, 0);
     pool(&mut w, "c", "w").inplace_revision = Some("i2".into());
     let taken = first(w);
-    let text = "w-1 gets its new labels and taints without being replaced";
+    let text = "updating the labels and taints of w-1 in place";
     assert_eq!(said(&taken, "c/w/w-1").unwrap().message, text);
     assert_eq!(said(&taken, "c/w/w-2").unwrap().verdict, Verdict::Did);
     assert_eq!(said(&taken, "c/w").unwrap().message, text);
@@ -533,7 +538,7 @@ fn a_pool_of_which_no_node_can_be_replaced_is_blocked_as_they_are() {
     let taken = first(w);
     let whole = said(&taken, "c/w").unwrap();
     assert_eq!(whole.verdict, Verdict::Blocked);
-    assert!(whole.message.contains("would lose capacity"), "{whole}");
+    assert!(whole.message.contains("would shrink the pool"), "{whole}");
     let other = said(&taken, "c/w/w-3").unwrap();
     assert_eq!(other.unblocks_when, whole.unblocks_when);
 }
@@ -626,7 +631,7 @@ fn an_invalid_specification_says_what_is_wrong_with_it_and_where() {
     let whole = said(&taken, "c").unwrap();
     for part in ["message", "hint", "path"] {
         let part = args[part].as_str().unwrap();
-        assert!(whole.message.contains(part), "{whole}");
+        assert!(whole.to_string().contains(part), "{whole}");
     }
 }
 
@@ -638,7 +643,7 @@ fn a_single_control_plane_node_is_to_be_repaired_itself() {
     machine_for(&mut w, "c-cp-1").power = Power::Error;
     let taken = first(w);
     let node = said(&taken, "c/cp/cp-1").unwrap();
-    let text = "cp-1 cannot be removed: it is the only etcd member; to do: repair the node";
+    let text = "cannot remove cp-1: it is the only etcd member; action required: repair the node";
     assert!(node.to_string().ends_with(text), "{node}");
 }
 

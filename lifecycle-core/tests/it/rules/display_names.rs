@@ -85,7 +85,7 @@ fn pod_with_the_name_of_a_node_is_not_renamed() {
     drains(&mut world, "c", "w-1", DrainState::Blocked);
     node_of(&mut world, "c", "w-1").drain.pods = vec!["w-1".to_owned()];
     let lines = format_lines(&decide(&with_names(world)).explain);
-    let expected = "c/w/node0: the drain of node0 is held up by its pods: w-1";
+    let expected = "c/w/node0: the drain of node0 is blocked by its pods: w-1";
     assert!(lines.contains(expected), "{lines}");
 }
 
@@ -111,11 +111,15 @@ fn previews_and_refusals_use_display_names() {
     assert!(format_lines(&first.why).contains("c/w/node0: "), "{plan}");
 
     pool(&mut world, "c", "w").min_cpu = 32;
-    let expected = "draining node0 would lose capacity: host0 has 16 CPU";
+    let expected =
+        "replacing node0 would shrink the pool: no matching machine is free, and host0 has 16 CPUs";
     let plan = preview(&world, None, &PreviewOptions::default());
     assert!(plan.blockers[0].message.starts_with(expected), "{plan}");
     assert_eq!(plan.blockers[0].args.get("node").unwrap(), "w-1");
     let cluster = Box::new(world.desired.clusters[0].clone());
     let refusal = admit(&Request::Update { cluster }, &running).unwrap_err();
+    let expected = "replacing node0 would shrink pool \"w\": host0 has 16 CPUs";
     assert!(refusal.message.starts_with(expected), "{refusal}");
+    assert_eq!(refusal.args["machine"], "c-w-1");
+    assert_eq!(refusal.args["hostname"], "host0");
 }

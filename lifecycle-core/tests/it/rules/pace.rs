@@ -68,6 +68,19 @@ fn a_node_has_joined_once_it_was_ready_for_a_minute() {
 }
 
 #[test]
+fn following_the_blocked_drain_hint_releases_the_machine() {
+    let mut w = workers(3, 1);
+    rolls(&mut w, "w", CONTRACT);
+    drains(&mut w, "c", "w-1", DrainState::Blocked);
+    node_of(&mut w, "c", "w-1").drain.started_ms = Some(T0 - 900_000);
+    let text = first(w.clone()).decision.to_string();
+    assert!(text.contains("set `on_drain_deadline: force`"), "{text}");
+    assert!(!ids(&first(w.clone())).contains(&"c/w/w-1/release"));
+    pool(&mut w, "c", "w").on_drain_deadline = serde_json::from_str(r#""force""#).unwrap();
+    assert!(ids(&first(w)).contains(&"c/w/w-1/release"));
+}
+
+#[test]
 fn a_drain_ends_at_its_deadline_unless_the_pool_says_wait() {
     for (policy, s, ends) in [
         (OnDrainDeadline::Force, 899, false),

@@ -99,7 +99,7 @@ fn a_deployment_that_is_slow_to_be_accepted_is_not_taken_for_a_failure() {
         "I-Q5: {:?}",
         ids(&taken)
     );
-    // Without the call under way it has failed: its machine is given back.
+    // Without the pending call, the creation has failed and its machine is released.
     w.observed.pending.clear();
     assert_eq!(ids(&first(w))[0], "c/cp/cp-1/release");
 }
@@ -166,5 +166,5 @@ fn a_gateway_that_lost_its_machine_is_degraded_and_gives_no_date() {
         .find(|k| k.code == ConditionCode::QueuedBehindPcg);
     assert!(!queued.unwrap().args.contains_key("eta_ms"));
     let why = d.explain.iter().find(|e| e.subject == "c").unwrap();
-    assert!(why.message.ends_with("its gateway g is not healthy"));
+    assert!(why.message.ends_with("gateway \"g\" is unhealthy"));
 }

@@ -5,7 +5,7 @@ use super::{control_plane, ids, is_drain, workers};
 use crate::common::trace::{down, first, node_of};
 use crate::common::{T0, machine_for};
 
-/// One worker of five that is not ready since so many seconds.
+/// Five workers, one of which has not been ready for the given number of seconds.
 fn one_down(seconds: i64) -> World {
     let mut w = workers(5, 0);
     down(&mut w, "c", "w-1", seconds);

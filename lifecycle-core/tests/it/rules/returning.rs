@@ -1,4 +1,4 @@
-//! Machines on their way back, machines that cannot be released, and etcd that nobody reports.
+//! Machines that are being released, machines that cannot be released, and etcd whose state is not reported.
 use lifecycle_core::{ConditionCode, Etcd, MachineStatus, OnNoSpare, World};
 
 use super::{blocked, control_plane, creates, ids, is_drain, rolls, workers};
@@ -6,7 +6,7 @@ use crate::common::scopes::{CONTRACT, EXPAND};
 use crate::common::trace::{drains, first, node_of, place};
 use crate::common::{T0, machine_for, pool};
 
-/// A worker's machine that is given back, in this status since so many seconds.
+/// A released worker machine that has had this status for the given number of seconds.
 fn on_its_way(status: MachineStatus, seconds: i64) -> World {
     let mut w = workers(3, 1);
     pool(&mut w, "c", "w").strategy = CONTRACT;
@@ -116,7 +116,7 @@ fn a_locked_machine_is_looked_at_again_after_1_2_4_and_at_most_60_minutes() {
         assert!(blocked(&taken, "3.4"));
         let at = taken.decision.next_wakeup_ms.unwrap();
         asked.push((at - w.now_ms) / 60_000);
-        // A decision in between does not begin anew.
+        // An intermediate decision does not restart the timer.
         (w.memory, w.now_ms) = (taken.decision.memory, w.now_ms + 10_000);
         let between = first(w.clone()).decision;
         assert_eq!(between.next_wakeup_ms, Some(at));

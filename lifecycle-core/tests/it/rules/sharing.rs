@@ -278,7 +278,7 @@ fn a_gateway_and_its_cluster_that_are_both_deleted_do_not_wait_for_each_other() 
     let said = |e: &&lifecycle_core::Explain| e.subject == "c";
     assert_eq!(
         taken.decision.explain.iter().find(said).unwrap().message,
-        "the gateway g is being deleted, is unhealthy, and waits for this cluster; force delete is available in 15:00"
+        "cannot delete the cluster: gateway \"g\" is unhealthy and is being deleted; force delete is available in 15m"
     );
 }
 
@@ -306,19 +306,16 @@ fn a_cluster_in_the_queue_is_told_what_is_short() {
         queued(&mut w, change);
         awaited(w)
     };
-    let of = |rule: &str, text: &str| (rule.to_owned(), format!("place 1 in the queue: {text}"));
+    let of = |rule: &str, text: &str| (rule.to_owned(), format!("queued at position 1: {text}"));
     assert_eq!(
         told(2, |_| ()),
-        of(
-            "3.5.5",
-            "3 machines are needed at once, 2 fit and are free, 0 are returning"
-        )
+        of("3.5.5", "not enough machines: need 3, found 2")
     );
     assert_eq!(
         told(9, |q| q.workers[0].azs = vec!["z2".into()]),
         of(
             "3.5.5",
-            "pool w needs 2 machines ≥1 CPU/0 MiB/0 GB in resource pool default, zones z2; 0 fit and are free, 0 of them left for it, 0 are returning; free but for one thing: 9 outside of zone z2"
+            "not enough machines for pool \"w\": need 2, found 0; requires 1 CPU, resource pool \"default\", zone \"z2\"; free machines that fail one constraint: 9 outside zone z2"
         )
     );
     assert_eq!(
@@ -328,7 +325,7 @@ fn a_cluster_in_the_queue_is_told_what_is_short() {
         }),
         of(
             "3.5.5",
-            "pool w needs 2 machines ≥64 CPU/0 MiB/0 GB in resource pool gpu, tags fast, new; 0 fit and are free, 0 of them left for it, 0 are returning; free, but lacking several things: 9 outside of resource pool gpu, 9 with fewer than 64 CPU, 9 without the tags fast, new"
+            "not enough machines for pool \"w\": need 2, found 0; requires 64 CPUs, resource pool \"gpu\", tag \"fast\" and \"new\"; free machines that fail several constraints: 9 outside resource pool \"gpu\", 9 with fewer than 64 CPUs, 9 not tagged fast, new"
         )
     );
     // Nodes and endpoint, of the subnet that has too few.
@@ -346,10 +343,10 @@ fn a_cluster_in_the_queue_is_told_what_is_short() {
         awaited(w),
         of(
             "E_IP_SHORT",
-            "4 addresses of subnet s1 (10.10.0.0/24) needed at once, 3 are left"
+            "not enough IP addresses in subnet \"s1\" (10.10.0.0/24): need 4, found 3"
         )
     );
-    // What an earlier cluster waits for is not left, and a gateway has no place in the queue.
+    // Machines held for an earlier cluster are unavailable, and a gateway takes no queue position.
     let mut w = world(3);
     let gateway = PoolSpec::control_plane("gw", 3).resource_pool("elsewhere");
     w.desired.pcgs.push(PcgSpec::new("g", gateway));
@@ -358,6 +355,6 @@ fn a_cluster_in_the_queue_is_told_what_is_short() {
     queued(&mut w, |_| ());
     assert_eq!(
         awaited(w).1,
-        "place 2 in the queue: pool cp needs 1 machine ≥1 CPU/0 MiB/0 GB in resource pool default; 3 fit and are free, 0 of them left for it, 0 are returning; early was asked for before and keeps what it could use"
+        "queued at position 2: not enough machines for pool \"cp\": need 1, found 0; requires 1 CPU, resource pool \"default\"; matching machines are held for cluster \"early\", which was requested earlier"
     );
 }

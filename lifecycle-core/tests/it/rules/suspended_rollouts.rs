@@ -92,7 +92,7 @@ fn a_frozen_pool_still_mends_and_gives_back() {
     );
     assert!(
         ids(&first(w)).contains(&"c/w/w-6/release"),
-        "a failed create is given back"
+        "the machine of a failed creation is released"
     );
 }
 

@@ -24,7 +24,7 @@ fn said<'d>(decision: &'d Decision, subject: &str) -> Vec<(Verdict, &'d str)> {
     all.map(|e| (e.verdict, e.message.as_str())).collect()
 }
 
-/// The same world an hour later, observed anew, with the memory of the decision.
+/// Returns the same world, observed again an hour later, with the decision's memory.
 fn an_hour_later(world: &World, decision: &Decision) -> World {
     let mut later = world.clone();
     later.now_ms += HOUR_MS;
@@ -41,18 +41,19 @@ fn a_node_that_has_to_go_is_replaced_whatever_it_was_made_from() {
     pool(&mut w, "c", "w").skip_update = true;
     let first = decide(&w);
     assert_eq!(actions(&first), ["c/w/w-4/allocate"]);
-    let created = "1 of 3 workers are to be replaced; creating w-4 on f1 (z1) before removing one";
+    let created =
+        "1 of 3 workers are due for replacement; creating w-4 on f1 (z1) before removing one";
     assert_eq!(said(&first, "c/w"), [(Verdict::Did, created)]);
-    let waits = "w-2 has to go (its disk fails) and waits for its turn";
+    let waits = "w-2 is queued for replacement: its disk fails";
     assert_eq!(said(&first, "c/w/w-2"), [(Verdict::Waiting, waits)]);
 
     let plan = preview(&w, None, &PreviewOptions::default());
     assert!(plan.feasible, "{plan}");
     assert_eq!(plan.min_available["c/w"], 3);
     let drains = plan.steps.iter().flat_map(|step| &step.why);
-    let drains = drains.filter(|why| why.message.starts_with("draining"));
+    let drains = drains.filter(|why| why.message.starts_with("taking"));
     let drains: Vec<&str> = drains.map(|why| why.message.as_str()).collect();
-    assert_eq!(drains, ["draining w-2: its disk fails"]);
+    assert_eq!(drains, ["taking w-2 out of service: its disk fails"]);
 }
 
 #[test]
@@ -66,7 +67,7 @@ fn a_node_that_is_kept_stays_and_others_go() {
     let drains = actions.filter(|a| matches!(a.verb, Verb::Drain { .. }));
     let drains: Vec<&str> = drains.map(|a| a.id.as_str()).collect();
     assert_eq!(drains, ["c/w/w-2/drain"], "{plan}");
-    let text = format!("w-1 is outdated and {kept}: it is not touched");
+    let text = format!("cannot replace outdated node w-1: it is {kept}");
     let first = decide(&w);
     assert_eq!(said(&first, "c/w/w-1"), [(Verdict::Blocked, text.as_str())]);
 }
@@ -118,7 +119,7 @@ fn a_new_node_is_given_up_when_its_host_says_so() {
     node_of(&mut w, "c", "w-3").failed = Some("port 443 never answered".into());
     let d = decide(&w);
     assert_eq!(actions(&d), ["c/w/w-3/release"]);
-    let text = "w-3 is given up: port 443 never answered; f1 is released";
+    let text = "releasing f1: w-3 has failed: port 443 never answered";
     assert_eq!(said(&d, "c/w/w-3"), [(Verdict::Did, text)]);
     assert_eq!(d.memory.machines["f1"].failures, [T0]);
 }
@@ -136,10 +137,10 @@ fn an_excluded_machine_is_not_taken_even_when_nobody_says_so_any_more() {
     for _ in 0..5 {
         assert_eq!(actions(&d), [""; 0]);
         let (_, text) = said(&d, "c/w")[0];
-        let why = "1 is excluded (an operator has removed it)";
+        let why = "1 machine is excluded (an operator has removed it)";
         assert!(text.contains(why) && !text.contains("quarantine"), "{text}");
         assert_eq!(d.next_wakeup_ms, Some(until_ms));
-        // MAAS forgets what is noted on a machine once it is free.
+        // MAAS clears a machine's workload annotations when the machine is released.
         machine_for(&mut w, "f1").excluded = None;
         w = an_hour_later(&w, &d);
         d = decide(&w);
@@ -170,7 +171,7 @@ fn a_reserved_machine_serves_only_the_pools_that_it_is_reserved_for() {
     // Each says what keeps the other's machine out.
     for (taken, subject, why) in [
         ("b", "c/w", "1 not reserved for w of c"),
-        ("a", "d/x", "1 reserved for others"),
+        ("a", "d/x", "1 with a different reservation"),
     ] {
         let mut w = w.clone();
         w.observed.machines.retain(|m| m.system_id != taken);

@@ -113,7 +113,7 @@ fn contract_first_keeps_a_node_whose_machine_cannot_be_reused() {
         assert_eq!(blocker.code, Code::ContractWouldLoseCapacity);
         assert_eq!(
             blocker.message,
-            "draining w-1 would lose capacity: c-w-1 could not come back, and no free machine fits"
+            "replacing w-1 would shrink the pool: no matching machine is free, and c-w-1 cannot be redeployed"
         );
         assert_eq!(blocker.args.get("unusable_reason").unwrap(), REASON);
     }

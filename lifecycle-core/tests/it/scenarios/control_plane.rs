@@ -187,7 +187,7 @@ fn a_control_plane_is_founded_once_and_joined_one_by_one() {
     assert_eq!(does(&w), ["c/cp/cp-1/deploy"], "one at a time");
     machine_for(&mut w, "f1").status = MachineStatus::Deploying;
     assert_eq!(does(&w), [""; 0]);
-    // It has failed: given back, and another one founds.
+    // The first node has failed: its machine is released, and another node initializes the cluster.
     machine_for(&mut w, "f1").status = MachineStatus::FailedDeployment;
     assert_eq!(does(&w)[0], "c/cp/cp-1/release");
     // Paused: nothing is founded.

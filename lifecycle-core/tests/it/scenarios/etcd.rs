@@ -407,14 +407,14 @@ fn a_pause_takes_a_control_planes_drain_back_and_founds_nothing() {
     assert_eq!(does(&w), [""; 0]);
     w.desired.clusters[0].paused = true;
     assert_eq!(does(&w), ["c/cp/cp-1/cancel_drain"]);
-    // The first node has failed and is on its way back.
+    // The first node has failed and its machine is being released.
     let mut w = unfounded(1);
     assert_eq!(does(&w), ["c/cp/cp-2/allocate"]);
     w.desired.clusters[0].paused = true;
     assert_eq!(does(&w), [""; 0]);
 }
 
-/// A control plane of one whose first nodes, so many, are on their way back; another machine is free.
+/// A single-node control plane with the given number of failed first nodes being released, and one free machine.
 fn unfounded(failed: u32) -> World {
     let mut w = super::world(failed + 1);
     let spec = lifecycle_core::PoolSpec::control_plane("cp", 1);

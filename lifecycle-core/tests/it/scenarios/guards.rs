@@ -71,7 +71,7 @@ fn a_mass_failure_takes_nothing_away() {
     machine_for(&mut w, "c-w-1").power = lifecycle_core::Power::Off;
     let first = ["c/w/w-9/cancel_drain", "c/w/w-1/power_on"];
     assert_eq!(does(&w), [first[0], first[1], a, b, c]);
-    // A failed creation is given back.
+    // The machine of a failed creation is released.
     place(
         &mut w,
         "c",
@@ -97,7 +97,7 @@ fn a_mass_failure_takes_nothing_away() {
         !answer(&w).status.clusters["c"].has(ConditionCode::MassFailure),
         "2 of 7"
     );
-    // A machine whose node had joined is not given back meanwhile, though its node has left etcd already.
+    // A machine whose node had joined is not released meanwhile, although its node has already left etcd.
     let mut w = cluster(3, 4, 0);
     drains(&mut w, "c", "cp-1", DrainState::Done);
     let view = w.observed.etcd.get_mut("c").unwrap();
@@ -249,7 +249,7 @@ fn what_is_pending_counts() {
     assert_eq!(does(&w), [""; 0]);
     assert_eq!(answer(&w).status.clusters["c"].pools["w"].live, 3);
     assert_eq!(answer(&w).next_wakeup_ms, Some(T0 + 119_000));
-    // A release under way is not repeated, and its node is on its way out.
+    // A pending release is not repeated, and its node counts as being removed.
     let mut w = cluster(0, 3, 0);
     rolls(&mut w, "w", CONTRACT);
     drains(&mut w, "c", "w-1", DrainState::Done);
@@ -281,7 +281,7 @@ fn an_allocation_nobody_knows_of_is_given_back() {
     let d = answer(&w);
     assert_eq!(d.actions[0].id, "c/w/f1/release");
     assert!(d.explain.iter().any(|e| e.message.contains("f1")));
-    // Once a node is seen on it, its time begins anew.
+    // The machine's timer restarts once a node is observed on it.
     place(&mut w, "c", "w", "w-9", "f1", MachineStatus::Allocated);
     let memory = answer(&w).memory;
     assert!(
@@ -322,7 +322,7 @@ fn when_it_will_be_done() {
     assert_eq!(
         answer(&w).status.clusters["c"].progress.eta_ms,
         None,
-        "nobody knows when a machine comes"
+        "no machine is expected to become free"
     );
 }
 
@@ -418,7 +418,7 @@ fn a_lost_node_is_missed_and_replaced() {
         w.desired.clusters[0].paused = true;
         assert_eq!(does(&w), ["c/w/w-2/delete_node_object"]);
     }
-    // Without a spare it is short, and nobody is asked to wait for ever in silence.
+    // Without a spare machine, the shortage is reported.
     let mut w = cluster(0, 3, 0);
     lose(&mut w, "c", "w-2");
     let d = answer(&w);

@@ -519,7 +519,7 @@ fn what_an_operator_holds_is_said_to_be_his() {
     };
     assert_eq!(told(&drained), his);
     assert_eq!(told(&|w| w.policy.remediation = false), his);
-    // A paused cluster mends nothing.
+    // A paused cluster repairs nothing.
     let paused = |w: &mut World| {
         unhealthy(w, "w-1");
         w.desired.clusters[0].paused = true;
@@ -535,7 +535,8 @@ fn what_an_operator_holds_is_said_to_be_his() {
     let d = answer(&w);
     let e = d.explain.iter().find(|e| e.subject == "c/w").unwrap();
     assert!(
-        e.message.contains("w-1 is drained by an operator"),
+        e.message
+            .contains("skipping w-1: it is drained by an operator"),
         "{}",
         e.message
     );

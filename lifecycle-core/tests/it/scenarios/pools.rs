@@ -188,7 +188,7 @@ fn a_pool_that_holds_all_it_may_waits_for_a_machine_to_come_back() {
         machine_for(w, &machine).status_since_ms = Some(T0 - 1000);
         node_of(w, "c", &node).object = false;
     };
-    // Refill: two of three, and two on their way back.
+    // Refill: two of three nodes exist, and two machines are being released.
     let mut w = wk(2, 1);
     pool(&mut w, "c", "w").size = 3;
     for k in 3..=4 {
@@ -202,7 +202,7 @@ fn a_pool_that_holds_all_it_may_waits_for_a_machine_to_come_back() {
         e.facts["machine"].clone()
     };
     assert_eq!(told(&w, "W-c"), "x3");
-    // Surge: all three, and the one before is on its way back.
+    // Surge: all three nodes exist, and the previous machine is being released.
     let mut w = wk(3, 1);
     rolls(&mut w, "w", EXPAND);
     back(&mut w, 4);

@@ -118,14 +118,14 @@ fn machines_that_are_not_ours_to_release() {
             .iter()
             .any(|u| u.kind == UnblockKind::Operator)
     }));
-    // One that turns up late is given back as well.
+    // A machine that appears late is also released.
     let mut w = deleting(0);
     owned(&mut w, "f1", "w-9", MachineStatus::Deployed);
     assert_eq!(
         does(&w),
         ["c/w/w-1/release", "c/w/w-2/release", "c/w/f1/release"]
     );
-    // Nothing is finished while one is on its way back.
+    // The deletion does not finish while a machine is being released.
     let mut w = deleting(0);
     w.observed.nodes.clear();
     w.observed.machines.retain(|m| m.system_id == "c-cp-1");

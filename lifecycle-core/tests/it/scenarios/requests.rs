@@ -77,7 +77,7 @@ fn the_hint_names_who_and_what() {
     assert_eq!(r.code, Code::CpContractSingle);
     assert_eq!(
         r.message,
-        "Contract First needs at least 3 control-plane nodes; c has 1"
+        "Contract First requires at least 3 control-plane nodes, but \"c\" has 1"
     );
 }
 
@@ -176,10 +176,10 @@ fn a_force_delete_at_the_very_millisecond() {
         reason: String::new(),
     };
     for (ms, remaining) in [
-        (0, Some("15:00")),
-        (840_001, Some("01:00")),
-        (899_000, Some("00:01")),
-        (899_999, Some("00:01")),
+        (0, Some("15m")),
+        (840_001, Some("1m")),
+        (899_000, Some("1s")),
+        (899_999, Some("1s")),
         (900_000, None),
         (900_001, None),
     ] {

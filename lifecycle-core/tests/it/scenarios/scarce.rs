@@ -111,7 +111,7 @@ fn growth_is_told_that_what_is_free_is_kept_for_a_cluster_that_is_begun() {
     assert_eq!(does(&w), ["a/cp/cp-2/allocate"]);
     let d = answer(&w);
     let e = d.explain.iter().find(|e| e.subject == "z/w").unwrap();
-    assert!(e.message.contains("kept for a cluster"), "{}", e.message);
+    assert!(e.message.contains("held for a cluster"), "{}", e.message);
 }
 
 #[test]
@@ -207,7 +207,7 @@ fn an_address_is_given_once() {
 
 #[test]
 fn what_a_cluster_has_taken_of_its_share_is_set_aside_no_more() {
-    // Two of three addresses are for the cluster that is begun, the third for whoever wants it.
+    // Two of three addresses are reserved for the cluster being provisioned. Any pool can use the third.
     let mut w = world(3);
     begun(&mut w, "a", 0, 1, 3);
     pool(&mut w, "a", "w").subnet = Some("s".into());
@@ -402,7 +402,7 @@ fn growth_of_a_pool_behind_a_closed_gate_is_given_up_for_what_is_missing() {
         does(&w)
     };
     assert_eq!(taken(2), ["d/w/w-3/release"], "there never were three");
-    assert_eq!(taken(5), [""; 0], "it mends itself");
+    assert_eq!(taken(5), [""; 0], "it recovers without help");
 }
 
 /// A control plane that lacks a node, and no machine is free.

@@ -536,7 +536,7 @@ fn what_cannot_be_planned_does_not_start() {
     w.desired.clusters.push(new("d", 1, 0, 5));
     assert_eq!(does(&w), ["d/cp/cp-1/allocate"]);
     w.observed.as_of_ms = T0 - 600_001;
-    assert_eq!(does(&w), [""; 0], "nobody knows what is free");
+    assert_eq!(does(&w), [""; 0], "the free machines are unknown");
 }
 
 #[test]

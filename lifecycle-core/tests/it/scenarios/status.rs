@@ -401,7 +401,10 @@ fn a_deletion_releases_what_failed_and_names_what_it_cannot() {
     machine_for(&mut w, "c-w-1").status = MachineStatus::RescueMode;
     assert_eq!(does(&w), all[1..]);
     let d = answer(&w);
-    let held = d.explain.iter().find(|e| e.message.contains("c-w-1 is in"));
+    let held = d
+        .explain
+        .iter()
+        .find(|e| e.message.contains("cannot release c-w-1: it is in"));
     let held = held.unwrap();
     assert_eq!(held.verdict, Verdict::Blocked);
     assert_eq!(held.unblocks_when[0].kind, UnblockKind::Operator);

@@ -87,7 +87,7 @@ fn the_ladder_and_then_a_replacement() {
         // A power-on first, then the cycle once its time is up.
         (On, 599, Some(599), None, ""),
         (On, 600, Some(600), None, "power_cycle"),
-        // Who cannot be asked gets the time of a rung in place of it.
+        // A machine with an unreachable BMC gets the time of one repair step instead.
         (Unknown, 899, None, None, ""),
         (Unknown, 900, None, None, "drain"),
         (Error, 900, None, None, "drain"),
@@ -117,7 +117,7 @@ fn who_is_left_alone_by_the_ladder() {
         ("testing", |w| {
             machine_for(w, "c-w-1").status = MachineStatus::Testing;
         }),
-        ("switched off", |w| w.policy.remediation = false),
+        ("remediation disabled", |w| w.policy.remediation = false),
     ];
     for (name, change) in rows {
         for power in [lifecycle_core::Power::On, lifecycle_core::Power::Off] {
@@ -514,7 +514,7 @@ fn a_frozen_pool_gives_back_mends_and_fills_up_but_replaces_nothing() {
         node_of(&mut w, "c", id).revision = Some("r2".into());
         node_of(&mut w, "c", id).joined_ms = Some(T0 - 900_000);
     }
-    assert_eq!(does(&w), ["c/w/w-4/drain"], "giving back");
+    assert_eq!(does(&w), ["c/w/w-4/drain"], "scaling down");
     // Another revision ends it.
     let mut w = frozen();
     pool(&mut w, "c", "w").revision = "r3".into();
