@@ -14,6 +14,7 @@ use crate::commands::plan::{
 };
 use crate::commands::pools::{self, HookArgs};
 use crate::context::driver_selection::BackendArgs;
+use crate::help::APPROVAL_OPTIONS;
 use crate::input::documents::DocumentArgs;
 use crate::input::gateway_dependencies::GatewaysInRun;
 use crate::input::inapplicable_options::{self, OptionScope};
@@ -38,21 +39,21 @@ pub(crate) struct ApplyArguments {
     #[command(flatten)]
     files: DocumentArgs,
     /// Apply without prompting for confirmation
-    #[arg(short, long, help_heading = "Approval options")]
+    #[arg(short, long, help_heading = APPROVAL_OPTIONS)]
     yes: bool,
     /// Show the plan without changing anything
-    #[arg(long, conflicts_with_all = ["plan", "watch"], help_heading = "Approval options")]
+    #[arg(long, conflicts_with_all = ["plan", "watch"], help_heading = APPROVAL_OPTIONS)]
     dry_run: bool,
     #[command(flatten)]
     plan: PlanFileArgs,
     /// Fail if the plan releases or redeploys more than COUNT in-use machines, such as 2 or 20%; overrides `max_lost` in the document
-    #[arg(long, value_name = "COUNT", help_heading = "Approval options")]
+    #[arg(long, value_name = "COUNT", help_heading = APPROVAL_OPTIONS)]
     max_lost: Option<Pct>,
     /// Write an HTML report with a timeline of each node to FILE
     #[arg(long, value_name = "FILE")]
     report: Option<PathBuf>,
     /// Approve replacing cluster or gateway nodes; `--yes` alone does not approve this
-    #[arg(long, help_heading = "Approval options")]
+    #[arg(long, help_heading = APPROVAL_OPTIONS)]
     approve_repave: bool,
     /// Start even if the plan is blocked, for example by too few machines, and let Palette wait
     #[arg(long, help_heading = CLUSTER_OPTIONS)]

@@ -11,12 +11,13 @@ use sdk_transport::Error;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
+use crate::help::APPROVAL_OPTIONS;
 use crate::input::documents::read_file_or_stdin;
 
 #[derive(Args, Debug, Default)]
 pub(crate) struct PlanFileArgs {
     /// Run this saved plan without prompting; fail if more changes are needed
-    #[arg(long, value_name = "FILE", help_heading = "Approval options")]
+    #[arg(long, value_name = "FILE", help_heading = APPROVAL_OPTIONS)]
     plan: Option<PathBuf>,
 }
 
