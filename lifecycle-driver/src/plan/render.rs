@@ -629,7 +629,7 @@ mod tests {
     #[test]
     fn capacity_problem_is_reported_once() {
         let plan = Plan {
-            risks: vec![Finding::new(Code::Capacity, "", "engine").warning()],
+            risks: vec![Finding::new(Code::Capacity, "", "engine")],
             ..Plan::default()
         };
         let checked = [Problem::new(Code::Capacity, "/workers/0", "check")];
