@@ -264,7 +264,7 @@ export type CheckOutcome = 'passed' | 'warned' | 'failed' | 'skipped';
 
 /** One possible answer to a wizard question. */
 export interface Choice {
-  /** Additional information, such as `5 machines fit`. */
+  /** Additional information, such as `5 matching machines`. */
   detail?: string;
   /** The value to submit as the answer. */
   value: unknown;
@@ -676,7 +676,7 @@ export interface CreatedCluster {
   duration_s: number;
   /** The last observed status of the cluster. */
   look: Look;
-  /** The gateway name. */
+  /** The cluster name. */
   name: string;
   /** The cluster's UID in Palette. */
   uid: string;
@@ -866,6 +866,8 @@ export type Event = {
   at_ms: number;
   /** The estimated remaining time of the operation, in seconds. Absent if unknown. */
   left_s?: number | null;
+  /** Whether a watch of machine pools found them up to date, and now waits for changes. Set only on a `step` event. */
+  up_to_date?: boolean;
   /** What it says, in words. */
   toString(): string;
 } & ({
@@ -963,6 +965,14 @@ export type Event = {
   difference: Difference;
   kind: 'difference';
 });
+
+/** A fact that supports the message of a `Problem`. It is printed as the line `label: value`. */
+export interface Evidence {
+  /** What the value is, such as `requires`. The wording can change between releases. */
+  label: string;
+  /** The fact, such as `4 CPUs, 8192 MiB memory`. */
+  value: string;
+}
 
 /** A temporary ban on allocating a machine, set by the caller. */
 export interface Exclusion {
@@ -1239,7 +1249,7 @@ export interface InstalledGateway {
   duration_s: number;
   /** The gateway name. */
   name: string;
-  /** The cluster's UID in Palette. */
+  /** The gateway's UID in Palette. */
   uid: string;
   /** What it says, in words. */
   toString(): string;
@@ -1727,6 +1737,11 @@ export interface Node {
   must_stay?: string | null;
   /** Whether a Kubernetes Node object exists for the node. Default: `true`. */
   object?: boolean;
+  /**
+   * Reason why the caller has taken the node out of service. Setting it has the same effect as the maintenance tag.
+   * The text follows "it is" in messages, such as `being repaired`.
+   */
+  out_of_service?: string | null;
   /** Name of the pool that the node belongs to. */
   pool: string;
   /** Status of the node's Ready condition: true, false or unknown. */
@@ -2284,6 +2299,8 @@ export interface Problem {
   args?: Record<string, unknown>;
   /** The stable code: an `E_…` or `W_…` code of the engine, or a client's code such as `UNAUTHORIZED`. */
   code: string;
+  /** The facts that support the message, such as the requirements that no machine meets. */
+  evidence?: Evidence[];
   /** The suggested fix. */
   hint?: string;
   /** The description of the problem. */

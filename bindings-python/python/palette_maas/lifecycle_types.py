@@ -4,7 +4,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any, Literal, Union
+from typing import TYPE_CHECKING, Any, Literal, Union, overload
 
 from ._data import Data, default, resolve
 from ._typing import NotRequired, TypedDict
@@ -448,7 +448,7 @@ class Choice(Data):
     """One possible answer to a wizard question."""
 
     detail: str = ''
-    """Additional information, such as `5 machines fit`."""
+    """Additional information, such as `5 matching machines`."""
     value: Any
     """The value to submit as the answer."""
 
@@ -588,6 +588,37 @@ class ClusterDocument(Data):
     """
     workers: list[WorkerPoolDocument] = default([])
     """Worker pools of the cluster. Default: none."""
+
+    if TYPE_CHECKING:
+
+        @overload
+        def __init__(self, fields: Mapping[str, Any], /) -> None: ...
+        @overload
+        def __init__(
+            self,
+            *,
+            addons: list[str] = ...,
+            cloud_account: CloudAccount | None = ...,
+            cluster_profile: ClusterProfile | None = ...,
+            control_plane: ControlPlaneDocument,
+            description: str | None = ...,
+            domain: str,
+            features: Features = ...,
+            image: str | None = ...,
+            kubernetes_version: Version | None = ...,
+            managed_by: ManagedBy = ...,
+            max_lost: Pct | None = ...,
+            name: str,
+            network: NetworkDocument = ...,
+            ntp_servers: list[str] = ...,
+            schema_version: int = ...,
+            ssh_keys: list[str] = ...,
+            tags: list[str] = ...,
+            update_order: list[str] = ...,
+            vm_hosts: bool = ...,
+            workers: list[WorkerPoolDocument] = ...,
+        ) -> None: ...
+        def __init__(self, *given: Any, **fields: Any) -> None: ...
 
 
 class ClusterMemory(Data):
@@ -845,7 +876,7 @@ class CreatedCluster(Data):
     look: Look
     """The last observed status of the cluster."""
     name: str
-    """The gateway name."""
+    """The cluster name."""
     uid: str
     """The cluster's UID in Palette."""
 
@@ -1011,6 +1042,8 @@ class EventApplyManifest(Data, of='Event'):
     """Milliseconds since the epoch, on the driver's clock. In a simulation, this is simulated time."""
     left_s: int | None = None
     """The estimated remaining time of the operation, in seconds. Absent if unknown."""
+    up_to_date: bool | None = None
+    """Whether a watch of machine pools found them up to date, and now waits for changes. Set only on a `step` event."""
     file: str
     """The path of the manifest."""
     kind: Literal['apply_manifest']
@@ -1023,6 +1056,8 @@ class EventCondition(Data, of='Event'):
     """Milliseconds since the epoch, on the driver's clock. In a simulation, this is simulated time."""
     left_s: int | None = None
     """The estimated remaining time of the operation, in seconds. Absent if unknown."""
+    up_to_date: bool | None = None
+    """Whether a watch of machine pools found them up to date, and now waits for changes. Set only on a `step` event."""
     condition: str
     """The type of the condition, such as `ControlPlaneNodeAdditionDone`."""
     kind: Literal['condition']
@@ -1041,6 +1076,8 @@ class EventCreated(Data, of='Event'):
     """Milliseconds since the epoch, on the driver's clock. In a simulation, this is simulated time."""
     left_s: int | None = None
     """The estimated remaining time of the operation, in seconds. Absent if unknown."""
+    up_to_date: bool | None = None
+    """Whether a watch of machine pools found them up to date, and now waits for changes. Set only on a `step` event."""
     kind: Literal['created']
     resource: Resource
     """The created resource."""
@@ -1053,6 +1090,8 @@ class EventDifference(Data, of='Event'):
     """Milliseconds since the epoch, on the driver's clock. In a simulation, this is simulated time."""
     left_s: int | None = None
     """The estimated remaining time of the operation, in seconds. Absent if unknown."""
+    up_to_date: bool | None = None
+    """Whether a watch of machine pools found them up to date, and now waits for changes. Set only on a `step` event."""
     difference: Difference
     """The planned and the observed figure."""
     kind: Literal['difference']
@@ -1065,6 +1104,8 @@ class EventLookFailed(Data, of='Event'):
     """Milliseconds since the epoch, on the driver's clock. In a simulation, this is simulated time."""
     left_s: int | None = None
     """The estimated remaining time of the operation, in seconds. Absent if unknown."""
+    up_to_date: bool | None = None
+    """Whether a watch of machine pools found them up to date, and now waits for changes. Set only on a `step` event."""
     code: str
     """The stable error code."""
     kind: Literal['look_failed']
@@ -1079,6 +1120,8 @@ class EventMachine(Data, of='Event'):
     """Milliseconds since the epoch, on the driver's clock. In a simulation, this is simulated time."""
     left_s: int | None = None
     """The estimated remaining time of the operation, in seconds. Absent if unknown."""
+    up_to_date: bool | None = None
+    """Whether a watch of machine pools found them up to date, and now waits for changes. Set only on a `step` event."""
     from_: str | None = None
     """The previous status. Absent when the machine is first observed."""
     hostname: str
@@ -1099,6 +1142,8 @@ class EventNode(Data, of='Event'):
     """Milliseconds since the epoch, on the driver's clock. In a simulation, this is simulated time."""
     left_s: int | None = None
     """The estimated remaining time of the operation, in seconds. Absent if unknown."""
+    up_to_date: bool | None = None
+    """Whether a watch of machine pools found them up to date, and now waits for changes. Set only on a `step` event."""
     kind: Literal['node']
     node: str
     """The name of the node."""
@@ -1119,6 +1164,8 @@ class EventPaletteEvent(Data, of='Event'):
     """Milliseconds since the epoch, on the driver's clock. In a simulation, this is simulated time."""
     left_s: int | None = None
     """The estimated remaining time of the operation, in seconds. Absent if unknown."""
+    up_to_date: bool | None = None
+    """Whether a watch of machine pools found them up to date, and now waits for changes. Set only on a `step` event."""
     kind: Literal['palette_event']
     message: str
     """A description of the event."""
@@ -1135,6 +1182,8 @@ class EventProgress(Data, of='Event'):
     """Milliseconds since the epoch, on the driver's clock. In a simulation, this is simulated time."""
     left_s: int | None = None
     """The estimated remaining time of the operation, in seconds. Absent if unknown."""
+    up_to_date: bool | None = None
+    """Whether a watch of machine pools found them up to date, and now waits for changes. Set only on a `step` event."""
     done: int
     """The number of nodes that are up to date or, in a deletion, of machines that are released."""
     kind: Literal['progress']
@@ -1151,6 +1200,8 @@ class EventRemoved(Data, of='Event'):
     """Milliseconds since the epoch, on the driver's clock. In a simulation, this is simulated time."""
     left_s: int | None = None
     """The estimated remaining time of the operation, in seconds. Absent if unknown."""
+    up_to_date: bool | None = None
+    """Whether a watch of machine pools found them up to date, and now waits for changes. Set only on a `step` event."""
     kind: Literal['removed']
     resource: Resource
     """The removed resource."""
@@ -1163,6 +1214,8 @@ class EventRepavePending(Data, of='Event'):
     """Milliseconds since the epoch, on the driver's clock. In a simulation, this is simulated time."""
     left_s: int | None = None
     """The estimated remaining time of the operation, in seconds. Absent if unknown."""
+    up_to_date: bool | None = None
+    """Whether a watch of machine pools found them up to date, and now waits for changes. Set only on a `step` event."""
     kind: Literal['repave_pending']
     reasons: list[str] = default([])
     """The reasons that Palette gives."""
@@ -1175,6 +1228,8 @@ class EventReused(Data, of='Event'):
     """Milliseconds since the epoch, on the driver's clock. In a simulation, this is simulated time."""
     left_s: int | None = None
     """The estimated remaining time of the operation, in seconds. Absent if unknown."""
+    up_to_date: bool | None = None
+    """Whether a watch of machine pools found them up to date, and now waits for changes. Set only on a `step` event."""
     kind: Literal['reused']
     resource: Resource
     """The existing resource."""
@@ -1187,6 +1242,8 @@ class EventState(Data, of='Event'):
     """Milliseconds since the epoch, on the driver's clock. In a simulation, this is simulated time."""
     left_s: int | None = None
     """The estimated remaining time of the operation, in seconds. Absent if unknown."""
+    up_to_date: bool | None = None
+    """Whether a watch of machine pools found them up to date, and now waits for changes. Set only on a `step` event."""
     health: str | None = None
     """The health as Palette names it, such as `Healthy`. Absent if it is not reported."""
     kind: Literal['state']
@@ -1201,6 +1258,8 @@ class EventStep(Data, of='Event'):
     """Milliseconds since the epoch, on the driver's clock. In a simulation, this is simulated time."""
     left_s: int | None = None
     """The estimated remaining time of the operation, in seconds. Absent if unknown."""
+    up_to_date: bool | None = None
+    """Whether a watch of machine pools found them up to date, and now waits for changes. Set only on a `step` event."""
     kind: Literal['step']
     message: str
     """A description of the step."""
@@ -1213,9 +1272,20 @@ class EventWarning(Data, of='Event'):
     """Milliseconds since the epoch, on the driver's clock. In a simulation, this is simulated time."""
     left_s: int | None = None
     """The estimated remaining time of the operation, in seconds. Absent if unknown."""
+    up_to_date: bool | None = None
+    """Whether a watch of machine pools found them up to date, and now waits for changes. Set only on a `step` event."""
     kind: Literal['warning']
     problem: Problem
     """The warning."""
+
+
+class Evidence(Data):
+    """A fact that supports the message of a `Problem`. It is printed as the line `label: value`."""
+
+    label: str
+    """What the value is, such as `requires`. The wording can change between releases."""
+    value: str
+    """The fact, such as `4 CPUs, 8192 MiB memory`."""
 
 
 class Exclusion(TypedDict):
@@ -1363,6 +1433,36 @@ class GatewayDocument(Data):
     ubuntu_pro_token: SecretSource | None = None
     """Source of the token that attaches the gateway nodes to an Ubuntu Pro subscription."""
 
+    if TYPE_CHECKING:
+
+        @overload
+        def __init__(self, fields: Mapping[str, Any], /) -> None: ...
+        @overload
+        def __init__(
+            self,
+            *,
+            description: str | None = ...,
+            domain: str,
+            image_registry: ImageRegistry | None = ...,
+            kubernetes_version: Version | None = ...,
+            maas: MaasAccess | None = ...,
+            machine_management: OsPatching | None = ...,
+            machines: MachineRequirements,
+            managed_by: ManagedBy = ...,
+            name: str,
+            network: NetworkDocument = ...,
+            node_affinity: bool = ...,
+            ntp_servers: list[str] = ...,
+            on_no_spare: OnNoSpare = ...,
+            palette: PaletteAccess | None = ...,
+            proxy: Proxy | None = ...,
+            schema_version: int = ...,
+            size: int,
+            ssh_keys: list[str] = ...,
+            ubuntu_pro_token: SecretSource | None = ...,
+        ) -> None: ...
+        def __init__(self, *given: Any, **fields: Any) -> None: ...
+
 
 class GatewayQuestion(Data):
     """A question of the gateway wizard."""
@@ -1495,7 +1595,7 @@ class InstalledGateway(Data):
     name: str
     """The gateway name."""
     uid: str
-    """The cluster's UID in Palette."""
+    """The gateway's UID in Palette."""
 
 
 class KubernetesWorkers(Data):
@@ -1960,6 +2060,10 @@ class Node(TypedDict):
     """
     object: NotRequired[bool]
     """Whether a Kubernetes Node object exists for the node. Default: `true`."""
+    out_of_service: NotRequired[str | None]
+    """Reason why the caller has taken the node out of service. Setting it has the same effect as the maintenance tag.
+    The text follows "it is" in messages, such as `being repaired`.
+    """
     pool: str
     """Name of the pool that the node belongs to."""
     ready: NotRequired[Tri]
@@ -2424,6 +2528,23 @@ class PoolsDocument(Data):
     schema_version: int = 1
     """Version of the document format, which must be 1. Default: 1."""
 
+    if TYPE_CHECKING:
+
+        @overload
+        def __init__(self, fields: Mapping[str, Any], /) -> None: ...
+        @overload
+        def __init__(
+            self,
+            *,
+            kubernetes: KubernetesWorkers | None = ...,
+            max_concurrent_deploys: int = ...,
+            max_lost: Pct | None = ...,
+            name: str,
+            pools: list[MachinePool],
+            schema_version: int = ...,
+        ) -> None: ...
+        def __init__(self, *given: Any, **fields: Any) -> None: ...
+
 
 class PoolsPreview(Data):
     """The plan for applying a machine pools document."""
@@ -2490,6 +2611,8 @@ class Problem(Data):
     """The values that the message mentions, by name."""
     code: str
     """The stable code: an `E_…` or `W_…` code of the engine, or a client's code such as `UNAUTHORIZED`."""
+    evidence: list[Evidence] = default([])
+    """The facts that support the message, such as the requirements that no machine meets."""
     hint: str = ''
     """The suggested fix."""
     message: str

@@ -222,7 +222,8 @@ fn argument(argument: &Arg) -> String {
         "Environment variable",
         quoted(argument.get_env().and_then(|it| it.to_str())),
     );
-    if matches!(argument.get_action(), ArgAction::Append) && !argument.is_positional() {
+    let is_repeatable = matches!(argument.get_action(), ArgAction::Append);
+    if is_repeatable && !argument.is_positional() && !help.contains("repeatable") {
         parts.push("Repeatable.".to_owned());
     }
     match parts.join(" ").trim() {

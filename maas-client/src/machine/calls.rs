@@ -6,7 +6,7 @@ use bytes::Bytes;
 use futures_util::future::try_join_all;
 use http::Method;
 use sdk_transport::{
-    Error, ErrorKind, List, Secret, Suggestion, WaitOptions,
+    Error, ErrorKind, List, Secret, WaitOptions,
     definition::{IntoMany, ToArg, calls},
 };
 use serde::de::DeserializeOwned;

@@ -7,8 +7,9 @@ from datetime import datetime, timedelta
 from typing import Any, Literal
 
 from .._calls import Calls, checked
+from .._list import List
 from .._model import Model, other_name
-from .._native import ANY, List, WaitProgress
+from .._native import ANY, WaitProgress
 
 
 BootResourceType = Literal["Synced", "Uploaded"]

@@ -7,8 +7,8 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from .._calls import Calls, Handle, checked
+from .._list import List
 from .._model import Model
-from .._native import List
 
 
 class BootSource(Model):

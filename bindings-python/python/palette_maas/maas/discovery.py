@@ -8,8 +8,8 @@ from typing import Any
 
 from .. import maas
 from .._calls import Calls, checked
+from .._list import List
 from .._model import Model
-from .._native import List
 
 
 class Discovery(Model):

@@ -8,8 +8,9 @@ from typing import Any
 
 from .. import maas
 from .._calls import Calls, checked
+from .._list import List
 from .._model import other_name
-from .._native import ANY, List
+from .._native import ANY
 from . import _by_hand
 
 

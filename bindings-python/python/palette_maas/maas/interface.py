@@ -8,8 +8,9 @@ from typing import Any, Literal
 
 from .. import maas
 from .._calls import Handle, checked
+from .._list import List
 from .._model import Model, other_name
-from .._native import KEEP, List
+from .._native import KEEP
 
 
 BondMode = Literal["active-backup", "balance-rr", "balance-xor", "broadcast", "802.3ad", "balance-tlb", "balance-alb"]

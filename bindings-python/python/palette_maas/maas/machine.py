@@ -9,8 +9,9 @@ from typing import Any, Final, Literal
 
 from .. import maas
 from .._calls import Calls, Handle, checked
+from .._list import List
 from .._model import Model, other_name
-from .._native import ANY, KEEP, List, Secret, WaitProgress
+from .._native import ANY, KEEP, Secret, WaitProgress
 from .._pages import AsyncPages, Pages
 from .._typing import NotRequired, TypedDict
 

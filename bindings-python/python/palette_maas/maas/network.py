@@ -7,8 +7,8 @@ from datetime import timedelta
 
 from .. import maas
 from .._calls import Calls, checked
+from .._list import List
 from .._model import Model
-from .._native import List
 
 
 class ConnectedMac(Model):

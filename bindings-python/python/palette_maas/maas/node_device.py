@@ -8,8 +8,9 @@ from typing import Any, Literal
 
 from .. import maas
 from .._calls import Handle, checked
+from .._list import List
 from .._model import Model
-from .._native import ANY, List
+from .._native import ANY
 
 
 Bus = Literal["PCIE", "USB"]

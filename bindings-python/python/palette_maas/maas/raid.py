@@ -8,8 +8,8 @@ from typing import Any, Literal
 
 from .. import maas
 from .._calls import Handle, checked
+from .._list import List
 from .._model import Model
-from .._native import List
 
 
 RaidLevel = Literal["raid-0", "raid-1", "raid-5", "raid-6", "raid-10"]

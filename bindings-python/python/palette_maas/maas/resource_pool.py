@@ -7,8 +7,9 @@ from datetime import timedelta
 from typing import Any, overload
 
 from .._calls import Calls, checked, renamed
+from .._list import List
 from .._model import Model
-from .._native import KEEP, List
+from .._native import KEEP
 
 
 class ResourcePool(Model):

@@ -8,8 +8,9 @@ from datetime import datetime, timedelta
 from typing import Any, Literal
 
 from .._calls import Calls, checked
+from .._list import List
 from .._model import Model, other_name
-from .._native import ANY, List
+from .._native import ANY
 
 
 HardwareType = Literal["Node", "CPU", "Memory", "Storage", "Network", "GPU"]

@@ -8,8 +8,9 @@ from typing import Any, Literal
 
 from .. import maas
 from .._calls import Calls, Handle, checked
+from .._list import List
 from .._model import Model, other_name
-from .._native import ANY, List
+from .._native import ANY
 
 
 ResultType = Literal["Commissioning", "Installation", "Testing", "Release", "Deployment"]

@@ -5,8 +5,8 @@ from __future__ import annotations
 from datetime import timedelta
 
 from .._calls import Calls, checked
+from .._list import List
 from .._model import Model
-from .._native import List
 
 
 class SslKey(Model):

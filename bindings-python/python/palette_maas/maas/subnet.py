@@ -8,8 +8,9 @@ from typing import Any, Literal
 
 from .. import maas
 from .._calls import Calls, checked
+from .._list import List
 from .._model import Model
-from .._native import KEEP, List
+from .._native import KEEP
 
 
 RdnsMode = Literal["Disabled", "Enabled", "RFC 2317"]

@@ -7,8 +7,9 @@ from datetime import timedelta
 from typing import Any
 
 from .._calls import Calls, checked
+from .._list import List
 from .._model import Model
-from .._native import KEEP, List
+from .._native import KEEP
 
 
 class Zone(Model):

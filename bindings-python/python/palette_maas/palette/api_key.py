@@ -8,8 +8,9 @@ from typing import Any
 
 from .. import palette
 from .._calls import Calls, checked
+from .._list import List
 from .._model import Model, other_name
-from .._native import List, Secret
+from .._native import Secret
 
 
 class ApiKey(Model):

@@ -9,8 +9,9 @@ from typing import Any, Literal
 
 from .. import palette
 from .._calls import Calls, checked
+from .._list import List
 from .._model import Model, other_name
-from .._native import ANY, List
+from .._native import ANY
 
 
 StorageKind = Literal["s3", "gcp", "minio"]

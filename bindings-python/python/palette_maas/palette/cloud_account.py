@@ -8,8 +8,9 @@ from typing import Any
 
 from .. import palette
 from .._calls import Calls, Handle, checked
+from .._list import List
 from .._model import Model, other_name
-from .._native import ANY, List, Secret
+from .._native import ANY, Secret
 from .._pages import AsyncPages, Pages
 from .._typing import NotRequired, TypedDict
 

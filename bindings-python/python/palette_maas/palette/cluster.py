@@ -9,8 +9,9 @@ from typing import Any, Literal
 
 from .. import palette
 from .._calls import Calls, Handle, checked
+from .._list import List
 from .._model import Model, other_name
-from .._native import ANY, List, Secret, WaitProgress
+from .._native import ANY, Secret, WaitProgress
 from .._pages import AsyncPages, Pages
 
 

@@ -8,8 +8,8 @@ from typing import Any
 
 from .. import palette
 from .._calls import Handle, checked
+from .._list import List
 from .._model import Model, other_name
-from .._native import List
 
 
 class IpPool(Model):

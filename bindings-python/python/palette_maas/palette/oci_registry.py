@@ -8,8 +8,9 @@ from typing import Any, Literal
 
 from .. import palette
 from .._calls import Calls, checked
+from .._list import List
 from .._model import Model, other_name
-from .._native import List, WaitProgress
+from .._native import WaitProgress
 
 
 OciContent = Literal["helm", "pack", "zarf"]

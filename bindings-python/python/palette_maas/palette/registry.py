@@ -7,8 +7,9 @@ from datetime import datetime, timedelta
 from typing import Any, Literal
 
 from .._calls import Calls, checked
+from .._list import List
 from .._model import Model, other_name
-from .._native import List, Secret
+from .._native import Secret
 from .._typing import NotRequired, TypedDict
 
 
