@@ -112,7 +112,7 @@ export function connect(api: Connection['api'], ...all: unknown[]): Connection {
   const source = new Source(() => {
     const { clock = isNamed ? undefined : clockOfEnvironment(api), ...options } = given;
     if (clock !== undefined && clock !== null && !(clock instanceof SimulatedClock)) {
-      throw invalidInput('`clock` must be a testbed's `clock`');
+      throw invalidInput('`clock` must be the clock of a testbed');
     }
     const native = new NativeClient();
     const authorities = options.onlyTheseCa === true ? undefined : extraAuthorities();
