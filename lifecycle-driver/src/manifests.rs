@@ -5,10 +5,11 @@ use std::path::Path;
 
 use call_definitions::data;
 use cluster_api::Refused;
+use lifecycle_core::Code;
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::spec::tree::{Node, Positions};
 use sdk_transport::Error;
-use serde_json::Value;
+use serde_json::{Value, json};
 
 pub use cluster_api::Options;
 
@@ -107,14 +108,18 @@ pub fn with_addons(document: &ClusterDocument, file: &str) -> Result<ClusterDocu
 /// # Errors
 /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for invalid YAML.
 pub fn objects_of(text: &str, file: &str) -> Result<Vec<Value>, Error> {
+    let objects = read_trees(text).map(|trees| Vec::from_iter(trees.iter().map(Node::to_json)));
     if let Some(kind) = ForeignFile::detect(text) {
         let message = format!(
             "{file} is {}, not a Kubernetes manifest",
             kind.description()
         );
-        return Err(Error::invalid_input(message));
+        let refused = objects.ok().and_then(|it| cluster_api::document(&it).err());
+        let code = refused.and_then(|it| Some(it.findings.first()?.code));
+        let problem = Problem::new(code.unwrap_or(Code::Syntax), "", message.clone());
+        return Err(Error::invalid_input(message).with_details(json!({ "problems": [problem] })));
     }
-    let trees = read_trees(text).map_err(|error| {
+    objects.map_err(|error| {
         let error = Error::from(error.in_file(file));
         if text.contains("${") {
             return error.with_hint(
@@ -122,8 +127,7 @@ pub fn objects_of(text: &str, file: &str) -> Result<Vec<Value>, Error> {
             );
         }
         error
-    })?;
-    Ok(trees.iter().map(Node::to_json).collect())
+    })
 }
 
 /// Converts YAML or JSON manifests to a cluster document, with warnings for what a document cannot express. `file`

@@ -69,7 +69,7 @@ impl ForeignFile {
         }
     }
 
-    pub(super) fn to_finding(self) -> Located<Finding> {
+    pub(super) fn to_finding(self, code: Code) -> Located<Finding> {
         let message = format!(
             "this is {}, not a palette-maas document",
             self.description()
@@ -81,7 +81,7 @@ impl ForeignFile {
             ),
             _ => "use `describe` to generate a document from the running cluster".to_owned(),
         };
-        let item = Finding::new(Code::Invalid, "", message).hint(hint);
+        let item = Finding::new(code, "", message).hint(hint);
         Located {
             position: None,
             item,

@@ -21,7 +21,7 @@ use lifecycle_core::spec::tree::{Node, Positions};
 use lifecycle_core::spec::{
     ClusterDocument, GatewayDocument, Located, PoolsDocument, validate_parsable_fields,
 };
-use lifecycle_core::{Finding, Severity};
+use lifecycle_core::{Code, Finding, Severity};
 use sdk_transport::{Error, ErrorKind, write_escaped};
 use serde::Serialize;
 
@@ -65,9 +65,13 @@ impl DocumentError {
         Self::syntax(finding)
     }
 
-    /// Replaces the findings by a single one if the text belongs to another tool.
+    /// Replaces the findings by a single one, with the most specific of their codes, if the text belongs to another tool.
     fn in_text(text: &str, findings: Vec<Located<Finding>>) -> Self {
-        Self::new(ForeignFile::detect(text).map_or(findings, |it| vec![it.to_finding()]))
+        let codes = findings.iter().map(|it| it.item.code);
+        match ForeignFile::detect(text).zip(codes.min_by_key(|it| *it == Code::Required)) {
+            Some((kind, code)) => Self::new(vec![kind.to_finding(code)]),
+            None => Self::new(findings),
+        }
     }
 
     /// Sets the file name with which every line of the message starts.

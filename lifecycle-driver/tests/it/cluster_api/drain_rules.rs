@@ -69,7 +69,7 @@ async fn rolling_restart_drains_pods_according_to_machine_drain_rules() {
     while let Some(event) = service.next().await {
         events.push(event.to_string());
         let text = events.last().unwrap();
-        if !text.contains("lets it run to its end") {
+        if !text.contains("requires waiting for completion") {
             continue;
         }
         let mut state = kubernetes.state();
@@ -112,19 +112,21 @@ async fn preview_warns_if_drain_rules_or_namespaces_cannot_be_listed() {
         let preview = workers.preview_service(&restart).await.unwrap();
         assert!(preview.feasible(), "{preview}");
         let warnings = preview.warnings.iter().filter(|it| it.code == "FORBIDDEN");
-        let warnings: Vec<String> = warnings.map(|it| it.message.clone()).collect();
+        let warnings: Vec<String> = warnings.map(ToString::to_string).collect();
         warnings.join("\n")
     };
     assert_eq!(warnings().await, "");
     kubernetes.state().forbidden = ["list namespaces".to_owned()].into();
-    assert!(warnings().await.contains("may not list namespaces"));
+    assert!(warnings().await.contains("cannot list: namespaces"));
     let refuse = |code| management.objects.lock().unwrap().drain_rule_error = Some(code);
     refuse(403);
-    assert!(
-        warnings()
-            .await
-            .contains("may not list MachineDrainRules in lab")
-    );
+    let text = warnings().await;
+    for expected in [
+        "drains will ignore MachineDrainRules",
+        r#"cannot list them in namespace "lab""#,
+    ] {
+        assert!(text.contains(expected), "{text}");
+    }
     // Cluster API before 1.9 has no such kind.
     refuse(404);
     assert_eq!(warnings().await, "");

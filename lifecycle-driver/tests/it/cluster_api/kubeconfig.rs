@@ -56,7 +56,7 @@ async fn expired_credentials_error_names_the_kubeconfig() {
     assert_eq!(error.kind(), ErrorKind::Unauthorized);
     let text = error.to_string();
     assert!(
-        text.contains("management.kubeconfig have expired"),
+        text.contains("management.kubeconfig; they have expired"),
         "{text}"
     );
 }
@@ -73,7 +73,10 @@ async fn missing_cluster_api_is_distinguished_from_an_outdated_version() {
     let error = error_from_describe(&server).await;
     assert_eq!(error.kind(), ErrorKind::NotFound);
     let text = error.to_string();
-    assert!(text.contains("has no "), "{text}");
+    assert!(
+        text.contains("is not installed in the management cluster"),
+        "{text}"
+    );
     assert!(
         text.contains("clusterctl init --infrastructure maas"),
         "{text}"
@@ -95,7 +98,10 @@ async fn missing_cluster_api_is_distinguished_from_an_outdated_version() {
     let error = error_from_describe(&server).await;
     assert_eq!(error.kind(), ErrorKind::ServerTooOld);
     let text = error.to_string();
-    assert!(text.contains("as v1beta1, not as v1beta2"), "{text}");
+    assert!(
+        text.contains("x-k8s.io/v1beta2") && text.contains("served versions: v1beta1"),
+        "{text}"
+    );
 }
 
 #[test]
@@ -161,18 +167,21 @@ async fn exec_plugin_failure_is_explained_without_leaking_its_output() {
             "failed: your session has ended",
         ),
         ("exit 3", "failed: exit status: 3"),
-        ("echo secret-but-no-json", "wrote no `ExecCredential`"),
+        (
+            "echo secret-but-no-json",
+            "did not return an `ExecCredential`",
+        ),
         (
             "echo '{\"status\": {}}'",
-            "gave neither a token nor a certificate",
+            "returned neither a token nor a certificate",
         ),
         (
             "echo '{\"status\": {\"clientCertificateData\": \"PEM\"}}'",
-            "without its key",
+            "only one of the client certificate and its key",
         ),
         (
             "echo '{\"status\": {\"clientCertificateData\": \"a secret\", \"clientKeyData\": \"a secret\"}}'",
-            "gave no usable certificate",
+            "returned an invalid certificate",
         ),
     ] {
         let error = error_from_describe_as_user(&server, exec_plugin_user(text)).await;

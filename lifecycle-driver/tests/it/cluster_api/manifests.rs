@@ -27,7 +27,7 @@ fn render_manifests(text: &str, file: &str) -> Result<Manifests, Error> {
 fn example_document_produces_the_golden_manifests() {
     let manifests = render_manifests(EXAMPLE, "examples/cluster.yaml").unwrap();
     assert_eq!(manifests.yaml, GOLDEN);
-    let left_out: Vec<&str> = manifests
+    let omitted: Vec<&str> = manifests
         .warnings
         .iter()
         .map(|warning| warning.path.as_str())
@@ -44,7 +44,7 @@ fn example_document_produces_the_golden_manifests() {
         "/features/backup_policy",
         "/addons",
     ];
-    assert_eq!(left_out, expected);
+    assert_eq!(omitted, expected);
     for warning in &manifests.warnings {
         assert!(!warning.hint.is_empty(), "{warning}");
         assert!(warning.position.is_some(), "{warning}");
@@ -116,6 +116,16 @@ fn manifest_errors_include_line_numbers() {
     );
 }
 
+#[test]
+fn terraform_file_is_identified_and_keeps_its_syntax_error_code() {
+    let error = document_of("terraform {\n  tags = [\"a: b\"]\n}\n", "main.tf").unwrap_err();
+    assert_eq!(
+        error.message(),
+        "main.tf is a Terraform configuration, not a Kubernetes manifest"
+    );
+    assert_eq!(error.details().unwrap()["problems"][0]["code"], "E_SYNTAX");
+}
+
 /// Templates commonly contain variables that have not been substituted yet.
 #[test]
 fn manifests_with_unexpanded_variables_are_rejected() {
@@ -142,7 +152,7 @@ async fn palette_driver_rejects_a_cluster_api_document() {
         .await
         .unwrap_err();
     assert!(
-        error.to_string().contains("carried out by Cluster API"),
+        error.to_string().contains("has `managed_by: cluster_api`"),
         "{error}"
     );
     assert_eq!(write_summaries(&fixture.testbed), [""; 0]);
@@ -194,7 +204,7 @@ async fn manifest_check_validates_the_document_against_maas() {
             "image: ubuntu/jammy",
             "image: custom/u-2204-0-k-1328-0",
             CheckName::Image,
-            "MAAS has no image",
+            r#"image "custom/u-2204-0-k-1328-0" is not available in MAAS"#,
         ),
         (
             "domain: lab.test",
@@ -206,9 +216,14 @@ async fn manifest_check_validates_the_document_against_maas() {
             "resource_pool: pool-a",
             "resource_pool: pool-z",
             CheckName::Placement,
-            "no resource pool pool-z",
+            r#"resource pool "pool-z" does not exist"#,
         ),
-        ("min_cpu: 8", "min_cpu: 512", CheckName::Machines, "missing"),
+        (
+            "min_cpu: 8",
+            "min_cpu: 512",
+            CheckName::Machines,
+            "need 1, found 0",
+        ),
     ] {
         let (document, positions) = example_cluster_with(from, to);
         let found = check(&administrator, &document, &positions).await;
@@ -224,13 +239,13 @@ async fn manifest_check_validates_the_document_against_maas() {
     let free = machines.list(&free).await.unwrap();
     let fits = |it: &&maas_client::Machine| it.cpu_count >= 8 && it.memory >= 16384;
     let free = free.iter().find(fits).unwrap();
-    let warning = format!("whether {} is on", free.hostname);
+    let warning = format!("the power state of {} is unknown", free.hostname);
     let before = check(&administrator, &document, &positions).await;
     assert!(!before.to_string().contains(&warning), "{before}");
-    let by_hand = MachineUpdate::new().power_type("manual");
+    let manual_power = MachineUpdate::new().power_type("manual");
     administrator
         .machine(&free.system_id)
-        .update(&by_hand)
+        .update(&manual_power)
         .await
         .unwrap();
     let found = check(&administrator, &document, &positions).await;

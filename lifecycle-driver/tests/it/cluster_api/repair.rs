@@ -71,8 +71,8 @@ async fn terminate_node_label_replaces_the_worker_and_marks_it_broken() {
     let id = region.machine_named(&worker).unwrap().system_id;
     let (pool, machines) = (region.machine(&id).unwrap().pool, || {
         let objects = management.objects.lock().unwrap();
-        let of_server = |it: &&Value| it["kind"] == "MaasMachine" && it["spec"]["systemID"] == *id;
-        objects.all.values().filter(of_server).count()
+        let of_machine = |it: &&Value| it["kind"] == "MaasMachine" && it["spec"]["systemID"] == *id;
+        objects.all.values().filter(of_machine).count()
     });
     let workers = management
         .driver
@@ -100,9 +100,9 @@ async fn preview_warns_if_a_machine_health_check_would_fire_before_the_repair() 
     for (after_s, is_late) in [(600, false), (7200, true)] {
         let options = options_with_policy(Repair::new().restart_after_s(after_s));
         let preview = workers.preview_repair(&options).await.unwrap().to_string();
-        let warning =
-            "W_REPLACED: the health check of edge replaces an unhealthy machine after 60 min";
+        let warning = r#"the health check of "edge" replaces a machine after 1h,"#;
         assert_eq!(preview.contains(warning), is_late, "{preview}");
+        assert_eq!(preview.contains("[W_REPLACED]"), is_late, "{preview}");
     }
 }
 
@@ -151,7 +151,7 @@ async fn status_shows_a_worker_with_an_open_incident_as_unhealthy_until_it_recov
         "{log}"
     );
     assert!(
-        status.repairs[0].reason.contains("is not Ready"),
+        status.repairs[0].reason.contains("is NotReady"),
         "{status:#?}"
     );
     assert_eq!(node_state(&status, &worker), Some("Unhealthy"));
@@ -180,7 +180,7 @@ async fn status_shows_a_replaced_worker_as_stuck_if_it_is_never_released() {
         );
         assert_eq!(
             status.repairs[0].reason,
-            "a node label requests its replacement"
+            "replacement requested by a node label"
         );
         assert_eq!(node_state(&status, &worker), None);
     }

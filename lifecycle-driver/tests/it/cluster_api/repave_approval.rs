@@ -30,6 +30,13 @@ async fn machine_replacement_requires_approval() {
         preview.needs_approval && preview.replaces.len() == 2,
         "{preview}"
     );
+    let text = preview.to_string();
+    let (heading, changes) = text.split_once('\n').unwrap();
+    assert!(
+        heading.starts_with("Cluster edge (Cluster API; MAAS "),
+        "{text}"
+    );
+    insta::assert_snapshot!("replacement_plan", changes);
     for options in [
         ApplyOptions::new(),
         ApplyOptions::new().wait_for_approval(true),

@@ -181,7 +181,7 @@ fn multiple_structural_errors_are_all_reported() {
     );
     let text = error.in_file("cluster.yaml").to_string();
     assert!(
-        text.contains(": E_UNKNOWN_FIELD: unknown field `sise` (did you mean size?)"),
+        text.contains(": E_UNKNOWN_FIELD: unknown field `sise` (did you mean `size`?)"),
         "{text}"
     );
     assert!(
@@ -294,7 +294,7 @@ fn structural_and_semantic_errors_are_reported_together() {
         ]
     );
     let shown = error.to_string();
-    for near in ["did you mean domain?", "did you mean ttl_hours?"] {
+    for near in ["did you mean `domain`?", "did you mean `ttl_hours`?"] {
         assert!(shown.contains(near), "{near} is missing in\n{shown}");
     }
     assert!(
@@ -388,7 +388,7 @@ fn hints_for_misplaced_values_do_not_echo_secrets() {
     let message = error.to_string();
     assert!(
         message.contains("MAAS_API_KEY in the environment")
-            && message.contains("memory is given in MiB"),
+            && message.contains("memory must be specified in MiB"),
         "{message}"
     );
     assert!(!message.contains("sesame"), "{message}");
@@ -398,7 +398,7 @@ fn hints_for_misplaced_values_do_not_echo_secrets() {
     );
     let message = read_cluster(&private).unwrap_err().to_string();
     assert!(
-        message.contains("ssh_keys[0] is not a public SSH key") && !message.contains("sesame"),
+        message.contains("`ssh_keys[0]` is not a public SSH key") && !message.contains("sesame"),
         "{message}"
     );
 }
@@ -413,10 +413,13 @@ fn unquoted_version_number_gets_a_quoting_hint() {
     assert!(
         error
             .to_string()
-            .contains("must be text such as \"1.33.4\""),
+            .contains("must be a string such as \"1.33.4\""),
         "{error}"
     );
-    assert!(error.to_string().contains("put it in quotes"), "{error}");
+    assert!(
+        error.to_string().contains("put the value in quotes"),
+        "{error}"
+    );
     let error = read_cluster(&example_with("  version: 1.0.0\n", "  version: 1.0\n")).unwrap_err();
     assert_eq!(finding_summaries(&error)[0].0, Code::Type);
 }
@@ -428,9 +431,9 @@ fn invalid_yaml_gives_one_syntax_error_with_its_line() {
         ("# only a comment\n", 1, "the document is empty"),
         ("name: a\n\tsize: 3\n", 2, "tab"),
         ("name: [a, b\nsize: 3\n", 2, ""),
-        ("name: a\n---\nname: b\n", 2, "more than one document"),
+        ("name: a\n---\nname: b\n", 2, "expected one YAML document"),
         ("a: &x\n  b: *x\n", 2, "contains it"),
-        ("? [a, b]\n: c\n", 1, "a name must be text"),
+        ("? [a, b]\n: c\n", 1, "a mapping key must be a string"),
         ("name: !!int twelve\n", 1, "tag"),
     ] {
         let error = read_tree(text).unwrap_err();
@@ -442,6 +445,31 @@ fn invalid_yaml_gives_one_syntax_error_with_its_line() {
         );
         assert_eq!(finding.position.unwrap().line, line, "{text:?}: {error}");
         assert!(error.to_string().contains(message), "{text:?}: {error}");
+    }
+}
+
+#[test]
+fn file_of_another_tool_is_identified_and_keeps_its_error_code() {
+    for (text, description, code) in [
+        (
+            "terraform {\n  tags = [\"a: b\"]\n}\n",
+            "a Terraform configuration",
+            Code::Syntax,
+        ),
+        (
+            "resource \"a\" \"b\" {\n  name = \"x\"\n}\n",
+            "a Terraform configuration",
+            Code::Type,
+        ),
+        (
+            r#"{"spec": {"template": {"packs": []}}}"#,
+            "an exported Palette cluster profile",
+            Code::UnknownField,
+        ),
+    ] {
+        let error = read_checked_cluster(text).unwrap_err();
+        assert_eq!(finding_summaries(&error), [(code, 0, "")], "{error}");
+        assert!(error.to_string().contains(description), "{error}");
     }
 }
 
@@ -478,10 +506,10 @@ fn yaml_alias_expansion_is_limited() {
         ),
     ];
     for text in texts {
-        assert!(document(&text).contains("aliases copy more than 20000 values"));
+        assert!(document(&text).contains("aliases expand to more than 20000 values"));
         for error in [whatever(&text), manifests(&text)] {
             assert!(
-                error.contains("aliases copy more than 200000 values"),
+                error.contains("aliases expand to more than 200000 values"),
                 "{error}"
             );
         }
@@ -489,15 +517,20 @@ fn yaml_alias_expansion_is_limited() {
     // Parsing stops at the alias that exceeds the limit, and reports its position.
     let error = read_tree(&exponential_aliases(12)).unwrap_err();
     assert_eq!(finding_summaries(&error), [(Code::Syntax, 6, "")]);
-    assert!(error.findings()[0].item.hint.contains("write out"));
+    assert!(
+        error.findings()[0]
+            .item
+            .hint
+            .contains("fewer or smaller aliases")
+    );
 
     // Each alias adds one level of nesting.
     let mut deep = String::from("a0: &a0 [x]\n");
     for i in 1..120 {
         deep += &format!("a{i}: &a{i} [*a{}]\n", i - 1);
     }
-    assert!(document(&deep).contains("nested more than 32 deep"));
-    assert!(whatever(&deep).contains("nested more than 100 deep"));
+    assert!(document(&deep).contains("nested more than 32 levels deep"));
+    assert!(whatever(&deep).contains("nested more than 100 levels deep"));
     // Unused anchors copy nothing.
     let anchors: String = (0..90).map(|i| format!("&a{i} [")).collect();
     let wide = format!("{anchors}{}{}", "x, ".repeat(50_000), "]".repeat(90));
@@ -507,8 +540,8 @@ fn yaml_alias_expansion_is_limited() {
 #[test]
 fn oversized_or_deeply_nested_document_is_rejected() {
     let document = |text: &str| read_cluster(text).unwrap_err().to_string();
-    assert!(document(&"[".repeat(40)).contains("nested more than 32 deep"));
-    assert!(document(&"- ".repeat(40)).contains("nested more than 32 deep"));
+    assert!(document(&"[".repeat(40)).contains("nested more than 32 levels deep"));
+    assert!(document(&"- ".repeat(40)).contains("nested more than 32 levels deep"));
     assert!(document(&" ".repeat(2 << 20)).contains("bytes"));
     let many = format!("tags: [{}]\n", "x, ".repeat(20_000));
     assert!(document(&many).contains("more than 20000 values"));
@@ -793,10 +826,7 @@ fn documents_with_utf16_encoding_markdown_fences_or_yaml_merge_keys_are_accepted
     }
     assert_eq!(read(&format!("```yaml\n{EXAMPLE}\n```\n")), document);
     let latin = decode(b"name: a\nlabel: caf\xe9\n", "latin.yaml").unwrap_err();
-    assert_eq!(
-        latin.message(),
-        "latin.yaml: is no UTF-8 text, from line 2 on"
-    );
+    assert_eq!(latin.message(), "latin.yaml is not valid UTF-8 at line 2");
     assert_eq!(latin.hint(), Some("save the file as UTF-8"));
 
     let merged = "base: &base {a: 1, b: 2}\nover: &over {b: 3, c: 4}\nboth: {<<: [*base, *over], a: 0}\nflag: TRUE\n";
@@ -810,7 +840,11 @@ fn common_yaml_mistakes_are_explained_with_their_line() {
     let line = line_number(EXAMPLE, "name: edge-lab");
     let name = "name: edge-lab";
     for (wrong, line, message) in [
-        ("name: {{ cluster }}", line, "a template was not filled in"),
+        (
+            "name: {{ cluster }}",
+            line,
+            "an unrendered template expression",
+        ),
         ("name:edge-lab", line, "a space is missing after `name:`"),
         ("name: edge-lab\u{a0}", line, "no-break space (U+00A0)"),
         (
@@ -821,12 +855,12 @@ fn common_yaml_mistakes_are_explained_with_their_line() {
         (
             "name: edge-lab\n   domain: x",
             line + 1,
-            "begins with 3 spaces",
+            "the indentation of this line (3)",
         ),
         (
             "name: edge-lab\n\tdomain: x",
             line + 1,
-            "a tab where the line is indented",
+            "the line is indented with a tab",
         ),
     ] {
         let error = read_cluster(&example_with(name, wrong)).unwrap_err();
@@ -840,7 +874,7 @@ fn common_yaml_mistakes_are_explained_with_their_line() {
     };
     assert_eq!(
         hint("name: edge-lab", "name: 1.30"),
-        "put it in quotes: \"1.30\""
+        "put the value in quotes: \"1.30\""
     );
     assert_eq!(
         hint("schema_version: 1", "schema_version: \"1\""),

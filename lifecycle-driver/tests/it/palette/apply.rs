@@ -43,12 +43,10 @@ async fn preview_describes_creation_resize_upgrade_and_unsupported_changes() {
     );
     assert_eq!((preview.replaces.len(), preview.changes.len()), (0, 0));
     assert!(preview.plan.duration_p50_s > 0);
-    assert!(
-        preview
-            .to_string()
-            .starts_with("edge-lab will be created; it takes about "),
-        "{preview}"
-    );
+    let text = preview.to_string();
+    assert!(text.starts_with("Cluster edge-lab (Palette "), "{text}");
+    let totals = "Plan: 5 nodes to add, 0 to replace, 0 to remove. Estimated time: ";
+    assert!(text.contains(totals), "{text}");
     assert_eq!(write_summaries(&fixture.testbed), Vec::<String>::new());
 
     let mut large = document.clone();
@@ -67,7 +65,8 @@ async fn preview_describes_creation_resize_upgrade_and_unsupported_changes() {
         "{same}"
     );
     assert!(
-        same.to_string().starts_with("edge-lab is as described\n"),
+        same.to_string()
+            .ends_with("Plan: no changes, already up to date.\n"),
         "{same}"
     );
 
@@ -84,19 +83,28 @@ async fn preview_describes_creation_resize_upgrade_and_unsupported_changes() {
     smaller.workers[0].size -= 1;
     let shrunk = fixture.driver.preview(&smaller).await.unwrap();
     let text = shrunk.to_string();
-    let removed = "1 of 5 nodes of edge-lab will be removed: 1 of workers; ";
-    assert!(text.starts_with(removed), "{text}");
+    for expected in [
+        "- pool workers  1 node\n",
+        "Plan: 0 nodes to add, 0 to replace, 1 to remove.",
+    ] {
+        assert!(text.contains(expected), "{text}");
+    }
 
     let next = with_newer_profile(&document);
     let before = cluster_hostnames(&fixture);
     let preview = fixture.driver.preview(&next).await.unwrap();
     let replaces: BTreeSet<String> = preview.replaces.iter().cloned().collect();
-    assert_eq!(replaces, before, "the names that people see");
+    assert_eq!(replaces, before, "the preview lists hostnames");
     assert!(preview.feasible && preview.needs_approval, "{preview}");
     let text = preview.to_string();
     assert!(
-        text.starts_with("5 of 5 nodes of edge-lab will be replaced, 1 at a time in each pool; "),
+        text.contains("Plan: 0 nodes to add, 5 to replace, 0 to remove."),
         "{text}"
+    );
+    assert_eq!(text.matches("(one at a time)").count(), 2, "{text}");
+    assert!(
+        !format!("{preview}{preview:#}").contains("max_parallel"),
+        "Palette ignores `max_parallel`: {preview:#}"
     );
     assert!(
         text.contains("approve_repave") && !text.contains("record_"),
@@ -194,12 +202,12 @@ async fn run_until_approval_is_pending<T>(operation: &mut Operation<T>) -> i64 {
     let mut began_ms = None;
     while let Some(event) = operation.next().await {
         let began_ms = *began_ms.get_or_insert(event.at_ms);
-        if matches!(&event.kind, EventKind::Step { message } if message.contains("somebody approves"))
+        if matches!(&event.kind, EventKind::Step { message } if message.contains("waiting for repave approval"))
         {
             return event.at_ms - began_ms;
         }
     }
-    panic!("it did not say that it waits");
+    panic!("no event reported the wait for approval");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -263,7 +271,7 @@ async fn concurrent_resize_fails_apply_with_a_state_conflict() {
     let mut apply = fixture.driver.apply(&larger, &ApplyOptions::new());
     let mut changed_ms = None;
     while let Some(event) = apply.next().await {
-        let is_waiting = matches!(&event.kind, EventKind::Step { message } if message.starts_with("waiting until"));
+        let is_waiting = matches!(&event.kind, EventKind::Step { message } if message.contains("waiting for the update to finish"));
         if is_waiting && changed_ms.is_none() {
             changed_ms = Some(event.at_ms);
             resize_pool_externally(&fixture, "workers", 1).await;
@@ -290,7 +298,7 @@ async fn reverting_another_clients_change_requires_approval_if_it_replaces_nodes
     let mut apply = fixture.driver.apply(&larger, &ApplyOptions::new());
     let mut sent = 0;
     while let Some(event) = apply.next().await {
-        let is_waiting = matches!(&event.kind, EventKind::Step { message } if message.starts_with("waiting until"));
+        let is_waiting = matches!(&event.kind, EventKind::Step { message } if message.contains("waiting for the update to finish"));
         if is_waiting && sent == 0 {
             let palette = external_client(&fixture);
             let found = palette.clusters().find("edge-lab").await.unwrap();
@@ -342,7 +350,7 @@ async fn apply_fails_promptly_when_its_spare_machines_are_allocated_elsewhere() 
     let mut apply = fixture.driver.apply(&larger, &ApplyOptions::new());
     let mut began_ms = None;
     while let Some(event) = apply.next().await {
-        let is_sending = matches!(&event.kind, EventKind::Step { message } if message.starts_with("changing the pool"));
+        let is_sending = matches!(&event.kind, EventKind::Step { message } if message == "workers (pool): updating");
         if is_sending {
             // Another user allocates the machines that the update needs.
             let region = fixture.testbed.region();
@@ -356,7 +364,7 @@ async fn apply_fails_promptly_when_its_spare_machines_are_allocated_elsewhere() 
     let error = apply.finish().await.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::FailedState, "{error}");
     assert!(
-        error.to_string().contains("it cannot be finished: "),
+        error.to_string().contains("the operation is blocked; "),
         "{error}"
     );
     let passed_ms = fixture.testbed.clock().now_millis() - began_ms.unwrap();

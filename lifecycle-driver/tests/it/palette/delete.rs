@@ -63,7 +63,7 @@ async fn cloud_account_deleted_during_creation_is_recreated() {
     let accounts = || palette.cloud_accounts().list(&CloudAccountFilter::new());
     let mut creation = fixture.driver.apply(&document, &ApplyOptions::new());
     while let Some(event) = creation.next().await {
-        if event.to_string().contains("creating the cluster") {
+        if event.to_string().contains("edge-lab (cluster): creating") {
             break;
         }
     }

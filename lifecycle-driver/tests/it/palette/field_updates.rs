@@ -294,7 +294,7 @@ async fn no_field_change_is_silently_ignored() {
     assert_eq!(
         (unchanged.changes, unchanged.warnings),
         (vec![], vec![]),
-        "Palette tells everything that was asked for"
+        "Palette returns every field that was sent"
     );
     let sent = write_summaries(&fixture.testbed);
     let uid = &fixture.testbed.palette().profile_versions()[1].1;
@@ -313,12 +313,12 @@ async fn no_field_change_is_silently_ignored() {
         };
         let is_right = match (Edit::of(&field).unwrap(), &outcome) {
             // The simulator has only one profile, no machine of another architecture, and no VM host.
-            (Edit::CarriedOut, Err(error)) if field == "/cluster_profile/name" => {
-                error.message().contains("no cluster profile another")
-            }
-            (Edit::CarriedOut, Err(error)) if field == "/features/backup_policy/location" => {
-                error.message().contains("no backup location named another")
-            }
+            (Edit::CarriedOut, Err(error)) if field == "/cluster_profile/name" => error
+                .message()
+                .contains(r#"cluster profile "another" not found"#),
+            (Edit::CarriedOut, Err(error)) if field == "/features/backup_policy/location" => error
+                .message()
+                .contains(r#"backup location "another" not found"#),
             (Edit::CarriedOut, Err(error))
                 if field.ends_with("/arch") || field.ends_with("/on_vm_hosts") =>
             {
@@ -429,9 +429,9 @@ async fn unsupported_changes_are_reported_with_line_numbers_before_any_write() {
         ("/network/pod_cidr", line("pod_cidr:") as u64),
     ];
     assert_eq!(reported, expected);
-    let message = problems[0]["message"].as_str().unwrap();
+    let message = problems[0]["evidence"][0]["value"].as_str().unwrap();
     assert!(
-        message.contains("the cluster has lab.test, the document says maas"),
+        message.contains("`domain` is lab.test in the cluster and maas in the document"),
         "{message}"
     );
     assert_eq!(
@@ -487,7 +487,7 @@ async fn renamed_pool_is_ready_before_the_old_pool_is_removed() {
     let changes: Vec<String> = updated.changes.iter().map(ToString::to_string).collect();
     assert_eq!(
         changes,
-        ["new pool batch of 1", "without the pool workers of 2"]
+        ["added pool batch (size 1)", "removed pool workers (size 2)"]
     );
     let place = |wanted: &dyn Fn(&EventKind) -> bool| events.iter().position(wanted).unwrap();
     let ready = place(
@@ -539,15 +539,18 @@ async fn preview_warns_that_a_scaled_down_machine_may_rejoin_during_an_upgrade()
     let bad = look.pool("workers").next().unwrap().name.clone();
     (document.workers[0].size, document.workers[0].remove_first) = (1, vec![bad.clone()]);
     let preview = fixture.driver.preview(&document).await.unwrap();
-    let says = |preview: &lifecycle_driver::ClusterPreview| {
+    let warns = |preview: &lifecycle_driver::ClusterPreview| {
         let mut warnings = preview.warnings.iter();
-        warnings.any(|it| it.message.contains(&format!("{bad} may be taken again")))
+        warnings.any(|it| {
+            it.message
+                .contains(&format!("{bad} may be allocated again"))
+        })
     };
-    assert!(!says(&preview), "{preview}");
+    assert!(!warns(&preview), "{preview}");
     document.cluster_profile.as_mut().unwrap().version = Some("1.1.0".into());
     document.kubernetes_version = None;
     let preview = fixture.driver.preview(&document).await.unwrap();
-    assert!(says(&preview), "{preview}");
+    assert!(warns(&preview), "{preview}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -576,7 +579,7 @@ async fn update_preserves_the_size_of_an_autoscaled_pool() {
     let (updated, events) =
         run_with_events(fixture.driver.update(&document, &UpdateOptions::new())).await;
     assert_eq!(updated.unwrap().changes.len(), 1);
-    let is_reported = |event: &EventKind| matches!(event, EventKind::Warning { problem } if problem.path == "/workers/0/size");
+    let is_reported = |event: &EventKind| matches!(event, EventKind::Warning { problem } if problem.path == "/workers/0/size" && problem.hint.contains("`min_size` and `max_size`"));
     assert!(events.iter().any(is_reported), "{events:?}");
     let now = pool.get().await.unwrap();
     assert_eq!(
@@ -588,11 +591,10 @@ async fn update_preserves_the_size_of_an_autoscaled_pool() {
     // Bounds in the document are applied, and the size is clamped to them.
     document.workers[0].min_size = Some(1);
     document.workers[0].max_size = Some(2);
-    fixture
-        .driver
-        .update(&document, &UpdateOptions::new())
-        .await
-        .unwrap();
+    let (updated, events) =
+        run_with_events(fixture.driver.update(&document, &UpdateOptions::new())).await;
+    updated.unwrap();
+    assert!(!events.iter().any(is_reported), "{events:?}");
     let now = pool.get().await.unwrap();
     assert_eq!(
         (now.size, now.min_size, now.max_size),

@@ -44,14 +44,17 @@ async fn wizard_produces_a_document_that_passes_preflight() {
                 "/size" => {
                     assert_eq!(question.choices[1].value, json!(3));
                     assert!(
-                        question.choices[1].detail.ends_with("to spare"),
+                        question.choices[1].detail.contains("spare machine"),
                         "{question:?}"
                     );
                     Reply::Answer(json!(3))
                 }
                 "/machines/resource_pool" => {
                     assert_eq!(question.kind, AnswerKind::One);
-                    assert!(question.choices[0].detail.contains("fit"), "{question:?}");
+                    assert!(
+                        question.choices[0].detail.contains("matching machine"),
+                        "{question:?}"
+                    );
                     Reply::Answer(question.proposal)
                 }
                 _ => Reply::Answer(question.proposal),
@@ -160,17 +163,17 @@ machines: {resource_pool: default, min_cpu: 4, min_memory_mib: 8192, min_disk_gb
     let printed = vendor_installers(&document).map(|installer| installer.to_string());
     assert!(printed[0].contains("palette pcg install"), "{}", printed[0]);
     assert!(
-        printed[0].contains("what MAAS_API_KEY holds"),
+        printed[0].contains("(the value of $MAAS_API_KEY)"),
         "{}",
         printed[0]
     );
     assert!(printed[1].contains("spectro-installer"), "{}", printed[1]);
-    assert!(printed[1].contains("what the file /run/secrets/palette holds"));
+    assert!(printed[1].contains("(the contents of /run/secrets/palette)"));
 
     let clear = text.replace("{env: MAAS_API_KEY}", "a:sesame:c");
     let error = read_checked_gateway(&clear).unwrap_err().to_string();
     assert!(
-        error.contains("in the clear") && !error.contains("sesame"),
+        error.contains("in plain text") && !error.contains("sesame"),
         "{error}"
     );
 }
@@ -218,7 +221,7 @@ network: {pod_cidr: 10.245.0.0/16}
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("gateway.yaml");
     // The manifest contains a pairing code, so only its owner may read it, even if the file already exists.
-    std::fs::write(&file, "of everybody").unwrap();
+    std::fs::write(&file, "world-readable").unwrap();
     #[cfg(unix)]
     let mode = || {
         use std::os::unix::fs::PermissionsExt;
@@ -233,20 +236,20 @@ network: {pod_cidr: 10.245.0.0/16}
     let installed = loop {
         attempts += 1;
         let mut operation = install();
-        let mut broken_off = false;
+        let mut is_interrupted = false;
         while let Some(event) = operation.next().await {
             if let EventKind::ApplyManifest { file } = &event.kind {
                 let manifest = std::fs::read_to_string(file).unwrap();
                 assert!(palette.apply_manifest(&manifest));
             }
             // Each attempt creates one more resource.
-            broken_off = matches!(event.kind, EventKind::Created { .. }) && attempts < 4;
+            is_interrupted = matches!(event.kind, EventKind::Created { .. }) && attempts < 4;
             events.push(event.kind);
-            if broken_off {
+            if is_interrupted {
                 break;
             }
         }
-        if !broken_off {
+        if !is_interrupted {
             break operation.finish().await.unwrap();
         }
     };
@@ -290,7 +293,7 @@ async fn gateway_scales_up_but_not_down() {
 
     let error = install(3, 999).await.unwrap_err();
     assert_eq!(error.code(), "E_CAPACITY", "{error}");
-    assert!(error.to_string().contains("needs 2 machines"), "{error}");
+    assert!(error.to_string().contains("need 2, found 0"), "{error}");
     assert_eq!(nodes(), before + 1);
 
     let other = install(1, 8).await.unwrap();
@@ -307,6 +310,8 @@ async fn gateway_scales_up_but_not_down() {
 
     let error = install(1, 4).await.unwrap_err();
     assert_eq!(error.code(), "E_PCG_SHRINK", "{error}");
+    assert!(error.hint().unwrap().contains("set `size: 3`"), "{error}");
+    assert_eq!(install(3, 4).await.unwrap().changes, []);
 }
 
 const SMALL: &str = "\
@@ -591,8 +596,12 @@ network: {pod_cidr: 10.245.0.0/16}
     let install = fixture
         .driver
         .install_gateway(&gateway, &positions, manifest);
-    install.await.unwrap();
+    let created = install.await.unwrap().created.to_string();
     assert_eq!(free(), before - 1);
+    assert!(
+        created.contains("delete it with `delete_gateway`"),
+        "{created}"
+    );
     let gone = fixture.driver.delete_gateway("edge-gateway").await.unwrap();
     assert_eq!(
         (gone.machines.len(), gone.leftovers.len(), free()),
@@ -606,11 +615,11 @@ network: {pod_cidr: 10.245.0.0/16}
     assert_eq!(error.kind(), ErrorKind::NotFound);
 
     create_cluster(&fixture, &example_cluster().0).await;
-    let needed = fixture
+    let in_use = fixture
         .driver
         .delete_gateway("maas-gateway")
         .await
         .unwrap_err();
-    assert_eq!(needed.kind(), ErrorKind::StateConflict);
-    assert!(needed.to_string().contains("edge-lab"), "{needed}");
+    assert_eq!(in_use.kind(), ErrorKind::StateConflict);
+    assert!(in_use.to_string().contains("edge-lab"), "{in_use}");
 }

@@ -224,7 +224,7 @@ async fn creation_that_cannot_be_confirmed_fails_with_outcome_unknown() {
     assert!(error.to_string().contains("edge-lab"), "{error}");
     let text = created.to_string();
     assert!(
-        text.contains("cluster edge-lab (asked for; not known whether it exists)"),
+        text.contains("cluster edge-lab (requested, but not confirmed)"),
         "{text}"
     );
     assert!(text.contains("DELETE /v1/cloudaccounts/maas/"), "{text}");
@@ -512,7 +512,7 @@ async fn interrupted_create_update_and_delete_resume_on_the_next_call() {
         run_with_events(fixture.driver.update(&document, &UpdateOptions::new())).await;
     let resumed = resumed.unwrap();
     assert!(resumed.look.is_running_and_healthy() && resumed.changes.is_empty());
-    assert!(events.len() > 10, "the rest of the creation is told");
+    assert!(events.len() > 10, "the rest of the creation is reported");
 
     document.workers[0].size = 3;
     let mut update = fixture.driver.update(&document, &UpdateOptions::new());
@@ -547,7 +547,7 @@ async fn interrupted_create_update_and_delete_resume_on_the_next_call() {
     let remainder = deletion.left().to_string();
     drop(deletion);
     assert!(
-        remainder.contains("cloud account maas-lab") && remainder.contains("goes on deleting"),
+        remainder.contains("cloud account maas-lab") && remainder.contains("is still deleting"),
         "{remainder}"
     );
     fixture
@@ -576,7 +576,7 @@ async fn cancelled_operation_does_not_execute_the_step_it_just_reported() {
     let fixture = start_palette().await;
     let (document, positions) = example_cluster();
     let mut creation = fixture.driver.create(&document, &positions);
-    while !matches!(&creation.next().await.unwrap().kind, EventKind::Step { message } if message.starts_with("creating the cluster"))
+    while !matches!(&creation.next().await.unwrap().kind, EventKind::Step { message } if message.starts_with("edge-lab (cluster): creating"))
     {
     }
     let remainder = creation.left();
@@ -597,7 +597,7 @@ async fn cancelled_operation_does_not_execute_the_step_it_just_reported() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn update_without_a_spare_machine_is_rejected_before_any_write() {
+async fn update_without_a_spare_machine_is_rejected_unless_blockers_are_overridden() {
     let fixture = start_palette().await;
     create_example_cluster(&fixture).await;
     let before = write_summaries(&fixture.testbed).len();
@@ -614,6 +614,14 @@ async fn update_without_a_spare_machine_is_rejected_before_any_write() {
     assert_eq!(error.kind(), ErrorKind::Refused, "{error}");
     assert!(error.to_string().contains("despite_blockers"), "{error}");
     assert_eq!(write_summaries(&fixture.testbed).len(), before);
+
+    let options = UpdateOptions::new().despite_blockers(true);
+    let mut update = fixture.driver.update(&document, &options);
+    while !matches!(
+        update.next().await.unwrap().kind,
+        EventKind::RepavePending { .. }
+    ) {}
+    assert!(write_summaries(&fixture.testbed).len() > before);
 }
 
 /// The simulator uses the engine instead of Palette's own planner. A machine in maintenance is neither powered on nor
@@ -647,8 +655,8 @@ async fn rolling_update_postpones_replacing_a_machine_in_maintenance() {
         clock.sleep(Duration::from_secs(3 * 3600)).await;
         let machine = region.machine_named(name).unwrap();
         let others_left = nodes().filter(|node| old.contains(node)).count();
-        let given_back = UpdateTagNodes::new().remove([in_repair.as_str()]);
-        tags.update_nodes("maintenance", &given_back).await.unwrap();
+        let untagged = UpdateTagNodes::new().remove([in_repair.as_str()]);
+        tags.update_nodes("maintenance", &untagged).await.unwrap();
         region.set_power(&in_repair, true).unwrap();
         (machine, others_left)
     };

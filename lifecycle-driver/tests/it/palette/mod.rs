@@ -4,6 +4,7 @@ mod apply;
 mod delete;
 mod field_updates;
 mod gateway;
+mod hints;
 mod lifecycle;
 mod node_pools;
 mod preflight;

@@ -25,7 +25,7 @@ async fn scale_down_removes_the_nodes_that_the_document_marks_for_removal() {
         smaller.workers[0].remove_first = vec![format!("{going}.lab.test"), staying.clone()];
         let preview = fixture.driver.preview(&smaller).await.unwrap();
         let text = preview.to_string();
-        assert!(text.contains(&format!("without {going} ")), "{text}");
+        assert!(text.contains(&format!("remove {going}")), "{text}");
         assert_eq!(preview.warnings, []);
         if going == &nodes[1] {
             let updated = fixture.driver.update(&smaller, &UpdateOptions::new());
@@ -42,9 +42,16 @@ async fn scale_down_removes_the_nodes_that_the_document_marks_for_removal() {
     let warned = preview.warnings.iter().map(|warning| &*warning.message);
     let warned: Vec<&str> = warned.collect();
     assert!(
-        warned.contains(&"workers has no node node99: Palette chooses which one goes"),
+        warned.contains(
+            &r#"pool "workers" has no node node99, so Palette chooses which node to remove"#
+        ),
         "{warned:?}"
     );
+    let hint = "list hostnames of this pool's nodes in `remove_first`";
+    assert!(preview.to_string().contains(hint), "{preview}");
+    document.workers[0].remove_first = vec![nodes[0].clone()];
+    let preview = fixture.driver.preview(&document).await.unwrap();
+    assert!(!preview.to_string().contains("has no node"), "{preview}");
 }
 
 /// The pools in the order in which their nodes were replaced.

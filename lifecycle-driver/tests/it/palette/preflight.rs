@@ -39,7 +39,7 @@ async fn example_cluster_passes_preflight_without_any_write_request() {
             .check(CheckName::MaasKey)
             .unwrap()
             .summary
-            .contains("administrator admin of MAAS 3.7.3")
+            .contains("administrator admin (MAAS 3.7.3)")
     );
     let addresses = preflight.addresses.unwrap();
     assert_eq!(
@@ -59,7 +59,7 @@ async fn preflight_problems_have_an_error_code_a_field_path_and_a_line_number() 
             "gateway: maas-gatewai",
             "E_PCG_MISSING",
             "/cloud_account/gateway",
-            "did you mean `maas-gateway`?",
+            r#"did you mean "maas-gateway"?"#,
         ),
         (
             "  name: maas-infra",
@@ -175,7 +175,13 @@ async fn capacity_is_counted_per_pool_and_zone() {
         (problem.code.as_str(), problem.path.as_str()),
         ("E_CAPACITY", "/workers/0/size")
     );
-    assert!(problem.message.contains("needs 7 machines ≥8 CPU/16384 MiB/100 GB in resource pool pool-a, zones zone-b: 5 missing"), "{problem}");
+    assert_eq!(
+        problem.message,
+        r#"not enough machines for pool "workers": need 7, found 2"#
+    );
+    let requirements =
+        r#"requires: 8 CPUs, 16384 MiB memory, 100 GB disk, resource pool "pool-a", zone "zone-b""#;
+    assert!(problem.to_string().contains(requirements), "{problem}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -241,7 +247,7 @@ async fn wrong_api_key_fails_only_the_checks_that_need_it() {
     assert_eq!(
         preflight.check(CheckName::Gateway).unwrap().outcome,
         CheckOutcome::Passed,
-        "the other server is asked all the same"
+        "the Palette checks still run"
     );
 
     let wrong_palette = driver_with_keys(
@@ -284,7 +290,7 @@ async fn os_image_that_differs_from_the_cluster_profile_causes_a_warning() {
         .unwrap_or_else(|| panic!("{preflight}"));
     assert!(!found.is_error() && found.path == "/image", "{found}");
     assert!(
-        found.message.contains("22.04") && found.message.contains("24.04"),
+        found.message.contains("22.04") && found.hint.contains("24.04"),
         "{found}"
     );
 }

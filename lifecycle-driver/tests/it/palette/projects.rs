@@ -50,7 +50,7 @@ async fn sole_project_of_a_tenant_is_used_by_default() {
     );
     let preview = nameless.preview(&document).await.unwrap();
     assert_eq!(preview.project.as_deref(), Some("Default"), "{preview}");
-    assert!(preview.to_string().contains("in the project Default"));
+    assert!(preview.to_string().contains(", project Default; "));
     let check = nameless.check(&document).await;
     assert!(
         check.ok && check.to_string().contains("Default;"),
@@ -143,10 +143,7 @@ async fn tenant_scoped_cluster_is_found_from_any_project() {
         let driver = driver_for_project(&testbed, project);
         let preview = driver.preview(&document).await.unwrap();
         assert!(!preview.is_new, "{preview}");
-        assert!(
-            preview.to_string().contains("outside all projects"),
-            "{preview}"
-        );
+        assert!(preview.to_string().contains("tenant scope"), "{preview}");
         let error = driver.create(&document, &positions).await.unwrap_err();
         assert_eq!(error.code(), "E_NAME_TAKEN", "{error}");
         assert_eq!(driver.status("edge-lab").await.unwrap().nodes.len(), 1);

@@ -122,12 +122,13 @@ async fn preview_warns_only_if_the_health_check_would_fire_before_the_repair_end
     let policy = Repair::new().restart_after_s(600).power_cycle_after_s(1800);
     let requests = [by_name, RepairOptions::new().allowed(policy)];
     let warning = format!(
-        "W_REPLACED: the health check of {} replaces an unhealthy machine after 10 min",
+        r#"warning: the health check of "{}" replaces a machine after 10m,"#,
         lab.name
     );
     for options in &requests {
         let preview = lab.workers().preview_repair(options).await.unwrap();
         assert!(preview.to_string().contains(&warning), "{preview}");
+        assert_eq!(preview.warnings[0].code, "W_REPLACED");
     }
     lab.set_health_check_timeout("6h").await;
     for options in &requests {
@@ -143,7 +144,7 @@ async fn requested_repair_ends_when_palette_replaces_the_worker() {
     let mut log = run_until(&lab.testbed, &mut repair, 4 * HOUR, || false).await;
     let error = repair.finish().await.unwrap_err().to_string();
     assert!(
-        error.contains(&format!("has replaced {}", lab.worker.name)),
+        error.contains(&lab.worker.name) && error.contains("was replaced or redeployed"),
         "{error}\n{log}"
     );
     let mut watch = lab.workers().repair(&watch_with_policy());
@@ -165,7 +166,7 @@ async fn suspended_repair_does_not_restart_a_new_installation_on_the_same_machin
     log += &run_until(&lab.testbed, &mut repair, HOUR, || false).await;
     let error = repair.finish().await.unwrap_err().to_string();
     assert!(
-        error.contains(&format!("has replaced {}", lab.worker.name)),
+        error.contains(&lab.worker.name) && error.contains("was replaced or redeployed"),
         "{error}\n{log}"
     );
     let machine = lab.machine();
@@ -187,7 +188,10 @@ async fn worker_in_maintenance_mode_is_not_powered_on_until_the_maintenance_ends
     let mut log = run_until(&lab.testbed, &mut watch, HOUR, || false).await;
     assert_eq!(lab.count_power_on_requests(), 0, "{log}");
     assert!(
-        log.contains(&format!("{} is not repaired", lab.worker.name)),
+        log.contains(&format!(
+            "{} (workers): cannot be repaired",
+            lab.worker.name
+        )),
         "{log}"
     );
 
@@ -202,7 +206,7 @@ async fn status_shows_an_unhealthy_worker_without_a_running_repair() {
     let name = &lab.worker.name;
     assert_eq!(lab.status().await.repairs, []);
     lab.testbed.region().slow_start(name, 15 * MINUTE);
-    for (is_on, reason) in [(false, "is powered off"), (true, "is not Ready")] {
+    for (is_on, reason) in [(false, "powered off"), (true, "is NotReady")] {
         lab.set_worker_power(is_on);
         lab.testbed.clock().advance(3 * MINUTE).await;
         let status = lab.status().await;

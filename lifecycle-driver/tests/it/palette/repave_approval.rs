@@ -79,10 +79,10 @@ async fn node_replacement_requires_approval() {
         run_with_events(fixture.driver.update(&with_key, &UpdateOptions::new())).await;
     updated.unwrap();
     let position = |text: &str| {
-        let is_said = |event: &EventKind| event.to_string().contains(text);
-        events.iter().position(is_said).expect(text)
+        let has_text = |event: &EventKind| event.to_string().contains(text);
+        events.iter().position(has_text).expect(text)
     };
-    assert!(position("2 nodes of edge-lab are replaced: ") < position("changing SSH keys"));
+    assert!(position("edge-lab: replacing 2 nodes (") < position("updating SSH keys"));
     assert!(node_uids(&fixture).await.is_disjoint(&before));
     let approved = ApplyOptions::new().approve_repave(true);
     let before = node_uids(&fixture).await;

@@ -46,8 +46,9 @@ async fn palette_workers_support_rolling_restarts_but_not_hardware_tests() {
 
     let preview = workers.preview_service(&ServiceOptions::new()).await;
     let preview = preview.unwrap().to_string();
-    let limit = "W_REPLACED: Palette replaces a server whose node is not ready for 10m";
-    assert!(preview.contains(limit), "{preview}");
+    let limit = "warning: Palette replaces nodes that are NotReady for 10m";
+    let is_warning = |line: &str| line.starts_with(limit) && line.ends_with("[W_REPLACED]");
+    assert!(preview.lines().any(is_warning), "{preview}");
     let (serviced, events) = run_with_events(workers.service(&ServiceOptions::new())).await;
     let mut machines = serviced
         .unwrap_or_else(|error| panic!("{error}: {events:#?}"))
@@ -100,7 +101,7 @@ async fn rolling_restart_stops_after_palette_replaces_a_slow_booting_machine() {
     let error = outcome.unwrap_err();
     assert_eq!(error.code(), "E_NOT_SERVICED", "{error}: {events:#?}");
     let error = error.to_string();
-    for expected in [first, "not ready for 10m", "`health_check_configuration`"] {
+    for expected in [first, "NotReady for 10m", "`health_check_configuration`"] {
         assert!(error.contains(expected), "{error}");
     }
     assert_eq!(starts(second), before, "{events:#?}");
@@ -122,7 +123,7 @@ async fn rolling_restart_stops_after_palette_replaces_a_slow_booting_machine() {
     pool.update(&options).await.unwrap();
     let preview = workers.preview_service(&restart).await.unwrap();
     let preview = preview.to_string();
-    assert!(preview.contains("not ready for 2h"), "{preview}");
+    assert!(preview.contains("NotReady for 2h"), "{preview}");
     let (serviced, events) = run_with_events(workers.service(&restart)).await;
     assert_eq!(serviced.unwrap().machines.len(), 2, "{events:#?}");
     let look = driver.status(name).await.unwrap();

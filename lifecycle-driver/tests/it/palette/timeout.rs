@@ -41,7 +41,9 @@ async fn wait_for_an_unresponsive_cluster_agent_counts_toward_the_overall_timeou
     let error = applied.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::Timeout, "{error}");
     assert!(
-        error.to_string().contains("the agent of edge-lab"),
+        error
+            .to_string()
+            .contains(r#"cluster "edge-lab" to download the profile change"#),
         "{error}"
     );
     let took = testbed.clock().now().duration_since(began).as_secs();

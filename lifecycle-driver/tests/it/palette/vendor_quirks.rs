@@ -133,7 +133,8 @@ async fn several_changes_in_one_update_replace_each_node_only_once() {
     clock.pause();
     let mut update = fixture.driver.update(&next, &approved);
     while let Some(event) = update.next().await {
-        if matches!(&event.kind, EventKind::Step { message } if message.contains("as described")) {
+        if matches!(&event.kind, EventKind::Step { message } if message.contains("waiting for the update to finish"))
+        {
             clock.resume();
         }
     }
@@ -252,7 +253,7 @@ async fn wait_for_approval_fails_if_the_cluster_is_deleted() {
     next.workers[0].size = 1;
     let mut update = fixture.driver.update(&next, &UpdateOptions::new());
     while let Some(event) = update.next().await {
-        if matches!(&event.kind, EventKind::Step { message } if message.contains("somebody approves"))
+        if matches!(&event.kind, EventKind::Step { message } if message.contains("waiting for repave approval"))
         {
             let palette = external_client(&fixture);
             let uid = palette
@@ -267,7 +268,12 @@ async fn wait_for_approval_fails_if_the_cluster_is_deleted() {
     }
     let error = update.finish().await.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::FailedState, "{error}");
-    assert!(error.to_string().contains("somebody deletes"), "{error}");
+    assert!(
+        error
+            .to_string()
+            .contains("another user or process deleted the cluster"),
+        "{error}"
+    );
 }
 
 /// The number of new nodes in a pool. Also asserts that the update matched its plan, except for the duration.
@@ -359,7 +365,7 @@ async fn kubernetes_downgrade_is_rejected_with_a_hint_to_keep_the_newer_version(
         let refusal = refusal.unwrap_err();
         assert_eq!(refusal.code(), "E_DOWNGRADE", "{refusal}");
         let hint = refusal.hint().unwrap();
-        assert!(hint.contains("1.33.4 or a later one"), "{hint}");
+        assert!(hint.contains("1.33.4 or later"), "{hint}");
         assert_eq!(written_endpoints(&fixture, before), Vec::<String>::new());
     }
     // With the new version and the old profile, the hint must not suggest the profile's older version.
@@ -368,7 +374,7 @@ async fn kubernetes_downgrade_is_rejected_with_a_hint_to_keep_the_newer_version(
     let preview = fixture.driver.preview(&half).await.unwrap();
     let text = preview.to_string();
     assert!(
-        !preview.feasible && !text.contains("write \"1.32"),
+        !preview.feasible && !text.contains("set `kubernetes_version: \"1.32"),
         "{text}"
     );
 }
@@ -433,7 +439,7 @@ async fn deletion_reports_the_leftover_dns_name_after_waiting_for_disk_erasure()
     let mut is_erased = false;
     while let Some(event) = deletion.next().await {
         is_erased |= matches!(&event.kind, EventKind::Machine { to, .. } if to == "Disk erasing");
-        assert_eq!(event.left_s, None, "nobody knows how long that takes");
+        assert_eq!(event.left_s, None, "the duration of erasure is unknown");
     }
     let gone = deletion.finish().await.unwrap();
     assert!(is_erased);
@@ -476,9 +482,9 @@ async fn preflight_warns_about_constraints_that_palette_ignores() {
     let found = warned(&picky).await;
     let all = found.join("\n");
     assert!(all.contains("/control_plane/machines/arch: "), "{all}");
-    assert!(all.contains("resource pool of their own"), "{all}");
+    assert!(all.contains("add that tag to `machines.tags`"), "{all}");
     assert!(
-        all.contains("/workers/0/machines/tags: ") && all.contains("need fast and no other"),
+        all.contains("/workers/0/machines/tags: ") && all.contains(r#"have only the tag "fast""#),
         "{all}"
     );
     picky.workers[0].machines.tags.clear();

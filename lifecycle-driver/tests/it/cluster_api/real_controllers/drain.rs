@@ -229,7 +229,7 @@ async fn rolling_restart_drains_pods_in_the_same_order_as_the_real_controllers()
     for expected in [
         "more than one PodDisruptionBudget",
         "the MachineDrainRule b-batch",
-        "a volume is still attached",
+        "1 volume is still attached",
     ] {
         assert!(events.contains(expected), "{expected}: {events}");
     }

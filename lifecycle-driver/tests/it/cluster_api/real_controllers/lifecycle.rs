@@ -105,10 +105,10 @@ async fn check_full_lifecycle(management: &RealManagementCluster) {
     assert!(ready_node_uids(&upgraded).is_disjoint(&rolled));
     let steps = format_events(&events);
     let order = [
-        "machines, with Kubernetes 1.33.5",
-        "machines, with Kubernetes 1.34.1",
-        "worker pools for canary, with Kubernetes 1.34.1",
-        "worker pools for workers, with Kubernetes 1.34.1",
+        "replacing control plane nodes (Kubernetes 1.33.5)",
+        "replacing control plane nodes (Kubernetes 1.34.1)",
+        "updating workers for pool canary (Kubernetes 1.34.1)",
+        "updating workers for pool workers (Kubernetes 1.34.1)",
     ];
     let places = order.map(|step| steps.find(step).expect(step));
     assert!(places.is_sorted(), "{steps}");
@@ -121,7 +121,7 @@ async fn check_full_lifecycle(management: &RealManagementCluster) {
     (wanted.workers[0].size, wanted.workers[0].remove_first) = (2, vec![named.name.clone()]);
     let preview = driver.preview(&wanted).await.unwrap().to_string();
     assert!(
-        preview.contains(&format!("without {}", named.name)),
+        preview.contains(&format!("remove {}", named.name)),
         "{preview}"
     );
     let smaller = ready_node_uids(&apply(&driver, &wanted).await);
@@ -150,19 +150,19 @@ async fn check_wait_for_free_machine(management: &RealManagementCluster) {
     wanted.workers[0].machines.min_cpu = 500;
     let error = error_message(driver.apply(&wanted, &ApplyOptions::new()).await);
     assert!(
-        error.contains("1 missing. Cluster API would wait"),
+        error.contains(r#"not enough machines for pool "workers": need 1, found 0"#),
         "{error}"
     );
     let mut waiting = driver.apply(&wanted, &ApplyOptions::new().despite_blockers(true));
     let mut last_event = String::new();
-    while !last_event
-        .contains("no machine with 500 CPUs and 8192 MiB is free in resource pool default")
-    {
+    while !last_event.contains(
+        r#"no machine with 500 CPUs and 8192 MiB memory is available in resource pool "default""#,
+    ) {
         last_event = waiting.next().await.expect("it waits").to_string();
     }
     let remaining = waiting.left().to_string();
     assert!(
-        remaining.contains("`apply` again waits for large"),
+        remaining.contains("rollout of large in the background; run `apply` again"),
         "{remaining}"
     );
     drop(waiting);
@@ -182,11 +182,15 @@ async fn check_missing_image_is_rejected(management: &RealManagementCluster) {
     let error = driver.apply(&wanted, &ApplyOptions::new()).await;
     let error = error.unwrap_err();
     assert!(
-        error.to_string().contains("MAAS has no image ubuntu/jamy"),
+        error
+            .to_string()
+            .contains(r#"image "ubuntu/jamy" is not available in MAAS"#),
         "{error}"
     );
     assert!(
-        error.to_string().contains("did you mean `ubuntu/jammy`?"),
+        error
+            .to_string()
+            .contains(r#"did you mean "ubuntu/jammy"?"#),
         "{error}"
     );
     assert!(
@@ -219,13 +223,14 @@ async fn check_foreign_objects_are_untouched(management: &RealManagementCluster)
     let mut wanted = small_cluster_api_cluster("shared", 1);
     apply(&driver, &wanted).await;
     let path = "/apis/cluster.x-k8s.io/v1beta2/namespaces/others";
-    let pool = format!("{path}/machinedeployments/shared-workers?fieldManager=somebody");
+    let pool = format!("{path}/machinedeployments/shared-workers?fieldManager=other-tool");
     let change = json!({"spec": {"replicas": 2}});
     management.call("PATCH", &pool, Some(change)).await;
     wanted.workers[0].size = 3;
     let error = error_message(driver.apply(&wanted, &ApplyOptions::new()).await);
     assert!(
-        error.contains("MachineDeployment shared-workers: somebody keeps spec.replicas"),
+        error.contains(r#"cannot apply MachineDeployment "shared-workers""#)
+            && error.contains("fields: spec.replicas; owned by: other-tool"),
         "{error}"
     );
 
@@ -246,10 +251,15 @@ async fn check_foreign_objects_are_untouched(management: &RealManagementCluster)
             .apply(&small_cluster_api_cluster("other", 1), &ApplyOptions::new())
             .await,
     );
-    assert!(error.contains("another cluster named other"), "{error}");
+    assert!(
+        error.contains(r#"cluster "other" already exists in namespace "others""#),
+        "{error}"
+    );
     let error = driver.delete("other").await.unwrap_err();
     assert!(
-        error.to_string().contains("was not made from a document"),
+        error
+            .to_string()
+            .contains("was not created by palette-maas"),
         "{error}"
     );
     driver.delete("shared").await.unwrap();
@@ -275,13 +285,17 @@ async fn check_argo_cd_cluster_is_untouched(
 ) {
     let driver = management.driver("followed");
     let error = driver.delete("kept").await.unwrap_err().to_string();
-    assert!(error.contains("Argo CD keeps kept"), "{error}");
+    assert!(
+        error.contains(r#"cluster "kept": Argo CD manages it"#),
+        "{error}"
+    );
     let applied = apply(&driver, &wanted).await;
     assert!(!applied.is_new && applied.changes.is_empty(), "{applied}");
     wanted.control_plane.machines.min_cpu += 1;
     let error = error_message(driver.apply(&wanted, &ApplyOptions::new()).await);
-    let conflict = "argocd-controller keeps spec.machineTemplate.spec.infrastructureRef.name";
+    let conflict = "fields: spec.machineTemplate.spec.infrastructureRef.name";
     assert!(error.contains(conflict), "{error}");
+    assert!(error.contains("owned by: argocd-controller"), "{error}");
     // Once the Cluster object is deleted externally, `delete` waits for its machines.
     let path = "/apis/cluster.x-k8s.io/v1beta2/namespaces/followed/clusters/kept";
     management.call("DELETE", path, None).await;
@@ -302,7 +316,7 @@ async fn check_terminating_namespace_is_rejected(management: &RealManagementClus
             .await,
     );
     assert!(
-        error.contains("the namespace going is being deleted"),
+        error.contains(r#"namespace "going" is being deleted"#),
         "{error}"
     );
     let clusters = management.list_names("cluster.x-k8s.io/v1beta2", "going", "clusters");
@@ -349,7 +363,7 @@ async fn check_machine_pool_drain(management: &RealManagementCluster) {
     let (applied, events) = run_with_events(driver.apply(&workers(0))).await;
     applied.unwrap();
     let events = format_events(&events);
-    let drained = format!("cordoning and draining {host}");
+    let drained = format!("{host} (storage): draining");
     assert!(events.contains(&drained), "{events}");
     let nodes = management.call("GET", "/api/v1/nodes", None).await;
     assert_eq!(nodes["items"], json!([]));
@@ -409,7 +423,10 @@ async fn check_serviced_workers_are_not_replaced(management: &RealManagementClus
     let path = "/apis/cluster.x-k8s.io/v1beta2/namespaces/tended/machines";
     let mut service = workers.service(&restart);
     while let Some(event) = service.next().await {
-        if event.to_string().contains(&format!("restarting {first}")) {
+        if event
+            .to_string()
+            .contains(&format!("{first} (workers): restarting"))
+        {
             let look = driver.status("tended").await.unwrap();
             let node = look.nodes.iter().find(|node| node.name == *first);
             let machines = management.call("GET", path, None).await;
@@ -421,7 +438,7 @@ async fn check_serviced_workers_are_not_replaced(management: &RealManagementClus
         }
     }
     let error = service.finish().await.unwrap_err().to_string();
-    let expected = format!("tended has replaced {first} while it was out of service");
+    let expected = format!(r#"cluster "tended" replaced {first} while it was out of service"#);
     assert!(error.contains(&expected), "{error}");
     // `service` can start again only after the replacement is ready.
     for _ in 0..120 {

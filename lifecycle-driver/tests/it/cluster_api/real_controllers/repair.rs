@@ -18,7 +18,7 @@ const REPAIR_TIMEOUT: Duration = Duration::from_secs(180);
 async fn node_labels_trigger_restart_and_replacement_with_the_real_controllers() {
     let management = RealManagementCluster::start().await;
     let driver = management.driver("lab");
-    let wanted = small_cluster_api_cluster("mended", 1);
+    let wanted = small_cluster_api_cluster("repaired", 1);
     let applied = driver.apply(&wanted, &ApplyOptions::new()).await.unwrap();
     let mut nodes = applied.look.nodes.iter();
     let name = &nodes
@@ -28,7 +28,7 @@ async fn node_labels_trigger_restart_and_replacement_with_the_real_controllers()
     let path = format!("/api/v1/nodes/{name}");
     let of_cluster = async |method: &str, path: &str, body: Option<Value>| {
         management
-            .call_cluster(Some("lab-mended"), method, path, body)
+            .call_cluster(Some("lab-repaired"), method, path, body)
             .await
     };
     let label = async |key: &str| {
@@ -38,7 +38,7 @@ async fn node_labels_trigger_restart_and_replacement_with_the_real_controllers()
     };
     let mut options = RepairOptions::new().allowed(Repair::new().power_cycle_after_s(1_000_000));
     options.watch = true;
-    let mut repair = driver.workers("mended").repair(&options);
+    let mut repair = driver.workers("repaired").repair(&options);
     let mut log = String::new();
 
     let before = of_cluster("GET", &path, None).await["status"]["nodeInfo"]["bootID"].clone();
@@ -79,5 +79,5 @@ async fn node_labels_trigger_restart_and_replacement_with_the_real_controllers()
         applied.look.nodes.iter().all(|node| node.name != *name),
         "{applied}"
     );
-    driver.delete("mended").await.unwrap();
+    driver.delete("repaired").await.unwrap();
 }

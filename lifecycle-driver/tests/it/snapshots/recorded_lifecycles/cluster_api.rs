@@ -102,7 +102,7 @@ pub(super) async fn record_lifecycle() -> String {
     let approved = ApplyOptions::new().approve_repave(true);
     let mut transcript = Transcript::new(&management.testbed, Arc::clone(&management.objects));
 
-    transcript.begin_section("More machines than there are");
+    transcript.begin_section("Not enough machines");
     let mut large = cluster.clone();
     large.workers[0].size = 70;
     transcript.record_result("preview", driver.preview(&large).await);
@@ -134,26 +134,26 @@ pub(super) async fn record_lifecycle() -> String {
     set_not_ready_reason(&management, "");
     transcript.record_to_end(creating).await;
 
-    transcript.begin_section("The same again");
+    transcript.begin_section("Unchanged document");
     transcript.record_result("preview", driver.preview(&cluster).await);
     transcript
         .record_to_end(driver.apply(&cluster, &unapproved))
         .await;
 
-    transcript.begin_section("Somebody only watches, and has taken no machine");
+    transcript.begin_section("Following a cluster creates no resources");
     let mut watching = driver.follow(&cluster.name);
     transcript.record_until(&mut watching, match_machine).await;
     assert!(watching.created().is_empty(), "{watching:?}");
     drop(watching);
 
-    transcript.begin_section("Another version, which nobody has approved");
+    transcript.begin_section("New Kubernetes version without approval");
     cluster.kubernetes_version = "1.33.4".parse().ok();
     transcript.record_result("preview", driver.preview(&cluster).await);
     transcript
         .record_to_end(driver.apply(&cluster, &unapproved))
         .await;
 
-    transcript.begin_section("Approved, with an image that MAAS has lost");
+    transcript.begin_section("Approved, with an image that is missing in MAAS");
     let mut replacing = driver.apply(&cluster, &approved);
     transcript.record_until(&mut replacing, match_machine).await;
     set_not_ready_reason(&management, NO_IMAGE);
@@ -167,21 +167,21 @@ pub(super) async fn record_lifecycle() -> String {
         .record_to_end(hasty.apply(&cluster, &unapproved))
         .await;
 
-    transcript.begin_section("Another run goes on");
+    transcript.begin_section("The next run resumes");
     set_not_ready_reason(&management, "");
     transcript.record_result("preview", driver.preview(&cluster).await);
     transcript
         .record_to_end(driver.apply(&cluster, &unapproved))
         .await;
 
-    transcript.begin_section("Somebody else changes the same pool");
+    transcript.begin_section("Another client changes the same pool");
     cluster.workers[0].size = 2;
     let mut growing = driver.apply(&cluster, &unapproved);
     transcript.record_until(&mut growing, match_machine).await;
     scale_to_one_worker(&management);
     transcript.record_to_end(growing).await;
 
-    transcript.begin_section("Somebody deletes it meanwhile");
+    transcript.begin_section("Another client deletes the cluster during an update");
     cluster.workers[0].size = 3;
     let mut growing = driver.apply(&cluster, &unapproved);
     transcript.record_until(&mut growing, match_machine).await;

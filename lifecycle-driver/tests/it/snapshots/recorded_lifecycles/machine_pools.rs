@@ -17,12 +17,12 @@ pub(super) async fn record_lifecycle() -> String {
     let driver = PoolDriver::new(maas_client(&testbed)).watch(slow_polling());
     let mut transcript = Transcript::new(&testbed, Arc::default());
 
-    transcript.begin_section("More machines than there are");
+    transcript.begin_section("Not enough machines");
     transcript
         .record_to_end(driver.apply(&storage_pool(70, "a: 1")))
         .await;
 
-    transcript.begin_section("Creation: an answer gets lost, and a machine fails");
+    transcript.begin_section("Creation: a lost response and a failed deployment");
     transcript.record_result("preview", driver.preview(&storage_pool(2, "a: 1")).await);
     let lost = FaultKind::Status {
         status: 504,
@@ -41,13 +41,13 @@ pub(super) async fn record_lifecycle() -> String {
         .unwrap();
     transcript.record_to_end(creating).await;
 
-    transcript.begin_section("The same again");
+    transcript.begin_section("Unchanged document");
     transcript.record_result("preview", driver.preview(&storage_pool(2, "a: 1")).await);
     transcript
         .record_to_end(driver.apply(&storage_pool(2, "a: 1")))
         .await;
 
-    transcript.begin_section("Another text for the machines, with too little time");
+    transcript.begin_section("New user data, with too little time");
     transcript.record_result("preview", driver.preview(&storage_pool(2, "a: 2")).await);
     let hasty = slow_polling().timeout(Duration::from_secs(300));
     let hasty = driver.clone().watch(hasty);
@@ -55,7 +55,7 @@ pub(super) async fn record_lifecycle() -> String {
         .record_to_end(hasty.apply(&storage_pool(2, "a: 2")))
         .await;
 
-    transcript.begin_section("Another run goes on");
+    transcript.begin_section("The next run resumes");
     transcript
         .record_to_end(driver.apply(&storage_pool(2, "a: 2")))
         .await;

@@ -23,7 +23,10 @@ fn status_fault(status: u16) -> FaultKind {
 }
 
 fn match_waiting(event: &EventKind) -> Option<()> {
-    match_step(event, "waiting until edge-lab is as described")
+    match_step(
+        event,
+        "edge-lab (cluster): waiting for the update to finish",
+    )
 }
 
 pub(super) async fn record_lifecycle() -> String {
@@ -35,7 +38,7 @@ pub(super) async fn record_lifecycle() -> String {
     let mut transcript = Transcript::new(&testbed, Arc::default());
     let mut cluster = small_cluster();
 
-    transcript.begin_section("More machines than there are");
+    transcript.begin_section("Not enough machines");
     let mut large = small_cluster();
     large.workers[0].size = 70;
     transcript.record_result("preview", driver.preview(&large).await);
@@ -43,9 +46,7 @@ pub(super) async fn record_lifecycle() -> String {
         .record_to_end(driver.apply(&large, &unapproved))
         .await;
 
-    transcript.begin_section(
-        "Creation: an answer gets lost, a machine fails, and MAAS is away for a while",
-    );
+    transcript.begin_section("Creation: a lost response, a failed deployment and a MAAS outage");
     transcript.record_result("preview", driver.preview(&cluster).await);
     let _lost_response = inject_fault(
         &testbed,
@@ -68,13 +69,13 @@ pub(super) async fn record_lifecycle() -> String {
     );
     transcript.record_to_end(creating).await;
 
-    transcript.begin_section("The same again");
+    transcript.begin_section("Unchanged document");
     transcript.record_result("preview", driver.preview(&cluster).await);
     transcript
         .record_to_end(driver.apply(&cluster, &unapproved))
         .await;
 
-    transcript.begin_section("Another profile, which nobody has approved");
+    transcript.begin_section("New profile version without approval");
     cluster.cluster_profile.as_mut().unwrap().version = Some("1.1.0".into());
     cluster.kubernetes_version = "1.33.4".parse().ok();
     transcript.record_result("preview", driver.preview(&cluster).await);
@@ -89,13 +90,13 @@ pub(super) async fn record_lifecycle() -> String {
         .record_to_end(hasty.apply(&cluster, &approved))
         .await;
 
-    transcript.begin_section("Another run goes on");
+    transcript.begin_section("The next run resumes");
     transcript.record_result("preview", driver.preview(&cluster).await);
     transcript
         .record_to_end(driver.apply(&cluster, &unapproved))
         .await;
 
-    transcript.begin_section("Somebody else changes the same pool");
+    transcript.begin_section("Another client changes the same pool");
     let before = cluster.clone();
     cluster.workers[0].size = 2;
     let mut growing = driver.apply(&cluster, &unapproved);
@@ -105,11 +106,13 @@ pub(super) async fn record_lifecycle() -> String {
     drop(shrinking);
     transcript.record_to_end(growing).await;
 
-    transcript.begin_section("Others take the machines that are needed");
+    transcript.begin_section("Another user allocates the required machines");
     cluster.workers[0].size = 3;
     let mut growing = driver.apply(&cluster, &unapproved);
     transcript
-        .record_until(&mut growing, |event| match_step(event, "changing the pool"))
+        .record_until(&mut growing, |event| {
+            match_step(event, "workers (pool): updating")
+        })
         .await;
     let mut free = region.machines();
     free.retain(|machine| machine.status == "Ready");
@@ -121,7 +124,7 @@ pub(super) async fn record_lifecycle() -> String {
         region.release(&machine.system_id, false).unwrap();
     }
 
-    transcript.begin_section("Somebody deletes it meanwhile");
+    transcript.begin_section("Another client deletes the cluster during an update");
     let mut growing = driver.apply(&cluster, &unapproved);
     transcript.record_until(&mut growing, match_waiting).await;
     let mut deleting = driver.delete(&cluster.name);

@@ -95,9 +95,12 @@ impl<'t> Transcript<'t> {
                 self.write_value(0, name, &result);
             }
             Err(error) => {
-                let serialized = json!({
+                let mut serialized = json!({
                     "code": error.code(), "message": error.message(), "hint": error.hint(), "details": error.details(),
                 });
+                for (label, value) in error.evidence() {
+                    serialized["evidence"][label] = value.to_string().into();
+                }
                 self.write_value(0, "error", &serialized);
             }
         }
