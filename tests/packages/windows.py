@@ -81,7 +81,7 @@ def hooks_keep_their_quotes() -> None:
     assert (home / "new machine.txt").read_text() == "web\n"
 
 
-def whoever_stops_a_watch_hears_what_there_is(event: int, flags: int) -> None:
+def interrupting_a_watch_reports_the_current_state(event: int, flags: int) -> None:
     words = [*COMMAND, "apply", str(home / "pools.yaml"), "--watch", "--yes", "--verbose"]
     with subprocess.Popen(words, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, encoding="utf-8", creationflags=flags) as watch:
         assert watch.stdout and watch.stdout.readline()
@@ -91,7 +91,7 @@ def whoever_stops_a_watch_hears_what_there_is(event: int, flags: int) -> None:
             said = watch.communicate(timeout=PATIENCE)[0]
         finally:
             watch.kill()
-    assert watch.returncode == 130 and "Stopped." in said, (watch.returncode, said)
+    assert watch.returncode == 130 and "Interrupted." in said, (watch.returncode, said)
 
 
 # The parent process may ignore Ctrl-C, and the command would inherit that.
@@ -104,10 +104,10 @@ try:
     documents_are_read_as_windows_saves_them()
     a_file_in_use_is_written_or_stays_whole()
     hooks_keep_their_quotes()
-    whoever_stops_a_watch_hears_what_there_is(signal.CTRL_C_EVENT, 0)
+    interrupting_a_watch_reports_the_current_state(signal.CTRL_C_EVENT, 0)
     # wine 8 cannot send it.
     if not hasattr(ctypes.WinDLL("ntdll"), "wine_get_version"):
-        whoever_stops_a_watch_hears_what_there_is(signal.CTRL_BREAK_EVENT, subprocess.CREATE_NEW_PROCESS_GROUP)
+        interrupting_a_watch_reports_the_current_state(signal.CTRL_BREAK_EVENT, subprocess.CREATE_NEW_PROCESS_GROUP)
 finally:
     run("simulate", "--stop")
 print("Windows: all passed")

@@ -93,15 +93,15 @@ fn the_whole_life_runs_within_a_minute_and_says_what_matters() {
     );
     for needle in [
         "39 machines",
-        "MAAS key",
+        "MAAS API key",
         "Gateway",
         "ImageResolutionDone",
         "Running, Healthy",
         "cluster_api",
         "other strategy",
         "control-plane (3 nodes, Expand First: each new node is ready before an old node is removed), then workers (2 nodes",
-        "of workers is ready",
-        "of workers is gone",
+        "(workers): ready",
+        "(workers): removed",
         "as planned or better",
         "E_FORCE_TOO_EARLY",
         "Nothing is left over",
@@ -298,9 +298,9 @@ async fn with_yes_it_works_on_the_given_servers_and_a_failure_names_what_exists(
     let (out, err) = (text(&output.stdout), text(&output.stderr));
     assert_eq!(code(&output), Some(1), "{out}");
     for needle in [
-        "REAL ones",
+        "REAL, from the environment",
         &testbed.maas_url(),
-        "Failed. This exists:",
+        "Failed. These resources remain:",
         "cloud account maas-lab",
         "DELETE /v1/cloudaccounts/maas/",
     ] {
@@ -360,14 +360,19 @@ async fn what_may_exist_is_named_too() {
     testbed.faults().order(fault);
     let mut child = Running(pointed_at(&testbed, &["--yes"]).spawn().unwrap());
     let mut lines = BufReader::new(child.0.stdout.take().unwrap()).lines();
-    while !lines.next().unwrap().unwrap().contains("answer got lost") {}
+    while !lines
+        .next()
+        .unwrap()
+        .unwrap()
+        .contains("no response to the create request")
+    {}
     interrupt(&child.0);
     let out = lines.map(Result::unwrap).collect::<Vec<_>>().join("\n");
     assert_eq!(child.0.wait().unwrap().code(), Some(130), "{out}");
     let list = out.split("Stopped.").nth(1).unwrap();
     for needle in [
-        "cluster edge-lab (asked for; not known whether it exists)",
-        "look for \"edge-lab\"",
+        "cluster edge-lab (requested, but not confirmed)",
+        "check Palette's clusters for \"edge-lab\"",
         "cloud account maas-lab",
     ] {
         assert!(list.contains(needle), "{needle} is missing in\n{out}");
@@ -585,7 +590,7 @@ fn ctrl_c_lists_what_exists_and_how_to_remove_it() {
         let line = line.unwrap();
         seen.push_str(&line);
         seen.push('\n');
-        if line.contains("+ cluster ") {
+        if line.contains("cluster edge-lab") && line.ends_with(": created") {
             break;
         }
     }

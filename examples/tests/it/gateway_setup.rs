@@ -29,9 +29,9 @@ fn answers_become_a_document_and_the_document_a_gateway() {
     // An empty line takes what is proposed.
     let answers = format!("\n\n\nedge-gateway\n{}", "\n".repeat(15));
     let printed = run(&answers, &["--install"], folder.path());
-    assert!(printed.contains("machines fit"), "{printed}");
+    assert!(printed.contains("matching machines"), "{printed}");
     assert!(
-        printed.contains("the gateway edge-gateway runs"),
+        printed.contains("gateway edge-gateway is running"),
         "{printed}"
     );
     let text = std::fs::read_to_string(folder.path().join("gateway.yaml")).unwrap();

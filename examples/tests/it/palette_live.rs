@@ -157,7 +157,10 @@ async fn it_reads_only_and_goes_on_after_a_refusal() {
     let output = tenant.run(&[]).await;
     let printed = text(&output.stdout);
     assert!(output.status.success(), "{printed}");
-    assert!(printed.contains("of the cluster throw-away"), "{printed}");
+    assert!(
+        printed.contains("finished testing the cluster throw-away"),
+        "{printed}"
+    );
     assert!(printed.contains(" calls, 0 failed"), "{printed}");
 
     let forbidden = FaultKind::Status {
@@ -178,7 +181,7 @@ async fn it_reads_only_and_goes_on_after_a_refusal() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn it_changes_the_named_cluster_only_and_puts_it_back() {
+async fn it_changes_the_named_cluster_only_and_restores_it() {
     let tenant = Tenant::new().await;
     let before = tenant.driver.describe("throw-away").await.unwrap();
     let mut private = tenant.private().await;
@@ -223,7 +226,7 @@ async fn it_changes_the_named_cluster_only_and_puts_it_back() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn after_an_error_it_puts_the_cluster_back() {
+async fn after_an_error_it_restores_the_cluster() {
     let tenant = Tenant::new().await;
     let before = tenant.driver.describe("throw-away").await.unwrap();
     let refused = FaultKind::Status {
@@ -254,7 +257,7 @@ fn interrupt(child: &std::process::Child) {
 
 #[cfg(unix)]
 #[tokio::test(flavor = "multi_thread")]
-async fn ctrl_c_puts_the_cluster_back_and_ends_a_recording() {
+async fn ctrl_c_restores_the_cluster_and_ends_a_recording() {
     use std::io::{BufRead, BufReader};
     let tenant = Tenant::new().await;
     let before = tenant.driver.describe("throw-away").await.unwrap();
@@ -264,7 +267,12 @@ async fn ctrl_c_puts_the_cluster_back_and_ends_a_recording() {
         .spawn()
         .unwrap();
     let mut lines = BufReader::new(program.stdout.take().unwrap()).lines();
-    while !lines.next().unwrap().unwrap().contains("changing the pool") {}
+    while !lines
+        .next()
+        .unwrap()
+        .unwrap()
+        .contains("gold (pool): updating")
+    {}
     // It says so before it does it.
     while tenant.changes().is_empty() {
         tokio::time::sleep(Duration::from_millis(5)).await;
@@ -280,13 +288,14 @@ async fn ctrl_c_puts_the_cluster_back_and_ends_a_recording() {
     let program = tenant.program(&["--cluster", "throw-away"]).spawn();
     let mut program = program.unwrap();
     let mut lines = BufReader::new(program.stdout.take().unwrap()).lines();
-    for line in ["waiting until", "is put back"] {
+    for line in ["waiting until", "restoring throw-away"] {
         while !lines.next().unwrap().unwrap().contains(line) {}
         interrupt(&program);
     }
     let rest: Vec<String> = lines.map(Result::unwrap).collect();
     assert_eq!(program.wait().unwrap().code(), Some(130), "{rest:#?}");
-    let is_told = |line: &String| line.contains("is not as it was: the pool gold had the size 2");
+    let is_told =
+        |line: &String| line.contains("was not restored. Originally, the pool gold had size 2");
     assert!(rest.iter().any(is_told), "{rest:#?}");
     tenant.testbed.clock().set_speed(1000.0).unwrap();
     let put_back = tenant.driver.update(&before, &UpdateOptions::new());
@@ -298,7 +307,12 @@ async fn ctrl_c_puts_the_cluster_back_and_ends_a_recording() {
     let sent = tenant.changes().len();
     let mut program = tenant.program(&watch).spawn().unwrap();
     let mut lines = BufReader::new(program.stdout.take().unwrap()).lines();
-    while !lines.next().unwrap().unwrap().contains("change it now") {}
+    while !lines
+        .next()
+        .unwrap()
+        .unwrap()
+        .contains("change the cluster now")
+    {}
     let pool = tenant.palette.node_pool(tenant.config_uid().await, "gold");
     pool.resize(3).await.unwrap();
     while !lines.next().unwrap().unwrap().contains(": Ready") {}

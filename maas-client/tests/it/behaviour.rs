@@ -39,7 +39,7 @@ fn client(testbed: &Testbed, key: &str) -> Client {
 }
 
 #[tokio::test]
-async fn a_machine_is_allocated_deployed_and_given_back() {
+async fn a_machine_is_allocated_deployed_and_released() {
     let (testbed, maas) = testbed().await;
     assert_eq!(maas.version().await.unwrap().major_minor(), Some((3, 7)));
     assert!(maas.whoami().await.unwrap().is_superuser);
@@ -122,7 +122,7 @@ async fn a_failed_deployment_ends_the_wait_with_a_reason() {
     let error = handle.wait_deployed(&WaitOptions::new()).await.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::FailedState);
     assert!(error.message().contains("Failed deployment"), "{error}");
-    assert!(!error.message().contains("gives no reason"), "{error}");
+    assert!(!error.to_string().contains("reported no reason"), "{error}");
     testbed.stop().await;
 }
 
@@ -457,11 +457,9 @@ async fn a_web_page_instead_of_an_answer_names_the_url_to_check() {
             error.message().contains("web page (\"Sign in\")"),
             "{error}"
         );
+        let server = format!("; server: {}", origin.trim_end_matches('/'));
+        assert!(error.to_string().contains(&server), "{error}");
         let hint = error.hint().unwrap();
-        assert!(
-            hint.contains("log-in") && hint.contains(origin.trim_end_matches('/')),
-            "{hint}"
-        );
-        assert!(hint.contains("`/MAAS`"), "{hint}");
+        assert!(hint.contains("proxy") && hint.contains("`/MAAS`"), "{hint}");
     }
 }

@@ -47,7 +47,7 @@ fn names(error: &Error, part: &str) -> Vec<String> {
 }
 
 #[tokio::test]
-async fn a_machine_that_fails_is_replaced_and_an_unfit_one_is_left_alone() {
+async fn a_machine_that_fails_is_replaced_and_an_undeployable_machine_is_skipped() {
     let (testbed, maas) = region().await;
     let bare = maas.machine(&maas.machines().find("node01").await.unwrap());
     let blank = StorageLayoutOptions::new();
@@ -106,9 +106,9 @@ async fn a_time_limit_that_passes_breaks_no_machine() {
         .await
         .unwrap_err();
     assert_eq!(error.kind(), ErrorKind::Timeout, "{error}");
-    assert!(error.message().contains("within 15 min"), "{error}");
+    assert!(error.message().contains("timed out after 15m"), "{error}");
     assert!(
-        error.message().contains("1 of 2 machines are deployed"),
+        error.message().contains("deployed only 1 of 2 machines"),
         "{error}"
     );
     assert_eq!(names(&error, "machines"), ["node02"]);
@@ -227,7 +227,7 @@ async fn a_watch_goes_on_when_the_region_has_restarted() {
 }
 
 #[tokio::test]
-async fn a_machine_that_somebody_else_takes_is_theirs_and_is_replaced() {
+async fn a_machine_that_another_user_allocates_is_replaced() {
     let (testbed, maas) = region().await;
     let taken = maas.machines().find("node01").await.unwrap().system_id;
     let region = testbed.region();
@@ -246,7 +246,7 @@ async fn a_machine_that_somebody_else_takes_is_theirs_and_is_replaced() {
     let done = done.unwrap();
     assert_eq!(done.machines[0].hostname, "node02");
     assert!(
-        done.failed[0].reason.contains("somebody else"),
+        done.failed[0].reason.contains("another user or process"),
         "{:?}",
         done.failed
     );
@@ -303,7 +303,10 @@ async fn a_machine_that_another_program_of_the_same_user_takes_is_theirs() {
         let (done, ()) = tokio::join!(machines.deploy(1, wanted, &wait), theft);
         let error = done.unwrap_err();
         assert_eq!(names(&error, "machines"), [""; 0], "{agent_name} {next:?}");
-        assert!(error.message().contains("somebody else"), "{error}");
+        assert!(
+            error.message().contains("another user or process"),
+            "{error}"
+        );
         let machine = maas.machine(&taken);
         let now = machine.get().await.unwrap();
         assert_eq!(now.owner.as_deref(), Some("admin"), "{agent_name} {next:?}");
@@ -342,7 +345,7 @@ async fn the_callers_name_finds_what_was_deployed() {
     for error in [error, of_one] {
         let hint = error.hint().unwrap();
         assert!(
-            hint.contains("that of node01 (Deployed), node02 (Deployed): "),
+            hint.contains("is already set on node01 (Deployed), node02 (Deployed); "),
             "{error}"
         );
         assert!(hint.contains("`wait_deployed`"), "{error}");
@@ -381,7 +384,7 @@ async fn a_machine_that_is_taken_while_others_are_installed_is_not_handed_out() 
 }
 
 #[tokio::test]
-async fn whoever_has_time_gets_the_machine_that_comes_back() {
+async fn a_deployment_can_wait_for_a_machine_to_be_released() {
     let (testbed, maas) = region().await;
     let busy = maas
         .machines()
@@ -412,7 +415,7 @@ async fn whoever_has_time_gets_the_machine_that_comes_back() {
     let missing = machines.deploy_any(&among(["node99"]), &patient).await;
     assert_eq!(
         missing.unwrap_err().hint(),
-        Some("no machine has this `hostname`")
+        Some("no machine matches `hostname`")
     );
     assert!(testbed.clock().now().duration_since(began).as_secs() < 600);
     testbed.clock().set_speed(1000.0).unwrap();
@@ -421,7 +424,7 @@ async fn whoever_has_time_gets_the_machine_that_comes_back() {
     assert!(
         error
             .message()
-            .contains("no machine became free within 10 min"),
+            .contains("no machine became free within 10m"),
         "{error}"
     );
     testbed.stop().await;
@@ -439,7 +442,7 @@ async fn the_condition_that_is_too_strict_is_named() {
         .pool("pool-a");
     let error = maas.machines().allocate(&conditions).await.unwrap_err();
     let hint = error.hint().unwrap();
-    assert!(hint.contains("node14 without `zone`"), "{hint}");
+    assert!(hint.contains("node14 would match without `zone`"), "{hint}");
     assert!(hint.contains("`min_cpu` "), "{hint}");
     // A program that asks again and again costs the region no more than before.
     testbed.history().clear();

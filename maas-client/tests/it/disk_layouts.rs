@@ -111,7 +111,7 @@ async fn what_a_layout_has_lost_is_missed() {
     testbed.stop().await;
 }
 
-/// Pools check a machine before they give it back: what a real region shows of one in use must not look like a defect.
+/// Machine pools check a machine before they release it, so a deployed machine of a real MAAS must not look defective.
 #[tokio::test]
 async fn only_its_use_stands_against_a_machine_that_a_real_region_has_deployed() {
     let (_testbed, maas) = testbed().await;

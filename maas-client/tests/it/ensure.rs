@@ -23,7 +23,7 @@ fn guest(number: u32) -> EnsureMachine {
 }
 
 #[tokio::test]
-async fn machines_behind_one_power_controller_are_told_apart() {
+async fn machines_behind_one_bmc_are_told_apart() {
     let (testbed, maas) = testbed().await;
     let (machines, wait) = (maas.machines(), WaitOptions::new());
     let first = machines.ensure(&guest(1), &wait).await.unwrap();
@@ -71,12 +71,17 @@ async fn what_was_wrong_of_a_machine_is_corrected() {
     let taken = corrected.hostname("node01");
     let error = machines.ensure(&taken, &wait).await.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::AlreadyExists, "{error}");
-    assert!(error.hint().unwrap().contains("hostname of db1"), "{error}");
+    assert!(
+        error
+            .to_string()
+            .contains("failed step: update hostname of db1"),
+        "{error}"
+    );
     testbed.stop().await;
 }
 
 #[tokio::test]
-async fn the_power_controller_is_enough_for_ipmi() {
+async fn the_bmc_is_enough_for_ipmi() {
     let (testbed, maas) = testbed().await;
     let power = PowerParameters::new().with("power_address", "10.250.0.12");
     let wanted = EnsureMachine::new()
@@ -110,11 +115,14 @@ async fn nothing_is_begun_that_the_user_may_not_finish() {
     assert_eq!((&there.system_id, there.unchanged), (&made.system_id, true));
     let renamed = guest(1).hostname("other");
     let error = user.machines().ensure(&renamed, &wait).await.unwrap_err();
-    assert!(error.message().contains("correct its hostname"), "{error}");
+    assert!(
+        error.message().contains("update the machine's hostname"),
+        "{error}"
+    );
     testbed.stop().await;
 }
 
-/// A machine of which nothing is known but its power controller.
+/// A machine that is identified only by its BMC address.
 fn behind(address: &str) -> EnsureMachine {
     EnsureMachine::new()
         .architecture("amd64")
@@ -129,7 +137,7 @@ async fn deployed(maas: &Client, machine: &Machine) -> Machine {
 }
 
 #[tokio::test]
-async fn a_server_that_works_is_found_by_its_power_controller_however_it_is_written() {
+async fn a_server_that_works_is_found_by_its_bmc_however_it_is_written() {
     let (testbed, maas) = testbed().await;
     let (machines, wait) = (maas.machines(), WaitOptions::new());
     for (as_added, as_listed) in [
@@ -158,7 +166,7 @@ async fn a_server_that_works_is_found_by_its_power_controller_however_it_is_writ
 }
 
 #[tokio::test]
-async fn a_power_controller_that_several_machines_have_is_an_error_that_names_them() {
+async fn a_bmc_that_several_machines_have_is_an_error_that_names_them() {
     let (testbed, maas) = testbed().await;
     let (machines, wait) = (maas.machines(), WaitOptions::new());
     for (name, address) in [("one", "10.250.13.9"), ("other", "https://10.250.13.9")] {
@@ -173,8 +181,8 @@ async fn a_power_controller_that_several_machines_have_is_an_error_that_names_th
     }
     let before = machines.list(&MachineFilter::new()).await.unwrap().len();
     for (address, part) in [
-        ("10.250.13.9", "belongs to 2 machines: "),
-        ("10.250.13.9:6230", "may be that of "),
+        ("10.250.13.9", "matches 2 machines: "),
+        ("10.250.13.9:6230", "may refer to "),
     ] {
         let error = machines.ensure(&behind(address), &wait).await.unwrap_err();
         assert_eq!(error.kind(), ErrorKind::InvalidInput, "{error}");
@@ -280,17 +288,14 @@ async fn a_server_with_other_cards_is_not_taken_for_one_that_works() {
     for (wanted, part) in [
         (
             line("srv2", other_card, "10.250.41.1"),
-            "other MAC addresses",
+            "different MAC addresses",
         ),
         (
             behind("https://10.250.41.1").mac_addresses([other_card]),
-            "other MAC addresses",
+            "different MAC addresses",
         ),
         (behind("10.250.41.1").hostname("srv2"), "is in use"),
-        (
-            behind("10.250.41.3").serial("chassis7"),
-            "another power controller",
-        ),
+        (behind("10.250.41.3").serial("chassis7"), "a different BMC"),
     ] {
         if wanted.serial.is_some() {
             with_serial(1);
@@ -299,7 +304,7 @@ async fn a_server_with_other_cards_is_not_taken_for_one_that_works() {
         assert_eq!(error.kind(), ErrorKind::InvalidInput, "{error}");
         assert!(error.message().contains("srv1 (Deployed)"), "{error}");
         assert!(error.message().contains(part), "{error}");
-        assert!(error.hint().unwrap().contains("`srv1`"), "{error}");
+        assert!(error.hint().unwrap().contains(" srv1"), "{error}");
     }
     let requests = testbed.history().requests();
     assert!(
@@ -328,7 +333,7 @@ async fn a_server_with_other_cards_is_not_taken_for_one_that_works() {
 async fn several_programs_enter_a_server_with_cards_once() {
     let (testbed, maas) = testbed().await;
     let (machines, wait) = (maas.machines(), WaitOptions::new());
-    // One program has added the server before the others ask whose the power controller is.
+    // One process adds the machine before the others look up its BMC address.
     let slow = FaultKind::Delay { ms: 200 };
     let power = Fault::new("GET", "*/machines/", slow.clone()).op("power_parameters");
     testbed.faults().order(power);

@@ -75,8 +75,8 @@ async fn what_cannot_be_kept_is_refused_before_anything_is_done() {
     let (testbed, maas) = testbed().await;
     let handle = maas.machine(maas.machines().find("node12").await.unwrap().system_id);
     for (disk, said) in [
-        ("sda", "the system is installed on"),
-        ("sdx", "has no disk `sdx`"),
+        ("sda", "the OS is installed on it"),
+        ("sdx", "has no disk \"sdx\""),
     ] {
         let error = handle.deploy(&keeping(disk)).await.unwrap_err();
         assert_eq!(error.kind(), ErrorKind::InvalidInput, "{error}");
@@ -86,11 +86,11 @@ async fn what_cannot_be_kept_is_refused_before_anything_is_done() {
     let own = user.machine(handle.system_id());
     let error = own.deploy(&keeping("sdb")).await.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::Forbidden, "{error}");
-    // A deployment that is refused gives the disk back.
+    // If MAAS rejects the deployment, the client adds the disk back.
     let unknown = keeping("sdb").distro_series("nonsense");
     let error = handle.deploy(&unknown).await.unwrap_err();
     assert!(
-        error.hint().unwrap().contains("lists `sdb` again"),
+        error.to_string().contains("disk \"sdb\" was added back"),
         "{error}"
     );
     let group = VolumeGroupDescription::new()
@@ -112,7 +112,7 @@ async fn what_cannot_be_kept_is_refused_before_anything_is_done() {
 }
 
 #[tokio::test]
-async fn a_machine_that_was_allocated_first_is_given_back() {
+async fn a_machine_that_was_allocated_first_is_released() {
     let (testbed, maas) = testbed().await;
     let wanted = DeployAny::new()
         .machines(MachineFilter::new().hostname(["node12"]))
@@ -133,7 +133,7 @@ async fn a_machine_that_was_allocated_first_is_given_back() {
 }
 
 #[tokio::test]
-async fn a_machine_that_another_program_took_meanwhile_is_left_alone() {
+async fn a_machine_that_another_process_allocated_meanwhile_is_not_released() {
     let (testbed, maas) = testbed().await;
     let handle = maas.machine(maas.machines().find("node12").await.unwrap().system_id);
     let late = Fault::new("POST", "*/machines/*", FaultKind::Delay { ms: 500 });
@@ -178,7 +178,7 @@ async fn a_disk_is_not_kept_beside_one_that_looks_the_same() {
     }
     let error = handle.deploy(&keeping("sdb")).await.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::InvalidInput, "{error}");
-    assert!(error.message().contains("`sdb` and `sda`"), "{error}");
+    assert!(error.message().contains("\"sdb\" and \"sda\""), "{error}");
     let machine = handle.get().await.unwrap();
     assert_eq!(
         (machine.status, disks(&machine)),

@@ -85,7 +85,7 @@ async fn partitions_are_told_apart_by_their_numbers() {
             filesystem.mount_point.clone().unwrap()
         });
         assert_eq!(places.collect::<Vec<_>>(), ["/one", "/two", "/three"]);
-        // The second one is to be formatted anew, which is number 216 of the region.
+        // Reformat the second partition, which has ID 216.
         let [first, second, third] =
             [None, Some(filesystem("ext4", "/two")), None].map(|filesystem| {
                 let mut partition = PartitionDescription::new().size(9_999_220_736);
@@ -261,7 +261,7 @@ async fn a_disk_is_found_by_what_it_says_of_itself() {
     let planned = machine.plan(&by_name).await.unwrap();
     let doubts = &planned[0].found_by_name;
     assert!(
-        doubts.len() == 1 && doubts[0].ends_with("write `serial: \"S-ONE\"`"),
+        doubts.len() == 1 && doubts[0].ends_with("use `serial: \"S-ONE\"`"),
         "{doubts:?}"
     );
     let by_serial = data(DiskDescription::new().name("data").serial("s-one "));
@@ -276,7 +276,7 @@ async fn a_disk_is_found_by_what_it_says_of_itself() {
     }
     // By its name it is another disk now.
     let error = machine.plan(&by_name).await.unwrap_err();
-    assert!(error.message().contains("`sdd` and `sdc`"), "{error}");
+    assert!(error.message().contains("\"sdd\" and \"sdc\""), "{error}");
 
     // What was described fits another machine of the kind, whose disks have other serial numbers.
     let mut of_a_kind = described.clone();
@@ -293,7 +293,7 @@ async fn a_disk_is_found_by_what_it_says_of_itself() {
         .clone_from(&described.disks.unwrap().last().unwrap().identity);
     let error = machine.plan(&half).await.unwrap_err();
     assert!(
-        error.message().contains("is not in the machine any more"),
+        error.message().contains("is no longer in the machine"),
         "{error}"
     );
 
@@ -302,14 +302,20 @@ async fn a_disk_is_found_by_what_it_says_of_itself() {
     let same = UpdateBlockDevice::new().serial("S-ONE");
     disks.update("sdc", &same).await.unwrap();
     let error = machine.plan(&by_serial).await.unwrap_err();
-    assert!(error.message().contains("both fit `data`"), "{error}");
+    assert!(
+        error.message().contains("match the entry \"data\""),
+        "{error}"
+    );
     // Also where another description takes one of them first.
     let beside = by_serial.clone().disks([
         DiskDescription::new().name("sdc"),
         DiskDescription::new().name("data").serial("S-ONE"),
     ]);
     let error = machine.plan(&beside).await.unwrap_err();
-    assert!(error.message().contains("both fit `data`"), "{error}");
+    assert!(
+        error.message().contains("match the entry \"data\""),
+        "{error}"
+    );
     testbed.stop().await;
 }
 
@@ -363,7 +369,7 @@ async fn no_program_undoes_what_another_has_done() {
 
 /// A program that fails puts back its own steps, and nothing that others have changed since.
 #[tokio::test]
-async fn only_untouched_things_are_put_back() {
+async fn rollback_preserves_changes_by_other_processes() {
     let (testbed, maas) = testbed().await;
     let machine = machine_with_twins(&maas).await;
     let before = machine.get().await.unwrap();
@@ -412,8 +418,8 @@ async fn only_untouched_things_are_put_back() {
     assert_eq!(after.tag_names, before.tag_names, "{error}");
     assert!(disk(&machine, "sdc").await.filesystem.is_some(), "{error}");
     assert!(disk(&machine, "sdd").await.partitions.is_empty(), "{error}");
-    let said = "except for what another program has changed since: ";
-    assert!(error.hint().unwrap().contains(said), "{error}");
+    let said = "rollback: the previous configuration was restored, except for changes by another process: ";
+    assert!(error.to_string().contains(said), "{error}");
     testbed.stop().await;
 }
 
@@ -440,5 +446,8 @@ async fn the_last_version_that_has_a_call_is_known() {
     assert_eq!(error.kind(), maas_client::ErrorKind::Gone);
     let warnings: Vec<String> = heard.try_iter().collect();
     assert_eq!(warnings.len(), 1, "{warnings:?}");
-    assert!(warnings[0].contains("up to MAAS 3.8"), "{warnings:?}");
+    assert!(
+        warnings[0].contains("not available after MAAS 3.8"),
+        "{warnings:?}"
+    );
 }

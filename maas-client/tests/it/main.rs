@@ -12,6 +12,7 @@ mod described;
 mod descriptions;
 mod disk_layouts;
 mod ensure;
+mod hints;
 mod hostile;
 mod keep_disks;
 mod layouts;

@@ -40,27 +40,27 @@ async fn an_object_of_another_kind_is_refused_before_anything_is_sent() {
         (
             "BootSources.delete",
             json!({"boot_source": object::<BootSourceSelection>(json!({"id": 1}))}),
-            "`boot_source` is a BootSourceSelection: a BootSource is expected",
+            "`boot_source` is a BootSourceSelection; expected a BootSource",
         ),
         (
             "Machines.list",
             json!({"zone": ["a", pool]}),
-            "`zone[1]` is a ResourcePool: a Zone is expected",
+            "`zone[1]` is a ResourcePool; expected a Zone",
         ),
         (
             "Machines.release_many",
             json!({"system_ids": [device]}),
-            "`system_ids[0]` is a Device: a Machine is expected",
+            "`system_ids[0]` is a Device; expected a Machine",
         ),
         (
             "MachineHandle.plan",
             json!({"system_id": "abcdef", "interfaces": [{"name": "eth0", "links": [{"mode": "auto", "subnet": vlan}]}]}),
-            "`interfaces[0].links[0].subnet` is a Vlan: a Subnet is expected",
+            "`interfaces[0].links[0].subnet` is a Vlan; expected a Subnet",
         ),
         (
             "Machines.list",
             json!({"interface_constraints": [{"label": "a", "subnet": vlan}]}),
-            "`interface_constraints[0].subnet` is a Vlan: a Subnet is expected",
+            "`interface_constraints[0].subnet` is a Vlan; expected a Subnet",
         ),
     ] {
         let error = call(name, given).await;
@@ -148,7 +148,7 @@ fn a_handle_is_named_by_the_key_that_it_wants() {
             "Vlans",
             "fabric",
             object::<Zone>(json!({"id": 1})),
-            "is a Zone: a Fabric is expected",
+            "is a Zone; expected a Fabric",
         ),
         (
             "MachineHandle",
@@ -160,13 +160,13 @@ fn a_handle_is_named_by_the_key_that_it_wants() {
             "MachineHandle",
             "system_id",
             json!(5),
-            "is a number: text is expected",
+            "must be text, not a number",
         ),
         (
             "BootSourceSelections",
             "boot_source",
             json!("x"),
-            "is text: a whole number is expected",
+            "must be an integer, not text",
         ),
     ] {
         let error = key_of::<Client>(class, name, given).unwrap_err();

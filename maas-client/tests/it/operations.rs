@@ -173,8 +173,8 @@ async fn a_description_that_does_not_fit_says_what_there_is() {
     );
     let error = handle.apply(&large).await.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::InvalidInput);
-    assert!(error.message().contains("`big`"), "{error}");
-    assert!(error.hint().unwrap().contains("sda (100 GB)"), "{error}");
+    assert!(error.message().contains("\"big\""), "{error}");
+    assert!(error.to_string().contains("disks: sda (100 GB)"), "{error}");
     // What is there must not be deleted for it.
     let before = handle.describe().await.unwrap();
     let partition = PartitionDescription::new().size(99_999_000_000);
@@ -184,7 +184,10 @@ async fn a_description_that_does_not_fit_says_what_there_is() {
             .partitions([partition.clone(), partition]),
     );
     let error = handle.apply(&crowded).await.unwrap_err();
-    assert!(error.message().contains("partitions of `sda`"), "{error}");
+    assert!(
+        error.message().contains("partitions do not fit on \"sda\""),
+        "{error}"
+    );
     assert_eq!(handle.describe().await.unwrap(), before);
     let dangling = MachineDescription::new().raids([RaidDescription::new()
         .name("md0")
@@ -193,7 +196,7 @@ async fn a_description_that_does_not_fit_says_what_there_is() {
     assert!(
         error
             .message()
-            .contains("`nvme0n1`, which is not described"),
+            .contains("\"nvme0n1\", which is neither on the machine nor in the description"),
         "{error}"
     );
     testbed.stop().await;
@@ -223,7 +226,7 @@ async fn a_machine_is_ensured_once() {
         (&again.system_id, again.unchanged),
         (&machine.system_id, true)
     );
-    // Its power controller tells as well as its card.
+    // The BMC address identifies the machine, even with a different NIC.
     let mut other_card = wanted.clone();
     other_card.mac_addresses = vec!["52:54:00:ee:02:99".to_owned()];
     let same = maas.machines().ensure(&other_card, &wait).await.unwrap();
@@ -455,7 +458,7 @@ async fn a_tag_for_machines_that_are_not_there_is_an_error() {
     let error = tags.update_nodes("ssd", &wrong).await.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::NotFound);
     let message = error.to_string();
-    assert!(message.contains("system id zzzzzz"), "{message}");
+    assert!(message.contains("system ID zzzzzz"), "{message}");
     let details = error.details().unwrap();
     assert_eq!(details["answer"]["added"], 2);
     assert_eq!(details["missing"], json!(["zzzzzz"]));
@@ -553,13 +556,13 @@ async fn an_image_is_uploaded_in_parts_and_once() {
         "{body}"
     );
 
-    // A proxy that lets no large body through.
+    // A proxy that rejects large request bodies.
     testbed
         .faults()
         .order(Fault::new("PUT", "*", FaultKind::Refuse));
     let ended = images.upload("custom/stuck", "amd64/generic", path, &options);
     let error = ended.await.unwrap_err();
-    assert!(error.message().contains("takes no more"), "{error}");
+    assert!(error.message().contains("the upload stalled"), "{error}");
     testbed.faults().clear();
     let missing = images
         .upload("custom/x", "amd64/generic", "/nowhere", &options)
@@ -667,10 +670,12 @@ async fn what_a_description_does_not_mention_stays() {
     handle.apply(&of(disk(&two))).await.unwrap();
     let smaller = of(disk(&[PartitionDescription::new().size(10_000_000_000)]));
     let refusal = handle.apply(&smaller).await.unwrap_err();
-    assert!(refusal.message().contains("`sdb-part2`"), "{refusal}");
+    assert!(refusal.message().contains("sdb-part2"), "{refusal}");
     assert_eq!(
         refusal.hint(),
-        Some("describe what is to stay, or say what goes: `remove: [\"sdb\"]`")
+        Some(
+            "add them to the description to keep them, or confirm the deletion with `remove: [\"sdb\"]`"
+        )
     );
     handle.apply(&smaller.remove(["sdb"])).await.unwrap();
     let machine = handle.get().await.unwrap();
@@ -708,7 +713,9 @@ async fn a_step_that_fails_after_all_leaves_the_machine_as_it_was() {
     assert!(details["done"].as_array().unwrap().len() > 2, "{details}");
     assert_eq!(details["different"], serde_json::json!([]));
     assert!(
-        error.hint().unwrap().contains("as it was before"),
+        error
+            .to_string()
+            .contains("rollback: the previous configuration was restored"),
         "{error}"
     );
     assert_eq!(handle.describe().await.unwrap(), before);
@@ -756,7 +763,7 @@ async fn no_condition_no_destruction() {
 }
 
 #[tokio::test]
-async fn whoever_waits_for_tests_learns_which_failed_and_why() {
+async fn waiting_for_tests_reports_which_failed_and_why() {
     let (testbed, maas) = testbed().await;
     let region = testbed.region();
     region.fail_test("node01", "memtester", "bit 3 is stuck\n", None);
@@ -773,13 +780,16 @@ async fn whoever_waits_for_tests_learns_which_failed_and_why() {
 }
 
 #[tokio::test]
-async fn nobody_waits_for_a_power_controller_that_there_is_not() {
+async fn waiting_for_manual_power_fails_immediately() {
     let (testbed, maas) = testbed().await;
     let handle = maas.machine(&maas.machines().find("node04").await.unwrap());
     let options = WaitOptions::new();
     let waiting = handle.wait_power(PowerState::On, &options);
     let error = waiting.await.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::FailedState);
-    assert!(error.message().contains("its power is manual"), "{error}");
+    assert!(
+        error.message().contains("its power type is `manual`"),
+        "{error}"
+    );
     testbed.stop().await;
 }

@@ -315,7 +315,7 @@ async fn the_recorded_list_arrives_whole_and_one_bad_machine_spoils_only_itself(
 
 /// MAAS says of each parameter of its power drivers whether it is secret.
 #[test]
-fn parameters_of_power_controllers_are_as_secret_as_the_region_says() {
+fn parameters_of_bmcs_are_as_secret_as_the_region_says() {
     let name = "op=describe_power_types";
     let exchanges = exchanges();
     let mut exchanges = exchanges.iter();

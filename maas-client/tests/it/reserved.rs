@@ -41,7 +41,7 @@ async fn maas_chooses_no_machine_of_a_pool() {
     let next = maas.machines().allocate(&any).await.unwrap();
     assert_ne!(next.system_id, cheapest.system_id);
 
-    // Whoever names it means it.
+    // A caller that selects the reserved machine explicitly gets it.
     for named in [
         AllocateOptions::new().tags(TAG),
         AllocateOptions::new().hostname(&cheapest.hostname),
@@ -74,7 +74,10 @@ async fn where_only_machines_of_pools_are_free_the_error_says_so() {
     let error = maas.machines().deploy_any(&deployment, &wait).await;
     let error = error.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::NoMatchingMachine, "{error}");
-    assert!(error.message().contains("reserved for a pool"), "{error}");
+    assert!(
+        error.message().contains("reserved for a machine pool"),
+        "{error}"
+    );
     let checks = maas.machines().check_deployment(&deployment).await.unwrap();
     let is_reserved = |code: &str| {
         checks

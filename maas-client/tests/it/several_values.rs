@@ -90,7 +90,7 @@ async fn a_vlan_is_named_by_its_tag_or_its_number() {
         .plan(&MachineDescription::new().vlans([unknown]))
         .await;
     let error = plan.unwrap_err();
-    assert!(error.hint().unwrap().contains("220 (number"), "{error}");
+    assert!(error.hint().unwrap().contains("220 (ID"), "{error}");
     testbed.stop().await;
 }
 

@@ -163,7 +163,10 @@ async fn a_gateway_timeout_leaves_a_post_in_doubt_and_repeats_a_get() {
         (error.kind(), error.attempts()),
         (ErrorKind::OutcomeUnknown, 1)
     );
-    assert!(error.hint().unwrap().contains("agent_name `c1`"), "{error}");
+    assert!(
+        error.hint().unwrap().contains("agent name \"c1\""),
+        "{error}"
+    );
     let error = client.machine("a").get().await.unwrap_err();
     assert_eq!(
         (error.kind(), error.attempts()),
@@ -429,7 +432,7 @@ async fn a_list_that_breaks_off_is_asked_for_again() {
 }
 
 #[tokio::test]
-async fn a_server_that_stops_in_the_middle_of_an_error_holds_nobody() {
+async fn a_server_that_stops_in_the_middle_of_an_error_does_not_block_the_caller() {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let url = format!("http://{}/MAAS", listener.local_addr().unwrap());
     tokio::spawn(async move {
@@ -484,7 +487,7 @@ async fn an_allocation_or_a_release_whose_answer_breaks_off_is_in_doubt() {
 }
 
 #[tokio::test]
-async fn a_port_where_nobody_listens_is_said_so() {
+async fn a_closed_port_is_reported() {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let url = format!("http://{}/MAAS", listener.local_addr().unwrap());
     drop(listener);
@@ -638,7 +641,7 @@ async fn older_servers_take_one_value_of_a_condition() {
     let error = machines.list(&one.zone(["a", "b"])).await.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::ServerTooOld);
     assert!(
-        error.message().contains("several values of `zone`"),
+        error.message().contains("several values for `zone`"),
         "{error}"
     );
 }

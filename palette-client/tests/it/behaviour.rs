@@ -4,6 +4,7 @@
 
 mod edits;
 mod gateways;
+mod hints;
 mod names;
 mod profiles;
 mod second_day;
@@ -408,9 +409,7 @@ async fn a_web_page_instead_of_an_answer_names_the_url_to_check() {
     let error = palette.tenant().whoami().await.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::Decode, "{error}");
     assert!(error.message().contains("Sign in"), "{error}");
-    let hint = error.hint().unwrap();
-    assert!(
-        hint.contains(testbed.palette_url().trim_end_matches('/')) && hint.contains("`/v1`"),
-        "{hint}"
-    );
+    let server = format!("; server: {}", testbed.palette_url().trim_end_matches('/'));
+    assert!(error.to_string().contains(&server), "{error}");
+    assert!(error.hint().unwrap().contains("`/v1`"), "{error}");
 }

@@ -48,7 +48,10 @@ fn the_environment_has_first_and_second_names() {
         );
     }
     let error = from_vars(&[("PALETTE_URL", "https://x")]).unwrap_err();
-    assert_eq!(error.message(), "the environment lacks PALETTE_API_KEY");
+    assert_eq!(
+        error.message(),
+        "missing from the environment: PALETTE_API_KEY"
+    );
     let error = from_vars(&[]).unwrap_err();
     assert!(error.message().contains("PALETTE_URL and PALETTE_API_KEY"));
 }
@@ -60,7 +63,7 @@ fn bad_options_say_what_is_wrong() {
         (build("", "key1"), "URL is empty"),
         (build("palette.example.com", "key1"), "no scheme"),
         (build("https://x", ""), "API key is empty"),
-        (build("https://x", "marked key"), "blanks"),
+        (build("https://x", "marked key"), "whitespace"),
         (
             Client::builder("https://x")
                 .header("ApiKey", "x")
@@ -161,7 +164,7 @@ async fn waiting_ends_when_the_cluster_is_running_and_healthy() {
         [
             "no status yet",
             "Provisioning (ControlPlaneNodeAdditionDone False: waiting for a machine)",
-            "Running, no health yet",
+            "Running, health not reported yet",
             "Running, UnHealthy",
         ]
     );

@@ -324,7 +324,7 @@ async fn a_project_is_looked_up_by_name_once_and_tenant_resources_go_without() {
         .await
         .unwrap_err();
     assert_eq!(error.kind(), ErrorKind::Scope);
-    assert!(error.message().contains("`nowhere`"), "{error}");
+    assert!(error.message().contains("\"nowhere\" not found"), "{error}");
 }
 
 #[tokio::test]
@@ -360,5 +360,8 @@ async fn a_changed_pool_keeps_what_this_version_does_not_know() {
         .await
         .unwrap_err();
     assert_eq!(error.kind(), ErrorKind::NotFound);
-    assert!(error.message().contains("it has workers"), "{error}");
+    assert!(
+        error.message().contains("node pools are: workers"),
+        "{error}"
+    );
 }

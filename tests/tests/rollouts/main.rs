@@ -138,7 +138,7 @@ fn the_preview_says_what_cluster_api_did() {
 
 /// A cluster of the engine's as Cluster API would change it, and one of Palette's when somebody asks for Cluster API's rules by name.
 #[test]
-fn whoever_manages_a_cluster_cluster_api_changes_it_in_one_way() {
+fn cluster_api_rollouts_do_not_depend_on_the_cluster_manager() {
     for (file, recording) in Recording::all() {
         let start = &recording.start;
         let change = Some(recorded(&file, start)).filter(|_| file != "16-delete");

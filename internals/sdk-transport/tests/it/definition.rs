@@ -169,41 +169,50 @@ fn what_does_not_fit_is_named_in_plain_words() {
     for (given, said) in [
         (
             json!({"partt": "a"}),
-            "there is no `partt`; did you mean `part`?",
+            "unknown field `partt`; did you mean `part`?",
         ),
-        (json!({"part": 3}), "`part` is a number: text is expected"),
+        (json!({"part": 3}), "`part` must be text, not a number"),
         (
             json!({"part": ["a", null]}),
-            "`part[1]` is null: text is expected",
+            "`part[1]` must be text, not null",
         ),
         (
             json!({"part": {"id": 3}}),
-            "`part` is an object without `name`: a Part is expected",
+            "`part` is an object without `name`; expected a Part",
         ),
         (
             json!({"min_size": -1}),
-            "`min_size` is a number: a whole number of 0 or more is expected",
+            "`min_size` must be a non-negative integer, not a number",
         ),
-        (json!({"min_size": "many"}), "`min_size` is text"),
+        (
+            json!({"min_size": "many"}),
+            "`min_size` must be a non-negative integer, not text",
+        ),
         (
             json!({"mood": "clam"}),
-            "`mood`: there is no `clam`; did you mean `calm`?",
+            "`mood`: unknown value `clam`; did you mean `calm`?",
         ),
         (
             json!({"mood": true}),
-            "`mood` is true or false: a name is expected",
+            "`mood` must be a name, not a boolean",
         ),
         (
             json!({"part": null}),
-            "`part` is null: leave it out or give `ANY` if anything will do",
+            "`part` is null; omit it or pass `ANY` to match any value",
         ),
         (json!({"part": ""}), "`part` is empty"),
         (json!({"label": " "}), "`label` is empty"),
-        (json!({"part": [""]}), "`part` has an empty text"),
-        (json!({"part": ["a", " \t"]}), "`part` has an empty text"),
-        (json!({"part": "a,"}), "`part` has an empty text"),
-        (json!({"not_part": [""]}), "`not_part` has an empty text"),
-        (json!({"mood": [""]}), "`mood` has an empty text"),
+        (json!({"part": [""]}), "`part` contains an empty string"),
+        (
+            json!({"part": ["a", " \t"]}),
+            "`part` contains an empty string",
+        ),
+        (json!({"part": "a,"}), "`part` contains an empty string"),
+        (
+            json!({"not_part": [""]}),
+            "`not_part` contains an empty string",
+        ),
+        (json!({"mood": [""]}), "`mood` contains an empty string"),
     ] {
         let error = list(given.clone()).unwrap_err().to_string();
         assert!(error.contains(said), "{given}: {error}");
@@ -245,7 +254,7 @@ fn values_go_to_their_places_in_a_body() {
         (
             Create::new().parts([part("a"), part("")]),
             "s",
-            "`parts[1].name` is empty: a value is required",
+            "`parts[1].name` must not be empty",
         ),
         (
             Create::new().parts(["a", "b", "c"].map(part)),
@@ -253,8 +262,8 @@ fn values_go_to_their_places_in_a_body() {
             "`parts` has more than two",
         ),
         (Create::new(), "", "`shelf` is ``"),
-        (Create::new(), "../users", "cannot stand in a path"),
-        (Create::new(), "a//b", "cannot stand in a path"),
+        (Create::new(), "../users", "is not valid in a URL path"),
+        (Create::new(), "a//b", "is not valid in a URL path"),
     ] {
         let error = create(&options, shelf).err().unwrap().to_string();
         assert!(error.contains(said), "{error}");

@@ -143,7 +143,7 @@ async fn tunnel_to(port: u16) -> (String, mpsc::UnboundedReceiver<String>) {
 }
 
 #[tokio::test]
-async fn a_certificate_nobody_trusts_is_refused_with_a_hint() {
+async fn an_untrusted_certificate_is_rejected_with_a_hint() {
     let (port, _) = serve("localhost").await;
     let error = get(&format!("https://localhost:{port}/"), TlsOptions::new())
         .await
@@ -198,7 +198,7 @@ async fn a_given_certificate_holds_for_its_own_names_and_time() {
         (
             serve_alone(&["maas.example"], |_| {}).await,
             "only valid for",
-            "server name",
+            "the hostname in the server's certificate",
         ),
         (
             serve_alone(&[], |_| {}).await,

@@ -179,9 +179,7 @@ async fn a_service_that_is_not_ready_says_what_to_do() {
     );
     assert_eq!(
         error.hint(),
-        Some(
-            "the service is not ready; what is safe to repeat was repeated, so wait before you try again"
-        )
+        Some("wait for the server to become available, then try again")
     );
 }
 
@@ -321,8 +319,11 @@ async fn an_error_whose_body_never_ends_is_told_by_its_status() {
 async fn a_list_may_neither_fall_silent_nor_go_on_for_ever() {
     let head = b"HTTP/1.1 200 OK\r\ncontent-length: 99999\r\n\r\n[1";
     for (drip, said) in [
-        (b"".as_slice(), "the server sent nothing for 200 ms"),
-        (b" ", "no complete answer within 1.2 s"),
+        (
+            b"".as_slice(),
+            "timed out: the server sent no data for 200ms",
+        ),
+        (b" ", "timed out after 1.2s waiting for a complete response"),
     ] {
         let base = endless(head, drip).await;
         let client = client_with(&base, |options| options.retry = RetryPolicy::never())
@@ -355,7 +356,9 @@ async fn a_call_for_which_no_place_comes_free_says_so() {
     assert_eq!(error.kind(), ErrorKind::Timeout);
     assert!(error.is_retryable(), "nothing was sent: {error}");
     assert!(
-        error.message().contains("`max_in_flight` allows (1)"),
+        error
+            .message()
+            .contains("`max_in_flight` limit of 1 was reached"),
         "{error}"
     );
 }
@@ -385,7 +388,7 @@ async fn no_time_at_all_is_refused() {
     let error = client(base).execute(&call).await.unwrap_err();
     assert_eq!(
         error.to_string(),
-        "INVALID_INPUT: thing.do: the timeout must be more than 0"
+        "INVALID_INPUT: thing.do: the timeout must be greater than 0"
     );
 }
 
@@ -407,7 +410,7 @@ async fn elements_come_each_once_although_the_list_is_asked_for_again() {
 }
 
 #[tokio::test]
-async fn a_mended_cause_is_tried_once_more_and_only_once() {
+async fn a_corrected_request_is_retried_exactly_once() {
     let server = MockServer::start().await;
     Mock::given(any())
         .respond_with(ResponseTemplate::new(401))
@@ -583,7 +586,8 @@ async fn a_post_whose_answer_cannot_be_read_is_in_doubt() {
         .unwrap_err();
     assert_eq!(error.kind(), ErrorKind::Decode);
     assert!(error.message().contains("web page"), "{error}");
-    assert!(error.hint().unwrap().contains(&server.uri()), "{error}");
+    let evidence = format!("; server: {}", server.uri());
+    assert!(error.to_string().contains(&evidence), "{error}");
     let small = client_with(&server.uri(), |options| options.limits.max_body = 3);
     let error = small.execute(&call("POST", &url)).await.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::OutcomeUnknown);
@@ -651,7 +655,7 @@ async fn a_dropped_call_leaves_a_log_of_what_it_has_changed() {
     let left = log.interrupt("thing.make").unwrap();
     assert_eq!(
         left.to_string(),
-        "OUTCOME_UNKNOWN: thing.make: interrupted; carried out by then: thing.done; sent, and perhaps carried out: thing.slow"
+        "OUTCOME_UNKNOWN: thing.make: interrupted; completed: thing.done; may have taken effect: thing.slow"
     );
     assert_eq!(
         left.details(),

@@ -71,14 +71,11 @@ async fn a_gateway_is_made_renamed_updated_and_deleted() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_gateway_that_clusters_need_stays() {
+async fn a_gateway_in_use_can_be_deleted_after_migrating_its_clusters() {
     let (testbed, palette) = testbed().await;
     running(&testbed, &palette).await;
-    let error = palette
-        .gateway(testbed.palette().gateway_uid())
-        .delete()
-        .await
-        .unwrap_err();
+    let old = testbed.palette().gateway_uid();
+    let error = palette.gateway(&old).delete().await.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::StateConflict);
     assert!(error.message().contains("c1"), "{error}");
     assert!(
@@ -88,6 +85,28 @@ async fn a_gateway_that_clusters_need_stays() {
             .await
             .is_ok()
     );
+
+    assert!(error.hint().unwrap().contains("`migrate()`"), "{error}");
+    let gateways = palette.gateways();
+    let code = gateways.pairing_code().await.unwrap();
+    let manifest = gateways.manifest(&code).await.unwrap();
+    testbed.palette().apply_manifest(manifest.expose());
+    let found = gateways.list().await.unwrap();
+    let mut uids = found.iter().map(|gateway| &gateway.metadata.uid);
+    let new = uids.find(|uid| **uid != old).unwrap();
+    let gateway = palette.gateway(new);
+    let account = GatewayAccountOptions::new()
+        .name("edge")
+        .credentials(maas(&testbed));
+    gateway.create_account(&account).await.unwrap();
+    let config = GatewayConfigOptions::new()
+        .domain("maas")
+        .resource_pool("default")
+        .size(1);
+    gateway.create_config(&config).await.unwrap();
+    gateway.wait_running(&wait()).await.unwrap();
+    gateways.migrate(&old, new).await.unwrap();
+    palette.gateway(&old).delete().await.unwrap();
     testbed.stop().await;
 }
 

@@ -21,7 +21,7 @@ async fn clusters_accounts_and_profiles_are_named_by_their_names() {
 
     let error = palette.cluster("c3").get().await.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::NotFound);
-    assert!(error.to_string().contains("there are `c1`"), "{error}");
+    assert!(error.to_string().contains("use one of: \"c1\""), "{error}");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

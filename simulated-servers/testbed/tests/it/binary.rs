@@ -78,7 +78,7 @@ fn it_says_what_is_wrong() {
     assert_eq!(output.status.code(), Some(1));
     let text = String::from_utf8_lossy(&output.stderr).into_owned();
     assert!(
-        text.contains("the speed 0 is not a positive number"),
+        text.contains("invalid speed 0: use a positive number"),
         "{text}"
     );
     let output = testbed(&["--start", "yesterday"]).output().expect("ends");

@@ -370,7 +370,7 @@ async fn an_aborted_deployment_ends_allocated_and_never_deploys() {
 }
 
 #[tokio::test]
-async fn addresses_are_taken_once_and_given_back() {
+async fn addresses_are_allocated_once_and_released() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let free = async || {

@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 use testbed::{Fault, FaultKind, Testbed};
 
 #[tokio::test]
-async fn a_machine_is_allocated_deployed_and_given_back_on_simulated_time() {
+async fn a_machine_is_allocated_deployed_and_released_on_simulated_time() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let mut changes = testbed.region().subscribe();

@@ -13,7 +13,7 @@ const PUT: Method = Method::PUT;
 
 /// `models/partition.py`, `models/partitiontable.py` and `models/signals/partitions.py`.
 #[tokio::test]
-async fn partitions_are_numbered_anew_and_the_last_one_takes_the_table_along() {
+async fn partitions_are_renumbered_and_the_last_one_takes_the_table_along() {
     let testbed = start().await;
     let machine = Machine::new(&testbed, "node03");
     let partitions = "blockdevices/sdb/partitions/";

@@ -442,7 +442,10 @@ async fn a_deletion_waits_for_a_key_that_maas_accepts() {
     let events = console
         .get(&format!("/v1/events/components/spectrocluster/{cluster}"))
         .await;
-    assert!(events.to_string().contains("is not accepted"), "{events}");
+    assert!(
+        events.to_string().contains("MAAS rejected the API key"),
+        "{events}"
+    );
     console
         .until("Deleted", async |console| {
             console.state(&cluster).await == "Deleted"

@@ -128,7 +128,10 @@ async fn a_profile_that_was_only_downloaded_can_be_applied() {
         .refused(Method::PATCH, &format!("{path}/profiles"), Some(back))
         .await;
     assert_eq!(code, "K8sUpgradeNotSupported");
-    assert!(message.contains("cannot go back from 1.33.4"), "{message}");
+    assert!(
+        message.contains("cannot be downgraded from 1.33.4"),
+        "{message}"
+    );
 }
 
 #[tokio::test]
