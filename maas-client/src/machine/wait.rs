@@ -7,7 +7,9 @@ use std::{
 };
 
 use jiff::Timestamp;
-use sdk_transport::{Error, ErrorKind, Observation, WaitOptions, definition::calls};
+use sdk_transport::{
+    Error, ErrorKind, Observation, Suggestion, WaitOptions, definition::calls, message,
+};
 use tokio::sync::Mutex;
 
 use super::{Diagnosis, Machine, MachineHandle, NodeStatus, PowerState};
@@ -177,9 +179,9 @@ impl MachineHandle {
                 Verdict::Reached => Observation::Reached(machine),
                 Verdict::Pending => Observation::Pending { state },
                 Verdict::Failed => {
-                    let found = self.diagnosis(&machine).await;
-                    let reason = found.to_string();
-                    *diagnosis.lock().await = Some(found);
+                    *diagnosis.lock().await = Some(self.diagnosis(&machine).await);
+                    // The reason becomes an evidence line, which keeps the message short.
+                    let reason = String::new();
                     Observation::Failed { state, reason }
                 }
             })
@@ -188,9 +190,13 @@ impl MachineHandle {
         let waiter = self.client.waiter(&options, subject).waiting_for(goal);
         let ended = named(waiter.wait(poll)).await;
         match (ended, diagnosis.into_inner()) {
-            (Err(error), Some(found)) => {
-                Err(error.with_details(serde_json::to_value(found).unwrap_or_default()))
-            }
+            (Err(error), Some(found)) => Err(error
+                .with_evidence("cause", self.client.redact(&found.to_string()))
+                .with_hint(message![
+                    "see the machine's script output and recent events with ",
+                    Suggestion::call_on("machine", "diagnose")
+                ])
+                .with_details(serde_json::to_value(found).unwrap_or_default())),
             (ended, _) => ended,
         }
     }

@@ -580,8 +580,8 @@ async fn waiting_ends_with_the_servers_reason() {
     );
     assert!(
         error
-            .message()
-            .contains("Failed deployment: Node installation failure: no DHCP answer"),
+            .to_string()
+            .contains("Failed deployment; cause: Node installation failure: no DHCP answer"),
         "{error}"
     );
 }

@@ -226,7 +226,7 @@ async fn a_reason_out_of_the_events_tells_no_secret() {
         .wait_deployed(&wait())
         .await
         .unwrap_err();
-    assert!(error.message().contains("refused"), "{error}");
+    assert!(error.to_string().contains("refused"), "{error}");
     search_error(&error, "the reason of a wait");
 }
 

@@ -135,7 +135,10 @@ pub(crate) async fn describe_test_failure(
 ) -> Result<String, Error> {
     let handle = ctx.maas.machine(&machine.system_id);
     match handle.wait_tested(&WaitOptions::new()).await {
-        Err(error) if error.kind() == ErrorKind::FailedState => Ok(error.message().to_owned()),
+        Err(error) if error.kind() == ErrorKind::FailedState => Ok(match error.evidence() {
+            [(_, cause), ..] => format!("{}: {cause}", error.message()),
+            [] => error.message().to_owned(),
+        }),
         other => other.map(|machine| machine.status_name),
     }
 }
