@@ -1,4 +1,4 @@
-// Whoever has agreed to a preview gets that, or nothing.
+// A run with an approved preview makes only the changes in that preview.
 import assert from 'node:assert/strict';
 import { after, afterEach, before, beforeEach, test } from 'node:test';
 
@@ -48,7 +48,7 @@ test('a limit ends a call that would cost a whole pool', async () => {
   assert.equal(await count(), 1);
 });
 
-test('no other server is serviced or given back', async () => {
+test('no other machine is restarted or released', async () => {
   await driver.apply(pools(1));
   const what = { allowPowerCut: true };
   const [deletion, service] = [await driver.previewDelete(pools(1)), await driver.previewService(pools(1), what)];
@@ -77,13 +77,13 @@ test('a cluster is held to its previews', async () => {
 test('what is no agreement is no limit, and refused', async () => {
   const impossible = await driver.preview(pools(500));
   for (const [agreed, message] of [
-    [impossible, /`agreed` has no agreement/],
-    [impossible.agreement, /`agreed` has no agreement/],
-    ['plan.json', /`agreed.*expected a preview or its `agreement`/],
-    [[await driver.preview(pools(1))], /`agreed.*expected a preview or its `agreement`/],
-    [await driver.preview(pools(2)), /another document/],
+    [impossible, /`agreed` does not contain a saved plan/],
+    [impossible.agreement, /`agreed` does not contain a saved plan/],
+    ['plan.json', /`agreed.*\n  hint: pass a preview or its `agreement`/],
+    [[await driver.preview(pools(1))], /`agreed.*\n  hint: pass a preview or its `agreement`/],
+    [await driver.preview(pools(2)), /a different version of the document/],
   ]) await assert.rejects(driver.apply(pools(1), { agreed }), { code: 'INVALID_INPUT', message });
   for (const maxLost of [undefined, null, 'many', -1, 0.5]) await assert.rejects(driver.apply(pools(1), { maxLost }), /`maxLost`.*a count such as 5/);
-  await assert.rejects(driver.delete('lab', { maxLost: 1 }), /`maxLost` is no option here/);
+  await assert.rejects(driver.delete('lab', { maxLost: 1 }), /unknown option `maxLost`/);
   assert.equal((await client.machines.list({ agent_name: 'palette-maas.lab' })).length, 0);
 });

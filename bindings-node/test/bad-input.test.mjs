@@ -37,25 +37,25 @@ describe('arguments and options', () => {
   cyclic.self = cyclic;
   for (const [name, run, pattern] of [
     ['no name', (c) => c.zones.get(), /`zone` is missing/],
-    ['null for a name', (c) => c.zones.get(null), /`zone` is null: text/],
-    ['a number for a name', (c) => c.zones.get(3), /`zone` is a number: text/],
+    ['null for a name', (c) => c.zones.get(null), /`zone` must be text, not null/],
+    ['a number for a name', (c) => c.zones.get(3), /`zone` must be a name, not a number\n  hint: use "zone-b"/],
     ['no system id', async (c) => c.machine(undefined), /`system_id` is undefined/],
     ['another object than a machine', async (c) => c.machine({ name: 'zone-a' }), /`system_id` is an object without `system_id`/],
     ['another object than a zone', (c) => c.zones.get({ system_id: 'p77gwg' }), /`zone`.*without `name`.*Zone/],
-    ['a variable that is not set', (c) => c.machines.list({ owner: undefined }), /`owner` is undefined.*leave it out/],
-    ['one in a filter within options', (c) => c.machines.checkDeployment({ machines: { owner: undefined } }), /`owner` is undefined.*leave it out/],
+    ['a variable that is not set', (c) => c.machines.list({ owner: undefined }), /`owner` is undefined\n  hint: omit it/],
+    ['one in a filter within options', (c) => c.machines.checkDeployment({ machines: { owner: undefined } }), /`owner` is undefined\n  hint: omit it/],
     ['one in a condition of an interface', (c) => c.machines.allocate({ interface_constraints: [{ label: 'nic0', vid: 10, space: undefined }] }), /`interface_constraints\[0\]\.space` is undefined/],
-    ['null in a filter', (c) => c.machines.list({ owner: null }), /`owner` is null.*leave it out/],
+    ['null in a filter', (c) => c.machines.list({ owner: null }), /`owner` is null; omit it/],
     ['no machine to allocate', (c) => c.machines.allocate({ system_id: [] }), /`system_id` is an empty list/],
-    ['a list for options', (c) => c.machines.list(['ready']), /object.*not a list/],
-    ['a data field among the options of the call', (c) => c.machine('p77gwg').deploy({}, { user_data: 'x' }), /no `user_data`/],
+    ['a list for options', (c) => c.machines.list(['ready']), /object.*not an array/],
+    ['a data field among the options of the call', (c) => c.machine('p77gwg').deploy({}, { user_data: 'x' }), /unknown field `user_data`/],
     ['an empty name', (c) => c.zones.get(''), /zone\.get/],
-    ['a misspelt filter', (c) => c.machines.list({ poool: 'x' }), /`poool`.*did you mean `pool`/],
-    ['a misspelt value', (c) => c.machines.list({ status: 'redy' }), /`status`.*`redy`.*did you mean `ready`/],
+    ['a misspelt filter', (c) => c.machines.list({ poool: 'x' }), /`poool`\n  hint: did you mean `pool`/],
+    ['a misspelt value', (c) => c.machines.list({ status: 'redy' }), /`status`.*`redy`\n  hint: did you mean `ready`/],
     ['text for a filter', (c) => c.machines.list('ready'), /object/],
     ['a number below zero', (c) => c.machines.list({ min_cpu: -1 }), /`min_cpu`/],
-    ['a cycle', (c) => c.machines.list(cyclic), /plain data/],
-    ['a BigInt', (c) => c.machines.list({ min_cpu: 1n }), /plain data/],
+    ['a cycle', (c) => c.machines.list(cyclic), /a circular reference, which cannot be converted to JSON/],
+    ['a BigInt', (c) => c.machines.list({ min_cpu: 1n }), /a BigInt, which cannot be converted to JSON/],
     ['NaN', (c) => c.machines.list({ min_cpu: NaN }), /`min_cpu`.*NaN/],
     ['a misspelt call option', (c) => c.zones.list({ timeuotMs: 3 }), /did you mean `timeoutMs`/],
     ['a misspelt signal', (c) => c.zones.list({ signl: AbortSignal.abort() }), /did you mean `signal`/],
@@ -82,7 +82,7 @@ describe('arguments and options', () => {
     assert.equal((await client.machines.list(undefined, undefined)).length, 39);
     assert.equal((await client.zones.create('az7', { description: undefined })).description, '');
     await client.zones.delete('az7');
-    assert.deepEqual([...(await client.machines.list({ hostname: [] }))], [], 'an empty list lets nothing through');
+    assert.deepEqual([...(await client.machines.list({ hostname: [] }))], [], 'an empty list matches nothing');
   });
 
   test('settings of a client', () => {
@@ -149,7 +149,7 @@ describe('arguments and options', () => {
     ]) {
       assert.throws(run, InvalidInputError);
     }
-    assert.throws(() => lifecycle.validate({ clusterz: [] }), { name: 'RefusedError', code: 'E_UNKNOWN_FIELD', message: /did you mean clusters/ });
+    assert.throws(() => lifecycle.validate({ clusterz: [] }), { name: 'RefusedError', code: 'E_UNKNOWN_FIELD', message: /did you mean `clusters`/ });
   });
 
   test('a secret in the wrong place is not repeated', async () => {
@@ -222,7 +222,7 @@ describe('servers and moments', () => {
     await once(silent, 'listening');
     const client = new maas.Client({ url: `http://127.0.0.1:${silent.address().port}/MAAS`, apiKey: KEY, maxAttempts: 1 });
     const began = Date.now();
-    await assert.rejects(client.whoami({ timeoutMs: 200 }), { name: 'TimeoutError', code: 'TIMEOUT', message: /200 ms/ });
+    await assert.rejects(client.whoami({ timeoutMs: 200 }), { name: 'TimeoutError', code: 'TIMEOUT', message: /timed out after 200ms/ });
     assert.ok(Date.now() - began < 3000);
     client.close();
     silent.close();
@@ -240,7 +240,7 @@ describe('servers and moments', () => {
     client.close();
     client.close();
     for (const closed of [client, logged]) {
-      await assert.rejects(closed.zones.list(), { name: 'InvalidInputError', message: /closed.*new one/ });
+      await assert.rejects(closed.zones.list(), { name: 'InvalidInputError', message: /closed\n  hint: create a new client/ });
     }
   });
 

@@ -48,7 +48,7 @@ test('MAAS is asked', async () => {
     const wanted = await example();
     assert.ok((await check(wanted, client)).ok);
     wanted.domain = 'lab.tset';
-    assert.match(`${await check(wanted, client)}`, /MAAS has no DNS domain lab.tset/);
+    assert.match(`${await check(wanted, client)}`, /DNS domain "lab\.tset" does not exist in MAAS/);
   } finally {
     await bed.stop();
   }

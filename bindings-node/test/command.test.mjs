@@ -16,7 +16,7 @@ test('it is the same command', () => {
   assert.match(run('--version').stdout, /^palette-maas /);
   const wrong = run('stauts');
   assert.equal(wrong.status, 1);
-  assert.match(wrong.stderr, /'status'/);
+  assert.match(wrong.stderr, /hint: try `status`/);
 });
 
 test('it reads the servers of the environment, and Ctrl-C ends it', async () => {

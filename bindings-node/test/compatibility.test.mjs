@@ -45,7 +45,7 @@ describe('against a simulated region', () => {
     }
   });
 
-  test('`ANY` lets everything through, `undefined` is refused', async () => {
+  test('`ANY` matches everything, and `undefined` is rejected', async () => {
     const all = await client.machines.list();
     assert.equal((await client.machines.list({ owner: ANY, pool: ANY })).length, all.length);
     for (const owner of [undefined, null]) await assert.rejects(client.machines.list({ owner }), { code: 'INVALID_INPUT', message: /`ANY`/ });

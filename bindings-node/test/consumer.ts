@@ -18,6 +18,15 @@ export async function ready(client: Client): Promise<string[]> {
   return machines.filter((machine) => machine.status === 'Ready').map((machine) => machine.hostname);
 }
 
+export async function secretKeys(key: Secret, machines: maas.Client, clusters: palette.Client): Promise<void> {
+  new maas.Client('http://maas.example:5240/MAAS', await machines.logIn('admin', key));
+  new maas.Client({ apiKey: key });
+  new palette.Client('https://palette.example.com', key);
+  new palette.Client({ apiKey: key });
+  new Driver(machines, clusters, { maasApiKey: key });
+  await clusters.cloudAccounts.create({ name: 'lab', gateway_uid: 'uid', credentials: { endpoint: 'url', api_key: key } });
+}
+
 export async function whole(): Promise<void> {
   await using bed = await start({ speed: 1000 });
   const client = new maas.Client({ url: bed.maasUrl, apiKey: bed.maasApiKey, clock: bed.clock, connectTimeoutMs: 500 });

@@ -12,7 +12,7 @@ describe('deploying', () => {
   });
   after(() => bed.stop());
 
-  test('so many machines, or a word on those that are missing', async () => {
+  test('deploys the requested number of machines, or reports how many are missing', async () => {
     await bed.failNextDeploy('node01', 'no DHCP answer');
     const deployment = { distro_series: 'jammy' };
     const done = await client.machines.deploy(2, { machines: { hostname: ['node01', 'node02', 'node03'] }, deployment, at_once: 1 });
@@ -22,7 +22,7 @@ describe('deploying', () => {
     const machines = { hostname: ['node04', 'static-deployed'] };
     await assert.rejects(client.machines.deploy(2, { machines, deployment }), (error) => {
       assert.equal(error.code, 'NO_MATCHING_MACHINE');
-      assert.match(error.message, /1 of 2 machines are deployed/);
+      assert.match(error.message, /deployed only 1 of 2 machines/);
       assert.equal(error.details.missing, 1);
       assert.deepEqual(error.details.machines.map((machine) => machine.hostname), ['node04']);
       return true;
@@ -35,6 +35,6 @@ describe('deploying', () => {
     await machine.deploy({ user_data: 'packages: [htop]\n' });
     const { name, message } = await warned;
     assert.equal(name, 'PaletteMaasWarning');
-    assert.match(message, /`user_data` begins like nothing that cloud-init knows/);
+    assert.match(message, /`user_data` has no recognized header/);
   });
 });

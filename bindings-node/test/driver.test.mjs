@@ -45,12 +45,12 @@ describe('documents', () => {
     await assert.rejects(driver.create(copy), /cluster\.yaml:\d+:\d+ \/workers\/0\/size/);
     for (const ask of [driver.create, driver.preflight]) {
       await assert.rejects(ask.call(driver, 'cluster.yaml'), /ClusterDocument\.read/);
-      await assert.rejects(ask.call(driver, ClusterDocument.read('cluster.yaml')), /promise of one/);
-      await assert.rejects(ask.call(driver, document, { timeout: 5 }), /`timeout`.*`signal`/);
+      await assert.rejects(ask.call(driver, ClusterDocument.read('cluster.yaml')), /expected a ClusterDocument, not a promise/);
+      await assert.rejects(ask.call(driver, document, { timeout: 5 }), /unknown option `timeout`\n  hint: .*`signal`/);
     }
     await assert.rejects(driver.update(document, { aprove: true }), /aprove/);
     await assert.rejects(driver.update({ ...document, workers: undefined }), /\/workers is undefined/);
-    await assert.rejects(driver.guideGateway(), /`ask` is no function/);
+    await assert.rejects(driver.guideGateway(), /`ask` must be a function/);
     await assert.rejects(driver.delete(''), /name of a cluster/);
     await assert.rejects(driver.forceDelete('x'), /`reason` is missing/);
     assert.throws(() => new ClusterDocument('cluster.yaml'), /ClusterDocument\.read/);
@@ -65,7 +65,7 @@ describe('documents', () => {
 
 test('a driver takes a client of MAAS and one of Palette', () => {
   const client = new maas.Client('http://127.0.0.1:1/MAAS', 'a:b:c');
-  assert.throws(() => new Driver(client, client), { code: 'INVALID_INPUT', message: /MAAS and a client of Palette/ });
+  assert.throws(() => new Driver(client, client), { code: 'INVALID_INPUT', message: /a MAAS client and a Palette client/ });
   const other = new palette.Client('http://127.0.0.1:1', 'key');
   assert.throws(() => new Driver(client, other, { interval: 5 }), /`interval`/);
   client.close();
@@ -105,7 +105,7 @@ describe('on a testbed', () => {
     wanted.workers[0].size = 3;
     const preview = await driver.previewUpdate(wanted);
     assert.deepEqual(preview.changes.map((change) => change.pool), ['workers']);
-    assert.match(`${preview.plan}`, /^Plan by cluster_api: feasible/);
+    assert.match(`${preview.plan}`, /^Plan \(Cluster API rules\): feasible/);
     assert.deepEqual(Object.keys(preview.plan).filter((key) => typeof preview.plan[key] === 'function'), []);
     const updated = await driver.update(wanted);
     assert.deepEqual(updated.comparison.observed.new_nodes, { 'edge-lab/workers': 1 });
@@ -132,7 +132,7 @@ describe('on a testbed', () => {
     const preview = await driver.preview(again);
     assert.deepEqual(preview.replaces.toSorted(), applied.look.nodes.map((node) => node.name).toSorted());
     assert.equal(preview.needs_approval, true);
-    assert.match(`${preview}`, /^5 of 5 nodes of edge-lab will be replaced, 1 at a time in each pool; /);
+    assert.match(`${preview}`, /^Cluster edge-lab .*(\(one at a time\).*){2}Plan: 0 nodes to add, 5 to replace, 0 to remove\./s);
 
     const { state, nodes } = await driver.status('edge-lab');
     assert.deepEqual([state, nodes.length], ['Running', applied.look.nodes.length]);
@@ -158,7 +158,7 @@ describe('on a testbed', () => {
     })();
     await assert.rejects(watching, (error) => {
       assert.deepEqual([error.name, error.code, error.cause.message], ['AbortError', 'ABORT_ERR', 'enough']);
-      assert.match(error.message, /create was stopped.*\ncluster edge-lab .*: `delete` gives it back/);
+      assert.match(error.message, /create was stopped.*\ncluster edge-lab .*: to delete it and release its machines, use `delete`/);
       assert.ok(error.created.some((resource) => resource.kind === 'cluster'));
       return true;
     });
@@ -173,7 +173,7 @@ describe('on a testbed', () => {
     await assert.rejects(async () => {
       for await (const event of driver.create(document)) if (event.kind === 'created') throw new RangeError('mine');
     }, { message: 'mine' });
-    assert.match((await warned).message, /create was stopped before its end\. It leaves:\n/);
+    assert.match((await warned).message, /create was stopped before it finished\. Current state:\n/);
   });
 
   test('an operation that is stopped while the loop is busy does not look like a success', async () => {

@@ -20,7 +20,7 @@ describe('on simulated servers', () => {
     for (const machine of await client.machines.list({ status: maas.MachineStatus.Ready })) assert.equal(machine.status, maas.MachineStatus.Ready);
   });
 
-  test('what every call takes may stand among its own options', async () => {
+  test('common call options can be passed with the options of the method', async () => {
     const [machine] = await client.machines.list({ timeoutMs: 30_000, status: 'Ready' });
     assert.equal(machine.status, 'Ready');
     const signal = AbortSignal.abort(new Error('enough'));
@@ -66,7 +66,7 @@ describe('on simulated servers', () => {
     const cluster = new ClusterDocument({ name: 'edge', domain: 'maas', control_plane: { size: 1 } });
     cluster.workers.push({ name: 'w', size: 1 });
     assert.throws(() => new ClusterDocument(null), { code: 'INVALID_INPUT' });
-    await assert.rejects(new Driver(client, new palette.Client()).check(cluster), { code: 'INVALID_INPUT', message: /machines is required/ });
+    await assert.rejects(new Driver(client, new palette.Client()).check(cluster), { code: 'INVALID_INPUT', message: /`machines` is required/ });
   });
 
   test('pools and nodes are found by name', async () => {

@@ -73,15 +73,15 @@ describe('on simulated servers', () => {
     test('are warned of where seconds were probably taken for milliseconds', async () => {
       const warned = once(process, 'warning');
       assert.ok((await hoursOf({ ...options(), free_timeout: 10_800 })) >= 3);
-      assert.match((await warned)[0].message, /`free_timeout` counts seconds: 10800 are 3\.0 hours; `free_timeout_ms` counts milliseconds/);
+      assert.match((await warned)[0].message, /`free_timeout` is in seconds, so 10800 means 3\.0 hours; for milliseconds, use `free_timeout_ms`/);
     });
 
     test('are refused where seconds were taken for milliseconds', async () => {
       await assert.rejects(client.machines.deployAny({ ...options(), free_timeout: 60_000 }, { timeoutMs: 60_000 }), {
-        code: 'INVALID_INPUT', message: /`free_timeout` counts seconds: 60000 are 16\.7 hours; `free_timeout_ms` counts milliseconds/,
+        code: 'INVALID_INPUT', message: /`free_timeout` is in seconds, so 60000 means 16\.7 hours\n  hint: use `free_timeout_ms`, which is in milliseconds/,
       });
-      await assert.rejects(client.machines.deployAny({ ...options(), free_timeout: 60, free_timeout_ms: 60_000 }), /are the same/);
-      await assert.rejects(client.machines.deployAny({ ...options(), free_timeout_ms: '1m' }), /`free_timeout_ms` is no number/);
+      await assert.rejects(client.machines.deployAny({ ...options(), free_timeout: 60, free_timeout_ms: 60_000 }), /cannot both be set/);
+      await assert.rejects(client.machines.deployAny({ ...options(), free_timeout_ms: '1m' }), /`free_timeout_ms` must be a number/);
       await assert.rejects(client.machines.deployAny({ ...options(), freeTimeoutMs: 60_000 }), /did you mean `free_timeout_ms`/);
     });
   });

@@ -6,7 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 
 import { maas, testbed } from 'palette-maas';
 
-const LEFT = /OUTCOME_UNKNOWN: machine\.allocate: interrupted after it was sent.*`machines\.list\(\)`/;
+const LEFT = /OUTCOME_UNKNOWN: machine\.allocate: interrupted after the request was sent.*\n  hint: .*`machines\.list\(\)`/;
 
 describe('ending a call that changes something', () => {
   let bed, client;
@@ -105,7 +105,7 @@ describe('ending a call that changes something', () => {
     await assert.rejects(client.machines.deployAny({ machines: { hostname: 'node03' }, deployment: {} }, { onProgress }), (error) => {
       assert.equal(error.message, 'mine');
       assert.ok(error.hint.includes(`left behind: node03 (${systemId})`), error.hint);
-      assert.match(error.hint, /machine\.deploy_any: interrupted; carried out by then: machine\.allocate, machine\.deploy;/);
+      assert.match(error.hint, /machine\.deploy_any: interrupted; completed: machine\.allocate, machine\.deploy;/);
       return true;
     });
   });

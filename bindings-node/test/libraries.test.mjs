@@ -104,7 +104,7 @@ describe('a bundle', () => {
     const alone = mkdtempSync(join(tmpdir(), 'bundle-'));
     context.after(() => rmSync(alone, { recursive: true }));
     for (const { stderr } of [await esbuild(alone, 'cjs'), await esbuild(alone, 'esm'), await webpacked(alone)]) {
-      assert.match(stderr, /Error: palette-maas: .*`serverExternalPackages` of Next\.js, `external` of esbuild/);
+      assert.match(stderr, /Error: palette-maas: .*`serverExternalPackages` \(Next\.js\), `external` \(esbuild\)/);
     }
   });
 });

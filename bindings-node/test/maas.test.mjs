@@ -151,7 +151,7 @@ describe('bad input and servers that misbehave', () => {
 
   test('an option that does not exist names itself and the known ones', async () => {
     const client = new maas.Client({ url: 'http://127.0.0.1:1/MAAS', apiKey: KEY });
-    await assert.rejects(client.machines.list({ zones: 'a' }), { code: 'INVALID_INPUT', attempts: 0, message: /`zones`.*`zone`/ });
+    await assert.rejects(client.machines.list({ zones: 'a' }), { code: 'INVALID_INPUT', attempts: 0, message: /`zones`\n  hint: did you mean `zone`/ });
     await assert.rejects(client.machines.allocate({ min_cpu: 'many' }), { code: 'INVALID_INPUT' });
     await assert.rejects(client.zones.get(''), { code: 'INVALID_INPUT', operation: 'zone.get' });
   });

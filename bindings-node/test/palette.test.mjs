@@ -5,7 +5,8 @@ import { createServer } from 'node:http';
 import { after, before, describe, test } from 'node:test';
 import { inspect } from 'node:util';
 
-import { palette, Secret, testbed } from 'palette-maas';
+import { maas, palette, Secret, testbed } from 'palette-maas';
+import { ClusterDocument, Driver } from 'palette-maas/driver';
 
 describe('against the simulated Palette', () => {
   let bed, client;
@@ -21,6 +22,21 @@ describe('against the simulated Palette', () => {
     const key = await client.apiKeys.create({ name: 'k', expiry: '2037-01-01T00:00:00Z' });
     assert.ok((await new palette.Client(bed.paletteUrl, key.expose()).whoami()).user_uid);
     assert.doesNotMatch(`${code} ${inspect(code)} ${inspect(key)}`, new RegExp(`${code.expose()}|${key.expose()}`));
+  });
+
+  test('a Secret is accepted wherever a key is', async () => {
+    const maasKey = await new maas.Client({ url: bed.maasUrl }).logIn('admin', 'admin');
+    const paletteKey = await client.apiKeys.create({ name: 'other', expiry: '2037-01-01T00:00:00Z' });
+    assert.ok(maasKey instanceof Secret && paletteKey instanceof Secret);
+    const machines = new maas.Client(bed.maasUrl, maasKey);
+    const clusters = new palette.Client(bed.paletteUrl, paletteKey, { project: 'Default' });
+    for (const one of [machines, new maas.Client({ url: bed.maasUrl, apiKey: maasKey })]) assert.equal((await one.whoami()).username, 'admin');
+    for (const one of [clusters, new palette.Client({ url: bed.paletteUrl, apiKey: paletteKey })]) assert.ok((await one.whoami()).user_uid);
+
+    // The document's cloud account does not exist yet, so the checks need the driver's key.
+    const document = await ClusterDocument.read('cluster.yaml');
+    assert.equal((await new Driver(machines, clusters).check(document)).ok, false);
+    assert.equal((await new Driver(machines, clusters, { maasApiKey: maasKey }).check(document)).ok, true);
   });
 
   test('a password opens a session', async () => {

@@ -95,8 +95,8 @@ describe('on simulated servers', () => {
 
   test('a forgotten `await` is named, with its place', async () => {
     const later = Promise.resolve('node01');
-    await assert.rejects(client.machines.list({ hostname: [later] }), { message: /`hostname\[0\]` is a promise, not plain data; a forgotten `await`\?/ });
-    await assert.rejects(client.machines.list({}, Promise.resolve({})), { message: /a promise.*`await`/ });
+    await assert.rejects(client.machines.list({ hostname: [later] }), { message: /`hostname\[0\]` is a promise, which cannot be converted to JSON\n  hint: add the missing `await`/ });
+    await assert.rejects(client.machines.list({}, Promise.resolve({})), { message: /a promise.*\n  hint: .*`await`/ });
   });
 
   test('a value that would be left out or changed is refused, in objects and in lists', async () => {

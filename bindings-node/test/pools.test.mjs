@@ -1,4 +1,4 @@
-// Pools of machines: hooks, and what is done with single machines.
+// Machine pools: hooks, and operations on single machines.
 import assert from 'node:assert/strict';
 import { after, before, beforeEach, test } from 'node:test';
 
@@ -32,24 +32,24 @@ test('hooks are called, and what they throw is told', async () => {
     },
   });
   await assert.rejects(driver.apply(document(), { timeoutMs: 60_000 }), { code: 'TIMEOUT' });
-  await assert.rejects(driver.apply(document(), { timeout: 60 }), /`timeout` is no option here; known: `signal`, `timeoutMs`/);
+  await assert.rejects(driver.apply(document(), { timeout: 60 }), /unknown option `timeout`\n  hint: valid options are `signal`, `timeoutMs`/);
   await driver.apply(document());
   const names = async () => (await driver.status('lab')).nodes.map((node) => node.name).sort();
   assert.deepEqual([...balanced].sort(), await names());
   const events = [];
   for await (const event of driver.apply(document({ user_data: '#cloud-config\na: 1\n' }))) events.push(String(event));
-  assert.ok(events.some((event) => event.includes(`before_release of ${refused} failed: Error: it is rebuilding`)), events.join('\n'));
+  assert.ok(events.some((event) => event.includes(`\`before_release\` hook failed for ${refused}: Error: it is rebuilding`)), events.join('\n'));
   assert.deepEqual([...balanced].sort(), await names());
   await driver.delete('lab');
   assert.equal(balanced.size, 0);
 });
 
-test('servers are restarted and tested in turns', async () => {
+test('a rolling restart restarts and tests the machines', async () => {
   const turns = [];
   const driver = new PoolDriver(client, { beforeService: ({ name }) => turns.push(`-${name}`), afterService: ({ name }) => turns.push(`+${name}`) });
   await driver.apply(document());
   const what = { tests: ['memtester'], betweenMs: 60_000, allowPowerCut: true };
-  assert.match(String(await driver.previewService(document())), /would cut the power/);
+  assert.match(String(await driver.previewService(document())), /cannot shut down .* gracefully/);
   const planned = await driver.previewService(document(), what);
   assert.ok(planned.machines.length > 0 && planned.blockers.length === 0, String(planned));
   const serviced = await driver.service(document(), what);
@@ -100,7 +100,7 @@ test('a function shuts systems down that MAAS cannot ask', async () => {
 });
 
 test('hooks that cannot be are refused', () => {
-  assert.throws(() => new PoolDriver(client, { isReady: true }), /`isReady` is no function/);
+  assert.throws(() => new PoolDriver(client, { isReady: true }), /`isReady` must be a function/);
   assert.throws(() => new PoolDriver(client, { onReady: () => true }), /onReady/);
 });
 
@@ -116,7 +116,11 @@ test('machines are removed, left alone and kept', async () => {
   assert.deepEqual(await driver.beginMaintenance(name), [name]);
   assert.deepEqual(await driver.endMaintenance({ machine: name }), [name]);
   await driver.remove('lab', name);
-  for await (const event of driver.watch(document())) if (String(event).includes('all is as described')) break;
+  for await (const event of driver.watch(document())) {
+    // Scripts written for release 0.1.0 stop at this phrase.
+    assert.equal(String(event).includes('all is as described'), event.up_to_date === true, String(event));
+    if (event.up_to_date) break;
+  }
   assert.ok((await driver.status('lab')).nodes.every((node) => node.name !== name));
   await driver.readmit('lab', name);
   await assert.rejects(driver.scale('lab', 3), /min_size/);

@@ -44,7 +44,7 @@ export function ended(reason: unknown, left: string | null): unknown {
     hint: { value: typeof hint === 'string' && hint !== '' ? `${hint}\n${message}` : message, configurable: true, enumerable: true, writable: true },
     cause: { value: reason, configurable: true, writable: true },
   };
-  // Node's own reasons say nothing of the program, so that there is room for more in their message.
+  // Node's own abort reasons have a generic message, so extend it.
   if (Object.prototype.toString.call(reason) === '[object DOMException]') {
     const { name, message: words } = reason as DOMException;
     return Object.defineProperties(new DOMException(`${words}; ${message}`, name), more);

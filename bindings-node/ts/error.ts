@@ -10,11 +10,11 @@ export interface ErrorInfo {
   kind: string;
   /** The stable error code, such as `NOT_FOUND` or `E_FORCE_TOO_EARLY`. */
   code: string;
-  /** The description of the problem, without the code or the operation name. */
+  /** What failed, without the code, the operation name, the evidence or the hint. */
   message: string;
-  /** The full error message. */
+  /** The full error message, with the evidence and the hint on separate lines. */
   text: string;
-  /** A suggestion for fixing the problem. */
+  /** One action that fixes the problem. */
   hint: string | null;
   /** The name of the operation that failed, such as `machine.deploy`. */
   operation: string | null;
@@ -68,6 +68,15 @@ const KIND = Symbol.for('palette-maas.kind');
  * Test for a subclass, such as {@link NotFoundError}, or compare the stable `code`. `hint` suggests a fix, and
  * `retryable` tells you whether a retry may succeed. Errors never contain secrets.
  *
+ * Print or log `message`: it has the code and what failed, followed by one line for each piece of evidence and one for
+ * the hint. `hint` does not include the evidence.
+ *
+ * ```text
+ * E_CAPACITY: not enough machines for pool "storage": need 12, found 8
+ *   requires: 1 CPU, resource pool "default"
+ *   hint: add a matching machine, or lower the requirements in pools[0].machines
+ * ```
+ *
  * ```ts
  * import { maas, PaletteMaasError } from 'palette-maas';
  *
@@ -75,7 +84,7 @@ const KIND = Symbol.for('palette-maas.kind');
  *   await new maas.Client().machines.allocate({ min_cpu: 4096 });
  * } catch (error) {
  *   if (!(error instanceof PaletteMaasError)) throw error;
- *   console.log(error.code, error.hint);
+ *   console.log(error.message);
  * }
  * ```
  */
@@ -90,7 +99,7 @@ export class PaletteMaasError extends Error {
   override readonly name: string = 'PaletteMaasError';
   /** The stable error code, such as `NOT_FOUND` or `E_FORCE_TOO_EARLY`. */
   readonly code: string;
-  /** A suggestion for fixing the problem. */
+  /** One action that fixes the problem. The supporting facts are in `message`. */
   readonly hint: string | null;
   /** The name of the operation that failed, such as `machine.deploy`. */
   readonly operation: string | null;

@@ -9,7 +9,7 @@ export interface LogRecord {
   /** The source of the record, such as `maas`. */
   logger: string;
   level: 'error' | 'warn' | 'info' | 'debug' | 'trace';
-  /** The log message, such as `call ended`, `call failed` or `trying again`. */
+  /** The log message, such as `call ended`, `call failed` or `retrying`. */
   message: string;
   /**
    * Structured fields, such as `operation`, `method`, `path` (with placeholders), `status`, `attempts`, `duration_ms`

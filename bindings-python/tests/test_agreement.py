@@ -1,4 +1,4 @@
-"""Whoever has agreed to a preview gets that, or nothing."""
+"""A run with an approved preview makes only the changes in that preview."""
 
 from __future__ import annotations
 
@@ -94,12 +94,12 @@ def test_what_is_no_agreement_is_no_limit_and_refused(client: maas.Client) -> No
     impossible = driver.preview(pools(500))
     assert impossible.blockers and impossible.agreement is None
     for agreed, message in [
-        (impossible, "`agreed` has no agreement"),
-        (impossible.agreement, "`agreed` has no agreement"),
-        ("plan.json", "`agreed.*expected a preview or its `agreement`"),
-        ([driver.preview(pools(1))], "`agreed.*expected a preview or its `agreement`"),
-        (driver.preview(pools(2)), "another document"),
-        (driver.preview(pools(1)) | {"agreement": {"version": 1}}, "`agreed.*expected a preview or its `agreement`"),
+        (impossible, "`agreed` does not contain a saved plan"),
+        (impossible.agreement, "`agreed` does not contain a saved plan"),
+        ("plan.json", "`agreed.*\n  hint: pass a preview or its `agreement`"),
+        ([driver.preview(pools(1))], "`agreed.*\n  hint: pass a preview or its `agreement`"),
+        (driver.preview(pools(2)), "a different version of the document"),
+        (driver.preview(pools(1)) | {"agreement": {"version": 1}}, "`agreed.*\n  hint: pass a preview or its `agreement`"),
     ]:
         with pytest.raises(palette_maas.InvalidInputError, match=message):
             driver.apply(pools(1), agreed=agreed).result()  # type: ignore[arg-type]

@@ -38,12 +38,12 @@ CYCLE["again"] = CYCLE
 
 ARGUMENTS: list[tuple[Callable[[maas.Client], object], tuple[str, ...]]] = [
     (lambda client: client.zones.get(None), ("`zone`", "null", "text")),  # type: ignore[arg-type]
-    (lambda client: client.zones.get(3), ("`zone`", "a number", "text")),  # type: ignore[arg-type]
+    (lambda client: client.zones.get(3), ("`zone` must be a name, not a number", 'hint: use "zone-b"')),  # type: ignore[arg-type]
     (lambda client: client.machine(None), ("`system_id`", "NoneType")),  # type: ignore[arg-type]
     (lambda client: client.resource_pools.get(True), ("`pool`", "a number or a name")),
     (lambda client: client.resource_pools.get(2**70), ("`pool`", "64 bits")),
     (lambda client: client.machines.release_many([5]), ("`system_ids[0]`", "text")),  # type: ignore[list-item]
-    (lambda client: client.machines.list(owner=None), ("`owner`", "leave it out")),  # type: ignore[arg-type]
+    (lambda client: client.machines.list(owner=None), ("`owner`", "omit it")),  # type: ignore[arg-type]
     (lambda client: client.machines.allocate(hostname=""), ("`hostname`", "empty")),
     (lambda client: client.machines.allocate(system_id=[]), ("`system_id`", "empty")),
     (lambda client: client.machine(client.version()), ("`system_id`", "Version")),  # type: ignore[arg-type]
@@ -57,7 +57,7 @@ ARGUMENTS: list[tuple[Callable[[maas.Client], object], tuple[str, ...]]] = [
     (lambda client: client.machine("p77gwg").deploy(ephemeral="no"), ("`ephemeral`", "true or false")),  # type: ignore[arg-type]
     (lambda client: client.machines.list(min_cpu=2**70), ("`min_cpu`", "64 bits")),
     (lambda client: client.machines.list(extra=CYCLE), ("contains itself",)),
-    (lambda client: client.machines.list(extra={3: "x"}), ("`extra`", "str as keys")),  # type: ignore[dict-item]
+    (lambda client: client.machines.list(extra={3: "x"}), ("`extra`", "dict keys must be str")),  # type: ignore[dict-item]
     (lambda client: client.machines.list(zone="\udc80"), ("`zone`", "surrogates")),
     (lambda client: client.machines.list(zone=object()), ("`zone`",)),  # type: ignore[arg-type]
     (lambda client: client.call("GE T", "zones/"), ("`method`",)),
@@ -104,7 +104,7 @@ def test_a_variable_that_is_not_set_names_no_other_server(bed: testbed.Testbed) 
     with testbed.environment(bed):
         for kind in (maas.Client, maas.AsyncClient, palette.Client, palette.AsyncClient):
             refused(lambda: kind(unset, unset), "`url`")  # noqa: B023
-            refused(lambda: kind(url=unset), "`url`", "leave the argument out")  # noqa: B023
+            refused(lambda: kind(url=unset), "`url`", "omit the argument")  # noqa: B023
             refused(lambda: kind(api_key=unset), "`api_key`")  # noqa: B023
             assert kind().base_url == kind.from_env().base_url
         refused(lambda: palette.Client(project=unset), "`project`")
@@ -149,7 +149,7 @@ def test_a_server_that_never_answers() -> None:
     with socket.create_server(("127.0.0.1", 0)) as silent:
         port = silent.getsockname()[1]
         with maas.Client(f"http://127.0.0.1:{port}/MAAS", "aaaa:bbbb:cccc", max_attempts=1, timeout=0.3) as client:
-            refused(client.whoami, "no complete answer", "300 ms", kind=palette_maas.TimeoutError)
+            refused(client.whoami, "timed out after 300ms waiting for a complete response", kind=palette_maas.TimeoutError)
 
 
 def test_closing_while_a_call_is_under_way(bed: testbed.Testbed) -> None:
@@ -159,7 +159,7 @@ def test_closing_while_a_call_is_under_way(bed: testbed.Testbed) -> None:
     threading.Timer(0.1, client.close).start()
     assert len(client.zones.list()) == 3, "a call that has begun is finished"
     for closed in (client, logged):
-        refused(closed.zones.list, "closed", "new one")
+        refused(closed.zones.list, "closed", "create a new client")
 
 
 def test_a_program_ends_although_a_call_is_under_way() -> None:

@@ -60,4 +60,4 @@ def test_maas_is_asked(bed: testbed.Testbed, client: maas.Client) -> None:
         async with maas.AsyncClient(bed.maas_url, bed.maas_api_key) as client:
             return await cluster_api.check(document, client)
 
-    assert "MAAS has no DNS domain lab.tset" in str(asyncio.run(checked()))
+    assert 'DNS domain "lab.tset" does not exist in MAAS' in str(asyncio.run(checked()))

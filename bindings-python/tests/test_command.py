@@ -21,7 +21,7 @@ def test_it_is_the_same_command():
     assert run("--version").stdout.startswith("palette-maas ")
     wrong = run("stauts")
     assert wrong.returncode == 1
-    assert "'status'" in wrong.stderr
+    assert "hint: try `status`" in wrong.stderr
 
 
 def test_servers_in_the_background_start_and_stop():

@@ -10,7 +10,7 @@ import pytest
 from palette_maas import errors, maas, testbed
 
 
-def test_so_many_machines_or_a_word_on_those_that_are_missing(bed: testbed.Testbed, client: maas.Client) -> None:
+def test_deploy_reports_how_many_machines_are_missing(bed: testbed.Testbed, client: maas.Client) -> None:
     bed.fail_next_deploy("node01", "no DHCP answer")
     wanted = {"machines": {"hostname": ["node01", "node02", "node03"]}, "deployment": {"distro_series": "jammy"}}
     done = client.machines.deploy(2, **wanted, at_once=1)
@@ -21,7 +21,7 @@ def test_so_many_machines_or_a_word_on_those_that_are_missing(bed: testbed.Testb
     for machine in done.machines:
         client.machine(machine).wait_released()
     wanted["machines"] = {"hostname": ["node02", "static-deployed"]}
-    with pytest.raises(errors.NoMatchingMachineError, match="1 of 2 machines are deployed") as caught:
+    with pytest.raises(errors.NoMatchingMachineError, match="deployed only 1 of 2 machines") as caught:
         client.machines.deploy(2, **wanted)
     assert caught.value.details["missing"] == 1
     assert [machine["hostname"] for machine in caught.value.details["machines"]] == ["node02"]
@@ -31,9 +31,9 @@ def test_so_many_machines_or_a_word_on_those_that_are_missing(bed: testbed.Testb
 def test_data_that_cloud_init_would_skip_is_warned_of(client: maas.Client) -> None:
     text = "#cloud-config\npackages: [htop]\n"
     for data, said in [
-        (base64.b64encode(text.encode()).decode(), "base64 already"),
+        (base64.b64encode(text.encode()).decode(), "already base64-encoded"),
         ("packages: [htop]\n", "first line"),
-        ("ci.yaml", "name of a file"),
+        ("ci.yaml", "looks like a file name"),
         (text + "users:\n\t- ops\n", "line 4.*a tab"),
     ]:
         machine = client.machine(client.machines.allocate())

@@ -43,14 +43,14 @@ def test_a_driver_without_palette_reads_the_kubeconfig_first(api, tmp_path):
     machines = maas.Client("http://127.0.0.1:9/MAAS", "a:b:c")
     with pytest.raises(palette_maas.InvalidInputError, match="cannot read the kubeconfig .*nowhere"):
         api.cluster_api(kubeconfig=tmp_path / "nowhere", maas=machines)
-    with pytest.raises(palette_maas.InvalidInputError, match="expected a client of MAAS"):
+    with pytest.raises(palette_maas.InvalidInputError, match="expected a MAAS client"):
         api.cluster_api(kubeconfig=tmp_path / "nowhere", maas="http://127.0.0.1:9/MAAS")
     users, clusters = [{"name": "me", "user": {"token": "t"}}], [{"name": "lab", "cluster": {"server": "http://127.0.0.1:9"}}]
     contexts = [{"name": "lab", "context": {"cluster": "lab", "user": "me"}}]
     text = json.dumps({"current-context": "lab", "contexts": contexts, "clusters": clusters, "users": users})
     (tmp_path / "kubeconfig").write_text(text)
     driver = api.cluster_api(kubeconfig=tmp_path / "kubeconfig", maas=machines, namespace="lab")
-    with pytest.raises(palette_maas.InvalidInputError, match="`update` is for clusters in Palette"):
+    with pytest.raises(palette_maas.InvalidInputError, match="`update` is supported only for clusters that Palette manages"):
         driver.update(ClusterDocument.parse(TEXT))
 
 
@@ -80,7 +80,7 @@ def test_a_document_is_read_changed_and_kept(tmp_path):
     with pytest.raises(AttributeError, match="values_"):
         document.cluster_profile.values = "mine"
     (tmp_path / "latin.yaml").write_bytes("name: münchen".encode("latin-1"))
-    with pytest.raises(palette_maas.InvalidInputError, match=r"latin\.yaml: is no UTF-8"):
+    with pytest.raises(palette_maas.InvalidInputError, match=r"latin\.yaml is not valid UTF-8"):
         ClusterDocument.read(tmp_path / "latin.yaml")
     with pytest.raises(AttributeError, match="wokers"):
         document.wokers  # noqa: B018
@@ -117,7 +117,7 @@ def test_the_life_of_a_cluster(bed):
     document.workers[0].size = 3
     preview = driver.preview_update(document)
     assert [change.pool for change in preview.changes] == ["workers"] and preview.plan.feasible
-    assert str(preview.plan).startswith("Plan by cluster_api: feasible") and "<td" in preview.plan._repr_html_()
+    assert str(preview.plan).startswith("Plan (Cluster API rules): feasible") and "<td" in preview.plan._repr_html_()
     assert driver.update(document).result().comparison.observed.new_nodes == {"edge-lab/workers": 1}
     assert driver.delete(document.name).result().leftovers == []
     assert bed.leftovers() == []
@@ -140,7 +140,8 @@ def test_a_cluster_is_previewed_applied_and_written_down(bed):
     preview = driver.preview(again)
     nodes = [node.name for node in driver.apply(document).result().look.nodes]
     assert preview.feasible and preview.needs_approval and sorted(preview.replaces) == sorted(nodes)
-    assert str(preview).startswith("5 of 5 nodes of edge-lab will be replaced, 1 at a time in each pool; ")
+    assert str(preview).startswith("Cluster edge-lab ") and "Plan: 0 nodes to add, 5 to replace, 0 to remove." in str(preview)
+    assert str(preview).count("(one at a time)") == 2
     again.domain = "example.com"
     assert [problem.path for problem in driver.preview(again).blockers] == ["/domain"]
     assert [problem.path for check in driver.check(again).checks for problem in check.problems if problem.severity == "error"] == ["/domain"]
@@ -236,7 +237,7 @@ def test_an_event_loop_that_is_closed_meanwhile(bed):
 
     assert loop.run_until_complete(first()).kind == "step"
     loop.close()
-    assert asyncio.run(first()).kind != "", "another loop goes on with it"
+    assert asyncio.run(first()).kind != "", "another event loop resumes the operation"
     operation.stop()
 
 
@@ -257,21 +258,21 @@ def test_ctrl_c_names_what_exists():
     assert child.stdout is not None and child.stdout.readline() == "created\n"
     child.send_signal(signal.SIGINT)
     _, errors = child.communicate(timeout=10)
-    assert "KeyboardInterrupt" in errors and "cluster edge-lab (" in errors and errors.count("`abort` while") == 1, errors
+    assert "KeyboardInterrupt" in errors and "cluster edge-lab (" in errors and errors.count("`abort` during provisioning") == 1, errors
 
 
 def test_what_is_given_up_is_named(bed):
     driver = clients(bed, Driver)
     operation = driver.create(ClusterDocument.parse(TEXT))
     next(event for event in operation if event.kind == "created")
-    with pytest.warns(RuntimeWarning, match="create was stopped before its end. It leaves:"):
+    with pytest.warns(RuntimeWarning, match="create was stopped before it finished. Current state:"):
         del operation
     with pytest.warns(RuntimeWarning, match="cloud account"):
         with driver.create(ClusterDocument.parse(TEXT.replace("maas-lab", "another"))) as operation:
             for event in operation:
                 if event.kind == "created":
                     break
-    with pytest.warns(RuntimeWarning, match="delete was never begun"):
+    with pytest.warns(RuntimeWarning, match="delete was never started"):
         driver.delete("edge-lab")
 
 
@@ -304,7 +305,7 @@ def test_what_was_left_is_taken_up_again(bed):
     creation.stop()
     assert driver.update(document).result().look.state == "Running"
     document.workers[0].size = 3
-    assert "workers" in str(driver.preview_update(document)) and "Plan by" in str(driver.preview_update(document))
+    assert "workers" in str(driver.preview_update(document)) and "Plan: 1 node to add" in str(driver.preview_update(document))
     assert driver.delete(document).result().leftovers == []
 
 

@@ -33,7 +33,7 @@ def test_a_call_that_stands_elsewhere_is_named(client: maas.Client, call: Callab
 
 def test_a_call_of_a_cluster_is_named_too(bed: testbed.Testbed) -> None:
     client = palette.Client(bed.palette_url, bed.palette_api_key)
-    with pytest.raises(AttributeError, match=r"write client\.cluster\(uid\)\.kubeconfig\(\)"):
+    with pytest.raises(AttributeError, match=r"use client\.cluster\(uid\)\.kubeconfig\(\)"):
         client.clusters.kubeconfig("lab")  # type: ignore[attr-defined]
 
 
@@ -102,7 +102,7 @@ def test_pools_are_listed_and_found_by_name(client: maas.Client) -> None:
 
 def test_the_log_of_an_installation(bed: testbed.Testbed, client: maas.Client) -> None:
     machine = client.machine(client.machines.allocate())
-    with pytest.raises(palette_maas.NotFoundError, match="no log"):
+    with pytest.raises(palette_maas.NotFoundError, match="no installation log"):
         machine.installation_log()
     bed.fail_next_deploy(machine.get().hostname, "curtin: no space left")
     machine.deploy()
@@ -123,7 +123,7 @@ def test_result_does_not_stop_an_event_loop(client: maas.Client) -> None:
     async def within() -> None:
         async with maas.AsyncClient(client.base_url, "a:b:c") as other:
             operation = pools.AsyncPoolDriver(other).apply(document)
-            with pytest.raises(palette_maas.InvalidInputError, match="write `await driver.apply"):
+            with pytest.raises(palette_maas.InvalidInputError, match="use `await driver.apply"):
                 operation.result()
             operation.stop()
 
@@ -195,7 +195,7 @@ def test_dicts_within_a_document_have_attributes_too() -> None:
         assert document == fields and document.pools[0].machines.min_cpu == 4
         document.pools[0].size = 2
         assert "size: 2" in document.to_yaml()
-    with pytest.raises(AttributeError, match="no field 'workers'; it has .*pools"):
+    with pytest.raises(AttributeError, match="no field 'workers'; its fields are .*pools"):
         document.workers  # type: ignore[attr-defined]  # noqa: B018
 
 

@@ -200,7 +200,7 @@ def test_a_blocking_call_refuses_what_it_cannot_await(bed: testbed.Testbed, clie
     asked = len(bed.history())
     with warnings.catch_warnings():
         warnings.simplefilter("error")
-        with pytest.raises(palette_maas.InvalidInputError, match="`on_progress` is a coroutine function: AsyncClient awaits it"):
+        with pytest.raises(palette_maas.InvalidInputError, match="`on_progress` is a coroutine function, which requires an `AsyncClient`"):
             machine.wait_deployed(on_progress=tell)
         assert len(bed.history()) == asked
         with pytest.raises(palette_maas.InvalidInputError, match="which a blocking call cannot await"):
@@ -253,7 +253,7 @@ def test_a_fork_is_noticed_and_a_new_client_works_in_the_child(bed: testbed.Test
         child.join(timeout=20)
         assert child.exitcode == 0
         refusal = answers.get()
-        assert "INVALID_INPUT" in refusal and "fork" in refusal and "new one" in refusal
+        assert "INVALID_INPUT" in refusal and "fork" in refusal and "create it in the child process" in refusal
         assert answers.get() == "3 zones"
     assert len(client.zones.list()) == 3
 
@@ -281,7 +281,7 @@ def test_ctrl_c_says_what_a_change_may_have_left(
 ) -> None:
     bed.order_fault(method="POST", path="*/machines/", kind="delay", ms=60_000)
     said = notes(interrupted(client.machines.allocate, request))
-    assert said.startswith("OUTCOME_UNKNOWN: machine.allocate: interrupted after it was sent")
+    assert said.startswith("OUTCOME_UNKNOWN: machine.allocate: interrupted after the request was sent")
     assert "`machines.list()`" in said and "`owner`" in said
 
 
@@ -289,7 +289,7 @@ def test_ctrl_c_says_what_a_change_may_have_left(
 def test_ctrl_c_says_which_machine_it_was_about(bed: testbed.Testbed, client: maas.Client, request: pytest.FixtureRequest) -> None:
     machine = client.machines.list(status="Ready")[0]
     bed.order_fault(method="POST", path="*/machines/*", op="lock", kind="delay", ms=60_000)
-    assert f"interrupted after it was sent for {machine.system_id}: " in notes(interrupted(client.machine(machine).lock, request))
+    assert f"interrupted after the request for {machine.system_id} was sent; " in notes(interrupted(client.machine(machine).lock, request))
 
 
 def test_ctrl_c_adds_nothing_to_what_only_reads(
@@ -308,7 +308,7 @@ def test_what_a_callback_raises_says_which_steps_are_done(client: maas.Client) -
 
     with pytest.raises(LookupError, match="mine") as caught:
         client.machines.deploy_any(machines={}, deployment={}, on_progress=tired)
-    assert "machine.deploy_any: interrupted; carried out by then: machine.allocate, machine.deploy;" in notes(caught.value)
+    assert "machine.deploy_any: interrupted; completed: machine.allocate, machine.deploy;" in notes(caught.value)
 
 
 @with_notes
@@ -355,7 +355,7 @@ async def test_a_cancelled_change_says_so_however_it_is_cancelled() -> None:
     async with testbed.start() as bed:
         async with maas.AsyncClient(bed.maas_url, bed.maas_api_key) as client:
             bed.order_fault(method="POST", path="*/zones/", kind="delay", ms=60_000)
-            said = "OUTCOME_UNKNOWN: zone.create: interrupted after it was sent"
+            said = "OUTCOME_UNKNOWN: zone.create: interrupted after the request was sent"
 
             async def create() -> None:
                 await client.zones.create("one")
@@ -413,4 +413,4 @@ def test_a_program_that_is_stopped_prints_what_it_leaves() -> None:
     child.send_signal(signal.SIGINT)
     _, errors = child.communicate(timeout=10)
     assert "KeyboardInterrupt" in errors
-    assert "OUTCOME_UNKNOWN: machine.allocate: interrupted after it was sent" in errors
+    assert "OUTCOME_UNKNOWN: machine.allocate: interrupted after the request was sent" in errors

@@ -74,7 +74,7 @@ def test_a_refusal_is_an_error_with_its_own_code() -> None:
     with pytest.raises(palette_maas.RefusedError) as caught:
         lifecycle.admit({"kind": "delete", "id": "c1", "actor_role": "project_admin"}, world())
     error = caught.value
-    assert error.code == "E_DELETE_NOT_PROVISIONED" and isinstance(error.details, dict) and "Abort" in str(error)
+    assert error.code == "E_DELETE_NOT_PROVISIONED" and isinstance(error.details, dict) and "hint: abort the cluster" in str(error)
     with pytest.raises(palette_maas.RefusedError) as caught:
         lifecycle.admit({"kind": "create", "cluster": world()["desired"]["clusters"][0]}, world())
     assert caught.value.code == "E_NAME_TAKEN"
@@ -87,14 +87,14 @@ BAD: list[tuple[Any, str]] = [
 ]
 
 UNKNOWN: list[tuple[Any, str, str, str]] = [
-    ({"now_ms": 0, "desired": {"clusterz": []}}, "E_UNKNOWN_FIELD", "/desired/clusterz", "did you mean clusters"),
+    ({"now_ms": 0, "desired": {"clusterz": []}}, "E_UNKNOWN_FIELD", "/desired/clusterz", "did you mean `clusters`"),
     (
         {"now_ms": 0, "desired": {"clusters": [{"id": "c", "requested_ms": 1, "control_plan": {}}]}},
         "E_UNKNOWN_FIELD",
         "/desired/clusters/0/control_plan",
-        "did you mean control_plane",
+        "did you mean `control_plane`",
     ),
-    ({"now_ms": 0, "desired": {"partition": 1}}, "E_UNSUPPORTED", "/desired/partition", "leave it out"),
+    ({"now_ms": 0, "desired": {"partition": 1}}, "E_UNSUPPORTED", "/desired/partition", "remove the field"),
 ]
 
 

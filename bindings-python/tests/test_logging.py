@@ -42,7 +42,7 @@ def test_retries_and_failures_are_told_in_order(
     with caplog.at_level(logging.DEBUG, "palette_maas"), pytest.raises(palette_maas.UnavailableError):
         client.zones.list()
     messages = [message.split(" (")[0] for _, message in told(caplog)]
-    assert messages == ["zone.list: trying again"] * 3 + ["zone.list: call failed"]
+    assert messages == ["zone.list: retrying"] * 3 + ["zone.list: call failed"]
     assert caplog.records[-1].__dict__["code"] == "UNAVAILABLE" and caplog.records[-1].__dict__["attempts"] == 4
 
 

@@ -73,7 +73,7 @@ def test_a_list_is_a_sequence_of_frozen_models(client: maas.Client) -> None:
 def test_things_print_what_one_wants_to_see(client: maas.Client) -> None:
     assert repr(client.machines.list(hostname=["node01", "node02"])) == "[Machine('node01', Ready), Machine('node02', Ready)]"
     long = repr(client.machines.list())
-    assert long.startswith("[Machine('node01', Ready), ") and long.endswith(", … 39 in all]") and len(long) < 200
+    assert long.startswith("[Machine('node01', Ready), ") and long.endswith(", … 39 in total]") and len(long) < 200
     machine = client.machines.allocate(hostname="node01")
     assert repr(client.machine(machine)) == f"MachineHandle({machine.system_id!r})"
     assert repr(machine.interface_set[0].links[0]).startswith("Link(id=")
@@ -300,7 +300,7 @@ def test_authorities_are_found_where_python_programs_look_for_them(tmp_path: Pat
                 environment.setenv(variable, str(path))
                 assert whoami() == "admin"
         monkeypatch.setenv("REQUESTS_CA_BUNDLE", str(tmp_path / "nowhere"))
-        with pytest.raises(palette_maas.InvalidInputError, match="REQUESTS_CA_BUNDLE names .*nowhere"):
+        with pytest.raises(palette_maas.InvalidInputError, match="REQUESTS_CA_BUNDLE=.*nowhere"):
             whoami()
         # What does not count does no harm.
         maas.Client("http://127.0.0.1:1/MAAS", "a:b:c")

@@ -21,7 +21,7 @@ def source(client: maas.Client) -> maas.BootSource:
 def test_a_selection_does_not_delete_the_boot_source_of_its_number(client: maas.Client) -> None:
     one = source(client)
     selection = maas.BootSourceSelection.from_dict({"id": one.id, "os": "ubuntu"})
-    with pytest.raises(palette_maas.InvalidInputError, match="`boot_source` is a BootSourceSelection: a BootSource is expected"):
+    with pytest.raises(palette_maas.InvalidInputError, match="`boot_source` is a BootSourceSelection; expected a BootSource"):
         client.boot_sources.delete(selection)  # type: ignore[arg-type]
     assert client.boot_sources.get(one) == one
     assert client.boot_sources.delete(one)
@@ -30,18 +30,18 @@ def test_a_selection_does_not_delete_the_boot_source_of_its_number(client: maas.
 @pytest.mark.parametrize(
     ("call", "said"),
     [
-        (lambda c: c.zones.delete(c.resource_pools.list()[0]), "`zone` is a ResourcePool: a Zone"),
-        (lambda c: c.zones.delete(c.machines.list()[0].pool), "`zone` is a ResourcePool: a Zone"),
-        (lambda c: c.machines.list(pool=c.zones.list()), "`pool[0]` is a Zone: a ResourcePool"),
-        (lambda c: c.machine(c.devices.list()[0]), "`system_id` is a Device: a Machine"),
-        (lambda c: c.machines.release_many(c.devices.list()), "`system_ids[0]` is a Device: a Machine"),
-        (lambda c: c.vlans(c.zones.list()[0]), "`fabric` is a Zone: a Fabric"),
-        (lambda c: c.machine("p77gwg").update(description=c.zones.list()[0]), "of the kind Zone: text is"),
+        (lambda c: c.zones.delete(c.resource_pools.list()[0]), "`zone` is a ResourcePool; expected a Zone"),
+        (lambda c: c.zones.delete(c.machines.list()[0].pool), "`zone` is a ResourcePool; expected a Zone"),
+        (lambda c: c.machines.list(pool=c.zones.list()), "`pool[0]` is a Zone; expected a ResourcePool"),
+        (lambda c: c.machine(c.devices.list()[0]), "`system_id` is a Device; expected a Machine"),
+        (lambda c: c.machines.release_many(c.devices.list()), "`system_ids[0]` is a Device; expected a Machine"),
+        (lambda c: c.vlans(c.zones.list()[0]), "`fabric` is a Zone; expected a Fabric"),
+        (lambda c: c.machine("p77gwg").update(description=c.zones.list()[0]), "must be text, not an object of type Zone"),
         (
             lambda c: c.machine("p77gwg").plan(
                 interfaces=[{"name": "eth0", "links": [{"mode": "auto", "subnet": c.subnets.list()[0].vlan}]}]
             ),
-            "`interfaces[0].links[0].subnet` is a Vlan: a Subnet",
+            "`interfaces[0].links[0].subnet` is a Vlan; expected a Subnet",
         ),
     ],
 )
@@ -95,7 +95,7 @@ def test_palettes_summaries_name_what_they_sum_up(bed: testbed.Testbed) -> None:
         (profile, *_) = client.cluster_profiles.list()
         assert client.cluster_profile(profile).get().metadata.uid == profile.metadata.uid
         assert client.cluster_profile(profile.metadata).uid == profile.metadata.uid
-        with pytest.raises(palette_maas.InvalidInputError, match="`uid` is a ClusterProfileSummary: a Cluster is expected"):
+        with pytest.raises(palette_maas.InvalidInputError, match="`uid` is a ClusterProfileSummary; expected a Cluster"):
             client.cluster(profile)  # type: ignore[arg-type]
 
 

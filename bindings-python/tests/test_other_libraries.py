@@ -78,7 +78,7 @@ def test_pydantic_takes_objects_and_lists(client: maas.Client) -> None:
         text = report.model_dump_json()
     assert json.loads(text)["machine"] == machine.to_dict()
     assert Report.model_validate_json(text) == report
-    with pytest.raises(pydantic.ValidationError, match="expected Machine or its fields, not int"):
+    with pytest.raises(pydantic.ValidationError, match="expected Machine or a dict of its fields, not int"):
         Report(machine=3, zones=[], all=[])
     with pytest.raises(pydantic.ValidationError, match="cpu_count"):
         Report(machine={"cpu_count": "many"}, zones=[], all=[])

@@ -58,7 +58,7 @@ def test_a_program_waits_in_simulated_time() -> None:
     """
     with serving("--speed", "1000") as environment:
         began = time.monotonic()
-        assert run(program, environment) == "Deployed\n('this one and those of MAAS and Palette', [])\n"
+        assert run(program, environment) == "Deployed\n('local clock compared with MAAS and Palette', [])\n"
         assert time.monotonic() - began < 20, "a quarter of an hour passes in a second"
 
 

@@ -81,7 +81,7 @@ def test_a_list_pages_by_itself(bed: testbed.Testbed, client: palette.Client) ->
     assert len(bed.history()) == asked, "nothing is asked before the first element is wanted"
     assert sorted(account.metadata.name for account in accounts) == names
     assert len(bed.history()) - asked == 2 and accounts.unreadable == []
-    assert len(list(accounts)) == 60, "each loop begins anew"
+    assert len(list(accounts)) == 60, "each loop starts from the first page"
 
 
 @pytest.mark.asyncio

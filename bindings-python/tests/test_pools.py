@@ -1,4 +1,4 @@
-"""Pools of machines: hooks, and what is done with single machines."""
+"""Machine pools: hooks, and operations on single machines."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ def test_hooks_are_called_and_what_they_raise_is_told(bed: testbed.Testbed, clie
     first = {node.name for node in driver.status("lab").nodes}
     assert balanced == first and len(first) == 2
     events = [str(event) for event in driver.apply(document(user_data="#cloud-config\na: 1\n"))]
-    assert any(f"before_release of {refused[0]} failed: RuntimeError: it is rebuilding" in event for event in events), events
+    assert any(f"`before_release` hook failed for {refused[0]}: RuntimeError: it is rebuilding" in event for event in events), events
     assert balanced == {node.name for node in driver.status("lab").nodes}
     driver.delete("lab").result()
     assert not balanced
@@ -68,7 +68,7 @@ def test_coroutines_go_on_beside_the_operation(bed: testbed.Testbed) -> None:
     asyncio.run(carry_out())
 
 
-def test_servers_are_restarted_and_tested_in_turns(client: maas.Client) -> None:
+def test_rolling_restart_restarts_and_tests_the_machines(client: maas.Client) -> None:
     turns: list[str] = []
     driver = PoolDriver(client, before_service=lambda it: turns.append(f"-{it.name}"), after_service=lambda it: turns.append(f"+{it.name}"))
     driver.apply(document()).result()
@@ -79,7 +79,7 @@ def test_servers_are_restarted_and_tested_in_turns(client: maas.Client) -> None:
     assert serviced.machines == planned.machines
     assert turns == [sign + name for name in planned.machines for sign in "-+"]
     assert driver.preview_service(document(), tests=["memtester"], older_than=3600 * 24).machines == []
-    assert "disks of servers that are in use" in str(driver.preview_service(document(), tests=["badblocks-destructive"]).blockers)
+    assert "on deployed machines: it overwrites disks" in str(driver.preview_service(document(), tests=["badblocks-destructive"]).blockers)
     with pytest.raises(palette_maas.InvalidInputError, match="`tests`: expected a list"):
         driver.service(document(), tests="memtester")
     driver.delete("lab").result()
@@ -98,7 +98,7 @@ def test_unhealthy_machine_is_repaired(bed: testbed.Testbed, client: maas.Client
     repaired = driver.repair(document(repair={"restart_after_s": 600})).result()
     assert repaired.machines == [first], repaired
     assert driver.preview_repair(document(), machines=[first]).machines[0].next == "restart"
-    with pytest.raises(palette_maas.NotFoundError, match="has no machine node99"):
+    with pytest.raises(palette_maas.NotFoundError, match='machine node99 is not in "lab"'):
         driver.repair(document(), machines=["node99"]).result()
     with pytest.raises(palette_maas.InvalidInputError, match="`machines`: expected a list"):
         driver.repair(document(), machines=first)
@@ -136,12 +136,12 @@ def test_hooks_that_cannot_be_are_refused(client: maas.Client) -> None:
         PoolDriver(client).preview(document(ready={"port": 70000}))
 
 
-def test_machines_are_removed_left_alone_and_kept(client: maas.Client, tmp_path: Path) -> None:
+def test_machines_are_removed_paused_and_watched(client: maas.Client, tmp_path: Path) -> None:
     driver = PoolDriver(client)
     driver.apply(document()).result()
     machine = driver.status("lab").nodes[0].name
     driver.pause("lab")
-    with pytest.raises(palette_maas.RefusedError, match="paused since"):
+    with pytest.raises(palette_maas.RefusedError, match="are paused\n  since: "):
         driver.apply(document()).result()
     driver.resume("lab")
     assert driver.begin_maintenance(machine) == driver.end_maintenance(machine) == [machine]
@@ -151,7 +151,9 @@ def test_machines_are_removed_left_alone_and_kept(client: maas.Client, tmp_path:
     (tmp_path / "pools.yaml").write_text(PoolsDocument.parse(json.dumps(document())).to_yaml(), encoding="utf-8")
     for pools in (document(), tmp_path / "pools.yaml"):
         for event in driver.watch(pools):
-            if "all is as described" in str(event):
+            # Scripts written for release 0.1.0 stop at this phrase.
+            assert ("all is as described" in str(event)) == bool(event.up_to_date), event
+            if event.up_to_date:
                 break
         assert machine not in {node.name for node in driver.status("lab").nodes}
     driver.readmit("lab", machine)
@@ -163,7 +165,7 @@ def test_a_pool_is_scaled_without_its_document(bed: testbed.Testbed, client: maa
     driver = PoolDriver(client)
     bounded = document(min_size=1, max_size=3)
     driver.apply(bounded).result()
-    with pytest.raises(palette_maas.InvalidInputError, match="1 to 3 machines"):
+    with pytest.raises(palette_maas.InvalidInputError, match="the allowed size is 1 to 3"):
         driver.scale("lab", 4)
     assert driver.scale("lab", 1) == "storage"
     driver.apply(bounded).result()
@@ -184,7 +186,7 @@ def test_a_watch_at_rest_can_be_stopped_from_another_thread(client: maas.Client)
     def follow() -> None:
         try:
             for event in watch:
-                if "all is as described" in str(event):
+                if event.up_to_date:
                     at_rest.set()
         except palette_maas.CancelledError as error:
             ended.append(error)

@@ -90,6 +90,8 @@ def find_breaking_changes(old: Any, new: Any, renamed_arguments: re.Pattern[str]
         # It lists private names.
         if breakage.obj.name == "__slots__":
             return True
+        if breakage.kind is griffe.BreakageKind.OBJECT_REMOVED and is_inherited_from_list(breakage.obj):
+            return True
         if renamed_arguments and renamed_arguments.search(breakage.obj.path):
             return breakage.kind in (griffe.BreakageKind.PARAMETER_REMOVED, griffe.BreakageKind.PARAMETER_ADDED_REQUIRED)
         if breakage.kind is not griffe.BreakageKind.ATTRIBUTE_CHANGED_VALUE:
@@ -103,6 +105,11 @@ def find_breaking_changes(old: Any, new: Any, renamed_arguments: re.Pattern[str]
 
     breakages = griffe.find_breaking_changes(old, new)
     return [f"{one.obj.path}: {one.kind.value}: {one.old_value}" for one in breakages if not is_compatible(one)]
+
+
+def is_inherited_from_list(member: Any) -> bool:
+    """Returns whether `List` now inherits this member from the built-in `list`, whose methods griffe does not see."""
+    return member.parent.path == "palette_maas._native.List" and issubclass(palette_maas.List, list) and member.name in vars(list)
 
 
 def find_missing_exports(recorded: Any) -> Iterator[str]:

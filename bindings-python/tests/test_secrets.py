@@ -2,16 +2,18 @@
 
 from __future__ import annotations
 
+import asyncio
 import copy
 import inspect
 import pickle
 import traceback
+from pathlib import Path
 from typing import Any
 
 import pytest
 
 import palette_maas
-from palette_maas import driver, maas, testbed
+from palette_maas import driver, maas, palette, testbed
 
 SECRET = "Zq7XmarkedKsecretW9"
 KEY = f"consumerMarked1:tokenMarked2:{SECRET}"
@@ -20,7 +22,7 @@ PARTS = [SECRET, "consumerMarked1", "tokenMarked2"]
 
 def printed(thing: Any) -> str:
     """Everything that can be got out of an object without asking for a secret."""
-    texts = [repr(thing), str(thing), f"{thing:}" if type(thing).__format__ is object.__format__ else ""]
+    texts = [repr(thing), str(thing), format(thing)]
     for name in dir(thing):
         if not name.startswith("__"):
             try:
@@ -66,6 +68,37 @@ def test_no_kind_of_error_holds_a_part_of_the_key(bed: testbed.Testbed, fault: d
             everything = printed(error) + "".join(traceback.format_exception(error)) + repr(vars(error))
             clean(everything + repr(pickle.loads(pickle.dumps(error)).__dict__))
             assert error.code in everything
+
+
+def test_secret_is_accepted_wherever_a_key_is(bed: testbed.Testbed) -> None:
+    maas_key = maas.Client(bed.maas_url).log_in("admin", "admin")
+    palette_key = palette.Client(bed.palette_url, bed.palette_api_key).api_keys.create(name="k", expiry="2037-01-01T00:00:00Z")
+    assert isinstance(maas_key, palette_maas.Secret) and isinstance(palette_key, palette_maas.Secret)
+
+    machines = maas.Client(bed.maas_url, maas_key, clock=bed.clock)
+    clusters = palette.Client(bed.palette_url, palette_key, project="Default", clock=bed.clock)
+    assert machines.whoami().username == "admin" and clusters.whoami().user_uid
+
+    async def use_async_clients() -> None:
+        assert (await maas.AsyncClient(bed.maas_url, maas_key).whoami()).username == "admin"
+        assert (await palette.AsyncClient(bed.palette_url, palette_key).whoami()).user_uid
+
+    asyncio.run(use_async_clients())
+
+    (gateway,) = clusters.gateways.list()
+    clusters.gateway(gateway).validate_account(endpoint=bed.maas_url, api_key=maas_key)
+    credentials: palette.MaasCredentials = {"endpoint": bed.maas_url, "api_key": maas_key}
+    account = clusters.cloud_accounts.create(name="other", gateway_uid=gateway.metadata.uid, credentials=credentials)
+    assert clusters.cloud_account(account).get().metadata.name == "other"
+
+    # The document's cloud account does not exist yet, so the checks need the driver's key.
+    document = driver.ClusterDocument.read(Path(__file__).parents[2] / "examples/cluster.yaml")
+    assert not driver.Driver(machines, clusters).check(document).ok
+    assert driver.Driver(machines, clusters, maas_api_key=maas_key).check(document).ok
+    with testbed.environment(bed):
+        assert driver.Driver.from_env(maas_api_key=maas_key).check(document).ok
+    with pytest.raises(palette_maas.InvalidInputError, match="`maas_api_key`: expected a str or a Secret, not int"):
+        driver.Driver(machines, clusters, maas_api_key=5)  # type: ignore[arg-type]
 
 
 def test_bad_input_is_refused_without_repeating_it() -> None:

@@ -50,6 +50,18 @@ def documents() -> None:
     pools.PoolsDocument(name="lab")  # type: ignore[call-overload]
 
 
+def secret_keys(key: palette_maas.Secret[str], machines: maas.Client, clusters_: palette.Client) -> None:
+    maas.Client("http://maas.example:5240/MAAS", machines.log_in("admin", key))
+    maas.AsyncClient("http://maas.example:5240/MAAS", key)
+    maas.Client.from_env(client_identity_pem=key)
+    palette.Client("https://palette.example.com", key)
+    palette.AsyncClient("https://palette.example.com", api_key=key)
+    driver.Driver(machines, clusters_, maas_api_key=key)
+    driver.AsyncDriver.from_env(maas_api_key=key)
+    clusters_.cloud_accounts.create(name="lab", gateway_uid="…", credentials={"endpoint": "…", "api_key": key})
+    maas.Client("http://maas.example:5240/MAAS", machines.machine("p77gwg").power_parameters())  # type: ignore[arg-type]
+
+
 def as_a_list(client: maas.Client) -> list[maas.Machine]:
     return client.machines.list()
 

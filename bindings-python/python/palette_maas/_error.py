@@ -12,6 +12,15 @@ class Error(Exception):
     tells you whether a retry may succeed. Errors have the same attributes in Rust, Python and Node, and never contain
     secrets.
 
+    Print or log `str(error)`: it has the code and the message, followed by one line for each piece of evidence and one
+    for the hint. `message` and `hint` do not include the evidence.
+
+    ```text
+    E_CAPACITY: not enough machines for pool "storage": need 12, found 8
+      requires: 1 CPU, resource pool "default"
+      hint: add a matching machine, or lower the requirements in pools[0].machines
+    ```
+
     ```python
     import palette_maas
     from palette_maas import maas
@@ -19,16 +28,16 @@ class Error(Exception):
     try:
         maas.Client.from_env().machines.allocate(min_cpu=4096)
     except palette_maas.Error as error:
-        print(error.code, error.message, error.hint)
+        print(error)
     ```
     """
 
     code: str = ""
     """The stable error code, such as `NOT_FOUND`. A `RefusedError` has a specific code, such as `E_CAPACITY`."""
     message: str = ""
-    """A one-sentence description of the problem."""
+    """What failed, without the evidence or the hint. For an invalid document, it has one line for each problem."""
     hint: str | None = None
-    """A suggestion for fixing the problem."""
+    """One action that fixes the problem. The supporting facts are in `str(error)`."""
     operation: str | None = None
     """The name of the operation that failed, such as `machine.deploy`."""
     status: int | None = None

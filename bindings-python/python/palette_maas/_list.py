@@ -31,7 +31,7 @@ class List(list[T], Sequence[T]):
         super().__init__(items)
         self.unreadable = list(unreadable)
 
-    def __add__(self, other: Iterable[U], /) -> list[T | U]:  # type: ignore[override]
+    def __add__(self, other: Iterable[U], /) -> list[T | U]:
         return [*self, *other]
 
     def __repr__(self) -> str:

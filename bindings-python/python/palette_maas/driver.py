@@ -506,7 +506,9 @@ class _Driver:
             interval: Polling interval during an operation, in seconds or as a timedelta.
             timeout: Maximum duration of an operation, in seconds or as a timedelta.
         """
-        key = maas_api_key if isinstance(maas_api_key, str) or maas_api_key is None else maas_api_key.expose()
+        key = maas_api_key.expose() if isinstance(maas_api_key, Secret) else maas_api_key
+        if key is not None and not isinstance(key, str):
+            raise errors.InvalidInputError(f"`maas_api_key`: expected a str or a Secret, not {type(key).__name__}")
         watch = {"interval_ms": _milliseconds("interval", interval), "timeout_ms": _milliseconds("timeout", timeout)}
         try:
             clients = maas._client, palette._client

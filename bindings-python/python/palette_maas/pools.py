@@ -363,7 +363,7 @@ class PoolDriver(_PoolDriver):
         """Returns the status of the machine pools with this document name.
 
         Raises:
-            NotFoundError: No machine pools have this name. The message lists the names that exist.
+            NotFoundError: No machine pools have this name. `str(error)` lists the names that exist.
         """
         return given(Look, self._native.ask("get", _name_of(name)))
 
@@ -483,7 +483,7 @@ class AsyncPoolDriver(_PoolDriver):
         """Returns the status of the machine pools with this document name.
 
         Raises:
-            NotFoundError: No machine pools have this name. The message lists the names that exist.
+            NotFoundError: No machine pools have this name. `str(error)` lists the names that exist.
         """
         return given(Look, await self._native.ask("get", _name_of(name)))
 
