@@ -33,6 +33,8 @@ pub struct PoolsFile {
     pub warnings: Vec<Problem>,
     /// The base of relative paths in the document.
     pub(super) folder: PathBuf,
+    /// The name of the document in errors.
+    file_name: String,
     pub(super) document_sizes: DocumentSizes,
 }
 
@@ -69,25 +71,36 @@ impl PoolsFile {
             warnings: Vec::new(),
             document_sizes: DocumentSizes::new(),
             folder: folder.unwrap_or_default(),
+            file_name: file.to_owned(),
         }
     }
 
     /// Returns each pool's user data by pool name, read from its file if necessary and normalized for cloud-init.
     pub(super) fn user_data(&self) -> Result<BTreeMap<String, String>, Error> {
-        let sources = self.document.pools.iter().filter_map(|pool| {
-            let text = pool.user_data.as_ref()?;
-            Some((pool.name.clone(), text))
-        });
+        let sources = self.document.pools.iter().enumerate();
+        let sources = sources
+            .filter_map(|(index, pool)| Some((index, pool.name.clone(), pool.user_data.as_ref()?)));
         let mut files = ReferencedFiles::relative_to(&self.folder);
         sources
-            .map(|(pool, text)| {
+            .map(|(index, pool, text)| {
                 if is_inline_user_data(text) {
                     return Ok((pool, user_data(text)));
                 }
-                let read = files.read(text, &format!("`user_data` of pool \"{pool}\""))?;
+                let read = files.read(text, &format!("`user_data` of pool \"{pool}\""));
+                let read = read.map_err(|error| {
+                    error.with_evidence("at", self.location(&format!("/pools/{index}/user_data")))
+                })?;
                 Ok((pool, user_data(&read)))
             })
             .collect()
+    }
+
+    /// Returns the name of the document, with the line and column of the field at `path` if they are known.
+    fn location(&self, path: &str) -> String {
+        match self.positions.locate(path) {
+            Some(position) => format!("{}:{position}", self.file_name),
+            None => self.file_name.clone(),
+        }
     }
 
     /// Validates the document again, because the caller may have modified it after parsing.

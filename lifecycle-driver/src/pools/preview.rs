@@ -8,7 +8,7 @@ use lifecycle_core::{
     Code, Decision, Plan, PreviewOptions, Verb, Verdict, cluster_pool_key, decide, moment_text,
     preview,
 };
-use maas_client::Machine;
+use maas_client::{Machine, MachineFilter, NodeStatus};
 use sdk_transport::{Error, ErrorKind};
 
 use super::context::Context;
@@ -255,6 +255,7 @@ pub(super) fn preview_with_options<'a>(
             .candidates
             .hide_unusable_machines(document, &snapshot, &mut world);
         let mut plan = preview(&world, None, &options);
+        count_machines_in_other_resource_pools(ctx, &snapshot, &mut plan).await?;
         let decision = decide(&world);
         let released = ids_to_release(plan.steps.iter().flat_map(|step| &step.actions));
         let machines = before.machines.iter();
@@ -322,6 +323,35 @@ pub(super) fn preview_with_options<'a>(
             plan,
         })
     })
+}
+
+/// Adds the Ready machines outside the document's resource pools, which a snapshot omits, to the exclusion counts of
+/// capacity errors. Makes no request unless the plan has such an error.
+async fn count_machines_in_other_resource_pools(
+    ctx: &Context,
+    snapshot: &Snapshot,
+    plan: &mut Plan,
+) -> Result<(), Error> {
+    let blockers = plan.blockers.iter_mut();
+    let shortages = Vec::from_iter(blockers.filter(|it| it.args["excluded_by"].is_object()));
+    if shortages.is_empty() {
+        return Ok(());
+    }
+    let ready = ctx
+        .list_machines(&MachineFilter::new().status([NodeStatus::Ready]))
+        .await?;
+    let omitted = count(
+        ready
+            .iter()
+            .filter(|it| snapshot.machine(&it.system_id).is_none()),
+    );
+    for shortage in shortages.into_iter().filter(|_| omitted > 0) {
+        let mut counts = shortage.args["excluded_by"].clone();
+        let counted = counts["resource_pool"].as_u64().unwrap_or(0);
+        counts["resource_pool"] = (counted + u64::from(omitted)).into();
+        shortage.args.insert("excluded_by", counts);
+    }
+    Ok(())
 }
 
 pub(super) async fn check_document(ctx: &Context, file: &PoolsFile) -> Preflight {

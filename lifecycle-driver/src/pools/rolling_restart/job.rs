@@ -403,7 +403,11 @@ impl<'a> ServiceJob<'a> {
         self.set_remediation_pause(false).await?;
         clear_job_annotation(self.ctx, id).await?;
         self.service.set_out_of_service(name, false);
-        let hint = "make room for the pods on other nodes, or raise the pool's `drain_deadline_s`";
+        // A cluster document does not always control the deadline.
+        let hint = match self.service.desired.manager {
+            Some(_) => "make room for the pods on other nodes, or relax their PodDisruptionBudget",
+            None => "make room for the pods on other nodes, or raise the pool's `drain_deadline_s`",
+        };
         Err(
             Error::refused(NOT_SERVICED, format!("timed out draining {name}"))
                 .with_evidence("cause", reason)

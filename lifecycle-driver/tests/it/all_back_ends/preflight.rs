@@ -50,7 +50,10 @@ async fn new_cluster_gets_the_creation_preflight_checks() {
     let (document, positions) = example_cluster();
     let found = fixture.driver.check((&document, &positions)).await;
     assert!(found.ok && found.addresses.is_some(), "{found}");
-    assert_eq!(find_plan_check(&found).summary, "edge-lab will be created");
+    assert_eq!(
+        find_plan_check(&found).summary,
+        "5 nodes to add, 0 to replace, 0 to remove"
+    );
     let mut large = document.clone();
     large.workers[0].size = 20;
     let found = fixture.driver.check((&large, &positions)).await;
@@ -60,7 +63,7 @@ async fn new_cluster_gets_the_creation_preflight_checks() {
     assert_eq!(missing.code, "E_CAPACITY", "once, and not again as a plan");
     let text = missing.to_string();
     assert!(
-        text.contains("would make virtual machines on lxdhost, virshhost"),
+        text.contains("would compose VMs on lxdhost, virshhost"),
         "{text}"
     );
     assert_eq!(
@@ -78,7 +81,10 @@ async fn running_cluster_fails_preflight_only_for_problems_that_block_the_update
     let sent = write_summaries(&fixture.testbed).len();
     let found = fixture.driver.check(&document).await;
     assert!(found.ok, "{found}");
-    assert_eq!(find_plan_check(&found).summary, "edge-lab is as described");
+    assert_eq!(
+        find_plan_check(&found).summary,
+        "no changes, already up to date"
+    );
 
     let mut larger = document.clone();
     larger.workers[0].size += 1;
@@ -86,7 +92,7 @@ async fn running_cluster_fails_preflight_only_for_problems_that_block_the_update
     assert!(found.ok, "{found}");
     assert_eq!(
         find_plan_check(&found).summary,
-        "No node of edge-lab will be replaced"
+        "1 node to add, 0 to replace, 0 to remove"
     );
     larger.workers[0].size = 20;
     let found = fixture.driver.check(&larger).await;
@@ -108,7 +114,7 @@ async fn running_cluster_fails_preflight_only_for_problems_that_block_the_update
     assert_eq!(
         write_summaries(&fixture.testbed).len(),
         sent,
-        "nothing is changed"
+        "`check` must not write"
     );
 }
 
@@ -129,7 +135,7 @@ async fn cluster_that_is_still_provisioning_is_not_reported_as_up_to_date() {
     assert!(preview.feasible && preview.has_work() && !preview.is_new);
     let text = preview.to_string();
     assert!(
-        text.starts_with("edge-lab is still being created; it takes about "),
+        text.contains("Creation is still in progress") && text.contains("Estimated time: "),
         "{text}"
     );
     assert!(fixture.driver.check(&document).await.ok);
@@ -182,7 +188,7 @@ async fn maas_checks_still_run_if_the_management_cluster_is_unreachable() {
     let found = driver.check(&document).await;
     let machines = found.check(CheckName::Machines).unwrap();
     assert!(
-        machines.summary.contains("workers in zone default need 1"),
+        machines.summary.contains("workers in zone default: need 1"),
         "{found}"
     );
     let skipped = find_plan_check(&found);
@@ -190,7 +196,7 @@ async fn maas_checks_still_run_if_the_management_cluster_is_unreachable() {
     assert!(
         skipped
             .summary
-            .starts_with("no management cluster was asked: "),
+            .starts_with("no management cluster is available: "),
         "{found}"
     );
     assert!(found.ok, "{found}");
@@ -215,7 +221,12 @@ async fn each_driver_rejects_documents_of_another_back_end() {
         assert!(!found.checks.is_empty(), "{found}");
         let refused = other.check(&document).await.unwrap_err();
         assert_eq!(refused.kind(), ErrorKind::InvalidInput, "{refused}");
-        assert!(refused.message().starts_with(document.name()), "{refused}");
+        assert!(
+            refused
+                .message()
+                .contains(&format!("\"{}\"", document.name())),
+            "{refused}"
+        );
     }
     let pools_of = AnyDocument::parse(POOLS, "pools.yaml").unwrap();
     assert!(pools.check(&pools_of).await.unwrap().ok);
@@ -234,10 +245,18 @@ async fn palette_driver_rejects_documents_meant_for_direct_maas_management() {
         let text = format!("{text}\nmanaged_by: engine\n");
         let document = AnyDocument::parse(&text, "document.yaml").unwrap();
         let found = driver.check(&document).await.unwrap().to_string();
-        assert!(found.contains("straight on MAAS"), "{found}");
+        assert!(
+            found.contains("`managed_by: engine` cannot be applied"),
+            "{found}"
+        );
         let applying = driver.apply(&document, &ApplyOptions::new(), Path::new("unused.yaml"));
         let error = applying.unwrap().await.unwrap_err();
-        assert!(error.message().contains("straight on MAAS"), "{error}");
+        assert!(
+            error
+                .message()
+                .contains("`managed_by: engine` cannot be applied"),
+            "{error}"
+        );
     }
     let document =
         AnyDocument::parse(&format!("{EXAMPLE}\nmanaged_by: engine\n"), "document.yaml").unwrap();

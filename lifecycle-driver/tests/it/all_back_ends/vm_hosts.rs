@@ -76,7 +76,10 @@ async fn control_plane_runs_on_vm_hosts_of_another_cluster() {
 
     let found = fixture.driver.check(&guests).await;
     let text = found.to_string();
-    assert!(!found.ok && text.contains("room for 0"), "{text}");
+    assert!(
+        !found.ok && text.contains(r#"for pool "control-plane": need 3, found 0"#),
+        "{text}"
+    );
     assert!(text.contains("E_CAPACITY"), "{text}");
 
     apply(&fixture, &hosts).await;
@@ -134,7 +137,7 @@ async fn control_plane_runs_on_vm_hosts_of_another_cluster() {
     assert_eq!(preview.blockers[0].code, "E_VM_HOST_IN_USE", "{preview}");
     let refused = fixture.driver.delete("hosts").await.unwrap_err();
     assert_eq!(refused.code(), "E_VM_HOST_IN_USE", "{refused}");
-    assert!(refused.message().contains("vm-guests-"), "{refused}");
+    assert!(refused.to_string().contains("vm-guests-"), "{refused}");
 
     // Resizing virtual machines replaces them.
     let mut larger = guests.clone();
@@ -177,7 +180,7 @@ async fn update_that_would_release_a_vm_host_with_guests_is_rejected() {
     apply(&fixture, &guests).await;
     let of_guests = |problems: &[Problem]| {
         let found = problems.iter().find(|it| it.code == "E_VM_HOST_IN_USE");
-        found.map(|problem| problem.message.clone())
+        found.map(|problem| problem.to_string())
     };
 
     let (mut smaller, mut without) = (hosts.clone(), hosts.clone());
@@ -261,7 +264,8 @@ async fn preflight_reports_that_a_machine_booting_from_a_bond_cannot_host_vms() 
     linked.await.unwrap();
     let text = fixture.driver.check(&vm_host_cluster()).await.to_string();
     assert!(
-        text.contains("node02 is free, but it starts over the bond bond0"),
+        text.contains("node02 is Ready and may be allocated, but cannot be deployed")
+            && text.contains("its boot NIC is part of the bond bond0"),
         "{text}"
     );
     let mut without = vm_host_cluster();
@@ -285,7 +289,10 @@ async fn preflight_reports_maas_without_vm_host_support() {
     );
     for document in [vm_host_cluster(), guest_cluster()] {
         let text = fixture.driver.check(&document).await.to_string();
-        assert!(text.contains("this MAAS has no VM hosts"), "{text}");
+        assert!(
+            text.contains("VM hosts are not supported in MAAS 3.8"),
+            "{text}"
+        );
     }
 }
 

@@ -40,7 +40,7 @@ async fn manually_removed_machine_stays_out_of_the_pool_until_readmitted() {
         assert!(!allocated_hostnames(&client).await.contains(leaves));
         let error = driver.remove("lab", leaves).await.unwrap_err();
         assert_eq!(error.kind(), ErrorKind::NotFound);
-        assert!(error.hint().unwrap().contains(after.first().unwrap()));
+        assert!(error.to_string().contains(after.first().unwrap()));
 
         // The machine is excluded even if it is the only candidate, until it is readmitted.
         let others = testbed.region().machines();
@@ -55,15 +55,15 @@ async fn manually_removed_machine_stays_out_of_the_pool_until_readmitted() {
         let preview = driver.preview(&file).await.unwrap();
         assert!(preview.plan.duration_p50_s > 6 * 86_400, "{preview}");
         let error = driver.apply(&file).await.unwrap_err().to_string();
-        let reason = "1 is excluded (an operator has removed it)";
+        let reason = "1 machine is excluded (an operator has removed it)";
         assert!(error.contains(reason), "{error}");
         let error = driver.readmit("other", leaves).await.unwrap_err();
         assert_eq!(error.kind(), ErrorKind::NotFound);
         driver.readmit("lab", leaves).await.unwrap();
         driver.apply(&file).await.unwrap();
         assert!(allocated_hostnames(&client).await.contains(leaves));
-        let left_alone = MachineSet::Tag("maintenance".to_owned());
-        driver.end_maintenance(&left_alone).await.unwrap();
+        let in_maintenance = MachineSet::Tag("maintenance".to_owned());
+        driver.end_maintenance(&in_maintenance).await.unwrap();
         driver.delete("lab").await.unwrap();
         assert!(testbed.leftovers().is_empty(), "{:?}", testbed.leftovers());
     }
@@ -118,6 +118,7 @@ async fn pausing_pools_blocks_new_and_running_applies() {
         testbed.history().clear();
         let error = driver.apply(&storage_pool(size, "a: 1")).await.unwrap_err();
         assert_eq!(error.code(), "E_PAUSED", "{error}");
+        assert!(error.hint().unwrap().contains("resume("), "{error}");
         let requests = testbed.history().requests();
         assert!(requests.iter().all(|it| it.method == "GET"), "{requests:?}");
         driver.resume("lab").await.unwrap();
@@ -126,7 +127,7 @@ async fn pausing_pools_blocks_new_and_running_applies() {
     }
     // Pausing also stops an `apply` that is in progress.
     let mut operation = driver.apply(&storage_pool(2, "a: 2"));
-    while operation.next().await.unwrap().to_string().contains('▸') {}
+    while matches!(operation.next().await.unwrap().kind, EventKind::Step { .. }) {}
     driver.pause("lab").await.unwrap();
     let error = operation.finish().await.unwrap_err();
     assert_eq!(error.code(), "E_PAUSED", "{error}");
@@ -151,7 +152,10 @@ async fn pools_of_another_user_cannot_be_paused_or_changed() {
     ] {
         let error = refused.unwrap_err();
         assert_eq!(error.kind(), ErrorKind::Forbidden, "{error}");
-        assert!(error.message().contains(before.first().unwrap()), "{error}");
+        assert!(
+            error.to_string().contains(before.first().unwrap()),
+            "{error}"
+        );
         assert!(
             error.hint().unwrap().contains("API key of user1"),
             "{error}"
@@ -226,7 +230,7 @@ async fn rollout_skips_a_locked_machine_with_a_warning() {
     driver.pause("lab").await.unwrap();
     machine.lock(None).await.unwrap();
     let error = driver.resume("lab").await.unwrap_err();
-    assert!(error.message().contains("the pause goes on"), "{error}");
+    assert!(error.message().contains("cannot resume"), "{error}");
     machine.unlock(None).await.unwrap();
     driver.resume("lab").await.unwrap();
     driver.apply(&storage_pool(1, "a: 2")).await.unwrap();
@@ -248,7 +252,10 @@ async fn concurrent_applies_of_one_document_converge() {
         );
         one.0.unwrap();
         two.0.unwrap();
-        let mentions_other = |kind: &EventKind| kind.to_string().contains("works on lab, too");
+        let mentions_other = |kind: &EventKind| {
+            kind.to_string()
+                .contains(r#"another process is also managing "lab""#)
+        };
         assert!(one.1.iter().chain(&two.1).any(mentions_other));
         assert_eq!(allocated_hostnames(&client).await.len(), 3);
     }
@@ -313,7 +320,7 @@ async fn machine_that_failed_deployment_is_not_reallocated_by_the_next_run() {
         {
             failed = Some(hostname.clone());
         }
-        if text.contains("giving") {
+        if text.ends_with(": releasing") {
             break;
         }
     }
@@ -322,8 +329,11 @@ async fn machine_that_failed_deployment_is_not_reallocated_by_the_next_run() {
     let mut next = driver.apply(&storage_pool(2, "a: 1"));
     while let Some(event) = next.next().await {
         let text = event.to_string();
-        assert!(!text.contains(&format!("taking {failed}")), "{text}");
-        if text.contains("taking") {
+        assert!(
+            !text.contains(&format!("{failed} (storage): allocating")),
+            "{text}"
+        );
+        if text.ends_with(": allocating") {
             break;
         }
     }
@@ -370,11 +380,11 @@ async fn scale_command_overrides_the_pool_size_without_editing_the_document() {
     };
     driver.apply(&storage_pool(2, "a: 1")).await.unwrap();
     let error = driver.scale("lab", None, 3).await.unwrap_err();
-    assert!(error.hint().unwrap().contains("write both"), "{error}");
+    assert!(error.hint().unwrap().contains("add both fields"), "{error}");
 
     driver.apply(&bounded(2)).await.unwrap();
     let error = driver.scale("lab", None, 5).await.unwrap_err().to_string();
-    assert!(error.contains("1 to 4 machines"), "{error}");
+    assert!(error.contains("the allowed size is 1 to 4"), "{error}");
     let pool = driver.scale("lab", None, 3).await.unwrap();
     assert_eq!(pool, bounded(2).document.pools[0].name);
     // The override survives the replacement of every machine that stores it.

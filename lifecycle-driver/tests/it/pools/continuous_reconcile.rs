@@ -27,14 +27,14 @@ async fn continuous_reconcile_converges_after_machines_or_the_document_change() 
     let machine = allocated_hostnames(&client).await.pop_first().unwrap();
     let found = testbed.region().machine_named(&machine).unwrap();
     testbed.region().release(&found.system_id, false).unwrap();
-    read_events_until(&mut watch, &format!("{machine} of storage is gone")).await;
+    read_events_until(&mut watch, &format!("{machine} (storage): removed")).await;
     read_events_until(&mut watch, "all is as described: 2 machines").await;
 
     write(3);
-    read_events_until(&mut watch, "lab is described anew").await;
+    read_events_until(&mut watch, "lab: reloaded the changed document").await;
     read_events_until(&mut watch, "all is as described: 3 machines").await;
     std::fs::write(&file, "pools: none").unwrap();
-    let events = read_events_until(&mut watch, "nothing is changed by it").await;
+    let events = read_events_until(&mut watch, "keeping the previous document").await;
     assert!(events.concat().contains("pools.yaml"), "{events:?}");
     write(2);
     read_events_until(&mut watch, "all is as described: 2 machines").await;
@@ -53,7 +53,7 @@ async fn idle_continuous_reconcile_stays_quiet_even_across_a_maas_outage() {
     let rest = clock.sleep(Duration::from_secs(3600));
     let watching = async {
         let event = watch.next().await;
-        panic!("nothing happens at rest: {event:?}")
+        panic!("event while idle: {event:?}")
     };
     tokio::select! { () = rest => {}, () = watching => {} }
     let passed = clock.now().duration_since(began).as_secs();
@@ -74,12 +74,12 @@ async fn idle_continuous_reconcile_stays_quiet_even_across_a_maas_outage() {
         body: None,
     };
     let fault = inject_fault(&testbed, Fault::new("*", "*", gone));
-    let events = read_events_until(&mut watch, "it is tried again").await;
+    let events = read_events_until(&mut watch, "retrying automatically").await;
     assert_eq!(events.len(), 1, "{events:?}");
     let ten_minutes = clock.sleep(Duration::from_secs(600));
-    tokio::select! { () = ten_minutes => {}, event = watch.next() => panic!("said once: {event:?}") }
+    tokio::select! { () = ten_minutes => {}, event = watch.next() => panic!("reported twice: {event:?}") }
     drop(fault);
-    let events = read_events_until(&mut watch, "it goes on").await;
+    let events = read_events_until(&mut watch, "recovered from the error").await;
     assert_eq!(events.len(), 1, "{events:?}");
     let all = client.machines().list(&MachineFilter::new()).await.unwrap();
     assert!(!all.is_empty());

@@ -36,12 +36,17 @@ async fn find_event<T>(operation: &mut Operation<T>, needle: &str) -> Option<Str
 /// An announced step is dropped if another client allocates the machine before the event is consumed.
 #[tokio::test(flavor = "multi_thread")]
 async fn machine_just_reallocated_by_another_client_is_not_modified() {
-    for act in ["taking", "deploying", "is next to go", "giving"] {
+    for act in [
+        ": allocating",
+        ": deploying",
+        ": selected for release",
+        ": releasing",
+    ] {
         let (testbed, driver, client) = start_region().await;
-        if act == "is next to go" || act == "giving" {
+        if act == ": selected for release" || act == ": releasing" {
             driver.apply(&pool_with_image(2, "jammy")).await.unwrap();
         }
-        let _fault = (act == "taking").then(|| {
+        let _fault = (act == ": allocating").then(|| {
             let lost = Fault::new("POST", "*/machines/", FaultKind::Refuse);
             let lost = lost.op("allocate").deed_done().after(1).times(1);
             inject_fault(&testbed, lost)
@@ -51,7 +56,7 @@ async fn machine_just_reallocated_by_another_client_is_not_modified() {
         let machines = testbed.region().machines();
         let machine = machines.iter().find(|it| event.contains(&it.hostname));
         let id = machine.unwrap().system_id.clone();
-        if act != "taking" {
+        if act != ": allocating" {
             client
                 .machine(&id)
                 .release(&Default::default())
@@ -62,9 +67,9 @@ async fn machine_just_reallocated_by_another_client_is_not_modified() {
         }
         let options = maas_client::AllocateOptions::new()
             .system_id([id.clone()])
-            .agent_name("somebody");
+            .agent_name("other-client");
         client.machines().allocate(&options).await.unwrap();
-        let annotations = BTreeMap::from([("whose".to_owned(), "somebody's".to_owned())]);
+        let annotations = BTreeMap::from([("team".to_owned(), "other".to_owned())]);
         let machine = client.machine(&id);
         machine
             .set_workload_annotations(&annotations)
@@ -73,7 +78,7 @@ async fn machine_just_reallocated_by_another_client_is_not_modified() {
         rollout.finish().await.unwrap();
         let now = testbed.region().machine(&id).unwrap();
         assert_eq!(now.status, "Allocated", "{act}");
-        assert_eq!(now.agent_name, "somebody", "{act}");
+        assert_eq!(now.agent_name, "other-client", "{act}");
         assert_eq!(now.annotations, annotations, "{act}");
         assert_eq!(allocated_hostnames(&client).await.len(), 2);
     }
@@ -90,9 +95,9 @@ async fn lost_annotations_are_restored_without_replacing_the_machine() {
     let everything = handle.get().await.unwrap().workload_annotations;
     let node = everything["palette-maas.node"].clone();
     let revision = everything["palette-maas.revision"].clone();
-    let only_whose = BTreeMap::from([("palette-maas.node".to_owned(), String::new())]);
+    let only_node = BTreeMap::from([("palette-maas.node".to_owned(), String::new())]);
     let all = everything.into_keys().map(|key| (key, String::new()));
-    for lost in [only_whose, all.collect()] {
+    for lost in [only_node, all.collect()] {
         handle.set_workload_annotations(&lost).await.unwrap();
         let preview = driver.preview(&storage_pool(2, "a: 1")).await.unwrap();
         assert!(preview.releases.is_empty(), "{preview}");
@@ -175,7 +180,7 @@ async fn continuous_reconcilers_with_different_pool_sizes_do_not_oscillate() {
     assert_eq!(
         allocated_hostnames(&client).await.len(),
         4,
-        "the second one goes on"
+        "the later controller wins"
     );
 }
 
@@ -276,7 +281,7 @@ async fn apply_fails_when_the_pools_are_deleted_concurrently() {
     driver.apply(&storage_pool(3, "a: 1")).await.unwrap();
     let (other, _) = driver_and_client(&testbed);
     let mut rollout = driver.apply(&storage_pool(3, "a: 2"));
-    find_event(&mut rollout, "giving").await.unwrap();
+    find_event(&mut rollout, ": releasing").await.unwrap();
     let (deleted, rollout) = tokio::join!(other.delete("lab"), rollout.finish());
     let error = rollout.unwrap_err();
     assert_eq!(error.code(), "E_OTHER_DOCUMENT", "{error}");

@@ -5,7 +5,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex};
 
 use lifecycle_core::spec::ReadyCheck;
-use lifecycle_driver::NodeSeen;
+use lifecycle_driver::{EventKind, NodeSeen};
 use maas_client::UpdateSubnet;
 use sdk_transport::Error;
 use tokio::net::TcpListener;
@@ -56,11 +56,10 @@ async fn deploy_and_release_hooks_keep_a_load_balancer_in_sync() {
     let text: Vec<String> = events.iter().map(ToString::to_string).collect();
     let refused = refused.lock().unwrap().pop_first().unwrap();
     let place = |needle: &str| text.iter().position(|line| line.contains(needle));
-    let warned =
-        place("it is rebuilding; it is called again in").unwrap_or_else(|| panic!("{text:#?}"));
-    let gone = place(&format!("giving {refused} back")).unwrap();
+    let warned = place("it is rebuilding; retry in: ").unwrap_or_else(|| panic!("{text:#?}"));
+    let gone = place(&format!("{refused} (storage): releasing")).unwrap();
     let others = first.iter().filter(|name| **name != refused);
-    let others = others.map(|name| place(&format!("giving {name} back")).unwrap());
+    let others = others.map(|name| place(&format!("{name} (storage): releasing")).unwrap());
     assert!(others.min().unwrap() > warned, "{text:#?}");
     assert!(gone > warned, "{text:#?}");
 
@@ -91,11 +90,11 @@ async fn machine_is_ready_once_its_port_accepts_connections() {
     while let Some(event) = operation.next().await {
         let text = event.to_string();
         assert_eq!(
-            text.contains("is ready"),
-            listener.is_some() && text.contains('●'),
+            text.ends_with(": ready"),
+            listener.is_some() && matches!(event.kind, EventKind::Node { ready: true, .. }),
             "{text}"
         );
-        if text.contains(&format!("is not ready: port {port} of")) {
+        if text.contains(&format!("not ready: port {port} is unreachable on")) {
             let machine = driver.status("lab").await.unwrap().nodes.remove(0);
             assert!(!machine.ready);
             let address = machine.addresses[0].clone();
@@ -111,7 +110,7 @@ async fn machine_is_ready_once_its_port_accepts_connections() {
     let before = allocated_hostnames(&client).await;
     file.document.pools[0].ready.within_s = 60;
     let error = driver.apply(&file).await.unwrap_err();
-    assert!(error.to_string().contains("does not answer"), "{error}");
+    assert!(error.to_string().contains("is unreachable on"), "{error}");
     assert_eq!(allocated_hostnames(&client).await, before);
 }
 
@@ -132,7 +131,12 @@ async fn unready_machine_is_replaced_after_the_configured_delay() {
     // If all machines fail at once, the cause is elsewhere, so none is replaced.
     dead.lock().unwrap().extend(before.clone());
     let error = driver.apply(&file).await.unwrap_err();
-    assert!(error.to_string().contains("is_ready says no"), "{error}");
+    assert!(
+        error
+            .to_string()
+            .contains("the `is_ready` hook returned false"),
+        "{error}"
+    );
     assert_eq!(allocated_hostnames(&client).await, before);
 
     let broken = before.first().unwrap().clone();

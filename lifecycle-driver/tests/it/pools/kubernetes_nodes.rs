@@ -90,8 +90,13 @@ async fn workers_are_drained_before_redeployment() {
     let mut blocked = Vec::new();
     while let Some(event) = rollout.next().await {
         let text = event.to_string();
-        assert!(!text.contains("provisioning"), "it was complete once");
-        if text.contains("not drained yet: the disruption budget shop/web keeps shop/web-") {
+        assert!(
+            !text.contains("provisioning"),
+            "the pools were already provisioned"
+        );
+        if text
+            .contains("still draining: disruption budget shop/web blocks the eviction of shop/web-")
+        {
             blocked.push(text);
             let (kubernetes, clock) = (fixture.kubernetes.clone(), fixture.testbed.clock());
             tokio::spawn(async move {
@@ -154,7 +159,7 @@ async fn nodes_are_drained_before_deletion_releases_their_machines() {
     while let Some(event) = deletion.next().await {
         if event
             .to_string()
-            .contains("the disruption budget shop/web keeps")
+            .contains("disruption budget shop/web blocks the eviction")
         {
             assert_eq!(fixture.kubernetes.state().count_running_web_pods(), 1);
             fixture.kubernetes.state().min_available = 0;
@@ -189,19 +194,25 @@ async fn continuous_reconcile_survives_an_api_server_outage() {
     while let Some(event) = watch.next().await {
         events.push(event.to_string());
         let text = events.last().unwrap();
-        if text.contains("cordoning") && !events.iter().any(|it| it.contains("tried again")) {
+        if text.ends_with(": draining")
+            && !events
+                .iter()
+                .any(|it| it.contains("retrying automatically"))
+        {
             fixture.kubernetes.state().is_down = true;
             let (kubernetes, clock) = (fixture.kubernetes.clone(), fixture.testbed.clock());
             tokio::spawn(async move {
                 clock.sleep(Duration::from_secs(3600)).await;
                 kubernetes.state().is_down = false;
             });
-        } else if text.contains("all is as described") {
+        } else if event.up_to_date {
             break;
         }
     }
     drop(watch);
-    let failures = events.iter().filter(|it| it.contains("tried again"));
+    let failures = events
+        .iter()
+        .filter(|it| it.contains("retrying automatically"));
     assert!(failures.count() > 0, "{events:#?}");
     fixture.assert_nodes_match_machines().await;
     assert!(fixture.kubernetes.state().lost.is_empty());
@@ -249,7 +260,7 @@ async fn reverted_rollout_uncordons_the_draining_node() {
     fixture.kubernetes.state().min_available = 1;
     let mut rollout = fixture.driver.apply(&fixture.workers_document(2, "a: 2"));
     while let Some(event) = rollout.next().await {
-        if event.to_string().contains("not drained yet") {
+        if event.to_string().contains("still draining") {
             break;
         }
     }
@@ -288,7 +299,7 @@ async fn expired_drain_timeout_overrides_a_disruption_budget_only_with_force() {
     let names = allocated_hostnames(&fixture.client).await;
     let is_reported = |name: &String| {
         error.contains(&format!(
-            "the drain of {name} is held up by pdb shop/web: shop/web-"
+            "the drain of {name} is blocked by pdb shop/web: shop/web-"
         ))
     };
     assert!(names.iter().any(is_reported), "{error}");
@@ -324,8 +335,16 @@ async fn rollout_skips_a_manually_cordoned_node() {
     applied.unwrap();
     let events: Vec<String> = events.iter().map(ToString::to_string).collect();
     let is_reported = |needle: &str| events.iter().any(|event| event.contains(needle));
-    assert!(is_reported(&format!("{name} is left alone")), "{events:#?}");
-    assert!(!is_reported(&format!("giving {name} back")), "{events:#?}");
+    assert!(
+        is_reported(&format!("{name} (storage): cordoned by a user, skipped")),
+        "{events:#?}"
+    );
+    for step in ["releasing", "starting redeployment"] {
+        assert!(
+            !is_reported(&format!("{name} (storage): {step}")),
+            "{events:#?}"
+        );
+    }
     cordon(false);
     let preview = fixture.driver.preview(&workers("a: 2")).await;
     assert_eq!(preview.unwrap().releases, [name]);
@@ -361,7 +380,7 @@ async fn unusable_kubeconfig_or_cluster_is_rejected_before_allocation() {
     )
     .await;
     let other = naming("workers.kubeconfig", Some("other"));
-    refused(&other, &["has no context other", "it has lab"]).await;
+    refused(&other, &[r#"context "other" not found"#, "use one of: lab"]).await;
 
     let known = std::fs::read_to_string(fixture.folder.path().join("workers.kubeconfig")).unwrap();
     let changed = |from: &str, to: &str| {
@@ -373,7 +392,7 @@ async fn unusable_kubeconfig_or_cluster_is_rejected_before_allocation() {
         .unwrap();
         naming("changed", None)
     };
-    let program = changed("user: pools", "user: somebody");
+    let program = changed("user: pools", "user: plugin");
     refused(&program, &["cannot run", "log-in", "service account"]).await;
     let listener = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
     let closed_address = listener.local_addr().unwrap().to_string();
@@ -394,13 +413,13 @@ async fn unusable_kubeconfig_or_cluster_is_rejected_before_allocation() {
         assert!(fixture.driver.preview(&program).await.unwrap().feasible);
     }
     fixture.kubernetes.state().is_expired = true;
-    refused(&file, &["have expired or were withdrawn"]).await;
+    refused(&file, &["have expired or were revoked"]).await;
     fixture.kubernetes.state().is_expired = false;
     let forbidden = ["delete nodes", "create pods/eviction", "delete pods"];
     fixture.kubernetes.state().forbidden = forbidden.map(str::to_owned).into();
     let needle = [
-        "may not delete nodes, create pods/eviction",
-        "kubectl auth can-i",
+        "missing: delete nodes, create pods/eviction",
+        "bind a ClusterRole",
     ];
     refused(&file, &needle).await;
     fixture.kubernetes.state().forbidden.clear();
@@ -417,7 +436,7 @@ async fn unusable_kubeconfig_or_cluster_is_rejected_before_allocation() {
         .await
         .unwrap_err();
     assert!(
-        error.to_string().contains("runs a control plane"),
+        error.to_string().contains("is a control plane node"),
         "{error}"
     );
     assert_eq!(allocated_hostnames(&fixture.client).await.len(), 1);
@@ -450,7 +469,7 @@ async fn kubectl_can_drain_a_node_of_the_fake_cluster() {
     };
     let drain = "drain node-1 --ignore-daemonsets --timeout=2s";
     let Some(text) = run(drain).await else {
-        eprintln!("there is no kubectl: nothing is compared");
+        eprintln!("skipped: kubectl is not installed");
         return;
     };
     assert!(text.contains("node/node-1 cordoned"), "{text}");
@@ -497,11 +516,11 @@ async fn kubeconfig_for_the_wrong_cluster_is_rejected() {
     };
     let cases = [
         (
-            "its provider id is maas:///default/zz0000",
+            "provider ID maas:///default/zz0000",
             by_provider_id as fn(&mut Value),
         ),
-        ("its addresses are 172.31.9.1", by_address),
-        ("has no node for any machine of lab", by_name),
+        ("addresses 172.31.9.1", by_address),
+        ("the cluster has no node for", by_name),
     ];
     for (reason, change) in cases {
         let other = FakeKubernetes::start().await;
@@ -523,7 +542,7 @@ async fn kubeconfig_for_the_wrong_cluster_is_rejected() {
             fixture.driver.give_back(&smaller).await.unwrap_err(),
         ] {
             assert_eq!(refused.code(), "E_OTHER_CLUSTER", "{refused}");
-            assert!(refused.message().contains(reason), "{refused}");
+            assert!(refused.to_string().contains(reason), "{refused}");
         }
         assert_eq!(other.state().nodes, before);
         assert_eq!(allocated_hostnames(&fixture.client).await, first);
@@ -589,7 +608,7 @@ async fn drain_honors_pod_labels_budgets_and_attached_volumes() {
         .preview(&fixture.workers_document(1, "a: 2"))
         .await
         .unwrap();
-    let expected = "end for good with their node: kube-system/typed-";
+    let expected = "pods that have no controller [W_PODS_END]\n  pods: kube-system/typed-";
     assert!(preview.to_string().contains(expected), "{preview}");
     assert!(preview.to_string().contains("`emptyDir`"), "{preview}");
     let mut rollout = fixture.driver.apply(&fixture.workers_document(1, "a: 2"));
@@ -600,15 +619,15 @@ async fn drain_honors_pod_labels_budgets_and_attached_volumes() {
             assert!(text.contains(&guarded), "{text}");
             fixture.kubernetes.state().pod_with_two_budgets = None;
             is_guarded = false;
-        } else if text.contains("runs to its end") || text.contains("run to its end") {
+        } else if text.contains("requires waiting for completion") {
             assert!(text.contains(&report), "{text}");
             let mut state = fixture.kubernetes.state();
             state.pods.get_mut(&report).unwrap()["status"]["phase"] = "Succeeded".into();
             is_running = false;
-        } else if text.contains("is drained, and a volume is still attached") {
+        } else if text.contains("still draining: 1 volume is still attached") {
             assert!(
                 allocated_hostnames(&fixture.client).await.contains(&node),
-                "it keeps its power"
+                "released before its volume was detached"
             );
             let mut state = fixture.kubernetes.state();
             state.nodes.get_mut(&node).unwrap()["status"]["volumesAttached"] =
@@ -625,7 +644,11 @@ async fn drain_honors_pod_labels_budgets_and_attached_volumes() {
         .evicted_pods
         .iter()
         .filter(|pod| pod.contains("operator"));
-    assert_eq!(operators.count(), 1, "it would come again and again");
+    assert_eq!(
+        operators.count(),
+        1,
+        "recreated pods must not be evicted again"
+    );
 }
 
 /// One of two volumes belongs to a pod that is not evicted. The node stops listing the other volume before its CSI
@@ -664,7 +687,7 @@ async fn machine_stays_powered_until_its_volumes_are_detached() {
     while let Some(event) = rollout.next().await {
         if event
             .to_string()
-            .contains("is drained, and a volume is still attached")
+            .contains("still draining: 1 volume is still attached")
         {
             has_waited = true;
             let mut state = fixture.kubernetes.state();
@@ -738,7 +761,7 @@ async fn drain_waits_for_volume_detachment_even_without_permission_to_list_volum
         let preview = preview.unwrap();
         assert!(preview.feasible, "{preview}");
         let mut warnings = preview.warnings.iter();
-        warnings.any(|it| it.message.contains("persistentvolumes") && it.code == "FORBIDDEN")
+        warnings.any(|it| it.to_string().contains("persistentvolumes") && it.code == "FORBIDDEN")
     };
     assert!(!warned().await);
     let kinds = ["list volumeattachments", "list persistentvolumes"];
@@ -751,7 +774,7 @@ async fn drain_waits_for_volume_detachment_even_without_permission_to_list_volum
     let mut rollout = fixture.driver.apply(&fixture.workers_document(1, "a: 2"));
     let mut has_waited = false;
     while let Some(event) = rollout.next().await {
-        if event.to_string().contains("a volume is still attached") {
+        if event.to_string().contains("1 volume is still attached") {
             has_waited = true;
             let mut state = fixture.kubernetes.state();
             state.nodes.get_mut(&node).unwrap()["status"]["volumesAttached"] =
@@ -787,6 +810,11 @@ async fn error_suggests_force_when_a_disruption_budget_blocks_draining_a_dead_no
         error.hint().unwrap().contains("`on_drain_deadline: force`"),
         "{error}"
     );
+    // Follow the hint.
+    let pool = &mut workers.document.pools[0];
+    (pool.on_drain_deadline, pool.ready.within_s) = (OnDrainDeadline::Force, 1_000_000);
+    fixture.driver.apply(&workers).await.unwrap();
+    assert!(!allocated_hostnames(&fixture.client).await.contains(&node));
 }
 
 /// A node can be cordoned before its machine is annotated as leaving. Its pods must not then count as created after the
@@ -812,7 +840,7 @@ async fn all_pods_are_drained_even_if_maas_annotation_writes_fail_temporarily() 
     let mut fault = None;
     while let Some(event) = rollout.next().await {
         let text = event.to_string();
-        if text.contains("is next to go") && fault.is_none() {
+        if text.contains(": selected for redeployment") && fault.is_none() {
             fault = Some(inject_fault(&fixture.testbed, refused.clone().times(4)));
         }
     }
@@ -866,4 +894,51 @@ async fn node_is_matched_by_the_address_that_is_reserved_for_its_machine() {
     }
     let applied = fixture.driver.apply(&file).await.unwrap();
     assert!(applied.look.nodes[0].ready);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn setting_the_context_as_hinted_selects_the_right_cluster() {
+    let fixture = start_workers_fixture().await;
+    let mut file = fixture.workers_document(1, "a: 1");
+    fixture.driver.apply(&file).await.unwrap();
+    let (path, other) = (
+        fixture.folder.path().join("workers.kubeconfig"),
+        FakeKubernetes::start().await,
+    );
+    let server_of = |kubernetes: &FakeKubernetes| {
+        kubernetes.write_kubeconfig(&path);
+        let text = std::fs::read_to_string(&path).unwrap();
+        let value = |key| {
+            text.split(key)
+                .nth(1)
+                .unwrap()
+                .lines()
+                .next()
+                .unwrap()
+                .to_owned()
+        };
+        (value("server: "), value("token: "))
+    };
+    let ((right, token), (wrong, _)) = (server_of(&fixture.kubernetes), server_of(&other));
+    let kubeconfig = json!({
+        "current-context": "other",
+        "contexts": [
+            {"name": "lab", "context": {"cluster": "lab", "user": "pools"}},
+            {"name": "other", "context": {"cluster": "other", "user": "pools"}},
+        ],
+        "clusters": [
+            {"name": "lab", "cluster": {"server": right}},
+            {"name": "other", "cluster": {"server": wrong}},
+        ],
+        "users": [{"name": "pools", "user": {"token": token}}],
+    });
+    std::fs::write(&path, kubeconfig.to_string()).unwrap();
+    let error = fixture.driver.apply(&file).await.unwrap_err();
+    assert!(
+        error.hint().unwrap().contains("`kubernetes.context`"),
+        "{error}"
+    );
+
+    file.document.kubernetes.as_mut().unwrap().context = Some("lab".to_owned());
+    fixture.driver.apply(&file).await.unwrap();
 }

@@ -63,12 +63,15 @@ async fn interrupted_apply_resumes_without_allocating_twice() {
             }
             for left in operation.created().resources() {
                 let how = left.how_to_remove();
-                assert!(how.contains("works for the pools of lab"), "{how}");
-                assert!(!how.contains('`'), "it may run: {how}");
+                assert!(how.contains(r#"in use by machine pools "lab""#), "{how}");
+                assert!(
+                    !how.contains('`'),
+                    "suggests a command for an in-use machine: {how}"
+                );
             }
             assert!(
                 allocated_hostnames(&client).await.len() <= 3,
-                "nothing is taken twice"
+                "too many machines were allocated"
             );
             if count < events {
                 operation.finish().await.unwrap();
@@ -124,7 +127,12 @@ async fn in_place_update_redeploys_the_same_machines_without_erasing_data_disks(
     let mut wrong = document("a: 1", 1);
     wrong.document.pools[0].keep_disks = vec!["sdz".to_owned()];
     let error = driver.apply(&wrong).await.unwrap_err();
-    assert!(error.to_string().contains("no disk sdz"), "{error}");
+    assert!(
+        error
+            .to_string()
+            .contains(r#"disk "sdz" in `keep_disks` not found"#),
+        "{error}"
+    );
     assert!(allocated_hostnames(&client).await.is_empty());
 
     // Disks cannot be preserved if MAAS erases every released machine.
@@ -214,7 +222,7 @@ async fn repair_allocates_no_spare_machine_that_cannot_run_the_pools_image() {
 
     file.document.pools[1].image = "custom/for-arm".to_owned();
     let mut repair = driver.repair(&file, &RepairOptions::new().watch(true));
-    read_events_until(&mut repair, "no image `custom/for-arm` for amd64").await;
+    read_events_until(&mut repair, r#"no image "custom/for-arm" for amd64"#).await;
     let mut requests = testbed.history().requests().into_iter();
     assert!(!requests.any(|request| request.query == "op=allocate"));
 }
@@ -241,20 +249,21 @@ async fn image_for_the_wrong_architecture_releases_no_machine() {
         assert!(!preview.feasible, "{preview}");
         let refusal = driver.apply(&file).await.unwrap_err().to_string();
         assert!(
-            refusal.contains("no image `custom/for-arm` for amd64"),
+            refusal.contains(r#"no image "custom/for-arm" for amd64"#),
             "{refusal}"
         );
         assert!(
-            refusal.contains("could not come back, and no free machine fits"),
+            refusal.contains("no matching machine is free")
+                && refusal.contains("cannot be redeployed"),
             "{refusal}"
         );
         assert_eq!(write_summaries(&testbed), [""; 0]);
 
         // A watch, which runs no preview, releases no machine either.
         let mut watch = driver.keep(file);
-        let events = read_events_until(&mut watch, "no image `custom/for-arm` for amd64").await;
+        let events = read_events_until(&mut watch, r#"no image "custom/for-arm" for amd64"#).await;
         assert!(
-            events.concat().contains("could not come back"),
+            events.concat().contains("cannot be redeployed"),
             "{events:?}"
         );
         assert_eq!(allocated_hostnames(&client).await, first);
@@ -269,7 +278,7 @@ async fn invalid_cloud_config_replaces_no_machine() {
     let before = allocated_hostnames(&client).await;
     let broken = storage_pool(2, "packages:[jq]");
     let preview = driver.preview(&broken).await.unwrap();
-    let expected = "`user_data` of storage has a mistake in line 2";
+    let expected = r#"`user_data` of pool "storage" has an error on line 2"#;
     assert!(
         !preview.feasible && preview.to_string().contains(expected),
         "{preview}"
@@ -289,7 +298,7 @@ async fn invalid_cloud_config_replaces_no_machine() {
     let warned = preview
         .warnings
         .iter()
-        .any(|it| it.message.contains("cloud-init skips it"));
+        .any(|it| it.message.contains("cloud-init will ignore it"));
     assert!(warned, "{preview}");
     driver.apply(&other).await.unwrap();
     driver.apply(&other).await.unwrap();
@@ -307,7 +316,7 @@ async fn preview_names_the_user_who_allocated_the_existing_machines() {
     let preview = driver.preview(&storage_pool(1, "a: 2")).await.unwrap();
     let got_by = preview.got_by.as_ref().unwrap();
     assert!(
-        got_by.starts_with("lab has 2 machines already, got by admin from "),
+        got_by.starts_with("lab already has 2 machines, allocated by admin from "),
         "{got_by}"
     );
     let check = driver.check(&storage_pool(1, "a: 2")).await;

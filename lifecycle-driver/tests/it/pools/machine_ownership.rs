@@ -116,7 +116,7 @@ async fn maas_admin_can_read_but_not_change_another_users_pools() {
         admin.pause("lab").await.unwrap_err(),
     ] {
         assert_eq!(error.code(), ErrorKind::Forbidden.code(), "{error}");
-        assert!(error.message().contains("belong to user1"), "{error}");
+        assert!(error.to_string().contains("owned by user1: "), "{error}");
     }
     assert_eq!(write_summaries(&fixture.testbed), Vec::<String>::new());
     assert_eq!(*called.lock().unwrap(), Vec::<String>::new());
@@ -125,7 +125,7 @@ async fn maas_admin_can_read_but_not_change_another_users_pools() {
 /// The other user gets the machine between the decision and the request, and copies its annotations exactly.
 #[tokio::test(flavor = "multi_thread")]
 async fn machine_that_changes_owner_during_an_operation_is_not_modified() {
-    for (step, is_service) in [("giving", false), ("restarting", true)] {
+    for (step, is_service) in [(": releasing", false), ("restarting", true)] {
         let fixture = PoolsFixture::start_running().await;
         let file = lab_document(2, "jammy", "");
         fixture.admin.apply(&file).await.unwrap();
@@ -154,7 +154,12 @@ async fn machine_that_changes_owner_during_an_operation_is_not_modified() {
 
         if is_service {
             let error = service.finish().await.unwrap_err();
-            assert!(error.message().contains("belongs to user1"), "{error}");
+            assert!(
+                error
+                    .message()
+                    .contains("its owner in MAAS changed to user1"),
+                "{error}"
+            );
         } else {
             shrink.finish().await.unwrap();
         }
@@ -173,7 +178,7 @@ async fn another_user_cannot_stop_a_rollout_that_has_started() {
     let mut rollout = fixture
         .admin
         .apply(&lab_document(1, "noble", contract_first));
-    pause_at_event(&mut rollout, "is next to go").await;
+    pause_at_event(&mut rollout, ": selected for release").await;
 
     // The user deletes pools on the machine that the rollout has seen, which leaves a release comment that claims a
     // deletion.

@@ -52,7 +52,7 @@ async fn release_is_blocked_while_maas_would_erase_preserved_disks() {
     let mut rollout = driver.apply(&disk_preserving_pool(3, "a: 2", "sdb"));
     let mut is_on = false;
     while let Some(event) = rollout.next().await {
-        if !is_on && event.to_string().contains("is ready") {
+        if !is_on && event.to_string().ends_with(": ready") {
             is_on = true;
             set_erase_on_release(&client, true).await;
         }
@@ -62,14 +62,19 @@ async fn release_is_blocked_while_maas_would_erase_preserved_disks() {
     let deletion = driver.delete("lab").await.unwrap_err();
     for error in [error, deletion] {
         assert!(
-            error.message().contains("also those that storage keeps"),
+            error
+                .message()
+                .contains(r#"would erase the disks in `keep_disks` of pool "storage""#),
             "{error}"
         );
         assert!(error.hint().unwrap().contains(SETTING), "{error}");
     }
     let mut watch = driver.keep(disk_preserving_pool(3, "a: 2", "sdb"));
     while let Some(event) = watch.next().await {
-        if event.to_string().contains("also those that storage keeps") {
+        if event
+            .to_string()
+            .contains(r#"would erase the disks in `keep_disks` of pool "storage""#)
+        {
             break;
         }
     }
@@ -131,11 +136,11 @@ async fn delete_does_not_release_a_machine_in_maintenance() {
         };
         let error = deletion.await.unwrap_err();
         assert_eq!(error.code(), IN_MAINTENANCE);
-        assert!(error.message().contains(&**worked_on), "{error}");
+        assert!(error.to_string().contains(&**worked_on), "{error}");
         assert_eq!(
             allocated_hostnames(&client).await,
             machines,
-            "nothing is given back"
+            "no machine may be released"
         );
     }
     driver.end_maintenance(&set).await.unwrap();
@@ -230,8 +235,8 @@ async fn persistent_release_failure_is_reported_promptly() {
     assert!(took.as_secs() < 3600, "{took:#}");
     let tries = events
         .iter()
-        .filter(|event| event.to_string() == format!("giving {stays} back"));
-    assert!(tries.count() < 10);
+        .filter(|event| event.to_string() == format!("{stays} (storage): releasing"));
+    assert!((1..10).contains(&tries.count()));
     assert_eq!(
         allocated_hostnames(&client)
             .await

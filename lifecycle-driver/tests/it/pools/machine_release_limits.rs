@@ -43,7 +43,9 @@ async fn release_limit_still_applies_when_a_blocked_rollout_resumes() {
             expected_releases,
             "{events}"
         );
-        let warnings = events.matches("max_lost in the document allows 1").count();
+        let warnings = events
+            .matches("limit: 1, set by `max_lost` in the document")
+            .count();
         assert_eq!(warnings, usize::from(max_lost == 1), "{events}");
     }
 }
@@ -84,12 +86,15 @@ async fn apply_finishes_the_current_replacement_before_failing_at_the_release_li
     locked.lock(None).await.unwrap();
     let driver = fixture.admin.clone().max_lost(Pct::Count(1));
     let mut rollout = driver.apply(&lab_document(2, "noble", CONTRACT_FIRST));
-    pause_at_event(&mut rollout, "giving").await;
+    pause_at_event(&mut rollout, ": releasing").await;
     locked.unlock(None).await.unwrap();
 
     let error = rollout.finish().await.unwrap_err();
     assert_eq!(error.code(), TOO_MANY_LOST, "{error}");
-    assert!(error.message().contains("`max_lost` allows 1"), "{error}");
+    assert!(
+        error.to_string().contains("limit: 1, set by `max_lost`"),
+        "{error}"
+    );
     assert_eq!(fixture.count_requests("release"), 1);
     assert_eq!(fixture.deployed_by("admin").await.len(), 2);
 }

@@ -9,6 +9,7 @@ mod lifecycle;
 mod machine_ownership;
 mod machine_release;
 mod machine_release_limits;
+mod messages;
 mod power_and_ip_recovery;
 mod preserved_disks;
 mod repair;

@@ -128,7 +128,7 @@ async fn machine_is_powered_on_after_hardware_tests() {
 async fn machine_that_powers_off_while_it_starts_is_powered_on_again() {
     let (fixture, file, machine) = start_with_one_machine("").await;
     let mut service = fixture.admin.service(&file, &ServiceOptions::new());
-    pause_at_event(&mut service, "to start").await;
+    pause_at_event(&mut service, "for boot").await;
     fixture
         .testbed
         .region()
@@ -292,7 +292,7 @@ async fn apply_does_not_power_on_a_machine_whose_address_is_in_use() {
 
     let events = fixture.run_for(&mut fixture.admin.apply(&file), HOUR).await;
     assert!(
-        events.contains(&format!("its address {address}")),
+        events.contains(&format!("its IP address {address}")),
         "{events}"
     );
     assert_eq!(fixture.count_requests("power_on"), 0, "{events}");

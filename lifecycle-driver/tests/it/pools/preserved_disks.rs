@@ -138,7 +138,7 @@ async fn disks_that_cannot_be_identified_uniquely_are_not_erased() {
     let preview = driver.preview(&document).await.unwrap();
     assert!(!preview.feasible, "{preview}");
     let error = driver.apply(&document).await.unwrap_err();
-    assert!(error.to_string().contains("nobody can tell"), "{error}");
+    assert!(error.to_string().contains("cannot identify sdb"), "{error}");
     let disks = testbed.region().disks(&machine.hostname).unwrap();
     assert!(disks.iter().any(|disk| disk.name == "sdb" && disk.survived));
 
@@ -151,7 +151,10 @@ async fn disks_that_cannot_be_identified_uniquely_are_not_erased() {
         .apply(&disk_preserving_pool(1, "a: 1", "sdc"))
         .await
         .unwrap_err();
-    assert!(error.to_string().contains("told apart"), "{error}");
+    assert!(
+        error.to_string().contains("cannot distinguish the disks"),
+        "{error}"
+    );
     assert!(allocated_hostnames(&client).await.is_empty());
 }
 
@@ -192,10 +195,10 @@ async fn pool_created_by_an_older_version_without_disk_annotations_keeps_its_dis
         .preview(&disk_preserving_pool(2, "a: 2", "sdc"))
         .await
         .unwrap();
-    let warning = format!("no disk sdc of {}", machines[0].hostname);
-    assert!(preview.to_string().contains(&warning), "{preview}");
+    let warning = format!("{}: MAAS does not list sdc", machines[0].hostname);
+    assert!(format!("{preview:#}").contains(&warning), "{preview:#}");
     assert!(
-        preview.to_string().contains("cleared: sda, sdb"),
+        preview.to_string().contains("would wipe sda, sdb"),
         "{preview}"
     );
     driver
@@ -234,8 +237,17 @@ async fn misspelled_name_of_a_disk_to_keep_is_rejected_before_redeployment() {
 
     let misspelt = disk_preserving_pool(1, "a: 2", "scd");
     let error = driver.apply(&misspelt).await.unwrap_err();
-    assert!(error.to_string().contains("has no disk scd"), "{error}");
-    read_events_until(&mut driver.keep(misspelt), "has no disk scd").await;
+    assert!(
+        error
+            .to_string()
+            .contains(r#"disk "scd" in `keep_disks` not found"#),
+        "{error}"
+    );
+    read_events_until(
+        &mut driver.keep(misspelt),
+        r#"disk "scd" in `keep_disks` not found"#,
+    )
+    .await;
     driver
         .apply(&disk_preserving_pool(1, "a: 2", "sdc"))
         .await
@@ -248,8 +260,8 @@ async fn invalid_list_of_disks_to_keep_is_rejected_without_leftover_resources() 
     let (testbed, driver, client) = start_region().await;
     create_store_resource_pool(&client, 1).await;
     for (disk, expected) in [
-        ("sda", "the system is installed on"),
-        ("sdz", "has no disk sdz"),
+        ("sda", "the OS is installed on it"),
+        ("sdz", r#"disk "sdz" in `keep_disks` not found"#),
     ] {
         let document = disk_preserving_pool(1, "a: 1", disk);
         let preview = driver.preview(&document).await.unwrap();
@@ -266,7 +278,12 @@ async fn invalid_list_of_disks_to_keep_is_rejected_without_leftover_resources() 
     // A machine that could not be redeployed is not released.
     let replaced = disk_preserving_pool(1, "a: 2", "sdz");
     let preview = driver.preview(&replaced).await.unwrap();
-    assert!(preview.to_string().contains("has no disk sdz"), "{preview}");
+    assert!(
+        preview
+            .to_string()
+            .contains(r#"disk "sdz" in `keep_disks` not found"#),
+        "{preview}"
+    );
     assert!(!preview.feasible && driver.apply(&replaced).await.is_err());
     assert_eq!(allocated_hostnames(&client).await.len(), 1);
     driver.delete("lab").await.unwrap();
@@ -287,7 +304,7 @@ async fn preview_warns_once_that_redeployment_briefly_unallocates_machines() {
     file.document.pools.push(second);
     let preview = driver.preview(&file).await.unwrap().to_string();
     assert_eq!(
-        preview.matches("into a resource pool").count(),
+        preview.matches("in a dedicated resource pool").count(),
         1,
         "{preview}"
     );
@@ -296,7 +313,10 @@ async fn preview_warns_once_that_redeployment_briefly_unallocates_machines() {
         .await
         .unwrap()
         .to_string();
-    assert!(!preview.contains("into a resource pool"), "{preview}");
+    assert!(
+        !preview.contains("in a dedicated resource pool"),
+        "{preview}"
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -404,7 +424,7 @@ async fn machine_allocated_by_another_client_is_not_redeployed_or_erased() {
     let disks: Vec<&str> = disks.map(|disk| &*disk.name).collect();
     assert!(
         disks.contains(&"sdb"),
-        "MAAS has forgotten a disk of theirs"
+        "the other client's machine lost a disk"
     );
     let other = machines.iter().find(|it| it.system_id != taken.system_id);
     assert!(

@@ -120,10 +120,10 @@ async fn run_stopped_by_a_failed_hardware_test_can_be_resumed() {
     // MAAS could not power these machines on again.
     let restart = ServiceOptions::new();
     let preview = driver.preview_service(&file, &restart).await.unwrap();
-    let preview = preview.to_string();
+    let preview = format!("{preview:#}");
     for machine in &by_hand {
-        let left_out = format!("{} is left out", machine.hostname);
-        assert!(preview.contains(&left_out), "{preview}");
+        let skipped = format!("skipping {}: MAAS has no power control", machine.hostname);
+        assert!(preview.contains(&skipped), "{preview}");
     }
     let third = &members[2].hostname;
     let region = testbed.region();
@@ -139,7 +139,10 @@ async fn run_stopped_by_a_failed_hardware_test_can_be_resumed() {
         "{text}"
     );
     let fourth = &members[3].hostname;
-    assert!(!log.contains(&format!("testing {fourth}")), "{log}");
+    assert!(
+        !log.contains(&format!("{fourth} (storage): testing")),
+        "{log}"
+    );
     // An `apply` in the meantime does not touch the failed machine.
     let (other, _) = driver_with_shut_down_hook(&testbed);
     other.apply(&file).await.unwrap();
@@ -149,8 +152,11 @@ async fn run_stopped_by_a_failed_hardware_test_can_be_resumed() {
     assert_eq!(preview.machines, [third.clone(), fourth.clone()]);
     let (log, machines_done) = run_service(&testbed, &driver, &file, &options).await;
     assert_eq!(machines_done.unwrap().len(), 4, "{log}");
-    let tests = log.lines().filter(|line| line.contains("testing ")).count();
-    assert_eq!(tests, 2, "none is tested twice: {log}");
+    let tests = log
+        .lines()
+        .filter(|line| line.contains(": testing ("))
+        .count();
+    assert_eq!(tests, 2, "a machine was tested twice: {log}");
     let machines = allocated_machines(&client).await;
     let machines = machines.iter().filter(|it| it.power_type != "manual");
     // All machines have now passed the test.
@@ -175,8 +181,8 @@ async fn destructive_or_unknown_tests_are_rejected_before_any_write() {
     driver.apply(&file).await.unwrap();
     testbed.history().clear();
     for (test, expected) in [
-        ("badblocks-destructive", "writes on the disks"),
-        ("nothing-like-it", "no testing script"),
+        ("badblocks-destructive", "it overwrites disks"),
+        ("nothing-like-it", r#""nothing-like-it" not found in MAAS"#),
     ] {
         let options = ServiceOptions::new().tests([test]);
         let error = driver.service(&file, &options).await.unwrap_err();
@@ -185,7 +191,7 @@ async fn destructive_or_unknown_tests_are_rejected_before_any_write() {
     let mut unknown = ServiceOptions::new();
     unknown.pools = vec!["sorage".to_owned()];
     let error = driver.service(&file, &unknown).await.unwrap_err();
-    assert!(error.to_string().contains("it has storage"), "{error}");
+    assert!(error.to_string().contains("available: storage"), "{error}");
     let requests = testbed.history().requests();
     assert!(requests.iter().all(|request| request.method == "GET"));
     assert_eq!(allocated_hostnames(&client).await.len(), 2);
@@ -295,13 +301,13 @@ async fn workers_are_drained_within_disruption_budgets() {
     let preview = driver.preview_service(&hurried, &restart).await.unwrap();
     let preview = preview.to_string();
     assert!(
-        preview.contains("budget shop/web lets no pod go now"),
+        preview.contains("budget shop/web allows no evictions now"),
         "{preview}"
     );
     let error = driver.service(&hurried, &ServiceOptions::new()).await;
     let error = error.unwrap_err().to_string();
     assert!(
-        error.contains("the disruption budget shop/web keeps"),
+        error.contains("disruption budget shop/web blocks the eviction"),
         "{error}"
     );
     workers.assert_no_cordon_or_lost_pod();
@@ -373,7 +379,7 @@ async fn each_machine_is_tested_once_even_if_the_run_is_killed_repeatedly() {
     let (mut seed, mut calls, mut may_kill) = (372_u64, 0, true);
     let serviced = 'calls: loop {
         calls += 1;
-        assert!(calls < 100, "it does not come to an end");
+        assert!(calls < 100, "the run does not finish");
         let mut service = workers.driver.service(&workers.file, &options);
         seed = seed.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
         let end = tokio::time::sleep(Duration::from_millis(100 + (seed >> 33) % 2100));
@@ -429,13 +435,14 @@ async fn new_machines_must_pass_hardware_tests_before_deployment() {
     file.document.pools[0].tests = vec!["memtester".to_owned()];
     let preview = driver.preview(&file).await.unwrap().to_string();
     assert!(
-        preview.contains("new machines first pass memtester"),
+        preview.contains("does not include the hardware tests")
+            && preview.contains("tests: memtester"),
         "{preview}"
     );
     file.document.pools[0].tests = vec!["memtest".to_owned()];
     let preview = driver.preview(&file).await.unwrap().to_string();
     assert!(
-        preview.contains("MAAS has no testing script memtest"),
+        preview.contains(r#"test script or tag "memtest" not found"#),
         "{preview}"
     );
     file.document.pools[0].tests = vec!["memtester".to_owned()];
@@ -458,7 +465,8 @@ async fn new_machines_must_pass_hardware_tests_before_deployment() {
             "Testing → Allocated",
             "Allocated → Deploying",
         ];
-        let places = steps.map(|step| log.rfind(&format!("{} {step}", machine.hostname)));
+        let places =
+            steps.map(|step| log.rfind(&format!("{}: MAAS status {step}", machine.hostname)));
         assert!(places[0].is_some() && places.is_sorted(), "{log}");
     }
 
@@ -466,6 +474,10 @@ async fn new_machines_must_pass_hardware_tests_before_deployment() {
     let other = PoolDriver::new(client.clone());
     assert!(other.preview(&file).await.unwrap().steps.is_empty());
     assert!(other.preview(&plain).await.unwrap().steps.is_empty());
+    assert!(
+        log.contains(&format!("mark-fixed {}`", failed[0].system_id)),
+        "{log}"
+    );
     region.pass_tests(&bad);
     client
         .machine(&failed[0].system_id)
@@ -505,7 +517,7 @@ async fn timeout_error_names_the_machine_that_is_out_of_service() {
         let began_ms = testbed.clock().now_millis();
         let error = hurried(300).service(&file, &options).await.unwrap_err();
         assert_eq!(error.kind(), ErrorKind::Timeout, "{error}");
-        let expected = format!("{} is out of service", members[0]);
+        let expected = format!("out of service: {}", members[0]);
         assert!(error.to_string().contains(&expected), "{error}");
         let passed_ms = testbed.clock().now_millis() - began_ms;
         assert!(passed_ms < 600_000, "{passed_ms} ms");
@@ -518,7 +530,7 @@ async fn timeout_error_names_the_machine_that_is_out_of_service() {
     between.between_s = 100_000;
     let error = hurried(50_000).service(&file, &between).await.unwrap_err();
     let error = error.to_string();
-    assert!(error.contains("none is out of service"), "{error}");
+    assert!(error.contains("out of service: none"), "{error}");
     assert_no_power_cuts(&testbed);
 }
 
@@ -586,9 +598,13 @@ async fn already_unavailable_machines_count_toward_the_parallel_restart_limit() 
         testbed.history().clear();
         let error = driver.service(&file, options).await.unwrap_err();
         assert_eq!(error.kind(), ErrorKind::Refused, "{error}");
+        assert!(
+            error.hint().unwrap().ends_with("raise `max_parallel` to 2"),
+            "{error}"
+        );
         let error = error.to_string();
         assert!(
-            error.contains("away already") && error.contains(reason),
+            error.contains("; unavailable: ") && error.contains(reason),
             "{error}"
         );
         let requests = testbed.history().requests();
@@ -600,12 +616,12 @@ async fn already_unavailable_machines_count_toward_the_parallel_restart_limit() 
 
     let maintained = MachineSet::Machine(first.hostname.clone());
     driver.begin_maintenance(&maintained).await.unwrap();
-    let reason = format!("{} (it is in maintenance)", first.hostname);
+    let reason = format!("{} (in maintenance)", first.hostname);
     refused(&restart, &reason).await;
     driver.end_maintenance(&maintained).await.unwrap();
     let locked = client.machine(&first.system_id);
     locked.lock(None).await.unwrap();
-    refused(&restart, &format!("{} (it is locked)", first.hostname)).await;
+    refused(&restart, &format!("{} (locked in MAAS)", first.hostname)).await;
 
     // One more machine may be unavailable, until maintenance uses up that allowance. The machine in maintenance is
     // skipped.
@@ -613,10 +629,10 @@ async fn already_unavailable_machines_count_toward_the_parallel_restart_limit() 
     let mut log = String::new();
     while let Some(event) = service.next().await {
         let event = event.to_string();
-        if event.contains(&format!("restarting {}", second.hostname)) {
+        if event.contains(&format!("{} (storage): restarting", second.hostname)) {
             let last = MachineSet::Machine(fourth.hostname.clone());
             driver.begin_maintenance(&last).await.unwrap();
-        } else if event.contains("away already") {
+        } else if event.contains("too many machines are unavailable") {
             locked.unlock(None).await.unwrap();
         }
         log.push_str(&format!("{event}\n"));
@@ -628,9 +644,9 @@ async fn already_unavailable_machines_count_toward_the_parallel_restart_limit() 
         expected,
         "{log}"
     );
-    assert!(log.contains("away already"), "{log}");
-    let left_out = format!("{} is left out: it is in maintenance", fourth.hostname);
-    assert!(log.contains(&left_out), "{log}");
+    assert!(log.contains("too many machines are unavailable"), "{log}");
+    let skipped = format!("{} (storage): skipped: in maintenance", fourth.hostname);
+    assert!(log.contains(&skipped), "{log}");
     let last = MachineSet::Machine(fourth.hostname.clone());
     driver.end_maintenance(&last).await.unwrap();
 
@@ -639,7 +655,7 @@ async fn already_unavailable_machines_count_toward_the_parallel_restart_limit() 
     region.fail_test(&first.hostname, "memtester", "bit 3 is stuck\n", Some(1));
     let tests = ServiceOptions::new().tests(["memtester"]);
     driver.service(&file, &tests).await.unwrap_err();
-    refused(&restart, "out of service for memtester").await;
+    refused(&restart, "out of service for another test run: memtester").await;
     let serviced = driver.service(&file, &two).await.unwrap();
     assert!(!serviced.machines.contains(&first.hostname), "{serviced}");
     let serviced = driver.service(&file, &tests).await.unwrap();
@@ -672,17 +688,26 @@ async fn machine_is_shut_down_gracefully_before_hardware_tests() {
         names.push(machine.hostname.clone());
     }
     let mut options = ServiceOptions::new().tests(["memtester"]);
-    let refused = format!("MAAS would cut the power of {}:", names[1]);
+    let refused = format!("cannot shut down {} gracefully", names[1]);
     for options in [&options, &ServiceOptions::new()] {
         testbed.history().clear();
         let error = driver.service(&file, options).await.unwrap_err();
         assert_eq!(error.kind(), ErrorKind::Refused);
         assert!(error.to_string().contains(&refused), "{error}");
+        // The rest of this test follows both suggestions.
+        let hint = error.hint().unwrap();
+        assert!(
+            hint.contains("`shut_down`") && hint.contains("`allow_power_cut`"),
+            "{hint}"
+        );
         assert_eq!(write_summaries(&testbed), Vec::<String>::new());
     }
     options.allow_power_cut = true;
     let preview = driver.preview_service(&file, &options).await.unwrap();
-    let cut = format!("W_POWER_CUT: MAAS cuts the power of {}:", names[1]);
+    let cut = format!(
+        "warning: {} will be powered off without a graceful shutdown [W_POWER_CUT]",
+        names[1]
+    );
     assert!(preview.to_string().contains(&cut), "{preview}");
 
     // MAAS powers the machine off, but its response times out.
@@ -698,9 +723,9 @@ async fn machine_is_shut_down_gracefully_before_hardware_tests() {
     let (log, outcome) = run_service(&testbed, &driver, &file, &options).await;
     outcome.unwrap();
     let (soft_shutdown, cut) = (&names[0], &names[1]);
-    let down = log.find(&format!("shutting {soft_shutdown} down"));
+    let down = log.find(&format!("{soft_shutdown} (storage): shutting down"));
     assert!(
-        down.is_some() && down < log.find(&format!("testing {soft_shutdown}")),
+        down.is_some() && down < log.find(&format!("{soft_shutdown} (storage): testing")),
         "{log}"
     );
     assert_eq!(power_cut_hostnames(&testbed), std::slice::from_ref(cut));
@@ -714,7 +739,36 @@ async fn machine_is_shut_down_gracefully_before_hardware_tests() {
     for options in [options, ServiceOptions::new()] {
         let (log, outcome) = run_service(&testbed, &careful, &file, &options).await;
         outcome.unwrap();
-        assert!(log.contains(&format!("shutting {cut} down")), "{log}");
+        assert!(
+            log.contains(&format!("{cut} (storage): shutting down")),
+            "{log}"
+        );
     }
     assert_no_power_cuts(&testbed);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn machine_that_cannot_be_restarted_is_skipped_by_following_the_hint() {
+    let (_testbed, driver, client) = start_region_with_shut_down_hook().await;
+    let file = storage_pool(2, "a: 1");
+    driver.apply(&file).await.unwrap();
+    let members = allocated_machines(&client).await;
+    let broken = client.machine(&members[0].system_id);
+    broken.mark_broken(Some("fan")).await.unwrap();
+    let mut options = ServiceOptions::new();
+    let error = driver
+        .service(&file, &options)
+        .await
+        .unwrap_err()
+        .to_string();
+    assert!(
+        error.contains("begin_maintenance(") && error.contains("`max_parallel`"),
+        "{error}"
+    );
+
+    let set = MachineSet::Machine(members[0].hostname.clone());
+    driver.begin_maintenance(&set).await.unwrap();
+    options.max_parallel = Some(2);
+    let serviced = driver.service(&file, &options).await.unwrap();
+    assert_eq!(serviced.machines, [&*members[1].hostname]);
 }

@@ -96,7 +96,12 @@ async fn saved_plan_is_rejected_after_the_palette_cluster_changes() {
         .agreed(&plan)
         .apply(&small_cluster(), &options);
     let error = error.await.unwrap_err();
-    assert!(error.message().contains("edge-lab is gone"), "{error}");
+    assert!(
+        error
+            .to_string()
+            .contains(r#""edge-lab", which was deleted after planning"#),
+        "{error}"
+    );
     fixture.driver.apply(&with_key, &options).await.unwrap();
     let error = fixture
         .driver
@@ -104,7 +109,10 @@ async fn saved_plan_is_rejected_after_the_palette_cluster_changes() {
         .agreed(&plan)
         .apply(&small_cluster(), &options);
     let error = error.await.unwrap_err();
-    assert!(error.message().contains("another one by now"), "{error}");
+    assert!(
+        error.to_string().contains("was recreated after planning"),
+        "{error}"
+    );
 }
 
 /// The update is interrupted repeatedly, each time at a later event.
@@ -150,7 +158,7 @@ async fn saved_plan_does_not_remove_a_node_that_another_client_adds_during_the_u
         .agreed(&plan)
         .apply(&wanted, &options);
     while let Some(event) = apply.next().await {
-        if event.to_string().contains("changing SSH keys") {
+        if event.to_string().contains("updating SSH keys") {
             break;
         }
     }
@@ -176,7 +184,12 @@ async fn saved_plan_does_not_remove_a_node_that_another_client_adds_during_the_u
         .unwrap();
     let error = apply.finish().await.unwrap_err();
     assert_eq!(error.code(), PLAN_CHANGED, "{error}");
-    assert!(error.message().contains("goes on by itself"), "{error}");
+    assert!(
+        error
+            .to_string()
+            .contains("changes that were already requested continue"),
+        "{error}"
+    );
     let pool = palette.node_pool(config, "workers").get().await.unwrap();
     assert_eq!(pool.size, 2);
 }
@@ -357,7 +370,7 @@ async fn update_fails_if_a_concurrent_scale_up_exceeds_the_node_replacement_limi
     with_key.ssh_keys.push(KEY.to_owned());
     let limited = fixture.driver.clone().max_lost(Pct::Count(2));
     let mut update = limited.apply(&with_key, &approved);
-    pause_at_event(&mut update, "are replaced").await;
+    pause_at_event(&mut update, ": replacing").await;
     let mut larger = small_cluster();
     larger.workers[0].size = 2;
     fixture.driver.apply(&larger, &approved).await.unwrap();
@@ -372,7 +385,7 @@ async fn update_fails_if_a_concurrent_scale_up_exceeds_the_node_replacement_limi
     wanted.workers[0].machines.min_cpu += 1;
     let limited = management.driver.clone().max_lost(Pct::Count(3));
     let mut update = limited.apply(&wanted, &approved);
-    pause_at_event(&mut update, "are replaced").await;
+    pause_at_event(&mut update, ": replacing").await;
     let mut larger = edge_cluster();
     larger.workers[0].size += 1;
     management.driver.apply(&larger, &approved).await.unwrap();

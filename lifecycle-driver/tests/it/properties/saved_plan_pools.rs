@@ -31,7 +31,7 @@ async fn saved_plan_does_not_release_machines_added_after_it_was_saved() {
     let mine = driver.clone().agreed(&agreement);
     let error = mine.apply(&storage_pool(2, "a: 1")).await.unwrap_err();
     assert_eq!(error.code(), PLAN_CHANGED, "{error}");
-    assert!(error.message().contains("nothing was changed"), "{error}");
+    assert!(error.to_string().contains("nothing was changed"), "{error}");
     assert_eq!(
         error.details().unwrap()["more"].as_array().unwrap().len(),
         3
@@ -60,7 +60,7 @@ async fn saved_plan_is_rejected_after_the_pools_are_recreated() {
     testbed.history().clear();
     let error = driver.agreed(&agreement).apply(&newer).await.unwrap_err();
     assert_eq!(error.code(), PLAN_CHANGED, "{error}");
-    assert!(error.message().contains("nothing was changed"), "{error}");
+    assert!(error.to_string().contains("nothing was changed"), "{error}");
     let sent = write_requests(&testbed);
     assert!(
         sent.iter().all(|it| it.query.contains("annotations")),
@@ -118,7 +118,7 @@ async fn machine_removal_missing_from_the_saved_plan_fails_the_apply() {
     let agreement = saved_plan_for(&driver, &document).await;
     let mut apply = driver.clone().agreed(&agreement).apply(&document);
     while let Some(event) = apply.next().await {
-        if event.to_string().contains("taking ") {
+        if event.to_string().ends_with(": allocating") {
             break;
         }
     }
@@ -126,7 +126,7 @@ async fn machine_removal_missing_from_the_saved_plan_fails_the_apply() {
     driver.remove("lab", leaving).await.unwrap();
     let error = apply.finish().await.unwrap_err();
     assert_eq!(error.code(), PLAN_CHANGED, "{error}");
-    assert!(error.message().contains(leaving), "{error}");
+    assert!(error.to_string().contains(leaving), "{error}");
     assert!(
         allocated_hostnames(&client).await.is_superset(&before),
         "{error}"
@@ -191,7 +191,10 @@ async fn mismatched_or_tampered_saved_plan_is_rejected() {
         error.message().to_owned()
     };
     let other = refused(&plan, &storage_pool(1, "a: 2")).await;
-    assert!(other.contains("another document"), "{other}");
+    assert!(
+        other.contains("a different version of the document"),
+        "{other}"
+    );
     let edited = |pointer: &str, value: Value| -> Agreement {
         let mut plan = serde_json::to_value(&plan).unwrap();
         *plan.pointer_mut(pointer).unwrap() = value;
@@ -202,7 +205,7 @@ async fn mismatched_or_tampered_saved_plan_is_rejected() {
         &storage_pool(1, "a: 1"),
     )
     .await;
-    assert!(changed.contains("was changed"), "{changed}");
+    assert!(changed.contains("was modified"), "{changed}");
     let newer = refused(&edited("/version", json!(2)), &storage_pool(1, "a: 1")).await;
     assert!(newer.contains("version 2"), "{newer}");
     assert!(allocated_hostnames(&client).await.is_empty());

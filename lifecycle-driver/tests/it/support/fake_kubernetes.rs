@@ -139,7 +139,7 @@ impl FakeKubernetes {
         let text = format!(
             "apiVersion: v1\nkind: Config\ncurrent-context: lab\npreferences: {{}}\nclusters:\n- cluster:\n    server: {}\n  name: lab\n\
              contexts:\n- context:\n    cluster: lab\n    user: pools\n  name: lab\nusers:\n- name: pools\n  user:\n    token: {TOKEN}\n\
-             - name: somebody\n  user:\n    exec:\n      apiVersion: client.authentication.k8s.io/v1\n      command: ./log-in\n",
+             - name: plugin\n  user:\n    exec:\n      apiVersion: client.authentication.k8s.io/v1\n      command: ./log-in\n",
             self.server.uri()
         );
         std::fs::write(path, text).unwrap();

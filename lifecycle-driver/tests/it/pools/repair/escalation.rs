@@ -17,7 +17,7 @@ async fn unreachable_machine_is_restarted_then_power_cycled() {
     let file = pool_with_repair_policy(4, restart_then_power_cycle(), None);
     lab.driver.apply(&file).await.unwrap();
     let members = lab.hostnames();
-    for (starts, expected) in [(1, "restarting"), (2, "cutting the power of")] {
+    for (starts, expected) in [(1, "restarting"), (2, "forcing power off")] {
         let name = &members[starts as usize];
         lab.make_unreachable(name, starts);
         let preview = lab
@@ -32,7 +32,10 @@ async fn unreachable_machine_is_restarted_then_power_cycled() {
         let repaired = repaired.unwrap_or_else(|error| panic!("{error}: {events:#?}"));
         assert_eq!(repaired.machines.join(" "), *name, "{events:#?}");
         let text = format!("{events:?}");
-        assert!(text.contains(&format!("{expected} {name}")), "{events:#?}");
+        assert!(
+            text.contains(&format!("{name} (storage): {expected}")),
+            "{events:#?}"
+        );
     }
     assert_eq!(lab.hostnames(), members);
 }
@@ -98,12 +101,12 @@ async fn manual_repair_restarts_the_machine_but_never_replaces_it() {
     let mut log = String::new();
     while let Some(event) = repair.next().await {
         log.push_str(&format!("{event}\n"));
-        if log.contains("no repair step is left") {
+        if log.contains("every allowed repair step has been tried") {
             break;
         }
     }
     assert!(
-        log.contains("cutting the power of") && !log.contains("replacing"),
+        log.contains("forcing power off") && !log.contains("replacing"),
         "{log}"
     );
     assert_eq!(lab.hostnames(), names);
@@ -121,7 +124,7 @@ async fn manual_repair_rejects_a_machine_in_maintenance_or_without_power_control
     lab.driver.begin_maintenance(&maintained).await.unwrap();
     let error = lab.driver.repair(&file, &named).await.unwrap_err();
     assert!(
-        error.to_string().contains("it is in maintenance"),
+        error.to_string().contains("the machine is in maintenance"),
         "{error}"
     );
     lab.driver.end_maintenance(&maintained).await.unwrap();
@@ -256,7 +259,10 @@ async fn machine_is_powered_on_if_its_shutdown_finishes_after_the_repair_step_ti
     let driver = lab.driver.clone().shut_down(|_| async { Ok(()) });
     let mut repair = driver.repair(&file, &RepairOptions::new());
     let log = lab.run_until(&mut repair, 40 * MINUTE, || false).await;
-    assert!(log.contains("it is still on after 10 min"), "{log}");
+    assert!(
+        log.contains("the machine is still powered on after 10m"),
+        "{log}"
+    );
     lab.testbed.region().shut_down(&name).unwrap();
     assert_eq!(repair.finish().await.unwrap().machines, [&*name]);
     assert_eq!(lab.machine(&name).power_state, "on");
@@ -270,4 +276,22 @@ async fn one_shot_apply_does_not_replace_a_machine_whose_pool_has_a_repair_polic
     lab.testbed.history().clear();
     assert_eq!(lab.driver.apply(&file).await.unwrap_err().code(), "E_STUCK");
     assert_eq!(lab.machine_operations(), Vec::<String>::new());
+}
+
+#[tokio::test]
+async fn machine_that_does_not_recover_is_replaced_by_following_the_hint() {
+    let (lab, file, name) =
+        RepairFixture::start_with_pool(Repair::new().restart_after_s(60), None).await;
+    lab.make_unreachable(&name, 100);
+    let error = lab
+        .driver
+        .repair(&file, &RepairOptions::new())
+        .await
+        .unwrap_err();
+    assert!(error.hint().unwrap().contains("remove("), "{error}");
+
+    lab.driver.remove("lab", &name).await.unwrap();
+    let (_, log) = lab.repair(&file).await;
+    let members = allocated_hostnames(&lab.client).await;
+    assert!(members.len() == 4 && !members.contains(&name), "{log}");
 }

@@ -6,8 +6,10 @@ use lifecycle_core::spec::Repair;
 use lifecycle_driver::pools::RepairOptions;
 use serde::Deserialize;
 use testbed::maas::MachineSummary;
+use testbed::{Fault, FaultKind};
 
 use super::fixture::{MINUTE, RepairFixture, pool_with_repair_policy, restart_then_power_cycle};
+use crate::support::fault_injection::inject_fault;
 use crate::support::pools_fixture::{HOUR, allocated_hostnames, driver_and_client};
 use crate::support::request_history::write_requests;
 use crate::support::simulated_time::testbed_builder;
@@ -92,8 +94,8 @@ async fn repair_run_every_five_minutes_escalates_to_machine_replacement() {
             .await;
         lab.testbed.clock().advance(4 * MINUTE).await;
     }
-    let steps = ["restarting", "cutting the power of", "replacing"]
-        .map(|step| log.find(&format!("{step} {name}")));
+    let steps = ["restarting", "forcing power off", "replacing"]
+        .map(|step| log.find(&format!("{name} (storage): {step}")));
     assert!(steps[0].is_some() && steps.is_sorted(), "{log}");
     assert_eq!(lab.machine(&name).status, "Broken", "{log}");
 }
@@ -134,17 +136,17 @@ async fn repair_annotations_written_by_an_older_version_are_understood() {
             // The record has no evidence for its waiting time, or for the interrupted step.
             "waiting for the restart" | "restart claimed" => &["restarting"],
             // The once-a-day rule still applies.
-            "restart failed" => &["cutting the power of"],
+            "restart failed" => &["forcing power off"],
             "powered off for the restart" => {
                 lab.power_off(name);
                 &["powering"]
             }
-            "marked for replacement" => &["is marked Broken"],
+            "marked for replacement" => &[": marked Broken"],
             situation => panic!("{situation}"),
         };
         lab.make_unreachable(name, 1);
         let (_, log) = lab.repair(&file).await;
-        let steps = ["restarting", "cutting the power of", "is marked Broken"];
+        let steps = ["restarting", "forcing power off", ": marked Broken"];
         let is_as_expected = |step: &&str| log.contains(step) == expected.contains(step);
         assert!(
             steps.iter().chain(expected).all(is_as_expected),
@@ -283,4 +285,27 @@ async fn repair_soak_recovers_machines_or_marks_them_broken() {
             then.hostname
         );
     }
+}
+
+#[tokio::test]
+async fn watch_continues_a_repair_action_while_it_backs_off_after_errors() {
+    let (lab, file, name) = RepairFixture::start_with_pool(restart_then_power_cycle(), None).await;
+    lab.make_unreachable(&name, 1);
+    lab.power_off(&name);
+    let mut watch = lab.driver.keep(file);
+    crate::support::event_collection::pause_at_event(&mut watch, ": powering on").await;
+    assert_eq!(lab.machine(&name).power_state, "off");
+
+    let unavailable = FaultKind::Status {
+        status: 503,
+        retry_after: None,
+        body: None,
+    };
+    let _fault = inject_fault(
+        &lab.testbed,
+        Fault::new("GET", "/MAAS/api/2.0/machines/", unavailable),
+    );
+    let log = lab.run_for(watch, 10 * MINUTE).await;
+    assert!(log.contains("retrying automatically"), "{log}");
+    assert_eq!(lab.machine(&name).power_state, "on", "{log}");
 }

@@ -20,7 +20,7 @@ async fn no_machine_is_repaired_if_too_many_are_unhealthy() {
         .for_each(|name| lab.make_unreachable(name, 1));
     lab.testbed.history().clear();
     let log = lab.run_for(lab.driver.keep(file.clone()), 6 * HOUR).await;
-    assert!(log.contains("none is repaired"), "{log}");
+    assert!(log.contains(r#"not repairing pool "storage""#), "{log}");
     let error = lab
         .driver
         .repair(&file, &RepairOptions::new())
@@ -48,7 +48,7 @@ async fn unreachable_vm_host_is_neither_restarted_nor_replaced() {
     lab.make_unreachable(&name, 1);
     lab.testbed.history().clear();
     let log = lab.run_for(lab.driver.keep(file), 4 * HOUR).await;
-    assert!(log.contains("it is a VM host"), "{log}");
+    assert!(log.contains("the machine is a VM host"), "{log}");
     assert_eq!(lab.machine_operations(), Vec::<String>::new(), "{log}");
 }
 
@@ -66,7 +66,8 @@ async fn powered_off_machines_count_as_unhealthy() {
         .await;
     let preview = preview.unwrap().to_string();
     assert!(
-        preview.contains("3 of 4 machines") && preview.contains("none is repaired"),
+        preview.contains("unhealthy (3 of 4)")
+            && preview.contains(r#"not repairing pool "storage""#),
         "{preview}"
     );
     let log = lab.run_for(lab.driver.keep(file.clone()), 4 * HOUR).await;
@@ -103,20 +104,20 @@ async fn concurrent_repairs_stay_within_the_unavailability_limit() {
         lab.make_unreachable(name, 1);
     }
     let mut repair = lab.driver.repair(&file, &RepairOptions::new());
-    let (mut away, mut deadline) = (BTreeSet::new(), 0);
+    let (mut unavailable, mut peak) = (BTreeSet::new(), 0);
     while let Some(event) = repair.next().await {
         let event = event.to_string();
         for name in &names {
-            if event.contains(&format!("taking {name} out of service")) {
-                away.insert(name);
-            } else if event.contains(&format!("{name} is in service again")) {
-                away.remove(name);
+            if event.contains(&format!("{name} (storage): taking out of service")) {
+                unavailable.insert(name);
+            } else if event.contains(&format!("{name} (storage): back in service")) {
+                unavailable.remove(name);
             }
         }
-        deadline = deadline.max(away.len());
+        peak = peak.max(unavailable.len());
     }
     assert_eq!(repair.finish().await.unwrap().machines, names[..2]);
-    assert_eq!(deadline, 1);
+    assert_eq!(peak, 1);
 }
 
 /// The drain of the removed machine waits for the unhealthy machine, which must not wait for that drain in turn.

@@ -100,7 +100,7 @@ async fn reboot_node_label_drains_and_restarts_the_node() {
     assert_eq!(event["involvedObject"]["name"], **name, "{log}");
     let message = event["message"].as_str().unwrap();
     assert!(
-        message.contains("the disruption budget shop/web"),
+        message.contains("disruption budget shop/web blocks"),
         "{message}"
     );
     let (label, boot_id) = cluster.label_and_boot_id(name, RESTART);
@@ -114,7 +114,7 @@ async fn reboot_node_label_drains_and_restarts_the_node() {
         .await;
     let (_, after) = cluster.label_and_boot_id(name, RESTART);
     assert_ne!(after, before, "{log}");
-    assert!(!log.contains("cutting the power"), "{log}");
+    assert!(!log.contains("forcing power off"), "{log}");
     let state = cluster.kubernetes.state();
     assert!(state.nodes[name]["spec"]["unschedulable"].is_null() && state.lost.is_empty());
 }
@@ -144,17 +144,24 @@ async fn terminate_node_label_replaces_the_machine() {
 
 #[tokio::test]
 async fn worker_is_not_restarted_without_a_kubeconfig_to_drain_it() {
-    let (lab, _cluster, _) = start_workers(Repair::new()).await;
+    let (lab, _cluster, file) = start_workers(Repair::new()).await;
     let name = &lab.hostnames()[1];
     lab.testbed.history().clear();
     let servers = lab.driver.servers_around(name).await.unwrap();
     let named = RepairOptions::new().machines([&**name]);
     let error = servers.repair(&named).await.unwrap_err();
     assert!(
-        error.to_string().contains(&format!("--machine {name}")),
+        error.message().contains(&**name)
+            && error
+                .hint()
+                .unwrap()
+                .contains("through its machine pools document"),
         "{error}"
     );
     assert_eq!(lab.machine_operations(), Vec::<String>::new());
+    // Follow the hint.
+    let repaired = lab.driver.repair(&file, &named).await.unwrap();
+    assert_eq!(repaired.machines, [&**name]);
 }
 
 #[tokio::test]
@@ -237,4 +244,23 @@ async fn impossible_restart_is_reported_once_and_evicts_no_pod() {
     );
     assert_eq!(cluster.kubernetes.state().evicted, 0);
     assert!(!cluster.is_cordoned(name) && lab.machine_operations().is_empty());
+}
+
+#[tokio::test]
+async fn deletion_of_kubernetes_workers_fails_until_a_stuck_machine_is_released() {
+    let (lab, cluster, file) = start_workers(Repair::new()).await;
+    let name = &lab.hostnames()[1];
+    lab.testbed.region().lose_power_controller(name, true);
+    cluster.set_request_label(name, REPLACE);
+    assert_eq!(lab.repair(&file).await.0.stuck, [&**name]);
+
+    let error = lab.driver.give_back(&file).await.unwrap_err();
+    assert!(
+        error.code() == "E_STUCK" && error.message().contains(&**name),
+        "{error}"
+    );
+    assert!(error.hint().unwrap().contains("BMC"), "{error}");
+    lab.testbed.region().lose_power_controller(name, false);
+    lab.driver.give_back(&file).await.unwrap();
+    assert_eq!(lab.machine(name).status, "Broken");
 }

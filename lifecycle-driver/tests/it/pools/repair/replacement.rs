@@ -29,7 +29,10 @@ async fn unrecoverable_machine_is_marked_broken_and_replaced() {
     let broken = lab.testbed.region().machine_named(&members[1]).unwrap();
     let broken = lab.client.machine(&broken.system_id).get().await.unwrap();
     assert_eq!(broken.status, NodeStatus::Broken, "{events:#?}");
-    assert_eq!(broken.error_description, "is_ready says no");
+    assert_eq!(
+        broken.error_description,
+        "the `is_ready` hook returned false"
+    );
     let annotations = broken.workload_annotations;
     assert!(annotations.is_empty(), "{annotations:?}");
 }
@@ -47,7 +50,10 @@ async fn disks_are_erased_before_a_machine_is_marked_broken() {
     repaired.unwrap_or_else(|error| panic!("{error}: {events:#?}"));
     let machine = lab.testbed.region().machine_named(name).unwrap();
     assert_eq!(machine.status, "Broken", "{events:#?}");
-    assert_eq!(machine.error_description, "is_ready says no");
+    assert_eq!(
+        machine.error_description,
+        "the `is_ready` hook returned false"
+    );
     let requests = lab.testbed.history().requests();
     let erases =
         |it: &testbed::SeenRequest| it.query.contains("op=release") && it.body.contains("erase");
@@ -70,7 +76,10 @@ async fn redeploy_in_place_pool_redeploys_an_unreachable_machine_once_before_rep
     repaired.unwrap_or_else(|error| panic!("{error}: {events:#?}"));
     assert_eq!(lab.hostnames(), names, "{events:#?}");
     let text = format!("{events:?}");
-    assert!(text.contains(&format!("deploying {name}")), "{events:#?}");
+    assert!(
+        text.contains(&format!("{name} (storage): deploying")),
+        "{events:#?}"
+    );
     assert!(lab.testbed.region().machine_named(name).unwrap().starts >= before + 3);
 
     // No step is repeated within a day.
@@ -78,8 +87,11 @@ async fn redeploy_in_place_pool_redeploys_an_unreachable_machine_once_before_rep
     let (repaired, events) = run_with_events(lab.driver.repair(&file, &RepairOptions::new())).await;
     repaired.unwrap_or_else(|error| panic!("{error}: {events:#?}"));
     let text = format!("{events:?}");
-    for step in ["restarting", "cutting the power of", "deploying"] {
-        assert!(!text.contains(&format!("{step} {name}")), "{events:#?}");
+    for step in ["restarting", "forcing power off", "deploying"] {
+        assert!(
+            !text.contains(&format!("{name} (storage): {step}")),
+            "{events:#?}"
+        );
     }
     let broken = lab.testbed.region().machine_named(name).unwrap();
     assert_eq!(broken.status, "Broken", "{events:#?}");
@@ -97,7 +109,7 @@ async fn machine_still_unreachable_after_redeployment_is_replaced() {
     let repaired = repaired.unwrap_or_else(|error| panic!("{error}: {events:#?}"));
     assert_eq!(repaired.replaced.join(" "), *name, "{events:#?}");
     let installed = format!("{events:?}")
-        .matches(&format!("deploying {name}"))
+        .matches(&format!("{name} (storage): deploying"))
         .count();
     let status = lab.testbed.region().machine_named(name).unwrap().status;
     assert_eq!((installed, &*status), (1, "Broken"), "{events:#?}");
@@ -295,4 +307,27 @@ async fn powered_off_machine_with_a_dead_bmc_is_replaced_without_a_readiness_che
     let driver = lifecycle_driver::PoolDriver::new(lab.client.clone());
     let (repaired, events) = run_with_events(driver.repair(&file, &RepairOptions::new())).await;
     assert_eq!(repaired.unwrap().replaced, [name], "{events:#?}");
+}
+
+#[tokio::test]
+async fn repair_without_a_document_does_not_release_preserved_disks_in_a_region_that_erases_them() {
+    let lab = RepairFixture::start().await;
+    let machine = create_store_resource_pool(&lab.client, 1).await.remove(0);
+    let (name, disk) = (&machine.hostname, &machine.physicalblockdevice_set[1].name);
+    lab.driver
+        .apply(&disk_preserving_pool(1, "a: 1", disk))
+        .await
+        .unwrap();
+    let settings = lab.client.configuration();
+    settings.set(ERASE_ON_RELEASE, true.into()).await.unwrap();
+    lab.driver.remove("lab", name).await.unwrap();
+    lab.testbed.history().clear();
+
+    let targets = lab.driver.servers_around(name).await.unwrap();
+    let log = lab
+        .run_for(targets.repair(&RepairOptions::new()), HOUR)
+        .await;
+    assert_eq!(lab.machine_operations(), Vec::<String>::new(), "{log}");
+    assert_eq!(lab.machine(name).status, "Deployed", "{log}");
+    println!("LOG {log}");
 }

@@ -75,3 +75,19 @@ async fn status_with_checks_finds_an_unhealthy_machine_before_any_repair_has_run
         3
     );
 }
+
+#[tokio::test]
+async fn machine_under_repair_is_not_reported_as_tagged_for_maintenance() {
+    let (lab, mut file, name) =
+        RepairFixture::start_with_pool(restart_then_power_cycle(), None).await;
+    lab.make_unreachable(&name, 100);
+    lab.run_for(lab.driver.keep(file.clone()), 20 * MINUTE)
+        .await;
+    assert_eq!(repair_states(&lab).await, [(name, State::InRepair)]);
+    file.document.pools[0].image = "ubuntu/noble".to_owned();
+    let preview = lab.driver.preview(&file).await.unwrap().to_string();
+    assert!(
+        preview.contains("being repaired") && !preview.contains("maintenance"),
+        "{preview}"
+    );
+}
