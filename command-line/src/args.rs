@@ -407,7 +407,7 @@ pub(crate) enum GatewayCommand {
         Examples:\n  \
         palette-maas gateway delete maas-gateway")]
     Delete {
-        /// Name of the gateway
+        /// Name or UID of the gateway
         name: String,
         /// Skip the confirmation prompt
         #[arg(short, long)]

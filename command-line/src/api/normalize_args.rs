@@ -82,7 +82,7 @@ pub(crate) fn normalize_api_arguments(
         return Err(UsageError {
             call: Vec::new(),
             message: format!(
-                "`{0}` is a top-level command: run `palette-maas {0}`",
+                "`{0}` is a top-level command: run `palette-maas {0}`, or use MAAS_URL and MAAS_API_KEY",
                 word.to_string_lossy()
             ),
         });

@@ -60,10 +60,14 @@ impl CallRequest<'_> {
             let name = row["hostname"].as_str();
             let name = name.unwrap_or_else(|| self.machine_names.display_name(id));
             match (row["code"].as_str(), row["message"].as_str()) {
-                (Some(code), message) => Some(Report::error(
-                    code,
-                    format!("{name}: {}", message.unwrap_or("failed")),
-                )),
+                (Some(code), message) => {
+                    // The message starts with the code, which the report shows at the end.
+                    let message = message.unwrap_or("failed");
+                    let message = message
+                        .strip_prefix(&format!("{code}: "))
+                        .unwrap_or(message);
+                    Some(Report::error(code, format!("{name}: {message}")))
+                }
                 (None, _) if row["unchanged"] == true && !self.ignores_not_found => {
                     Some(not_found(name))
                 }

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use clap::Args;
 use lifecycle_core::Pct;
 use lifecycle_driver::any::{AnyDocument, AnyDriver, AnyOutcome, AnyPreview};
-use lifecycle_driver::{Agreement, ApplyOptions, PlanView, Problem};
+use lifecycle_driver::{Agreement, ApplyOptions, PlanView, Problem, TOO_MANY_LOST};
 use sdk_transport::Error;
 
 use crate::commands::plan::{
@@ -15,7 +15,7 @@ use crate::commands::plan::{
 use crate::commands::pools::{self, HookArgs};
 use crate::context::driver_selection::BackendArgs;
 use crate::help::APPROVAL_OPTIONS;
-use crate::input::documents::DocumentArgs;
+use crate::input::documents::{DocumentArgs, log_document_warnings};
 use crate::input::gateway_dependencies::GatewaysInRun;
 use crate::input::inapplicable_options::{self, OptionScope};
 use crate::input::saved_plan::PlanFileArgs;
@@ -27,6 +27,7 @@ use crate::output::document_results::{
 };
 use crate::output::plan_text::log_plan;
 use crate::output::plans::shows_all;
+use crate::output::progress::log::count_planned_replacements;
 use crate::output::progress::{LogArgs, run_with_progress_and_event_callback};
 use crate::output::{can_prompt, prompt_for_plan_approval};
 
@@ -158,9 +159,11 @@ async fn run_apply_jobs(
         if jobs.len() > 1 {
             log_lines!("\n{}", format_document_heading(&job.document));
         }
-        let plan = approval_state.plans.get(index).and_then(Option::as_ref);
+        let plan = approval_state.plans[index].as_ref();
+        let replacements = plan.map_or(0, count_planned_replacements);
+        let limit = plan.filter(|_| approval_state.is_limited_to_plans);
         let outcome = job
-            .apply(invocation, plan, &options, manifest, report)
+            .apply(invocation, limit, replacements, &options, manifest, report)
             .await;
         if let (Err(error), true) = (&outcome, jobs.len() > 1) {
             // The results report the error in full.
@@ -175,7 +178,8 @@ impl ApplyJob {
     async fn apply(
         &self,
         invocation: &Invocation,
-        plan: Option<&Agreement>,
+        limit: Option<&Agreement>,
+        planned_replacements: u32,
         options: &ApplyOptions,
         manifest: &Path,
         report: &mut RunReport,
@@ -186,12 +190,17 @@ impl ApplyJob {
             false => None,
         };
         report.record_document_start(document.name(), before);
-        let driver = driver.clone().with_limits(plan, None);
+        let driver = driver.clone().with_limits(limit, None);
         let applying = driver.apply(document, options, manifest)?;
-        let applied = run_with_progress_and_event_callback(invocation, applying, |event| {
-            report.record_event(event);
-        })
-        .await;
+        let record = |event| report.record_event(event);
+        let applied = run_with_progress_and_event_callback(
+            invocation,
+            applying,
+            planned_replacements,
+            record,
+        )
+        .await
+        .map_err(|error| error.in_file(&document.file));
         report.record_document_result(match &applied {
             Ok(applied) => applied.to_string(),
             Err(error) => error.report().to_string(),
@@ -256,8 +265,10 @@ struct Approval {
     approves_repave: bool,
     /// Whether the user was prompted, and can therefore be prompted again if a plan changes.
     was_prompted: bool,
-    /// The approved plan of each document. Empty if the run is not limited to a plan.
+    /// The plan that was shown for each document, if it is feasible.
     plans: Vec<Option<Agreement>>,
+    /// Whether the run must fail if it needs more than `plans` contain.
+    is_limited_to_plans: bool,
     /// The warnings that the plans have shown.
     shown_warnings: Vec<Problem>,
 }
@@ -298,20 +309,37 @@ async fn show_plans_and_get_approval(
                 driver,
                 Some(document),
             )?;
+            log_document_warnings(document, &[]);
             log_plan(&view);
         }
         return Ok(Approval {
             plans: plans.into_iter().map(Some).collect(),
+            is_limited_to_plans: true,
             ..Approval::default()
         });
     }
     let mut previews = Vec::new();
     for ApplyJob { document, driver } in jobs {
-        let preview = match preview_document(driver, document, gateways).await {
+        let preview = preview_document(driver, document, gateways).await;
+        let preview = preview.inspect_err(|_| log_document_warnings(document, &[]));
+        let preview = match preview.map_err(|error| error.in_file(&document.file)) {
             Err(error) if jobs.len() == 1 => return Err(error.into()),
             preview => preview,
         };
         previews.push(preview);
+    }
+    // The run starts at once, and reports an exceeded limit as its error.
+    for preview in previews
+        .iter_mut()
+        .flatten()
+        .filter(|_| arguments.yes && !arguments.watch)
+    {
+        let warnings = match preview {
+            AnyPreview::ClusterPreview(preview) if preview.feasible => &mut preview.warnings,
+            AnyPreview::PoolsPreview(preview) if preview.feasible => &mut preview.warnings,
+            _ => continue,
+        };
+        warnings.retain(|warning| warning.code != TOO_MANY_LOST);
     }
     let mut shown_warnings = Vec::new();
     for (ApplyJob { document, driver }, preview) in jobs.iter().zip(&previews) {
@@ -336,6 +364,9 @@ async fn show_plans_and_get_approval(
                 problem.set_file("");
             }
             view.needs_approval = false;
+        } else {
+            log_document_warnings(document, view.problems_mut());
+            shown_warnings.extend_from_slice(&document.warnings);
         }
         log_plan(&view);
         shown_warnings.extend_from_slice(match preview {
@@ -356,8 +387,13 @@ async fn show_plans_and_get_approval(
         }
         return Err(ExitReason::Exit(1));
     }
+    let plans = previews.iter();
+    let plans = plans
+        .map(|preview| preview.as_ref().ok()?.agreement().cloned())
+        .collect();
     if arguments.yes || !planned().any(AnyPreview::has_work) {
         return Ok(Approval {
+            plans,
             shown_warnings,
             ..Approval::default()
         });
@@ -368,13 +404,11 @@ async fn show_plans_and_get_approval(
         false => "Apply these changes?",
     };
     prompt_for_plan_approval(prompt, is_repeat).await?;
-    let plans = planned()
-        .map(|preview| preview.agreement().cloned())
-        .collect();
     Ok(Approval {
         approves_repave: needs_approval,
         was_prompted: true,
         shown_warnings,
-        plans: if arguments.watch { Vec::new() } else { plans },
+        plans,
+        is_limited_to_plans: !arguments.watch,
     })
 }

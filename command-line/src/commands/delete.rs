@@ -1,11 +1,11 @@
-//! `palette-maas delete`: lists the clusters, gateways and machine pools, prompts once, and deletes them.
+//! `palette-maas delete`: shows the plans, prompts once, and deletes the clusters, gateways and machine pools.
 
 use clap::Args;
 use clap::builder::NonEmptyStringValueParser;
 use lifecycle_core::Code;
 use lifecycle_driver::any::{AnyDocument, AnyDriver, AnyOutcome};
 use lifecycle_driver::pools::PoolDriver;
-use lifecycle_driver::{DeletionPreview, Look};
+use lifecycle_driver::{DeletionPreview, Look, PlanView};
 use sdk_transport::{Error, Report};
 
 use crate::commands::plan::set_target;
@@ -22,6 +22,7 @@ use crate::invocation::{ExitReason, Invocation};
 use crate::output::document_results::{self, DocumentResult, format_document_heading};
 use crate::output::format::OutputArgs;
 use crate::output::node_table::NodeTable;
+use crate::output::plan_text::log_plan;
 use crate::output::plans::{print_plans, shows_all};
 use crate::output::progress::{LogArgs, run_with_progress};
 use crate::output::prompt_for_plan_approval;
@@ -95,18 +96,9 @@ async fn print_dry_run(
         let (resource, _) = arguments
             .resolve_deletion_target(invocation, name, document)
             .await?;
-        let document = resource.document.as_ref();
         let preview = resource.preview().await;
         if let Ok(preview) = &preview {
-            let mut view = preview.view(shows_all(invocation));
-            set_target(
-                &mut view,
-                invocation,
-                &arguments.backend,
-                &resource.driver,
-                document,
-            )?;
-            views.push(view);
+            views.push(resource.build_view(invocation, &arguments.backend, preview)?);
         }
         previews.push(resource.to_document_result(preview));
     }
@@ -128,56 +120,60 @@ async fn delete_targets(
 ) -> Result<Option<DeletionResults>, ExitReason> {
     let named = arguments.resources_in_deletion_order()?;
     let is_single = named.len() == 1;
-    let mut targets = TargetEndpoints::default();
     let mut found = Vec::new();
     for (name, document) in named {
-        let (resource, snapshot) = arguments
-            .resolve_deletion_target(invocation, name, document)
-            .await?;
-        let document = resource.document.as_ref();
-        targets.add_driver_endpoints(invocation, &arguments.backend, &resource.driver, document)?;
+        found.push(
+            arguments
+                .resolve_deletion_target(invocation, name, document)
+                .await?,
+        );
+    }
+    let mut targets = TargetEndpoints::default();
+    let mut deleted = Vec::new();
+    let (mut existing, mut shown_plans) = (Vec::new(), Vec::new());
+    for (resource, snapshot) in found {
+        let is_missing =
+            matches!(&snapshot, Err(error) if api_clients::is_object_not_found_error(error, false));
+        // A forced deletion follows no plan. If the preview fails or is blocked, the deletion itself reports why.
+        let preview = match arguments.force.is_none() || is_missing {
+            true => resource.preview().await.ok(),
+            false => None,
+        };
         let project = match &snapshot {
             Ok(_) => resource.palette_project().await,
             Err(_) => None,
         };
-        targets.add_palette_project(project.clone());
-        found.push((resource, snapshot, project));
-    }
-    log!("{}", targets.format_heading());
-    let mut deleted = Vec::new();
-    let mut existing = Vec::new();
-    for (resource, snapshot, project) in found {
-        if !is_single {
-            log!("{}", resource.format_heading());
+        let mut endpoints = TargetEndpoints::default();
+        for endpoints in [&mut endpoints, &mut targets] {
+            let document = resource.document.as_ref();
+            endpoints.add_driver_endpoints(
+                invocation,
+                &arguments.backend,
+                &resource.driver,
+                document,
+            )?;
+            endpoints.add_palette_project(project.clone());
         }
-        let is_missing =
-            matches!(&snapshot, Err(error) if api_clients::is_object_not_found_error(error, false));
-        match snapshot {
-            // An earlier deletion may have left resources behind.
-            Err(_)
-                if is_missing
-                    && resource
-                        .preview()
-                        .await
-                        .is_ok_and(|preview| preview.feasible()) =>
-            {
-                log!(
-                    "\"{}\" is already deleted, but left resources behind.",
-                    resource.name
-                );
-            }
-            Ok(snapshot) => {
-                if let Some(project) =
-                    project.filter(|_| targets.palette_project_if_only_one().is_none())
-                {
-                    log!("{} is {project}", resource.name);
+        let heading = endpoints.format_heading(resource.kind(), &resource.name);
+        match (preview.as_ref().filter(|it| it.feasible()), snapshot) {
+            (Some(preview), _) => {
+                log_plan(&resource.build_view(invocation, &arguments.backend, preview)?);
+                if is_missing {
+                    log!(
+                        "\"{}\" is already deleted, but left resources behind.",
+                        resource.name
+                    );
                 }
-                let nodes = NodeTable::new(&resource.driver, &resource.name, &snapshot);
-                log_lines!("{}", nodes.render(&OutputArgs::default())?);
             }
-            Err(error) if is_missing => {
+            (None, Ok(snapshot)) => {
+                let nodes = NodeTable::new(&resource.driver, &resource.name, &snapshot);
+                let nodes = nodes.render(&OutputArgs::default())?;
+                log_lines!("{heading}\n\n{}", nodes.trim_end());
+                log!("");
+            }
+            (None, Err(error)) if is_missing => {
                 if !is_single {
-                    log!("  not found");
+                    log!("{heading}: not found");
                 }
                 let error = match resource.driver {
                     AnyDriver::Pools(_) => error,
@@ -189,17 +185,14 @@ async fn delete_targets(
                 continue;
             }
             // A cluster that was just created, or whose gateway is gone, can still be deleted.
-            Err(error) => {
+            (None, Err(error)) => {
                 let message = format!("cannot read the status of \"{}\"", resource.name);
-                log_lines!(
-                    "{}",
-                    Report::warning("", message).with_evidence("cause", error.message())
-                );
+                let warning = Report::warning("", message).with_evidence("cause", error.message());
+                log_lines!("{heading}\n\n{warning}");
+                log!("");
             }
         }
-        if !is_single {
-            log!("");
-        }
+        shown_plans.push(preview.and_then(|preview| preview.agreement));
         existing.push(resource);
     }
     let names: Vec<&str> = existing.iter().map(|resource| &*resource.name).collect();
@@ -208,13 +201,8 @@ async fn delete_targets(
             resource.driver = resource.driver.clone().with_limits(Some(plan), None);
         }
     } else if !arguments.yes && !existing.is_empty() {
-        for resource in existing.iter_mut().filter(|_| arguments.force.is_none()) {
-            // If the preview fails, the deletion itself reports the problem.
-            let plan = resource
-                .preview()
-                .await
-                .ok()
-                .and_then(|preview| preview.agreement);
+        let planned = existing.iter_mut().zip(&shown_plans);
+        for (resource, plan) in planned.filter(|_| arguments.force.is_none()) {
             resource.driver = resource.driver.clone().with_limits(plan.as_ref(), None);
         }
         prompt_for_plan_approval(
@@ -373,14 +361,43 @@ impl DeletionTarget {
         matches!(self.driver, AnyDriver::Pools(_))
     }
 
+    fn is_gateway(&self) -> bool {
+        let document = self.document.as_ref();
+        document.is_some_and(|document| document.gateway().is_ok())
+    }
+
+    /// Returns the kind as the heading of a plan names it.
+    fn kind(&self) -> &'static str {
+        match (self.is_machine_pools(), self.is_gateway()) {
+            (true, _) => "Machine pools",
+            (_, true) => "Gateway",
+            _ => "Cluster",
+        }
+    }
+
+    fn build_view(
+        &self,
+        invocation: &Invocation,
+        backend: &BackendArgs,
+        preview: &DeletionPreview,
+    ) -> Result<PlanView, Error> {
+        let mut view = preview.view(shows_all(invocation));
+        set_target(
+            &mut view,
+            invocation,
+            backend,
+            &self.driver,
+            self.document.as_ref(),
+        )?;
+        Ok(view)
+    }
+
     /// Returns the Palette project of a cluster, if it is known.
     async fn palette_project(&self) -> Option<String> {
-        let is_gateway = self
-            .document
-            .as_ref()
-            .is_some_and(|document| document.gateway().is_ok());
         match &self.driver {
-            AnyDriver::Clusters(driver) if !is_gateway => driver.place_of(&self.name).await.ok()?,
+            AnyDriver::Clusters(driver) if !self.is_gateway() => {
+                driver.place_of(&self.name).await.ok()?
+            }
             _ => None,
         }
     }

@@ -255,7 +255,10 @@ pub(crate) fn logout(invocation: &Invocation) -> Result<(), ExitReason> {
     let name = invocation.global_args.profile.as_deref().unwrap_or(DEFAULT);
     let profiles = Profiles::read()?;
     if profiles.names().is_empty() {
-        return Err(Error::invalid_input("cannot log out: no profiles are saved").into());
+        let error = Error::invalid_input("cannot log out: no profiles are saved");
+        let hint =
+            "if the credentials come from the environment, unset MAAS_API_KEY and PALETTE_API_KEY";
+        return Err(error.with_hint(hint).into());
     }
     if !profiles.names().contains(&name) {
         return Err(profiles.unknown_profile_error(name).into());

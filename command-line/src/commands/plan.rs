@@ -11,11 +11,11 @@ use sdk_transport::{Error, ErrorKind};
 use crate::commands::status::fetch_status;
 use crate::context::driver_selection::BackendArgs;
 use crate::context::target_endpoints::TargetEndpoints;
-use crate::input::documents::DocumentArgs;
+use crate::input::documents::{DocumentArgs, log_document_warnings};
 use crate::input::gateway_dependencies::GatewaysInRun;
 use crate::input::{inapplicable_options, saved_plan};
 use crate::invocation::{ExitReason, Invocation};
-use crate::output::document_results::{self, DocumentResult};
+use crate::output::document_results::{self, DocumentResult, is_human_readable_format};
 use crate::output::format::Format;
 use crate::output::html_report::{Section, Timeline, render_page};
 use crate::output::plans::{print_plans, shows_all};
@@ -77,6 +77,11 @@ pub(crate) async fn run_preflight_checks(
         let checked = invocation.run_document_preflight(backend, document).await;
         let checked = checked
             .map(|preflight| gateways.downgrade_preflight_gateway_errors(document, preflight));
+        let shown = checked
+            .iter()
+            .filter(|_| is_human_readable_format(invocation));
+        let shown: Vec<_> = shown.flat_map(Preflight::problems).cloned().collect();
+        log_document_warnings(document, &shown);
         is_ok &= checked.as_ref().is_ok_and(Preflight::is_ok);
         found.push(DocumentResult::new(document, checked));
     }
@@ -108,6 +113,7 @@ pub(crate) async fn run(
             .await?;
         let driver = driver.with_limits(None, arguments.max_lost);
         let preview = preview_document(&driver, document, &gateways).await;
+        let mut shown = Vec::new();
         if let Ok(preview) = &preview {
             let mut view = build_view(invocation, backend, &driver, document, preview).await?;
             // Applying a saved plan approves the replacements in it.
@@ -115,8 +121,12 @@ pub(crate) async fn run(
             if invocation.output.format == Some(Format::Html) {
                 sections.push(build_plan_html_section(&driver, document, preview, &view).await?);
             }
+            if is_human_readable_format(invocation) {
+                shown = view.problems_mut().to_vec();
+            }
             views.push(view);
         }
+        log_document_warnings(document, &shown);
         planned.push(DocumentResult::new(document, preview));
     }
     let previews = || planned.iter().map(|outcome| outcome.result.as_ref());

@@ -87,16 +87,30 @@ impl ApiConfig {
         })
     }
 
-    /// Replaces a client's error, which blames the environment, if the login profile lacks one of `variables`.
-    fn blame_incomplete_profile(&self, error: Error, product: &str, variables: [&str; 2]) -> Error {
+    /// If one of `variables` is missing, names the login profile that lacks it, or adds a hint to the client's error.
+    fn explain_missing_credentials(
+        &self,
+        error: Error,
+        product: &str,
+        variables: [&str; 2],
+    ) -> Error {
         let is_missing = |name: &&str| {
             !self
                 .read_variable_from_profile_or_env(name)
                 .is_some_and(|it| is_non_blank(&it))
         };
         let missing: Vec<&str> = variables.into_iter().filter(is_missing).collect();
-        let Some(profile) = self.profile.as_ref().filter(|_| !missing.is_empty()) else {
+        if missing.is_empty() {
             return error;
+        }
+        let Some(profile) = &self.profile else {
+            return match error.hint() {
+                Some(_) => error,
+                None => error.with_hint(format!(
+                    "set {}, or run `palette-maas login`",
+                    missing.join(" and ")
+                )),
+            };
         };
         Error::invalid_input(format!(
             "login profile \"{profile}\" has no {product} credentials"
@@ -112,7 +126,7 @@ impl ApiConfig {
             self.read_variable_from_profile_or_env(name)
         })
         .map_err(|error| {
-            self.blame_incomplete_profile(error, "MAAS", ["MAAS_URL", "MAAS_API_KEY"])
+            self.explain_missing_credentials(error, "MAAS", ["MAAS_URL", "MAAS_API_KEY"])
         })?
         .application(APPLICATION)
         .ca_variables(CA_VARIABLES)
@@ -125,7 +139,7 @@ impl ApiConfig {
             self.read_variable_from_profile_or_env(name)
         })
         .map_err(|error| {
-            self.blame_incomplete_profile(error, "Palette", ["PALETTE_URL", "PALETTE_API_KEY"])
+            self.explain_missing_credentials(error, "Palette", ["PALETTE_URL", "PALETTE_API_KEY"])
         })?
         .application(APPLICATION)
         .ca_variables(CA_VARIABLES)

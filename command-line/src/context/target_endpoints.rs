@@ -66,7 +66,7 @@ impl TargetEndpoints {
     }
 
     /// Returns the project if exactly one is known.
-    pub(crate) fn palette_project_if_only_one(&self) -> Option<&String> {
+    fn palette_project_if_only_one(&self) -> Option<&String> {
         self.projects.first().filter(|_| self.projects.len() == 1)
     }
 
@@ -80,9 +80,15 @@ impl TargetEndpoints {
         names.cloned().collect()
     }
 
-    /// `On MAAS http://maas:5240/MAAS:`
-    pub(crate) fn format_heading(&self) -> String {
-        format!("On {}:", self.describe_endpoints())
+    /// Formats the heading that a plan has, such as `Machine pools lab (MAAS http://maas:5240/MAAS)`.
+    pub(crate) fn format_heading(&self, kind: &str, name: &str) -> String {
+        let mut endpoints = self.names();
+        if let (Some(palette), Some(project)) =
+            (endpoints.first_mut(), self.palette_project_if_only_one())
+        {
+            *palette = format!("{palette}, {}", project.trim_start_matches("in the "));
+        }
+        into_one_line(format!("{kind} {name} ({})", endpoints.join("; ")))
     }
 
     fn describe_endpoints(&self) -> String {

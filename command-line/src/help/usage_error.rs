@@ -42,7 +42,7 @@ fn build_report(error: &clap::Error, words: &[OsString]) -> Report {
     let name = command.get_bin_name().unwrap_or("palette-maas").to_owned();
     let usage = command.render_usage().to_string();
     let values = possible_values(error, &name);
-    let hint = suggest_correction(error).unwrap_or_else(|| {
+    let hint = suggest_correction(error, &values).unwrap_or_else(|| {
         if !values.is_empty() {
             return "pass one of the possible values".to_owned();
         }
@@ -105,7 +105,8 @@ fn possible_values(error: &clap::Error, command_name: &str) -> Vec<String> {
     values
 }
 
-fn suggest_correction(error: &clap::Error) -> Option<String> {
+/// Suggests a similar name. If the error lists possible `values`, only those are suggested.
+fn suggest_correction(error: &clap::Error, values: &[String]) -> Option<String> {
     let kinds = [
         ContextKind::SuggestedSubcommand,
         ContextKind::SuggestedArg,
@@ -115,6 +116,7 @@ fn suggest_correction(error: &clap::Error) -> Option<String> {
     let similar = kinds
         .into_iter()
         .flat_map(|kind| context_values(error, kind))
+        .filter(|name| values.is_empty() || values.contains(name))
         .rev();
     let similar: Vec<String> = similar.take(2).map(|name| format!("`{name}`")).collect();
     if !similar.is_empty() {
@@ -169,5 +171,15 @@ mod tests {
         let report = report("palette-maas --profile plan describe x -o pdf");
         let expected = "\n  possible values: json, yaml, name\n  usage: palette-maas describe ";
         assert!(report.contains(expected), "{report}");
+    }
+
+    #[test]
+    fn only_formats_of_the_command_are_suggested() {
+        assert!(report("palette-maas plan x -o xml").ends_with("hint: try `html`"));
+        let report = report("palette-maas status -o xml");
+        assert!(
+            report.ends_with("hint: pass one of the possible values"),
+            "{report}"
+        );
     }
 }

@@ -41,21 +41,37 @@ pub(crate) struct FilenameArgs {
 }
 
 impl DocumentArgs {
-    /// Reads all documents and logs their warnings.
+    /// Reads all documents. The caller reports their warnings, with [`log_document_warnings`].
     ///
     /// # Errors
     /// One error that lists the problems of all documents.
     pub(crate) fn read_documents(&self) -> Result<Vec<AnyDocument>, Error> {
         let paths = [&*self.file, &*self.filename_args.filename].concat();
-        read_documents(&paths, self.filename_args.recursive)
+        read_sorted_documents(&paths, self.filename_args.recursive)
     }
 }
 
-/// Reads the documents in files and folders. Gateways come first, then the clusters that need them, then machine pools.
+/// Reads the documents in files and folders, and logs their warnings.
 pub(crate) fn read_documents(
     paths: &[PathBuf],
     recursive: bool,
 ) -> Result<Vec<AnyDocument>, Error> {
+    let documents = read_sorted_documents(paths, recursive)?;
+    for document in &documents {
+        log_document_warnings(document, &[]);
+    }
+    Ok(documents)
+}
+
+/// Logs the warnings of a document, except those that a plan or a list of checks is about to show.
+pub(crate) fn log_document_warnings(document: &AnyDocument, shown: &[Problem]) {
+    let is_shown = |warning: &Problem| shown.iter().any(|it| it.message == warning.message);
+    let others = document.warnings.iter().filter(|it| !is_shown(it));
+    log_validation_problems(&document.file, others.cloned());
+}
+
+/// Reads the documents in files and folders. Gateways come first, then the clusters that need them, then machine pools.
+fn read_sorted_documents(paths: &[PathBuf], recursive: bool) -> Result<Vec<AnyDocument>, Error> {
     let (mut documents, mut errors) = (Vec::new(), Vec::new());
     for path in paths {
         match read_documents_at_path(path, recursive) {
@@ -70,9 +86,6 @@ pub(crate) fn read_documents(
         return Err(error);
     }
     reject_duplicate_document_names(&documents)?;
-    for document in &documents {
-        log_validation_problems(&document.file, document.warnings.iter().cloned());
-    }
     documents.sort_by_key(|document| match document.described {
         Described::Gateway(_) => 0,
         Described::Cluster(_) => 1,

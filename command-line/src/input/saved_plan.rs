@@ -142,6 +142,7 @@ fn read_saved_plans(path: &Path, names: &[&str]) -> Result<Vec<Agreement>, Error
         let (planned, names) = (planned.join("\", \""), names.join("\", \""));
         return Err(invalid_plan(match &*names {
             "" => format!("the plan is for \"{planned}\", which does not exist"),
+            _ if agreements.is_empty() => "the file contains no plan".to_owned(),
             names => format!("the plan is for \"{planned}\", not \"{names}\""),
         }));
     }

@@ -174,13 +174,14 @@ mod tests {
     use std::collections::BTreeMap;
 
     use clap::error::ErrorKind;
-    use clap::{Command, CommandFactory, Parser};
+    use clap::{Command, FromArgMatches};
     use sdk_transport::suggestion::sync_scope;
     use sdk_transport::{Error, message};
 
     use super::*;
     use crate::api::{self, ApiCall};
     use crate::args::Arguments;
+    use crate::help::build_cli;
 
     fn markdown_code_spans(text: &str) -> impl Iterator<Item = &str> {
         text.split('`').skip(1).step_by(2)
@@ -211,7 +212,8 @@ mod tests {
         };
         let words = words.take_while(|word| !is_end(word)).map(|(_, word)| word);
         let words = words.chain(["--help"]);
-        let read = Arguments::try_parse_from(words);
+        let read = build_cli().try_get_matches_from(words);
+        let read = read.and_then(|matches| Arguments::from_arg_matches(&matches));
         let read = read.and_then(|read| ApiCall::from_command(&read.command).map(|_| ()));
         read.is_err_and(|error| error.kind() == ErrorKind::DisplayHelp)
     }
@@ -256,7 +258,7 @@ mod tests {
         }
         let mut invalid = BTreeMap::new();
         for command in [
-            Arguments::command(),
+            build_cli(),
             api::build_api_command_tree::<maas_client::Client>("maas"),
             api::build_api_command_tree::<palette_client::Client>("palette"),
         ] {
@@ -380,7 +382,7 @@ mod tests {
 
     #[test]
     fn suggested_driver_options_are_rendered_as_existing_flags() {
-        let root = Arguments::command();
+        let root = build_cli();
         for (command, option) in [
             ("apply", "approve_repave"),
             ("apply", "despite_blockers"),

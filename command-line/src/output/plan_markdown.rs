@@ -25,7 +25,11 @@ pub(crate) fn format_plan(view: &PlanView) -> String {
     let mut body = view.body().join(&Line::default());
     body.iter_mut().for_each(move_mark_to_first_column);
     if !body.is_empty() {
-        parts.push(code_block("diff", &BLOCK_LAYOUT.format(&body)));
+        let has_marks = body
+            .iter()
+            .any(|line| line.label.starts_with(['+', '-', '~']));
+        let language = if has_marks { "diff" } else { "text" };
+        parts.push(code_block(language, &BLOCK_LAYOUT.format(&body)));
     }
     let steps = view.step_lines();
     if !steps.is_empty() {

@@ -125,7 +125,7 @@ async fn watch_mode_serves_metrics_that_contain_no_hostnames() {
 
     // A second command on the same port fails before it changes anything.
     let (code, _, err) = run(cli_for(&testbed, folder.path(), &watch[..])).await;
-    assert!(code == 1 && err.contains("cannot listen at"), "{err}");
+    assert!(code == 1 && err.contains("cannot listen on"), "{err}");
 
     watching.kill().unwrap();
     watching.wait().unwrap();

@@ -164,8 +164,8 @@ async fn status_lists_repair_states_with_escaped_reasons_only_if_there_are_any()
     );
     let words = repairs.split_whitespace().collect::<Vec<_>>().join(" ");
     let rows = [
-        "unhealthy it is Deployed and off",
-        "in repair its repair was requested",
+        "unhealthy powered off",
+        "in repair repair requested",
         "stuck no boot FORGED",
     ];
     for (machine, row) in machines.iter().zip(rows) {

@@ -28,7 +28,7 @@ fn shell_examples_succeed() {
         output.contains("edge-lab is running and healthy"),
         "{output}"
     );
-    assert!(output.contains("edge-lab is deleted"), "{output}");
+    assert!(output.contains("edge-lab was deleted"), "{output}");
     let output = run_example("machines.sh");
     assert!(
         output.contains("memtester failed (exit 1): bit 3 is stuck"),

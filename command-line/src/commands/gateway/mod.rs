@@ -5,6 +5,7 @@ mod prompts;
 use std::io::IsTerminal;
 use std::path::Path;
 
+use lifecycle_driver::any::AnyDriver;
 use lifecycle_driver::document::write;
 use palette_client::Gateway;
 use sdk_transport::{Error, ErrorKind, WaitOptions};
@@ -12,6 +13,8 @@ use serde_json::json;
 
 use crate::args::GatewayCommand;
 use crate::commands::init::write_new_file;
+use crate::context::driver_selection::BackendArgs;
+use crate::context::target_endpoints::TargetEndpoints;
 use crate::invocation::{ExitReason, Invocation};
 use crate::output::document_results::is_human_readable_format;
 use crate::output::progress::run_with_progress;
@@ -36,13 +39,36 @@ pub(crate) async fn delete_gateway(
     name: &str,
     yes: bool,
 ) -> Result<(), ExitReason> {
+    let config = invocation.resolve_api_config()?;
+    let driver = config.palette_driver()?;
+    let name = &resolve_gateway_name(&config.palette_client()?, name).await?;
+    let mut endpoints = TargetEndpoints::default();
+    let any_driver = AnyDriver::Clusters(Box::new(driver.clone()));
+    endpoints.add_driver_endpoints(invocation, &BackendArgs::default(), &any_driver, None)?;
+    log!("{}", endpoints.format_heading("Gateway", name));
+    log!("");
     if !yes {
         let prompt = format!("Delete gateway \"{name}\" and release its machines?");
         prompt_for_confirmation(&prompt).await?;
     }
-    let driver = invocation.resolve_api_config()?.palette_driver()?;
     let deleted = run_with_progress(invocation, driver.delete_gateway(name)).await?;
     invocation.output.print_value(name, &deleted)
+}
+
+/// Returns the name of the gateway with this name or UID, or the text itself if there is none.
+async fn resolve_gateway_name(
+    palette: &palette_client::Client,
+    name_or_uid: &str,
+) -> Result<String, Error> {
+    let tenant = palette.tenant();
+    let gateways = tenant.gateways();
+    match gateways.find(name_or_uid).await {
+        Err(error) if error.kind() == ErrorKind::NotFound => {
+            let gateway = gateways.get(name_or_uid).await;
+            Ok(gateway.map_or_else(|_| name_or_uid.to_owned(), |it| it.metadata.name))
+        }
+        gateway => Ok(gateway?.metadata.name),
+    }
 }
 
 async fn run_init_wizard(invocation: &Invocation, file: &Path) -> Result<(), ExitReason> {

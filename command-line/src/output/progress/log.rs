@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use lifecycle_driver::{Event, EventKind, NodeEventState, ResourceKind};
+use lifecycle_driver::{Agreement, Event, EventKind, NodeEventState, ResourceKind};
 use sdk_transport::text::into_one_line;
 
 /// Words that mark a condition as a failure. Conditions have no severity, and most are `False` during a normal rollout.
@@ -95,6 +95,12 @@ impl ProgressLog {
         }
     }
 
+    /// Sets the number of nodes that the plan replaces. Without it, replacements are not counted.
+    pub(crate) const fn with_planned_replacements(mut self, total: u32) -> Self {
+        self.replacements.total = total;
+        self
+    }
+
     /// Returns the line for an event, or `None` if the event is too detailed. Pass every event, in order.
     pub(crate) fn line(&mut self, event: &Event) -> Option<Line> {
         let last_poll_error = self.last_poll_error.take();
@@ -123,10 +129,7 @@ impl ProgressLog {
                 tone
             }
             EventKind::State { state, health } => self.record_status(state, health.as_deref()),
-            EventKind::Progress { done, total, .. } => {
-                self.replacements.set_remaining(total.saturating_sub(*done));
-                Tone::Dim
-            }
+            EventKind::Progress { .. } => Tone::Dim,
             EventKind::Condition {
                 status,
                 reason,
@@ -225,13 +228,27 @@ fn reports_failure(text: &str) -> bool {
     FAILURE_WORDS.iter().any(|word| text.contains(word))
 }
 
+/// Returns the number of nodes that a plan replaces: in each pool, those that both leave and have a successor.
+pub(crate) fn count_planned_replacements(plan: &Agreement) -> u32 {
+    let unfinished = plan.unfinished.iter();
+    let unfinished = unfinished.filter(|it| !plan.staying.contains(&it.uid));
+    let mut leaving = plan.chosen.clone();
+    for resource in plan.lost.iter().chain(unfinished) {
+        if let (ResourceKind::Machine, Some(pool)) = (resource.kind, &resource.pool) {
+            *leaving.entry(pool.clone()).or_default() += 1;
+        }
+    }
+    let replaced = |(pool, joining): (&String, &u32)| Some(*leaving.get(pool)?.min(joining));
+    plan.taken.iter().filter_map(replaced).sum()
+}
+
 /// Counts replacements. One is complete when a pool has gained a ready node and lost a node, in either order.
 #[derive(Debug, Default)]
 struct Replacements {
     /// The nodes added minus the nodes removed, by pool.
     surplus: BTreeMap<String, i64>,
     done: u32,
-    /// Zero for an operation that reports no progress, such as a watch.
+    /// Zero for an operation without a plan, such as a watch.
     total: u32,
 }
 
@@ -243,12 +260,6 @@ impl Replacements {
         *surplus += change;
         self.done += u32::from(is_complete);
         is_complete
-    }
-
-    /// Takes the number of nodes that are not up to date. A new node counts as up to date before its predecessor is
-    /// removed, so the sum can only be too low.
-    fn set_remaining(&mut self, remaining: u32) {
-        self.total = self.total.max(self.done + remaining);
     }
 
     fn describe(&self) -> Option<String> {
@@ -287,7 +298,7 @@ mod tests {
     }
 
     fn lines(detail: Detail, events: &[Event]) -> Vec<String> {
-        let mut log = ProgressLog::new(detail);
+        let mut log = ProgressLog::new(detail).with_planned_replacements(2);
         let lines = events.iter().filter_map(|event| log.line(event));
         lines.map(|line| line.text).collect()
     }
@@ -333,6 +344,15 @@ mod tests {
             "a (web): ready (1 of 2 replaced)",
         ];
         assert_eq!(lines(Detail::Normal, &events), expected);
+    }
+
+    #[test]
+    fn replacements_are_not_counted_without_a_plan() {
+        let mut log = ProgressLog::new(Detail::Normal);
+        log.line(&progress(0, 2));
+        log.line(&node("old", "Gone", false));
+        let line = log.line(&node("new", "Running", true)).unwrap();
+        assert_eq!(line.text, "new (web): ready");
     }
 
     #[test]

@@ -43,13 +43,14 @@ pub(crate) async fn run_with_progress<T>(
     invocation: &Invocation,
     operation: Operation<T>,
 ) -> Result<T, Error> {
-    run_with_progress_and_event_callback(invocation, operation, |_| ()).await
+    run_with_progress_and_event_callback(invocation, operation, 0, |_| ()).await
 }
 
-/// Like [`run_with_progress`], but also passes each event to `on_event`.
+/// Like [`run_with_progress`], but also passes each event to `on_event`, and counts up to `planned_replacements`.
 pub(crate) async fn run_with_progress_and_event_callback<T>(
     invocation: &Invocation,
     mut operation: Operation<T>,
+    planned_replacements: u32,
     mut on_event: impl FnMut(Event),
 ) -> Result<T, Error> {
     let remainder = operation.remainder_handle();
@@ -61,10 +62,11 @@ pub(crate) async fn run_with_progress_and_event_callback<T>(
         let metrics = Arc::clone(metrics);
         record::tell(move |record| metrics.record_api_call(&record))
     });
-    let mut log = ProgressLog::new(match invocation.is_verbose {
+    let detail = match invocation.is_verbose {
         true => Detail::Verbose,
         false => Detail::Normal,
-    });
+    };
+    let mut log = ProgressLog::new(detail).with_planned_replacements(planned_replacements);
     loop {
         let next = operation.next();
         let next = match &calls {
@@ -167,7 +169,9 @@ fn hint_for_leftover_resource(resource: &Resource) -> String {
         (ResourceKind::CloudAccount, _) => format!(
             "to delete it once no cluster uses it, run `palette-maas palette cloud-accounts delete {name}`"
         ),
-        (ResourceKind::Gateway, _) => {
+        (ResourceKind::Gateway, uid) => {
+            // The installation may have renamed the gateway since it registered.
+            let name = uid.as_ref().unwrap_or(name);
             format!(
                 "to delete it once no cluster uses it, run `palette-maas gateway delete {name}`"
             )

@@ -48,6 +48,11 @@ async fn read_only_aliases_print_the_same_output_as_the_full_commands() {
         ),
         ("get machines", "maas machines list", "node01 "),
         ("get machine node03", "maas machine get node03", "node03\n"),
+        (
+            "describe machine node03",
+            "maas machine describe node03",
+            "hostname: node03\n",
+        ),
         ("palette projects", "palette projects list", "Default "),
         ("maas images", "maas boot-resources list", "ubuntu/jammy "),
         ("maas pools list", "maas resource-pools list", "pool-a "),
@@ -136,7 +141,7 @@ async fn resource_without_subcommand_defaults_to_list_unless_help_is_requested()
             "Deployed\n",
         ),
         ("maas events --level info --limit 1", "INFO"),
-        ("maas machines --help", "List machines"),
+        ("maas machines --help", "List the machines"),
     ])
     .await;
 }
@@ -186,8 +191,14 @@ async fn lifecycle_aliases_deploy_power_release_and_test_machines() {
     assert_command_outputs(&[
         ("maas machine deploy node03 --os jammy --wait", "Deployed\n"),
         ("maas machine deploy node06 jammy --wait", "Deployed\n"),
-        ("maas machine reboot node03", "node03\n"),
-        ("maas machine power off node06", "node06\n"),
+        (
+            "maas machine reboot node03",
+            "node03: powered off, power-on requested\n",
+        ),
+        (
+            "maas machine power off node06",
+            "node06: power-off requested\n",
+        ),
         ("release node06 --wait", "Ready\n"),
         ("maas machine release node03 --wait", "Ready\n"),
         ("maas machine test node03 node06 --wait", "node06 "),
@@ -227,8 +238,8 @@ async fn alias_expansion_leaves_real_and_mistyped_commands_unchanged() {
     // `get` takes one machine only, and a mistyped call is not treated as an object name.
     for (words, expected) in [
         ("machine get node01 node02", "'node02'"),
-        ("machines lst", "'list'"),
-        ("machine deplyo", "'deploy'"),
+        ("machines lst", "try `list`"),
+        ("machine deplyo", "try `deploy`"),
     ] {
         testbed.history().clear();
         let (code, _, err) = maas(words).await;

@@ -148,12 +148,12 @@ async fn mistyped_arguments_fail_with_a_suggestion() {
     let testbed = Testbed::builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     for (arguments, expected) in [
-        (&["maas", "machnes", "list"][..], "'machines'"),
+        (&["maas", "machnes", "list"][..], "try `machines`"),
         (&["maas", "login", "admin", "http://x"], "MAAS_API_KEY"),
-        (&["maas", "machines", "lst"], "'list'"),
+        (&["maas", "machines", "lst"], "try `list`"),
         (
             &["maas", "machines", "list", "--stats", "Ready"],
-            "'--status'",
+            "try `--status`",
         ),
         (
             &["maas", "machines", "list", "--status", "Raedy"],
@@ -169,7 +169,15 @@ async fn mistyped_arguments_fail_with_a_suggestion() {
         ),
         (
             &["maas", "subnet", "update", "lab-ten", "name=x", "mtu=9"],
-            "has no `mtu`",
+            "unknown argument `mtu=",
+        ),
+        (
+            &["apply", "--yes", "--bogus"],
+            "\n  usage: palette-maas apply [OPTIONS] [FILE]...\n",
+        ),
+        (
+            &["maas", "machine", "deploy", "node01", "--distro", "jammy"],
+            "\n  usage: palette-maas maas machine deploy [OPTIONS] <SYSTEM_ID>",
         ),
         (&["maas", "machine", "get", "nobody"], "NOT_FOUND"),
         (&["palette", "cluster", "get", "nobody"], "NOT_FOUND"),
@@ -261,14 +269,11 @@ async fn vlan_is_resolved_by_name_or_vid() {
     // A second fabric makes `untagged` ambiguous.
     assert_eq!(maas("fabrics create --name other").await.0, 0);
     let (code, _, err) = maas("subnets create 10.99.9.0/24 --vlan untagged").await;
-    assert!(code == 1 && err.contains("`other/0`"), "{err}");
+    assert!(code == 1 && err.contains("other/0"), "{err}");
     let (code, _, err) = maas("subnets create 10.99.9.0/24 --vlan other/untagged").await;
     assert_eq!(code, 0, "{err}");
     let (code, _, err) = maas("subnets create 10.99.8.0/24 --vlan eleven").await;
-    assert!(
-        code == 1 && err.contains("there are") && err.contains("`ten`"),
-        "{err}"
-    );
+    assert!(code == 1 && err.contains("use one of: \"ten\""), "{err}");
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -55,7 +55,7 @@ async fn partial_failure_exits_with_an_error_that_names_the_failed_resource() {
             "{words}: {err}"
         );
         // node01 may appear in a list of existing names, but not as a failure.
-        assert!(!err.contains("palette-maas: node01"), "{words}: {err}");
+        assert!(!err.contains("error: node01"), "{words}: {err}");
         assert!(out.contains(answer), "{words}: {out}");
     }
     let node = testbed.region().machine_named("node01").unwrap();
@@ -86,8 +86,9 @@ async fn not_found_error_names_the_missing_resource() {
     ] {
         let words: Vec<&str> = ["maas"].into_iter().chain(words.split(' ')).collect();
         let (code, _, err) = run(cli_for(&testbed, folder.path(), &words)).await;
-        let named = format!("palette-maas: {missing}: ");
-        assert!(code == 1 && err.starts_with(&named), "{words:?}: {err}");
+        let is_named = err.starts_with(&format!("error: {missing} not found"))
+            || err.contains(&format!("\n  requested: {missing}\n"));
+        assert!(code == 1 && is_named, "{words:?}: {err}");
     }
     // An empty result prints nothing.
     for words in [

@@ -85,7 +85,7 @@ async fn inventory_options_filter_and_name_hosts() {
         ("--pool", "pool-a"),
         ("--tag", "ssd"),
         ("--domain", "lab.test"),
-        ("--cluster", "none at all"),
+        ("--cluster", "available: none"),
         ("--status", "Deployed"),
     ] {
         let ask = ["inventory", option, "nope"];
@@ -138,7 +138,10 @@ async fn palette_failure_does_not_remove_hosts_from_the_inventory() {
         retry_after: None,
         body: None,
     };
-    for (path, group) in [("/v1/cloudconfigs/*", "edge-lab"), ("/v1/*", "no clusters")] {
+    for (path, group) in [
+        ("/v1/cloudconfigs/*", "edge-lab"),
+        ("/v1/*", "omitting cluster groups"),
+    ] {
         testbed
             .faults()
             .order(Fault::new("*", path, unavailable.clone()).times(500));

@@ -1,11 +1,16 @@
 //! The lifecycle of clusters and machine pools, from `apply` to `delete`.
 
 use std::io::{BufRead, BufReader};
+#[cfg(target_os = "linux")]
 use std::process::Command;
 
 use testbed::Testbed;
 
-use crate::support::{cli, cli_for, parse_output, run};
+#[cfg(unix)]
+use crate::support::send_ctrl_c_after_log_line;
+#[cfg(target_os = "linux")]
+use crate::support::send_signal_after_log_line;
+use crate::support::{Shell, cli, cli_for, parse_output, run};
 
 #[tokio::test(flavor = "multi_thread")]
 async fn detailed_exit_code_reports_pending_changes() {
@@ -19,15 +24,21 @@ async fn detailed_exit_code_reports_pending_changes() {
     let palette_maas = |arguments: &[&str]| run(cli_for(&testbed, folder.path(), arguments));
     assert_eq!(palette_maas(&["init", "cluster", "lab"]).await.0, 0);
     let (code, _, err) = palette_maas(&["init", "cluster", "lab"]).await;
-    assert!(code == 1 && err.contains("exists already"), "{err}");
+    assert!(
+        code == 1 && err.contains("cluster.yaml already exists"),
+        "{err}"
+    );
 
     let plan = ["plan", "cluster.yaml", "--detailed-exitcode"];
     let (code, out, err) = palette_maas(&plan).await;
     assert_eq!(code, 2, "{err}");
     let (maas, palette) = (testbed.maas_url(), testbed.palette_url());
-    let place = format!("On MAAS {maas} and Palette {palette} in the project Default:\n");
-    let plan_of_lab = out.strip_prefix(&place).unwrap();
-    assert!(plan_of_lab.starts_with("lab will be created; "), "{out}");
+    let heading = format!("Cluster lab (Palette {palette}, project Default; MAAS {maas})\n");
+    assert!(out.starts_with(&heading), "{out}");
+    assert!(
+        out.contains("\nPlan: 2 nodes to add, 0 to replace, 0 to remove."),
+        "{out}"
+    );
     // Without a terminal there is no prompt, and nothing starts.
     let (code, _, err) = palette_maas(&["apply", "cluster.yaml"]).await;
     assert!(code == 1 && err.contains("--yes"), "{err}");
@@ -69,7 +80,10 @@ async fn machine_pools_are_found_by_name_without_palette() {
     assert_eq!(run(cluster).await.0, 0);
     assert_eq!(on_maas(&["status", "-o", "name"]).await.1, "lab\n");
     let (code, out, err) = on_maas(&["delete", "lab", "--yes"]).await;
-    assert!(code == 0 && out.contains("lab: MAAS has"), "{out}{err}");
+    assert!(
+        code == 0 && out.contains("lab: released 1 machine in"),
+        "{out}{err}"
+    );
     let (code, _, err) = on_maas(&["delete", "lab", "--yes"]).await;
     assert!(code == 1 && err.contains("NOT_FOUND"), "{err}");
     let again = ["delete", "lab", "--yes", "--ignore-not-found"];
@@ -114,10 +128,7 @@ async fn check_command_passes_at_every_stage_of_cluster_creation() {
     let check = ["check", "cluster.yaml"];
     palette_maas(&["init", "cluster", "lab"]).await;
     let (code, out, err) = palette_maas(&check).await;
-    assert!(
-        code == 0 && out.contains("lab will be created"),
-        "{out}{err}"
-    );
+    assert!(code == 0 && out.contains("2 nodes to add"), "{out}{err}");
     let file = folder.path().join("cluster.yaml");
     let text = std::fs::read_to_string(&file).unwrap();
 
@@ -126,10 +137,10 @@ async fn check_command_passes_at_every_stage_of_cluster_creation() {
     while palette_maas(&["status", "lab"]).await.0 != 0 {}
     let (code, out, err) = palette_maas(&["plan", "cluster.yaml", "--detailed-exitcode"]).await;
     assert_eq!(code, 2, "{out}{err}");
-    assert!(out.contains("\nlab is still being created"), "{out}");
+    assert!(out.contains("\nCreation is still in progress"), "{out}");
     let (code, _, err) = palette_maas(&["kubeconfig", "lab"]).await;
     assert!(
-        code == 1 && err.contains("lab has no kubeconfig yet"),
+        code == 1 && err.contains("cluster \"lab\" has no kubeconfig yet"),
         "{err}"
     );
     assert_eq!(palette_maas(&check).await.0, 0);
@@ -137,7 +148,7 @@ async fn check_command_passes_at_every_stage_of_cluster_creation() {
     assert_eq!(applying.await.unwrap().0, 0);
 
     let (code, out, _) = palette_maas(&check).await;
-    assert!(code == 0 && out.contains("lab is as described"), "{out}");
+    assert!(code == 0 && out.contains("already up to date"), "{out}");
     std::fs::write(
         &file,
         text.replace("name: lab\n", "name: lab\ndescription: One\n"),
@@ -152,7 +163,7 @@ async fn check_command_passes_at_every_stage_of_cluster_creation() {
     let cluster_api = format!("{text}\nmanaged_by: cluster_api\n");
     std::fs::write(&file, cluster_api.replace("name: lab\n", "name: other\n")).unwrap();
     let (_, out, _) = palette_maas(&check).await;
-    assert!(out.contains("no management cluster was asked"), "{out}");
+    assert!(out.contains("no management cluster is available"), "{out}");
     assert!(out.contains("management.kubeconfig"), "{out}");
     let named = ["check", "cluster.yaml", "--management", "none.kubeconfig"];
     let (code, out, err) = palette_maas(&named).await;
@@ -170,7 +181,7 @@ async fn machine_pools_can_be_planned_applied_shown_and_deleted() {
     let palette_maas = |arguments: &[&str]| run(cli_for(&testbed, folder.path(), arguments));
     let plan = ["plan", example, "--detailed-exitcode"];
     let (code, out, err) = palette_maas(&plan).await;
-    assert!(code == 2 && out.contains("for storage"), "{out}{err}");
+    assert!(code == 2 && out.contains("+ pool storage"), "{out}{err}");
     let (code, out, err) = palette_maas(&["apply", example, "--yes"]).await;
     assert!(code == 0 && out.contains("5 machines"), "{err}");
     assert!(!err.contains('\u{1b}') && !err.contains('\r'), "{err:?}");
@@ -191,7 +202,10 @@ async fn machine_pools_can_be_planned_applied_shown_and_deleted() {
         );
     }
     let (code, _, err) = palette_maas(&["apply", example, "--yes"]).await;
-    assert!(code == 1 && err.contains("lab is paused since"), "{err}");
+    assert!(
+        code == 1 && err.contains("\"lab\" are paused [E_PAUSED]\n  since: "),
+        "{err}"
+    );
     let (_, out, _) = palette_maas(&["status", example]).await;
     assert!(
         out.contains("pools resume lab") && out.contains("cordoned"),
@@ -213,20 +227,24 @@ async fn apply_in_watch_mode_runs_deploy_hooks_until_interrupted() {
     let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let example = concat!(env!("CARGO_MANIFEST_DIR"), "/../examples/pools.yaml");
-    let hook = "test -n \"$MACHINE_ADDRESSES\" && echo $MACHINE_POOL >> came";
+    let hook = "test -n \"$MACHINE_ADDRESSES\" && echo $MACHINE_POOL >> deployed";
     let watch = ["apply", example, "--yes", "--watch", "--after-deploy", hook];
     let mut apply = cli_for(&testbed, folder.path(), &watch);
     let ended = tokio::task::spawn_blocking(move || {
         let mut child = apply.spawn().unwrap();
         let mut lines = BufReader::new(child.stderr.take().unwrap()).lines();
-        let up_to_date = lines.find(|line| line.as_ref().unwrap().contains("all is as described"));
+        let up_to_date = lines.find(|line| {
+            line.as_ref()
+                .unwrap()
+                .contains("machine pools are up to date")
+        });
         assert!(up_to_date.is_some());
         let process = rustix::process::Pid::from_child(&child);
         rustix::process::kill_process(process, rustix::process::Signal::INT).unwrap();
         child.wait().unwrap().code()
     });
     assert_eq!(ended.await.unwrap(), Some(130));
-    let deployed = std::fs::read_to_string(folder.path().join("came")).unwrap();
+    let deployed = std::fs::read_to_string(folder.path().join("deployed")).unwrap();
     let count = |pool: &str| deployed.lines().filter(|line| *line == pool).count();
     assert!(count("storage") == 3 && count("compute") == 2, "{deployed}");
     let delete = [
@@ -234,40 +252,11 @@ async fn apply_in_watch_mode_runs_deploy_hooks_until_interrupted() {
         example,
         "--yes",
         "--before-release",
-        "echo >> went",
+        "echo >> released",
     ];
     assert_eq!(run(cli_for(&testbed, folder.path(), &delete)).await.0, 0);
-    let released = std::fs::read_to_string(folder.path().join("went")).unwrap();
+    let released = std::fs::read_to_string(folder.path().join("released")).unwrap();
     assert_eq!(released.lines().count(), 5);
-}
-
-/// Sends Ctrl-C once a log line contains `until`. Returns the exit code and the rest of the log.
-#[cfg(unix)]
-async fn send_ctrl_c_after_log_line(
-    command: Command,
-    until: &'static str,
-) -> (Option<i32>, String) {
-    send_signal_after_log_line(command, until, rustix::process::Signal::INT).await
-}
-
-/// Like [`send_ctrl_c_after_log_line`], with any signal.
-#[cfg(unix)]
-async fn send_signal_after_log_line(
-    mut command: Command,
-    until: &'static str,
-    signal: rustix::process::Signal,
-) -> (Option<i32>, String) {
-    let ended = tokio::task::spawn_blocking(move || {
-        let mut child = command.spawn().unwrap();
-        let mut lines = BufReader::new(child.stderr.take().unwrap()).lines();
-        let begun = lines.find(|line| line.as_ref().unwrap().contains(until));
-        assert!(begun.is_some());
-        let process = rustix::process::Pid::from_child(&child);
-        rustix::process::kill_process(process, signal).unwrap();
-        let rest: Vec<String> = lines.map(Result::unwrap).collect();
-        (child.wait().unwrap().code(), rest.join("\n"))
-    });
-    ended.await.unwrap()
 }
 
 #[cfg(unix)]
@@ -283,7 +272,7 @@ async fn ctrl_c_exits_with_status_130_and_prints_delete_and_resume_commands() {
     .await;
     let apply = ["apply", "cluster.yaml", "--yes", "--report", "run.html"];
     let apply = cli_for(&testbed, folder.path(), &apply);
-    let (code, rest) = send_ctrl_c_after_log_line(apply, "+ cluster lab").await;
+    let (code, rest) = send_ctrl_c_after_log_line(apply, "lab (cluster): waiting").await;
     assert_eq!(code, Some(130));
     // The hints are CLI commands.
     assert!(rest.contains("`palette-maas delete lab`"), "{rest}");
@@ -295,8 +284,11 @@ async fn ctrl_c_exits_with_status_130_and_prints_delete_and_resume_commands() {
     // The report is also written after an interruption.
     let page = std::fs::read_to_string(folder.path().join("run.html")).unwrap();
     let year = testbed.clock().now().to_string()[..5].to_owned();
-    assert!(page.contains("<pre>Stopped before its end</pre>"), "{page}");
-    assert!(page.contains("creating the cluster lab") && page.contains(&format!("<p>{year}")));
+    assert!(
+        page.contains("<pre>The run was interrupted before it finished.</pre>"),
+        "{page}"
+    );
+    assert!(page.contains("lab (cluster): creating") && page.contains(&format!("<p>{year}")));
     // The partly created cluster can be deleted.
     let (code, out, err) = run(cli_for(
         &testbed,
@@ -333,7 +325,7 @@ async fn repave_needs_approval_only_once_even_if_interrupted() {
 
     let (code, _, err) = palette_maas(&apply).await;
     assert_eq!(code, 1, "{err}");
-    assert!(err.contains("approve it with `--approve-repave`"), "{err}");
+    assert!(err.contains("with `--approve-repave`"), "{err}");
     let names = before.lines();
     assert!(names.clone().count() > 1 && names.clone().all(|node| err.contains(node)));
     assert_eq!(nodes().await, before);
@@ -343,7 +335,15 @@ async fn repave_needs_approval_only_once_even_if_interrupted() {
         folder.path(),
         &["apply", "cluster.yaml", "--yes", "--approve-repave"],
     );
-    let (code, rest) = send_ctrl_c_after_log_line(approved, "of control-plane is ready").await;
+    let dry_run = ["apply", "cluster.yaml", "--dry-run", "--approve-repave"];
+    let advice = "Replacing nodes requires --approve-repave";
+    assert!(palette_maas(&dry_run[..3]).await.1.contains(advice));
+    let (_, plan, _) = palette_maas(&dry_run).await;
+    assert!(
+        plan.contains("2 to replace") && !plan.contains("approve"),
+        "{plan}"
+    );
+    let (code, rest) = send_ctrl_c_after_log_line(approved, "(control-plane): ready").await;
     assert_eq!(code, Some(130));
     assert!(
         rest.contains("machine ") && !rest.contains(" release "),
@@ -370,7 +370,7 @@ fn invalid_input_fails_with_an_actionable_message() {
         ),
         (&["simulate", "--stop"], "palette-maas simulate"),
         (&["simulate", "--background", "--speed", "-1"], "speed"),
-        (&["stauts"], "'status'"),
+        (&["stauts"], "try `status`"),
         (&["plan"], "<FILE>"),
     ] {
         let (code, out, err) = parse_output(&cli(folder.path(), arguments).output().unwrap());
@@ -428,19 +428,19 @@ async fn sighup_interrupts_apply_except_under_nohup() {
     );
     // The test runner may ignore SIGHUP, and child processes inherit that.
     let apply = prefix_command_with_wrapper(&["env", "--default-signal=HUP"], &apply);
-    let (code, rest) = send_signal_after_log_line(apply, "taking ", hangup).await;
+    let (code, rest) = send_signal_after_log_line(apply, "(web): allocating", hangup).await;
     assert_eq!(code, Some(130));
-    assert!(rest.contains("Stopped. What there is now:"), "{rest}");
+    assert!(rest.contains("Interrupted. Current state:"), "{rest}");
 
     testbed.clock().set_speed(3000.0).unwrap();
     let apply = cli_for(&testbed, folder.path(), &["apply", "pools.yaml", "--yes"]);
     let nohup = prefix_command_with_wrapper(&["nohup"], &apply);
-    let (code, rest) = send_signal_after_log_line(nohup, "looking at ", hangup).await;
+    let (code, rest) = send_signal_after_log_line(nohup, "reading machines", hangup).await;
     assert_eq!(code, Some(0), "{rest}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn progress_output_has_one_line_per_node_unless_verbose() {
+async fn progress_shows_only_the_main_states_of_each_node_unless_verbose() {
     let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let palette_maas = |arguments: &[&str]| run(cli_for(&testbed, folder.path(), arguments));
@@ -455,11 +455,64 @@ async fn progress_output_has_one_line_per_node_unless_verbose() {
     assert_eq!(code, 0, "{err}");
     let (_, names, _) = palette_maas(&["status", "lab", "-o", "name"]).await;
     assert_eq!(names.lines().count(), 4);
-    let began = err.split("looking at the machines").nth(1).unwrap();
+    let progress = err.split("reading machines from MAAS").nth(1).unwrap();
     for name in names.lines() {
-        assert_eq!(began.matches(name).count(), 1, "{err}");
+        let states = progress.lines().filter_map(|line| line.split_once(name));
+        let states: Vec<&str> = states.map(|(_, state)| state).collect();
+        assert_eq!(states, [" (web): deploying", " (web): ready"], "{err}");
     }
     pools(6);
     let (code, _, err) = palette_maas(&["apply", "pools.yaml", "--yes", "-v"]).await;
     assert!(code == 0 && err.contains("Allocated → Deploying"), "{err}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn replacement_count_excludes_added_machines() {
+    let shell = Shell::start().await;
+    shell.write_pools(2, "jammy");
+    shell.succeed("apply pools.yaml --auto-approve").await;
+    shell.write_pools(4, "noble");
+    let output = shell.succeed("apply pools.yaml --yes").await;
+    assert!(
+        output.contains("2 machines to add, 2 to replace"),
+        "{output}"
+    );
+    let counts = output.lines().filter(|line| line.ends_with(" replaced)"));
+    let counts: Vec<&str> = counts.filter_map(|line| line.rsplit('(').next()).collect();
+    assert_eq!(counts, ["1 of 2 replaced)", "2 of 2 replaced)"], "{output}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn warning_about_a_gateway_document_is_printed_once() {
+    let shell = Shell::start().await;
+    shell.succeed("init gateway edge").await;
+    let document = shell.read("gateway.yaml");
+    shell.write(
+        "gateway.yaml",
+        &document.replace("min_disk_gb: 65", "min_disk_gb: 60"),
+    );
+    for command in [
+        "check",
+        "plan",
+        "plan -o name",
+        "apply --yes",
+        "apply --yes",
+    ] {
+        let output = shell.succeed(&format!("{command} gateway.yaml")).await;
+        let warnings = output.matches("warning: `min_disk_gb` is 60").count();
+        assert_eq!(warnings, 1, "{command}: {output}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn delete_shows_the_plan_of_its_dry_run() {
+    let shell = Shell::start().await;
+    shell.write_pools(1, "jammy");
+    shell.succeed("apply pools.yaml --yes").await;
+    let plan = shell.succeed("delete pools.yaml --dry-run").await;
+    assert!(plan.ends_with("Plan: 1 machine to release.\n"), "{plan}");
+    let output = shell.succeed("delete pools.yaml --yes").await;
+    assert!(output.starts_with(&format!("{plan}\n")), "{output}");
+    let output = shell.fail("delete pools.yaml --yes").await;
+    assert!(output.starts_with("error: "), "{output}");
 }

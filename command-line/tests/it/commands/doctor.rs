@@ -25,7 +25,7 @@ async fn doctor_reports_the_result_of_each_read_only_api_call() {
     testbed.history().clear();
     let (code, out, err) = run(palette_maas(&["doctor", "-o", "json"])).await;
     assert!(
-        code == 0 && err.contains("answered as expected"),
+        code == 0 && err.contains("API calls succeeded"),
         "{out}{err}"
     );
     let rows: Vec<Value> = serde_json::from_str(&out).unwrap();
@@ -79,5 +79,8 @@ async fn doctor_checks_only_the_configured_api() {
         );
     }
     let (code, _, err) = run(cli(folder.path(), &["doctor"])).await;
-    assert!(code == 1 && err.contains("no servers are known"), "{err}");
+    assert!(
+        code == 1 && err.contains("neither MAAS nor Palette is configured"),
+        "{err}"
+    );
 }

@@ -19,5 +19,8 @@ async fn gateway_upgrade_installs_available_updates() {
     assert!(code == 0 && err.contains("is up to date"), "{err}");
     testbed.palette().offer_gateway_upgrade();
     let (code, _, err) = palette_maas().await;
-    assert!(code == 0 && err.contains("maas-gateway runs"), "{err}");
+    assert!(
+        code == 0 && err.contains("\"maas-gateway\" is running"),
+        "{err}"
+    );
 }

@@ -47,16 +47,16 @@ async fn init_never_writes_an_invalid_document_for_unusual_input() {
     );
     let (code, out, err) = palette_maas(&["check", "cluster.yaml"]).await;
     assert!(out.contains("2edge: 2 nodes"), "{code} {out}{err}");
-    // The fields that Cluster API needs are reported in one line.
+    // The fields that Cluster API needs are reported in one error.
     let (code, _, err) = palette_maas(&["manifests", "cluster.yaml"]).await;
-    assert!(code == 1 && err.lines().count() == 1, "{err}");
+    assert!(code == 1 && err.matches("error: ").count() == 1, "{err}");
     assert!(
         err.contains("`image: ") && err.contains("`kubernetes_version: "),
         "{err}"
     );
     // An invalid name creates no file.
     let (code, _, err) = palette_maas(&["init", "pools", "My Pools"]).await;
-    assert!(code == 1 && err.contains("lower-case letters"), "{err}");
+    assert!(code == 1 && err.contains("lowercase letters"), "{err}");
     assert!(!folder.path().join("pools.yaml").exists());
 }
 
@@ -85,7 +85,10 @@ async fn init_avoids_names_that_are_in_use() {
         assert!(code == 1 && err.contains(&free), "{err}");
         assert!(!folders[1].path().join(file).exists());
         if kind == "pools" {
-            assert!(err.contains("1 machine, which the user admin"), "{err}");
+            assert!(
+                err.contains("1 machine, allocated by MAAS user admin"),
+                "{err}"
+            );
         }
         let (code, _, err) = palette_maas(1, &["init", kind]).await;
         assert!(code == 0 && err.contains(name), "{err}");

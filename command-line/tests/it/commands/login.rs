@@ -13,21 +13,21 @@ async fn login_prompts_again_only_for_the_invalid_value() {
     let servers: std::collections::BTreeMap<_, _> = servers.into_iter().collect();
     let folder = tempfile::tempdir().unwrap();
     let answers = [
-        ("Address of MAAS", "maas.example"),
-        ("Address of MAAS", &*format!("{}/", testbed.palette_url())),
-        ("API key of MAAS", "a:b:c"),
-        ("API key of MAAS", &servers["MAAS_API_KEY"]),
-        ("Address of Palette", &testbed.palette_url()),
-        ("API key of Palette", "wrong"),
-        ("API key of Palette", &servers["PALETTE_API_KEY"]),
-        ("Project in Palette", "Defautl"),
-        ("Project in Palette", "Default"),
+        ("MAAS URL, such as", "maas.example"),
+        ("MAAS URL, such as", &*format!("{}/", testbed.palette_url())),
+        ("MAAS API key (from", "a:b:c"),
+        ("MAAS API key (from", &servers["MAAS_API_KEY"]),
+        ("Palette URL, such as", &testbed.palette_url()),
+        ("Palette API key: ", "wrong"),
+        ("Palette API key: ", &servers["PALETTE_API_KEY"]),
+        ("Palette project (Enter", "Defautl"),
+        ("Palette project (Enter", "Default"),
     ];
-    let answers = answers.map(|(question, answer)| (question, answer.to_owned()));
+    let answers = answers.map(|(prompt, answer)| (prompt, answer.to_owned()));
     let login = cli(folder.path(), &["login", "--profile", "lab"]);
     let (code, transcript) = crate::support::run_in_terminal(login, answers.into()).await;
     assert!(
-        code == 0 && transcript.contains("Stored as lab"),
+        code == 0 && transcript.contains("Saved profile \"lab\""),
         "{transcript}"
     );
     assert!(
@@ -35,11 +35,11 @@ async fn login_prompts_again_only_for_the_invalid_value() {
         "{transcript}"
     );
     assert!(
-        transcript.contains("the key may see: Default"),
+        transcript.contains("available projects: Default"),
         "{transcript}"
     );
     assert_eq!(
-        transcript.matches("Address of MAAS").count(),
+        transcript.matches("MAAS URL, such as").count(),
         2,
         "{transcript}"
     );
@@ -66,15 +66,15 @@ async fn login_preserves_profiles_written_by_other_cli_versions() {
 
     // The first release wrote no version. A later release may write any structure.
     let newer = json!({"version": "2", "keys": ["a", "b"]});
-    let there = json!({"old": servers, "version": servers, "newer": newer});
-    std::fs::write(&file, there.to_string()).unwrap();
+    let profiles = json!({"old": servers, "version": servers, "newer": newer});
+    std::fs::write(&file, profiles.to_string()).unwrap();
     for known in ["old", "version"] {
         let (code, _, err) = run(cli(folder.path(), &whoami(known))).await;
         assert_eq!(code, 0, "{known}: {err}");
     }
     let (code, _, err) = run(cli(folder.path(), &whoami("newer"))).await;
     assert!(
-        code == 1 && err.contains("version 2") && err.contains("update"),
+        code == 1 && err.contains("version 2") && err.contains("upgrade palette-maas"),
         "{err}"
     );
     let login = cli_for(&testbed, folder.path(), &["login", "--profile", "lab"]);
@@ -100,7 +100,7 @@ async fn login_preserves_profiles_written_by_other_cli_versions() {
     // A newer or corrupt file is not modified.
     for (text, expected) in [
         ("{\"version\": 7, \"profiles\": []}", "version 7"),
-        ("{\"lab\": ", "cannot be read"),
+        ("{\"lab\": ", "cannot read login profiles"),
     ] {
         std::fs::write(&file, text).unwrap();
         for arguments in [&["login"][..], &["logout"], &whoami("old")] {
@@ -132,7 +132,7 @@ async fn login_profile_is_stored_in_a_private_file_until_logout() {
     assert!(code == 0 && out.contains("admin"), "{err}");
     // A mistyped name does not fall back to another profile.
     let (code, _, err) = run(cli(folder.path(), &["--profile", "lap", "status"])).await;
-    assert!(code == 1 && err.contains("there are: lab"), "{err}");
+    assert!(code == 1 && err.contains("available: lab"), "{err}");
 
     // An invalid key is neither stored nor printed.
     let mut wrong = cli_for(&testbed, folder.path(), &["login", "--profile", "wrong"]);
@@ -173,12 +173,15 @@ async fn login_reports_which_stored_urls_came_from_the_environment() {
     let login = cli_for(&testbed, folder.path(), &["login", "--profile", "lab"]);
     let (code, _, err) = run(login).await;
     let stored = err.lines().last().unwrap();
-    assert!(code == 0 && stored.starts_with("Stored as lab"), "{err}");
+    assert!(
+        code == 0 && stored.starts_with("Saved profile \"lab\""),
+        "{err}"
+    );
     for (url, variable) in [
         (testbed.maas_url(), "MAAS_URL"),
         (testbed.palette_url(), "PALETTE_URL"),
     ] {
-        let named = format!("at {url}, which the variable {variable} names");
+        let named = format!("at {url} (from {variable})");
         assert!(stored.contains(&named), "{err}");
     }
 }

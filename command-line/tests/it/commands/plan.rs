@@ -2,7 +2,7 @@
 
 use testbed::Testbed;
 
-use crate::support::{cli_for, run};
+use crate::support::{Shell, cli_for, run};
 
 const SIZE: usize = 12;
 
@@ -25,15 +25,13 @@ async fn plan_for_many_machines_is_summarized() {
     let (code, plan, err) = palette_maas(&["plan", "pools.yaml"]).await;
     assert_eq!(code, 0, "{err}");
     let lines: Vec<&str> = plan.lines().collect();
-    assert!(lines.len() <= 8, "{plan}");
-    assert_eq!(lines[0], format!("On MAAS {}:", testbed.maas_url()));
-    let counts = "12 of 12 machines of lab will be replaced, 1 at a time; it takes about ";
-    assert!(lines[1].starts_with(counts), "{plan}");
-    for part in [
-        " and 2 more\n",
-        "`max_parallel`",
-        " steps: `-o wide` shows them",
-    ] {
+    assert!(lines.len() <= 9, "{plan}");
+    assert_eq!(
+        lines[0],
+        format!("Machine pools lab (MAAS {})", testbed.maas_url())
+    );
+    let counts = "Plan: 0 machines to add, 12 to replace, 0 to remove. Estimated time: ";
+    for part in [counts, " more", "one at a time", "`max_parallel`"] {
         assert!(plan.contains(part), "{part}: {plan}");
     }
     let (_, json, _) = palette_maas(&["plan", "pools.yaml", "-o", "json"]).await;
@@ -48,18 +46,21 @@ async fn plan_for_many_machines_is_summarized() {
     // `apply` prints the same summary before its prompt.
     let (code, _, err) = palette_maas(&["apply", "pools.yaml"]).await;
     assert!(code == 1 && err.starts_with(lines[0]), "{err}");
-    assert!(err.contains(counts) && err.lines().count() <= 9, "{err}");
+    assert!(
+        err.contains(counts) && err.lines().count() <= lines.len() + 3,
+        "{err}"
+    );
 
     let smaller = text.replace(&format!("size: {SIZE}\n"), "size: 3\n");
     std::fs::write(&file, smaller).unwrap();
     let (_, plan, _) = palette_maas(&["plan", "pools.yaml"]).await;
-    let counts = "9 of 12 machines of lab will be given back";
+    let counts = "0 machines to add, 0 to replace, 9 to remove";
     assert!(plan.contains(counts), "{plan}");
 }
 
 #[cfg(unix)]
 #[tokio::test(flavor = "multi_thread")]
-async fn confirmation_prompt_names_the_endpoints_and_project() {
+async fn endpoints_and_project_are_shown_before_a_confirmation_prompt() {
     let testbed = Testbed::builder().speed(3000.0).healthy(true);
     let testbed = testbed.start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
@@ -69,26 +70,58 @@ async fn confirmation_prompt_names_the_endpoints_and_project() {
         "{maas} and Palette {} in the project Default",
         testbed.palette_url()
     );
-    let asks = async |arguments: &[&str], question: String| {
+    let assert_prompts = async |arguments: &[&str], prompt: String| {
         let no = vec![("[y/N]", "n".to_owned())];
         let (code, transcript) = crate::support::run_in_terminal(palette_maas(arguments), no).await;
         assert!(
-            code == 1 && transcript.contains(&question),
-            "{question}: {transcript}"
+            code == 1 && transcript.contains(&prompt),
+            "{prompt}: {transcript}"
         );
-        assert!(transcript.starts_with("On MAAS "), "{transcript}");
+        let heading = console::strip_ansi_codes(transcript.lines().next().unwrap()).into_owned();
+        assert!(heading.contains(&testbed.maas_url()), "{transcript}");
+        assert_eq!(
+            heading.contains("project Default"),
+            arguments[1] == "cluster.yaml",
+            "{transcript}"
+        );
     };
-    for (kind, file, place) in [
-        ("cluster", "cluster.yaml", &both),
-        ("pools", "pools.yaml", &maas),
-    ] {
+    for (kind, file) in [("cluster", "cluster.yaml"), ("pools", "pools.yaml")] {
         run(palette_maas(&["init", kind])).await;
-        asks(&["apply", file], format!("Do this {place}?")).await;
+        assert_prompts(&["apply", file], "Apply these changes?".to_owned()).await;
         let (code, _, err) = run(palette_maas(&["apply", file, "--yes"])).await;
         assert_eq!(code, 0, "{err}");
     }
-    let question = format!("Delete it {both}, and give its machines back?");
-    asks(&["delete", "cluster.yaml"], question).await;
-    let question = format!("Give these machines back {maas}?");
-    asks(&["delete", "pools.yaml"], question).await;
+    let prompt = format!("Delete \"edge-lab\" {both}, and release its machines?");
+    assert_prompts(&["delete", "cluster.yaml"], prompt).await;
+    let prompt = format!("Release all machines of \"lab\" {maas}?");
+    assert_prompts(&["delete", "pools.yaml"], prompt).await;
+}
+
+#[cfg(unix)]
+#[tokio::test(flavor = "multi_thread")]
+async fn plan_is_coloured_only_in_a_terminal() {
+    let shell = Shell::start().await;
+    shell.write_pools(1, "jammy");
+    let plan = || {
+        let mut plan = shell.command("plan pools.yaml");
+        for name in ["NO_COLOR", "CLICOLOR", "CLICOLOR_FORCE"] {
+            plan.env_remove(name);
+        }
+        plan.env("TERM", "xterm");
+        plan
+    };
+    let (_, piped, _) = run(plan()).await;
+    assert!(
+        piped.contains("+ pool web") && !piped.contains('\u{1b}'),
+        "{piped:?}"
+    );
+    let (_, coloured) = crate::support::run_in_terminal(plan(), Vec::new()).await;
+    assert!(coloured.contains("\u{1b}[32m  +"), "{coloured:?}");
+    let mut plain = plan();
+    plain.env("NO_COLOR", "1");
+    let (_, plain) = crate::support::run_in_terminal(plain, Vec::new()).await;
+    assert!(
+        plain.contains("+ pool web") && !plain.contains('\u{1b}'),
+        "{plain:?}"
+    );
 }

@@ -95,17 +95,17 @@ async fn snapshot_is_loaded_only_if_its_version_and_size_are_supported() {
     };
     let (code, _, err) = simulate(json!({"version": 7, "machines/": {"in": "another form"}})).await;
     assert!(
-        code == 1 && err.contains("version 7") && err.contains("update"),
+        code == 1 && err.contains("version 7") && err.contains("upgrade palette-maas"),
         "{err}"
     );
     let (code, _, err) = simulate(json!(["anything"])).await;
     assert!(code == 1 && err.contains("twin save"), "{err}");
     let too_many = vec![json!({}); 30_000];
     let (code, _, err) = simulate(json!({"machines/": too_many})).await;
-    assert!(code == 1 && err.contains("up to 25000"), "{err}");
+    assert!(code == 1 && err.contains("the maximum is 25000"), "{err}");
     let many = ["simulate", "--machines", "1000000"];
     let (code, _, err) = run(cli(folder.path(), &many)).await;
-    assert!(code == 1 && err.contains("up to 25000"), "{err}");
+    assert!(code == 1 && err.contains("the maximum is 25000"), "{err}");
 
     // The first snapshots had no version, and contained unfiltered MAAS lists.
     let recording =

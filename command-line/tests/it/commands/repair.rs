@@ -17,7 +17,7 @@ async fn repair_restarts_a_machine_by_hostname() {
     assert_eq!(palette_maas("apply pools.yaml --yes").await.0, 0);
     let (code, out, err) = palette_maas("repair pools.yaml").await;
     assert!(
-        code == 0 && err.contains("All machines of lab are healthy"),
+        code == 0 && err.contains("All machines in lab are healthy"),
         "{out}{err}"
     );
 
@@ -31,7 +31,10 @@ async fn repair_restarts_a_machine_by_hostname() {
     let starts = || region.machine_named(&name).unwrap().starts;
     let before = starts();
     let (code, out, err) = palette_maas(&format!("repair {name} --dry-run")).await;
-    assert!(code == 0 && out.contains("; restart at "), "{out}{err}");
+    assert!(
+        code == 0 && out.contains("repair requested  restart at "),
+        "{out}{err}"
+    );
     let (code, _, err) = palette_maas(&format!("repair {name}")).await;
     assert!(
         code != 0 && err.contains("--yes") && starts() == before,
@@ -44,7 +47,7 @@ async fn repair_restarts_a_machine_by_hostname() {
     );
     let (code, _, err) = palette_maas("repair pools.yaml --machine node99 --yes").await;
     assert!(
-        code == 1 && err.contains("lab has no machine node99"),
+        code == 1 && err.contains("machine node99 is not in \"lab\""),
         "{err}"
     );
 }

@@ -17,8 +17,18 @@ async fn scale_resizes_a_worker_pool() {
     palette_maas(&["init", "cluster", "lab"]).await;
     assert_eq!(palette_maas(&["apply", "cluster.yaml", "--yes"]).await.0, 0);
     let (code, _, err) = palette_maas(&["scale", "lab", "nodes", "2", "--yes"]).await;
-    assert!(code == 1 && err.contains("there are: workers"), "{err}");
-    let (code, _, err) = palette_maas(&["scale", "lab", "workers", "2", "--yes"]).await;
+    let hint = "worker pools: workers\n  hint: pass one of these pools with `--pool`";
+    assert!(code == 1 && err.contains(hint), "{err}");
+    let scale = [
+        "scale",
+        "lab",
+        "--pool",
+        "workers",
+        "--replicas",
+        "2",
+        "--yes",
+    ];
+    let (code, _, err) = palette_maas(&scale).await;
     assert!(code == 0 && err.contains("`size: 2`"), "{err}");
     assert_eq!(
         palette_maas(&["status", "lab", "-o", "name"])
@@ -28,6 +38,8 @@ async fn scale_resizes_a_worker_pool() {
             .count(),
         3
     );
+    let (code, _, err) = palette_maas(&["scale", "lab", "workers", "2", "--yes"]).await;
+    assert!(code == 0 && err.contains("already up to date"), "{err}");
     // The only pool needs no name. Without a terminal, `--yes` is required.
     let (code, _, err) = palette_maas(&["scale", "lab", "1"]).await;
     assert!(code == 1 && err.contains("--yes"), "{err}");

@@ -22,8 +22,8 @@ async fn service_command_can_be_resumed_after_a_failed_hardware_test() {
     assert!(code == 1 && err.contains("--reboot"), "{err}");
     let (code, _, err) = palette_maas("service pools.yaml --reboot --yes").await;
     assert!(code == 1 && err.contains("--allow-power-cut"), "{err}");
-    let place = format!("On MAAS {}:\n", testbed.maas_url());
-    assert!(err.starts_with(&place), "{err}");
+    let heading = format!("Machines of lab (MAAS {})\n", testbed.maas_url());
+    assert!(err.starts_with(&heading), "{err}");
     let restart = "service pools.yaml --reboot --allow-power-cut --dry-run -o json";
     let (code, out, err) = palette_maas(restart).await;
     assert_eq!(code, 0, "{err}");
@@ -38,5 +38,5 @@ async fn service_command_can_be_resumed_after_a_failed_hardware_test() {
     let (code, _, err) = palette_maas(test).await;
     assert!(code == 1 && err.contains("bit 3 is stuck"), "{err}");
     let (code, out, err) = palette_maas(test).await;
-    assert!(code == 0 && out.contains("serviced after"), "{out}{err}");
+    assert!(code == 0 && out.contains("lab: serviced "), "{out}{err}");
 }

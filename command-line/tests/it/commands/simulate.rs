@@ -66,7 +66,10 @@ async fn failed_simulator_start_unsets_the_previous_endpoint_variables() {
             (1, "<> <> <unset>\n"),
             "{arguments:?}: {err}"
         );
-        assert!(err.contains("no server is named"), "{arguments:?}: {err}");
+        assert!(
+            err.contains("MAAS_URL is set but empty"),
+            "{arguments:?}: {err}"
+        );
     }
     // A successful start selects the simulator.
     let start = with_profile(&["simulate", "--background", "--speed", "1000"]);

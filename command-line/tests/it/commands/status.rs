@@ -37,7 +37,7 @@ impl WatchProcess {
             }
             tokio::time::sleep(std::time::Duration::from_millis(50)).await;
         }
-        panic!("no line says {expected}")
+        panic!("no line contains {expected}")
     }
 
     async fn exit_code(mut self) -> Option<i32> {
@@ -83,7 +83,7 @@ async fn status_watch_prints_changes_until_the_cluster_is_deleted() {
     all.wait_for_line("edge: Running").await;
 
     let one = watch(&["status", "edge", "-w"]);
-    one.wait_for_line("state: Running").await;
+    one.wait_for_line("status: Running").await;
     let fields = watch(&["status", "cluster.yaml", "-w", "-o", "json"]);
     let state: Value = serde_json::from_str(&fields.wait_for_line("\"state\"").await).unwrap();
     assert_eq!(
@@ -98,11 +98,11 @@ async fn status_watch_prints_changes_until_the_cluster_is_deleted() {
     machines.wait_for_line("present,static-deployed,").await;
     assert_eq!(palette_maas(&["delete", "edge", "--yes"]).await.0, 0);
     machines.wait_for_line("changed,node").await;
-    one.wait_for_line("of control-plane is gone").await;
+    one.wait_for_line("(control-plane): removed").await;
     for ended in [one, fields, events] {
         assert_eq!(ended.exit_code().await, Some(0));
     }
-    all.wait_for_line("edge is gone").await;
+    all.wait_for_line("edge: deleted").await;
     for endless in [all, gateways, machines] {
         endless.press_ctrl_c();
         assert_eq!(endless.exit_code().await, Some(130));
@@ -118,7 +118,7 @@ async fn watching_idle_pools_sends_few_requests() {
     palette_maas(&["init", "pools"]).await;
     assert_eq!(palette_maas(&["apply", "pools.yaml", "--yes"]).await.0, 0);
     let watching = WatchProcess::spawn(cli_for(&testbed, folder.path(), &["status", "lab", "-w"]));
-    watching.wait_for_line("is ready").await;
+    watching.wait_for_line("(workers): ready").await;
     testbed.clock().set_speed(100.0).unwrap();
     let began = testbed.clock().now();
     testbed.history().clear();
@@ -154,7 +154,7 @@ async fn machine_pools_can_be_inspected_with_list_status_and_describe() {
     let file = folder.path().join("pools.yaml");
     let text = std::fs::read_to_string(&file).unwrap();
     assert!(
-        text.contains("# There are: default, zone-a, zone-b"),
+        text.contains("# Available: default, zone-a, zone-b"),
         "{text}"
     );
     std::fs::write(&file, text.replace("size: 1", "size: 2")).unwrap();
@@ -192,7 +192,7 @@ async fn machine_pools_can_be_inspected_with_list_status_and_describe() {
     ] {
         let (code, _, err) = palette_maas(words).await;
         assert!(
-            code == 1 && err.contains("there are: lab"),
+            code == 1 && err.contains("available: lab"),
             "{words:?}: {err}"
         );
     }

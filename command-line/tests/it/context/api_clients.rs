@@ -17,7 +17,7 @@ async fn empty_url_variable_does_not_fall_back_to_a_stored_profile() {
     staging.env("MAAS_URL", "").env("MAAS_API_KEY", "");
     let (code, out, err) = run(staging).await;
     assert_eq!((code, &*out), (1, ""), "{err}");
-    assert!(err.contains("MAAS_URL is set and empty"), "{err}");
+    assert!(err.contains("MAAS_URL is set but empty"), "{err}");
     // An empty variable does not fall back to its alias either.
     let mut staging = cli_for(&production, folder.path(), &whoami);
     staging

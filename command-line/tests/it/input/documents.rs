@@ -64,7 +64,7 @@ async fn documents_of_all_kinds_are_applied_and_deleted_together() {
         (0, "maas-gateway\nedge\nlab\nlib\n"),
         "{err}"
     );
-    assert!(err.contains("all/d.yml is left out"), "{err}");
+    assert!(err.contains("Skipping all/d.yml"), "{err}");
     assert_eq!(palette_maas(&["check", "all"]).await.0, 0);
 
     let apply = [
@@ -86,21 +86,24 @@ async fn documents_of_all_kinds_are_applied_and_deleted_together() {
         .collect();
     assert_eq!(names, ["edge", "lab", "lib"]);
     // All plans are printed before the first step.
-    let plan = err.find("lib will get 2 machines").unwrap();
-    assert!(plan < err.find("creating the cluster").unwrap(), "{err}");
+    let plan = err.find("Plan: 2 machines to add").unwrap();
+    assert!(
+        plan < err.find("edge (cluster): creating").unwrap(),
+        "{err}"
+    );
     let plan = ["plan", "-f", "all", "--detailed-exitcode"];
     assert_eq!(palette_maas(&plan).await.0, 0);
 
     let (code, _, err) = palette_maas(&["delete", "edge", "all/a.yaml"]).await;
     assert!(
         code == 1 && err.contains("--yes"),
-        "nobody was asked: {err}"
+        "there was no prompt: {err}"
     );
     let delete = ["delete", "edge", "-f", "all/a.yaml", "--yes"];
     let (code, out, err) = palette_maas(&delete).await;
     assert_eq!(code, 0, "{err}");
     assert!(
-        out.contains("edge is deleted") && out.contains("lib: MAAS has"),
+        out.contains("edge was deleted") && out.contains("lib: released 2 machines"),
         "{out}"
     );
     let (code, out, _) = palette_maas(&delete).await;
@@ -135,8 +138,12 @@ async fn failed_document_does_not_hide_the_results_of_others() {
     let (code, out, err) = palette_maas(&apply).await;
     assert_eq!(code, 1, "{out}\n{err}");
     assert!(out.contains("lab is running and healthy"), "{out}");
-    assert!(out.contains("✗ lib: E_CAPACITY"), "{out}");
+    let (_, failure) = out
+        .split_once("lib.yaml: cluster lib\nerror: ")
+        .expect(&out);
+    assert!(failure.contains("[E_CAPACITY]\n  at: lib.yaml:"), "{out}");
     let page = std::fs::read_to_string(folder.path().join("run.html")).unwrap();
+    assert!(page.contains("at: lib.yaml:"), "{page}");
     assert!(
         page.contains("<h1>lab</h1>") && page.contains("<h1>lib</h1>"),
         "{page}"
@@ -164,11 +171,18 @@ fn document_errors_include_file_and_line() {
             ("twice/b.json", &lab),
             ("deep/er/wrong.yaml", &wrong),
             ("deep/README.md", "# Pools"),
+            (
+                "main.tf",
+                "resource \"spectrocloud_cluster_maas\" \"edge\" {\n}\n",
+            ),
             ("objects.yaml", "apiVersion: v1\nkind: List\n"),
         ],
     );
     for (arguments, expected) in [
-        (&["check", "two.yaml"][..], "two.yaml:9:17 /pools/0/siez"),
+        (
+            &["check", "two.yaml"][..],
+            "`siez` [E_UNKNOWN_FIELD]\n  at: two.yaml:9:17",
+        ),
         (&["plan", "two.yaml", "-f", "gone.yaml"], "two.yaml:9:17"),
         (
             &["plan", "two.yaml", "-f", "gone.yaml"],
@@ -176,10 +190,14 @@ fn document_errors_include_file_and_line() {
         ),
         (
             &["apply", "twice"],
-            "twice/b.json:2:7: the machine pools lab is described in twice/a.yaml:2:7 already",
+            "machine pools \"lab\" [INVALID_INPUT]\n  at: twice/b.json:2:7\n  first defined at: twice/a.yaml:2:7",
         ),
         (&["delete", "-f", "deep"], "--recursive"),
         (&["delete", "-R", "-f", "deep"], "deep/er/wrong.yaml:4:17"),
+        (
+            &["check", "main.tf"],
+            "main.tf is a Terraform configuration, not a palette-maas document",
+        ),
         (&["check", "objects.yaml"], "kubectl apply -f"),
         (&["apply", "twice/a.yaml", "-o", "html"], "--report"),
     ] {
@@ -252,6 +270,7 @@ fn flag_that_applies_to_none_of_the_given_documents_is_rejected() {
             err.contains(option) || err.contains("--context"),
             "{words}: {err}"
         );
-        assert!(err.contains(" is for "), "{words}: {err}");
+        let reasons = ["` applies only to ", "` cannot be used with "];
+        assert!(reasons.iter().any(|it| err.contains(it)), "{words}: {err}");
     }
 }

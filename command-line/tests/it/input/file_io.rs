@@ -88,7 +88,7 @@ async fn saved_plan_is_written_through_symlinks_and_to_redirected_stdout() {
     assert_eq!(run(redirected).await.0, 0);
     let log = fs::read_to_string(folder.join("log")).unwrap();
     assert!(
-        log.contains("\"agreement\"") && log.contains("On MAAS"),
+        log.contains("\"agreement\"") && log.contains("Machine pools lab (MAAS "),
         "{log}"
     );
 }

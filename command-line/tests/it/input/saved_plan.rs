@@ -48,9 +48,12 @@ async fn apply_prompts_again_if_the_plan_changes_during_the_prompt() {
     ];
     let (code, shown) = crate::support::run_in_terminal_with(mine, answers).await;
     assert_eq!(code, 1, "{shown}");
-    assert!(shown.contains("needs more than was agreed to"), "{shown}");
     assert!(
-        shown.contains("3 of 5 machines of lab will be given back"),
+        shown.contains("needs changes that are not in the approved plan"),
+        "{shown}"
+    );
+    assert!(
+        shown.contains("0 machines to add, 0 to replace, 3 to remove"),
         "{shown}"
     );
     assert_eq!(machine_count(&testbed, folder.path()).await, 5);
@@ -65,7 +68,7 @@ async fn out_flag_saves_the_printed_plan_to_a_file() {
     };
     let (code, out, err) = palette_maas("plan two.yaml --out lab.json").await;
     assert!(
-        code == 0 && out.contains("lab will get 2 machines"),
+        code == 0 && out.contains("Plan: 2 machines to add"),
         "{out}{err}"
     );
     let (code, _, err) = palette_maas("apply lab.json").await;
@@ -73,9 +76,16 @@ async fn out_flag_saves_the_printed_plan_to_a_file() {
     let (code, _, err) = palette_maas("apply two.yaml --plan lab.json").await;
     assert_eq!(code, 0, "{err}");
     assert_eq!(machine_count(&testbed, folder.path()).await, 2);
+    // Terraform's spelling.
+    assert_eq!(palette_maas("plan one.yaml -out smaller.json").await.0, 0);
+    assert_eq!(
+        palette_maas("apply one.yaml --plan smaller.json").await.0,
+        0
+    );
+    assert_eq!(machine_count(&testbed, folder.path()).await, 1);
 
     let (code, _, err) = palette_maas("plan one.yaml --out one.yaml").await;
-    assert!(code == 1 && err.contains("is no plan"), "{err}");
+    assert!(code == 1 && err.contains("it is not a saved plan"), "{err}");
     assert!(folder.path().join("one.yaml").exists());
     // A later CI job must not find a stale plan.
     assert_eq!(palette_maas("plan none.yaml --out lab.json").await.0, 1);
@@ -95,7 +105,7 @@ async fn commands_given_a_saved_plan_make_no_unplanned_changes() {
     let (code, _, err) = palette_maas(&["apply", "one.yaml", "--plan", "plan.json"]).await;
     assert_eq!(code, 0, "{err}");
     let (_, _, err) = palette_maas(&["apply", "two.yaml", "--plan", "plan.json"]).await;
-    assert!(err.contains("for another document"), "{err}");
+    assert!(err.contains("a different version of the document"), "{err}");
 
     written("delete.json", &["delete", "lab", "--dry-run", "-o", "json"]).await;
     let reboot = ["service", "one.yaml", "--reboot", "--allow-power-cut"];
@@ -110,13 +120,13 @@ async fn commands_given_a_saved_plan_make_no_unplanned_changes() {
     let delete = ["delete", "lab", "--plan", "delete.json"];
     let (code, _, err) = palette_maas(&delete).await;
     assert!(
-        code != 0 && err.contains("needs more than was agreed to"),
+        code != 0 && err.contains("needs changes that are not in the approved plan"),
         "{err}"
     );
     assert_eq!(machine_count(&testbed, folder.path()).await, 2);
 
     let (code, _, err) = palette_maas(&["apply", "one.yaml", "--yes", "--max-lost", "20%"]).await;
-    assert!(code != 0 && err.contains("1 of 2 machines"), "{err}");
+    assert!(code != 0 && err.contains("1 of 2 in-use machines"), "{err}");
     written("delete.json", &["delete", "lab", "--dry-run", "-o", "json"]).await;
     assert_eq!(palette_maas(&delete).await.0, 0);
 }
@@ -126,12 +136,12 @@ async fn invalid_plan_file_is_rejected() {
     let (testbed, folder) = start_testbed_with_documents().await;
     let palette_maas = |arguments: &[&str]| run(cli_for(&testbed, folder.path(), arguments));
     for (text, expected) in [
-        ("[]", "the plan is about , not about lab"),
-        ("{}", "this is no plan"),
-        ("not json", "this is no plan"),
+        ("[]", "the file contains no plan"),
+        ("{}", "not a saved plan"),
+        ("not json", "not a saved plan"),
         (
-            r#"[{"name": "lab", "error": {"message": "MAAS is away"}}]"#,
-            "MAAS is away",
+            r#"[{"name": "lab", "error": {"message": "MAAS is unreachable"}}]"#,
+            "MAAS is unreachable",
         ),
         (
             r#"{"name": "lab", "blockers": [{"message": "no image"}]}"#,

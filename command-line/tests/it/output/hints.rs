@@ -10,7 +10,7 @@ async fn hints_name_cli_commands_instead_of_sdk_methods() {
     let folder = tempfile::tempdir().unwrap();
     for (arguments, expected) in [
         (
-            &["maas", "machine", "--help"][..],
+            &["maas", "machine", "commission", "--help"][..],
             "`palette-maas maas machine wait-ready`",
         ),
         (

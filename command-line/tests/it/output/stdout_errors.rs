@@ -32,7 +32,7 @@ async fn full_disk_on_stdout_is_an_error_but_a_closed_pipe_is_not() {
     full.stdout(std::fs::File::create("/dev/full").unwrap());
     let (code, _, err) = run(full).await;
     assert!(code == 1 && err.contains("No space left"), "{err}");
-    assert_eq!(err.lines().count(), 1, "{err}");
+    assert_eq!(err.matches("error: ").count(), 1, "{err}");
 
     let mut closed = cli_for(&testbed, folder.path(), &list);
     let ended = tokio::task::spawn_blocking(move || {

@@ -49,7 +49,7 @@ async fn lists_have_resource_specific_default_columns() {
         "maas machines list --status Ready --pool pool-a --zone zone-b --min-cpu 999 -o name",
     )
     .await;
-    assert_eq!(out, "", "no name is no line");
+    assert_eq!(out, "", "an empty list prints no line");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -89,18 +89,18 @@ async fn custom_columns_and_sort_by_accept_kubectl_syntax() {
     testbed.history().clear();
     for (options, expected) in [
         ("-o custom-columns=NAME:.hostnme", "did you mean `hostname`"),
-        ("-o csv=", "path to a field"),
-        ("--sort-by sise", "there is no field `sise`"),
+        ("-o csv=", "invalid field path"),
+        ("--sort-by sise", "has no field `sise`"),
         ("-o custom-columns", "custom-columns=NAME:.hostname"),
         ("-o xml", "custom-columns, json, yaml"),
     ] {
         let (code, out, err) = machines(options).await;
         assert_eq!((code, &*out), (1, ""), "{options}: {err}");
         assert!(err.contains(expected), "{options}: {err}");
-        assert_eq!(err.lines().count(), 1, "{err}");
+        assert_eq!(err.matches("error: ").count(), 1, "{err}");
     }
     assert!(
         testbed.history().requests().is_empty(),
-        "no server is asked"
+        "no request is sent"
     );
 }

@@ -8,7 +8,7 @@ use crate::support::{cli_for, run};
 async fn annotation_cannot_inject_an_output_line_or_a_csv_formula() {
     let testbed = Testbed::builder().healthy(true).start().await.unwrap();
     let region = testbed.region();
-    let forged = "\nFORGED\u{1b}[2K";
+    let forged = "\n```\nFORGED\u{1b}[2K";
     let mut machines = region
         .machines()
         .into_iter()
@@ -49,6 +49,26 @@ async fn annotation_cannot_inject_an_output_line_or_a_csv_formula() {
             |line: &str| line.trim_start().starts_with("FORGED") || line.contains('\u{1b}');
         assert!(!text.lines().any(is_forged), "{arguments}: {text}");
     }
+
+    // In Markdown, the annotation stays inside a code block.
+    let (_, markdown, _) = cli("plan pools.yaml -o markdown").await;
+    let mut open_fence = None;
+    for line in markdown.lines() {
+        let fence = line.len() - line.trim_start_matches('`').len();
+        match open_fence {
+            None if fence >= 3 => open_fence = Some(fence),
+            Some(open) if fence >= open => open_fence = None,
+            _ => {}
+        }
+        assert!(
+            open_fence.is_some() || !line.contains("FORGED"),
+            "{markdown}"
+        );
+    }
+    assert!(
+        markdown.contains("FORGED") && !markdown.contains('\u{1b}'),
+        "{markdown}"
+    );
 
     let (_, csv, _) = cli("pools list -o csv=@title:.name").await;
     assert!(

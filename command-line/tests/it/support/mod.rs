@@ -3,6 +3,7 @@
 use std::path::Path;
 use std::process::{Command, Output, Stdio};
 
+use tempfile::TempDir;
 use testbed::Testbed;
 
 /// Builds a CLI command that runs in `folder`, with no endpoints configured.
@@ -54,6 +55,57 @@ pub(crate) async fn run(mut command: Command) -> (i32, String, String) {
     parse_output(&ended.await.unwrap())
 }
 
+/// A fast testbed, and a folder in which command lines run against it. Arguments are separated by single spaces.
+pub(crate) struct Shell {
+    pub(crate) testbed: Testbed,
+    folder: TempDir,
+}
+
+impl Shell {
+    pub(crate) async fn start() -> Self {
+        let testbed = Testbed::builder().speed(3000.0).healthy(true);
+        Self {
+            testbed: testbed.start().await.unwrap(),
+            folder: tempfile::tempdir().unwrap(),
+        }
+    }
+
+    pub(crate) fn command(&self, line: &str) -> Command {
+        let arguments: Vec<&str> = line.split(' ').collect();
+        cli_for(&self.testbed, self.folder.path(), &arguments)
+    }
+
+    /// Asserts that a command succeeds. Returns its standard error, followed by its standard output.
+    pub(crate) async fn succeed(&self, line: &str) -> String {
+        self.run_expecting(0, line).await
+    }
+
+    /// Asserts that a command exits with status 1. Returns its standard error, followed by its standard output.
+    pub(crate) async fn fail(&self, line: &str) -> String {
+        self.run_expecting(1, line).await
+    }
+
+    async fn run_expecting(&self, expected: i32, line: &str) -> String {
+        let (code, out, err) = run(self.command(line)).await;
+        assert_eq!(code, expected, "{line}: {err}{out}");
+        err + &out
+    }
+
+    pub(crate) fn read(&self, file: &str) -> String {
+        std::fs::read_to_string(self.folder.path().join(file)).unwrap()
+    }
+
+    pub(crate) fn write(&self, file: &str, text: &str) {
+        std::fs::write(self.folder.path().join(file), text).unwrap();
+    }
+
+    /// Writes `pools.yaml`, which describes the machine pools `lab` with the pool `web`.
+    pub(crate) fn write_pools(&self, size: u32, release: &str) {
+        let pool = format!("{{name: web, size: {size}, image: ubuntu/{release}}}");
+        self.write("pools.yaml", &format!("name: lab\npools:\n  - {pool}\n"));
+    }
+}
+
 /// Runs a command in a pseudo-terminal, and types each reply after its prompt appears. Returns the exit code and the
 /// transcript.
 #[cfg(unix)]
@@ -62,7 +114,7 @@ pub(crate) async fn run_in_terminal(
     answers: Vec<(&'static str, String)>,
 ) -> (i32, String) {
     let answers = answers.into_iter();
-    let answers = answers.map(|(question, answer)| (question, Box::new(|| answer) as Reply));
+    let answers = answers.map(|(prompt, answer)| (prompt, Box::new(|| answer) as Reply));
     run_in_terminal_with(command, answers.collect()).await
 }
 
@@ -102,10 +154,10 @@ pub(crate) async fn run_in_terminal_with(
         while let Ok(length @ 1..) = terminal.read(&mut piece) {
             transcript.extend_from_slice(&piece[..length]);
             let text = String::from_utf8_lossy(&transcript[done..]).into_owned();
-            if let Some((_, answer)) = answers.next_if(|(question, _)| text.contains(question)) {
+            if let Some((prompt, answer)) = answers.next_if(|(prompt, _)| text.contains(prompt)) {
                 done = transcript.len();
                 // Input that arrives before echo is disabled is discarded.
-                while text.contains("API key of") && !is_echo_disabled(open_terminal()) {
+                while prompt.contains("API key") && !is_echo_disabled(open_terminal()) {
                     std::thread::sleep(std::time::Duration::from_millis(10));
                 }
                 writeln!(terminal, "{}", answer()).unwrap();
@@ -122,4 +174,35 @@ fn is_echo_disabled(terminal: std::fs::File) -> bool {
     let settings = Command::new("stty").arg("-a").stdin(terminal).output();
     let settings = String::from_utf8(settings.unwrap().stdout).unwrap();
     settings.split_whitespace().any(|word| word == "-echo")
+}
+
+/// Sends Ctrl-C once a log line contains `until`. Returns the exit code and the rest of the log.
+#[cfg(unix)]
+pub(crate) async fn send_ctrl_c_after_log_line(
+    command: Command,
+    until: &'static str,
+) -> (Option<i32>, String) {
+    send_signal_after_log_line(command, until, rustix::process::Signal::INT).await
+}
+
+/// Like [`send_ctrl_c_after_log_line`], with any signal.
+#[cfg(unix)]
+pub(crate) async fn send_signal_after_log_line(
+    mut command: Command,
+    until: &'static str,
+    signal: rustix::process::Signal,
+) -> (Option<i32>, String) {
+    use std::io::{BufRead, BufReader};
+
+    let ended = tokio::task::spawn_blocking(move || {
+        let mut child = command.spawn().unwrap();
+        let mut lines = BufReader::new(child.stderr.take().unwrap()).lines();
+        let begun = lines.find(|line| line.as_ref().unwrap().contains(until));
+        assert!(begun.is_some());
+        let process = rustix::process::Pid::from_child(&child);
+        rustix::process::kill_process(process, signal).unwrap();
+        let rest: Vec<String> = lines.map(Result::unwrap).collect();
+        (child.wait().unwrap().code(), rest.join("\n"))
+    });
+    ended.await.unwrap()
 }

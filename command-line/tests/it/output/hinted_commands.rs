@@ -1,0 +1,233 @@
+//! Each test provokes a hint, runs the command that the hint names, and checks that the problem is solved.
+
+use testbed::palette::Trouble;
+use testbed::{Fault, FaultKind};
+
+use crate::support::{Shell, run};
+
+/// Returns the arguments of the `palette-maas` command in the last line that has one.
+#[track_caller]
+fn hinted_command(output: &str) -> String {
+    let (_, command) = output.rsplit_once("`palette-maas ").expect(output);
+    command.split('`').next().unwrap().to_owned()
+}
+
+/// Returns the last option that a hint names.
+#[track_caller]
+fn hinted_option(output: &str) -> String {
+    let (_, hint) = output.rsplit_once("hint: ").expect(output);
+    let (_, option) = hint
+        .lines()
+        .next()
+        .unwrap()
+        .rsplit_once("`--")
+        .expect(output);
+    format!("--{}", option.split('`').next().unwrap())
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn hints_about_a_cluster() {
+    let shell = Shell::start().await;
+    shell.succeed("init cluster edge").await;
+    let write = hinted_option(&shell.fail("init cluster other").await);
+    shell
+        .succeed(&format!("init cluster other {write} other.yaml"))
+        .await;
+    assert!(shell.read("other.yaml").contains("\nname: other\n"));
+    shell.succeed("apply cluster.yaml --yes").await;
+
+    let describe = hinted_command(&shell.fail("init cluster edge --write new.yaml").await);
+    shell.write("new.yaml", &run(shell.command(&describe)).await.1);
+    shell.succeed("plan new.yaml --detailed-exitcode").await;
+
+    let nodes = shell.succeed("status edge -o name").await;
+    let worker = nodes.lines().last().unwrap();
+    let repair = hinted_command(&shell.fail(&format!("repair {worker} --dry-run")).await);
+    let plan = shell
+        .succeed(&format!("{} --dry-run", repair.replace("CLUSTER", "edge")))
+        .await;
+    assert!(plan.contains(worker) && plan.contains("restart"), "{plan}");
+
+    let stuck = FaultKind::Trouble {
+        trouble: Trouble::StuckDeletion,
+        seconds: None,
+    };
+    shell
+        .testbed
+        .faults()
+        .order(Fault::new("DELETE", "/v1/spectroclusters/*", stuck));
+    // The deletion times out after a simulated day.
+    shell.testbed.clock().set_speed(100_000.0).unwrap();
+    let force = hinted_command(&shell.fail("delete edge --yes").await);
+    shell.testbed.clock().set_speed(3000.0).unwrap();
+    let force = force.replace("NAME", "edge").replace("REASON", "stuck");
+    // The exit status is 1 because the machines stay allocated.
+    let forced = shell.fail(&format!("{force} --yes")).await;
+    assert!(
+        forced.starts_with("Cluster edge (Palette ") && !forced.contains("error:"),
+        "{forced}"
+    );
+    assert!(shell.fail("status edge").await.contains("[NOT_FOUND]"));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn hints_about_machine_pools() {
+    let shell = Shell::start().await;
+    shell.write_pools(2, "jammy");
+    let report = hinted_command(&shell.fail("apply pools.yaml -o html").await);
+    shell
+        .succeed(&format!(
+            "{} pools.yaml --yes",
+            report.replace("FILE", "run.html")
+        ))
+        .await;
+    assert!(shell.read("run.html").contains("<h1>lab</h1>"));
+
+    let restart = "service pools.yaml --reboot --yes";
+    let allow = hinted_option(&shell.fail(restart).await);
+    assert!(
+        shell
+            .succeed(&format!("{restart} {allow}"))
+            .await
+            .contains("serviced 2 machines")
+    );
+
+    shell.succeed("pools pause lab").await;
+    let resume = hinted_command(&shell.succeed("status lab").await);
+    let error = shell.fail("apply pools.yaml --yes").await;
+    assert!(resume.starts_with(&hinted_command(&error)), "{error}");
+    shell.succeed(&resume).await;
+
+    shell.write_pools(1, "jammy");
+    let error = shell.fail("apply pools.yaml --yes --max-lost 0").await;
+    assert_eq!(error.matches("[TOO_MANY_LOST]").count(), 1, "{error}");
+    shell
+        .succeed(&format!(
+            "apply pools.yaml --yes {} 1",
+            hinted_option(&error)
+        ))
+        .await;
+
+    let machine = shell.succeed("status lab -o name").await.trim().to_owned();
+    shell.succeed(&format!("pools maintenance {machine}")).await;
+    let delete = hinted_command(&shell.fail("delete lab --yes").await);
+    let delete = format!("{} --yes", delete.replace("FILE", "pools.yaml"));
+    let end_maintenance = hinted_command(&shell.fail(&delete).await);
+    shell
+        .succeed(&end_maintenance.replace("NODE", &machine))
+        .await;
+    shell.succeed(&delete).await;
+    assert!(shell.testbed.leftovers().is_empty());
+}
+
+/// Palette registers a gateway under a generated name, and the installation renames it.
+#[cfg(unix)]
+#[tokio::test(flavor = "multi_thread")]
+async fn hint_after_an_interrupted_gateway_installation() {
+    let shell = Shell::start().await;
+    shell.succeed("init gateway edge").await;
+    shell.testbed.clock().set_speed(600.0).unwrap();
+    let apply = shell.command("apply gateway.yaml --yes");
+    let (_, log) =
+        crate::support::send_ctrl_c_after_log_line(apply, "edge (cluster): waiting").await;
+    shell.testbed.clock().set_speed(3000.0).unwrap();
+    let leftover = log
+        .lines()
+        .find(|line| line.starts_with("gateway "))
+        .expect(&log);
+    shell
+        .succeed(&format!("{} --yes", hinted_command(leftover)))
+        .await;
+    assert_eq!(
+        shell.succeed("gateway status -o name").await,
+        "maas-gateway\n"
+    );
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn hints_about_files_of_other_tools() {
+    let shell = Shell::start().await;
+    let json = shell
+        .succeed("palette cluster-profile export maas-infra@1.0.0")
+        .await;
+    let profile: serde_json::Value = serde_json::from_str(&json).unwrap();
+    let yaml = lifecycle_driver::document::write(&profile).unwrap();
+    for (format, text) in [("json", json), ("yaml", yaml)] {
+        let (file, name) = (format!("profile.{format}"), format!("from-{format}"));
+        shell.write(&file, &text.replace("maas-infra", &name));
+        shell
+            .succeed(&hinted_command(&shell.fail(&format!("check {file}")).await))
+            .await;
+        let profiles = shell.succeed("palette cluster-profiles list -o name").await;
+        assert!(profiles.contains(&name), "{profiles}");
+    }
+
+    let document = "{name: edge, managed_by: cluster_api, domain: lab.test, image: custom/u-2204-0-k-1335-0, \
+        kubernetes_version: '1.33.5', network: {pod_cidr: 10.244.0.0/16}, \
+        control_plane: {size: 3, machines: {resource_pool: default, min_cpu: 4, min_memory_mib: 8192}}}";
+    shell.write("edge.yaml", document);
+    let (code, manifests, err) = run(shell.command("manifests edge.yaml")).await;
+    assert_eq!(code, 0, "{err}");
+    shell.write("manifests.yaml", &manifests);
+    let convert = hinted_command(&shell.fail("check manifests.yaml").await);
+    shell.write("converted.yaml", &run(shell.command(&convert)).await.1);
+    assert_eq!(
+        run(shell.command("manifests converted.yaml")).await.1,
+        manifests
+    );
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn hints_about_a_machine() {
+    let shell = Shell::start().await;
+    shell.succeed("maas machine deploy node09 --wait").await;
+    for state in ["off", "on"] {
+        let power = format!("maas machine power-{state} node09");
+        shell
+            .succeed(&hinted_command(&shell.succeed(&power).await))
+            .await;
+        let machine = shell.testbed.region().machine_named("node09").unwrap();
+        assert_eq!(machine.power_state, state);
+        // Scripts get only the hostname.
+        assert_eq!(shell.succeed(&format!("{power} -o name")).await, "node09\n");
+    }
+
+    shell
+        .testbed
+        .region()
+        .fail_test("node03", "memtester", "bit 3 is stuck\n", Some(1));
+    shell
+        .fail("maas machine test node03 --testing-scripts memtester --wait")
+        .await;
+    let diagnose = hinted_command(&shell.succeed("maas machine get node03").await);
+    assert!(shell.succeed(&diagnose).await.contains("bit 3 is stuck"));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn hints_about_login_profiles() {
+    let shell = Shell::start().await;
+    let mut login = shell.command(&hinted_command(
+        &shell.fail("--profile lab maas whoami").await,
+    ));
+    for name in ["PALETTE_URL", "PALETTE_API_KEY", "PALETTE_PROJECT"] {
+        login.env_remove(name);
+    }
+    assert_eq!(run(login).await.0, 0);
+    shell.succeed("--profile lab maas whoami").await;
+
+    let error = shell.fail("--profile lab palette whoami").await;
+    assert!(
+        error.contains("\"lab\" has no Palette credentials"),
+        "{error}"
+    );
+    shell.succeed(&hinted_command(&error)).await;
+    shell.succeed("--profile lab palette whoami").await;
+
+    let mut whoami = shell.command("maas whoami");
+    whoami.env_remove("MAAS_URL").env_remove("MAAS_API_KEY");
+    let (code, _, err) = run(whoami).await;
+    assert!(
+        code == 1 && err.contains("hint: set MAAS_URL and MAAS_API_KEY"),
+        "{err}"
+    );
+}
