@@ -12,6 +12,11 @@ _MASKS = [
     (re.compile(r"\b1\d{9}(\d{3}|\d{6})?\b"), "EPOCH"),
     # The milliseconds in the table of `doctor`.
     (re.compile(r"^((?:MAAS|Palette) +[\w.]+ +)\d+ "), r"\1MILLISECONDS "),
+    # The host on which the capture runs.
+    (re.compile(r"(allocated by \S+ from )\S+"), r"\1HOST"),
+    # These depend on which of two concurrent deployments starts first.
+    (re.compile(r"\b10\.10\.0\.2[45]\d\b"), "ADDRESS"),
+    (re.compile(r"\(\d+ (of \d+ replaced\))"), r"(COUNT \1"),
     (re.compile(r"/tmp/\S+"), "TEMPORARY"),
     (re.compile(r"(?<=\S) +"), " "),
 ]
