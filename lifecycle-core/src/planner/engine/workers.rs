@@ -102,7 +102,9 @@ impl Context<'_, '_> {
             };
             return count(&self.pool.nodes, |node| is_lost(node) || in_vain(node));
         }
-        let none_goes = self.unhealthy() > self.most_unhealthy();
+        // The limit holds back only drains that have not started.
+        let none_goes = self.unhealthy() > self.most_unhealthy()
+            && self.pool.first_victim(|node| node.unhealthy).is_some();
         let goes = |node: &NodeView<'_>| is_lost(node) && (none_goes || !node.answers());
         count(&self.pool.nodes, goes)
     }

@@ -178,6 +178,19 @@ fn unhealthy_nodes_that_are_drained_already_count_against_the_limit() {
 }
 
 #[test]
+fn locked_unhealthy_node_does_not_make_a_draining_node_count_as_missing() {
+    let mut w = wk(10, 1);
+    pool(&mut w, "c", "w").max_unhealthy = Pct::Percent(10);
+    for id in ["w-1", "w-2"] {
+        unhealthy(&mut w, id);
+    }
+    drains(&mut w, "c", "w-1", DrainState::Running);
+    assert_eq!(does(&w), ["c/w/w-11/allocate"]);
+    node_of(&mut w, "c", "w-2").maintenance = Maintenance::Locked;
+    assert_eq!(does(&w), [""; 0], "I-A2");
+}
+
+#[test]
 fn a_pool_that_holds_all_it_may_waits_for_a_machine_to_come_back() {
     let back = |w: &mut World, k: u32| {
         let (node, machine) = (format!("w-{k}"), format!("x{k}"));
