@@ -249,7 +249,7 @@ fn what_a_rollout_takes_is_told_by_what_its_strategy_keeps() {
         [(
             Code::BelowSize,
             "c1/w",
-            "pool \"c1/w\" has only 2 of 3 nodes available for 1h7m",
+            "pool \"w\" has only 2 of 3 nodes available for 1h7m",
             "to keep the pool at its full size, use Expand First with a spare machine"
         )],
     );
@@ -265,7 +265,7 @@ fn what_a_rollout_takes_is_told_by_what_its_strategy_keeps() {
     };
     assert_eq!(code, Code::BelowFloor);
     assert!(
-        message.starts_with("pool \"c1/w\" has only 3 of 4 nodes available for"),
+        message.starts_with("pool \"w\" has only 3 of 4 nodes available for"),
         "{plan}"
     );
     assert!(hint.contains("repair the unavailable nodes"), "{plan}");

@@ -10,7 +10,7 @@ use maas_client::DnsResource;
 use sdk_transport::{Clock, Error, ErrorKind, write_escaped};
 
 use crate::inventory::is_being_released;
-use crate::plan::render::{LineKind, PlanView, append_lines, display_as_plan, format_count};
+use crate::plan::render::{LineKind, PlanView, display_as_plan, format_count};
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile};
 use crate::status::{Look, MachineSeen, count};
 use crate::{Agreement, EventKind, Problem, Resource, ResourceKind, WatchOptions};
@@ -116,9 +116,9 @@ impl fmt::Display for DeletedCluster {
             ([], ..) => "; these harmless resources remain:",
             _ => "; these resources remain and need manual cleanup:",
         })?;
-        append_lines(f, "  ", &self.leftovers)?;
-        append_lines(f, "  ", &self.dns_names)?;
-        append_lines(f, "  ", &self.objects)
+        let all = [&self.leftovers, &self.dns_names, &self.objects];
+        let mut all = all.into_iter().flatten();
+        all.try_for_each(|leftover| write!(f, "\n  {leftover:#}"))
     }
 }
 
@@ -131,10 +131,13 @@ pub struct Leftover {
     pub detail: String,
 }
 
+/// One line. The alternate form, `{:#}`, puts the hint on a second line.
 impl fmt::Display for Leftover {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         let removal = self.resource.leftover_removal_hint();
-        write_escaped!(f, "{}: {}; {removal}", self.resource, self.detail)
+        write_escaped!(f, "{}: {}", self.resource, self.detail)?;
+        f.write_str(if f.alternate() { "\n    hint: " } else { "; " })?;
+        write_escaped!(f, "{removal}")
     }
 }
 

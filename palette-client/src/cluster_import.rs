@@ -52,8 +52,9 @@ pub struct ImportOptions {
 
 #[calls(noun = "cluster", part = "import")]
 impl Clusters {
-    /// Registers an existing MAAS cluster for import and returns its UID. To complete the import, apply the manifest
-    /// from [`ClusterHandle::import_manifest`] to the cluster.
+    /// Imports a Kubernetes cluster that was created outside Palette. Returns the cluster's UID.
+    ///
+    /// To complete the import, apply the manifest from [`ClusterHandle::import_manifest`] to the cluster.
     ///
     /// Calls `POST /v1/spectroclusters/maas/import`.
     #[post("/v1/spectroclusters/maas/import", answer = "uid")]

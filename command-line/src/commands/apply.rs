@@ -59,7 +59,7 @@ pub(crate) struct ApplyArguments {
     /// Start even if the plan is blocked, for example by too few machines, and let Palette wait
     #[arg(long, help_heading = CLUSTER_OPTIONS)]
     despite_blockers: bool,
-    /// Write the manifest that registers a new gateway to FILE [default: gateway-manifest.yaml]
+    /// Where to save the Kubernetes manifest that you apply with kubectl to register a new gateway [default: gateway-manifest.yaml]
     #[arg(long, value_name = "FILE", help_heading = CLUSTER_OPTIONS)]
     manifest: Option<PathBuf>,
     /// Reconcile continuously until interrupted, and reload the document when it changes

@@ -37,7 +37,7 @@ pub(crate) struct ServiceArguments {
     /// Run the MAAS testing script with this name or tag (repeatable)
     #[arg(long, value_name = "SCRIPT", help_heading = ACTION)]
     test: Vec<String>,
-    /// Set a script parameter. KEY is SCRIPT.NAME, as in `firmware-r740.version=2.19` (repeatable)
+    /// Pass a parameter to a `--test` script, in the form SCRIPT.PARAMETER=VALUE (repeatable)
     #[arg(long, value_name = "KEY=VALUE", requires = "test", value_parser = parse_test_script_parameter, help_heading = ACTION)]
     parameter: Vec<(String, String, String)>,
     /// Service only this pool (repeatable)

@@ -20,6 +20,7 @@ pub(crate) fn render_suggestion(suggestion: &Suggestion, call_options: &[&str]) 
         Suggestion::TrustCa => "set SSL_CERT_FILE to a PEM file with the server's CA certificate, or use the hostname in the server's certificate".to_owned(),
         Suggestion::Apply | Suggestion::Update | Suggestion::InstallGateway => "`palette-maas apply`".to_owned(),
         Suggestion::Delete => "`palette-maas delete`".to_owned(),
+        Suggestion::ResumePools(name) => format!("`palette-maas pools resume {name}`"),
         Suggestion::Preview => "`palette-maas plan`".to_owned(),
         Suggestion::ShowSteps => SHOW_STEPS.to_owned(),
         Suggestion::VendorInstaller => "see the Palette documentation".to_owned(),
@@ -28,7 +29,7 @@ pub(crate) fn render_suggestion(suggestion: &Suggestion, call_options: &[&str]) 
         Suggestion::Argument(name) if name.contains('_') && call_options.contains(&name.as_str()) => flag(name),
         Suggestion::Call { resource: Some(resource), method } if resource == "driver" => match *method {
             "begin_maintenance" => "`palette-maas pools maintenance`".to_owned(),
-            "resume" | "remove" => format!("`palette-maas pools {method}`"),
+            "remove" => "`palette-maas pools remove`".to_owned(),
             _ => return None,
         },
         Suggestion::Call { resource, method } => {
@@ -334,7 +335,7 @@ mod tests {
             ),
             (Suggestion::Preview, "plan"),
             (Suggestion::Method("delete_gateway"), "gateway delete"),
-            (Suggestion::call_on("driver", "resume"), "pools resume"),
+            (Suggestion::ResumePools("lab".into()), "pools resume lab"),
             (Suggestion::call_on("driver", "remove"), "pools remove"),
             (
                 Suggestion::call_on("driver", "begin_maintenance"),

@@ -590,7 +590,7 @@ fn ctrl_c_lists_what_exists_and_how_to_remove_it() {
         let line = line.unwrap();
         seen.push_str(&line);
         seen.push('\n');
-        if line.contains("cluster edge-lab") && line.ends_with(": created") {
+        if line.contains("edge-lab (cluster): created") {
             break;
         }
     }

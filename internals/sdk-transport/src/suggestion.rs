@@ -41,6 +41,8 @@ pub enum Suggestion {
     InstallGateway,
     /// Delete a cluster: "`delete`".
     Delete,
+    /// Resume the machine pools of this name: "`driver.resume()`".
+    ResumePools(String),
     /// Preview a document: "`preview`".
     Preview,
     /// Show the steps of a plan that were omitted. The text follows their number: "steps, listed in `steps`".
@@ -122,6 +124,7 @@ impl Suggestion {
             Self::Update => "`update`".to_owned(),
             Self::InstallGateway => format!("`{}`", rename("install_gateway")),
             Self::Delete => "`delete`".to_owned(),
+            Self::ResumePools(_) => "`driver.resume()`".to_owned(),
             Self::Preview => "`preview`".to_owned(),
             Self::ShowSteps => "steps, listed in `steps`".to_owned(),
             Self::VendorInstaller => format!("see `{}()`", rename("vendor_installers")),

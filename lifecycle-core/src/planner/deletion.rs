@@ -93,7 +93,8 @@ fn is_in_use(
         let until = (UnblockKind::Node, facts! {"clusters": users.len()});
         out.waits(about, text, facts, until);
     } else {
-        out.blocked(about, text, facts, "delete or abort these clusters");
+        let todo = "delete the clusters that use the gateway first";
+        out.blocked(about, text, facts, todo);
     }
     true
 }

@@ -324,8 +324,9 @@ impl Figures {
                     let (least, of) = (thin.least, thin.of);
                     let args = facts! {"seconds": thin.seconds(), "available": least, "size": of};
                     let of = counted(of, "node", "nodes");
+                    let pool = key.split_once('/').map_or(key.as_str(), |(_, pool)| pool);
                     let text =
-                        format!("pool \"{key}\" has only {least} of {of} available {lasted}");
+                        format!("pool \"{pool}\" has only {least} of {of} available {lasted}");
                     let finding = Finding::new(code, key.clone(), text);
                     finding.hint(hint).args(args)
                 }));

@@ -391,7 +391,7 @@ impl Progress<'_, '_> {
             Trigger::Label if machine.label != label => Some(WITHDRAWN),
             Trigger::Policy if machine.is_healthy() => Some(HEALTHY_AGAIN),
             Trigger::Policy if policy.repair.is_none() => {
-                Some("this process has no repair policy for the machine")
+                Some("`repair` is no longer configured for the machine")
             }
             Trigger::Policy if self.limits.has_too_many_unhealthy() => Some(TOO_MANY_UNHEALTHY),
             // Only a step that has not powered the machine off yet depends on the counted time.

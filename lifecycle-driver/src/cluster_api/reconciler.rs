@@ -308,7 +308,7 @@ async fn apply_document(
     }
     let (is_new, at_ms) = (staged.observed.cluster.is_none(), staged.observed.at_ms);
     if ctx.ensure_namespace().await? {
-        report.report_step(format!("namespace {}: created", ctx.namespace));
+        report.report_step(format!("{} (namespace): created", ctx.namespace));
     }
     let before = read_cluster_status(ctx, &staged.observed, &Default::default()).await?;
     let (changes, warnings) = (staged.changes.clone(), staged.warnings.clone());

@@ -29,8 +29,8 @@ pub(crate) struct PaletteInventory {
 
 pub(crate) fn format_palette_user(user: &User) -> String {
     match user.org_name.as_str() {
-        "" => format!("accepted: user {}", user.user_uid),
-        org => format!("accepted: user {} in organization {org}", user.user_uid),
+        "" => format!("valid for user {}", user.user_uid),
+        org => format!("valid for user {} in organization {org}", user.user_uid),
     }
 }
 

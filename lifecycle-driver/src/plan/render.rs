@@ -326,8 +326,16 @@ impl PlanView {
                 };
                 !is_blocker(&risk.code) && !warnings.iter().any(is_reported)
             });
-        let warnings = own.cloned().chain(risks).map(Problem::into_warning);
-        self.problems = blockers.iter().cloned().chain(warnings).collect();
+        self.problems = blockers.to_vec();
+        for warning in own.cloned().chain(risks).map(Problem::into_warning) {
+            // A warning that a rollout will wait names the error that it becomes if the plan is blocked.
+            let rule = warning.args.get("rule").and_then(|rule| rule.as_str());
+            let mut blockers = self.problems.iter_mut().filter(|it| it.is_error());
+            match blockers.find(|it| rule == Some(&it.code) && it.path == warning.path) {
+                Some(blocker) => blocker.hint = warning.hint,
+                None => self.problems.push(warning),
+            }
+        }
         self.problems.dedup();
         if !blockers.is_empty() {
             let errors = self.group_problems().into_iter().filter(Problem::is_error);

@@ -36,9 +36,9 @@ pub(super) async fn remove_machine(ctx: &Context, name: &str, machine: &str) -> 
     let Some(found) = snapshot.member_machines().find(|it| is_match(it)) else {
         let names: Vec<&str> = snapshot.members().map(|(it, _)| &*it.hostname).collect();
         let message = format!("machine {machine} not found in machine pools \"{name}\"");
-        return Err(
-            Error::new(ErrorKind::NotFound, message).with_evidence("available", names.join(", "))
-        );
+        return Err(Error::new(ErrorKind::NotFound, message)
+            .with_evidence("available", names.join(", "))
+            .with_hint("pass the hostname of one of these machines"));
     };
     check_unlocked([found], &failure)?;
     let mut updates = vec![(REMOVED, ctx.now_ms().to_string())];

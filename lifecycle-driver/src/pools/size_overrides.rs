@@ -202,4 +202,5 @@ fn not_scalable_error(name: &str, pool: &str, snapshot: &Snapshot) -> Error {
     let message = format!("pool \"{pool}\" not found in \"{name}\"");
     Error::new(ErrorKind::NotFound, message)
         .with_evidence("available", Vec::from_iter(pools).join(", "))
+        .with_hint("pass the name of one of these pools")
 }

@@ -530,7 +530,10 @@ pub(super) fn machine_label(hostname: &str, pool: &str) -> String {
 
 pub(super) fn paused_error(name: &str) -> Error {
     let message = format!("machine pools \"{name}\" are paused");
-    let hint = message!["resume them with ", Suggestion::call_on("driver", "resume")];
+    let hint = message![
+        "resume them with ",
+        Suggestion::ResumePools(name.to_owned())
+    ];
     Error::refused(Code::Paused.as_str(), message).with_hint(hint)
 }
 

@@ -230,10 +230,16 @@ impl fmt::Display for EventKind {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Step { message } => write_escaped!(f, "{message}"),
-            Self::Created { resource } => write_escaped!(f, "{resource}: created"),
-            Self::Reused { resource } => write_escaped!(f, "{resource}: already exists"),
+            Self::Created { resource } => {
+                write_escaped!(f, "{} ({}): created", resource.name, resource.kind)?;
+                let mut uid = resource.uid.iter();
+                uid.try_for_each(|uid| write_escaped!(f, " with ID {uid}"))
+            }
+            Self::Reused { resource } => {
+                write_escaped!(f, "{} ({}): already exists", resource.name, resource.kind)
+            }
             Self::Removed { resource } => {
-                write_escaped!(f, "{} {}: deleted", resource.kind, resource.name)
+                write_escaped!(f, "{} ({}): deleted", resource.name, resource.kind)
             }
             Self::State { state, health } => match health {
                 Some(health) => write_escaped!(f, "status: {state}, {health}"),

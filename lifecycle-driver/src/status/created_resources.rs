@@ -182,7 +182,7 @@ impl fmt::Display for Resource {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write_escaped!(f, "{} {}", self.kind, self.name)?;
         match &self.uid {
-            Some(uid) => write_escaped!(f, " ({uid})"),
+            Some(uid) => write_escaped!(f, " (ID {uid})"),
             None => f.write_str(" (requested, but not confirmed)"),
         }
     }

@@ -132,14 +132,14 @@ fn fault(data: &[u8]) -> Option<&'static str> {
 /// Finds mistakes that would make cloud-init silently ignore all or part of the user data.
 ///
 /// Accepts `#cloud-config`, scripts and MIME multipart messages, including compressed data. Each message is a sentence
-/// without its subject, such as "has a mistake in line 5, …". Messages never quote the data, which may contain secrets.
+/// without its subject, such as "has an error on line 5, …". Messages never quote the data, which may contain secrets.
 ///
 /// Templates (`{{ … }}`), `#include` URLs and the meaning of individual settings are not checked.
 ///
 /// ```
 /// # mod palette_maas { pub use maas_client as maas; }
 /// let problems = palette_maas::maas::user_data_problems("#cloud-config\nhostname: web\npackages:[jq]\n");
-/// assert!(problems[0].starts_with("has a mistake in line 3"));
+/// assert!(problems[0].starts_with("has an error on line 3"));
 /// ```
 pub fn user_data_problems(data: impl AsRef<[u8]>) -> Vec<String> {
     if let Some(error) = user_data_size_error(data.as_ref()) {

@@ -184,7 +184,7 @@ fn unavailable_hint(retry: Retryability) -> &'static str {
             "wait for the server to become available, then try again"
         }
         Retryability::Never | Retryability::Mended => {
-            "check the services that the server depends on, then try again"
+            "look for the cause in the server's log; in MAAS, also check that a rack controller is connected"
         }
     }
 }

@@ -144,7 +144,7 @@ pub(super) fn reallocation_race_risk(document: &PoolsDocument) -> Option<Finding
     let message = format!(
         "another MAAS user could allocate a machine in pool \"{name}\" while it is being redeployed"
     );
-    let hint = "with `same_machine`, put these machines in a dedicated resource pool";
+    let hint = "move these machines to a MAAS resource pool that no other user allocates from";
     let path = format!("/pools/{index}/same_machine");
     Some(Finding::new(Code::FreeForAMoment, path, message).hint(hint))
 }

@@ -304,7 +304,7 @@ async fn preview_warns_once_that_redeployment_briefly_unallocates_machines() {
     file.document.pools.push(second);
     let preview = driver.preview(&file).await.unwrap().to_string();
     assert_eq!(
-        preview.matches("in a dedicated resource pool").count(),
+        preview.matches("that no other user allocates from").count(),
         1,
         "{preview}"
     );
@@ -314,7 +314,7 @@ async fn preview_warns_once_that_redeployment_briefly_unallocates_machines() {
         .unwrap()
         .to_string();
     assert!(
-        !preview.contains("in a dedicated resource pool"),
+        !preview.contains("that no other user allocates from"),
         "{preview}"
     );
 }
