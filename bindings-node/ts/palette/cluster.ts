@@ -1218,8 +1218,9 @@ export class Clusters extends Calls {
   }
 
   /**
-   * Registers an existing MAAS cluster for import and returns its UID. To complete the import, apply the manifest
-   * from `ClusterHandle.importManifest` to the cluster.
+   * Imports a Kubernetes cluster that was created outside Palette. Returns the cluster's UID.
+   *
+   * To complete the import, apply the manifest from `ClusterHandle.importManifest` to the cluster.
    *
    * Calls `POST /v1/spectroclusters/maas/import`.
    *

@@ -288,7 +288,7 @@ async fn ctrl_c_restores_the_cluster_and_ends_a_recording() {
     let program = tenant.program(&["--cluster", "throw-away"]).spawn();
     let mut program = program.unwrap();
     let mut lines = BufReader::new(program.stdout.take().unwrap()).lines();
-    for line in ["waiting until", "restoring throw-away"] {
+    for line in ["waiting for the update", "restoring throw-away"] {
         while !lines.next().unwrap().unwrap().contains(line) {}
         interrupt(&program);
     }

@@ -59,3 +59,15 @@ pub(crate) fn blockers_with_source_positions(source: DocumentRef<'_>, plan: &Pla
     });
     blockers.collect()
 }
+
+pub(crate) fn join_names_truncated(items: &[String], limit: usize) -> String {
+    match items.split_at(limit.min(items.len())) {
+        (all, []) => all.join(", "),
+        (first, rest) => format!("{} and {} more", first.join(", "), rest.len()),
+    }
+}
+
+pub(crate) fn format_count(count: usize, noun: &str) -> String {
+    let plural = if count == 1 { "" } else { "s" };
+    format!("{count} {noun}{plural}")
+}

@@ -10,6 +10,8 @@ use maas_client::{Client, MachineFilter};
 use sdk_transport::text::{OneLine, into_one_line};
 use sdk_transport::{Error, Suggestion};
 
+pub(crate) use super::saved_plan::PoolTurnover;
+pub(crate) use super::{format_count, join_names_truncated};
 use crate::inventory::list_machines_by_filter;
 use crate::{Agreement, Problem, Purpose, ResourceKind};
 
@@ -22,18 +24,6 @@ pub(crate) fn format_names(names: &[String], lists_all: bool) -> String {
         true => names.join(", "),
         false => join_names_truncated(names, MAX_LISTED_NAMES),
     }
-}
-
-pub(crate) fn join_names_truncated(items: &[String], limit: usize) -> String {
-    match items.split_at(limit.min(items.len())) {
-        (all, []) => all.join(", "),
-        (first, rest) => format!("{} and {} more", first.join(", "), rest.len()),
-    }
-}
-
-pub(crate) fn format_count(count: usize, noun: &str) -> String {
-    let plural = if count == 1 { "" } else { "s" };
-    format!("{count} {noun}{plural}")
 }
 
 /// Appends one line for each item, which starts with `prefix`.
@@ -134,14 +124,6 @@ pub struct PlanView {
     /// Whether lists are complete, and the steps are shown.
     pub(crate) shows_all: bool,
     problems: Vec<Problem>,
-}
-
-/// The nodes that leave and join a pool. Not every node that leaves is known by name.
-#[derive(Default)]
-pub(crate) struct PoolTurnover {
-    pub(crate) names: Vec<String>,
-    pub(crate) leaving: usize,
-    pub(crate) joining: usize,
 }
 
 impl PlanView {

@@ -10,7 +10,7 @@ use lifecycle_core::spec::{ClusterDocument, fingerprint};
 use sdk_transport::Error;
 use serde_json::json;
 
-use super::render::{PoolTurnover, format_count, join_names_truncated};
+use super::{format_count, join_names_truncated};
 use crate::status::count;
 use crate::{NodeSeen, ResourceKind};
 
@@ -135,6 +135,14 @@ pub struct Agreement {
     pub chosen: BTreeMap<String, u32>,
     /// The number of machines that may be allocated for each pool.
     pub taken: BTreeMap<String, u32>,
+}
+
+/// The nodes that leave and join a pool. Not every node that leaves is known by name.
+#[derive(Default)]
+pub(crate) struct PoolTurnover {
+    pub(crate) names: Vec<String>,
+    pub(crate) leaving: usize,
+    pub(crate) joining: usize,
 }
 
 impl Agreement {

@@ -826,7 +826,9 @@ impl<'a> Batch<'a> {
         };
         let strict = self.machines.why_none(self.options.machines.give()).await;
         let reasons: Vec<_> = named.into_iter().chain(strict).collect();
-        error.with_evidence("reason", reasons.join("; "))
+        error
+            .with_evidence("reason", reasons.join("; "))
+            .with_hint("relax the constraints, or add a matching machine")
     }
 
     /// A problem that affects every machine is an error in the arguments.

@@ -233,7 +233,9 @@ fn doubt(data: &[u8]) -> Option<&'static str> {
     if names_a_file(text) {
         return Some("looks like a file name; pass the contents of the file instead");
     }
-    Some(match STANDARD.decode(text) {
+    // The `base64` command wraps its output.
+    let unwrapped = text.iter().copied().filter(|it| !it.is_ascii_whitespace());
+    Some(match STANDARD.decode(Vec::from_iter(unwrapped)) {
         Ok(inner) if is_known(&inner) => {
             "is already base64-encoded, so cloud-init will ignore it; pass the decoded text"
         }

@@ -46,6 +46,13 @@ fn names(error: &Error, part: &str) -> Vec<String> {
     names.map(str::to_owned).collect()
 }
 
+/// Returns the evidence of why no machine matches.
+fn reason(error: &maas_client::Error) -> String {
+    let mut evidence = error.evidence().iter();
+    let reason = evidence.find(|it| it.label == "reason");
+    reason.unwrap().value.clone()
+}
+
 #[tokio::test]
 async fn a_machine_that_fails_is_replaced_and_an_undeployable_machine_is_skipped() {
     let (testbed, maas) = region().await;
@@ -343,12 +350,12 @@ async fn the_callers_name_finds_what_was_deployed() {
         .agent_name("fleet");
     let of_one = maas.machines().allocate(&one).await.unwrap_err();
     for error in [error, of_one] {
-        let hint = error.hint().unwrap();
+        let reason = reason(&error);
         assert!(
-            hint.contains("is already set on node01 (Deployed), node02 (Deployed); "),
+            reason.contains("is already set on node01 (Deployed), node02 (Deployed); "),
             "{error}"
         );
-        assert!(hint.contains("`wait_deployed`"), "{error}");
+        assert!(reason.contains("`wait_deployed`"), "{error}");
     }
     testbed.stop().await;
 }
@@ -398,7 +405,7 @@ async fn a_deployment_can_wait_for_a_machine_to_be_released() {
         .await;
     let error = error.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::NoMatchingMachine);
-    assert_eq!(error.hint(), Some("node01 is Allocated"));
+    assert_eq!(reason(&error), "node01 is Allocated");
 
     let patient = WaitOptions::new().timeout(Duration::from_secs(3600));
     let release = async {
@@ -441,13 +448,16 @@ async fn the_condition_that_is_too_strict_is_named() {
         .zone("zone-a")
         .pool("pool-a");
     let error = maas.machines().allocate(&conditions).await.unwrap_err();
-    let hint = error.hint().unwrap();
-    assert!(hint.contains("node14 would match without `zone`"), "{hint}");
-    assert!(hint.contains("`min_cpu` "), "{hint}");
+    let first = reason(&error);
+    assert!(
+        first.contains("node14 would match without `zone`"),
+        "{error}"
+    );
+    assert!(first.contains("`min_cpu` "), "{error}");
     // A program that asks again and again costs the region no more than before.
     testbed.history().clear();
     let again = maas.machines().allocate(&conditions).await.unwrap_err();
-    assert_eq!(again.hint(), Some(hint));
+    assert_eq!(reason(&again), first);
     assert_eq!(testbed.history().requests().len(), 1);
     testbed.stop().await;
 }

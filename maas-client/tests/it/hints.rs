@@ -26,7 +26,7 @@ async fn correcting_the_arguments_as_hinted_resolves_the_error() {
     let disk = |disk: Value| json!({"system_id": node12, "disks": [disk]});
     let filesystem = |fstype: &str, path: &str| json!({"fstype": fstype, "mount_point": path});
     let root = filesystem("xfs", "/");
-    // Each row has a call, failing arguments, a part of the hint, and the arguments after following the hint.
+    // Each row has a call, failing arguments, a part of the advice, and the arguments after following the hint.
     let rows = [
         (
             "Machines.list",
@@ -34,7 +34,7 @@ async fn correcting_the_arguments_as_hinted_resolves_the_error() {
             "did you mean `pool`",
             json!({"pool": "default"}),
         ),
-        ("Machines.list", json!({"tags": []}), "omit it", json!({})),
+        ("Machines.list", json!({"pool": ""}), "omit it", json!({})),
         (
             "Zones.get",
             json!({"zone": 1}),
@@ -68,8 +68,8 @@ async fn correcting_the_arguments_as_hinted_resolves_the_error() {
         (
             "MachineHandle.plan",
             disk(json!({"name": "sdb", "filesystem": root})),
-            "list it in `remove`",
-            json!({"system_id": node12, "disks": [{"name": "sdb", "filesystem": root}], "remove": ["sda-part2"]}),
+            "add \"sda\" to the description with the partitions",
+            json!({"system_id": node12, "disks": [{"name": "sdb", "filesystem": root}, {"name": "sda", "partitions": [{"filesystem": filesystem("xfs", "/data")}]}]}),
         ),
         (
             "MachineHandle.deploy",
@@ -81,7 +81,7 @@ async fn correcting_the_arguments_as_hinted_resolves_the_error() {
     let mut failures = Vec::new();
     for (name, failing, hint, corrected) in rows {
         match call(&maas, name, failing.clone()).await {
-            Err(error) if error.hint().is_some_and(|it| it.contains(hint)) => {}
+            Err(error) if error.to_string().contains(hint) => {}
             other => failures.push(format!("{name} {failing} lacks the hint {hint}: {other:?}")),
         }
         if let Err(error) = call(&maas, name, corrected.clone()).await {

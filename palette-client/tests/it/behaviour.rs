@@ -290,7 +290,7 @@ async fn what_is_refused_says_why() {
         .find("c1")
         .await
         .map(drop);
-    expect(nowhere, ErrorKind::Scope, "`nowhere`");
+    expect(nowhere, ErrorKind::Scope, "\"nowhere\"");
     let foreign = palette
         .project("6650d1cb0e5a3e2f4b7f0a11")
         .clusters()

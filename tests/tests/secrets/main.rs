@@ -71,7 +71,7 @@ fn the_traces_are_recorded() {
         let _ = maas::client(echo).version().await;
     });
     let text = traces.text();
-    for part in ["version.get", "trying again", "call failed"] {
+    for part in ["version.get", "retrying", "call failed"] {
         assert!(text.contains(part), "`{part}` is not recorded");
     }
 }

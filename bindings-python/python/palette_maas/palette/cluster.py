@@ -4418,8 +4418,9 @@ class Clusters(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Registers an existing MAAS cluster for import and returns its UID. To complete the import, apply the manifest
-        from `ClusterHandle.import_manifest` to the cluster.
+        """Imports a Kubernetes cluster that was created outside Palette. Returns the cluster's UID.
+
+        To complete the import, apply the manifest from `ClusterHandle.import_manifest` to the cluster.
 
         Calls `POST /v1/spectroclusters/maas/import`.
 
@@ -4909,8 +4910,9 @@ class AsyncClusters(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Registers an existing MAAS cluster for import and returns its UID. To complete the import, apply the manifest
-        from `ClusterHandle.import_manifest` to the cluster.
+        """Imports a Kubernetes cluster that was created outside Palette. Returns the cluster's UID.
+
+        To complete the import, apply the manifest from `ClusterHandle.import_manifest` to the cluster.
 
         Calls `POST /v1/spectroclusters/maas/import`.
 

@@ -123,7 +123,10 @@ impl ProgressLog {
                     text = into_one_line(format!("{node} ({pool}): deleting"));
                 }
                 let (tone, is_replaced) = self.record_node(node, pool, (state, *ready), event);
-                if is_replaced && let Some(count) = self.replacements.describe() {
+                // A redeployed machine leaves on a hidden line, so the count waits until the machine is ready again.
+                self.replacements.is_unreported |= is_replaced;
+                let is_shown = tone != Tone::Dim && (is_replaced || *ready);
+                if is_shown && let Some(count) = self.replacements.take_count() {
                     text = format!("{text} ({count})");
                 }
                 tone
@@ -250,6 +253,7 @@ struct Replacements {
     done: u32,
     /// Zero for an operation without a plan, such as a watch.
     total: u32,
+    is_unreported: bool,
 }
 
 impl Replacements {
@@ -262,9 +266,11 @@ impl Replacements {
         is_complete
     }
 
-    fn describe(&self) -> Option<String> {
+    /// Returns the count once after each replacement.
+    fn take_count(&mut self) -> Option<String> {
         let Self { done, total, .. } = *self;
-        (done <= total).then(|| format!("{done} of {total} replaced"))
+        (std::mem::take(&mut self.is_unreported) && done <= total)
+            .then(|| format!("{done} of {total} replaced"))
     }
 }
 

@@ -176,7 +176,7 @@ async fn mistyped_arguments_fail_with_a_suggestion() {
             "\n  usage: palette-maas apply [OPTIONS] [FILE]...\n",
         ),
         (
-            &["maas", "machine", "deploy", "node01", "--distro", "jammy"],
+            &["maas", "machine", "deploy", "node01", "--bogus"],
             "\n  usage: palette-maas maas machine deploy [OPTIONS] <SYSTEM_ID>",
         ),
         (&["maas", "machine", "get", "nobody"], "NOT_FOUND"),

@@ -288,7 +288,10 @@ async fn ctrl_c_exits_with_status_130_and_prints_delete_and_resume_commands() {
         page.contains("<pre>The run was interrupted before it finished.</pre>"),
         "{page}"
     );
-    assert!(page.contains("lab (cluster): creating") && page.contains(&format!("<p>{year}")));
+    assert!(
+        page.contains("lab (cluster): creating")
+            && page.contains(&format!("<p>Start time: {year}"))
+    );
     // The partly created cluster can be deleted.
     let (code, out, err) = run(cli_for(
         &testbed,
@@ -336,7 +339,7 @@ async fn repave_needs_approval_only_once_even_if_interrupted() {
         &["apply", "cluster.yaml", "--yes", "--approve-repave"],
     );
     let dry_run = ["apply", "cluster.yaml", "--dry-run", "--approve-repave"];
-    let advice = "Replacing nodes requires --approve-repave";
+    let advice = "Replacing nodes requires `--approve-repave`";
     assert!(palette_maas(&dry_run[..3]).await.1.contains(advice));
     let (_, plan, _) = palette_maas(&dry_run).await;
     assert!(

@@ -80,7 +80,7 @@ async fn doctor_checks_only_the_configured_api() {
     }
     let (code, _, err) = run(cli(folder.path(), &["doctor"])).await;
     assert!(
-        code == 1 && err.contains("neither MAAS nor Palette is configured"),
+        code == 1 && err.contains("no MAAS or Palette connection is configured"),
         "{err}"
     );
 }

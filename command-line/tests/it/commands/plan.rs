@@ -4,11 +4,11 @@ use testbed::Testbed;
 
 use crate::support::{Shell, cli_for, run};
 
-const SIZE: usize = 12;
+const SIZE: usize = 16;
 
 #[tokio::test(flavor = "multi_thread")]
 async fn plan_for_many_machines_is_summarized() {
-    let testbed = Testbed::builder().speed(3000.0).machines(100);
+    let testbed = Testbed::builder().speed(3000.0).machines(150);
     let testbed = testbed.start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let palette_maas = |arguments: &[&str]| run(cli_for(&testbed, folder.path(), arguments));
@@ -30,7 +30,7 @@ async fn plan_for_many_machines_is_summarized() {
         lines[0],
         format!("Machine pools lab (MAAS {})", testbed.maas_url())
     );
-    let counts = "Plan: 0 machines to add, 12 to replace, 0 to remove. Estimated time: ";
+    let counts = "Plan: 0 machines to add, 16 to replace, 0 to remove. Estimated time: ";
     for part in [counts, " more", "one at a time", "`max_parallel`"] {
         assert!(plan.contains(part), "{part}: {plan}");
     }

@@ -73,7 +73,14 @@ async fn hints_about_a_cluster() {
 #[tokio::test(flavor = "multi_thread")]
 async fn hints_about_machine_pools() {
     let shell = Shell::start().await;
-    shell.write_pools(2, "jammy");
+    // MAAS cannot shut down the machines of this resource pool gracefully.
+    let write_pools = |size: u32| {
+        let machines = "{resource_pool: pool-a, min_cpu: 2}";
+        let pool =
+            format!("{{name: web, size: {size}, image: ubuntu/jammy, machines: {machines}}}");
+        shell.write("pools.yaml", &format!("name: lab\npools: [{pool}]\n"));
+    };
+    write_pools(2);
     let report = hinted_command(&shell.fail("apply pools.yaml -o html").await);
     shell
         .succeed(&format!(
@@ -89,16 +96,16 @@ async fn hints_about_machine_pools() {
         shell
             .succeed(&format!("{restart} {allow}"))
             .await
-            .contains("serviced 2 machines")
+            .contains("lab: serviced node")
     );
 
     shell.succeed("pools pause lab").await;
     let resume = hinted_command(&shell.succeed("status lab").await);
     let error = shell.fail("apply pools.yaml --yes").await;
-    assert!(resume.starts_with(&hinted_command(&error)), "{error}");
+    assert_eq!(resume, hinted_command(&error), "{error}");
     shell.succeed(&resume).await;
 
-    shell.write_pools(1, "jammy");
+    write_pools(1);
     let error = shell.fail("apply pools.yaml --yes --max-lost 0").await;
     assert_eq!(error.matches("[TOO_MANY_LOST]").count(), 1, "{error}");
     shell

@@ -185,9 +185,9 @@ fn locked_unhealthy_node_does_not_make_a_draining_node_count_as_missing() {
         unhealthy(&mut w, id);
     }
     drains(&mut w, "c", "w-1", DrainState::Running);
-    assert_eq!(does(&w), ["c/w/w-11/allocate"]);
+    assert_eq!(does(&w), ["c/w/w-1/release", "c/w/w-11/allocate"]);
     node_of(&mut w, "c", "w-2").maintenance = Maintenance::Locked;
-    assert_eq!(does(&w), [""; 0], "I-A2");
+    assert_eq!(does(&w), ["c/w/w-1/release"], "I-A2");
 }
 
 #[test]

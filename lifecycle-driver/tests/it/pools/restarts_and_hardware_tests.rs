@@ -753,8 +753,8 @@ async fn machine_that_cannot_be_restarted_is_skipped_by_following_the_hint() {
     let file = storage_pool(2, "a: 1");
     driver.apply(&file).await.unwrap();
     let members = allocated_machines(&client).await;
-    let broken = client.machine(&members[0].system_id);
-    broken.mark_broken(Some("fan")).await.unwrap();
+    let rescued = client.machine(&members[0].system_id);
+    rescued.rescue_mode().await.unwrap();
     let mut options = ServiceOptions::new();
     let error = driver
         .service(&file, &options)

@@ -448,7 +448,12 @@ impl<'a> Change<'a> {
             let special = self.storage.places.contains(&place).then_some("memory");
             if let Some(other) = places.insert(place.clone(), name).or(special) {
                 let is_silent = !self.described.contains_key(other);
-                let hint = if is_silent && special.is_none() {
+                let hint = if let Some((disk, _)) = other.split_once("-part").filter(|_| is_silent)
+                {
+                    format!(
+                        "add \"{disk}\" to the description with the partitions that it should have"
+                    )
+                } else if is_silent && special.is_none() {
                     format!(
                         "add \"{other}\" to the description with a different mount point, or list it in `remove`"
                     )

@@ -41,7 +41,7 @@ async fn deletion_fails_until_a_stuck_machine_is_released() {
     let (lab, _, name) = start_with_stuck_machine().await;
     let error = lab.driver.delete("lab").await.unwrap_err();
     assert!(
-        error.code() == "E_STUCK" && error.message().contains(&name),
+        error.code() == "E_STUCK" && error.to_string().contains(&name),
         "{error}"
     );
     lab.testbed.region().lose_power_controller(&name, false);

@@ -203,7 +203,7 @@ async fn a_cluster_is_created_rolled_and_deleted_and_nothing_is_left() {
         (status, code.as_str()),
         (500, "ClusterForceDeleteNotAllowed")
     );
-    assert!(message.ends_with("in 15:00"), "{message}");
+    assert!(message.ends_with("in 15m"), "{message}");
     console.done(Method::DELETE, &path, None).await;
     clock.resume();
     console
