@@ -5,6 +5,7 @@ mod prompts;
 use std::io::IsTerminal;
 use std::path::Path;
 
+use lifecycle_driver::DeletionPreview;
 use lifecycle_driver::any::AnyDriver;
 use lifecycle_driver::document::write;
 use palette_client::Gateway;
@@ -13,10 +14,12 @@ use serde_json::json;
 
 use crate::args::GatewayCommand;
 use crate::commands::init::write_new_file;
+use crate::commands::plan::set_target;
 use crate::context::driver_selection::BackendArgs;
-use crate::context::target_endpoints::TargetEndpoints;
 use crate::invocation::{ExitReason, Invocation};
 use crate::output::document_results::is_human_readable_format;
+use crate::output::plan_text::log_plan;
+use crate::output::plans::shows_all;
 use crate::output::progress::run_with_progress;
 use crate::output::prompt_for_confirmation;
 use crate::output::watch::{WatchLine, watch_list_until_stdout_closes};
@@ -42,11 +45,20 @@ pub(crate) async fn delete_gateway(
     let config = invocation.resolve_api_config()?;
     let driver = config.palette_driver()?;
     let name = &resolve_gateway_name(&config.palette_client()?, name).await?;
-    let mut endpoints = TargetEndpoints::default();
-    let any_driver = AnyDriver::Clusters(Box::new(driver.clone()));
-    endpoints.add_driver_endpoints(invocation, &BackendArgs::default(), &any_driver, None)?;
-    log!("{}", endpoints.format_heading("Gateway", name));
-    log!("");
+    // If the preview fails or is blocked, the deletion itself reports why.
+    let preview = driver.preview_delete_gateway(name).await.ok();
+    if let Some(preview) = preview.filter(DeletionPreview::feasible) {
+        let mut view = preview.view(shows_all(invocation));
+        let any_driver = AnyDriver::Clusters(Box::new(driver.clone()));
+        set_target(
+            &mut view,
+            invocation,
+            &BackendArgs::default(),
+            &any_driver,
+            None,
+        )?;
+        log_plan(&view);
+    }
     if !yes {
         let prompt = format!("Delete gateway \"{name}\" and release its machines?");
         prompt_for_confirmation(&prompt).await?;

@@ -55,7 +55,10 @@ async fn the_specification_is_enforced() {
         .refused(Method::GET, "/v1/cloudaccounts/maas?limt=3", None)
         .await;
     assert_eq!(status, 422);
-    assert!(message.contains("unknown query parameter 'limt'"), "{message}");
+    assert!(
+        message.contains("unknown query parameter 'limt'"),
+        "{message}"
+    );
     let (_, _, message) = console
         .refused(Method::GET, "/v1/cloudaccounts/maas?limit=many", None)
         .await;
