@@ -49,8 +49,8 @@ fn names(error: &Error, part: &str) -> Vec<String> {
 /// Returns the evidence of why no machine matches.
 fn reason(error: &maas_client::Error) -> String {
     let mut evidence = error.evidence().iter();
-    let reason = evidence.find(|it| it.label == "reason");
-    reason.unwrap().value.clone()
+    let reason = evidence.find(|(label, _)| label == "reason");
+    reason.unwrap().1.to_string()
 }
 
 #[tokio::test]

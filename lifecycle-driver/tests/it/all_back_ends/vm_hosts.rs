@@ -180,7 +180,7 @@ async fn update_that_would_release_a_vm_host_with_guests_is_rejected() {
     apply(&fixture, &guests).await;
     let of_guests = |problems: &[Problem]| {
         let found = problems.iter().find(|it| it.code == "E_VM_HOST_IN_USE");
-        found.map(|problem| problem.to_string())
+        found.map(ToString::to_string)
     };
 
     let (mut smaller, mut without) = (hosts.clone(), hosts.clone());
