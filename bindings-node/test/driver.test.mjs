@@ -51,7 +51,7 @@ describe('documents', () => {
     await assert.rejects(driver.update(document, { aprove: true }), /aprove/);
     await assert.rejects(driver.update({ ...document, workers: undefined }), /\/workers is undefined/);
     await assert.rejects(driver.guideGateway(), /`ask` must be a function/);
-    await assert.rejects(driver.delete(''), /name of a cluster/);
+    await assert.rejects(driver.delete(''), /expected a cluster name/);
     await assert.rejects(driver.forceDelete('x'), /`reason` is missing/);
     assert.throws(() => new ClusterDocument('cluster.yaml'), /ClusterDocument\.read/);
     assert.equal(document.workers[0].rolling_update, 'expand_first', 'what goes without saying is there if it was written');

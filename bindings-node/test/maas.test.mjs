@@ -134,7 +134,7 @@ describe('against a testbed', () => {
 describe('bad input and servers that misbehave', () => {
   test('each malformed key or URL says what is wrong and never repeats the key', () => {
     for (const [options, part] of [
-      [{ url: 'http://h/MAAS', apiKey: 'one:part-secret' }, 'three'],
+      [{ url: 'http://h/MAAS', apiKey: 'one:part-secret' }, '2 parts instead of 3'],
       [{ url: 'http://h/MAAS', apiKey: 'a::part-secret' }, 'empty'],
       [{ url: 'maas', apiKey: KEY }, 'URL'],
       [{ url: 'http://h/MAAS', apiKey: KEY, timeout: 5 }, 'timeout'],

@@ -14,15 +14,15 @@ describe('objects in the place of their keys', () => {
   after(() => bed.stop());
 
   for (const [name, run, said] of [
-    ['a pool for a zone', async (c) => c.zones.delete((await c.resourcePools.list())[0]), '`zone` is a ResourcePool: a Zone is expected'],
-    ["a machine's pool for a zone", (c) => c.zones.delete(machine.pool), '`zone` is a ResourcePool: a Zone is expected'],
-    ['a zone for a boot source', (c) => c.bootSources.delete(machine.zone), '`boot_source` is a Zone: a BootSource is expected'],
-    ['a pool among zones', (c) => c.machines.list({ zone: [machine.zone, machine.pool] }), '`zone[1]` is a ResourcePool: a Zone is expected'],
-    ['a device for a machine', async (c) => c.machine((await c.devices.list())[0]), '`system_id` is a Device: a Machine is expected'],
-    ['a zone for a fabric', async (c) => c.vlans(machine.zone).list(), '`fabric` is a Zone: a Fabric is expected'],
+    ['a pool for a zone', async (c) => c.zones.delete((await c.resourcePools.list())[0]), '`zone` is a ResourcePool; expected a Zone'],
+    ["a machine's pool for a zone", (c) => c.zones.delete(machine.pool), '`zone` is a ResourcePool; expected a Zone'],
+    ['a zone for a boot source', (c) => c.bootSources.delete(machine.zone), '`boot_source` is a Zone; expected a BootSource'],
+    ['a pool among zones', (c) => c.machines.list({ zone: [machine.zone, machine.pool] }), '`zone[1]` is a ResourcePool; expected a Zone'],
+    ['a device for a machine', async (c) => c.machine((await c.devices.list())[0]), '`system_id` is a Device; expected a Machine'],
+    ['a zone for a fabric', async (c) => c.vlans(machine.zone).list(), '`fabric` is a Zone; expected a Fabric'],
     ['a VLAN for a subnet within a description', async (c) => c.machine(machine).plan({
       interfaces: [{ name: 'eth0', links: [{ mode: 'auto', subnet: (await c.subnets.list())[0].vlan }] }],
-    }), '`interfaces[0].links[0].subnet` is a Vlan: a Subnet is expected'],
+    }), '`interfaces[0].links[0].subnet` is a Vlan; expected a Subnet'],
   ]) {
     test(`${name} is refused`, async () => {
       await assert.rejects(run(client), (error) => {

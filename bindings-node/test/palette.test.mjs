@@ -100,7 +100,7 @@ describe('against the simulated Palette', () => {
   });
 
   test('bad input says what is wrong', async () => {
-    await assert.rejects(client.clusters.create({ name: 'c' }), { name: 'InvalidInputError', message: /`cloud_account_uid` is missing/ });
+    await assert.rejects(client.clusters.create({ name: 'c' }), { name: 'InvalidInputError', message: /`cloud_account_uid` is required/ });
     await assert.rejects(client.clusters.create({ nmae: 'c', cloud_account_uid: 'a', domain: 'd' }), { name: 'InvalidInputError' });
     assert.throws(() => new palette.Client({ url: bed.paletteUrl, apiKey: 'k', projct: 'x' }), { message: /did you mean `project`/ });
     await assert.rejects(new palette.Client(bed.paletteUrl, 'wrong').whoami(), { code: 'UNAUTHORIZED' });

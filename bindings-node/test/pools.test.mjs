@@ -75,7 +75,7 @@ test('an unhealthy machine is repaired', async (t) => {
   assert.deepEqual((await driver.previewRepair(allowing())).machines.map(({ name, next }) => [name, next]), [[first, 'restart']]);
   assert.deepEqual((await driver.repair(allowing())).machines, [first]);
   assert.equal((await driver.previewRepair(document(), { machines: [first] })).machines[0].next, 'restart');
-  await assert.rejects(driver.repair(document(), { machines: ['node99'] }), /has no machine node99/);
+  await assert.rejects(driver.repair(document(), { machines: ['node99'] }), /machine node99 is not in "lab"/);
   await driver.delete('lab');
 });
 

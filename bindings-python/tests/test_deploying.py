@@ -32,7 +32,7 @@ def test_data_that_cloud_init_would_skip_is_warned_of(client: maas.Client) -> No
     text = "#cloud-config\npackages: [htop]\n"
     for data, said in [
         (base64.b64encode(text.encode()).decode(), "already base64-encoded"),
-        ("packages: [htop]\n", "first line"),
+        ("packages: [htop]\n", "no recognized header"),
         ("ci.yaml", "looks like a file name"),
         (text + "users:\n\t- ops\n", "line 4.*a tab"),
     ]:

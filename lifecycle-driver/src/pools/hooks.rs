@@ -13,8 +13,8 @@ use serde::Serialize;
 use tokio::sync::{mpsc, oneshot};
 
 use super::error_codes::HOOK_FAILED;
-use super::snapshot::machine_label;
 use crate::reconcile::Reporter;
+use crate::status::machine_label;
 use crate::{Event, NodeSeen, Operation, Problem};
 
 /// The delay after a hook's first failure. It doubles with each further failure.

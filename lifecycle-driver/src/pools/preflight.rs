@@ -5,12 +5,12 @@ use std::collections::BTreeSet;
 
 use lifecycle_core::Erase;
 use lifecycle_core::spec::{MachinePool, PoolsDocument};
-use sdk_transport::{Error, ErrorKind, Suggestion, message};
+use sdk_transport::{Error, ErrorKind};
 
 use super::context::Context;
 use super::desired_state::PoolsFile;
 use super::error_codes::{NOT_MENTIONED, NOT_SERVICED};
-use super::execute::hardware_tests::{list_test_scripts, unknown_test_names};
+use super::execute::hardware_tests::{list_test_scripts, unknown_test_error, unknown_test_names};
 use super::observe::read_snapshot;
 use super::rolling_restart::preflight::check_repair_tests;
 use super::size_overrides::load_size_overrides;
@@ -218,13 +218,6 @@ async fn check_test_scripts(ctx: &Context, document: &PoolsDocument) -> Result<(
         }
     }
     Ok(())
-}
-
-pub(super) fn unknown_test_error(test: &str) -> Error {
-    let message = format!("test script or tag \"{test}\" not found in MAAS");
-    let list = Suggestion::call_on("scripts", "list");
-    Error::refused(NOT_SERVICED, message)
-        .with_hint(message!["list the available scripts with ", list])
 }
 
 pub(super) async fn check_not_paused_by_tag(ctx: &Context, name: &str) -> Result<(), Error> {

@@ -12,11 +12,12 @@ use super::context::Context;
 use super::desired_state::DesiredState;
 use super::hooks::{Hook, HookRuns};
 use super::observe::Tick;
-use super::snapshot::{Snapshot, TimeoutAction, Unready, machine_label};
+use super::snapshot::{Snapshot, TimeoutAction, Unready};
 use super::store::annotations::JOINED;
 use super::store::ownership::is_running;
 use super::store::reload_if_owned;
 use crate::NodeSeen;
+use crate::status::machine_label;
 
 const PORT_TIMEOUT: Duration = Duration::from_secs(5);
 

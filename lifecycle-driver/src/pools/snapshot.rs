@@ -24,6 +24,7 @@ use super::store::ownership::{
 };
 use crate::cluster_worker_access::ManagedWorkers;
 use crate::inventory::convert_machine_status;
+use crate::status::machine_label;
 use crate::status::repairs::{last_stored_health_check_failure, repair_incident, repair_status};
 use crate::{Look, MachineSeen, NodeSeen, Problem, inventory};
 
@@ -517,14 +518,6 @@ impl Retiring {
             NodeStatus::Broken | NodeStatus::New => Retirement::Finished,
             _ => Retirement::NotReleased,
         }
-    }
-}
-
-/// Returns the subject of a progress line, such as `node03 (storage)`. `pool` is empty if it is unknown.
-pub(super) fn machine_label(hostname: &str, pool: &str) -> String {
-    match pool {
-        "" => hostname.to_owned(),
-        _ => format!("{hostname} ({pool})"),
     }
 }
 

@@ -290,6 +290,14 @@ impl MachineSeen {
     }
 }
 
+/// Returns the subject of a progress line, such as `node03 (storage)`. `pool` is empty if it is unknown.
+pub(crate) fn machine_label(hostname: &str, pool: &str) -> String {
+    match pool {
+        "" => hostname.to_owned(),
+        _ => format!("{hostname} ({pool})"),
+    }
+}
+
 pub(crate) fn count<T>(items: impl Iterator<Item = T>) -> u32 {
     u32::try_from(items.count()).unwrap_or(u32::MAX)
 }

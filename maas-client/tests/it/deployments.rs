@@ -421,8 +421,8 @@ async fn a_deployment_can_wait_for_a_machine_to_be_released() {
     let began = testbed.clock().now();
     let missing = machines.deploy_any(&among(["node99"]), &patient).await;
     assert_eq!(
-        missing.unwrap_err().hint(),
-        Some("no machine matches `hostname`")
+        reason(&missing.unwrap_err()),
+        "no machine matches `hostname`"
     );
     assert!(testbed.clock().now().duration_since(began).as_secs() < 600);
     testbed.clock().set_speed(1000.0).unwrap();

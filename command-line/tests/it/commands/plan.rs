@@ -40,8 +40,14 @@ async fn plan_for_many_machines_is_summarized() {
     assert_eq!((machines.len(), &planned["in_use"]), (SIZE, &SIZE.into()));
     let (_, whole, _) = palette_maas(&["plan", "pools.yaml", "-o", "wide"]).await;
     for machine in machines {
-        let released = format!("release {}\n", machine.as_str().unwrap());
-        assert!(whole.contains(&released), "{released}: {whole}");
+        let released = format!("release {}", machine.as_str().unwrap());
+        let mut steps = whole
+            .lines()
+            .map(|it| it.trim_end_matches(" to redeploy it"));
+        assert!(
+            steps.any(|it| it.ends_with(&released)),
+            "{released}: {whole}"
+        );
     }
     // `apply` prints the same summary before its prompt.
     let (code, _, err) = palette_maas(&["apply", "pools.yaml"]).await;

@@ -6,13 +6,13 @@ use maas_client::{
     Machine, NodeStatus, ResultType, Script, ScriptFilter, ScriptResultFilter, ScriptSet,
     ScriptStatus, ScriptType, TestOptions,
 };
-use sdk_transport::{Error, ErrorKind, WaitOptions};
+use sdk_transport::{Error, ErrorKind, Suggestion, WaitOptions, message};
 
 use crate::Problem;
 use crate::plan::render::plan_has_action;
 use crate::pools::context::Context;
 use crate::pools::desired_state::Template;
-use crate::pools::error_codes::TESTED_FIRST;
+use crate::pools::error_codes::{NOT_SERVICED, TESTED_FIRST};
 use crate::pools::guarded_requests::Guard;
 use crate::pools::observe::Tick;
 use crate::pools::store::annotations::{STARTED, TESTED, parse_timestamp};
@@ -96,6 +96,13 @@ pub(crate) fn unknown_test_names<'t>(
 ) -> impl Iterator<Item = &'t String> {
     let is_known = |test: &str| scripts.iter().any(|script| has_name_or_tag(script, test));
     tests.iter().filter(move |test| !is_known(test))
+}
+
+pub(crate) fn unknown_test_error(test: &str) -> Error {
+    let message = format!("test script or tag \"{test}\" not found in MAAS");
+    let list = Suggestion::call_on("scripts", "list");
+    Error::refused(NOT_SERVICED, message)
+        .with_hint(message!["list the available scripts with ", list])
 }
 
 pub(crate) async fn list_test_scripts(

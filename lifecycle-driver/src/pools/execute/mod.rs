@@ -25,7 +25,6 @@ use super::same_machine::preserved_disks::{
     check_disks_unregistered, restore_disks_in_maas, unregister_preserved_disks,
 };
 use super::same_machine::{add_to_pool_tag, check_disks_identifiable};
-use super::snapshot::machine_label;
 use super::store::annotations::{
     BROKEN, COMPLETE, CREATED, DeployComment, ERASE, JOINED, NEW, NODE_ANNOTATION, NOTHING_KEPT,
     REMOVED, REVISION, SAVED_PLAN_ID, STARTED, TESTED, WORKER, agent_name,
@@ -34,6 +33,7 @@ use super::store::lease::is_leased_by_other;
 use super::store::ownership::node_name;
 use super::store::{annotate_if_owned, reload_if_owned, remove_annotations};
 use crate::Problem;
+use crate::status::machine_label;
 
 pub(super) struct Executor<'a> {
     tick: Tick<'a>,

@@ -27,9 +27,9 @@ use crate::pools::rolling_restart::job::{
     call_hook_if_machine_owned, request_shutdown, set_node_cordon_for_restart,
 };
 use crate::pools::same_machine::{add_to_pool_tag, remove_from_pool_tag};
-use crate::pools::snapshot::machine_label;
 use crate::pools::store::annotations::encode_event_comment;
 use crate::reconcile::{Reporter, is_transient};
+use crate::status::machine_label;
 
 /// The agent name under which a replaced machine is allocated until it is marked Broken.
 const RETIREMENT_AGENT: &str = "palette-maas-repair";

@@ -15,7 +15,7 @@ use crate::Problem;
 use crate::pools::context::ReportOnce;
 use crate::pools::error_codes::{NOT_SERVICED, STUCK};
 use crate::pools::observe::Tick;
-use crate::pools::snapshot::machine_label;
+use crate::status::machine_label;
 
 /// The reason for a replacement must fit into the text that MAAS stores.
 const MAX_REASON_CHARS: usize = 200;

@@ -17,13 +17,13 @@ use crate::pools::context::Context;
 use crate::pools::desired_state::DesiredState;
 use crate::pools::error_codes::{LEFT_ALONE, NOT_SERVICED, POWER_CUT, REPLACED};
 use crate::pools::execute::hardware_tests::{
-    is_test_passed_or_skipped, list_test_scripts, test_results, unknown_test_names,
+    is_test_passed_or_skipped, list_test_scripts, test_results, unknown_test_error,
+    unknown_test_names,
 };
 use crate::pools::guarded_requests::add_members_to_saved_plan;
 use crate::pools::hooks::Hook;
 use crate::pools::nodes::drain::{drain_permission_warnings, unmanaged_pods_warning};
 use crate::pools::observe::read_snapshot_with_nodes;
-use crate::pools::preflight::unknown_test_error;
 use crate::pools::snapshot::Snapshot;
 use crate::pools::store::ownership::is_running;
 use crate::problem::problems_to_error;
