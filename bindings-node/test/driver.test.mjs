@@ -187,11 +187,11 @@ describe('on a testbed', () => {
   });
 
   test('events and result can be awaited together, and the next call takes up what was left', async () => {
-    const left = driver.create(document);
-    for await (const event of left) if (event.kind === 'created' && event.resource.kind === 'cluster') break;
-    // On a busy computer a faster one would pass over most of what happens.
+    // On a busy computer, a faster clock would finish the creation before the second call starts.
     const slowly = (speed) => fetch(`${bed.paletteUrl}/_testbed/clock`, { method: 'PUT', body: JSON.stringify({ speed }) });
     await slowly(600);
+    const left = driver.create(document);
+    for await (const event of left) if (event.kind === 'created' && event.resource.kind === 'cluster') break;
     const again = driver.update(document);
     const watching = (async () => {
       let events = 0;

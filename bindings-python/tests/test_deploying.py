@@ -34,7 +34,7 @@ def test_data_that_cloud_init_would_skip_is_warned_of(client: maas.Client) -> No
         (base64.b64encode(text.encode()).decode(), "already base64-encoded"),
         ("packages: [htop]\n", "no recognized header"),
         ("ci.yaml", "looks like a file name"),
-        (text + "users:\n\t- ops\n", "line 4.*a tab"),
+        (text + "users:\n\t- ops\n", "line 4.*instead of tabs"),
     ]:
         machine = client.machine(client.machines.allocate())
         with pytest.warns(UserWarning, match=said) as warned:

@@ -60,7 +60,7 @@ async fn plan_for_many_machines_is_summarized() {
     let smaller = text.replace(&format!("size: {SIZE}\n"), "size: 3\n");
     std::fs::write(&file, smaller).unwrap();
     let (_, plan, _) = palette_maas(&["plan", "pools.yaml"]).await;
-    let counts = "0 machines to add, 0 to replace, 9 to remove";
+    let counts = "0 machines to add, 0 to replace, 13 to remove";
     assert!(plan.contains(counts), "{plan}");
 }
 

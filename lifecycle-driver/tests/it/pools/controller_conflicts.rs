@@ -282,7 +282,10 @@ async fn apply_fails_when_the_pools_are_deleted_concurrently() {
     let (other, _) = driver_and_client(&testbed);
     let mut rollout = driver.apply(&storage_pool(3, "a: 2"));
     find_event(&mut rollout, ": releasing").await.unwrap();
-    let (deleted, rollout) = tokio::join!(other.delete("lab"), rollout.finish());
+    // The rollout waits until it is polled again, so it cannot finish before the deletion has begun.
+    let mut deletion = other.delete("lab");
+    find_event(&mut deletion, ": releasing").await.unwrap();
+    let (deleted, rollout) = tokio::join!(deletion.finish(), rollout.finish());
     let error = rollout.unwrap_err();
     assert_eq!(error.code(), "E_OTHER_DOCUMENT", "{error}");
     deleted.unwrap();
