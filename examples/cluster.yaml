@@ -22,6 +22,13 @@ cluster_profile:
         pack:
           podCIDR: "10.244.0.0/16"
           serviceClusterIpRange: "10.96.0.0/12"
+  # secret_variables: {registry_token: {env: REGISTRY_TOKEN, version: 1}}
+
+# Add-on profiles to attach and configure. `scope` chooses between a project's and a tenant's profile of one name.
+# A secret variable comes from the environment. To send a new value, change its `version`.
+# addon_profiles:
+#   - {name: metallb, version: 1.4.0, scope: tenant, variables: {addresses: 10.10.0.200-10.10.0.220}}
+#   - {name: monitoring, variables: {grafana_password: {env: GRAFANA_PASSWORD, version: 2}}}
 
 # Palette reaches MAAS through this cloud account and its Private Cloud Gateway.
 # If the account does not exist, `apply` validates the MAAS credentials and creates it.

@@ -29,6 +29,7 @@ export type {
 } from './lifecycle-types.js';
 /** The types of the fields in a document. */
 export type {
+  AddonProfile, ProfileScope, SecretVariable,
   BackupPolicy, CloudAccount, ClusterProfile, ControlPlaneDocument, Features, ImageRegistry, MaasAccess, MachineRequirements, NetworkDocument, NodeSeen, OsPatching, PackOverride,
   PaletteAccess, Proxy, Scan, ScanPolicy, SecretSource, Strategy, Taint, WorkerPoolDocument,
 } from './lifecycle-types.js';
@@ -302,12 +303,12 @@ export function checked(options: OperationLimits | null | undefined, known = ['s
 }
 
 /** Builds an operation's request, separating the limits from the operation's own options. */
-function withLimits(document: object, own: object, options?: OperationOptions): Wanted {
+function withLimits(document: object, own: object, options?: OperationOptions, extra: unknown[] = []): Wanted {
   if ('plan' in optionsOf(own)) throw invalidInput('unknown option `plan`', 'pass an approved preview as `agreed`');
   const limits: Record<string, unknown> = {};
   const others: Record<string, unknown> = {};
   for (const [name, value] of Object.entries({ ...optionsOf(own), ...optionsOf(options) })) (APPLY_LIMITS.includes(name) ? limits : others)[name] = value;
-  return { given: [written(document), others], options: limits, known: APPLY_LIMITS };
+  return { given: [written(document), others, ...extra], options: limits, known: APPLY_LIMITS };
 }
 
 /** Thrown when an operation is stopped by its signal or by {@link Operation.stop}. `cause` is the signal's reason. */
@@ -606,6 +607,15 @@ export interface ApplyOptions extends UpdateOptions {
   wait_for_approval?: boolean | undefined;
 }
 
+/** Options for {@link Driver.apply} with a gateway document. */
+export interface GatewayApplyOptions extends ApplyOptions {
+  /**
+   * Path for the manifest that registers a new gateway, as in {@link Driver.installGateway}. Default:
+   * `gateway-manifest.yaml`.
+   */
+  manifest?: string | undefined;
+}
+
 /** Options for {@link Driver.update}. */
 export interface UpdateOptions extends ApplyLimits {
   /**
@@ -715,10 +725,10 @@ export class Driver {
   /**
    * Returns the plan for {@link Driver.apply}, without changing anything.
    *
-   * Works for new and existing clusters. The result shows which nodes would be replaced and whether that needs
+   * Accepts a cluster or gateway document. The result shows which nodes would be replaced and whether that needs
    * approval. `blockers` lists the problems that would prevent the operation.
    */
-  async preview(document: ClusterFields, options?: OperationOptions): Promise<ClusterPreview> {
+  async preview(document: ClusterFields | GatewayFields, options?: OperationOptions): Promise<ClusterPreview> {
     return this.#ask('preview', 'ClusterPreview', written(document), options);
   }
 
@@ -757,6 +767,11 @@ export class Driver {
   }
 
   /**
+   * Installs a gateway, or updates it to match the document. An update can grow the gateway from one node to three.
+   * Replacing the gateway's nodes requires `approve_repave`.
+   */
+  apply(document: GatewayFields, apply?: GatewayApplyOptions, options?: OperationOptions): Operation<InstalledGateway>;
+  /**
    * Creates or updates the cluster to match the document, or resumes an interrupted run.
    *
    * The call is idempotent: completed steps are not repeated. To apply only the changes that you have reviewed, pass
@@ -768,8 +783,16 @@ export class Driver {
    * await driver.apply(document, { agreed: preview });
    * ```
    */
-  apply(document: ClusterFields, apply: ApplyOptions = {}, options?: OperationOptions): Operation<AppliedCluster> {
-    return new Operation(this.#native, 'apply', 'AppliedCluster', () => withLimits(document, apply, options));
+  apply(document: ClusterFields, apply?: ApplyOptions, options?: OperationOptions): Operation<AppliedCluster>;
+  apply(document: ClusterFields | GatewayFields, apply: GatewayApplyOptions = {}, options?: OperationOptions): Operation<AppliedCluster> | Operation<InstalledGateway> {
+    if (!Object.hasOwn(Object(document), 'machines')) {
+      return new Operation<AppliedCluster>(this.#native, 'apply', 'AppliedCluster', () => withLimits(document, apply, options));
+    }
+    return new Operation<InstalledGateway>(this.#native, 'apply', 'InstalledGateway', () => {
+      const { manifest, ...others } = optionsOf(apply);
+      if (manifest !== undefined && typeof manifest !== 'string') throw invalidInput('`manifest` must be a file path, as a string');
+      return withLimits(document, others, options, [manifest ?? null]);
+    });
   }
 
   /** Creates the cluster and waits until it is running and healthy, with all nodes ready. */
@@ -925,6 +948,9 @@ export class Driver {
   /**
    * Installs a private cloud gateway and waits until it is ready, which takes about 40 minutes. Repeat the call to
    * resume an interrupted installation.
+   *
+   * If the document has changed, this call replaces the nodes of a running gateway **without approval**. Use
+   * {@link Driver.apply} to require `approve_repave`.
    *
    * `manifest` is the path to write the installer manifest to. The file contains secrets. When you receive the
    * `apply_manifest` event, apply the file to a small cluster that can reach Palette and MAAS. A cluster from `kind

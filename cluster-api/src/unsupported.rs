@@ -76,6 +76,13 @@ fn check_palette_fields(document: &ClusterDocument, findings: &mut Vec<Finding>)
             "list the manifests of your CNI and storage plugins in `addons`",
         ));
     }
+    if !document.addon_profiles.is_empty() {
+        let message =
+            "`addon_profiles` is not supported: Cluster API does not install Palette packs";
+        let hint =
+            "remove `addon_profiles`, and list the add-ons' Kubernetes manifests in `addons`";
+        findings.push(Finding::new(Code::Unsupported, "/addon_profiles", message).hint(hint));
+    }
     if document.cloud_account.is_some() {
         findings.push(ignored_field(
             "/cloud_account",

@@ -148,6 +148,7 @@ pub(crate) async fn leftover_dns_names(
     maas: &maas_client::Client,
     cluster: &str,
     hosts: &[String],
+    nodes: &[crate::NodeSeen],
     report: &Reporter,
 ) -> Vec<Leftover> {
     let names = match maas.dns_resources().list(&Default::default()).await {
@@ -160,8 +161,13 @@ pub(crate) async fn leftover_dns_names(
             return Vec::new();
         }
     };
+    // A name that points to other machines belongs to another cluster with the same name.
+    let is_node = |ip: &String| nodes.iter().any(|node| node.addresses.contains(ip));
     let is_leftover = |name: &&DnsResource| match hosts {
-        [] => name.ip_addresses.is_empty() && is_api_server_dns_name(&name.fqdn, cluster),
+        [] => {
+            name.ip_addresses.iter().flat_map(|it| &it.ip).all(is_node)
+                && is_api_server_dns_name(&name.fqdn, cluster)
+        }
         hosts => hosts.contains(&name.fqdn),
     };
     let names = names.iter().filter(is_leftover);

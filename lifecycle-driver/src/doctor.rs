@@ -3,10 +3,12 @@
 use std::collections::BTreeSet;
 use std::time::{Duration, Instant};
 
+use palette_client::{ClusterHandle, ClusterProfileFilter, MASK};
 use sdk_transport::definition::{Answer, Api, CallArgs, Type, find, invoke};
 use sdk_transport::{Error, ErrorKind};
 use serde_json::{Map, Value, json};
 
+use crate::palette::fetch_cluster_manifests;
 use crate::problem::none_if_not_found;
 
 /// The oldest MAAS version that this package was tested with.
@@ -254,6 +256,7 @@ async fn probe_cluster_endpoints(palette: &palette_client::Client, uid: &Value, 
         "backups",
         "scan_schedule",
         "events",
+        "notifications",
     ] {
         let call = format!("ClusterHandle.{part}");
         calls.probe(palette, &call, key()).await;
@@ -261,6 +264,7 @@ async fn probe_cluster_endpoints(palette: &palette_client::Client, uid: &Value, 
     let handle = palette.cluster(uid.as_str().unwrap_or_default());
     let repave = async { none_if_not_found(handle.repave().await) };
     calls.make("cluster.repave", repave).await;
+    check_profile_assumptions(palette, &handle, calls).await;
     let cluster = cluster.unwrap_or_default();
     let Some(config) = cluster["spec"]["cloud_config_ref"]["uid"].as_str() else {
         return;
@@ -272,4 +276,97 @@ async fn probe_cluster_endpoints(palette: &palette_client::Client, uid: &Value, 
         let key = json!({ "cloud_config_uid": config, "pool": pool["name"] });
         calls.probe(palette, "NodePoolHandle.machines", key).await;
     }
+}
+
+/// Checks the assumptions about profiles in `docs/simulation.md` that need no write.
+async fn check_profile_assumptions(
+    palette: &palette_client::Client,
+    handle: &ClusterHandle,
+    calls: &mut Calls,
+) {
+    // A failure of this call is already recorded.
+    let Ok(cluster) = handle.get().await else {
+        return;
+    };
+    let require = |holds: bool, message: &str| match holds {
+        true => Ok(()),
+        false => Err(Error::decode(message.to_owned())),
+    };
+    let profiles = &cluster.spec.profiles;
+    let packs: Vec<_> = profiles.iter().flat_map(|profile| &profile.packs).collect();
+    let scopes = async {
+        let listed = palette
+            .cluster_profiles()
+            .list(&ClusterProfileFilter::default())
+            .collect_all()
+            .await?;
+        require(
+            listed
+                .iter()
+                .all(|it| it.metadata.annotations.contains_key("scope")),
+            "a profile has no `scope` annotation",
+        )
+    };
+    calls.make("assumption.profile_scopes", scopes).await;
+    let secrets = async {
+        let mut variables = handle
+            .variables()
+            .await?
+            .into_iter()
+            .flat_map(|it| it.variables);
+        let is_masked = variables.all(|it| {
+            let may_be_unset = !it.required || !it.default_value.is_empty();
+            !it.is_sensitive || it.value == MASK || (it.value.is_empty() && may_be_unset)
+        });
+        require(
+            is_masked,
+            "a sensitive variable is not returned as ********",
+        )
+    };
+    calls.make("assumption.masked_variables", secrets).await;
+    let are_masked = packs.iter().all(|pack| has_only_masked_passwords(pack));
+    let passwords = require(
+        are_masked,
+        "a password in a pack's values is not returned as ********",
+    );
+    calls
+        .make("assumption.masked_passwords", async { passwords })
+        .await;
+    let manifests = async {
+        for pack in packs.iter().filter(|pack| !pack.manifests.is_empty()) {
+            fetch_cluster_manifests(palette, &cluster.metadata.uid, pack).await?;
+        }
+        Ok(())
+    };
+    calls.make("assumption.pack_manifests", manifests).await;
+    let is_reported = cluster
+        .status
+        .iter()
+        .flat_map(|it| &it.packs)
+        .all(|it| it.condition.is_some() && !it.profile_uid.is_empty());
+    let statuses = require(
+        is_reported,
+        "a pack's status has no condition or no profile UID",
+    );
+    calls
+        .make("assumption.pack_statuses", async { statuses })
+        .await;
+}
+
+/// Returns whether each value that the pack's schema calls a password is masked, empty or a template.
+fn has_only_masked_passwords(pack: &palette_client::Pack) -> bool {
+    let values =
+        crate::document::read_tree(&pack.values).map_or(Value::Null, |tree| tree.to_json());
+    let passwords = pack
+        .schema
+        .iter()
+        .filter(|field| field.format.contains("password"));
+    let mut passwords = passwords.filter_map(|field| {
+        field
+            .name
+            .split('.')
+            .fold(&values, |parent, key| &parent[key])
+            .as_str()
+    });
+    passwords.all(|value| value.is_empty() || value == MASK || value.contains("{{"))
 }

@@ -47,7 +47,10 @@ pub use deletion::{DeletedCluster, DeletionPreview, Leftover};
 pub use document::{ClusterFile, DocumentRef};
 pub use inventory::IN_MAINTENANCE;
 pub use inventory::vm_hosts::VM_HOST_IN_USE;
-pub use palette::{CreatedCluster, Driver, UpdateOptions, UpdatePreview, UpdatedCluster, gateway};
+pub use palette::{
+    CreatedCluster, Driver, UpdateOptions, UpdatePreview, UpdatedCluster, gateway,
+    select_pool_to_scale,
+};
 pub use plan::diff::{Change, EDITS, Edit};
 pub use plan::planned_vs_actual::{Comparison, Figures};
 pub use plan::preview::{
@@ -66,7 +69,7 @@ pub use reconcile::event::{Difference, Event, EventKind, Figure};
 pub use reconcile::operation::{Operation, Remainder};
 pub use reconcile::options::WatchOptions;
 pub use status::created_resources::{Created, Holder, Resource, ResourceKind};
-pub use status::{ConditionSeen, Look, MachineSeen, NodeSeen, RepairStatus};
+pub use status::{ConditionSeen, Look, MachineSeen, NodeSeen, RepairStatus, UnreadyPack};
 
 // Former names, which existing code may still use.
 #[doc(hidden)]

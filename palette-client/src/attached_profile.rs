@@ -139,7 +139,8 @@ impl ClusterProfileTemplate {
             registry_uid: Some(pack.registry_uid.clone()),
             layer: pack.layer.as_ref().map(ToString::to_string),
             kind: pack.kind.clone(),
-            values: Some(pack.values.clone()),
+            // Sending a mask would overwrite the password. Without values, the pack takes the profile's.
+            values: Some(pack.values.clone()).filter(|values| !crate::has_masked_value(values)),
             ..PackUpdateOptions::default()
         });
         ProfileUpdateOptions::new().uid(&self.uid).packs(packs)

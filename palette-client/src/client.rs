@@ -292,8 +292,9 @@ impl Client {
         }
     }
 
-    /// Adds a secret to those that are cut out of everything stored or printed.
-    pub(crate) fn learn(&self, secret: &Secret) {
+    /// Redacts a secret from all later errors, logs and traces of this client.
+    #[doc(hidden)]
+    pub fn redact(&self, secret: &Secret) {
         self.http.learn_secret(secret);
     }
 
@@ -471,6 +472,9 @@ impl Api for Client {
     fn is_key(key: &str, text: &str) -> bool {
         key != "uid" || is_uid(text)
     }
+
+    // Palette before 4.9.22 accepts a project that does not exist.
+    const RESOLVED_BEFORE_REQUEST: &'static [&'static str] = &["Project"];
 
     fn remembered(&self) -> &NameCache {
         &self.remembered

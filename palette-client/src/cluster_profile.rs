@@ -336,6 +336,7 @@ pub struct CopyProfileOptions {
     /// The name of the new profile.
     pub name: String,
     /// The UID of the project to clone the profile into. Default: the client's project.
+    #[of(crate::Project)]
     #[wire("target/projectUid")]
     pub project_uid: Option<String>,
     /// The scope that owns the new profile. Default: project.

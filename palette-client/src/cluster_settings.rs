@@ -312,6 +312,7 @@ impl ClusterHandle {
 
     /// Replaces the cluster's tags. Write each tag as `key:value` or `key`.
     pub async fn set_tags(&self, tags: &[String]) -> Result<(), Error> {
+        crate::check_tags(tags)?;
         let mut metadata = self.metadata().await?;
         metadata.labels = Some(labels_from_tags(tags));
         self.update_metadata(&metadata).await
@@ -395,9 +396,6 @@ impl ClusterHandle {
     ) -> Result<(), Error>;
 }
 
-/// With this begin the names of annotations that this product writes.
-const OWN_ANNOTATIONS: &str = "palette-maas/";
-
 impl ClusterHandle {
     /// Sets the `palette-maas/…` annotation with this name. Omit `text` to remove the annotation. Tags and the
     /// description are not changed.
@@ -415,8 +413,7 @@ impl ClusterHandle {
     pub(crate) async fn metadata(&self) -> Result<ClusterMetadataOptions, Error> {
         let now = self.get().await?.metadata;
         let mut annotations = now.annotations;
-        // The others are Palette's.
-        annotations.retain(|name, _| name == "description" || name.starts_with(OWN_ANNOTATIONS));
+        annotations.retain(|name, _| !COMPUTED_ANNOTATIONS.contains(&name.as_str()));
         Ok(ClusterMetadataOptions {
             name: now.name,
             labels: Some(now.labels),
@@ -425,3 +422,14 @@ impl ClusterHandle {
         })
     }
 }
+
+/// The annotations that Palette adds to each response. All others are sent back, so that an update cannot remove them.
+const COMPUTED_ANNOTATIONS: [&str; 7] = [
+    "overlordUid",
+    "ownerUid",
+    "permissions",
+    "projectUid",
+    "scope",
+    "scopeVisibility",
+    "tenantUid",
+];

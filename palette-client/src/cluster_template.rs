@@ -356,6 +356,7 @@ pub struct ClusterTemplateFilter {
     #[wire("filter/policyUid/eq")]
     pub policy_uid: Option<String>,
     /// Only templates in the project with this UID.
+    #[of(crate::Project)]
     #[wire("filter/projectUid/eq")]
     pub project_uid: Option<String>,
     /// Only cluster templates that have one of these tags.

@@ -31,8 +31,11 @@ pub struct Gateway {
 
 impl Gateway {
     /// Returns whether the gateway can accept work: it is running and is not reported as inactive or not ready.
+    ///
+    /// The built-in gateway of a self-hosted Palette always counts as running, as in Spectro Cloud's own client.
     pub fn is_running(&self) -> bool {
-        self.status.state == RUNNING && self.status.is_active && self.status.is_ready
+        self.metadata.name == "System Private Gateway"
+            || (self.status.state == RUNNING && self.status.is_active && self.status.is_ready)
     }
 
     fn in_words(&self) -> String {

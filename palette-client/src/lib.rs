@@ -257,7 +257,7 @@ pub use maintenance_policy::{
     MaintenancePolicySummaryStatus, MaintenanceWindow, MaintenanceWindowOptions, TemplateUse,
 };
 pub use metadata::{
-    Condition, GATEWAY_ANNOTATION, Metadata, MetadataOptions, Reference, TAG_VALUE,
+    Condition, GATEWAY_ANNOTATION, Metadata, MetadataOptions, Reference, TAG_VALUE, check_tags,
     labels_from_tags,
 };
 pub use namespace::{
@@ -281,10 +281,10 @@ pub use oci_registry::{
 pub use option_names::*;
 pub use organization::{LogInMethods, Organization, SsoProvider};
 pub use pack::{
-    ManifestOptions, Pack, PackDependency, PackFamily, PackFamilySpec, PackField, PackFilter,
+    MASK, ManifestOptions, Pack, PackDependency, PackFamily, PackFamilySpec, PackField, PackFilter,
     PackInRegistry, PackLayer, PackOptions, PackParameter, PackParameterChoice, PackParameters,
     PackPreset, PackReference, PackSearch, PackTag, PackTemplate, PackType, PackValues,
-    PackVersion, PackVersionFilter, PackVersions, Packs,
+    PackVersion, PackVersionFilter, PackVersions, Packs, has_masked_value,
 };
 pub use pack_registry::{
     PackRegistries, PackRegistry, PackRegistrySpec, PackRegistryStatus, PackRegistrySummary,

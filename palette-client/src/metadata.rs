@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use jiff::Timestamp;
+use sdk_transport::Error;
 use sdk_transport::definition::{model, options};
 
 /// The label value that marks a tag without a value.
@@ -124,6 +125,28 @@ impl Condition {
     pub fn is_true(&self) -> bool {
         self.status.eq_ignore_ascii_case("true")
     }
+}
+
+/// Checks that tags can be converted to labels without losing any.
+///
+/// # Errors
+/// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if two different tags have the same key.
+pub fn check_tags(tags: &[String]) -> Result<(), Error> {
+    let mut seen = BTreeMap::new();
+    for tag in tags {
+        for (key, value) in labels_from_tags([tag]) {
+            if let Some((other, other_value)) = seen.insert(key, (tag, value.clone()))
+                && other_value != value
+            {
+                let message = format!(
+                    "tags \"{other}\" and \"{tag}\" have the same key, and Palette keeps only one"
+                );
+                return Err(Error::invalid_input(message)
+                    .with_hint("remove one of the tags, or change its key"));
+            }
+        }
+    }
+    Ok(())
 }
 
 #[cfg(test)]

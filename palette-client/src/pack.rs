@@ -501,3 +501,15 @@ impl Packs {
         filter: &PackVersionFilter,
     ) -> Result<PackVersions, Error>;
 }
+
+/// The text that Palette returns in place of a password or a sensitive variable.
+pub const MASK: &str = "********";
+
+/// Returns whether a pack's YAML values contain [`MASK`] as a value. Do not send such values back to Palette.
+pub fn has_masked_value(values: &str) -> bool {
+    let lines = values
+        .lines()
+        .filter(|line| !line.trim_start().starts_with('#'));
+    let mut words = lines.flat_map(|line| line.split([' ', '"', '\'', ',', '[', ']', '}']));
+    words.any(|word| word == MASK)
+}

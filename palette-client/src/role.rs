@@ -137,6 +137,7 @@ pub struct ResourceRolesOptions {
     #[wire("filterRefs")]
     pub filter_uids: Vec<String>,
     /// The UIDs of the projects that the roles apply to.
+    #[of(crate::Project)]
     #[wire("projectUids")]
     pub project_uids: Vec<String>,
     /// The UIDs of the roles to assign for the matching resources.

@@ -166,7 +166,7 @@ impl Client {
             .token
             .filter(|token| !token.expose().is_empty())
             .ok_or_else(|| Error::decode("the login response contains no token"))?;
-        self.learn(&secret);
+        self.redact(&secret);
         Token::new(secret, self.now())
     }
 

@@ -26,7 +26,7 @@ from collections.abc import AsyncIterator, Callable, Generator, Iterator, Mappin
 from contextlib import contextmanager
 from datetime import timedelta
 from pathlib import Path
-from typing import Any, Generic, TypeVar, Union, cast
+from typing import Any, Generic, TypeVar, Union, cast, overload
 
 from . import _native, errors, lifecycle_types, maas, palette
 from ._calls import checked, decisive
@@ -37,6 +37,7 @@ from ._native import ANY, Secret
 from ._typing import Self
 from .errors import *  # noqa: F403
 from .lifecycle_types import (
+    AddonProfile,
     Agreement,
     AppliedCluster,
     BackupPolicy,
@@ -71,6 +72,7 @@ from .lifecycle_types import (
     ScanPolicy,
     SecretSourceEnv,
     SecretSourceFile,
+    SecretVariable,
     ServicePreview,
     ServicedPools,
     StrategyCustom,
@@ -84,6 +86,7 @@ from .lifecycle_types import (
 
 __all__ = [
     "BACK",
+    "AddonProfile",
     "Agreement",
     "AppliedCluster",
     "AsyncDriver",
@@ -122,6 +125,7 @@ __all__ = [
     "ScanPolicy",
     "SecretSourceEnv",
     "SecretSourceFile",
+    "SecretVariable",
     "ServicePreview",
     "ServicedPools",
     "StrategyCustom",
@@ -222,7 +226,7 @@ class GatewayDocument(_Document, lifecycle_types.GatewayDocument, of="GatewayDoc
     """The desired state of a Palette private cloud gateway (PCG), usually read from `gateway.yaml`.
 
     The document contains no secrets, only the names of the environment variables or files that hold them. Pass it to
-    `Driver.check()` or `Driver.install_gateway()`. `Driver.guide_gateway()` builds a document interactively. See
+    `Driver.check()` or `Driver.apply()`. `Driver.guide_gateway()` builds a document interactively. See
     `examples/gateway.yaml` for a commented example.
 
     ```python
@@ -599,7 +603,21 @@ class _Driver:
         driver._native = _native.Driver.cluster_api(client, cls._awaited, watch, management)
         return driver
 
-    @checked
+    @overload
+    def apply(  # type: ignore[overload-overlap]
+        self,
+        document: GatewayDocument,
+        *,
+        approve_repave: bool = False,
+        wait_for_approval: bool = False,
+        despite_blockers: bool = False,
+        agreed: Agreed = ANY,
+        max_lost: int | str = ANY,
+        timeout: float | timedelta | None = None,
+        manifest: str | os.PathLike[str] | None = None,
+    ) -> Operation[InstalledGateway]: ...
+
+    @overload
     def apply(
         self,
         document: Document,
@@ -610,8 +628,23 @@ class _Driver:
         agreed: Agreed = ANY,
         max_lost: int | str = ANY,
         timeout: float | timedelta | None = None,
-    ) -> Operation[AppliedCluster]:
-        """Creates or updates the cluster to match the document, or resumes an interrupted run.
+        manifest: str | os.PathLike[str] | None = None,
+    ) -> Operation[AppliedCluster]: ...
+
+    @checked
+    def apply(
+        self,
+        document: Document | Gateway,
+        *,
+        approve_repave: bool = False,
+        wait_for_approval: bool = False,
+        despite_blockers: bool = False,
+        agreed: Agreed = ANY,
+        max_lost: int | str = ANY,
+        timeout: float | timedelta | None = None,
+        manifest: str | os.PathLike[str] | None = None,
+    ) -> Operation[Any]:
+        """Creates or updates a cluster or gateway to match the document, or resumes an interrupted run.
 
         The call is idempotent: completed steps are not repeated. To apply only the changes that you have reviewed, pass
         the preview as `agreed`:
@@ -623,7 +656,7 @@ class _Driver:
         ```
 
         Args:
-            document: The desired state of the cluster.
+            document: The desired state of the cluster or gateway. For a gateway, the result is an `InstalledGateway`.
             approve_repave: Approve replacing nodes. Without it, a call that would replace nodes raises `RefusedError`
                 with the code `APPROVAL_NEEDED` before it changes anything; `details["replaces"]` lists the nodes.
                 Resuming an approved call needs no second approval.
@@ -637,13 +670,18 @@ class _Driver:
                 Overrides `max_lost` in the document.
             timeout: Maximum duration of this operation, in seconds. Overrides the driver's timeout. Changes that have
                 started continue after a timeout; repeat the call to resume.
+            manifest: Path for the manifest that registers a new gateway, as in `install_gateway()`. Default:
+                `gateway-manifest.yaml`.
         """
         options = {
             "approve_repave": approve_repave,
             "wait_for_approval": wait_for_approval,
             "despite_blockers": despite_blockers,
         }
-        return self._begin("apply", [_written(document), options], AppliedCluster, _limits(timeout, agreed, max_lost))
+        arguments = [_written(document), options, None if manifest is None else os.fspath(manifest)]
+        is_cluster = "control_plane" in document or "master" in document
+        result: type[Any] = AppliedCluster if is_cluster else InstalledGateway
+        return self._begin("apply", arguments, result, _limits(timeout, agreed, max_lost))
 
     @checked
     def create(self, document: Document, *, agreed: Agreed = ANY, timeout: float | timedelta | None = None) -> Operation[CreatedCluster]:
@@ -817,7 +855,8 @@ class _Driver:
     ) -> Operation[InstalledGateway]:
         """Installs a private cloud gateway and waits until it is ready, which takes about 40 minutes.
 
-        Repeat the call to resume an interrupted installation.
+        Repeat the call to resume an interrupted installation. If the document has changed, this call replaces the nodes
+        of a running gateway **without approval**. Use `apply()` to require `approve_repave`.
 
         Args:
             gateway: The desired state of the gateway.
@@ -881,10 +920,10 @@ class Driver(_Driver):
         """
         return given(Preflight, self._native.ask("preflight", _written(document)))
 
-    def preview(self, document: Document) -> ClusterPreview:
+    def preview(self, document: Document | Gateway) -> ClusterPreview:
         """Returns the plan for `apply()`, without changing anything.
 
-        Works for new and existing clusters. The result shows which nodes would be replaced and whether that needs
+        Accepts a cluster or gateway document. The result shows which nodes would be replaced and whether that needs
         approval. `blockers` lists the problems that would prevent the operation.
         """
         return given(ClusterPreview, self._native.ask("preview", _written(document)))
@@ -1024,10 +1063,10 @@ class AsyncDriver(_Driver):
         """
         return given(Preflight, await self._native.ask("preflight", _written(document)))
 
-    async def preview(self, document: Document) -> ClusterPreview:
+    async def preview(self, document: Document | Gateway) -> ClusterPreview:
         """Returns the plan for `apply()`, without changing anything.
 
-        Works for new and existing clusters. The result shows which nodes would be replaced and whether that needs
+        Accepts a cluster or gateway document. The result shows which nodes would be replaced and whether that needs
         approval. `blockers` lists the problems that would prevent the operation.
         """
         return given(ClusterPreview, await self._native.ask("preview", _written(document)))

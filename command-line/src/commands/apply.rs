@@ -31,7 +31,6 @@ use crate::output::progress::log::count_planned_replacements;
 use crate::output::progress::{LogArgs, run_with_progress_and_event_callback};
 use crate::output::{can_prompt, prompt_for_plan_approval};
 
-const DEFAULT_GATEWAY_MANIFEST: &str = "gateway-manifest.yaml";
 const CLUSTER_OPTIONS: &str = "Cluster and gateway options";
 const POOL_OPTIONS: &str = "Machine pool options";
 
@@ -153,7 +152,7 @@ async fn run_apply_jobs(
         .approve_repave(arguments.approve_repave || approval_state.approves_repave)
         .despite_blockers(arguments.despite_blockers);
     let manifest = arguments.manifest.as_deref();
-    let manifest = manifest.unwrap_or(Path::new(DEFAULT_GATEWAY_MANIFEST));
+    let manifest = manifest.unwrap_or(Path::new(lifecycle_driver::gateway::DEFAULT_MANIFEST));
     let mut applied = Vec::new();
     for (index, job) in jobs.iter().enumerate() {
         if jobs.len() > 1 {

@@ -1,16 +1,21 @@
-//! `palette-maas scale`: resizes a worker pool by describing its cluster and applying the modified document.
+//! `palette-maas scale`: resizes a worker pool of a cluster.
 
 use clap::Args;
 use clap::builder::NonEmptyStringValueParser;
 use lifecycle_core::spec::ClusterDocument;
-use lifecycle_driver::any::{AnyDocument, AnyDriver};
+use lifecycle_driver::any::{AnyDocument, AnyDriver, AnyOutcome, AnyPreview};
 use lifecycle_driver::document::write;
+use lifecycle_driver::select_pool_to_scale;
 use sdk_transport::Error;
 
 use crate::commands::apply::{ApplyArguments, apply_documents};
+use crate::commands::plan::set_target;
 use crate::context::driver_selection::BackendArgs;
 use crate::invocation::{ExitReason, Invocation};
-use crate::output::progress::LogArgs;
+use crate::output::plan_text::log_plan;
+use crate::output::plans::shows_all;
+use crate::output::progress::{LogArgs, run_with_progress};
+use crate::output::prompt_for_plan_approval;
 
 #[derive(Args, Debug)]
 pub(crate) struct ScaleArguments {
@@ -80,66 +85,61 @@ pub(crate) async fn run(
 ) -> Result<(), ExitReason> {
     let name = arguments.name;
     let (pool, size) = arguments.size.parse(&format!("scale {name}"))?;
-    let describe = async |driver: &AnyDriver| match driver {
+    let (backend, pool) = (arguments.backend, pool.as_deref());
+    let preview = async |driver: &AnyDriver| match driver {
         AnyDriver::Pools(_) => Err(Error::invalid_input(format!(
             "\"{name}\" refers to machine pools, not to a cluster"
         ))
         .with_hint("use `palette-maas pools scale` to resize a machine pool")),
-        driver => driver.describe(&name).await,
+        AnyDriver::Clusters(driver) => driver.preview_scale(&name, pool, size).await.map(Some),
+        AnyDriver::ClusterApi(_) => Ok(None),
     };
-    let named = invocation.run_with_matching_driver(&arguments.backend, (&name, None), describe);
-    let (_, mut cluster) = named.await?;
-    let pool = resize_pool(&mut cluster, pool.as_deref(), size)?;
-    let documents = AnyDocument::parse_all(&write(&cluster)?, &name).into_iter();
-    let documents = documents.collect::<Result<Vec<_>, Error>>()?;
-    let apply = ApplyArguments::for_generated_document(arguments.yes, arguments.backend);
-    apply_documents(invocation, apply, documents).await?;
+    let (mut driver, preview) = invocation
+        .run_with_matching_driver(&backend, (&name, None), preview)
+        .await?;
+    if let Some(preview) = preview.map(AnyPreview::from) {
+        let mut view = preview.view(shows_all(invocation));
+        set_target(&mut view, invocation, &backend, &driver, None)?;
+        log_plan(&view);
+        if !preview.feasible() {
+            return Err(ExitReason::Exit(1));
+        }
+        if preview.has_work() && !arguments.yes {
+            prompt_for_plan_approval("Apply these changes?", false).await?;
+            driver = driver.with_limits(preview.agreement(), None);
+        }
+        let scaling = driver.palette("`scale`")?.scale(&name, pool, size);
+        let scaled = AnyOutcome::from(run_with_progress(invocation, scaling).await?);
+        invocation.output.print_value(&name, &scaled)?;
+    } else {
+        // A separate patch would take `replicas` from the field manager of `apply`, which would then conflict.
+        let documents = resized_document(driver.describe(&name).await?, pool, size)?;
+        let apply = ApplyArguments::for_generated_document(arguments.yes, backend);
+        apply_documents(invocation, apply, documents).await?;
+    }
     log!(
-        "Set `size: {size}` for pool \"{pool}\" in your cluster document, or the next `apply` will restore the old size."
+        "Set `size: {size}` for this pool in your cluster document, or the next `apply` will restore the old size."
     );
     Ok(())
 }
 
-/// Sets the size of a worker pool in the document, and returns the pool's name.
-fn resize_pool(
-    cluster: &mut ClusterDocument,
-    name: Option<&str>,
+fn resized_document(
+    mut cluster: ClusterDocument,
+    pool: Option<&str>,
     size: u32,
-) -> Result<String, Error> {
-    let names: Vec<String> = cluster
+) -> Result<Vec<AnyDocument>, Error> {
+    let pools: Vec<_> = cluster
         .workers
         .iter()
-        .map(|pool| pool.name.clone())
+        .map(|it| (&*it.name, it.bounds().is_some()))
         .collect();
-    let is_selected = |pool: &str| name.map_or(names.len() == 1, |name| name == pool);
-    let Some(pool) = cluster
-        .workers
-        .iter_mut()
-        .find(|pool| is_selected(&pool.name))
-    else {
-        let cluster = &cluster.name;
-        let message = match name {
-            Some(name) => format!("cluster \"{cluster}\" has no worker pool \"{name}\""),
-            None if names.is_empty() => format!("cluster \"{cluster}\" has no worker pools"),
-            None => format!("cluster \"{cluster}\" has more than one worker pool"),
-        };
-        let hint = match names.is_empty() {
-            true => "add a pool to `workers` in the cluster document, and apply it",
-            false => "pass one of these pools with `--pool`",
-        };
-        let error = Error::invalid_input(message).with_evidence("worker pools", names.join(", "));
-        return Err(error.with_hint(hint));
-    };
-    if pool.bounds().is_some() {
-        let message = format!(
-            "cannot scale pool \"{}\": the autoscaler manages its size",
-            pool.name
-        );
-        return Err(Error::invalid_input(message)
-            .with_hint("change `min_size` and `max_size` in the cluster document, and apply it"));
+    let selected = select_pool_to_scale(&cluster.name, &pools, pool)?;
+    for pool in cluster.workers.iter_mut().filter(|it| it.name == selected) {
+        pool.size = size;
     }
-    pool.size = size;
-    Ok(pool.name.clone())
+    AnyDocument::parse_all(&write(&cluster)?, &cluster.name)
+        .into_iter()
+        .collect()
 }
 
 #[cfg(test)]

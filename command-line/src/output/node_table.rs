@@ -1,7 +1,7 @@
 //! The table of a cluster's nodes, or of the machines in machine pools.
 
 use lifecycle_driver::any::AnyDriver;
-use lifecycle_driver::{Look, NodeSeen, RepairStatus};
+use lifecycle_driver::{Look, NodeSeen, RepairStatus, UnreadyPack};
 use sdk_transport::Error;
 use sdk_transport::definition::Type;
 use sdk_transport::text::into_one_line;
@@ -21,6 +21,7 @@ pub(crate) struct NodeTable {
     pub(crate) columns: &'static str,
     pub(crate) rows: Vec<Value>,
     repairs: Vec<RepairStatus>,
+    packs: Vec<UnreadyPack>,
 }
 
 impl NodeTable {
@@ -50,6 +51,7 @@ impl NodeTable {
             columns,
             rows,
             repairs: snapshot.repairs.clone(),
+            packs: snapshot.unready_packs.clone(),
         }
     }
 
@@ -66,7 +68,14 @@ impl NodeTable {
         let table = (!self.rows.is_empty()).then(|| table_writer.render(&self.rows));
         let shows_repairs = !self.repairs.is_empty() && !output_args.no_headers;
         let repairs = shows_repairs.then(|| render_repairs(self.repairs));
-        let parts: Vec<String> = headline.into_iter().chain(table).chain(repairs).collect();
+        let packs =
+            (!self.packs.is_empty() && !output_args.no_headers).then(|| render_packs(&self.packs));
+        let parts: Vec<String> = headline
+            .into_iter()
+            .chain(table)
+            .chain(repairs)
+            .chain(packs)
+            .collect();
         Ok(parts.join("\n\n"))
     }
 }
@@ -82,6 +91,19 @@ fn render_repairs(repairs: Vec<RepairStatus>) -> String {
         vec![repair.name, repair.pool, repair.state.to_string(), reason]
     });
     let lines: Vec<Vec<String>> = [titles.to_vec()].into_iter().chain(rows).collect();
+    align_columns(&lines, &mut Vec::new())
+}
+
+fn render_packs(packs: &[UnreadyPack]) -> String {
+    let rows = packs
+        .iter()
+        .map(|pack| [&*pack.name, &pack.profile, pack.state(), &pack.message]);
+    let lines = [["PACK", "PROFILE", "STATE", "MESSAGE"]]
+        .into_iter()
+        .chain(rows);
+    let lines: Vec<Vec<String>> = lines
+        .map(|cells| cells.map(|it| into_one_line(it.to_owned())).to_vec())
+        .collect();
     align_columns(&lines, &mut Vec::new())
 }
 

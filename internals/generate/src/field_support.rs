@@ -49,7 +49,7 @@ const PALETTE: Table = &[
     ),
     (
         "/cluster_profile/name /cluster_profile/uid /cluster_profile/version /cluster_profile/packs/*/name /cluster_profile/packs/*/values \
-         /cluster_profile/variables",
+         /cluster_profile/variables /cluster_profile/scope /cluster_profile/secret_variables",
         Other(
             "Supported. An edit that affects the OS pack or the Kubernetes pack can replace some or all of the cluster's nodes.",
         ),
@@ -122,9 +122,10 @@ const PALETTE: Table = &[
         ),
     ),
     ("/workers/*/skip_update", SKIP_UPDATE),
+    ("/addons", Other("Ignored. Use `addon_profiles` instead.")),
     (
-        "/addons",
-        Other("Ignored. Add packs to the cluster profile instead."),
+        "/addon_profiles/*/packs/*/tag",
+        Other("This field must match the version in the add-on profile."),
     ),
 ];
 
@@ -206,7 +207,13 @@ const CLUSTER_API: Table = &[
     ),
     (CUSTOM_CONTROL_PLANE, NO_CUSTOM),
     (
+        "/addon_profiles/*/name /addon_profiles/*/version /addon_profiles/*/scope /addon_profiles/*/packs/*/name \
+         /addon_profiles/*/packs/*/tag /addon_profiles/*/packs/*/values /addon_profiles/*/variables",
+        Other("Not supported. List the add-on's Kubernetes manifests in `addons` instead."),
+    ),
+    (
         "/cluster_profile/name /cluster_profile/uid /cluster_profile/version /cluster_profile/packs/*/name /cluster_profile/packs/*/tag \
+         /cluster_profile/scope /cluster_profile/secret_variables \
          /cluster_profile/packs/*/values /cluster_profile/variables /cloud_account/name /cloud_account/gateway /network/machine_subnet \
          /network/vip /features/machine_management/schedule /features/machine_management/patch_on_boot \
          /features/machine_management/reboot_if_required /features/scan_policy/kube_bench/schedule /features/scan_policy/kube_hunter/schedule \

@@ -344,6 +344,18 @@ impl Cluster {
         before.all(Pool::is_settled)
     }
 
+    /// Returns whether `pool` was removed from the specification while other pools are still changing. The driver deletes
+    /// such a pool last.
+    fn is_removal_deferred(&self, pool: &Pool) -> bool {
+        let is_kept = |pool: &Pool| self.spec.pool(&pool.spec.id).is_some();
+        self.spec.managed_by.follows_cluster_api()
+            && !is_kept(pool)
+            && self
+                .pools
+                .iter()
+                .any(|other| is_kept(other) && !other.is_settled())
+    }
+
     /// Returns the actions that the controllers take now.
     fn reconcile(&mut self, now_ms: Millis, times: Times, free: &mut Vec<Machine>) -> Vec<Action> {
         let mut control_plane = self.pools.iter().filter(|pool| pool.is_control_plane);
@@ -356,6 +368,9 @@ impl Cluster {
         let names_machines = !self.spec.managed_by.follows_cluster_api();
         let mut actions = Vec::new();
         for at in 0..self.pools.len() {
+            if self.is_removal_deferred(&self.pools[at]) {
+                continue;
+            }
             let has_turn = self.has_turn(&self.pools[at]);
             let pool = &mut self.pools[at];
             let (missing, leaving) = if pool.is_control_plane {

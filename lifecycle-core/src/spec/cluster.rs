@@ -2,7 +2,10 @@
 
 use super::reader::{Fields, Located, New, Read, Reader, list};
 use super::tree::{Node, Value};
-use super::{ControlPlaneDocument, Features, NetworkDocument, WorkerPoolDocument, document_path};
+use super::{
+    AddonProfile, ClusterProfile, ControlPlaneDocument, Features, NetworkDocument,
+    WorkerPoolDocument, document_path,
+};
 use crate::prelude::*;
 use crate::{
     ClusterSpec, Code, Desired, Finding, ManagedBy, NetworkInput, Pct, Policy, Severity, Version,
@@ -47,6 +50,11 @@ pub struct ClusterDocument {
     /// Palette cluster profile to deploy, with optional pack overrides. This field is required when `managed_by` is
     /// `palette`.
     pub cluster_profile: Option<ClusterProfile>,
+    /// Palette add-on profiles to attach, upgrade and configure. Removing an entry detaches its profile only if a
+    /// document attached it. Other profiles of the cluster are not changed. Default: none.
+    #[or_default]
+    #[read(with = super::profiles::addon_profiles)]
+    pub addon_profiles: Vec<AddonProfile>,
     /// Palette cloud account that gives access to MAAS. This field is required when `managed_by` is `palette`.
     pub cloud_account: Option<CloudAccount>,
     /// MAAS DNS domain of the cluster's machines. You cannot change the domain after the cluster is created.
@@ -89,45 +97,12 @@ pub struct ClusterDocument {
     pub max_lost: Option<Pct>,
     /// Kubernetes manifests to install in the cluster, such as the CNI plugin. Each entry is either the path of a
     /// manifest file, relative to the document, or a manifest written inline as multi-line YAML. With Palette, this
-    /// field is ignored, so add packs to the cluster profile instead. Default: none.
+    /// field is ignored, so use `addon_profiles` instead. Default: none.
     #[or_default]
     pub addons: Vec<String>,
     /// Palette management features: OS patching, scans and backups. All of the features are disabled by default.
     #[or_default]
     pub features: Features,
-}
-
-/// Reference to a Palette cluster profile by name or UID, with optional overrides.
-#[data(Default, Eq, New, Read)]
-#[serde(deny_unknown_fields)]
-#[read(check = named)]
-pub struct ClusterProfile {
-    /// Name of the cluster profile. Identify the profile by either `name` or `uid`.
-    pub name: Option<String>,
-    /// UID of the cluster profile. Identify the profile by either `name` or `uid`.
-    pub uid: Option<String>,
-    /// Version of the cluster profile. You can set a version only if you identify the profile by `name`. Default: the
-    /// latest version.
-    pub version: Option<String>,
-    /// Pack values for this cluster, which override the values in the cluster profile. Default: none.
-    #[or_default]
-    pub packs: Vec<PackOverride>,
-    /// Values for the profile's variables, keyed by variable name. Default: none.
-    #[or_default]
-    pub variables: BTreeMap<String, String>,
-}
-
-/// Overrides the values of one pack in the cluster profile.
-#[data(Eq, New, Read)]
-#[serde(deny_unknown_fields)]
-pub struct PackOverride {
-    /// Name of the pack in the cluster profile.
-    pub name: String,
-    /// Version tag of the pack. Default: the version in the cluster profile.
-    pub tag: Option<String>,
-    /// YAML text that replaces the pack's `values.yaml`.
-    #[read(with = pack_values)]
-    pub values: String,
 }
 
 /// Palette cloud account that gives access to MAAS. The MAAS URL and API key come from the environment, never from the
@@ -138,8 +113,12 @@ pub struct PackOverride {
 pub struct CloudAccount {
     /// Name of the Palette cloud account. `apply` creates the cloud account if it does not exist.
     pub name: String,
-    /// Name of the Private Cloud Gateway through which Palette reaches MAAS.
-    #[cfg_attr(feature = "schema", schemars(regex(pattern = "^[a-z0-9-]{1,63}$")))]
+    /// Name of the Private Cloud Gateway through which Palette reaches MAAS. A self-hosted Palette also has the
+    /// built-in `System Private Gateway`.
+    #[cfg_attr(
+        feature = "schema",
+        schemars(regex(pattern = "^([a-z0-9-]{1,63}|System Private Gateway)$"))
+    )]
     pub gateway: String,
 }
 
@@ -322,28 +301,6 @@ fn of_cluster(f: &mut Fields<'_, '_>) {
     f.refuse_secrets();
 }
 
-fn named(f: &mut Fields<'_, '_>) {
-    let (code, message, hint) = match (f.has("name"), f.has("uid")) {
-        (false, false) => (
-            Code::Required,
-            "must have a `name` or a `uid`",
-            "add `name:`",
-        ),
-        (true, true) => (
-            Code::Invalid,
-            "must not have both a `name` and a `uid`",
-            "remove `name` or `uid`",
-        ),
-        (false, true) if f.has("version") => (
-            Code::Invalid,
-            "must not have both a `uid` and a `version`",
-            "remove `version`: the UID already identifies one version",
-        ),
-        _ => return,
-    };
-    f.report(code, message, hint);
-}
-
 fn without_key(f: &mut Fields<'_, '_>) {
     for name in ["api_key", "key", "endpoint", "url", "api_endpoint"] {
         let message = format!("`{name}` is not allowed in a document");
@@ -362,17 +319,6 @@ pub(super) fn schema_version(node: &Node, path: &str, reader: &mut Reader) -> Op
             reader.wrong_value(node, path, &what, "")
         }
     }
-}
-
-/// Reads pack values as a string, which preserves their comments and key order.
-fn pack_values(node: &Node, path: &str, reader: &mut Reader) -> Option<String> {
-    let Value::String(text) = &node.value else {
-        let message = format!("`values` must be a string, found {}", node.value.kind());
-        let hint = "write `values: |` and indent the pack's YAML below it";
-        reader.report(node.position, Code::Type, path, message, hint);
-        return None;
-    };
-    Some(text.clone())
 }
 
 pub(super) fn ssh_keys(node: &Node, path: &str, reader: &mut Reader) -> Option<Vec<String>> {

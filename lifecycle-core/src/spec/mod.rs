@@ -36,6 +36,7 @@ mod normalize;
 mod partial_validation;
 mod plan;
 mod pool;
+mod profiles;
 pub(crate) mod reader;
 mod rebuilds;
 mod repair;
@@ -45,7 +46,7 @@ mod template;
 pub mod tree;
 
 pub use access::{ImageRegistry, MaasAccess, PaletteAccess, Proxy};
-pub use cluster::{CloudAccount, ClusterDocument, ClusterProfile, PackOverride};
+pub use cluster::{CloudAccount, ClusterDocument};
 pub use features::{BackupPolicy, Features, IncludeClusterResources, OsPatching, Scan, ScanPolicy};
 pub use fields::{CLUSTER_FIELDS, Edit, Field, POOLS_FIELDS, Replaces};
 pub use gateway::GatewayDocument;
@@ -60,6 +61,9 @@ pub use plan::{document_path, subnet_id};
 pub use pool::{
     Arch, ControlPlaneDocument, MachineRequirements, VIRTUAL_DISK_GB, WorkerPoolDocument,
     reserved_for,
+};
+pub use profiles::{
+    AddonProfile, ClusterProfile, PackOverride, ProfileScope, SecretVariable, VariableValue,
 };
 pub use reader::Located;
 pub(crate) use reader::nearest;

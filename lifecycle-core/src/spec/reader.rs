@@ -356,7 +356,7 @@ pub(crate) fn list<T>(
     read.into_iter().collect()
 }
 
-impl Read for BTreeMap<String, String> {
+impl<T: Read> Read for BTreeMap<String, T> {
     fn read(node: &Node, path: &str, reader: &mut Reader) -> Option<Self> {
         let Value::Map(entries) = &node.value else {
             return reader.wrong_type(node, path, "a mapping");
@@ -369,7 +369,7 @@ impl Read for BTreeMap<String, String> {
                 Value::Null => push(&mut path, &without_value(&entry.key)),
                 _ => push(&mut path, &entry.key),
             }
-            if let Some(value) = String::read(&entry.value, &path, reader)
+            if let Some(value) = T::read(&entry.value, &path, reader)
                 && map.insert(entry.key.clone(), value).is_some()
             {
                 reader.report(

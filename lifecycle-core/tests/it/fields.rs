@@ -15,6 +15,9 @@ fn whole(by: ManagedBy) -> Value {
     let whole = named.find(|document| document["name"] == "every-field");
     let mut document = whole.unwrap().clone();
     document["managed_by"] = json!(by);
+    let packs = json!([{"name": "nginx", "values": "a: 1"}]);
+    document["addon_profiles"] =
+        json!([{"name": "web", "version": "1.0.0", "packs": packs, "variables": {}}]);
     document
 }
 
@@ -30,6 +33,8 @@ fn other(field: &str, value: &Value) -> Value {
         ("kubernetes_version", _) => json!("1.33.4"),
         ("ssh_keys", _) => json!(["ssh-ed25519 AAAA"]),
         ("machine_subnet" | "pod_cidr" | "service_cidr", _) => json!("10.77.0.0/16"),
+        ("scope", _) => json!("tenant"),
+        ("secret_variables", _) => json!({"token": {"env": "TOKEN"}}),
         ("vip", _) => json!("10.77.0.1"),
         ("arch", _) => json!("arm64"),
         ("rolling_update", _) => json!("contract_first"),

@@ -124,9 +124,9 @@ async fn find_leftover_dns_names(
 ) -> Vec<Leftover> {
     let mut names = Vec::new();
     if !host.is_empty() {
-        names = leftover_dns_names(&ctx.maas, cluster, &[host.to_owned()], report).await;
+        names = leftover_dns_names(&ctx.maas, cluster, &[host.to_owned()], &[], report).await;
     }
-    let mut similar = leftover_dns_names(&ctx.maas, cluster, &[], report).await;
+    let mut similar = leftover_dns_names(&ctx.maas, cluster, &[], &[], report).await;
     similar.retain(|name| !names.contains(name));
     [names, similar].concat()
 }

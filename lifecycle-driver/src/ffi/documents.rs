@@ -31,7 +31,9 @@ impl DocumentArg {
     }
 
     pub(super) fn parse_for_driver(&self, driver: &AnyDriver) -> Result<AnyDocument, Error> {
+        let kind = DocumentKind::detect_from_keys(|name| self.fields.get(name).is_some());
         self.parse_as_kind(match driver {
+            AnyDriver::Clusters(_) if kind == DocumentKind::Gateway => kind,
             AnyDriver::Pools(_) => DocumentKind::Pools,
             AnyDriver::Clusters(_) | AnyDriver::ClusterApi(_) => DocumentKind::Cluster,
         })
@@ -87,6 +89,10 @@ fn keep_user_written_defaults(document: &mut Value, written: &Value) {
     match (document, written) {
         (Value::Object(document), Value::Object(written)) => {
             for (name, value) in written.iter().filter(|(_, value)| !value.is_null()) {
+                // The reader has moved the cluster profile's secrets from `variables` to `secret_variables`.
+                if name == "variables" && document.contains_key("secret_variables") {
+                    continue;
+                }
                 match document.get_mut(name) {
                     Some(existing) => keep_user_written_defaults(existing, value),
                     None => drop(document.insert(name.clone(), value.clone())),

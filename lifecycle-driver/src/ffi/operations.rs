@@ -1,6 +1,6 @@
 //! Starts an operation by name for the bindings.
 
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::time::Duration;
 
 use lifecycle_core::Pct;
@@ -11,13 +11,14 @@ use serde_json::Value;
 
 use super::documents::{DocumentArg, Target, WatchSource, parse_request};
 use crate::any::AnyDriver;
+use crate::palette::gateway::DEFAULT_MANIFEST;
 use crate::pools::{HookReplies, HookedOperation, PoolsSource, RepairOptions, ServiceOptions};
 use crate::{Agreement, ApplyOptions, Operation, UpdateOptions};
 
 #[derive(Deserialize)]
 #[serde(rename_all = "snake_case")]
 enum OperationRequest {
-    Apply(DocumentArg, ApplyOptions),
+    Apply(DocumentArg, ApplyOptions, #[serde(default)] Option<PathBuf>),
     // Draining workers needs the document, not only the name.
     Delete(Target),
     // Palette clusters and gateways.
@@ -121,11 +122,10 @@ fn dispatch(
 ) -> Result<Operation<String>, Error> {
     let palette = || driver.palette(call_name);
     Ok(match request {
-        OperationRequest::Apply(source, options) => {
+        OperationRequest::Apply(source, options, manifest) => {
+            let manifest = manifest.unwrap_or_else(|| DEFAULT_MANIFEST.into());
             let document = source.parse_for_driver(driver)?;
-            driver
-                .apply(&document, &options, Path::new(""))?
-                .into_json()
+            driver.apply(&document, &options, &manifest)?.into_json()
         }
         OperationRequest::Delete(target) => {
             let (name, document) = target.resolve(driver)?;

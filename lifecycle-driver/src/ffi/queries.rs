@@ -7,7 +7,7 @@ use serde_json::Value;
 
 use super::documents::{DocumentArg, Target, parse_request, to_json};
 use crate::Created;
-use crate::any::{AnyDriver, DocumentKind};
+use crate::any::AnyDriver;
 use crate::manifests::check;
 use crate::palette::gateway::{GatewayAnswers, vendor_installers};
 use crate::pools::{RepairOptions, ServiceOptions};
@@ -55,16 +55,7 @@ pub(super) async fn run_query(
     let call_name = format!("`{name}`");
     let (palette, pools) = (|| driver.palette(&call_name), || driver.pools(&call_name));
     match query {
-        Query::Check(source) => {
-            let has_field = |name: &str| source.fields.get(name).is_some();
-            let document = match (driver, DocumentKind::detect_from_keys(has_field)) {
-                (AnyDriver::Clusters(_), DocumentKind::Gateway) => {
-                    source.parse_as_kind(DocumentKind::Gateway)?
-                }
-                _ => source.parse_for_driver(driver)?,
-            };
-            to_json(&driver.check(&document).await?)
-        }
+        Query::Check(source) => to_json(&driver.check(&source.parse_for_driver(driver)?).await?),
         Query::Preview(source) => {
             to_json(&driver.preview(&source.parse_for_driver(driver)?).await?)
         }

@@ -244,10 +244,9 @@ impl Guests {
         }
         let error = self.host_in_use_error(
             replaced,
-            "this change replaces machines that host running VMs, which destroys the VMs",
+            "this change replaces VM hosts, and waits until their worker VMs are removed",
         )?;
-        let hint =
-            "back up the VMs' disks; a control plane survives only with three nodes on three hosts";
+        let hint = "scale the worker pools on these hosts to 0 first; the MAAS provider moves only control plane VMs";
         Some(Problem::from_error(&error.with_hint(hint)).into_warning())
     }
 }

@@ -11,15 +11,16 @@ use sdk_transport::{Error, ErrorKind, Suggestion, write_escaped};
 use super::context::Context;
 use super::counted;
 use super::guarded_requests::saved_plan_for_create;
-use super::inventory::{PaletteInventory, ProfileLookup, list_cloud_accounts};
+use super::inventory::{PaletteInventory, list_cloud_accounts};
 use super::plan::{fail_if_plan_has_blockers, new_cluster_planning_input};
 use super::preflight::{fetch_maas_and_palette_inventories, run_preflight_checks};
+use super::profiles::compare::ProfileComparison;
+use super::profiles::requests::add_profiles_to_request;
 use super::project::find_cluster_and_project;
 use super::reconciler::UpdateReconciler;
 use super::sections::cluster_settings::{add_metadata_to_request, add_ssh_and_ntp_to_request};
 use super::sections::node_pool_spec::pools_from_document;
-use super::sections::packs::add_cidrs_to_pack_overrides;
-use super::sections::profile::to_profile_request;
+use super::sections::profile::addon_change;
 use super::sections::schedules::add_schedules_to_request;
 use super::stored_cluster::{find_cluster, find_gateway};
 use crate::plan::safety_limits::Permit;
@@ -70,7 +71,12 @@ pub(crate) struct CreationPlan {
 
 impl CreationPlan {
     pub(crate) fn preview(self, name: &str) -> Result<ClusterPreview, Error> {
-        let (rejection, plan, _) = self.planned?;
+        let (rejection, plan, palette) = self.planned?;
+        let profiles = palette.profiles.iter().flat_map(|it| &it.resolved);
+        let addons = profiles.filter(|it| it.entry.is_addon());
+        let changes = addons
+            .map(|it| addon_change(it, ProfileComparison::new(it)))
+            .collect();
         let problems = self.preflight.problems().cloned();
         let (mut blockers, warnings): (Vec<_>, Vec<_>) = problems.partition(Problem::is_error);
         if let Some(rejection) = rejection.filter(|_| blockers.is_empty()) {
@@ -81,6 +87,7 @@ impl CreationPlan {
         }
         Ok(ClusterPreview {
             is_new: true,
+            changes,
             feasible: blockers.is_empty(),
             blockers,
             warnings,
@@ -314,6 +321,7 @@ pub(crate) async fn wait_for_creation(
 ) -> Result<Look, Error> {
     let mut reconciler = UpdateReconciler::for_creation(context, document.into(), uid);
     reconciler.run(report).await?;
+    reconciler.watch.fail_if_packs_failed()?;
     Ok(reconciler.watch.last)
 }
 
@@ -330,10 +338,8 @@ fn cluster_create_options(
     let backups = document.features.backup_policy.as_ref();
     let location = backups.and_then(|policy| inventory.find_backup_location(&policy.location));
     let mut options = add_schedules_to_request(document, location, options);
-    if let Ok(ProfileLookup::Profile(profile)) = &inventory.profile
-        && let Some(desired) = add_cidrs_to_pack_overrides(document, profile).cluster_profile
-    {
-        options.profiles = vec![to_profile_request(&desired, &profile.metadata.uid)];
+    if let Ok(profiles) = &inventory.profiles {
+        add_profiles_to_request(profiles, &mut options);
     }
     options
 }

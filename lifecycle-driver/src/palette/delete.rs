@@ -176,7 +176,7 @@ async fn run_deletion(
         duration_s: report.duration_s(),
         machines: Vec::new(),
         leftovers: leftovers.into_iter().collect(),
-        dns_names: leftover_dns_names(&context.maas, name, &[], report).await,
+        dns_names: leftover_dns_names(&context.maas, name, &[], &[], report).await,
         objects: Vec::new(),
     })
 }
@@ -256,7 +256,7 @@ async fn delete_existing_cluster(
         duration_s: report.duration_s(),
         machines: look.machines,
         leftovers,
-        dns_names: leftover_dns_names(&context.maas, name, &hosts, report).await,
+        dns_names: leftover_dns_names(&context.maas, name, &hosts, &before.nodes, report).await,
         objects: Vec::new(),
     })
 }

@@ -1,24 +1,25 @@
 //! Read-only queries about an existing cluster: its document, status and kubeconfig.
 
 use lifecycle_core::ManagedBy;
+use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::spec::tree::Positions;
-use lifecycle_core::spec::{
-    ClusterDocument, ClusterProfile as ProfileDocument, PackOverride, pack_values,
-};
-use palette_client::{ClusterProfile, ClusterProfileTemplate, Kubeconfig, NodePool};
+use palette_client::{ClusterProfileTemplate, Kubeconfig, NodePool};
+use sdk_transport::warning::warn;
 use sdk_transport::{Error, ErrorKind};
 use serde_json::{Value, json};
 
 use super::context::Context;
 use super::diff::DiffSources;
-use super::inventory::{ProfileLookup, find_profile, list_gateways};
+use super::inventory::list_gateways;
+use super::profiles::ObservedProfiles;
+use super::profiles::export::export_profiles;
+use super::profiles::lookup::fetch_attached_profiles;
 use super::project::find_cluster_or_fail;
 use super::sections::cluster_settings::read_pod_and_service_cidrs;
 use super::sections::node_pool_spec::build_skeleton_pool;
-use super::sections::packs::{build_pack_override, published_packs};
 use super::sections::schedules::schedules_to_document;
 use super::sections::{current_cluster_as_document, fetch_cluster_details};
-use super::stored_cluster::{ClusterDetails, ClusterState, StoredCluster, fetch_cluster};
+use super::stored_cluster::{ClusterState, StoredCluster, fetch_cluster};
 use super::watch::poll_status_once;
 use crate::document::cluster_of;
 use crate::{Look, Problem};
@@ -43,17 +44,22 @@ pub(crate) async fn export_document(
         stored: &stored,
         details: &details,
         gateways: &gateways,
-        profile: None,
+        profiles: &ObservedProfiles::default(),
         locations: &[],
         look: &look,
     };
     let mut document =
         current_cluster_as_document(&sources, &build_skeleton_document(&stored, attached)?);
     document.description = document.description.filter(|text| !text.is_empty());
-    document.network = read_pod_and_service_cidrs(&sources);
-    if let Some(attached) = attached {
-        document.cluster_profile =
-            Some(export_profile_document(&scoped, attached, &details).await?);
+    document.network = read_pod_and_service_cidrs(&stored, &[]);
+    let profiles = fetch_attached_profiles(&scoped.palette, &stored, &details).await?;
+    for warning in [
+        export_profiles(&profiles, &mut document),
+        omitted_settings(&stored),
+    ]
+    .concat()
+    {
+        warn(&warning);
     }
     let mut fields = serde_json::to_value(&document).unwrap_or_default();
     fields["features"] = remove_empty_values(schedules_to_document(&sources));
@@ -66,6 +72,12 @@ pub(crate) async fn export_cluster_api_document(
 ) -> Result<ClusterDocument, Error> {
     let mut document = Box::pin(export_document(context, name)).await?;
     document.managed_by = ManagedBy::ClusterApi;
+    for addon in std::mem::take(&mut document.addon_profiles) {
+        warn(&format!(
+            "the document omits add-on profile \"{}\"; list its manifests in `addons`",
+            addon.name
+        ));
+    }
     let (scoped, found) = find_cluster_or_fail(context, name).await?;
     let stored = fetch_cluster(&scoped, &found.uid).await?;
     document.kubernetes_version = stored.kubernetes_version();
@@ -100,50 +112,85 @@ pub(crate) async fn fetch_kubeconfig(context: &Context, name: &str) -> Result<Ku
     })
 }
 
-/// Describes the attached profile and its overrides. Uses the UID if the name and version resolve to another profile.
-async fn export_profile_document(
-    context: &Context,
-    attached: &ClusterProfileTemplate,
-    details: &ClusterDetails,
-) -> Result<ProfileDocument, Error> {
-    let mut desired = ProfileDocument {
-        name: Some(attached.name.clone()),
-        version: Some(attached.profile_version.clone()).filter(|version| !version.is_empty()),
-        ..ProfileDocument::default()
-    };
-    let found = find_profile(&context.palette, Some(&desired)).await?;
-    let own = match found {
-        ProfileLookup::Profile(found) if found.metadata.uid == attached.uid => *found,
-        _ => {
-            desired = ProfileDocument {
-                uid: Some(attached.uid.clone()),
-                ..ProfileDocument::default()
-            };
-            context.palette.cluster_profile(&attached.uid).get().await?
+/// Returns warnings about the cluster's settings for which a document has no field.
+fn omitted_settings(stored: &StoredCluster) -> Vec<String> {
+    let (settings, mut omitted) = (&stored.settings, Vec::new());
+    let is_set = |text: &Option<String>| text.as_ref().is_some_and(|text| !text.is_empty());
+    let mut add = |owner: &str, fields: &[(bool, &str)]| {
+        let names = Vec::from_iter(
+            fields
+                .iter()
+                .filter(|(is_set, _)| *is_set)
+                .map(|(_, name)| *name),
+        );
+        if !names.is_empty() {
+            omitted.push(format!(
+                "the document omits these settings of {owner}: {}",
+                names.join(", ")
+            ));
         }
     };
-    desired.packs = find_pack_overrides(attached, &own);
-    let set = details.variables.iter();
-    desired.variables = set
-        .filter(|variable| !variable.is_secret && variable.value != variable.default)
-        .map(|variable| (variable.name.clone(), variable.value.clone()))
-        .collect();
-    Ok(desired)
-}
-
-fn find_pack_overrides(
-    attached: &ClusterProfileTemplate,
-    profile: &ClusterProfile,
-) -> Vec<PackOverride> {
-    let differing = attached.packs.iter().filter(|pack| {
-        let own = published_packs(profile)
-            .iter()
-            .find(|own| own.name == pack.name);
-        !pack.values.is_empty()
-            && own.is_some_and(|own| pack_values(&own.values) != pack_values(&pack.values))
-    });
-    let overrides = differing.map(|pack| build_pack_override(pack, pack.values.clone()));
-    overrides.collect()
+    let resources = settings.resources.clone().unwrap_or_default();
+    add(
+        "the cluster",
+        &[
+            (
+                stored.template_uid.is_some(),
+                "membership in a cluster template",
+            ),
+            (
+                stored.has_deferred_profile_change,
+                "a profile change that is not applied yet",
+            ),
+            (
+                !settings.rbacs.is_empty() || !resources.rbacs.is_empty(),
+                "role bindings",
+            ),
+            (!resources.namespaces.is_empty(), "namespaces"),
+            (
+                !matches!(&*settings.timezone, "" | "UTC" | "Etc/UTC"),
+                "time zone",
+            ),
+            (!settings.meta_attribute.is_empty(), "meta attribute"),
+            (
+                settings.update_worker_pools_in_parallel,
+                "parallel pool updates",
+            ),
+            (stored.config.static_ip, "static IP addresses"),
+            (
+                is_set(&stored.config.cluster_api_configuration),
+                "Cluster API overrides",
+            ),
+        ],
+    );
+    for pool in &stored.pools {
+        add(
+            &format!("pool \"{}\"", pool.name),
+            &[
+                (!pool.additional_annotations.is_empty(), "node annotations"),
+                (!pool.additional_tags.is_empty(), "resource tags"),
+                (
+                    pool.network
+                        .as_ref()
+                        .is_some_and(|it| *it != Default::default()),
+                    "network",
+                ),
+                (
+                    is_set(&pool.override_kubeadm_configuration),
+                    "kubeadm overrides",
+                ),
+                (
+                    is_set(&pool.cluster_api_configuration),
+                    "Cluster API overrides",
+                ),
+                (
+                    is_set(&pool.health_check_configuration),
+                    "health check overrides",
+                ),
+            ],
+        );
+    }
+    omitted
 }
 
 fn build_skeleton_document(

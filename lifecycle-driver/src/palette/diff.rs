@@ -2,17 +2,17 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use lifecycle_core::spec::{
-    ClusterDocument, ClusterProfile as ProfileDocument, Rebuild, worker_pack_values,
-};
+use lifecycle_core::spec::{ClusterDocument, Rebuild, worker_pack_values};
 use lifecycle_core::{ClusterSpec, Code, Severity, Version, World};
-use palette_client::{ClusterHandle, ClusterProfile, Gateway, Pack, PackLayer};
+use palette_client::{ClusterHandle, Gateway, Pack, PackLayer};
 use sdk_transport::{Message, Suggestion};
 
 use super::context::Context;
 use super::gateway::is_gateway_cluster;
 use super::inventory::BackupLocation;
+use super::profiles::ObservedProfiles;
 use super::sections::node_pool_spec::NodePoolSpec;
+use super::sections::packs::same_normalized_values;
 use super::stored_cluster::{ClusterDetails, ClusterState, StoredCluster, build_warning};
 use crate::plan::approval::ReplacementTargets;
 use crate::plan::diff::FieldDiff;
@@ -25,10 +25,7 @@ pub(crate) struct ClusterDiff {
     pub(crate) world: World,
     pub(crate) stored: StoredCluster,
     pub(crate) target: ClusterSpec,
-    pub(crate) profile: Option<ClusterProfile>,
-    /// The document's cluster profile, with the CIDRs merged into its pack overrides.
-    pub(crate) desired: Option<ProfileDocument>,
-    pub(crate) details: ClusterDetails,
+    pub(crate) profiles: ObservedProfiles,
     pub(crate) locations: Vec<BackupLocation>,
     pub(crate) changes: ChangeSet,
     pub(crate) look: Look,
@@ -78,7 +75,7 @@ impl ClusterDiff {
     }
 
     pub(crate) fn pools_needing_approval(&self) -> ReplacementTargets {
-        let profile = self.profile.as_ref().map(|it| &*it.metadata.uid);
+        let profile = self.profiles.cluster_profile().map(|it| &*it.metadata.uid);
         // A cluster that is still being created will have nodes by the time it can be updated.
         let is_being_created = self.is_being_created();
         ReplacementTargets::new(&self.target, profile, |pool| {
@@ -176,22 +173,6 @@ impl ChangeSet {
         });
     }
 
-    pub(crate) fn reject_change(&mut self, path: &str, message: &str) {
-        let alternative = match Edit::of(path).or_else(|| Edit::of(&format!("{path}/0/name"))) {
-            Some(Edit::Refused(alternative)) => alternative,
-            _ => "change it in Palette",
-        };
-        let problem = Problem::new(
-            Code::Unsupported,
-            path,
-            "this field cannot be changed on an existing cluster",
-        );
-        let problem = problem.with_evidence("difference", message);
-        self.problems.push(problem.hint(format!(
-            "revert the field in the document, or {alternative}"
-        )));
-    }
-
     pub(crate) fn add_warning(&mut self, path: &str, message: String, hint: impl Into<Message>) {
         self.problems
             .push(build_warning(Code::Unsupported, path, message, hint));
@@ -268,6 +249,11 @@ pub(crate) enum UpdateRequest {
     Pool(Box<NodePoolSpec>),
     Profile,
     Variables,
+    /// These two contain the JSON pointer of the add-on profile's entry.
+    AddonProfile(String),
+    AddonVariables(String),
+    /// Contains the profile's key in the cluster annotation.
+    DetachProfile(String),
     /// Sent only after every other change is complete.
     RemovePool,
 }
@@ -282,7 +268,7 @@ pub(crate) struct DiffSources<'a> {
     pub(crate) stored: &'a StoredCluster,
     pub(crate) details: &'a ClusterDetails,
     pub(crate) gateways: &'a [Gateway],
-    pub(crate) profile: Option<&'a ClusterProfile>,
+    pub(crate) profiles: &'a ObservedProfiles,
     pub(crate) locations: &'a [BackupLocation],
     pub(crate) look: &'a Look,
 }
@@ -339,6 +325,22 @@ impl UpdateSender<'_> {
     }
 }
 
+pub(crate) fn rejected_change(path: &str, message: &str) -> Problem {
+    let alternative = match Edit::of(path).or_else(|| Edit::of(&format!("{path}/0/name"))) {
+        Some(Edit::Refused(alternative)) => alternative,
+        _ => "change it in Palette",
+    };
+    let problem = Problem::new(
+        Code::Unsupported,
+        path,
+        "this field cannot be changed on an existing cluster",
+    );
+    let problem = problem.with_evidence("difference", message);
+    problem.hint(format!(
+        "revert the field in the document, or {alternative}"
+    ))
+}
+
 /// Returns the nodes that a new pack version replaces. Only the layers below the network are part of the node image.
 pub(crate) fn nodes_replaced_by_pack_version(pack: &Pack) -> ReplacedNodes {
     match pack.layer {
@@ -349,7 +351,7 @@ pub(crate) fn nodes_replaced_by_pack_version(pack: &Pack) -> ReplacedNodes {
 
 pub(crate) fn nodes_replaced_by_pack_edit(pack: &Pack, before: &str, after: &str) -> ReplacedNodes {
     let is_kubernetes = pack.layer == Some(PackLayer::Kubernetes);
-    if is_kubernetes && worker_pack_values(before) == worker_pack_values(after) {
+    if is_kubernetes && same_normalized_values(before, after, worker_pack_values) {
         return ReplacedNodes::ControlPlane;
     }
     nodes_replaced_by_pack_version(pack)

@@ -35,6 +35,7 @@ use super::preflight::preflight_cluster;
 use super::preview::{preflight_document, preview_apply};
 use super::project::fetch_cluster_project_label;
 use super::repave::UpdateOptions;
+use super::scale::{Resize, start_scale};
 use super::update::{
     UpdatedCluster, build_profile_update_request, preview_cluster_update, start_apply, start_update,
 };
@@ -265,6 +266,36 @@ impl Driver {
         start_update(&self.context, document.into(), options.clone())
     }
 
+    /// Returns the plan for [`Driver::scale`], without changing anything.
+    ///
+    /// # Errors
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if the pool is unknown or autoscaled,
+    /// [`NotFound`](sdk_transport::ErrorKind::NotFound), or any client error.
+    pub fn preview_scale<'a>(
+        &'a self,
+        cluster: &'a str,
+        pool: Option<&'a str>,
+        size: u32,
+    ) -> BoxFuture<'a, Result<ClusterPreview, Error>> {
+        Box::pin(async move {
+            Resize::observe(&self.context, cluster, pool, size)
+                .await?
+                .preview()
+                .await
+        })
+    }
+
+    /// Sets the size of a worker pool, and waits until its nodes are ready. Changes nothing else.
+    ///
+    /// `pool` is optional if the cluster has only one worker pool.
+    ///
+    /// # Errors
+    /// [`Refused`](sdk_transport::ErrorKind::Refused) with the plan's blockers,
+    /// [`Timeout`](sdk_transport::ErrorKind::Timeout), and the errors of [`Driver::preview_scale`].
+    pub fn scale(&self, cluster: &str, pool: Option<&str>, size: u32) -> Operation<AppliedCluster> {
+        start_scale(&self.context, cluster, pool, size)
+    }
+
     /// Builds the request that changes a cluster's profile from one document's to another's. Reads no cluster.
     ///
     /// # Errors
@@ -351,7 +382,8 @@ impl Driver {
 
     /// Exports an existing cluster as a document, which [`document::write`](crate::document::write) can format.
     ///
-    /// Applying the document changes nothing. It omits the values of secret variables, which the cluster keeps.
+    /// Applying the document changes nothing. Settings that a document cannot express, such as the values of secret
+    /// variables, are omitted with a warning.
     ///
     /// # Errors
     /// [`NotFound`](sdk_transport::ErrorKind::NotFound), or any client error.
@@ -489,6 +521,8 @@ impl Driver {
     ///
     /// Repeat the call to resume an interrupted installation or to update a gateway. An update can grow the gateway
     /// from one node to three, and change its machines, SSH keys, NTP servers and OS patching.
+    ///
+    /// This call replaces the nodes of a running gateway **without approval**. [`Driver::apply_gateway`] requires one.
     ///
     /// # Errors
     /// - The findings of [`Driver::preflight_gateway`], before any change.

@@ -35,6 +35,7 @@ requests! {
     force_delete_cluster = ClusterHandle.force_delete() -> ();
     approve_repave = ClusterHandle.approve_repave() -> ();
     update_profiles = ClusterHandle.update_profiles(options: &ProfilesOptions) -> ();
+    remove_profiles = ClusterHandle.remove_profiles(uids: &[String]) -> ();
     update_variables = ClusterHandle.update_variables(profiles: &[ProfileValuesOptions]) -> ();
     update_config = CloudConfigHandle.update(options: &MaasConfigOptions) -> ();
     create_pool = CloudConfigHandle.create_node_pool(options: &NodePoolOptions) -> String;

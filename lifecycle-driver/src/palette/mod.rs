@@ -16,9 +16,11 @@ mod machine_maintenance;
 mod plan;
 mod preflight;
 mod preview;
+mod profiles;
 mod project;
 mod reconciler;
 mod repave;
+mod scale;
 mod sections;
 mod stored_cluster;
 mod update;
@@ -26,7 +28,9 @@ mod watch;
 
 pub use self::create::CreatedCluster;
 pub use self::plan::UpdatePreview;
+pub(crate) use self::profiles::requests::fetch_cluster_manifests;
 pub use self::repave::UpdateOptions;
+pub use self::scale::select_pool_to_scale;
 pub use self::update::UpdatedCluster;
 
 use self::context::Context;

@@ -5,17 +5,16 @@ use std::collections::{BTreeMap, BTreeSet};
 use call_definitions::data;
 use lifecycle_core::spec::{ClusterDocument, document_path};
 use lifecycle_core::{ClusterSpec, Code, Machine, Plan, Request, Subnet, World, admit};
-use palette_client::{ClusterProfile, Gateway, RepaveReason};
+use palette_client::{Gateway, RepaveReason};
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
 use super::context::Context;
 use super::diff::{ChangeSet, ClusterDiff, DiffSources};
 use super::gateway::{is_gateway_cluster, map_problem_path_to_gateway};
-use super::inventory::{
-    BackupLocation, PaletteInventory, ProfileLookup, find_profile, list_backup_locations,
-    list_gateways, missing_profile_problem,
-};
+use super::inventory::{BackupLocation, PaletteInventory, list_backup_locations, list_gateways};
 use super::machine_maintenance::{OutgoingMachines, warn_if_maintenance_machines_allocatable};
+use super::profiles::ObservedProfiles;
+use super::profiles::lookup::{fetch_attached_profiles, resolve_profiles};
 use super::project::find_cluster_and_project;
 use super::sections::node_pool_spec::{desired_autoscaling_bounds, pool_from_palette};
 use super::sections::node_pools::keep_current_autoscaled_sizes;
@@ -139,9 +138,7 @@ pub(crate) fn fail_if_plan_has_blockers(plan: &Plan) -> Result<(), Error> {
 pub(crate) struct ObservedCluster {
     stored: StoredCluster,
     details: ClusterDetails,
-    profile: Option<ClusterProfile>,
-    /// Set if the document's profile does not exist.
-    missing: Option<Problem>,
+    profiles: ObservedProfiles,
     gateways: Vec<Gateway>,
     locations: Vec<BackupLocation>,
     machines: Vec<Machine>,
@@ -152,15 +149,27 @@ pub(crate) struct ObservedCluster {
     guests: Guests,
 }
 
-pub(crate) async fn fetch_referenced_profile(
+/// Reads a cluster, and selects the profiles that its document names.
+pub(crate) async fn observe_profiles(
     context: &Context,
     document: &ClusterDocument,
-) -> Result<Option<ClusterProfile>, Error> {
-    let observed = find_profile(&context.palette, document.cluster_profile.as_ref()).await?;
-    match profile_or_not_found_problem(observed, document) {
-        (profile, None) => Ok(profile),
-        (_, Some(it)) => Err(Error::new(ErrorKind::NotFound, it.message).with_hint(it.hint)),
+    uid: &str,
+) -> Result<(StoredCluster, ClusterDetails, ObservedProfiles), Error> {
+    let palette = &context.palette;
+    let (stored, details) = tokio::try_join!(
+        fetch_cluster(context, uid),
+        fetch_cluster_details(palette, uid)
+    )?;
+    if is_gateway_cluster(document) {
+        return Ok((stored, details, ObservedProfiles::default()));
     }
+    let attached = fetch_attached_profiles(palette, &stored, &details).await?;
+    let mut profiles = resolve_profiles(palette, document, attached).await?;
+    for problem in &mut profiles.missing {
+        // An update reports a missing profile with the client's error code.
+        ErrorKind::NotFound.code().clone_into(&mut problem.code);
+    }
+    Ok((stored, details, profiles))
 }
 
 async fn observe_cluster(
@@ -168,10 +177,8 @@ async fn observe_cluster(
     document: &ClusterDocument,
     uid: &str,
 ) -> Result<ObservedCluster, Error> {
-    let (stored, details, profile, maas, gateways, locations, in_maintenance) = tokio::try_join!(
-        fetch_cluster(context, uid),
-        fetch_cluster_details(&context.palette, uid),
-        find_profile(&context.palette, document.cluster_profile.as_ref()),
+    let ((stored, details, profiles), maas, gateways, locations, in_maintenance) = tokio::try_join!(
+        Box::pin(observe_profiles(context, document, uid)),
         MaasInventory::fetch(&context.maas, document),
         list_gateways(&context.palette),
         list_backup_locations(&context.palette, document),
@@ -185,12 +192,10 @@ async fn observe_cluster(
     let machines = look.unreleased_machines();
     let system_ids = machines.map(|machine| &*machine.system_id).collect();
     let guests = Guests::list_on_hosts(&context.maas, &maas.vm_hosts, &system_ids).await?;
-    let (profile, missing) = profile_or_not_found_problem(profile, document);
     Ok(ObservedCluster {
         stored,
         details,
-        missing,
-        profile,
+        profiles,
         gateways,
         locations,
         machines: maas.machines?,
@@ -207,29 +212,30 @@ fn diff_cluster(
     observed: ObservedCluster,
     document: &ClusterDocument,
 ) -> ClusterDiff {
-    let (stored, look, profile) = (observed.stored, observed.look, observed.profile);
+    let (stored, look, profiles) = (observed.stored, observed.look, observed.profiles);
+    let profile = profiles.cluster_profile();
     let sources = DiffSources {
         stored: &stored,
         details: &observed.details,
         gateways: &observed.gateways,
-        profile: profile.as_ref(),
+        profiles: &profiles,
         locations: &observed.locations,
         look: &look,
     };
     let (mut scaled, size_warnings) = keep_current_autoscaled_sizes(document, &stored);
-    if let Some(profile) = &profile {
+    if let Some(profile) = profile {
         scaled = add_cidrs_to_pack_overrides(&scaled, profile);
     }
     let mut changes = compute_changes(&sources, &scaled);
-    changes.problems.extend(observed.missing);
+    changes.problems.extend(profiles.missing.iter().cloned());
     changes.problems.extend(size_warnings);
     if look.repave_pending {
         let desired = scaled.cluster_profile.as_ref();
         let reasons = &observed.repave_reasons;
-        adjust_for_pending_repave(&mut changes, reasons, desired, profile.as_ref());
+        adjust_for_pending_repave(&mut changes, reasons, desired, profile);
     }
     let named = document.cluster_profile.as_ref();
-    reject_kubernetes_downgrade(&mut changes, &stored, named, profile.as_ref());
+    reject_kubernetes_downgrade(&mut changes, &stored, named, profile);
     let outgoing = OutgoingMachines::new(&changes, &stored, &scaled, &look);
     let maintenance_warning = outgoing.maintenance_warning(&observed.in_maintenance);
     let guest_problem = outgoing.check_for_hosted_vms(&observed.guests, &scaled);
@@ -273,29 +279,10 @@ fn diff_cluster(
         world,
         stored,
         target,
-        profile,
-        desired: scaled.cluster_profile,
-        details: observed.details,
+        profiles,
         locations: observed.locations,
         changes,
         look,
-    }
-}
-
-fn profile_or_not_found_problem(
-    observed: ProfileLookup,
-    document: &ClusterDocument,
-) -> (Option<ClusterProfile>, Option<Problem>) {
-    match observed {
-        ProfileLookup::Profile(profile) => (Some(*profile), None),
-        ProfileLookup::Unspecified => (None, None),
-        missing => {
-            let desired = document.cluster_profile.clone().unwrap_or_default();
-            let mut problem = missing_profile_problem(&desired, &missing);
-            // Use the client's error code.
-            ErrorKind::NotFound.code().clone_into(&mut problem.code);
-            (None, Some(problem))
-        }
     }
 }
 

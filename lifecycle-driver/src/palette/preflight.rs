@@ -1,28 +1,28 @@
 //! Preflight checks for creating a cluster through Palette.
 
-use lifecycle_core::Code;
 use lifecycle_core::spec::ClusterDocument;
+use lifecycle_core::{Code, Subnet};
 use palette_client::{Pack, PackLayer};
 use sdk_transport::{Error, Suggestion, message};
 
 use super::context::Context;
 use super::counted;
-use super::inventory::{
-    PaletteInventory, ProfileLookup, format_palette_user, missing_profile_problem,
-    unknown_backup_location,
-};
+use super::inventory::{PaletteInventory, format_palette_user, unknown_backup_location};
 use super::machine_maintenance::warn_if_maintenance_machines_allocatable;
+use super::plan::observe_profiles;
+use super::profiles::compare::ProfileComparison;
+use super::profiles::ranges::check_range_overlaps;
 use super::project::try_scope_to_cluster_project;
-use super::sections::cluster_settings::check_managed_by_palette;
+use super::sections::cluster_settings::{check_managed_by_palette, check_tag_keys};
 use super::sections::node_pools::ignored_field_warnings;
 use super::sections::packs::{
     describe_pack, find_pack_by_layer, pack_ubuntu_release, published_packs,
-    ubuntu_release_of_image, validate_document_against_profile,
+    ubuntu_release_of_image,
 };
+use super::sections::profile::validate_profile;
 use super::stored_cluster::build_warning;
 use crate::DocumentRef;
 use crate::inventory::MaasInventory;
-use crate::plan::diff::escape_pointer;
 use crate::preflight::{
     Check, CheckName, Preflight, failed_login_checks, is_ip_address_error_code, maas,
 };
@@ -48,6 +48,14 @@ pub(crate) async fn fetch_maas_and_palette_inventories(
     if let (Ok(inventory), Some(refusal)) = (&mut palette, context.project.ambiguity_error()) {
         inventory.accounts = Err(refusal);
     }
+    if let Ok(inventory) = &mut palette
+        && let Ok(Some(existing)) = &inventory.cluster
+        && let Ok((.., profiles)) =
+            Box::pin(observe_profiles(context, document, &existing.uid)).await
+    {
+        // The selected profiles depend on those that are attached.
+        inventory.profiles = Ok(profiles);
+    }
     (maas, palette)
 }
 
@@ -65,8 +73,15 @@ pub(crate) async fn run_preflight_checks(
         Ok(inventory) => checks.push(Check::passed(CheckName::MaasKey, inventory.describe_user())),
         Err(error) => checks.extend(failed_maas_login_checks(error)),
     }
+    let subnets = maas
+        .as_ref()
+        .ok()
+        .and_then(|it| it.subnets.as_deref().ok())
+        .unwrap_or_default();
     match palette {
-        Ok(inventory) => checks.extend(run_palette_checks(context, document, inventory).await),
+        Ok(inventory) => {
+            checks.extend(run_palette_checks(context, document, inventory, subnets).await);
+        }
         Err(error) => {
             checks.extend(failed_palette_login_checks(error));
             use CheckName::{Backups, CloudAccount, ClusterProfile, Gateway, Name, Project};
@@ -103,6 +118,7 @@ fn check_cluster_document(document: &ClusterDocument) -> Check {
         // `check_network` validates the addresses again, with the subnets from MAAS.
         .filter(|finding| !is_ip_address_error_code(finding.code))
         .map(Problem::from)
+        .chain(check_tag_keys(document))
         .chain(ignored_field_warnings(document))
         .chain(check_managed_by_palette(document.managed_by))
         .collect();
@@ -117,6 +133,7 @@ async fn run_palette_checks(
     context: &Context,
     document: &ClusterDocument,
     inventory: &PaletteInventory,
+    subnets: &[Subnet],
 ) -> Vec<Check> {
     let mut checks = vec![
         Check::passed(CheckName::PaletteKey, format_palette_user(&inventory.user)),
@@ -134,7 +151,7 @@ async fn run_palette_checks(
         },
         check_gateway_running(document, inventory),
         check_cloud_account(context, document, inventory).await,
-        check_cluster_profile(context, document, inventory).await,
+        check_profiles(document, inventory, subnets),
         check_cluster_name(document, inventory),
         check_backup_location(document, inventory),
     ];
@@ -162,50 +179,47 @@ async fn warn_if_tenant_account_not_shared(context: &Context, name: &str) -> Opt
     Some(build_warning(Code::NameTaken, path, message, hint))
 }
 
-async fn check_cluster_profile(
-    context: &Context,
+fn check_profiles(
     document: &ClusterDocument,
     inventory: &PaletteInventory,
+    subnets: &[Subnet],
 ) -> Check {
     const NAME: CheckName = CheckName::ClusterProfile;
-    let desired = document.cluster_profile.clone().unwrap_or_default();
-    let profile = match &inventory.profile {
+    let profiles = match &inventory.profiles {
         Err(error) => return Check::from_error(NAME, "cannot be read", error),
-        Ok(ProfileLookup::Unspecified) => return Check::skipped(NAME, "not set in the document"),
-        Ok(ProfileLookup::Profile(profile)) => profile,
-        Ok(missing) => {
-            let problem = missing_profile_problem(&desired, missing);
-            return Check::failed(NAME, "not found", problem);
+        Ok(_) if document.cluster_profile.is_none() => {
+            return Check::skipped(NAME, "not set in the document");
         }
+        Ok(profiles) => profiles,
     };
-    let handle = context.palette.cluster_profile(&profile.metadata.uid);
-    let variables = match handle.variables().await {
-        Ok(variables) => variables,
-        Err(error) => return Check::from_error(NAME, "cannot be read", &error),
+    let (mut problems, mut summaries) = (profiles.missing.clone(), Vec::new());
+    for resolved in &profiles.resolved {
+        let (profile, comparison) = (&resolved.profile, ProfileComparison::new(resolved));
+        let packs = published_packs(profile);
+        problems.extend(validate_profile(document, resolved, None));
+        problems.extend(comparison.problems);
+        if !resolved.entry.is_addon() {
+            problems.extend(image_mismatch_warning(document, packs));
+            problems.extend(check_range_overlaps(
+                document,
+                resolved,
+                &comparison.update,
+                subnets,
+            ));
+        }
+        let layers: Vec<String> = packs.iter().map(describe_pack).collect();
+        summaries.push(format!(
+            "{} {}: {}",
+            profile.metadata.name,
+            profile.spec.version,
+            layers.join(", ")
+        ));
+    }
+    let summary = if summaries.is_empty() {
+        "not found".to_owned()
+    } else {
+        summaries.join("; ")
     };
-    let known = variables.iter().map(|variable| variable.name.as_str());
-    let is_known = |name: &str| variables.iter().any(|variable| variable.name == name);
-    let mut problems = validate_document_against_profile(document, profile);
-    for name in desired.variables.keys().filter(|name| !is_known(name)) {
-        let message = format!("the cluster profile has no variable \"{name}\"");
-        let place = format!("/cluster_profile/variables/{}", escape_pointer(name));
-        let hint = did_you_mean_hint(name, known.clone());
-        problems.push(Problem::new(Code::NotFound, place, message).hint(hint));
-    }
-    let required = variables
-        .iter()
-        .filter(|it| it.required && it.default_value.is_empty());
-    let required = required.map(|variable| &variable.name);
-    for name in required.filter(|name| !desired.variables.contains_key(*name)) {
-        let message = format!("required profile variable \"{name}\" has no value");
-        let problem = Problem::new(Code::Required, "/cluster_profile/variables", message);
-        problems.push(problem.hint(format!("set `{name}` in `cluster_profile.variables`")));
-    }
-    let packs = published_packs(profile);
-    problems.extend(image_mismatch_warning(document, packs));
-    let layers: Vec<String> = packs.iter().map(describe_pack).collect();
-    let (name, layers) = (&profile.metadata.name, layers.join(", "));
-    let summary = format!("{name} {}: {layers}", profile.spec.version);
     Check::new(NAME, summary, problems)
 }
 
@@ -302,6 +316,7 @@ fn check_gateway_running(document: &ClusterDocument, inventory: &PaletteInventor
     let (status, state) = (&gateway.status, &gateway.status.state);
     if gateway.is_running() {
         let summary = match status.health.as_ref().map_or("", |health| &health.state) {
+            _ if gateway.spec.is_system => format!("{name} is built into Palette"),
             "" => format!("{name} is {state}"),
             health => format!("{name} is {state}, {health}"),
         };

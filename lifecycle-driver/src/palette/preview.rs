@@ -12,6 +12,7 @@ use super::project::{find_cluster_and_project, try_scope_to_cluster_project};
 use super::reconciler::UpdateReconciler;
 use super::repave::{Approval, needs_user_approval};
 use super::stored_cluster::ClusterState;
+use super::watch::failed_packs_error;
 use crate::deletion::cluster_deleting_error;
 use crate::plan::blockers_with_source_positions;
 use crate::plan::preview::workload_downtime_s;
@@ -90,6 +91,10 @@ pub(crate) async fn preview_existing_cluster(
             return Ok(result);
         }
     }
+    let failed_packs = failed_packs_error(source.name(), &diff.look);
+    result
+        .warnings
+        .extend(failed_packs.map(|error| Problem::from_error(&error).into_warning()));
     result.replaces = diff.replaced_nodes();
     result.warn_if_node_rejoins(source.document, &diff.look.nodes);
     result.in_use = diff.count_nodes_in_use();

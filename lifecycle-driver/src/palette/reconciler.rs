@@ -20,7 +20,7 @@ use super::sections::send_update_request;
 use super::stored_cluster::{
     ClusterState, describe_unmet_conditions, is_missing_cloud_config_error,
 };
-use super::watch::ClusterWatch;
+use super::watch::{ClusterWatch, are_old_machines_released};
 use crate::plan::diff::concurrent_change_error;
 use crate::plan::planned_vs_actual::FiguresRecorder;
 use crate::plan::safety_limits::{ClusterLosses, Permit};
@@ -37,6 +37,12 @@ const MAX_DRIFT_CHECKS: u32 = 2;
 
 /// Blockers can be temporary, such as a gateway restart. The update fails after this many consecutive blocked checks.
 const MAX_BLOCKED_CHECKS: u32 = 4;
+
+/// Palette retries a failed pack, and a status may predate the last change. A failure counts only after this time.
+const PACK_RETRY_MS: Millis = 5 * 60_000;
+
+/// A failed pack ends an unfinished rollout if no node has changed for this long, as when the network pack fails.
+const PACK_STALL_MS: Millis = 60 * 60_000;
 
 pub(crate) struct UpdateReconciler<'a> {
     context: &'a Context,
@@ -60,6 +66,8 @@ pub(crate) struct UpdateReconciler<'a> {
     /// Whether the pending repave was approved, or the user was asked to approve it.
     is_repave_handled: bool,
     has_reported_waiting: bool,
+    /// When this operation last sent a change.
+    last_write_ms: Option<Millis>,
 }
 
 pub(crate) struct UpdateObservation {
@@ -135,6 +143,7 @@ impl<'a> UpdateReconciler<'a> {
         Self {
             is_created: true,
             needs_replan: false,
+            last_write_ms: Some(look.at_ms),
             ..Self::from_parts(context, source, watch, goal, &look)
         }
     }
@@ -163,6 +172,7 @@ impl<'a> UpdateReconciler<'a> {
             needs_replan: true,
             is_repave_handled: false,
             has_reported_waiting: false,
+            last_write_ms: None,
         }
     }
 
@@ -177,6 +187,21 @@ impl<'a> UpdateReconciler<'a> {
 
     pub(crate) fn is_complete(&self, look: &Look) -> bool {
         self.goal.is_reached(look)
+    }
+
+    /// Returns whether to wait for packs: always while the document's add-on profiles install, and briefly for others.
+    fn awaits_packs(&self, look: &Look) -> bool {
+        let is_recent =
+            |write_ms: Millis| look.at_ms - write_ms.max(self.goal.since_ms) < PACK_RETRY_MS;
+        if self.last_write_ms.is_some_and(is_recent) {
+            return !look.unready_packs.is_empty();
+        }
+        let (addons, packs) = (&self.source.document.addon_profiles, &look.unready_packs);
+        // Later packs may be waiting for one that has failed.
+        packs.iter().all(|pack| !pack.failed)
+            && packs
+                .iter()
+                .any(|pack| addons.iter().any(|it| it.name == pack.profile))
     }
 
     /// Returns whether an identical request was sent. The size of an autoscaled pool is ignored.
@@ -337,7 +362,7 @@ impl Reconciler for UpdateReconciler<'_> {
         let is_due = self.needs_replan
             || observation.is_drift_check_due
             || has_unhandled_repave
-            || is_reached;
+            || (is_reached && !self.awaits_packs(look));
         if is_due && !has_ended {
             let uid = &self.watch.uid;
             observation.plan = match build_update_plan(self.context, self.source, uid).await {
@@ -398,10 +423,21 @@ impl Reconciler for UpdateReconciler<'_> {
             self.fail_on_persistent_drift(&drifted, &plan, look)?;
         }
         if !drifted.is_empty() || !is_reached {
+            let is_erasing = look
+                .machines
+                .iter()
+                .any(|it| it.status == MachineStatus::DiskErasing);
+            if look.at_ms - self.goal.since_ms >= PACK_STALL_MS && !is_erasing {
+                self.watch.fail_if_packs_failed()?;
+            }
             return Ok(Next::Wait);
         }
         if final_diff.changes.removed_pools().is_empty() {
-            return Ok(Next::Done);
+            return Ok(if self.awaits_packs(look) {
+                Next::Wait
+            } else {
+                Next::Done
+            });
         }
         // Pools are removed last, when their replacements are running.
         let permit = self.check_plan_and_approval(final_diff)?;
@@ -439,6 +475,7 @@ impl Reconciler for UpdateReconciler<'_> {
                 self.goal.removed_pools.extend(diff.changes.removed_pools());
             }
         }
+        self.last_write_ms = Some(self.context.now_ms());
         Ok(Requeue::Now)
     }
 
@@ -535,12 +572,6 @@ impl UpdateGoal {
                     .pool(pool)
                     .all(|node| node.ready && !self.outdated.contains(&node.uid))
         });
-        let all_released = look.machines.iter().all(|machine| {
-            machine.back
-                || machine.status.is_gone()
-                || machine.status == MachineStatus::DiskErasing
-                || look.nodes.iter().any(|node| node.name == machine.hostname)
-        });
         let is_in_removed_pool = |node: &NodeSeen| self.removed_pools.contains(&node.pool);
         let mut possibly_outdated = look.nodes.iter().map(|node| &node.uid);
         let settled = look.at_ms.saturating_sub(self.since_ms) >= SETTLE_TIME_MS
@@ -549,7 +580,7 @@ impl UpdateGoal {
             && !look.repave_pending
             && complete
             && !look.nodes.iter().any(is_in_removed_pool)
-            && all_released
+            && are_old_machines_released(look)
             && settled
     }
 

@@ -6,8 +6,10 @@ use sdk_transport::{Error, ErrorKind, Suggestion, message};
 use serde::{Deserialize, Serialize};
 
 use super::context::Context;
-use super::diff::{ClusterDiff, PendingRepave};
-use super::sections::profile::desired_profile_request;
+use super::diff::{ClusterDiff, PendingRepave, UpdateRequest};
+use super::profiles::CLUSTER_PROFILE;
+use super::profiles::compare::ProfileComparison;
+use super::profiles::requests::profile_options_with_manifests;
 use super::stored_cluster::APPROVAL_ANNOTATION;
 use crate::plan::approval::{
     APPROVAL_NOT_CLEARED, APPROVAL_NOT_SAVED, ApprovalNeeds, ApprovalPolicy, ReplacementTargets,
@@ -57,11 +59,28 @@ pub(crate) async fn palette_requires_approval(
         PendingRepave::None => {}
     }
     let mut steps = changes.steps.iter();
-    let differs = steps.any(|step| step.request.changes_profile());
-    let Some(profiles) = desired_profile_request(diff).filter(|_| differs) else {
+    let may_repave = steps.any(|step| match step.request {
+        UpdateRequest::Profile => true,
+        UpdateRequest::Variables => step.change.replaces_nodes(),
+        _ => false,
+    });
+    let is_valid = !changes.problems.iter().any(crate::Problem::is_error);
+    let Some(resolved) = diff
+        .profiles
+        .at(CLUSTER_PROFILE)
+        .filter(|_| may_repave && is_valid)
+    else {
         return Ok(false);
     };
-    let check = RepaveCheck::default().profiles(profiles.profiles);
+    let comparison = ProfileComparison::new(resolved);
+    if !comparison.can_build_profile_request() {
+        // Palette cannot be asked, so the user must approve the replacement in advance.
+        return Ok(false);
+    }
+    let profile =
+        profile_options_with_manifests(&context.palette, diff.uid(), resolved, &comparison.update)
+            .await?;
+    let check = RepaveCheck::default().profiles([profile]);
     let cluster = context.palette.cluster(diff.uid());
     Ok(cluster.validate_repave(&check).await?.is_repave_required)
 }

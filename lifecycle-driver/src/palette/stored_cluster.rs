@@ -6,15 +6,16 @@ use lifecycle_core::{ClusterSpec, Code, Version};
 use maas_client::Method;
 use palette_client::{
     ApplyAction, ApplyStatus, Client, Cluster, ClusterConfig, ClusterProfileTemplate,
-    ClusterSummary, Gateway, MaasConfig, NodePool, Pack, ProfileType,
+    ClusterSummary, Gateway, MaasConfig, NodePool, Pack, ProfileType, ProfileVariable,
 };
 use sdk_transport::{Error, ErrorKind, Message};
 use serde_json::Value;
 
 use super::context::Context;
+use super::profiles::annotation::AppliedProfiles;
 use super::sections::node_pool_spec::pool_from_palette;
 use super::sections::packs::kubernetes_version;
-use crate::{ConditionSeen, Look, Problem};
+use crate::{ConditionSeen, Look, Problem, UnreadyPack};
 
 /// The cluster annotation that records an approved node replacement.
 pub(crate) const APPROVAL_ANNOTATION: &str = "palette-maas/approved";
@@ -106,6 +107,9 @@ pub(crate) struct StoredCluster {
     /// OS patching, health check and lifecycle settings.
     pub(crate) settings: ClusterConfig,
     pub(crate) profiles: Vec<ClusterProfileTemplate>,
+    pub(crate) applied_profiles: AppliedProfiles,
+    /// The cluster template that manages the profiles, if there is one.
+    pub(crate) template_uid: Option<String>,
     pub(crate) pools: Vec<NodePool>,
     /// The MAAS settings that apply to every machine.
     pub(crate) config: MaasConfig,
@@ -136,6 +140,12 @@ pub(crate) async fn fetch_cluster(context: &Context, uid: &str) -> Result<Stored
         gateway_uid: metadata.gateway_uid().map(str::to_owned),
         description: description.cloned().unwrap_or_default(),
         approved: metadata.annotations.get(APPROVAL_ANNOTATION).cloned(),
+        applied_profiles: AppliedProfiles::from_annotations(&metadata.annotations),
+        template_uid: cluster
+            .spec
+            .template
+            .map(|it| it.uid)
+            .filter(|uid| !uid.is_empty()),
         uid: metadata.uid,
         name: metadata.name,
         labels: metadata.labels,
@@ -230,8 +240,47 @@ pub(crate) fn cluster_to_status(cluster: &Cluster, at_ms: i64) -> Look {
             .is_some_and(|state| *state == palette_client::RepaveState::Pending),
         deletion_started_ms: cluster.metadata.deletion_timestamp.map(ms),
         abort_started_ms: status.and_then(|status| status.abort_timestamp).map(ms),
+        unready_packs: list_unready_packs(cluster),
         ..Look::default()
     }
+}
+
+/// Classifies packs as Spectro Cloud's Terraform provider does. Before a cluster runs, only failures are of interest.
+fn list_unready_packs(cluster: &Cluster) -> Vec<UnreadyPack> {
+    let reported = cluster.status.as_ref().map_or(&[][..], |it| &it.packs);
+    let mut unready = Vec::new();
+    for profile in &cluster.spec.profiles {
+        let installing = |name: &str| UnreadyPack {
+            name: name.to_owned(),
+            profile: profile.name.clone(),
+            ..UnreadyPack::default()
+        };
+        let own: Vec<_> = reported
+            .iter()
+            .filter(|it| it.profile_uid == profile.uid)
+            .collect();
+        if own.is_empty() && !reported.is_empty() {
+            // The cluster's agent has not reported a newly attached profile yet.
+            unready.extend(profile.packs.iter().map(|pack| installing(&pack.name)));
+        }
+        for pack in own {
+            let condition = pack.condition.clone().unwrap_or_default();
+            let is_ready =
+                condition.is_true() && matches!(&*condition.kind, "Ready" | "UpgradeAvailable");
+            if !is_ready {
+                let failed = condition.kind == "Error" || condition.reason == "Failed";
+                unready.push(UnreadyPack {
+                    failed,
+                    message: condition.message,
+                    ..installing(&pack.name)
+                });
+            }
+        }
+    }
+    unready.retain(|pack| {
+        pack.failed || cluster.state() == Some(&palette_client::ClusterState::Running)
+    });
+    unready
 }
 
 pub(crate) fn describe_unmet_conditions(look: &Look) -> String {
@@ -252,7 +301,8 @@ pub(crate) fn describe_unmet_conditions(look: &Look) -> String {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ClusterDetails {
     pub(crate) schedules: Schedules,
-    pub(crate) variables: Vec<Variable>,
+    /// The variables of all profiles. `None` if they cannot be read.
+    pub(crate) variables: Option<Vec<Variable>>,
     /// A warning for each field that could not be read, and therefore cannot be compared.
     pub(crate) unreadable: Vec<Problem>,
 }
@@ -279,6 +329,70 @@ pub(crate) struct Variable {
     pub(crate) profile_uid: String,
     /// Palette never returns the value of a secret.
     pub(crate) is_secret: bool,
+    pub(crate) is_required: bool,
+    pub(crate) is_immutable: bool,
+}
+
+impl Variable {
+    pub(crate) fn effective_value(&self) -> &str {
+        if self.value.is_empty() {
+            &self.default
+        } else {
+            &self.value
+        }
+    }
+
+    /// Returns whether the cluster has its own value. A masked value may differ from the default, so it counts.
+    pub(crate) fn is_overridden(&self) -> bool {
+        !self.value.is_empty() && (self.is_secret || self.value != self.default)
+    }
+}
+
+impl From<ProfileVariable> for Variable {
+    fn from(definition: ProfileVariable) -> Self {
+        Self {
+            name: definition.name,
+            value: String::new(),
+            default: definition.default_value,
+            profile_uid: String::new(),
+            is_secret: definition.is_sensitive,
+            is_required: definition.required,
+            is_immutable: definition.immutable,
+        }
+    }
+}
+
+/// Reads the variables of all of a cluster's profiles. The inner error is a warning that they are unreadable.
+pub(crate) async fn fetch_profile_variables(
+    palette: &Client,
+    uid: &str,
+) -> Result<Result<Vec<Variable>, Problem>, Error> {
+    let path = format!("/v1/spectroclusters/{uid}/variables");
+    let response =
+        fetch_optional_cluster_field(palette, "/cluster_profile/variables", &path).await?;
+    Ok(response.map(|profiles| {
+        let variables = profiles
+            .as_array()
+            .into_iter()
+            .flatten()
+            .flat_map(|profile| {
+                profile["variables"]
+                    .as_array()
+                    .into_iter()
+                    .flatten()
+                    .map(|variable| Variable {
+                        name: string_or_empty(&variable["name"]),
+                        value: string_or_empty(&variable["value"]),
+                        default: string_or_empty(&variable["defaultValue"]),
+                        profile_uid: string_or_empty(&profile["profileUid"]),
+                        is_secret: variable["isSensitive"] == true
+                            || variable["value"] == palette_client::MASK,
+                        is_required: variable["required"] == true,
+                        is_immutable: variable["immutable"] == true,
+                    })
+            });
+        variables.collect()
+    }))
 }
 
 /// Fetches the data for a document field, or `Null` if the cluster has none. The inner error is a warning that the

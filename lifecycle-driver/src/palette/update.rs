@@ -6,24 +6,24 @@ use call_definitions::data;
 use futures_util::future::BoxFuture;
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::{Code, MachineStatus, Plan, duration_text};
-use palette_client::ProfilesOptions;
+use palette_client::{ApplyAction, ProfileOptions, ProfilesOptions};
 use sdk_transport::text::OneLine;
 use sdk_transport::{Error, ErrorKind, write_escaped};
 
 use super::context::Context;
 use super::create::{submit_new_cluster, wait_for_creation};
 use super::guarded_requests::saved_plan_for_update;
-use super::plan::{
-    UpdatePreview, build_update_plan, fail_if_plan_has_blockers, fetch_referenced_profile,
-};
+use super::plan::{UpdatePreview, build_update_plan, fail_if_plan_has_blockers};
+use super::profiles::compare::ProfileComparison;
+use super::profiles::lookup::resolve_profiles;
+use super::profiles::requests::profile_options;
+use super::profiles::{CLUSTER_PROFILE, ResolvedProfile};
 use super::project::{find_cluster_and_project, find_cluster_or_fail};
 use super::reconciler::UpdateReconciler;
 use super::repave::{
     UpdateOptions, check_repave_approval, clear_approval, palette_requires_approval,
     report_and_save_approval,
 };
-use super::sections::packs::add_cidrs_to_pack_overrides;
-use super::sections::profile::profile_swap_request;
 use super::stored_cluster::{ClusterMatch, ClusterState, find_cluster};
 use crate::plan::approval::ApprovalPolicy;
 use crate::plan::render::{append_lines, append_reports};
@@ -115,7 +115,7 @@ pub(crate) async fn update_cluster(
     let approval = check_repave_approval(context, &diff, options).await?;
     let needs_annotation = approval.is_stored_in_annotation();
     let mut reconciler = UpdateReconciler::new(context, source, &diff, approval);
-    if nothing_differs && reconciler.is_complete(&diff.look) {
+    if nothing_differs && reconciler.is_complete(&diff.look) && diff.look.unready_packs.is_empty() {
         if was_approved {
             clear_approval(context, uid, report).await;
         }
@@ -127,6 +127,7 @@ pub(crate) async fn update_cluster(
     if was_approved || needs_annotation {
         clear_approval(context, uid, report).await;
     }
+    reconciler.watch.fail_if_packs_failed()?;
     let mut comparison = reconciler.recorder.compare_with_plan(&preview.plan);
     if nothing_differs {
         // The run waited for an earlier operation, which this plan does not describe.
@@ -145,16 +146,30 @@ pub(crate) async fn build_profile_update_request(
     from: &ClusterDocument,
     to: &ClusterDocument,
 ) -> Result<ProfilesOptions, Error> {
-    let before = fetch_referenced_profile(context, from).await?;
-    let after = fetch_referenced_profile(context, to).await?;
-    let to = match &after {
-        Some(profile) => &add_cidrs_to_pack_overrides(to, profile),
-        None => to,
-    };
-    let desired = to.cluster_profile.clone().unwrap_or_default();
-    let before = before.map(|profile| profile.metadata.uid);
-    let options = profile_swap_request(&desired, after.as_ref(), before.as_deref());
-    Ok(options)
+    let before = resolve_cluster_profile(context, from).await?;
+    let mut options = ProfileOptions::default();
+    if let Some(after) = resolve_cluster_profile(context, to).await? {
+        options = profile_options(&after, &ProfileComparison::new(&after).update);
+    }
+    options.replaces = before
+        .map(|it| it.profile.metadata.uid)
+        .filter(|uid| *uid != options.uid);
+    Ok(ProfilesOptions::new(options)
+        .apply(ApplyAction::Now)
+        .resolve_notification(true))
+}
+
+async fn resolve_cluster_profile(
+    context: &Context,
+    document: &ClusterDocument,
+) -> Result<Option<ResolvedProfile>, Error> {
+    let profiles = resolve_profiles(&context.palette, document, Vec::new()).await?;
+    match profiles.missing.first() {
+        Some(it) => {
+            Err(Error::new(ErrorKind::NotFound, it.message.clone()).with_hint(it.hint.clone()))
+        }
+        None => Ok(profiles.at(CLUSTER_PROFILE).cloned()),
+    }
 }
 
 pub(crate) fn start_apply(
@@ -204,7 +219,7 @@ async fn create_or_update_cluster(
     }
 }
 
-fn build_apply_result(name: &str, uid: String, look: Look) -> AppliedCluster {
+pub(crate) fn build_apply_result(name: &str, uid: String, look: Look) -> AppliedCluster {
     AppliedCluster {
         name: name.to_owned(),
         uid,

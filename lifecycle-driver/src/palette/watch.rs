@@ -283,6 +283,10 @@ impl<'a> ClusterWatch<'a> {
         self.failures.add_evidence(error)
     }
 
+    pub(crate) fn fail_if_packs_failed(&self) -> Result<(), Error> {
+        failed_packs_error(&self.name, &self.last).map_or(Ok(()), Err)
+    }
+
     /// Takes the initial status, so that existing events and machines are not reported as new.
     pub(crate) async fn poll_initial_status(&mut self) -> Result<Look, Error> {
         let events = self.fetch_new_events(false).await?;
@@ -292,6 +296,48 @@ impl<'a> ClusterWatch<'a> {
         self.allocations = AllocationTracker::new(&look);
         Ok(look)
     }
+}
+
+pub(crate) fn failed_packs_error(cluster: &str, look: &Look) -> Option<Error> {
+    let failed: Vec<_> = look
+        .unready_packs
+        .iter()
+        .filter(|pack| pack.failed)
+        .collect();
+    let names: Vec<String> = failed
+        .iter()
+        .map(|pack| format!("\"{}\"", pack.name))
+        .collect();
+    let noun = match names.len() {
+        0 => return None,
+        1 => "pack",
+        _ => "packs",
+    };
+    let message = format!(
+        "{noun} {} failed in cluster \"{cluster}\"",
+        names.join(", ")
+    );
+    let mut error = Error::new(ErrorKind::FailedState, message);
+    for pack in failed {
+        error = error.with_evidence(
+            "cause",
+            format!(
+                "{} in profile {}: {}",
+                pack.name, pack.profile, pack.message
+            ),
+        );
+    }
+    Some(error.with_hint("correct the pack's values or variables, then apply the document again"))
+}
+
+/// Returns whether every machine without a node is released or being erased.
+pub(crate) fn are_old_machines_released(look: &Look) -> bool {
+    look.machines.iter().all(|machine| {
+        machine.back
+            || machine.status.is_gone()
+            || machine.status == MachineStatus::DiskErasing
+            || look.nodes.iter().any(|node| node.name == machine.hostname)
+    })
 }
 
 async fn list_pool_nodes(pool: NodePoolHandle, name: &str) -> Result<Vec<NodeSeen>, Error> {

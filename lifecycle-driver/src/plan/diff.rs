@@ -61,6 +61,38 @@ pub enum Change {
         /// Whether the change replaces all nodes.
         replaces_nodes: bool,
     },
+    /// An add-on profile to attach, upgrade, configure or detach.
+    AddonProfile {
+        /// The name of the profile.
+        name: String,
+        /// The attached version. Absent if the profile is not attached.
+        from: Option<String>,
+        /// The desired version. Absent if the profile is to be detached.
+        to: Option<String>,
+        /// The packs and variables that differ, without their values.
+        details: Vec<String>,
+    },
+}
+
+fn describe_addon_change(
+    from: Option<&str>,
+    to: Option<&str>,
+    details: &[String],
+) -> (LineKind, String) {
+    let (kind, versions) = match (from, to) {
+        (None, Some(to)) => (LineKind::Add, format!("attach {to}")),
+        (Some(from), None) => (LineKind::Remove, format!("detach {from}")),
+        (Some(from), Some(to)) if from != to => (LineKind::Update, format!("{from} → {to}")),
+        (Some(version), Some(_)) => (LineKind::Update, version.to_owned()),
+        (None, None) => (
+            LineKind::Remove,
+            "already detached; stop managing it".to_owned(),
+        ),
+    };
+    (
+        kind,
+        with_remarks(&versions, details.iter().cloned().map(Some)),
+    )
 }
 
 impl Change {
@@ -71,7 +103,7 @@ impl Change {
             Self::Profile { replaces_nodes, .. }
             | Self::Pool { replaces_nodes, .. }
             | Self::Settings { replaces_nodes, .. } => *replaces_nodes,
-            Self::NewPool { .. } | Self::RemovedPool { .. } => false,
+            Self::NewPool { .. } | Self::RemovedPool { .. } | Self::AddonProfile { .. } => false,
         }
     }
 
@@ -117,6 +149,15 @@ impl Change {
                     update(name, detail);
                 }
             }
+            Self::AddonProfile {
+                name,
+                from,
+                to,
+                details,
+            } => {
+                let (kind, detail) = describe_addon_change(from.as_deref(), to.as_deref(), details);
+                view.add_row(kind, format!("add-on {name}"), detail);
+            }
             Self::NewPool { pool, size } => {
                 view.add_pool_row(LineKind::Add, pool, format_count(*size as usize, "node"));
             }
@@ -146,6 +187,15 @@ impl fmt::Display for Change {
                 write_escaped!(f, "pool {pool}: {}", fields.join(", "))?;
             }
             Self::Settings { fields, .. } => write_escaped!(f, "{}", fields.join(", "))?,
+            Self::AddonProfile {
+                name,
+                from,
+                to,
+                details,
+            } => {
+                let (_, detail) = describe_addon_change(from.as_deref(), to.as_deref(), details);
+                return write_escaped!(f, "add-on profile {name}: {detail}");
+            }
             Self::NewPool { pool, size } => {
                 return write_escaped!(f, "added pool {pool} (size {size})");
             }

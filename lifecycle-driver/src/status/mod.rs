@@ -41,6 +41,22 @@ pub struct Look {
     /// The machines that are unhealthy, in repair or stuck. A stuck machine has left its pool, and is not in `nodes`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub repairs: Vec<RepairStatus>,
+    /// The Palette packs that have failed, or that a running cluster is still installing.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub unready_packs: Vec<UnreadyPack>,
+}
+
+/// A Palette pack that has failed or is being installed.
+#[data(Default, Eq)]
+pub struct UnreadyPack {
+    /// The name of the pack.
+    pub name: String,
+    /// The name of the profile that contains the pack.
+    pub profile: String,
+    /// Whether Palette reports an error for the pack.
+    pub failed: bool,
+    /// Palette's description of the pack's state. May be empty.
+    pub message: String,
 }
 
 /// A machine that is unhealthy, in repair or stuck.
@@ -150,6 +166,9 @@ impl Look {
         }
         if self.repave_pending {
             text.push_str(", waiting for repave approval");
+        }
+        for pack in &self.unready_packs {
+            text = format!("{text}, pack {} {}", pack.name, pack.state());
         }
         text
     }
@@ -264,6 +283,14 @@ impl Look {
         let (percent, ready, total) = self.progress(wanted.values().sum(), timings, |_| true);
         let is_done = self.is_running_and_healthy() && ready == total;
         (if is_done { 100 } else { percent }, ready, total)
+    }
+}
+
+impl UnreadyPack {
+    /// Returns `failed` or `installing`.
+    #[must_use]
+    pub const fn state(&self) -> &'static str {
+        if self.failed { "failed" } else { "installing" }
     }
 }
 

@@ -180,6 +180,9 @@ pub trait Api: Clone + Send + Sync + 'static {
     /// Whether the server silently ignores unknown keys in a list, although a single unknown key is an error.
     const PASSES_OVER_UNKNOWN: bool = false;
 
+    /// The models whose names are always resolved before the request, because the server may accept an unknown key.
+    const RESOLVED_BEFORE_REQUEST: &'static [&'static str] = &[];
+
     /// Returns whether text in the format of a key could also be a name, such as the hostname `master`.
     fn reads_like_name(_text: &str) -> bool {
         false

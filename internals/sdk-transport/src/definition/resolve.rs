@@ -1,8 +1,8 @@
 //! Resolves names to keys, such as `node02` to a system ID or `edge-lab` to a UID.
 //!
 //! A string is first sent as a key. If the server finds nothing, the string is looked up as a name. Two cases are
-//! resolved before the request: a string where the server needs a number, and list elements, which the server would
-//! silently ignore.
+//! resolved before the request: a string where the server needs a number, and a string that the server would silently
+//! ignore, such as a list element.
 //!
 //! An object with a [tag](Record::tag), such as a VLAN, can also be identified by that number: `10`, or `fabric-1/10`.
 
@@ -531,7 +531,9 @@ fn name_to_resolve<A: Api>(
     };
     let is_wanted = match phase {
         Phase::BeforeRequest => {
-            !is_key && (is_number(field) || is_list && A::PASSES_OVER_UNKNOWN)
+            let mut models = field.of.iter().map(|record| record().name);
+            let is_unchecked = models.any(|name| A::RESOLVED_BEFORE_REQUEST.contains(&name));
+            !is_key && (is_number(field) || is_unchecked || is_list && A::PASSES_OVER_UNKNOWN)
                 || is_known().is_some()
         }
         Phase::AfterNotFound(error) => {

@@ -107,7 +107,7 @@ async fn run_gateway_deletion(
     report.mark_resource_removed(&resource);
     let dns_names = match &*hosts {
         [] => Vec::new(),
-        hosts => crate::deletion::leftover_dns_names(&context.maas, name, hosts, report).await,
+        hosts => crate::deletion::leftover_dns_names(&context.maas, name, hosts, &[], report).await,
     };
     Ok(DeletedCluster {
         name: name.to_owned(),

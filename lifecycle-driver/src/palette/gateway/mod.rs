@@ -25,6 +25,9 @@ use super::sections::node_pool_spec::{gb_to_gib, gib_to_gb};
 use crate::document::{decode, looks_like_path};
 use crate::problem::{Problem, problems_to_error};
 
+/// The default path of the manifest that registers a new gateway.
+pub const DEFAULT_MANIFEST: &str = "gateway-manifest.yaml";
+
 pub(crate) const MIN_DISK_GIB: u32 = 60;
 
 /// Returns whether a cluster document was derived from a gateway. Palette chooses a gateway's profile itself.

@@ -248,14 +248,7 @@ fn check_gateway_name(gateway: &GatewayDocument, existing: Option<ExistingGatewa
             ));
             Check::failed(NAME, "already exists", problem)
         }
-        Some(_) => {
-            let message = format!(
-                "gateway \"{name}\" already exists and will be updated to match the document"
-            );
-            let hint = "to install a second gateway, change `name`";
-            let problem = build_warning(Code::NameTaken, "/name", message, hint);
-            Check::new(NAME, "already exists", vec![problem])
-        }
+        Some(_) => Check::passed(NAME, format!("{name} exists and will be updated")),
     }
 }
 

@@ -5,16 +5,17 @@ use std::net::IpAddr;
 
 use lifecycle_core::spec::{CloudAccount, ClusterDocument, NetworkDocument, ssh_key};
 use lifecycle_core::{Code, ManagedBy};
-use palette_client::{ClusterOptions, Metadata, PackLayer, labels_from_tags};
+use palette_client::{ClusterOptions, Metadata, PackLayer, check_tags, labels_from_tags};
 use sdk_transport::Error;
-use serde_json::Value;
 
 use super::node_pool_spec::keep_order_if_same_items;
-use super::packs::{find_pack_by_layer, parse_yaml_or_null};
+use super::packs::find_pack_by_layer;
 use crate::Problem;
 use crate::palette::diff::{
     ChangeSet, DiffSources, FieldComparison, ReplacedNodes, UpdateRequest, UpdateSender,
 };
+use crate::palette::profiles::ranges::read_range;
+use crate::palette::stored_cluster::StoredCluster;
 
 pub(crate) fn check_managed_by_palette(managed_by: ManagedBy) -> Option<Problem> {
     let (message, hint) = match managed_by {
@@ -31,6 +32,12 @@ pub(crate) fn check_managed_by_palette(managed_by: ManagedBy) -> Option<Problem>
     Some(Problem::new(Code::Unsupported, "/managed_by", message).hint(hint))
 }
 
+pub(crate) fn check_tag_keys(document: &ClusterDocument) -> Option<Problem> {
+    let mut problem = Problem::from_error(&check_tags(&document.tags).err()?).with_path("/tags");
+    Code::DuplicateField.as_str().clone_into(&mut problem.code);
+    Some(problem)
+}
+
 pub(crate) fn read_current_metadata(sources: &DiffSources<'_>, current: &mut ClusterDocument) {
     let stored = sources.stored;
     current.name.clone_from(&stored.name);
@@ -40,10 +47,16 @@ pub(crate) fn read_current_metadata(sources: &DiffSources<'_>, current: &mut Clu
     if check_managed_by_palette(current.managed_by).is_none() {
         current.managed_by = ManagedBy::Palette;
     }
-    if labels_from_tags(&current.tags) != stored.labels {
-        let mut metadata = Metadata::default();
-        metadata.labels.clone_from(&stored.labels);
-        current.tags = metadata.tags();
+    current.tags = current_tags(stored, &current.tags);
+}
+
+/// Returns the cluster's tags, or `desired` if they are equivalent.
+fn current_tags(stored: &StoredCluster, desired: &[String]) -> Vec<String> {
+    let mut metadata = Metadata::default();
+    metadata.labels.clone_from(&stored.labels);
+    match labels_from_tags(desired) == stored.labels {
+        true => desired.to_vec(),
+        false => metadata.tags(),
     }
 }
 
@@ -69,9 +82,15 @@ pub(crate) async fn send_metadata_update(sender: &UpdateSender<'_>) -> Result<()
     let document = sender.document;
     sender.announce_update("tags and description").await;
     let cluster = sender.cluster();
-    cluster.set_tags(&document.tags).await?;
+    let stored = &sender.diff.stored;
+    if current_tags(stored, &document.tags) != document.tags {
+        cluster.set_tags(&document.tags).await?;
+    }
     let description = document.description.as_deref().unwrap_or_default();
-    cluster.set_description(description).await
+    if description != stored.description {
+        cluster.set_description(description).await?;
+    }
+    Ok(())
 }
 
 const ACCESS_PATHS: &[&str] = &["/ssh_keys", "/ntp_servers", "/vm_hosts"];
@@ -137,7 +156,11 @@ pub(crate) fn read_current_network(sources: &DiffSources<'_>, current: &mut Clus
         name: stored.account_name.clone(),
         gateway: gateway.map_or(uid, |gateway| gateway.metadata.name.clone()),
     });
-    let ranges = read_pod_and_service_cidrs(sources);
+    let profile_uid = stored.infra_profile().map(|it| &it.uid);
+    let variables = sources.details.variables.iter().flatten();
+    let variables = variables.filter(|it| Some(&it.profile_uid) == profile_uid);
+    let variables = Vec::from_iter(variables.map(|it| (&*it.name, it.effective_value())));
+    let ranges = read_pod_and_service_cidrs(stored, &variables);
     let addresses = sources.look.nodes.iter().flat_map(|node| &node.addresses);
     let addresses: Vec<IpAddr> = addresses.filter_map(|it| it.parse().ok()).collect();
     current.network = NetworkDocument {
@@ -155,10 +178,16 @@ pub(crate) fn read_current_network(sources: &DiffSources<'_>, current: &mut Clus
     };
 }
 
-pub(crate) fn read_pod_and_service_cidrs(sources: &DiffSources<'_>) -> NetworkDocument {
-    let values = find_pack_by_layer(sources.stored.packs(), &PackLayer::Kubernetes)
-        .map_or(Value::Null, |pack| parse_yaml_or_null(&pack.values));
-    let range = |name: &str| values["pack"][name].as_str()?.parse().ok();
+/// Omits a dual-stack range, and a range that depends on a variable that is not in `variables`.
+pub(crate) fn read_pod_and_service_cidrs(
+    stored: &StoredCluster,
+    variables: &[(&str, &str)],
+) -> NetworkDocument {
+    let pack = find_pack_by_layer(stored.packs(), &PackLayer::Kubernetes);
+    let range = |key: &str| match *read_range(&pack?.values, key, variables) {
+        [network] => Some(network),
+        _ => None,
+    };
     NetworkDocument {
         pod_cidr: range("podCIDR"),
         service_cidr: range("serviceClusterIpRange"),

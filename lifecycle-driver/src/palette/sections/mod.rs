@@ -17,8 +17,9 @@ use palette_client::{Client, ClusterProfile, RepaveReason};
 use sdk_transport::{Error, Suggestion, message};
 
 use self::cluster_settings::{
-    check_managed_by_palette, compare_metadata, compare_ssh_and_ntp, read_current_metadata,
-    read_current_network, read_current_ssh_and_ntp, send_metadata_update, send_ssh_and_ntp_update,
+    check_managed_by_palette, check_tag_keys, compare_metadata, compare_ssh_and_ntp,
+    read_current_metadata, read_current_network, read_current_ssh_and_ntp, send_metadata_update,
+    send_ssh_and_ntp_update,
 };
 use self::node_pool_spec::{NodePoolSpec, pool_from_palette, pools_from_document};
 use self::node_pools::{
@@ -27,18 +28,20 @@ use self::node_pools::{
 };
 use self::packs::{kubernetes_version, published_packs};
 use self::profile::{
-    add_profile_changes, document_reverts_pending_repave, fetch_profile_variables,
-    pending_repave_nodes, read_current_os_image, send_profile_update, send_profile_variables,
+    add_profile_changes, document_reverts_pending_repave, pending_repave_nodes,
+    read_current_os_image,
 };
 use self::schedules::{
     compare_schedules, fetch_schedules, schedules_to_document, send_schedule_update,
 };
 use super::diff::{
     ChangeSet, DiffSources, FieldComparison, PendingRepave, ReplacedNodes, UpdateRequest,
-    UpdateSender,
+    UpdateSender, rejected_change,
 };
 use super::gateway::is_gateway_cluster;
-use super::stored_cluster::{ClusterDetails, StoredCluster};
+use super::profiles::CLUSTER_PROFILE;
+use super::profiles::requests::{detach_profile, update_profile};
+use super::stored_cluster::{ClusterDetails, StoredCluster, fetch_profile_variables};
 use crate::plan::diff::diff_fields;
 use crate::{Change, Edit, Problem};
 
@@ -87,11 +90,11 @@ pub(crate) async fn fetch_cluster_details(
     palette: &Client,
     uid: &str,
 ) -> Result<ClusterDetails, Error> {
-    let ((schedules, mut unreadable), (variables, more)) = tokio::try_join!(
+    let ((schedules, mut unreadable), variables) = tokio::try_join!(
         fetch_schedules(palette, uid),
         fetch_profile_variables(palette, uid)
     )?;
-    unreadable.extend(more);
+    let variables = variables.map_err(|warning| unreadable.push(warning)).ok();
     Ok(ClusterDetails {
         schedules,
         variables,
@@ -120,8 +123,13 @@ pub(crate) async fn send_update_request(
         }
         UpdateRequest::Access => send_ssh_and_ntp_update(sender).await,
         UpdateRequest::Pool(pool) => upsert_pool(sender, pool).await,
-        UpdateRequest::Profile => send_profile_update(sender).await,
-        UpdateRequest::Variables => send_profile_variables(sender).await,
+        UpdateRequest::Profile | UpdateRequest::Variables => {
+            update_profile(sender, CLUSTER_PROFILE).await
+        }
+        UpdateRequest::AddonProfile(path) | UpdateRequest::AddonVariables(path) => {
+            update_profile(sender, path).await
+        }
+        UpdateRequest::DetachProfile(key) => detach_profile(sender, key).await,
         UpdateRequest::RemovePool => Ok(()),
     }
 }
@@ -138,6 +146,7 @@ pub(crate) fn compute_changes(sources: &DiffSources<'_>, document: &ClusterDocum
         problems: findings
             .filter(Problem::is_error)
             .chain(check_managed_by_palette(document.managed_by))
+            .chain(check_tag_keys(document))
             .chain(sources.details.unreadable.iter().cloned())
             .collect(),
         control_plane: document.control_plane.name.clone(),
@@ -159,7 +168,9 @@ pub(crate) fn compute_changes(sources: &DiffSources<'_>, document: &ClusterDocum
         match Edit::of(&field.path) {
             Some(Edit::CarriedOut) => supported.push(field),
             Some(Edit::OnlyRead(reason)) => changes.problems.push(field.no_effect_warning(reason)),
-            Some(Edit::Refused(_)) | None => changes.reject_change(&field.path, &field.to_string()),
+            Some(Edit::Refused(_)) | None => changes
+                .problems
+                .push(rejected_change(&field.path, &field.to_string())),
         }
     }
     let comparison = FieldComparison {
@@ -171,19 +182,24 @@ pub(crate) fn compute_changes(sources: &DiffSources<'_>, document: &ClusterDocum
     for compare in COMPARISON_ORDER {
         compare(&comparison, &mut changes);
     }
-    if stored.is_paused && !changes.steps.is_empty() {
-        let message = format!(
-            "cannot update cluster \"{}\" while it is paused",
-            stored.name
-        );
-        let hint = message![
-            "resume the cluster by setting `paused` to false with ",
-            Suggestion::ClusterCall("set_paused")
-        ];
-        let problem = Problem::new(Code::Unsupported, "", message);
-        changes.problems.push(problem.hint(hint));
+    if !changes.steps.is_empty() {
+        changes.problems.extend(paused_cluster_problem(stored));
     }
     changes
+}
+
+pub(crate) fn paused_cluster_problem(stored: &StoredCluster) -> Option<Problem> {
+    let message = format!(
+        "cannot update cluster \"{}\" while it is paused",
+        stored.name
+    );
+    let hint = message![
+        "resume the cluster by setting `paused` to false with ",
+        Suggestion::ClusterCall("set_paused")
+    ];
+    stored
+        .is_paused
+        .then(|| Problem::new(Code::Unsupported, "", message).hint(hint))
 }
 
 /// Adjusts `changes` for a repave that is waiting for approval. `desired` is the document's profile.

@@ -73,7 +73,7 @@ pub(crate) fn gib_to_gb(gib: u32) -> u32 {
 }
 
 /// Returns the minimum and maximum size. Without autoscaling, Palette has both missing, zero or equal to the size.
-fn autoscaling_bounds(pool: &NodePool) -> Option<(u32, u32)> {
+pub(crate) fn autoscaling_bounds(pool: &NodePool) -> Option<(u32, u32)> {
     let max = pool.max_size.filter(|max| *max > 0)?;
     let bounds = (pool.min_size.unwrap_or(0), max);
     Some(bounds).filter(|bounds| *bounds != (pool.size, pool.size))
@@ -313,7 +313,10 @@ impl NodePoolSpec {
             false => gb_to_gib(machines.min_disk_gb),
         };
         options.min_disk_gib = Some(disk).filter(|size| *size > 0);
-        options.architecture = (machines.arch == Arch::Arm64).then_some(Architecture::Arm64);
+        options.architecture = match machines.arch == Arch::Arm64 {
+            true => Some(Architecture::Arm64),
+            false => options.architecture.filter(|it| *it != Architecture::Arm64),
+        };
         (options.max_surge, options.max_unavailable) = (None, None);
         options.update_strategy = Some(match pool.rolling_update {
             Strategy::ExpandFirst => UpdateStrategyType::ExpandFirst,

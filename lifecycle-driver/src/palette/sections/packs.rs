@@ -1,73 +1,75 @@
 //! Packs of a cluster profile and their YAML values. Values are edited line by line where possible, to preserve
 //! comments.
 
+use lifecycle_core::Version;
 use lifecycle_core::spec::{
-    ClusterDocument, ClusterProfile as ProfileDocument, NetworkDocument, PackOverride,
+    ClusterDocument, ClusterProfile as ProfileDocument, NetworkDocument, PackOverride, pack_values,
 };
-use lifecycle_core::{Code, Version};
-use palette_client::{ClusterProfile, Pack, PackLayer};
-use sdk_transport::{Message, Suggestion, message};
+use palette_client::{ClusterProfile, MASK, Pack, PackLayer, has_masked_value};
 use serde_json::{Map, Value};
 
 use crate::document::{read_tree, write};
-use crate::problem::{Problem, did_you_mean_hint};
 
 pub(crate) fn published_packs(profile: &ClusterProfile) -> &[Pack] {
     let published = profile.spec.published.as_ref();
     published.map_or(&[], |published| &published.packs)
 }
 
-pub(crate) fn validate_document_against_profile(
-    document: &ClusterDocument,
-    profile: &ClusterProfile,
-) -> Vec<Problem> {
-    let packs = published_packs(profile);
-    let overrides = document.cluster_profile.iter().flat_map(|p| &p.packs);
-    let name = &profile.metadata.name;
-    let mut problems = Vec::new();
-    for (index, over) in overrides.enumerate() {
-        if !packs.iter().any(|pack| pack.name == over.name) {
-            let hint = did_you_mean_hint(&over.name, packs.iter().map(|pack| pack.name.as_str()));
-            let message = format!("cluster profile \"{name}\" has no pack \"{}\"", over.name);
-            let path = format!("/cluster_profile/packs/{index}/name");
-            problems.push(Problem::new(Code::NotFound, path, message).hint(hint));
-        }
+/// Returns whether two texts have the same pack values. A masked password is unknown, so it matches any value.
+pub(crate) fn same_pack_values(one: &str, other: &str) -> bool {
+    same_normalized_values(one, other, pack_values)
+}
+
+pub(crate) fn same_normalized_values(
+    one: &str,
+    other: &str,
+    normalize: fn(&str) -> String,
+) -> bool {
+    if !has_masked_value(one) && !has_masked_value(other) {
+        return normalize(one) == normalize(other);
     }
-    let kubernetes = find_pack_by_layer(packs, &PackLayer::Kubernetes);
-    let published = profile.spec.published.as_ref();
-    let mut reject = |reason: &str, hint: Message| {
-        let message = format!("cluster profile \"{name}\" {reason}");
-        problems.push(Problem::new(Code::Invalid, "/cluster_profile", message).hint(hint));
+    // Without quotes, YAML reads the mask as an alias.
+    let parse = |text: &str| {
+        parse_yaml_or_null(&text.replace(&format!(": {MASK}"), &format!(": '{MASK}'")))
     };
-    match published.map_or("", |published| published.cloud_type.as_str()) {
-        _ if packs.is_empty() => {
-            let publish = Suggestion::call("publish");
-            let hint = message!["publish the profile in the Palette UI, or with ", publish];
-            reject("has no published packs", hint);
+    let (mut first, mut second) = (parse(one), parse(other));
+    if first.is_null() || second.is_null() {
+        // Values with templates may not be valid YAML.
+        let is_same = |(a, b): (&str, &str)| {
+            a == b
+                || ((has_masked_value(a) || has_masked_value(b))
+                    && a.split(':').next() == b.split(':').next())
+        };
+        let (one, other) = (one.trim_end().lines(), other.trim_end().lines());
+        return one.clone().count() == other.clone().count() && one.zip(other).all(is_same);
+    }
+    copy_masks(&first, &mut second);
+    copy_masks(&second, &mut first);
+    normalize(&first.to_string()) == normalize(&second.to_string())
+}
+
+fn copy_masks(from: &Value, to: &mut Value) {
+    match (from, to) {
+        (Value::Object(from), Value::Object(to)) => {
+            for (key, to) in to {
+                copy_masks(from.get(key).unwrap_or(&Value::Null), to);
+            }
         }
-        "" | "all" | "maas" if kubernetes.is_some() => {}
-        "" | "all" | "maas" => reject(
-            "has no Kubernetes pack",
-            "use a full or infrastructure profile, not an add-on profile".into(),
-        ),
-        cloud => reject(
-            &format!("is for cloud type \"{cloud}\", not for MAAS"),
-            "use a profile with cloud type \"maas\"".into(),
-        ),
+        (Value::Array(from), Value::Array(to)) => from
+            .iter()
+            .zip(to)
+            .for_each(|(from, to)| copy_masks(from, to)),
+        (from, to) if from == MASK => to.clone_from(from),
+        _ => {}
     }
-    if let (Some(desired), Some(pack)) = (document.kubernetes_version, kubernetes)
-        && let Ok(provided) = pack.version.parse::<lifecycle_core::Version>()
-        && provided != desired
-    {
-        let message = format!(
-            "`kubernetes_version` is {desired}, but cluster profile \"{name}\" has {provided}"
-        );
-        let hint = format!(
-            "set `kubernetes_version: \"{provided}\"`, or use another version of the profile"
-        );
-        problems.push(Problem::new(Code::Invalid, "/kubernetes_version", message).hint(hint));
-    }
-    problems
+}
+
+pub(crate) fn pack_uses_variable(values: &str, name: &str) -> bool {
+    let mut references = values.split(".spectro.var.").skip(1);
+    references.any(|rest| {
+        let rest = rest.strip_prefix(name);
+        rest.is_some_and(|rest| rest.trim_start().starts_with(['}', '|', ')']))
+    })
 }
 
 /// Returns true only if the OS pack is known to provide the image.
@@ -149,7 +151,15 @@ pub(crate) fn replace_yaml_value_lines(text: &str, desired: &[(&str, String)]) -
             .iter()
             .find(|(known, _)| *known == name.trim_start());
         lines.push(match desired {
-            Some((_, desired)) if value.trim().trim_matches(['"', '\'']) != desired => {
+            Some((_, desired))
+                if value
+                    .split(" #")
+                    .next()
+                    .unwrap_or_default()
+                    .trim()
+                    .trim_matches(['"', '\''])
+                    != desired =>
+            {
                 format!("{name}: \"{desired}\"")
             }
             _ => line.to_owned(),
@@ -275,6 +285,58 @@ pub(crate) fn build_pack_override(pack: &Pack, values: String) -> PackOverride {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn variable_reference_must_match_the_whole_name() {
+        for (values, is_used) in [
+            ("a: {{.spectro.var.region}}", true),
+            ("a: \"{{ .spectro.var.region }}\"", true),
+            ("a: {{.spectro.var.region | quote}}", true),
+            ("a: {{.spectro.var.region_two}}", false),
+            ("region: 1", false),
+        ] {
+            assert_eq!(pack_uses_variable(values, "region"), is_used, "{values}");
+        }
+    }
+
+    #[test]
+    fn mask_hides_only_its_own_value() {
+        for (masked, desired, is_same) in [
+            (
+                "a: 1\npassword: '********'",
+                "{password: sesame, a: 1}",
+                true,
+            ),
+            ("a: 1\npassword: ********", "a: 1\npassword: sesame", true),
+            (
+                "a: 1\npassword: '********'",
+                "a: 2\npassword: sesame",
+                false,
+            ),
+            ("a: 1\npassword: '********'", "a: 1", false),
+            (
+                "users: [{password: '********'}]",
+                "users: [{password: 7}]",
+                true,
+            ),
+            (
+                "a: {{.x}}-1\npassword: '********'",
+                "a: {{.x}}-1\npassword: b",
+                true,
+            ),
+            (
+                "a: {{.x}}-1\npassword: '********'",
+                "a: {{.x}}-2\npassword: b",
+                false,
+            ),
+        ] {
+            assert_eq!(
+                same_pack_values(masked, desired),
+                is_same,
+                "{masked} / {desired}"
+            );
+        }
+    }
 
     #[test]
     fn setting_pack_values_preserves_unrelated_yaml() {

@@ -146,9 +146,16 @@ pub(crate) async fn send_schedule_update(
         UpdateRequest::Patching => {
             sender.announce_update("the OS patching schedule").await;
             let policy = features.machine_management.clone().unwrap_or_default();
-            cluster
-                .set_os_patch_policy(&to_os_patch_policy(&policy))
-                .await
+            let mut options = to_os_patch_policy(&policy);
+            // Keep a one-time patch that is still to come. Documents cannot schedule one.
+            let once_after = sender
+                .diff
+                .stored
+                .settings
+                .os_patch_config()
+                .and_then(|it| it.once_after);
+            options.once_after = once_after.filter(|time| *time > sender.context.clock.now());
+            cluster.set_os_patch_policy(&options).await
         }
         UpdateRequest::Scans => {
             sender.announce_update("the scan schedule").await;

@@ -221,7 +221,11 @@ async fn update_that_would_release_a_vm_host_with_guests_is_rejected() {
             .to_owned(),
     );
     let preview = fixture.driver.preview(&other_key).await.unwrap();
-    assert!(of_guests(&preview.warnings).is_some(), "{preview}");
+    let warning = of_guests(&preview.warnings).unwrap_or_else(|| panic!("{preview}"));
+    assert!(
+        warning.contains("waits until their worker VMs are removed"),
+        "{warning}"
+    );
 
     let look = fixture.driver.status("hosts").await.unwrap();
     let empty = look

@@ -7,15 +7,13 @@ use lifecycle_core::spec::tree::Node;
 use lifecycle_core::spec::{ClusterDocument, Field, POOLS_FIELDS, Replaces};
 use lifecycle_driver::document::{read_cluster, read_tree};
 use lifecycle_driver::{Change, EDITS, Edit, EventKind, UpdateOptions};
-use palette_client::{VariableOptions, VariablesOptions};
 use serde_json::{Value, json};
 use testbed::{Fault, FaultKind};
 
 use crate::support::event_collection::run_with_events;
 use crate::support::fault_injection::inject_fault;
-use crate::support::palette_fixture::{
-    PaletteFixture, create_cluster, project_client, start_palette,
-};
+use crate::support::palette_fixture::{create_cluster, project_client, start_palette};
+use crate::support::profiles_fixture::{example_addon, publish_example_profiles};
 use crate::support::request_history::write_summaries;
 use crate::support::sample_documents::{EXAMPLE, schema_field_paths};
 
@@ -139,6 +137,15 @@ fn sample_change(field: &str, profile_uid: &str) -> Vec<(&'static str, Value)> {
         "/cluster_profile/variables" => {
             vec![("/cluster_profile/variables", json!({"region": "east"}))]
         }
+        "/cluster_profile/scope" => vec![("/cluster_profile/scope", json!("project"))],
+        "/cluster_profile/secret_variables" => vec![(
+            "/cluster_profile/secret_variables",
+            json!({"token": {"env": "PATH"}}),
+        )],
+        "/addon_profiles/*/packs/*/tag" => vec![("/addon_profiles", example_addon("1.12.3"))],
+        _ if field.starts_with("/addon_profiles") => {
+            vec![("/addon_profiles", example_addon("1.13.1"))]
+        }
         "/cloud_account/name" => vec![("/cloud_account/name", json!("another"))],
         "/cloud_account/gateway" => vec![("/cloud_account/gateway", json!("another"))],
         "/update_order" => vec![
@@ -238,16 +245,6 @@ fn replaces_nodes(field: &str) -> Option<bool> {
     (!depends).then_some(replaces != Replaces::Nothing)
 }
 
-/// Declares the profile variable that `full_document` sets.
-async fn declare_profile_variable(fixture: &PaletteFixture) {
-    let region = VariableOptions::new().name("region");
-    for (_, uid) in fixture.testbed.palette().profile_versions() {
-        let profile = project_client(fixture).tenant().cluster_profile(uid);
-        let variables = VariablesOptions::new().variables([region.clone()]);
-        profile.update_variables(&variables).await.unwrap();
-    }
-}
-
 #[test]
 fn every_cluster_field_declares_how_a_change_to_it_is_applied() {
     let listed: Vec<&str> = EDITS
@@ -284,7 +281,7 @@ fn every_machine_pools_field_declares_whether_changing_it_replaces_machines() {
 async fn no_field_change_is_silently_ignored() {
     let fixture = start_palette().await;
     let whole = full_document();
-    declare_profile_variable(&fixture).await;
+    publish_example_profiles(&fixture.testbed).await;
     create_cluster(&fixture, &parse_cluster(&whole)).await;
     let unchanged = fixture
         .driver
@@ -316,6 +313,9 @@ async fn no_field_change_is_silently_ignored() {
             (Edit::CarriedOut, Err(error)) if field == "/cluster_profile/name" => error
                 .message()
                 .contains(r#"cluster profile "another" not found"#),
+            (Edit::CarriedOut, Err(error)) if field == "/cluster_profile/scope" => {
+                error.message().contains("not found in the project scope")
+            }
             (Edit::CarriedOut, Err(error)) if field == "/features/backup_policy/location" => error
                 .message()
                 .contains(r#"backup location "another" not found"#),
@@ -364,13 +364,14 @@ async fn no_field_change_is_silently_ignored() {
 async fn all_supported_field_changes_converge_in_one_update() {
     let fixture = start_palette().await;
     let mut document = full_document();
-    declare_profile_variable(&fixture).await;
+    publish_example_profiles(&fixture.testbed).await;
     create_cluster(&fixture, &parse_cluster(&document)).await;
     let uid = &fixture.testbed.palette().profile_versions()[1].1;
     // The simulator has only one profile, and too few machines that match all changes at once.
     let impossible = [
         "/cluster_profile/name",
         "/cluster_profile/uid",
+        "/cluster_profile/scope",
         "/workers/*/name",
         "/features/backup_policy/location",
         "/arch",
@@ -392,7 +393,7 @@ async fn all_supported_field_changes_converge_in_one_update() {
         let last = &events[events.len().saturating_sub(30)..];
         panic!("{error}\n{last:#?}")
     });
-    assert_eq!(updated.changes.len(), 8, "{:?}", updated.changes);
+    assert_eq!(updated.changes.len(), 9, "{:?}", updated.changes);
     let again = fixture.driver.preview_update(&document).await.unwrap();
     assert_eq!(again.changes, []);
 }

@@ -1,5 +1,6 @@
 //! Clusters and gateways that Palette manages.
 
+mod addon_profiles;
 mod apply;
 mod delete;
 mod field_updates;
@@ -8,6 +9,7 @@ mod hints;
 mod lifecycle;
 mod node_pools;
 mod preflight;
+mod profile_checks;
 mod projects;
 mod repair;
 mod repave_approval;

@@ -5,3 +5,4 @@ mod document_edits;
 mod pool_invariants;
 mod saved_plan_clusters;
 mod saved_plan_pools;
+mod unrelated_settings;

@@ -8,6 +8,7 @@ pub(crate) mod fake_management_cluster;
 pub(crate) mod fault_injection;
 pub(crate) mod palette_fixture;
 pub(crate) mod pools_fixture;
+pub(crate) mod profiles_fixture;
 pub(crate) mod real_management_cluster;
 pub(crate) mod request_history;
 pub(crate) mod sample_documents;

@@ -382,7 +382,8 @@ impl Cluster {
                 let mut json = json!({
                     "name": pack.name, "version": pack.tag, "profileUid": profile.uid, "type": "spectro", "manifests": [], "services": [],
                     "condition": {
-                        "type": "Ready", "status": if done_ms.is_some() { "True" } else { "False" },
+                        "type": if has_failed { "Error" } else { "Ready" },
+                        "status": if done_ms.is_some() || has_failed { "True" } else { "False" },
                         "reason": reason, "message": message,
                     },
                     "startTime": time(self.created_ms),

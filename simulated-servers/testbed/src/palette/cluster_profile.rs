@@ -13,6 +13,7 @@ use super::state::{State, items, text};
 pub(crate) fn resolved(state: &State, wanted: &Value, place: &str) -> Result<Profile, Refusal> {
     let uid = text(wanted, "uid");
     let mut profile = state.profile(uid)?.clone();
+    profile.draft = None;
     for (at, values) in items(&wanted["packValues"]).iter().enumerate() {
         let name = text(values, "name");
         let Some(pack) = profile.packs.iter_mut().find(|pack| pack.name == name) else {
@@ -354,7 +355,7 @@ fn notifications_of(state: &State, cluster: &Cluster) -> Vec<Value> {
             .packs
             .iter()
             .map(|pack| (pack.name.clone(), pack.tag.clone().into()));
-        (profile.name.clone(), Value::Object(packs.collect()))
+        (profile.uid.clone(), Value::Object(packs.collect()))
     });
     let created_ms = cluster.modified_ms;
     vec![json!({

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::call::Call;
-use super::object::{Object, is_synchronised, text_fits};
+use super::object::{MASK, Object, is_synchronised, text_fits};
 use super::profile::Profile;
 use super::reply::{Answer, Refusal, Reply};
 use super::state::{State, digest, items, text};
@@ -46,7 +46,7 @@ pub(crate) struct Listed {
 pub(crate) const REGISTRY: &str = "Public Repo";
 
 /// Every pack of the registry; those without an add-on type are the core layers of a cluster on MAAS.
-pub(crate) static CATALOGUE: [Listed; 11] = [
+pub(crate) static CATALOGUE: [Listed; 12] = [
     Listed {
         name: "ubuntu-maas",
         display: "Ubuntu",
@@ -121,6 +121,14 @@ pub(crate) static CATALOGUE: [Listed; 11] = [
         values: "pack:\n  namespace: kubernetes-dashboard\ncharts:\n  kubernetes-dashboard: {}\n",
     },
     Listed {
+        name: "kubernetes-rke2",
+        display: "RKE2",
+        layer: "k8s",
+        addon: "",
+        tags: &["1.32.8"],
+        values: "pack:\n  podCIDR: \"10.244.0.0/16\"\n  serviceClusterIpRange: \"10.96.0.0/12\"\n",
+    },
+    Listed {
         name: "edge-native-byoi",
         display: "BYOS Edge OS",
         layer: "os",
@@ -142,7 +150,7 @@ pub(crate) static CATALOGUE: [Listed; 11] = [
 fn clouds_of(name: &str) -> &'static [&'static str] {
     match name {
         "edge-native-byoi" | "edge-k3s" => &["edge-native"],
-        "ubuntu-maas" | "kubernetes" => &["maas"],
+        "ubuntu-maas" | "kubernetes" | "kubernetes-rke2" => &["maas"],
         _ => &["maas", "edge-native"],
     }
 }
@@ -348,6 +356,25 @@ impl Pack {
         }
     }
 
+    /// Returns the values with passwords masked. Palette finds passwords in the pack's schema. Simulated packs have no
+    /// schema, so every key that ends in `password` counts. Empty values and variable references stay visible.
+    fn masked_values(&self) -> String {
+        let mask = |line: &str| {
+            let (key, value) = line.split_once(": ")?;
+            let secret = value.trim().trim_matches(['"', '\'']);
+            let is_password =
+                key.to_ascii_lowercase().ends_with("password") && !key.contains(['#', '{']);
+            let is_literal =
+                !secret.is_empty() && !secret.contains("{{") && !value.starts_with(['|', '>']);
+            (is_password && is_literal).then(|| format!("{key}: '{MASK}'"))
+        };
+        let lines = self.values.split('\n');
+        let lines: Vec<String> = lines
+            .map(|line| mask(line).unwrap_or_else(|| line.to_owned()))
+            .collect();
+        lines.join("\n")
+    }
+
     fn manifest_references(&self) -> Vec<Value> {
         let manifests = self.manifests.iter();
         manifests
@@ -358,7 +385,7 @@ impl Pack {
     /// `v1PackRef`
     pub(crate) fn reference(&self) -> Value {
         json!({
-            "name": self.name, "layer": self.layer, "tag": self.tag, "version": self.tag, "type": self.kind, "values": self.values,
+            "name": self.name, "layer": self.layer, "tag": self.tag, "version": self.tag, "type": self.kind, "values": self.masked_values(),
             "packUid": self.uid, "registryUid": self.registry_uid, "digest": digest(&self.values), "annotations": {},
             "manifests": self.manifest_references(),
         })
@@ -370,7 +397,7 @@ impl Pack {
         json!({
             "metadata": state.metadata(None, &self.name, &self.uid, started_ms, started_ms),
             "spec": {
-                "name": self.name, "displayName": self.name, "layer": self.layer, "version": self.tag, "type": self.kind, "values": self.values,
+                "name": self.name, "displayName": self.name, "layer": self.layer, "version": self.tag, "type": self.kind, "values": self.masked_values(),
                 "registryUid": self.registry_uid, "cloudTypes": clouds_of(&self.name), "digest": digest(&self.values), "annotations": {},
                 "manifests": self.manifest_references(), "presets": [], "schema": [], "logoUrl": "",
             },

@@ -218,8 +218,9 @@ impl Pool {
         let mut template = vec![
             cloud["instanceType"].clone(),
             cloud["resourcePool"].clone(),
-            cloud["azs"].clone(),
-            cloud["tags"].clone(),
+            // An empty list and a missing list are the same.
+            items(&cloud["azs"]).into(),
+            items(&cloud["tags"]).into(),
             self.arch().into(),
         ];
         template.extend(self.is_virtual().then_some(Value::Bool(true)));

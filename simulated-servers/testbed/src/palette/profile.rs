@@ -294,7 +294,8 @@ pub(crate) fn with_values(state: &State, profile: &Profile) -> Vec<Value> {
     let defined = definitions.iter().map(|definition| {
         let mut variable = definition.clone();
         let given = value(&definition["name"]).map(|it| it["value"].clone());
-        variable["value"] = match definition["isSensitive"] == true {
+        let is_set = given.as_ref().is_some_and(|value| value != "");
+        variable["value"] = match definition["isSensitive"] == true && is_set {
             true => super::object::MASK.into(),
             false => given.unwrap_or_else(|| "".into()),
         };

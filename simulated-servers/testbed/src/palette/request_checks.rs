@@ -110,6 +110,7 @@ fn admitted(state: &mut State, parts: &Parts, body: &Bytes) -> Result<Call, Refu
     }
     check_scope(state, &call)?;
     call.body = read(operation, parts, body)?;
+    check_projects_exist(state, &call)?;
     if let Some(wrong) = operation
         .check_path(&call.path)
         .or_else(|| operation.check_query(&call.query))
@@ -180,6 +181,29 @@ fn project(
         return Err(Refusal::new(403, "ProjectUidIsNotEmpty", message));
     }
     Ok(Some(uid.to_owned()))
+}
+
+/// Rejects a request whose path or body refers to a project that does not exist.
+fn check_projects_exist(state: &State, call: &Call) -> Result<(), Refusal> {
+    let in_path = call
+        .url
+        .starts_with("/v1/projects/")
+        .then(|| call.id("uid"));
+    let roles = super::state::items(&call.body["projects"]).iter();
+    let targets = roles
+        .chain([&call.body["metadata"]["target"]])
+        .map(|it| &it["projectUid"]);
+    let in_body = targets.chain(super::state::items(&call.body["projectUids"]));
+    let mut uids = in_body.filter_map(Value::as_str).chain(in_path);
+    let exists = |uid: &str| {
+        state
+            .objects_of("project")
+            .any(|project| project.uid == uid)
+    };
+    match uids.find(|uid| !uid.is_empty() && !exists(uid)) {
+        Some(uid) => Err(Refusal::not_found("project", uid)),
+        None => Ok(()),
+    }
 }
 
 /// Refuses what belongs to a project to those who do not name it, and the tenant's to those who would change it from a project.

@@ -3,8 +3,12 @@
 use saphyr::{LoadableYamlNode, Scalar, Yaml};
 use serde_json::{Map, Value};
 
-/// The first document of a text in YAML, of which JSON is a part.
+/// Parses JSON, or the first document of a YAML text.
 pub(crate) fn read(text: &str) -> Option<Value> {
+    // YAML has no escapes for surrogate pairs.
+    if let Ok(json) = serde_json::from_str(text) {
+        return Some(json);
+    }
     let documents = Yaml::load_from_str(text).ok()?;
     value(documents.first()?)
 }

@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 
 use super::test_case;
 use super::test_case::{Edit, Expected, apply_patch, field_patch, new_edit, set_field};
+use crate::support::profiles_fixture::example_addon;
 use crate::support::sample_documents::EXAMPLE;
 
 pub(crate) fn parse_cluster(document: &Value) -> ClusterDocument {
@@ -42,10 +43,43 @@ const KEY: &str =
 
 pub(crate) fn all_edits() -> Vec<Edit> {
     let mut all = top_level_edits();
+    all.extend(profile_edits());
     all.extend(feature_edits());
     all.extend(control_plane_edits());
     all.extend(worker_edits());
     all
+}
+
+/// `palette::addon_profiles` tests the edits of an add-on profile that is already attached.
+fn profile_edits() -> Vec<Edit> {
+    let attach = |field, tag| {
+        new_edit(
+            field,
+            "attached",
+            json!({"/addon_profiles": example_addon(tag)}),
+        )
+    };
+    vec![
+        set_field("/cluster_profile/scope", "unchanged", json!("tenant")).expect_no_change(),
+        set_field(
+            "/cluster_profile/scope",
+            "without the profile",
+            json!("project"),
+        )
+        .expect_rejection(),
+        set_field(
+            "/cluster_profile/secret_variables",
+            "added",
+            json!({"token": {"env": "PATH"}}),
+        ),
+        attach("/addon_profiles/*/name", "1.13.1"),
+        attach("/addon_profiles/*/version", "1.13.1"),
+        attach("/addon_profiles/*/scope", "1.13.1"),
+        attach("/addon_profiles/*/packs/*/name", "1.13.1"),
+        attach("/addon_profiles/*/packs/*/tag", "1.12.3"),
+        attach("/addon_profiles/*/packs/*/values", "1.13.1"),
+        attach("/addon_profiles/*/variables", "1.13.1"),
+    ]
 }
 
 /// `count` combinations of two supported edits.

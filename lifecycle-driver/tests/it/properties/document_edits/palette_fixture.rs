@@ -6,7 +6,6 @@ use std::time::Duration;
 use lifecycle_core::ManagedBy;
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_driver::{AppliedCluster, ApplyOptions, ClusterPreview, Driver, Look};
-use palette_client::{VariableOptions, VariablesOptions};
 use sdk_transport::Error;
 use serde_json::Value;
 use testbed::Testbed;
@@ -14,10 +13,9 @@ use testbed::Testbed;
 use super::cluster_test_cases::{NEWER_PROFILE, WORKER_PLACEHOLDER, full_document, parse_cluster};
 use super::test_case::{Baseline, Edit, apply_patch};
 use super::verify_against_preview::{BackEnd, verify_edit};
+use crate::support::profiles_fixture::publish_example_profiles;
 use crate::support::request_history::write_summaries;
-use crate::support::simulated_time::{
-    palette_client, palette_driver, testbed_builder, watch_options,
-};
+use crate::support::simulated_time::{palette_driver, testbed_builder, watch_options};
 
 /// A cluster that is up to date with its document.
 pub(crate) struct EditFixture {
@@ -33,12 +31,7 @@ impl EditFixture {
         // Poll rarely: intermediate states are tested elsewhere.
         let driver =
             palette_driver(&testbed).watch(watch_options().interval(Duration::from_secs(300)));
-        let region = VariableOptions::new().name("region");
-        for (_, uid) in testbed.palette().profile_versions() {
-            let profile = palette_client(&testbed).tenant().cluster_profile(uid);
-            let variables = VariablesOptions::new().variables([region.clone()]);
-            profile.update_variables(&variables).await.unwrap();
-        }
+        publish_example_profiles(&testbed).await;
         let mut document = full_document();
         let seldom = watch_options().interval(Duration::from_secs(600));
         let seldom = driver.clone().watch(seldom);

@@ -1,0 +1,99 @@
+//! Conversion of a cluster's profiles to the fields of a document. Performs no I/O.
+
+use lifecycle_core::spec::{
+    AddonProfile, ClusterDocument, ClusterProfile as ProfileDocument, SecretVariable,
+};
+use palette_client::{MASK, has_masked_value};
+
+use super::AttachedProfile;
+use crate::palette::sections::packs::build_pack_override;
+
+/// Sets `cluster_profile` and `addon_profiles`. Returns a warning for everything that they cannot express.
+pub(crate) fn export_profiles(
+    attached: &[AttachedProfile],
+    document: &mut ClusterDocument,
+) -> Vec<String> {
+    let mut warnings = Vec::new();
+    for profile in attached {
+        let (name, exported) = (&profile.copy.name, export_profile(profile, &mut warnings));
+        let is_same = |other: &AddonProfile| other.name == *name && other.scope == exported.scope;
+        if !profile.is_addon() {
+            document.cluster_profile = Some(exported);
+        } else if document.addon_profiles.iter().any(is_same) {
+            let version = &profile.copy.profile_version;
+            warnings.push(format!("the document omits version {version} of profile \"{name}\", which is attached twice"));
+        } else {
+            let plain = exported
+                .variables
+                .into_iter()
+                .map(|(name, value)| (name, value.into()));
+            let secrets = exported
+                .secret_variables
+                .into_iter()
+                .map(|(name, secret)| (name, secret.into()));
+            document.addon_profiles.push(AddonProfile {
+                name: name.clone(),
+                version: exported.version,
+                scope: exported.scope,
+                packs: exported.packs,
+                variables: plain.chain(secrets).collect(),
+            });
+        }
+    }
+    warnings
+}
+
+fn export_profile(profile: &AttachedProfile, warnings: &mut Vec<String>) -> ProfileDocument {
+    let name = &profile.copy.name;
+    let versions = [&profile.copy.profile_version, &profile.source.spec.version];
+    let mut exported = ProfileDocument::new().name(name).scope(profile.scope());
+    exported.version = versions.into_iter().find(|it| !it.is_empty()).cloned();
+    if profile.has_pending_update {
+        warnings.push(format!("profile \"{name}\" has a pending update; the document has the pack values from before that update"));
+    }
+    for pack in &profile.copy.packs {
+        if profile.overrides(pack) {
+            exported
+                .packs
+                .push(build_pack_override(pack, pack.values.clone()));
+            if has_masked_value(&pack.values) {
+                warnings.push(format!(
+                    "the document has {MASK} in place of the passwords of pack \"{}\"",
+                    pack.name
+                ));
+            }
+        }
+        let published = profile
+            .source_pack(&pack.name)
+            .map_or(&[][..], |it| &it.manifests);
+        let own = pack
+            .manifests
+            .iter()
+            .filter(|own| published.iter().all(|it| it.name != own.name));
+        warnings.extend(own.map(|it| {
+            format!(
+                "the document omits manifest \"{}\" of pack \"{}\"",
+                it.name, pack.name
+            )
+        }));
+    }
+    for variable in profile.variables.iter().flatten() {
+        let secret = profile.applied.secrets.get(&variable.name);
+        if let Some((env, version)) = secret.and_then(|it| Some((&it.env, it.version?))) {
+            exported.secret_variables.insert(
+                variable.name.clone(),
+                SecretVariable::new(env).version(version),
+            );
+        } else if variable.is_overridden() && (variable.is_secret || secret.is_some()) {
+            warnings.push(format!(
+                "the document omits secret variable \"{}\" of profile \"{name}\"",
+                variable.name
+            ));
+        } else if variable.is_overridden() {
+            exported
+                .variables
+                .insert(variable.name.clone(), variable.value.clone());
+        }
+    }
+    exported
+}

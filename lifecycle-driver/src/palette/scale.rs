@@ -1,0 +1,322 @@
+//! Resizes one worker pool. The only write is the pool as Palette returned it, with a new size.
+
+use std::collections::BTreeSet;
+use std::ops::ControlFlow;
+
+use lifecycle_core::spec::fingerprint;
+use lifecycle_core::{Code, Request, admit};
+use palette_client::NodePool;
+use sdk_transport::Error;
+use tokio::sync::Mutex;
+
+use super::context::Context;
+use super::inventory::list_gateways;
+use super::project::find_cluster_or_fail;
+use super::sections::node_pool_spec::autoscaling_bounds;
+use super::sections::paused_cluster_problem;
+use super::stored_cluster::{
+    ClusterState, StoredCluster, describe_unmet_conditions, fetch_cluster,
+};
+use super::update::build_apply_result;
+use super::watch::{ClusterWatch, are_old_machines_released, poll_status_once};
+use crate::deletion::cluster_deleting_error;
+use crate::inventory::vm_hosts::Guests;
+use crate::inventory::{
+    list_candidate_machines, list_resource_pools, reject_machines_in_maintenance,
+    system_ids_in_maintenance,
+};
+use crate::plan::plan_update;
+use crate::problem::{plan_blocking_problems, plan_rejection_to_error, problems_to_error};
+use crate::reconcile::{Reporter, poll_until, without_timeout};
+use crate::status::count;
+use crate::status::planning_input::EngineInput;
+use crate::{Agreement, AppliedCluster, Change, ClusterPreview, Look, Operation, Problem, Purpose};
+
+/// Selects the worker pool to scale from pairs of a name and whether the pool is autoscaled.
+///
+/// # Errors
+/// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) unless `name` selects one pool that is not autoscaled.
+#[doc(hidden)]
+pub fn select_pool_to_scale(
+    cluster: &str,
+    pools: &[(&str, bool)],
+    name: Option<&str>,
+) -> Result<String, Error> {
+    let selected = pools
+        .iter()
+        .find(|(pool, _)| name.map_or(pools.len() == 1, |name| name == *pool));
+    let message = match (selected, name) {
+        (Some((pool, false)), _) => return Ok((*pool).to_owned()),
+        (Some((pool, true)), _) => {
+            let message = format!("cannot scale pool \"{pool}\": the autoscaler manages its size");
+            return Err(Error::invalid_input(message).with_hint(
+                "change `min_size` and `max_size` in the cluster document, and apply it",
+            ));
+        }
+        (None, _) if pools.is_empty() => {
+            let message = format!("cluster \"{cluster}\" has no worker pools");
+            return Err(Error::invalid_input(message)
+                .with_hint("add a pool to `workers` in the cluster document, and apply it"));
+        }
+        (None, Some(name)) => format!("cluster \"{cluster}\" has no worker pool \"{name}\""),
+        (None, None) => format!("cluster \"{cluster}\" has more than one worker pool"),
+    };
+    let names: Vec<&str> = pools.iter().map(|(pool, _)| *pool).collect();
+    let hint = sdk_transport::message![
+        "pass one of these pools with ",
+        sdk_transport::Suggestion::Option("pool")
+    ];
+    Err(Error::invalid_input(message)
+        .with_evidence("worker pools", names.join(", "))
+        .with_hint(hint))
+}
+
+/// An observed cluster and the desired size of one of its pools.
+pub(crate) struct Resize {
+    context: Context,
+    stored: StoredCluster,
+    look: Look,
+    pool: String,
+    size: u32,
+}
+
+impl Resize {
+    pub(crate) async fn observe(
+        context: &Context,
+        cluster: &str,
+        pool: Option<&str>,
+        size: u32,
+    ) -> Result<Self, Error> {
+        let (context, found) = find_cluster_or_fail(context, cluster).await?;
+        if found.state() == ClusterState::Deleting {
+            return Err(cluster_deleting_error(cluster));
+        }
+        let stored = fetch_cluster(&context, &found.uid).await?;
+        let workers = stored.pools.iter().filter(|it| !it.is_control_plane);
+        let workers: Vec<_> = workers
+            .map(|it| (&*it.name, autoscaling_bounds(it).is_some()))
+            .collect();
+        let pool = select_pool_to_scale(cluster, &workers, pool)?;
+        let look = poll_status_once(&context, cluster, &stored).await?;
+        Ok(Self {
+            context,
+            stored,
+            look,
+            pool,
+            size,
+        })
+    }
+
+    pub(crate) async fn preview(&self) -> Result<ClusterPreview, Error> {
+        let mut preview = ClusterPreview::empty(&self.stored.name);
+        preview.project = self.context.project.name().map(str::to_owned);
+        preview.in_use = count(self.look.unreleased_machines());
+        let current = self.stored.pool(&self.pool).map_or(0, |pool| pool.size);
+        if current != self.size {
+            preview.changes.push(Change::Pool {
+                pool: self.pool.clone(),
+                fields: vec![format!("size {current} → {}", self.size)],
+                replaces_nodes: false,
+            });
+            preview
+                .blockers
+                .extend(paused_cluster_problem(&self.stored));
+            self.add_engine_plan(&mut preview).await?;
+        }
+        if self.size < current {
+            preview
+                .blockers
+                .extend(self.check_machines_may_leave().await?);
+        }
+        preview.feasible = preview.blockers.is_empty();
+        preview.agreement = preview.feasible.then(|| self.saved_plan());
+        Ok(preview)
+    }
+
+    async fn add_engine_plan(&self, preview: &mut ClusterPreview) -> Result<(), Error> {
+        let (context, maas) = (&self.context, &self.context.maas);
+        let (gateways, resource_pools) =
+            tokio::try_join!(list_gateways(&context.palette), list_resource_pools(maas))?;
+        let gateway = gateways
+            .iter()
+            .find(|it| self.stored.gateway_uid.as_ref() == Some(&it.metadata.uid));
+        let mut spec = self.stored.to_cluster_spec();
+        spec.pcg_id = gateway.map(|it| it.metadata.name.clone());
+        let mut target = spec.clone();
+        for pool in target.workers.iter_mut().filter(|it| it.id == self.pool) {
+            pool.size = self.size;
+        }
+        let machines = list_candidate_machines(maas, &target, &resource_pools).await?;
+        // Listing a large region takes long enough for the engine to reject the status as stale.
+        let look = poll_status_once(context, &self.stored.name, &self.stored).await?;
+        let world = context.build_planning_input(EngineInput {
+            spec: Some(&spec),
+            look: Some(&look),
+            machines: Some(machines),
+            gateways: &gateways,
+            ..EngineInput::default()
+        });
+        match admit(&Request::update(target.clone()), &world) {
+            // The resize waits until the cluster is running.
+            Err(refusal) if refusal.code == Code::UpdateWhileProvisioning => {}
+            Err(refusal) => preview
+                .blockers
+                .push(Problem::from_error(&plan_rejection_to_error(refusal))),
+            Ok(_) => {
+                preview.plan = plan_update(&world, target);
+                preview
+                    .blockers
+                    .extend(plan_blocking_problems(&preview.plan));
+            }
+        }
+        Ok(())
+    }
+
+    /// Palette chooses which nodes to remove, so every machine of the pool must be free to leave.
+    async fn check_machines_may_leave(&self) -> Result<Vec<Problem>, Error> {
+        let Context { maas, policy, .. } = &self.context;
+        let machines: Vec<_> = self
+            .look
+            .unreleased_machines()
+            .filter(|it| it.pool == self.pool)
+            .collect();
+        let ids: BTreeSet<&str> = machines.iter().map(|it| &*it.system_id).collect();
+        let (in_maintenance, guests) = tokio::try_join!(
+            system_ids_in_maintenance(maas, policy),
+            Guests::list_on_machines(maas, &ids)
+        )?;
+        let protected = machines
+            .iter()
+            .filter(|it| in_maintenance.contains(&it.system_id));
+        let consequence = "this change may release machines that are in maintenance";
+        let maintenance = reject_machines_in_maintenance(
+            protected.map(|it| &*it.hostname).collect(),
+            consequence,
+        );
+        let maintenance = maintenance.err().map(|error| Problem::from_error(&error));
+        Ok(maintenance
+            .into_iter()
+            .chain(guests.check_vm_host_removal(ids, []))
+            .collect())
+    }
+
+    fn saved_plan(&self) -> Agreement {
+        let request = fingerprint(&(&self.pool, self.size));
+        let mut plan = Agreement::new(
+            Purpose::Apply,
+            &self.stored.name,
+            self.context.endpoints(),
+            request,
+        );
+        plan.uid = Some(self.stored.uid.clone());
+        plan.add_pool(&self.pool, self.look.pool(&self.pool), |_| false, self.size);
+        plan.sort_and_compute_id()
+    }
+
+    async fn run(&self, report: &Reporter) -> Result<AppliedCluster, Error> {
+        let (context, name, pool) = (&self.context, &self.stored.name, &self.pool);
+        let preview = self.preview().await?;
+        if !preview.feasible {
+            return Err(problems_to_error(&preview.blockers));
+        }
+        context
+            .limits
+            .check(&self.saved_plan(), preview.in_use, None)?;
+        let permit = context.limits.authorize_request(&self.saved_plan(), None)?;
+        let mut watch = ClusterWatch::for_cluster(context, name, &self.stored);
+        watch.poll_initial_status().await?;
+        let watch = Mutex::new(watch);
+        if !preview.changes.is_empty() {
+            let is_created =
+                |look: &Look| ClusterState::from_status(look) != ClusterState::Creating;
+            self.wait_until(&watch, "the cluster to run", is_created, report)
+                .await?;
+            report.set_eta(preview.plan.duration_p50_s);
+            report
+                .announce_step(format!("{pool} (pool): scaling to {}", self.size))
+                .await;
+            let handle = context.palette.node_pool(&self.stored.config_uid, pool);
+            permit
+                .update_pool(
+                    &handle,
+                    &resized(handle.get().await?, self.size).to_options(),
+                )
+                .await?;
+            report.set_resume_hint(format!(
+                "Palette continues to scale pool \"{pool}\" in the background"
+            ));
+        }
+        let is_resized = |look: &Look| {
+            count(look.pool(pool)) == self.size
+                && look.pool(pool).all(|node| node.ready)
+                && are_old_machines_released(look)
+        };
+        let look = self
+            .wait_until(&watch, "its nodes", is_resized, report)
+            .await?;
+        Ok(AppliedCluster {
+            is_new: false,
+            changes: preview.changes,
+            duration_s: report.duration_s(),
+            ..build_apply_result(name, self.stored.uid.clone(), look)
+        })
+    }
+
+    async fn wait_until(
+        &self,
+        watch: &Mutex<ClusterWatch<'_>>,
+        awaited: &str,
+        is_done: impl Fn(&Look) -> bool + Sync,
+        report: &Reporter,
+    ) -> Result<Look, Error> {
+        let context = &self.context;
+        let poll = || async {
+            let mut watch = watch.lock().await;
+            let look = watch.poll(Some(report)).await?;
+            Ok(ControlFlow::Break(match ClusterState::from_status(&look) {
+                ClusterState::Deleting | ClusterState::Deleted => {
+                    Err(watch.failure_error("another user or process deleted the cluster"))
+                }
+                ClusterState::Error => Err(watch.failure_error(&describe_unmet_conditions(&look))),
+                _ if is_done(&look) => Ok(look),
+                _ if report.is_timed_out(&context.watch) => Err(watch.timeout_error()),
+                _ => {
+                    return Ok(ControlFlow::Continue(format!(
+                        "{} (pool): waiting for {awaited}",
+                        self.pool
+                    )));
+                }
+            }))
+        };
+        poll_until(
+            &context.clock,
+            &without_timeout(&context.watch),
+            report,
+            poll,
+        )
+        .await?
+    }
+}
+
+fn resized(mut pool: NodePool, size: u32) -> NodePool {
+    // Bounds that equal the size mean no autoscaling, so they follow the size.
+    if pool.size > 0 && [pool.min_size, pool.max_size] == [Some(pool.size); 2] {
+        (pool.min_size, pool.max_size) = (Some(size), Some(size));
+    }
+    pool.size = size;
+    pool
+}
+
+pub(crate) fn start_scale(
+    context: &Context,
+    cluster: &str,
+    pool: Option<&str>,
+    size: u32,
+) -> Operation<AppliedCluster> {
+    let (context, cluster, pool) = (context.clone(), cluster.to_owned(), pool.map(str::to_owned));
+    Operation::start(context.clock.clone(), move |report| async move {
+        report.report_step(format!("{cluster} (cluster): reading current state"));
+        let resize = Resize::observe(&context, &cluster, pool.as_deref(), size).await?;
+        resize.run(&report).await
+    })
+}
