@@ -366,9 +366,10 @@ pub(crate) fn read_options_file(
 
 /// Parses inline JSON or YAML, or the content of `@FILE`.
 fn parse_json_or_yaml(text: &str) -> Result<Value, Error> {
-    let text = match text.strip_prefix('@') {
-        Some(file) => decode(&read_file_with_size_limit(file, MAX_FILE_BYTES)?, file)?,
-        None => text.to_owned(),
+    let Some(file) = text.strip_prefix('@') else {
+        return Ok(read_tree(text)?.to_json());
     };
-    Ok(read_tree(&text)?.to_json())
+    let text = decode(&read_file_with_size_limit(file, MAX_FILE_BYTES)?, file)?;
+    let tree = read_tree(&text).map_err(|error| error.in_file(file))?;
+    Ok(tree.to_json())
 }
