@@ -202,6 +202,16 @@ fn adapt_plan(plan: &mut Plan, file: &PoolsFile, hostnames: &BTreeMap<String, St
             }
         }
     }
+    for pool in &file.document.pools {
+        let key = cluster_pool_key(&file.document.name, &pool.name);
+        for risk in &mut plan.risks {
+            // The engine suggests Expand First, which `same_machine` does not allow.
+            if pool.same_machine && risk.code == Code::BelowSize && risk.path == key {
+                "apply the change when the pool can run with fewer machines"
+                    .clone_into(&mut risk.hint);
+            }
+        }
+    }
     // The driver has no `max_steps` option.
     for blocker in plan
         .blockers

@@ -237,3 +237,16 @@ async fn raising_max_parallel_as_hinted_replaces_several_machines_at_once() {
     );
     assert!(fast.plan.duration_p50_s < slow.plan.duration_p50_s);
 }
+
+#[tokio::test]
+async fn plan_of_a_same_machine_pool_does_not_suggest_expand_first() {
+    let fixture = PoolsFixture::start().await;
+    let file = lab_document(2, "jammy", SAME_MACHINE);
+    fixture.admin.apply(&file).await.unwrap();
+    let file = lab_document(2, "noble", SAME_MACHINE);
+    let preview = fixture.admin.preview(&file).await.unwrap().to_string();
+    assert!(
+        preview.contains("W_BELOW_SIZE") && !preview.contains("Expand First"),
+        "{preview}"
+    );
+}
