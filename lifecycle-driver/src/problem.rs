@@ -148,7 +148,15 @@ impl Problem {
                 [list @ ("workers" | "pools"), index, ..] => format!("{list}[{index}].machines"),
                 _ => return self,
             };
-            self.hint = format!("add a matching machine, or lower the requirements in {field}");
+            // A machine pool without requirements has none to lower, but is still limited to `default`.
+            let excluded = self.args["excluded_by"].as_object();
+            let is_limited_by_default = self.path.starts_with("/pools/")
+                && self.args["resource_pool"].as_str() == Some("default")
+                && excluded.is_some_and(|it| it.len() == 1 && it.contains_key("resource_pool"));
+            self.hint = match is_limited_by_default {
+                true => format!("to use any resource pool, set `resource_pool: \"\"` in {field}"),
+                false => format!("add a matching machine, or lower the requirements in {field}"),
+            };
         }
         self
     }

@@ -250,3 +250,16 @@ async fn plan_of_a_same_machine_pool_does_not_suggest_expand_first() {
         "{preview}"
     );
 }
+
+#[tokio::test]
+async fn allowing_any_resource_pool_as_hinted_resolves_a_shortage() {
+    let fixture = PoolsFixture::start().await;
+    let field = r#"resource_pool: """#;
+    let file = lab_document(30, "jammy", "");
+    let preview = fixture.admin.preview(&file).await.unwrap().to_string();
+    assert!(preview.contains(field), "{preview}");
+
+    let file = lab_document(30, "jammy", &format!("machines: {{{field}}}"));
+    let preview = fixture.admin.preview(&file).await.unwrap();
+    assert!(preview.feasible, "{preview}");
+}
