@@ -1,6 +1,6 @@
 //! Previews and checks of a machine pools document.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use call_definitions::data;
 use futures_util::future::BoxFuture;
@@ -94,6 +94,27 @@ fn machine_moves(plan: &Plan) -> BTreeMap<&str, MachineMoves<'_>> {
     pools
 }
 
+/// Returns the hostnames of the machines that a plan powers on, by pool.
+fn machines_to_power_on(plan: &Plan) -> BTreeMap<&str, BTreeSet<&str>> {
+    let mut pools: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
+    for step in &plan.steps {
+        for action in &step.actions {
+            let Verb::PowerOn { node } = &action.verb else {
+                continue;
+            };
+            // The subject of the explanation is `NAME/POOL/HOSTNAME`.
+            let hostname = step
+                .why
+                .iter()
+                .filter(|why| why.facts["node"].as_str() == Some(node.as_str()))
+                .find_map(|why| why.subject.split('/').nth(2));
+            let pool = pools.entry(action.pool().unwrap_or_default()).or_default();
+            pool.insert(hostname.unwrap_or(node.as_str()));
+        }
+    }
+    pools
+}
+
 impl PoolsPreview {
     /// Returns the plan as it is shown.
     #[doc(hidden)]
@@ -131,6 +152,11 @@ impl PoolsPreview {
         let members = members.map(|it| (&*it.uid, &*it.name));
         let hostnames: BTreeMap<&str, &str> = by_machine("hostname").chain(members).collect();
         let images: BTreeMap<&str, &str> = by_machine("image").collect();
+        for (pool, machines) in machines_to_power_on(&self.plan) {
+            let names = Vec::from_iter(machines.into_iter().map(str::to_owned));
+            let detail = format!("power on {}", view.names(&names));
+            view.add_pool_row(LineKind::Update, pool, detail);
+        }
         let mut totals = [0; 3];
         for (name, pool) in machine_moves(&self.plan) {
             let swapped = pool.leaving.len().min(pool.joining.len());
