@@ -179,7 +179,10 @@ async fn select_machines(ctx: &Context, machines: &MachineSet) -> Result<Vec<Mac
         return Ok(found);
     }
     if let MachineSet::Machine(system_id) = machines {
-        return Ok(vec![ctx.maas.machine(system_id).get().await?]);
+        let machine = ctx.maas.machine(system_id).get().await;
+        let machine =
+            machine.map_err(|error| error.with_evidence("requested", system_id.clone()))?;
+        return Ok(vec![machine]);
     }
     let message = format!("no machines found for {machines}");
     Err(Error::new(ErrorKind::NotFound, message))
