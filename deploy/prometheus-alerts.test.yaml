@@ -19,8 +19,8 @@ tests:
             exp_annotations:
               summary: Pool storage has had unhealthy machines for an hour
               description: >-
-                Run `palette-maas status` to see the machines and the reason. Then run `palette-maas repair --dry-run`
-                to see the next repair step, or why there is none.
+                Run `palette-maas status NAME` to see the machines and the reason. Then run `palette-maas repair FILE
+                --dry-run` to see the next repair step, or why there is none.
       - {eval_time: 75m, alertname: PaletteMaasMachinesUnhealthy, exp_alerts: []}
 
   - name: a repair alerts after three hours
@@ -39,8 +39,8 @@ tests:
             exp_annotations:
               summary: Pool storage has had machines in repair for three hours
               description: >-
-                Run `palette-maas status` to see the machines. Check the log of palette-maas for a blocked drain, and
-                MAAS for hardware tests or disk erasing that do not finish.
+                Run `palette-maas status NAME` to see the machines. Check the log of palette-maas for a blocked drain,
+                and MAAS for hardware tests or disk erasing that do not finish.
 
   - name: a stuck machine alerts after 15 minutes
     interval: 1m
@@ -58,8 +58,8 @@ tests:
             exp_annotations:
               summary: MAAS cannot release a replaced machine of pool storage
               description: >-
-                The machine has left its pool, but may still be running. Run `palette-maas status` to see its hostname,
-                and restore access to its BMC. palette-maas keeps retrying the release.
+                The machine has left its pool, but may still be running. Run `palette-maas status NAME` to see its
+                hostname, and restore access to its BMC. palette-maas keeps retrying the release.
 
   - name: a watch that lists machines every five minutes does not alert
     interval: 1m

@@ -13,8 +13,8 @@ groups:
         annotations:
           summary: Pool {{ $labels.pool }} has had unhealthy machines for an hour
           description: >-
-            Run `palette-maas status` to see the machines and the reason. Then run `palette-maas repair --dry-run` to
-            see the next repair step, or why there is none.
+            Run `palette-maas status NAME` to see the machines and the reason. Then run `palette-maas repair FILE
+            --dry-run` to see the next repair step, or why there is none.
 
       - alert: PaletteMaasRepairTakingTooLong
         expr: palette_maas_machines_in_repair > 0
@@ -24,8 +24,8 @@ groups:
         annotations:
           summary: Pool {{ $labels.pool }} has had machines in repair for three hours
           description: >-
-            Run `palette-maas status` to see the machines. Check the log of palette-maas for a blocked drain, and MAAS
-            for hardware tests or disk erasing that do not finish.
+            Run `palette-maas status NAME` to see the machines. Check the log of palette-maas for a blocked drain, and
+            MAAS for hardware tests or disk erasing that do not finish.
 
       - alert: PaletteMaasMachinesStuck
         expr: palette_maas_machines_stuck > 0
@@ -35,8 +35,8 @@ groups:
         annotations:
           summary: MAAS cannot release a replaced machine of pool {{ $labels.pool }}
           description: >-
-            The machine has left its pool, but may still be running. Run `palette-maas status` to see its hostname, and
-            restore access to its BMC. palette-maas keeps retrying the release.
+            The machine has left its pool, but may still be running. Run `palette-maas status NAME` to see its hostname,
+            and restore access to its BMC. palette-maas keeps retrying the release.
 
       # The second condition is for clusters, where requests to Palette or Cluster API succeed without MAAS.
       - alert: PaletteMaasCannotReachMaas

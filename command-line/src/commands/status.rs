@@ -26,7 +26,7 @@ use crate::output::watch::{
 
 #[derive(Args, Debug)]
 pub(crate) struct StatusArguments {
-    /// Name of a cluster or machine pools, or path of a document [default: list all]
+    /// Name of a cluster or machine pools, or path of a document [default: list clusters, or machine pools if Palette is not configured]
     #[arg(value_parser = NonEmptyStringValueParser::new())]
     name: Option<String>,
     /// Keep running, and print a line for each change
