@@ -49,7 +49,7 @@ impl ClusterHandle {
             .map_err(|error| match error.kind() {
                 ErrorKind::Timeout if error.attempts() == 0 => error.with_hint(message![
                     "if the deletion has been stuck for 15 minutes, force it with ",
-                    Suggestion::ClusterCall("force_delete")
+                    Suggestion::ClusterCall("force_delete").for_object(&self.uid)
                 ]),
                 _ => error,
             })

@@ -38,7 +38,13 @@ pub(crate) fn render_suggestion(suggestion: &Suggestion, call_options: &[&str]) 
         }
         Suggestion::ClusterCall(method) => cli_command_for_sdk_method(Some("cluster"), method)?,
         // Unlike the API call, this command lists the machines that stay allocated.
-        Suggestion::Method("force_delete") => "`palette-maas delete NAME --force REASON`".to_owned(),
+        Suggestion::ForObject { call, object } if **call == Suggestion::Method("force_delete") => {
+            format!("`palette-maas delete {object} --force REASON`")
+        }
+        Suggestion::ForObject { call, object } => {
+            let command = render_suggestion(call, call_options)?;
+            format!("`{} {object}`", command.trim_matches('`'))
+        }
         Suggestion::Method("delete_gateway") => "`palette-maas gateway delete`".to_owned(),
         Suggestion::Method(method) => cli_command_for_sdk_method(None, method)?,
         Suggestion::GetRequest(path) => format!("`{}`", cli_command_for_http_request("GET", |template| template == *path)?),
@@ -350,8 +356,12 @@ mod tests {
                 "maas machine mark-broken",
             ),
             (
-                Suggestion::Method("force_delete"),
-                "delete NAME --force REASON",
+                Suggestion::Method("force_delete").for_object("edge"),
+                "delete edge --force REASON",
+            ),
+            (
+                Suggestion::ClusterCall("force_delete").for_object("u1"),
+                "palette cluster force-delete u1",
             ),
             (
                 Suggestion::call_on("cluster_profiles", "import_file"),

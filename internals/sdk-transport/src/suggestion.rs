@@ -80,6 +80,13 @@ pub enum Suggestion {
         /// The action and its arguments, such as `release 4y3h7n`.
         action: String,
     },
+    /// A call on a known object. The CLI adds the object to the command; the default text is that of the call.
+    ForObject {
+        /// The suggested call.
+        call: Box<Self>,
+        /// The name or ID of the object.
+        object: String,
+    },
 }
 
 impl Suggestion {
@@ -114,6 +121,15 @@ impl Suggestion {
         Self::MaasCommand { resource, action }
     }
 
+    /// Wraps this call in a [`Suggestion::ForObject`].
+    #[must_use]
+    pub fn for_object(self, object: impl fmt::Display) -> Self {
+        Self::ForObject {
+            call: Box::new(self),
+            object: object.to_string(),
+        }
+    }
+
     /// Returns the default text, with each method and accessor name converted by `rename`.
     pub fn to_sdk_text(&self, rename: impl Fn(&str) -> String) -> String {
         match self {
@@ -137,6 +153,7 @@ impl Suggestion {
             Self::GetRequest(path) => format!("`GET {path}`"),
             Self::DeleteRequest { collection, uid } => format!("DELETE {collection}/{uid}"),
             Self::MaasCommand { resource, action } => format!("maas <profile> {resource} {action}"),
+            Self::ForObject { call, .. } => call.to_sdk_text(rename),
         }
     }
 

@@ -188,7 +188,11 @@ fn detect_deploy_stall(machine: &Object, maas_machine: &Object, subject: &str) -
     } else if !message.is_empty() {
         Stall::new(subject, maas_reason(), FAILED_MACHINE_HINT)
     } else {
-        let diagnose = Suggestion::call_on("machine(…)", "diagnose");
+        let hostname = match maas_machine.str_at("/status/hostname") {
+            "" => "HOSTNAME",
+            hostname => hostname,
+        };
+        let diagnose = Suggestion::call_on("machine(…)", "diagnose").for_object(hostname);
         let help = format!("check the machine's console, or read its MAAS events with {diagnose}");
         let reason = format!("a deployment has not finished (provider status {reason})");
         Stall::new(subject, reason, help).warn_after(SLOW_DEPLOYMENT_MS)

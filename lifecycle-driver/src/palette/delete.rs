@@ -475,7 +475,7 @@ fn deletion_timeout_error(resource: &Resource, last: &Look, is_forced: bool) -> 
     let Some(started_ms) = started_ms.filter(|_| can_force) else {
         return error.with_hint(keep_waiting);
     };
-    let force_delete = Suggestion::Method("force_delete");
+    let force_delete = Suggestion::Method("force_delete").for_object(name);
     let available_ms = started_ms.saturating_add(FORCE_DELETE_AFTER_MS);
     let (available, hint) = match last.at_ms >= available_ms {
         true => (

@@ -194,7 +194,7 @@ impl MachineHandle {
                 .with_evidence("cause", self.client.redact(&found.to_string()))
                 .with_hint(message![
                     "see the machine's script output and recent events with ",
-                    Suggestion::call_on("machine", "diagnose")
+                    Suggestion::call_on("machine", "diagnose").for_object(&self.system_id)
                 ])
                 .with_details(serde_json::to_value(found).unwrap_or_default())),
             (ended, _) => ended,

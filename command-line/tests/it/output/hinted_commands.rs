@@ -60,7 +60,7 @@ async fn hints_about_a_cluster() {
     shell.testbed.clock().set_speed(100_000.0).unwrap();
     let force = hinted_command(&shell.fail("delete edge --yes").await);
     shell.testbed.clock().set_speed(3000.0).unwrap();
-    let force = force.replace("NAME", "edge").replace("REASON", "stuck");
+    let force = force.replace("REASON", "stuck");
     // The exit status is 1 because the machines stay allocated.
     let forced = shell.fail(&format!("{force} --yes")).await;
     assert!(
@@ -203,9 +203,11 @@ async fn hints_about_a_machine() {
         .testbed
         .region()
         .fail_test("node03", "memtester", "bit 3 is stuck\n", Some(1));
-    shell
+    let failure = shell
         .fail("maas machine test node03 --testing-scripts memtester --wait")
         .await;
+    let diagnose = hinted_command(&failure);
+    assert!(shell.succeed(&diagnose).await.contains("bit 3 is stuck"));
     let diagnose = hinted_command(&shell.succeed("maas machine get node03").await);
     assert!(shell.succeed(&diagnose).await.contains("bit 3 is stuck"));
 }
