@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use lifecycle_core::{Code, FORCE_DELETE_AFTER_MS, Request, Role, admit, moment_text};
+use lifecycle_core::{Code, FORCE_DELETE_AFTER_MS, Millis, Request, Role, admit, moment_text};
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
 use super::context::Context;
@@ -32,7 +32,10 @@ use crate::problem::{Problem, ignore_error_kinds, none_if_not_found, plan_reject
 use crate::reconcile::Reporter;
 use crate::status::planning_input::EngineInput;
 use crate::status::{Look, count};
-use crate::{Created, Operation, Resource, ResourceKind};
+use crate::{Created, EventKind, Operation, Resource, ResourceKind};
+
+/// The time without progress after which a deletion counts as stuck.
+const STUCK_AFTER_MS: Millis = 10 * 60_000;
 
 #[derive(Clone, Debug)]
 pub(crate) enum DeletionMode {
@@ -334,11 +337,13 @@ pub(crate) async fn delete_and_wait(
     if !is_forced && let Some(seconds) = estimate_deletion_s(context, &watch.last).await {
         report.set_eta(seconds);
     }
+    let stuck_check = can_force_delete(resource, is_forced).then(|| StuckCheck::new(&watch.last));
     let cluster = ClusterDeletion {
         watch,
         resource,
         is_forced,
         permit,
+        stuck_check,
     };
     let deletion = DeletionReconciler::new(cluster, is_forced);
     deletion.run(&context.clock, &context.watch, report).await
@@ -431,11 +436,17 @@ struct ClusterDeletion<'w, 'a> {
     is_forced: bool,
     /// `None` if the caller only waits for a deletion that was already requested.
     permit: Option<Permit>,
+    /// `None` after the warning, or if force delete does not apply.
+    stuck_check: Option<StuckCheck>,
 }
 
 impl DeletionBackend for ClusterDeletion<'_, '_> {
     async fn observe(&mut self, report: &Reporter) -> Result<Look, Error> {
-        self.watch.poll(Some(report)).await
+        let status = self.watch.poll(Some(report)).await?;
+        if let Some(check) = self.stuck_check.take_if(|check| check.is_stuck(&status)) {
+            report.warn(check.warning(&self.resource.name));
+        }
+        Ok(status)
     }
 
     async fn delete(&mut self) -> Result<(), Error> {
@@ -458,19 +469,73 @@ impl DeletionBackend for ClusterDeletion<'_, '_> {
     }
 }
 
+/// Detects a deletion that makes no progress and can be forced.
+struct StuckCheck {
+    last: Look,
+    progressed_ms: Millis,
+}
+
+impl StuckCheck {
+    fn new(status: &Look) -> Self {
+        Self {
+            last: status.clone(),
+            progressed_ms: status.at_ms,
+        }
+    }
+
+    /// Records a poll, and returns whether to suggest force delete.
+    fn is_stuck(&mut self, status: &Look) -> bool {
+        // Conditions do not count, because every failed retry can change them.
+        let is_progress =
+            |it: &EventKind| matches!(it, EventKind::Node { .. } | EventKind::Machine { .. });
+        // Erasing disks can take a day without any change of status.
+        let is_releasing = status
+            .unreleased_machines()
+            .any(|it| is_being_released(it.status));
+        if is_releasing || status.changes(&self.last).iter().any(is_progress) {
+            self.progressed_ms = status.at_ms;
+        }
+        self.last.clone_from(status);
+        let started_ms = status.deletion_started_ms.or(status.abort_started_ms);
+        !status.is("Deleted")
+            && started_ms.is_some_and(|it| status.at_ms.saturating_sub(it) >= FORCE_DELETE_AFTER_MS)
+            && status.at_ms.saturating_sub(self.progressed_ms) >= STUCK_AFTER_MS
+    }
+
+    fn warning(&self, name: &str) -> Problem {
+        let since = moment_text(self.progressed_ms);
+        let message =
+            format!("the deletion of cluster \"{name}\" has made no progress since {since}");
+        Problem::warning(Code::Stuck.as_str(), message)
+            .with_evidence("not released", describe_unreleased_machines(&self.last))
+            .with_evidence("force delete", "available now to tenant and project admins")
+            .hint(message![
+                "if the deletion stays stuck, use ",
+                Suggestion::Method("force_delete").for_object(name),
+                ", then release the machines in MAAS"
+            ])
+    }
+}
+
+fn can_force_delete(resource: &Resource, is_forced: bool) -> bool {
+    resource.kind == ResourceKind::Cluster && !is_forced
+}
+
+fn describe_unreleased_machines(status: &Look) -> String {
+    let machines = status.unreleased_machines();
+    let machines = machines.map(|it| format!("{} ({})", it.hostname, it.label));
+    machines.collect::<Vec<_>>().join(", ")
+}
+
 /// Describes a deletion that did not finish in time and, for a cluster, when it can be force-deleted.
 fn deletion_timeout_error(resource: &Resource, last: &Look, is_forced: bool) -> Error {
     let Resource { kind, name, .. } = resource;
-    let machines = last.unreleased_machines();
-    let machines: Vec<String> = machines
-        .map(|it| format!("{} ({})", it.hostname, it.label))
-        .collect();
     let message = format!("timed out waiting for Palette to delete {kind} \"{name}\"");
     let error = Error::new(ErrorKind::Timeout, message)
         .with_evidence("state", last.describe())
-        .with_evidence("not released", machines.join(", "));
+        .with_evidence("not released", describe_unreleased_machines(last));
     let keep_waiting = message!["repeat ", Suggestion::Retry, " to keep waiting"];
-    let can_force = *kind == ResourceKind::Cluster && !is_forced;
+    let can_force = can_force_delete(resource, is_forced);
     let started_ms = last.deletion_started_ms.or(last.abort_started_ms);
     let Some(started_ms) = started_ms.filter(|_| can_force) else {
         return error.with_hint(keep_waiting);
@@ -502,7 +567,10 @@ fn deletion_timeout_error(resource: &Resource, last: &Look, is_forced: bool) -> 
 
 #[cfg(test)]
 mod tests {
+    use lifecycle_core::MachineStatus;
+
     use super::*;
+    use crate::status::MachineSeen;
 
     fn deleting_for(minutes: i64) -> Look {
         Look {
@@ -535,5 +603,27 @@ mod tests {
             let error = deletion_timeout_error(&resource, &deleting_for(20), is_forced);
             assert!(!error.to_string().contains("force"), "{error}");
         }
+    }
+
+    #[test]
+    fn deletion_is_stuck_only_if_it_can_be_forced_and_no_disk_is_being_erased() {
+        let first_stuck_minute = |state: &str, erases_until: i64| {
+            let mut check = StuckCheck::new(&deleting_for(0));
+            (0..200).find(|minute| {
+                let mut status = deleting_for(*minute);
+                status.state = Some(state.to_owned());
+                status.machines.push(MachineSeen {
+                    status: match *minute <= erases_until {
+                        true => MachineStatus::DiskErasing,
+                        false => MachineStatus::Deployed,
+                    },
+                    ..MachineSeen::default()
+                });
+                check.is_stuck(&status)
+            })
+        };
+        assert_eq!(first_stuck_minute("Deleting", 0), Some(15));
+        assert_eq!(first_stuck_minute("Deleting", 120), Some(130));
+        assert_eq!(first_stuck_minute("Deleted", 0), None);
     }
 }

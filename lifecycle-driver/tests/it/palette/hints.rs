@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use lifecycle_core::spec::ClusterDocument;
-use lifecycle_driver::{ApplyOptions, Driver};
+use lifecycle_driver::{ApplyOptions, Driver, EventKind};
 use palette_client::{ApplyAction, ClusterHandle};
 use sdk_transport::ErrorKind;
 use testbed::Testbed;
@@ -57,6 +57,25 @@ async fn force_delete_ends_a_deletion_that_timed_out() {
     driver.force_delete("edge-lab", "stuck").await.unwrap();
     let error = driver.status("edge-lab").await.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::NotFound, "{error}");
+}
+
+#[tokio::test]
+async fn stuck_deletion_suggests_force_delete_once_before_its_timeout() {
+    let (testbed, driver, _) = start_cluster().await;
+    testbed.palette().set_gateway_state(GatewayState::Stopped);
+    let driver = driver.watch(watch_options().timeout(Duration::from_secs(40 * 60)));
+    let mut deletion = driver.delete("edge-lab");
+    let mut hints = Vec::new();
+    while let Some(event) = deletion.next().await {
+        if let EventKind::Warning { problem } = event.kind
+            && problem.code == "E_STUCK"
+        {
+            hints.push(problem.hint);
+        }
+    }
+    assert_eq!(hints.len(), 1, "{hints:?}");
+    assert!(hints[0].contains("`force_delete`"), "{hints:?}");
+    driver.force_delete("edge-lab", "stuck").await.unwrap();
 }
 
 #[tokio::test]
