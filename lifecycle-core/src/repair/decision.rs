@@ -272,7 +272,9 @@ impl fmt::Display for Blocker {
                 );
             }
             Self::NoPolicy => "the machine's pool has no repair policy",
-            Self::NoStepLeft => "every allowed repair step has been tried",
+            Self::NoStepLeft => {
+                "every allowed repair step has been tried, and each automatic step runs at most once in 24 hours"
+            }
         })
     }
 }

@@ -295,3 +295,15 @@ async fn machine_that_does_not_recover_is_replaced_by_following_the_hint() {
     let members = allocated_hostnames(&lab.client).await;
     assert!(members.len() == 4 && !members.contains(&name), "{log}");
 }
+
+#[tokio::test]
+async fn second_failure_within_a_day_names_the_24_hour_rule() {
+    let (lab, file, name) =
+        RepairFixture::start_with_pool(Repair::new().restart_after_s(60), None).await;
+    let mut watch = lab.driver.repair(&file, &RepairOptions::new().watch(true));
+    lab.make_unreachable(&name, 1);
+    let mut log = lab.run_until(&mut watch, HOUR, || false).await;
+    lab.make_unreachable(&name, 1);
+    log += &lab.run_until(&mut watch, HOUR, || false).await;
+    assert!(log.contains("at most once in 24 hours"), "{log}");
+}
