@@ -223,7 +223,10 @@ impl Look {
                 events.push(node_event(node, "Gone", false));
             }
         }
-        for node in &self.nodes {
+        // An old node starts to drain because its successor is ready, so report draining nodes last.
+        let mut nodes: Vec<&NodeSeen> = self.nodes.iter().collect();
+        nodes.sort_by_key(|node| node.state == "Deleting");
+        for node in nodes {
             let known = before.nodes.iter().find(|n| n.uid == node.uid);
             if known.is_none_or(|n| {
                 (&n.state, n.ready, &n.name) != (&node.state, node.ready, &node.name)

@@ -276,6 +276,7 @@ impl Replacements {
 
 #[cfg(test)]
 mod tests {
+    use lifecycle_driver::{Look, NodeSeen};
     use serde_json::{Value, json};
 
     use super::*;
@@ -403,5 +404,24 @@ mod tests {
     fn up_to_date_event_is_recognized_by_its_field() {
         let step = event(json!({"kind": "step", "message": "other text", "up_to_date": true}));
         assert!(lines(Detail::Normal, &[step])[0].contains("up to date"));
+    }
+
+    #[test]
+    fn new_node_is_ready_before_the_old_node_drains_in_the_same_poll() {
+        let nodes = [("old", "Deleting"), ("new", "Running")].map(|(name, state)| NodeSeen {
+            name: name.to_owned(),
+            uid: name.to_owned(),
+            pool: "web".to_owned(),
+            state: state.to_owned(),
+            ready: true,
+            ..NodeSeen::default()
+        });
+        let after = Look {
+            nodes: nodes.to_vec(),
+            ..Look::default()
+        };
+        let changes = after.changes(&Look::default());
+        let lines: Vec<String> = changes.iter().map(ToString::to_string).collect();
+        assert_eq!(lines, ["new (web): ready", "old (web): draining"]);
     }
 }
