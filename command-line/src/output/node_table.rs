@@ -26,12 +26,12 @@ pub(crate) struct NodeTable {
 
 impl NodeTable {
     pub(crate) fn new(driver: &AnyDriver, name: &str, snapshot: &Look) -> Self {
+        let is_machine_pools = matches!(driver, AnyDriver::Pools(_));
         let rows = snapshot
             .nodes
             .iter()
-            .map(|node| node_to_table_row(node, snapshot))
+            .map(|node| node_to_table_row(node, snapshot, is_machine_pools))
             .collect();
-        let is_machine_pools = matches!(driver, AnyDriver::Pools(_));
         let headline = match is_machine_pools {
             false => Some(format!("{name}: {}", snapshot.describe())),
             true if snapshot.nodes.is_empty() => Some(format!("{name} has no machines")),
@@ -107,10 +107,15 @@ fn render_packs(packs: &[UnreadyPack]) -> String {
     align_columns(&lines, &mut Vec::new())
 }
 
-fn node_to_table_row(node: &NodeSeen, snapshot: &Look) -> Value {
+fn node_to_table_row(node: &NodeSeen, snapshot: &Look, is_machine_pools: bool) -> Value {
     let mut machines = snapshot.machines.iter();
     let machine = machines.find(|machine| machine.hostname == node.name);
-    let cordoned = if node.cordoned { ", cordoned" } else { "" };
+    let cordoned = match (node.cordoned, is_machine_pools) {
+        (false, _) => "",
+        (true, false) => ", cordoned",
+        // The machine is in maintenance or is leaving its pool, and may have no node to cordon.
+        (true, true) => ", out of service",
+    };
     json!({
         "name": node.name,
         "uid": node.uid,

@@ -208,7 +208,7 @@ async fn machine_pools_can_be_planned_applied_shown_and_deleted() {
     );
     let (_, out, _) = palette_maas(&["status", example]).await;
     assert!(
-        out.contains("pools resume lab") && out.contains("cordoned"),
+        out.contains("pools resume lab") && out.contains("Running, out of service"),
         "{out}"
     );
     assert_eq!(palette_maas(&["pools", "resume", "lab"]).await.0, 0);
