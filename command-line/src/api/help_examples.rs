@@ -134,9 +134,12 @@ fn example_options(client: &str, known: &ApiCommand) -> &'static str {
 
 #[cfg(test)]
 mod tests {
+    use std::ffi::OsString;
+
     use sdk_transport::definition::Api;
 
     use super::*;
+    use crate::api::normalize_args::normalize_api_arguments;
     use crate::api::{build_api_command_tree, group_api_calls_by_resource};
 
     fn find_invalid_examples<A: Api>(client: &'static str) -> Vec<String> {
@@ -153,13 +156,19 @@ mod tests {
                     .map(|known| command_line(client, resource, known)),
             );
         }
+        let known = group_api_calls_by_resource::<A>();
         let errors = lines.iter().filter_map(|line| {
             let parts = line.split('\'').enumerate();
             let words = parts.flat_map(|(index, part)| match index % 2 {
                 0 => part.split_whitespace().collect(),
                 _ => vec![part],
             });
-            let error = parser.try_get_matches_from_mut(words.skip(1)).err()?;
+            let words = words.skip(2).map(OsString::from).collect();
+            let words = match normalize_api_arguments(words, &known) {
+                Ok(words) => std::iter::once(OsString::from(client)).chain(words),
+                Err(error) => return Some(format!("{line}: {}", error.message)),
+            };
+            let error = parser.try_get_matches_from_mut(words).err()?;
             Some(format!("{line}: {error}"))
         });
         errors.collect()

@@ -289,16 +289,18 @@ pub(crate) fn find_argument_by_name<'a>(
     arguments: &[(&'static Field, bool)],
 ) -> Option<(&'static Field, Option<&'a str>)> {
     let fields = || arguments.iter().map(|(field, _)| *field);
+    // An argument that is the whole request body has no name in the API.
+    let named_in_api = || fields().filter(|field| !field.wire.is_empty());
     let whole = fields()
         .find(|field| field.name == name)
-        .or_else(|| fields().find(|field| field.wire == name));
+        .or_else(|| named_in_api().find(|field| field.wire == name));
     let part = |field: &'static Field| {
         let part = name.strip_prefix(field.wire)?.strip_prefix('_')?;
         is_map_field(field).then_some((field, Some(part)))
     };
     whole
         .map(|field| (field, None))
-        .or_else(|| fields().find_map(part))
+        .or_else(|| named_in_api().find_map(part))
 }
 
 /// Finds an argument by its singular or plural, an alias, or a unique part of its name: `--gateway` means

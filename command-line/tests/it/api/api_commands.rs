@@ -2,7 +2,7 @@
 
 use testbed::Testbed;
 
-use crate::support::{cli_for, run};
+use crate::support::{Shell, cli_for, run};
 
 #[tokio::test(flavor = "multi_thread")]
 async fn api_commands_list_show_and_create_maas_objects() {
@@ -364,4 +364,23 @@ async fn maas_configuration_values_are_sent_verbatim() {
         let (_, out, err) = configuration(&["get", "maas_name"]).await;
         assert_eq!(out.trim_end(), text, "{err}");
     }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn validate_import_accepts_an_exported_profile_as_json_or_yaml() {
+    let shell = Shell::start().await;
+    let export = shell.command("palette cluster-profile export maas-infra@1.0.0");
+    let (_, exported, _) = run(export).await;
+    shell.write("profile.json", &exported.replace("maas-infra", "copy"));
+    let validate = "palette cluster-profiles validate-import";
+    // The simulator exports only JSON, so the YAML comes from the first validation.
+    let yaml = shell
+        .succeed(&format!("{validate} @profile.json -o yaml"))
+        .await;
+    assert!(yaml.contains("name: copy"), "{yaml}");
+    shell.write("profile.yaml", &yaml);
+    let again = shell
+        .succeed(&format!("{validate} -o yaml @profile.yaml"))
+        .await;
+    assert_eq!(again, yaml);
 }
