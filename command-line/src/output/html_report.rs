@@ -378,6 +378,7 @@ mod tests {
             kind,
             up_to_date: false,
             is_detail: false,
+            unhealthy: Vec::new(),
         }
     }
 

@@ -259,8 +259,12 @@ impl ContinuousReconciler<'_> {
             }
         } else if self.reported.insert("done".to_owned()) {
             let machines = format_count(plan.status.nodes.len(), "machine");
+            let unhealthy = plan.status.repairs.iter().map(|it| it.name.clone());
             // Released examples stop a watch when they find this phrase, so it must not change.
-            report.report_up_to_date(format!("all is as described: {machines}"));
+            report.report_up_to_date(
+                format!("all is as described: {machines}"),
+                unhealthy.collect(),
+            );
             for problem in skipped_machine_warnings(&plan.decision) {
                 self.state.reported.warn(problem, report);
             }

@@ -35,6 +35,10 @@ pub struct Event {
     #[doc(hidden)]
     #[serde(skip)]
     pub is_detail: bool,
+    /// With `up_to_date`, the hostnames of the machines that are still unhealthy.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub unhealthy: Vec<String>,
 }
 
 /// The kind of an event and its data.

@@ -341,9 +341,10 @@ impl Reporter {
     }
 
     /// Emits the step that has [`Event::up_to_date`] set.
-    pub(crate) fn report_up_to_date(&self, message: String) {
+    pub(crate) fn report_up_to_date(&self, message: String, unhealthy: Vec<String>) {
         self.send(Event {
             up_to_date: true,
+            unhealthy,
             ..self.new_event(EventKind::Step { message })
         });
     }
@@ -366,6 +367,7 @@ impl Reporter {
             kind,
             up_to_date: false,
             is_detail: false,
+            unhealthy: Vec::new(),
         }
     }
 

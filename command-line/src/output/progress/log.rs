@@ -107,6 +107,19 @@ impl ProgressLog {
         let shown_if = |is_shown: bool, tone| if is_shown { tone } else { Tone::Dim };
         let mut text = event.kind.to_string();
         let tone = match &event.kind {
+            // A watch also becomes idle if it can do nothing for a machine.
+            _ if !event.unhealthy.is_empty() => {
+                let verb = if event.unhealthy.len() == 1 {
+                    "is"
+                } else {
+                    "are"
+                };
+                let names = event.unhealthy.join(", ");
+                text = into_one_line(format!(
+                    "{names} {verb} still unhealthy; watching for changes"
+                ));
+                Tone::Warning
+            }
             _ if event.up_to_date => {
                 "machine pools are up to date; watching for changes".clone_into(&mut text);
                 Tone::Success
@@ -423,5 +436,15 @@ mod tests {
         let changes = after.changes(&Look::default());
         let lines: Vec<String> = changes.iter().map(ToString::to_string).collect();
         assert_eq!(lines, ["new (web): ready", "old (web): draining"]);
+    }
+
+    #[test]
+    fn pools_are_not_called_up_to_date_while_a_machine_is_unhealthy() {
+        let mut idle = event(json!({"kind": "step", "message": "idle", "up_to_date": true}));
+        idle.unhealthy.push("a".to_owned());
+        assert_eq!(
+            lines(Detail::Normal, &[idle]),
+            ["a is still unhealthy; watching for changes"]
+        );
     }
 }

@@ -307,3 +307,18 @@ async fn second_failure_within_a_day_names_the_24_hour_rule() {
     log += &lab.run_until(&mut watch, HOUR, || false).await;
     assert!(log.contains("at most once in 24 hours"), "{log}");
 }
+
+#[tokio::test]
+async fn idle_watch_names_the_machine_that_it_cannot_repair() {
+    let (lab, file, name) =
+        RepairFixture::start_with_pool(Repair::new().restart_after_s(60), None).await;
+    lab.make_unreachable(&name, 100);
+    let mut watch = lab.driver.repair(&file, &RepairOptions::new().watch(true));
+    let idle = loop {
+        let event = watch.next().await.unwrap();
+        if event.up_to_date {
+            break event;
+        }
+    };
+    assert_eq!(idle.unhealthy, [name]);
+}
