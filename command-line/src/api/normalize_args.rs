@@ -132,7 +132,17 @@ pub(crate) fn canonicalize_subcommand_names(
     let mut texts = words.iter().map_while(|word| word.to_str());
     let mut next = || texts.next().unwrap_or_default().replace('-', "_");
     let (first, second) = (next(), next());
-    let named = CallName::from_user_spelling(known, &first, &second);
+    let third = next();
+    let mut named = CallName::from_user_spelling(known, &first, &second);
+    // In the MAAS CLI, `files read` lists the files. With a file name, it is our call of that name.
+    let has_operand = !third.is_empty()
+        && !third.contains('=')
+        && words
+            .get(2)
+            .is_some_and(|it| !it.to_string_lossy().starts_with('-'));
+    if first == "files" && second == "read" && has_operand {
+        named.call = second;
+    }
     let (resource, call) = (named.resource, named.call);
     let found = known.get(&*resource).and_then(|calls| calls.get(&*call));
     let Some(found) = found else {
