@@ -56,6 +56,8 @@ pub(crate) struct ApiCall {
     /// The names of the fields that are options, which messages show as flags.
     pub(crate) options: Vec<&'static str>,
     given: Result<Map<String, Value>, Error>,
+    /// The files whose content the call sends.
+    input_files: Vec<String>,
     pub(crate) global_args: GlobalArgs,
     ignores_not_found: bool,
     /// Whether the call runs until it is stopped.
@@ -231,6 +233,13 @@ async fn execute_api_call<A: Api>(
                 if let Some(partial_response) = partial_response {
                     printer.print_value(partial_response.clone())?;
                 }
+                // The server sees only the content, so its message cannot name the file.
+                let error = match error.kind() {
+                    ErrorKind::BadRequest => {
+                        error.with_evidence("input", call.input_files.join(", "))
+                    }
+                    _ => error,
+                };
                 return request.report_error(error);
             }
         }
@@ -355,6 +364,7 @@ impl ApiCall {
             name,
             options: non_positional_argument_names(&list_api_call_arguments(known)),
             given: parse_api_call_arguments(known, matches),
+            input_files: list_input_files(known, matches),
             global_args: parse_global_args(known, matches),
             ignores_not_found: is_delete_call(known.call) && matches.get_flag(IGNORE_NOT_FOUND),
             is_streaming: api_response::is_streaming_call(known.call),
@@ -374,6 +384,28 @@ fn find_selected_subcommand<'a>(
     };
     let known = known.get(&*resource)?.get(&*function.replace('-', "_"))?;
     Some((known, matches))
+}
+
+/// Returns the files that were given as `@FILE` or `--filename`, except for secrets and standard input.
+fn list_input_files(known: &ApiCommand, matches: &ArgMatches) -> Vec<String> {
+    let mut files: Vec<&str> = Vec::new();
+    if can_read_options_from_file(known)
+        && let Some(file) = matches.get_one::<String>(OPTIONS_FILE)
+    {
+        files.push(file.strip_prefix('@').unwrap_or(file));
+    }
+    for (field, _) in list_api_call_arguments(known) {
+        let is_structured = matches!(
+            field.kind.required().0,
+            Type::Json | Type::Record(_) | Type::OneOf(_) | Type::Map(_) | Type::List(_)
+        );
+        if is_structured || file_arguments::argument_usually_comes_from_file(field) {
+            let texts = matches.get_many::<String>(field.name).into_iter().flatten();
+            files.extend(texts.filter_map(|text| text.strip_prefix('@')));
+        }
+    }
+    files.retain(|file| *file != "-");
+    files.into_iter().map(str::to_owned).collect()
 }
 
 fn parse_api_call_arguments(

@@ -384,3 +384,18 @@ async fn validate_import_accepts_an_exported_profile_as_json_or_yaml() {
         .await;
     assert_eq!(again, yaml);
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn error_names_the_file_that_was_rejected() {
+    let shell = Shell::start().await;
+    shell.write("bad.yaml", "a: [");
+    for (call, expected) in [
+        ("import-file", "input: bad.yaml"),
+        ("validate-import", "bad.yaml:2:1"),
+    ] {
+        let error = shell
+            .fail(&format!("palette cluster-profiles {call} @bad.yaml"))
+            .await;
+        assert!(error.contains(expected), "{error}");
+    }
+}
