@@ -46,6 +46,9 @@ fn call(function: &str, arguments: &[String]) -> Answer {
                 &read("options", options)?,
             ))
         }
+        (name, [arguments]) => {
+            lifecycle_driver::ffi::call_engine(name, read("", arguments)?, &|| false)
+        }
         _ => Err(Error::new(
             ErrorKind::Internal,
             format!("unknown function {function}"),

@@ -1,7 +1,14 @@
 /**
  * The lifecycle engine: pure functions that validate and plan cluster changes, with no I/O, clock or randomness.
  *
- * Each function takes plain objects, and has a `…Json` variant that takes and returns JSON text. The JSON output is
+ * ```ts
+ * import { lifecycle } from 'palette-maas';
+ *
+ * console.log(lifecycle.planRollout({ size: 5, strategy: 'contract_first', spareMachines: 1 }));
+ * console.log(lifecycle.canDelete('provisioning'));
+ * ```
+ *
+ * Each function takes plain objects. The `…Json` variants take and return JSON text. The JSON output is
  * canonical: keys are sorted, and whitespace and default values are omitted. It is byte-identical in Rust, Python and
  * Node.
  */
@@ -9,11 +16,14 @@
 import './external.js';
 
 import { open, stringify } from './call.js';
+import { written } from './driver.js';
 import { invalidInput } from './error.js';
 import { lifecycle } from './native.js';
 import type {
-  Admission, ClusterDocument, Decision, Desired, Finding, NetworkInput, NetworkPlan, Plan, PreviewOptions, Rebuild, Request, World,
+  Admission, ClusterDocument, ClusterSpec, Decision, Desired, Eligibility, Finding, ManagedBy, NetworkInput, NetworkPlan, Plan, PoolRole, PoolsDocument,
+  PreviewOptions, Rebuild, Request, Role, State, Strategy, World,
 } from './lifecycle-types.js';
+import { optionsOf } from './plain-data.js';
 import { inWordsToo } from './words.js';
 
 export type * from './lifecycle-types.js';
@@ -26,6 +36,111 @@ function run(name: string, arguments_: string[]): string {
   const envelope = lifecycle(name, arguments_);
   if (envelope.startsWith('{"error"')) open(envelope);
   return envelope.slice('{"value":'.length, -1);
+}
+
+/** Calls one of the engine's short calls, whose result has the type `kind`. */
+function callEngine<T>(name: string, kind: string, arguments_: object): T {
+  return inWordsToo(kind, JSON.parse(run(name, [stringify(arguments_)])) as T);
+}
+
+/** Returns the options, after checking that each of them is in `known`. */
+function knownOptions<Options extends object>(options: Options | undefined, known: readonly string[]): Options {
+  const fields = optionsOf(options, `an object with \`${known.join('`, `')}\``);
+  const unknown = Object.keys(fields).find((name) => !known.includes(name));
+  if (unknown !== undefined) throw invalidInput(`unknown option \`${unknown}\``, `valid options are ${known.join(', ')}`);
+  return fields;
+}
+
+function documentArgument(name: string, document: WorldSource): object {
+  if (typeof document === 'object' && document !== null) return written(document);
+  throw invalidInput(`\`${name}\`: expected a document, not ${typeof document}`, 'read a file with ClusterDocument.read() or PoolsDocument.read()');
+}
+
+/** A description of a cluster or of machine pools. */
+export type WorldSource = ClusterDocument | PoolsDocument | ClusterSpec;
+
+/** Describes the pool for {@link planRollout} and {@link planResize}. */
+export interface RolloutOptions {
+  /** Number of nodes in the pool. */
+  size: number;
+  /** The rolling update strategy. Default: `expand_first`. */
+  strategy?: Strategy | undefined;
+  /** Number of free machines. Default: as many as the change needs. */
+  spareMachines?: number | undefined;
+  /** The pool's role. Default: `worker`. */
+  role?: PoolRole | undefined;
+  /** Maximum number of nodes that are replaced or removed at once. Default: 1, or what a custom strategy allows. */
+  maxParallel?: number | undefined;
+  /** Availability zones across which the nodes and the spare machines are spread. Default: one zone. */
+  zones?: readonly string[] | undefined;
+  /** The back end whose rules apply. Default: `engine`, which manages machine pools. */
+  backend?: ManagedBy | undefined;
+}
+
+const ROLLOUT_OPTIONS = ['size', 'strategy', 'spareMachines', 'role', 'maxParallel', 'zones', 'backend'];
+
+/**
+ * Plans a rolling update that replaces every node of a healthy pool. The plan prints as a table.
+ *
+ * @throws {@link InvalidInputError} if no such pool can exist. The message names the argument.
+ */
+export function planRollout(options: RolloutOptions): Plan {
+  return callEngine('plan_rollout', 'Plan', knownOptions(options, ROLLOUT_OPTIONS));
+}
+
+/** Plans the scaling of a healthy pool from `size` nodes to `to` nodes. */
+export function planResize(options: RolloutOptions & { to: number }): Plan {
+  return callEngine('plan_resize', 'Plan', knownOptions(options, [...ROLLOUT_OPTIONS, 'to']));
+}
+
+/**
+ * Plans the change between two versions of a cluster document or machine pools document, without any server.
+ *
+ * The plan assumes that `before` is applied and healthy, and lists its assumptions in `notes`. By default, there are as
+ * many spare machines as the change needs.
+ */
+export function planChange(before: WorldSource, after: WorldSource, options?: { spareMachines?: number | undefined }): Plan {
+  return callEngine('plan_change', 'Plan', { before: documentArgument('before', before), after: documentArgument('after', after), ...knownOptions(options, ['spareMachines']) });
+}
+
+/** Builds a {@link World} in which a cluster or a set of machine pools is running. By default, no machine is free. */
+export function runningWorld(document: WorldSource, options?: { spareMachines?: number | undefined }): World {
+  return callEngine('running_world', 'World', { document: documentArgument('document', document), ...knownOptions(options, ['spareMachines']) });
+}
+
+/** Returns whether a cluster in this state can be deleted. `action` is `delete`, or `abort` during provisioning. */
+export function canDelete(state: State | Capitalize<State>): Eligibility {
+  return callEngine('can_delete', 'Eligibility', { state });
+}
+
+/** The input of {@link canForceDelete}. */
+export interface ForceDeleteQuery {
+  /** Time since the deletion or abort began, in milliseconds. */
+  deletingForMs: number;
+  /** The cluster's state. Default: `deleting`. */
+  state?: State | Capitalize<State> | undefined;
+  /** The user's Palette role. Default: `project_admin`. */
+  role?: Role | undefined;
+}
+
+/** Returns whether a cluster can be force deleted. */
+export function canForceDelete(query: ForceDeleteQuery): Eligibility {
+  return callEngine('can_force_delete', 'Eligibility', knownOptions(query, ['deletingForMs', 'state', 'role']));
+}
+
+/** Returns whether a gateway can be deleted, given the number or the list of the clusters that use it. */
+export function canDeleteGateway(clusters: number | readonly unknown[]): Eligibility {
+  return callEngine('can_delete_gateway', 'Eligibility', { clusters: Array.isArray(clusters) ? clusters.length : clusters });
+}
+
+/** Returns whether a healthy gateway of `size` nodes can be resized to `to` nodes, given enough free machines. */
+export function canResizeGateway(size: number, to: number): Eligibility {
+  return callEngine('can_resize_gateway', 'Eligibility', { size, to });
+}
+
+/** Returns whether Palette's rules allow a pool with this role, size and rolling update strategy. */
+export function checkPool(role: PoolRole, size: number, strategy: Strategy = 'expand_first'): Eligibility {
+  return callEngine('check_pool', 'Eligibility', { role, size, strategy });
 }
 
 /** Validates a desired state on its own, without the observed state, and returns any errors and warnings. */

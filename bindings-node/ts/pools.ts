@@ -249,8 +249,18 @@ export class PoolDriver {
    * Accepts a document or a file path. The file is reloaded when it changes. The operation continues after MAAS errors.
    * To stop it, abort its signal, call `stop()` or leave the loop over its events.
    */
-  watch(pools: string | PoolsFields, options?: OperationOptions): Operation<null> {
+  reconcile(pools: string | PoolsFields, options?: OperationOptions): Operation<null> {
     return new Operation(this.#native, 'watch', 'null', () => ({ given: textOrDocument(pools), options, hooks: this.#hooks }));
+  }
+
+  /** The former name of {@link PoolDriver.reconcile}. */
+  watch(pools: string | PoolsFields, options?: OperationOptions): Operation<null> {
+    return this.reconcile(pools, options);
+  }
+
+  /** Releases all machines in a document's pools, after draining any Kubernetes workers. */
+  destroy(document: PoolsFields, options?: OperationLimits): Operation<ReleasedPools> {
+    return new Operation(this.#native, 'delete', 'ReleasedPools', () => ({ given: written(document), options, known: LIMITS, hooks: this.#hooks }));
   }
 
   /**
@@ -345,7 +355,7 @@ export class PoolDriver {
    * Sets the size of a machine pool without editing the document, and returns the pool's name.
    *
    * The size must be between the document's `min_size` and `max_size`. The next {@link PoolDriver.apply} makes the
-   * change; a running {@link PoolDriver.watch} picks it up within a minute. You can omit `pool` if only one pool is
+   * change; a running {@link PoolDriver.reconcile} picks it up within a minute. You can omit `pool` if only one pool is
    * scalable.
    */
   async scale(pools: string | PoolsFields, size: number, pool?: string | null, options?: OperationOptions): Promise<string> {

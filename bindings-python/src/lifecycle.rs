@@ -1,9 +1,10 @@
 //! Bindings for the lifecycle engine, which take and return either dicts or JSON text.
 
-use std::time::Duration;
+use std::cell::{Cell, OnceCell};
+use std::time::{Duration, Instant};
 
 use lifecycle_core::{
-    Desired, NetworkInput, PreviewOptions, Refusal, Request, World, canonical_json,
+    Desired, IsCancelled, NetworkInput, PreviewOptions, Refusal, Request, World, canonical_json,
     spec::ClusterDocument, unknown_field,
 };
 use pyo3::{exceptions::PyRuntimeError, prelude::*};
@@ -79,6 +80,40 @@ fn refused(refusal: &Refusal) -> Error {
     }
 }
 
+/// Runs a computation without the GIL. If a signal handler raises an exception, cancels it and returns that exception.
+fn run_interruptible<T: Send>(
+    py: Python<'_>,
+    compute: impl FnOnce(IsCancelled<'_>) -> T + Send,
+) -> PyResult<T> {
+    const SIGNAL_CHECK_INTERVAL: Duration = Duration::from_millis(50);
+    py.detach(|| {
+        let (checked, exception) = (Cell::new(Instant::now()), OnceCell::new());
+        let result = compute(&|| {
+            if exception.get().is_none() && checked.get().elapsed() >= SIGNAL_CHECK_INTERVAL {
+                if let Some(Err(error)) = Python::try_attach(|py| py.check_signals()) {
+                    exception.get_or_init(|| error);
+                }
+                checked.set(Instant::now());
+            }
+            exception.get().is_some()
+        });
+        exception.into_inner().map_or(Ok(result), Err)
+    })
+}
+
+/// Calls one of the engine's short calls by name, and returns its result as JSON text.
+#[pyfunction]
+fn call_engine(py: Python<'_>, name: &str, arguments: &Bound<'_, PyAny>) -> PyResult<String> {
+    let arguments = plain_data(arguments, "")?
+        .as_object()
+        .cloned()
+        .unwrap_or_default();
+    run_interruptible(py, |is_cancelled| {
+        lifecycle_driver::ffi::call_engine(name, arguments, is_cancelled)
+    })?
+    .map_err(|error| raise(&error))
+}
+
 /// Defines two Python functions for each engine function: one for values and one for JSON text.
 macro_rules! functions {
     ($(
@@ -94,7 +129,7 @@ macro_rules! functions {
                 module.add_function(wrap_pyfunction!($name, module)?)?;
                 module.add_function(wrap_pyfunction!($json, module)?)?;
             )*
-            Ok(())
+            module.add_function(wrap_pyfunction!(call_engine, module)?)
         }
     };
     (@one $form:ident, $name:ident, $(#[doc = $doc:literal])* ($($arg:ident: $arg_type:ty),*) ($($option:ident: $option_type:ty),*) $body:expr) => {
@@ -109,7 +144,7 @@ macro_rules! functions {
             $(let $arg: $arg_type = $form::read(stringify!($arg), $arg)?;)*
             $(let $option: Option<$option_type> =
                 $option.map(|value| $form::read(stringify!($option), value)).transpose()?;)*
-            let answer: Result<_, Error> = py.detach(|| $body);
+            let answer: Result<_, Error> = run_interruptible(py, $body)?;
             $form::write(py, &answer.map_err(|error| raise(&error))?)
         }
     };
@@ -117,21 +152,21 @@ macro_rules! functions {
 
 functions! {
     /// Validates a desired state on its own, without the observed state, and returns any errors and warnings.
-    fn validate, validate_json(desired: Desired) = Ok(lifecycle_core::validate(&desired));
+    fn validate, validate_json(desired: Desired) = |_| Ok(lifecycle_core::validate(&desired));
     /// Checks whether a request is allowed in the cluster's current state (`world`).
     ///
     /// Raises `RefusedError` if it is not. `code` gives the reason (`E_…`), and `details` has the related data.
-    fn admit, admit_json(request: Request, world: World) = lifecycle_core::admit(&request, &world).map_err(|refusal| refused(&refusal));
+    fn admit, admit_json(request: Request, world: World) = |_| lifecycle_core::admit(&request, &world).map_err(|refusal| refused(&refusal));
     /// Returns the next actions for a cluster's current state (`world`), the reasons, and when to call again.
-    fn decide, decide_json(world: World) = Ok(lifecycle_core::decide(&world));
+    fn decide, decide_json(world: World) = |_| Ok(lifecycle_core::decide(&world));
     /// Returns the step-by-step plan for a request, without running it.
     ///
     /// If you omit the request, returns the plan for the changes that are already in progress.
     fn preview, preview_json(world: World; request: Request, options: PreviewOptions) =
-        Ok(lifecycle_core::preview(&world, request.as_ref(), &options.unwrap_or_default()));
+        |is_cancelled| Ok(lifecycle_core::preview_cancellable(&world, request.as_ref(), &options.unwrap_or_default(), is_cancelled));
     /// Calculates how many IP addresses are needed, and finds overlapping address ranges.
-    fn plan_network, plan_network_json(input: NetworkInput) = Ok(lifecycle_core::plan_network(&input));
+    fn plan_network, plan_network_json(input: NetworkInput) = |_| Ok(lifecycle_core::plan_network(&input));
     /// Reports whether changing the document from `before` to `after` replaces nodes, and why, for each pool.
     fn rebuilds, rebuilds_json(before: ClusterDocument, after: ClusterDocument) =
-        Ok(lifecycle_core::spec::rebuilds(&before, &after));
+        |_| Ok(lifecycle_core::spec::rebuilds(&before, &after));
 }

@@ -1,5 +1,18 @@
 //! Lifecycle engine for bare-metal Kubernetes clusters: decides which machines to allocate, deploy, drain and release.
 //!
+//! ```
+//! # mod palette_maas { pub use lifecycle_core as lifecycle; }
+//! use palette_maas::lifecycle::{RolloutOptions, Strategy, plan_rollout};
+//!
+//! let plan = plan_rollout(5, &RolloutOptions::new().strategy(Strategy::ContractFirst))?;
+//! assert_eq!((plan.total_peak_machines, plan.total_min_available), (5, 4));
+//! # Ok::<(), palette_maas::lifecycle::Refusal>(())
+//! ```
+//!
+//! [`plan_rollout`], [`plan_resize`], [`plan_change`], [`can_delete`], [`can_force_delete`], [`can_delete_gateway`],
+//! [`can_resize_gateway`] and [`check_pool`] each answer one common question. For other questions, build a world with
+//! [`running_world`], and call the functions below.
+//!
 //! The engine performs no I/O and uses no clock, randomness or floating point, so the same input always gives the same
 //! output. Its input is a [`World`]: the desired state, the observed state, and the engine's memory from the previous
 //! call. The *caller* (the driver, or your own code) observes MAAS and Kubernetes, and executes the actions that the
@@ -64,6 +77,7 @@ pub mod planner;
 mod prelude;
 mod preview;
 pub mod repair;
+mod scenario;
 pub mod spec;
 mod validate;
 
@@ -78,6 +92,15 @@ pub use network::plan_network;
 pub use object_only::ObjectOnly;
 pub use planner::{decide, decide_by, guard_holds};
 pub use preview::{Effect, Pace, Simulation, preview};
+#[doc(hidden)]
+pub use preview::{IsCancelled, preview_cancellable, preview_update};
+pub use scenario::eligibility::{
+    DeleteAction, Eligibility, ForceDeleteQuery, can_delete, can_delete_gateway, can_force_delete,
+    can_resize_gateway, check_pool,
+};
+pub use scenario::source::WorldSource;
+pub use scenario::world::{WorldBuilder, running_world};
+pub use scenario::{RolloutOptions, Scenario, plan_change, plan_resize, plan_rollout};
 pub use validate::validate;
 
 /// Aliases of the [`planner`] functions, kept for backward compatibility.

@@ -4,11 +4,11 @@
 //! ```no_run
 //! # mod palette_maas { pub(crate) use {lifecycle_driver as driver, maas_client as maas, palette_client as palette}; }
 //! # async fn example() -> Result<(), Box<dyn std::error::Error>> {
-//! use palette_maas::driver::{ApplyOptions, ClusterFile, Driver};
+//! use palette_maas::driver::{ApplyOptions, ClusterDocument, Driver};
 //! use palette_maas::{maas, palette};
 //!
 //! let driver = Driver::new(maas::Client::from_env()?, palette::Client::from_env()?);
-//! let cluster = ClusterFile::read("cluster.yaml")?;
+//! let cluster = ClusterDocument::read("cluster.yaml")?;
 //! println!("{}", driver.preview(&cluster).await?);
 //! let mut operation = driver.apply(&cluster, &ApplyOptions::new());
 //! while let Some(event) = operation.next().await {
@@ -29,6 +29,7 @@ mod deletion;
 #[doc(hidden)]
 pub mod doctor;
 pub mod document;
+mod driver_methods;
 pub mod ffi;
 mod inventory;
 mod kubernetes;
@@ -44,7 +45,7 @@ pub mod stored_file;
 
 pub use self::cluster_api::{ClusterApiDriver, ManagementCluster};
 pub use deletion::{DeletedCluster, DeletionPreview, Leftover};
-pub use document::{ClusterFile, DocumentRef};
+pub use document::{ClusterFile, ClusterFile as ClusterDocument, DocumentRef};
 pub use inventory::IN_MAINTENANCE;
 pub use inventory::vm_hosts::VM_HOST_IN_USE;
 pub use palette::{
@@ -60,7 +61,7 @@ pub use plan::preview::{
 pub use plan::render::{Line, LineKind, PlanView, timed_steps};
 pub use plan::safety_limits::TOO_MANY_LOST;
 pub use plan::saved_plan::{Agreement, Lost, PLAN_CHANGED, Place, Purpose};
-pub use pools::{PoolDriver, PoolsFile};
+pub use pools::{PoolDriver, PoolsDocument, PoolsFile};
 pub use preflight::{Check, CheckName, CheckOutcome, Preflight};
 pub use problem::{Evidence, Problem};
 #[doc(hidden)]

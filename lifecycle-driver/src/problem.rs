@@ -277,6 +277,13 @@ pub(crate) fn plan_rejection_to_error(refusal: Refusal) -> Error {
     error
 }
 
+/// Converts the error of one of the engine's short calls, which is always about an argument.
+pub(crate) fn bad_argument_to_error(refusal: Refusal) -> Error {
+    Error::invalid_input(refusal.message)
+        .with_details(json!({"argument": refusal.args["argument"], "code": refusal.code}))
+        .with_hint(refusal.hint)
+}
+
 pub(crate) fn problems_from_error(error: &Error) -> Vec<Problem> {
     let listed = error.details().and_then(|details| details.get("problems"));
     let listed =

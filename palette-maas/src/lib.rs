@@ -4,7 +4,8 @@
 //! |---|---|---|
 //! | [`maas`] | `maas` | Typed client for the MAAS API 2.0 |
 //! | [`palette`] | `palette` | Typed client for the Palette API |
-//! | [`driver`] | `driver` | Creates, updates and deletes clusters, gateways and machine pools from YAML documents |
+//! | [`driver`] | `driver` | Creates, updates and deletes clusters and gateways from YAML documents |
+//! | [`pools`] | `driver` | Does the same for machine pools, which need only MAAS |
 //! | [`lifecycle`] | `lifecycle` | Validates changes and plans rollouts, without any I/O |
 //! | [`cluster_api`] | `cluster-api` | Converts cluster documents to and from Cluster API manifests |
 //! | [`testbed`] | `testbed` | Simulates MAAS and Palette on the loopback interface, for tests |
@@ -47,6 +48,9 @@ pub use lifecycle_core as lifecycle;
 #[doc(inline)]
 #[cfg(feature = "driver-api")]
 pub use lifecycle_driver as driver;
+#[doc(inline)]
+#[cfg(feature = "driver-api")]
+pub use lifecycle_driver::pools;
 #[doc(inline)]
 #[cfg(feature = "maas-api")]
 pub use maas_client as maas;

@@ -467,3 +467,6 @@ def rebuilds(before: object, after: object) -> Any:
 
 def rebuilds_json(before: str, after: str) -> str:
     """Reports whether a change replaces nodes as `rebuilds` does, but takes JSON text and returns canonical JSON."""
+
+def call_engine(name: str, arguments: object) -> str:
+    """Calls one of the engine's short calls by name, and returns its result as JSON text."""

@@ -1,18 +1,28 @@
 """The lifecycle engine: pure functions that validate and plan cluster changes, with no I/O, clock or randomness.
 
+```python
+from palette_maas import lifecycle
+
+print(lifecycle.plan_rollout(size=5, strategy="contract_first", spare_machines=1))
+print(lifecycle.can_delete("provisioning"))
+```
+
 Each function takes plain values (dicts, lists, strings and integers). It returns dicts whose keys are also attributes,
 as in `plan.steps[0].actions`. The types are in `palette_maas.lifecycle_types`.
 
-Each function has a `_json` variant that takes and returns JSON text. The output is canonical: equal values produce
+The `_json` variants take and return JSON text. Their output is canonical: equal values produce
 identical bytes in every language.
 """
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+import json
+from collections.abc import Mapping, Sequence
+from datetime import timedelta
 from typing import Any
 
-from . import _native
+from . import _native, errors
+from ._calls import checked
 from ._data import given
 from ._native import admit_json, decide_json, plan_network_json, preview_json, rebuilds_json, validate_json
 from .lifecycle_types import (
@@ -20,30 +30,161 @@ from .lifecycle_types import (
     ClusterDocument,
     Decision,
     Desired,
+    Eligibility,
     Finding,
+    ManagedBy,
     NetworkInput,
     NetworkPlan,
     Plan,
+    PoolRole,
     PreviewOptions,
     Rebuild,
     Request,
+    Role,
+    State,
+    Strategy,
     World,
 )
 
 __all__ = [
+    "Eligibility",
+    "Plan",
     "admit",
     "admit_json",
+    "can_delete",
+    "can_delete_gateway",
+    "can_force_delete",
+    "can_resize_gateway",
+    "check_pool",
     "decide",
     "decide_json",
+    "plan_change",
     "plan_network",
     "plan_network_json",
+    "plan_resize",
+    "plan_rollout",
     "preview",
     "preview_json",
     "rebuilds",
     "rebuilds_json",
+    "running_world",
     "validate",
     "validate_json",
 ]
+
+
+def _call(name: str, **arguments: object) -> Any:
+    # The hook runs Python code for each object, so that Ctrl-C also interrupts the parsing of a long plan.
+    return json.loads(_native.call_engine(name, arguments), object_hook=lambda fields: fields)
+
+
+def _document(name: str, document: Mapping[str, Any]) -> dict[str, Any]:
+    if not isinstance(document, Mapping):
+        raise errors.InvalidInputError(
+            f"`{name}`: expected a document or a dict, not {type(document).__name__}; read a file with ClusterDocument.read() or PoolsDocument.read()"
+        )
+    return {"fields": document, "text": getattr(document, "_text", None), "file": getattr(document, "_file", None)}
+
+
+@checked
+def plan_rollout(
+    size: int,
+    *,
+    strategy: Strategy | Mapping[str, Any] = "expand_first",
+    spare_machines: int | None = None,
+    role: PoolRole = "worker",
+    max_parallel: int | None = None,
+    zones: Sequence[str] = (),
+    backend: ManagedBy = "engine",
+) -> Plan:
+    """Plans a rolling update that replaces every node of a healthy pool. The plan prints as a table.
+
+    Args:
+        size: Number of nodes in the pool.
+        strategy: `"expand_first"`, `"contract_first"`, or `{"custom": {"max_surge": 2, "max_unavailable": 1}}`.
+        spare_machines: Number of free machines. Default: as many as the change needs.
+        role: `"worker"` or `"control_plane"`.
+        max_parallel: Maximum number of nodes that are replaced at once. Default: 1, or what a custom strategy allows.
+        zones: Availability zones across which the nodes and the spare machines are spread. Default: one zone.
+        backend: The back end whose rules apply: `"engine"` (machine pools), `"palette"` or `"cluster_api"`.
+
+    Raises:
+        InvalidInputError: No such pool can exist. The message names the argument.
+    """
+    options = dict(strategy=strategy, spare_machines=spare_machines, role=role, max_parallel=max_parallel, zones=zones, backend=backend)
+    return given(Plan, _call("plan_rollout", size=size, **options))
+
+
+@checked
+def plan_resize(
+    size: int,
+    to: int,
+    *,
+    strategy: Strategy | Mapping[str, Any] = "expand_first",
+    spare_machines: int | None = None,
+    role: PoolRole = "worker",
+    max_parallel: int | None = None,
+    zones: Sequence[str] = (),
+    backend: ManagedBy = "engine",
+) -> Plan:
+    """Plans the scaling of a healthy pool from `size` nodes to `to` nodes. See `plan_rollout()` for the other arguments."""
+    options = dict(strategy=strategy, spare_machines=spare_machines, role=role, max_parallel=max_parallel, zones=zones, backend=backend)
+    return given(Plan, _call("plan_resize", size=size, to=to, **options))
+
+
+@checked
+def plan_change(before: Mapping[str, Any], after: Mapping[str, Any], spare_machines: int | None = None) -> Plan:
+    """Plans the change between two versions of a cluster document or machine pools document, without any server.
+
+    The plan assumes that `before` is applied and healthy, and lists its assumptions in `notes`. By default, there are as
+    many spare machines as the change needs.
+    """
+    return given(Plan, _call("plan_change", before=_document("before", before), after=_document("after", after), spare_machines=spare_machines))
+
+
+@checked
+def running_world(document: Mapping[str, Any], spare_machines: int = 0) -> World:
+    """Builds a `World` in which a cluster or a set of machine pools is running, from its document or its `ClusterSpec`."""
+    return given(World, _call("running_world", document=_document("document", document), spare_machines=spare_machines))
+
+
+@checked
+def can_delete(state: State | str) -> Eligibility:
+    """Returns whether a cluster in this state can be deleted. `action` is `"delete"`, or `"abort"` during provisioning."""
+    return given(Eligibility, _call("can_delete", state=state))
+
+
+@checked
+def can_force_delete(deleting_for: float | timedelta, *, state: State | str = "deleting", role: Role = "project_admin") -> Eligibility:
+    """Returns whether a cluster can be force deleted.
+
+    Args:
+        deleting_for: Time since the deletion or abort began, in seconds or as a timedelta.
+        state: The cluster's state.
+        role: The user's Palette role: `"tenant_admin"`, `"project_admin"` or `"other"`.
+    """
+    seconds = deleting_for.total_seconds() if isinstance(deleting_for, timedelta) else deleting_for
+    if isinstance(seconds, bool) or not isinstance(seconds, (int, float)) or not 0 <= seconds < 1e15:
+        raise errors.InvalidInputError(f"`deleting_for`: expected a timedelta or a number of seconds that is not negative, not {deleting_for!r}")
+    return given(Eligibility, _call("can_force_delete", deleting_for_ms=int(seconds * 1000), state=state, role=role))
+
+
+@checked
+def can_delete_gateway(clusters: int | Sequence[object]) -> Eligibility:
+    """Returns whether a gateway can be deleted, given the number or the list of the clusters that use it."""
+    return given(Eligibility, _call("can_delete_gateway", clusters=len(clusters) if isinstance(clusters, (list, tuple)) else clusters))
+
+
+@checked
+def can_resize_gateway(size: int, to: int) -> Eligibility:
+    """Returns whether a healthy gateway of `size` nodes can be resized to `to` nodes, given enough free machines."""
+    return given(Eligibility, _call("can_resize_gateway", size=size, to=to))
+
+
+@checked
+def check_pool(role: PoolRole, size: int, strategy: Strategy | Mapping[str, Any] = "expand_first") -> Eligibility:
+    """Returns whether Palette's rules allow a pool with this role, size and rolling update strategy."""
+    return given(Eligibility, _call("check_pool", role=role, size=size, strategy=strategy))
 
 
 def validate(desired: Desired | Mapping[str, Any]) -> list[Finding]:

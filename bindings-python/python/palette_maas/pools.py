@@ -214,7 +214,22 @@ class _PoolDriver:
         asked = _written(pools) if isinstance(pools, Mapping) else _name_of(pools)
         return self._begin("delete", asked, ReleasedPools, _limits(timeout, agreed))
 
+    @checked
+    def destroy(self, document: Pools, *, agreed: Agreed = ANY, timeout: float | timedelta | None = None) -> Operation[ReleasedPools]:
+        """Releases all machines in a document's pools, after draining any Kubernetes workers.
+
+        Args:
+            document: The document that describes the machine pools.
+            agreed: The result of `preview_delete()`, or its `agreement`.
+            timeout: See `apply()`.
+        """
+        return self._begin("delete", _written(document), ReleasedPools, _limits(timeout, agreed))
+
     def watch(self, pools: str | os.PathLike[str] | Pools) -> Operation[None]:
+        """The former name of `reconcile()`."""
+        return self.reconcile(pools)
+
+    def reconcile(self, pools: str | os.PathLike[str] | Pools) -> Operation[None]:
         """Reconciles the machine pools continuously, replacing machines that fail.
 
         Accepts a document or a file path. The file is reloaded when it changes. The operation continues after MAAS
@@ -407,7 +422,7 @@ class PoolDriver(_PoolDriver):
         """Sets the size of a machine pool without editing the document, and returns the pool's name.
 
         The size must be between the document's `min_size` and `max_size`. The next `apply()` makes the change; a
-        running `watch()` picks it up within a minute. You can omit `pool` if only one pool is scalable.
+        running `reconcile()` picks it up within a minute. You can omit `pool` if only one pool is scalable.
         """
         return cast(str, self._native.ask("scale", [_name_of(pools), pool, size]))
 
@@ -527,7 +542,7 @@ class AsyncPoolDriver(_PoolDriver):
         """Sets the size of a machine pool without editing the document, and returns the pool's name.
 
         The size must be between the document's `min_size` and `max_size`. The next `apply()` makes the change; a
-        running `watch()` picks it up within a minute. You can omit `pool` if only one pool is scalable.
+        running `reconcile()` picks it up within a minute. You can omit `pool` if only one pool is scalable.
         """
         return cast(str, await self._native.ask("scale", [_name_of(pools), pool, size]))
 

@@ -1,9 +1,10 @@
 //! `palette-maas check` and `palette-maas plan`. Neither changes any infrastructure.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use clap::Args;
 use lifecycle_core::Pct;
+use lifecycle_driver::any::offline_preview::OfflinePreview;
 use lifecycle_driver::any::{AnyDocument, AnyDriver, AnyPreview};
 use lifecycle_driver::{Look, PlanView, Preflight, timed_steps};
 use sdk_transport::{Error, ErrorKind};
@@ -11,7 +12,7 @@ use sdk_transport::{Error, ErrorKind};
 use crate::commands::status::fetch_status;
 use crate::context::driver_selection::BackendArgs;
 use crate::context::target_endpoints::TargetEndpoints;
-use crate::input::documents::{DocumentArgs, log_document_warnings};
+use crate::input::documents::{DocumentArgs, document_kind_name, log_document_warnings};
 use crate::input::gateway_dependencies::GatewaysInRun;
 use crate::input::{inapplicable_options, saved_plan};
 use crate::invocation::{ExitReason, Invocation};
@@ -38,6 +39,17 @@ pub(crate) struct PlanArguments {
     /// Save the plan to FILE for `apply --plan`; if planning fails, an older plan in FILE is removed
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
+    /// Compare with the documents in PATH instead of with the servers; needs no credentials
+    #[arg(long, value_name = "PATH", conflicts_with_all = ["out", "through", "management", "context", "namespace"], help_heading = "Offline options")]
+    from: Option<PathBuf>,
+    /// Number of free machines to assume with --from [default: as many as the change needs]
+    #[arg(
+        long,
+        value_name = "COUNT",
+        requires = "from",
+        help_heading = "Offline options"
+    )]
+    spare_machines: Option<u32>,
     /// The `--approve-repave` of `apply --dry-run`.
     #[arg(skip)]
     pub(crate) approve_repave: bool,
@@ -54,6 +66,8 @@ impl PlanArguments {
             files,
             detailed_exitcode: false,
             out: None,
+            from: None,
+            spare_machines: None,
             approve_repave: false,
             max_lost: None,
             backend,
@@ -92,6 +106,9 @@ pub(crate) async fn run(
     invocation: &Invocation,
     arguments: PlanArguments,
 ) -> Result<(), ExitReason> {
+    if let Some(from) = &arguments.from {
+        return plan_offline(invocation, from, &arguments).await;
+    }
     let out = arguments
         .out
         .as_deref()
@@ -132,11 +149,7 @@ pub(crate) async fn run(
     let previews = || planned.iter().map(|outcome| outcome.result.as_ref());
     let is_feasible = previews().all(|result| result.is_ok_and(AnyPreview::feasible));
     let has_work = previews().any(|result| result.is_ok_and(AnyPreview::has_work));
-    let code = match (is_feasible, arguments.detailed_exitcode && has_work) {
-        (false, _) => 1,
-        (true, true) => 2,
-        (true, false) => 0,
-    };
+    let code = exit_code(is_feasible, arguments.detailed_exitcode && has_work);
     if let Some(out) = out.filter(|_| is_feasible) {
         out.save(&planned)?;
     }
@@ -149,6 +162,75 @@ pub(crate) async fn run(
         }
         _ => print_plans(invocation, planned, &views, code),
     }
+}
+
+const fn exit_code(is_feasible: bool, reports_changes: bool) -> u8 {
+    match (is_feasible, reports_changes) {
+        (false, _) => 1,
+        (true, true) => 2,
+        (true, false) => 0,
+    }
+}
+
+/// Implements `plan --from`: pairs each document with its earlier version, by kind and name.
+async fn plan_offline(
+    invocation: &Invocation,
+    from: &Path,
+    arguments: &PlanArguments,
+) -> Result<(), ExitReason> {
+    if invocation.output.format == Some(Format::Html) {
+        return Err(Error::invalid_input("`--from` does not support `-o html`")
+            .with_hint("use `-o markdown`")
+            .into());
+    }
+    let earlier = arguments.files.read_other_path(from)?;
+    let documents = arguments.files.read_documents()?;
+    let (mut planned, mut views) = (Vec::new(), Vec::new());
+    let (mut is_feasible, mut has_work) = (true, false);
+    for document in &documents {
+        log_document_warnings(document, &[]);
+        let (kind, name) = (document_kind_name(document), document.name());
+        let preview = match earlier
+            .iter()
+            .find(|it| it.name() == name && document_kind_name(it) == kind)
+        {
+            // An unchanged gateway does not prevent planning the rest of a directory.
+            Some(before)
+                if documents.len() > 1
+                    && before.gateway().is_ok()
+                    && before.described == document.described =>
+            {
+                continue;
+            }
+            Some(before) => {
+                OfflinePreview::compute(before.clone(), document.clone(), arguments.spare_machines)
+                    .await
+            }
+            None => Err(Error::invalid_input(format!(
+                "{} has no earlier version of {kind} \"{name}\"",
+                from.display()
+            ))
+            .with_hint(
+                "pass the earlier version to `--from`, or plan a new document without `--from`",
+            )),
+        };
+        is_feasible &= preview.as_ref().is_ok_and(|it| it.feasible);
+        if let Ok(preview) = &preview {
+            has_work |= preview.has_work();
+            let mut view = preview.view(shows_all(invocation));
+            view.problems_mut()
+                .iter_mut()
+                .for_each(|it| it.set_file(&document.file));
+            views.push(view);
+        }
+        planned.push(DocumentResult::new(document, preview));
+    }
+    print_plans(
+        invocation,
+        planned,
+        &views,
+        exit_code(is_feasible, arguments.detailed_exitcode && has_work),
+    )
 }
 
 /// Returns the view of a preview, with the details that only the CLI knows: the endpoints and the document's file.

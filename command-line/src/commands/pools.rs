@@ -112,7 +112,7 @@ pub(crate) async fn reconcile_continuously(
         );
         invocation.set_interrupt_message_callback(move || Some(hint.clone()));
     };
-    let operation = driver.pools("`--watch`")?.keep(source);
+    let operation = driver.pools("`--watch`")?.reconcile(source);
     Ok(run_with_progress_and_event_callback(invocation, operation, 0, on_event).await?)
 }
 

@@ -41,6 +41,11 @@ pub(crate) struct FilenameArgs {
 }
 
 impl DocumentArgs {
+    /// Reads the documents at another path with the same options.
+    pub(crate) fn read_other_path(&self, path: &Path) -> Result<Vec<AnyDocument>, Error> {
+        read_sorted_documents(&[path.to_owned()], self.filename_args.recursive)
+    }
+
     /// Reads all documents. The caller reports their warnings, with [`log_document_warnings`].
     ///
     /// # Errors

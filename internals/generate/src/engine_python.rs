@@ -20,11 +20,23 @@ const HEAD: &str = "\
 from __future__ import annotations
 
 from collections.abc import Mapping
+from datetime import timedelta
 from typing import TYPE_CHECKING, Any, Literal, Union, overload
 
 from ._data import Data, default, resolve
 from ._typing import NotRequired, TypedDict
 ";
+
+const ELIGIBILITY_METHODS: &str = r#"
+    @property
+    def retry_after(self) -> timedelta | None:
+        """The time until the operation becomes allowed, or `None` if waiting does not help."""
+        return None if self.retry_after_ms is None else timedelta(milliseconds=self.retry_after_ms)
+
+    def __bool__(self) -> bool:
+        """Returns `allowed`."""
+        return self.allowed
+"#;
 
 /// What users write as dicts.
 const GIVEN: &[&str] = &["World", "Request", "NetworkInput", "PreviewOptions"];
@@ -232,8 +244,9 @@ fn document_constructors(fields: &[(&Field, String)]) -> String {
 }
 
 fn answered(record: &Record, name: &str, of: &str, fields: &[(&Field, String)]) -> String {
-    let constructors = match name {
+    let methods = match name {
         "ClusterDocument" | "GatewayDocument" | "PoolsDocument" => document_constructors(fields),
+        "Eligibility" => ELIGIBILITY_METHODS.to_owned(),
         _ => String::new(),
     };
     let fields = fields.iter().map(|(field, kind)| {
@@ -261,7 +274,7 @@ fn answered(record: &Record, name: &str, of: &str, fields: &[(&Field, String)]) 
         of if of == name => "Data".to_owned(),
         of => format!("Data, of='{of}'"),
     };
-    class(name, &base, &record.doc, &fields.collect::<String>()) + &constructors
+    class(name, &base, &record.doc, &fields.collect::<String>()) + &methods
 }
 
 fn class(name: &str, bases: &str, doc: &str, fields: &str) -> String {

@@ -1,8 +1,8 @@
 //! The JSON Schemas of what goes into the engine and the driver, and comes out of them.
 
 use lifecycle_core::{
-    Admission, CapacityReport, Decision, Finding, Memory, NetworkInput, NetworkPlan, Plan,
-    PreviewOptions, Refusal, Request, World,
+    Admission, CapacityReport, Decision, Eligibility, Finding, Memory, NetworkInput, NetworkPlan,
+    Plan, PreviewOptions, Refusal, Request, World,
     spec::{ClusterDocument, GatewayDocument, PoolsDocument, Rebuild},
 };
 use lifecycle_driver::gateway::{GatewayStep, InstalledGateway};
@@ -32,6 +32,7 @@ pub(crate) fn engine() -> Vec<(&'static str, Schema)> {
         "capacity-report" CapacityReport,
         "cluster-document" ClusterDocument,
         "decision" Decision,
+        "eligibility" Eligibility,
         "finding" Finding,
         "gateway-document" GatewayDocument,
         "memory" Memory,

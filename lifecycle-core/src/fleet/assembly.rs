@@ -13,7 +13,9 @@ use crate::fleet::lookup::{Ids, in_order};
 use crate::fleet::node::LeftAlone;
 use crate::fleet::phase::{derive, left_alone};
 use crate::fleet::pool::{mark_revision, target};
-use crate::fleet::{Cluster, NodeView, Phase, Pool, WorldIndex, evidence, palette, returning};
+use crate::fleet::{
+    Cluster, NodeView, OmittedNodes, Phase, Pool, WorldIndex, evidence, palette, returning,
+};
 
 /// Returns whether the machine has an owner and still has to be released: it is neither free nor out of service.
 pub(crate) fn is_held(m: &Machine) -> bool {
@@ -26,6 +28,7 @@ type Views<'a> = BTreeMap<&'a str, Vec<NodeView<'a>>>;
 /// The inputs for building one cluster's view.
 pub(crate) struct Parts<'f, 'a> {
     pub(crate) index: &'f WorldIndex<'a>,
+    pub(crate) omitted: &'f OmittedNodes,
     pub(crate) spec: &'a ClusterSpec,
     pub(crate) is_pcg: bool,
     pub(crate) number: usize,
@@ -193,7 +196,9 @@ impl<'a> Parts<'_, 'a> {
         }
         let on: BTreeSet<&str> = nodes().filter_map(NodeView::system_id).collect();
         let on_nodes = |m: &Machine| on.contains(m.system_id.as_str());
-        evidence::known_nodes(&self.machines, on_nodes, is_empty)
+        let mut known = evidence::known_nodes(&self.machines, on_nodes, is_empty);
+        known.all += nodes().map(|node| to_usize(node.omitted)).sum::<usize>();
+        known
     }
 }
 
@@ -251,7 +256,14 @@ impl<'p, 'a> Finder<'p, 'a> {
             let of_pool = of_pool.or_insert_with(|| Vec::with_capacity(room));
             for n in run {
                 let pending = pending_of.get(n.id.as_str());
-                of_pool.push(self.view(n, pending.map(Vec::as_slice).unwrap_or_default()));
+                let mut view = self.view(n, pending.map(Vec::as_slice).unwrap_or_default());
+                view.omitted = view
+                    .system_id()
+                    .and_then(|id| parts.omitted.get(id))
+                    .copied()
+                    .unwrap_or(0);
+                self.listed.all += to_usize(view.omitted);
+                of_pool.push(view);
             }
         }
         for p in &parts.pending {

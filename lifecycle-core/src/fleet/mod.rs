@@ -91,6 +91,10 @@ pub(crate) fn gateway_as_cluster(g: &PcgSpec) -> ClusterSpec {
     cluster
 }
 
+/// For previews of large pools: the number of equivalent nodes that a node stands for besides itself, by the system ID
+/// of its machine. Rules must count nodes by [`NodeView::weight`].
+pub(crate) type OmittedNodes = BTreeMap<String, u32>;
+
 /// All clusters and gateways, indexed for the rules.
 pub(crate) struct Fleet<'a> {
     pub(crate) index: WorldIndex<'a>,
@@ -124,6 +128,15 @@ fn mark_pools<'a>(clusters: &mut [Cluster<'a>]) -> Vec<&'a PoolSpec> {
 
 impl<'a> Fleet<'a> {
     pub(crate) fn new(world: &'a World, synthetic: &'a SyntheticSpecs, planner: Planner) -> Self {
+        Self::with_omitted(world, synthetic, planner, &OmittedNodes::new())
+    }
+
+    pub(crate) fn with_omitted(
+        world: &'a World,
+        synthetic: &'a SyntheticSpecs,
+        planner: Planner,
+        omitted: &OmittedNodes,
+    ) -> Self {
         let snapshot = WorldIndex::new(world, planner);
         let mut diagnostics = duplicate_machines(&snapshot, world);
         let specs = specs(world, synthetic, &mut diagnostics);
@@ -174,6 +187,7 @@ impl<'a> Fleet<'a> {
             one_of_each(&mut own, id, &mut diagnostics);
             let parts = Parts {
                 index: &snapshot,
+                omitted,
                 spec,
                 is_pcg,
                 number,

@@ -134,9 +134,16 @@ pub(crate) struct NodeView<'a> {
     pub(crate) deploys: bool,
     /// Whether the release of the node's machine has failed or is overdue.
     pub(crate) stuck: bool,
+    /// See [`OmittedNodes`](super::OmittedNodes).
+    pub(crate) omitted: u32,
 }
 
 impl<'a> NodeView<'a> {
+    /// Returns the number of nodes that this view stands for. It is 1, except in previews of large pools.
+    pub(crate) const fn weight(&self) -> u32 {
+        self.omitted + 1
+    }
+
     pub(crate) fn zone(&self) -> &'a str {
         self.machine
             .map(|m| m.zone.as_str())
@@ -248,7 +255,11 @@ pub(crate) fn may_found(node: &NodeView<'_>) -> bool {
 
 /// Counts the nodes that match a predicate.
 pub(crate) fn count(nodes: &[NodeView<'_>], p: impl Fn(&NodeView<'_>) -> bool) -> u32 {
-    u32::try_from(nodes.iter().filter(|node| p(node)).count()).unwrap_or(u32::MAX)
+    nodes
+        .iter()
+        .filter(|node| p(node))
+        .map(NodeView::weight)
+        .sum()
 }
 
 /// Returns the nodes that match a predicate.

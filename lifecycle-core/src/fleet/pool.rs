@@ -110,7 +110,7 @@ impl<'a> Pool<'a> {
         let mut returning = stray_returning;
         for view in &self.nodes {
             let (phase, joined) = (view.phase, view.is_joined());
-            let one = |counts: bool| u32::from(counts);
+            let one = |counts: bool| u32::from(counts) * view.weight();
             self.live += one(phase.is_live());
             self.staying += one(phase.is_staying());
             self.creating += one(phase.is_creating());
@@ -262,9 +262,9 @@ impl<'a> Pool<'a> {
         let mut load = BTreeMap::new();
         for node in self.nodes.iter().filter(|node| node.phase.is_staying()) {
             let place = self.place_of(node);
-            *load.entry((place.0, None)).or_insert(0) += 1;
+            *load.entry((place.0, None)).or_insert(0) += node.weight();
             if place.1.is_some() {
-                *load.entry(place).or_insert(0) += 1;
+                *load.entry(place).or_insert(0) += node.weight();
             }
         }
         load

@@ -5,7 +5,10 @@ use untrusted_text::write_line;
 
 use super::defaults::{is_num, is_yes, num, yes};
 use crate::prelude::*;
-use crate::{Action, Explain, Finding, Id, Millis, Verb, clock_text, duration_text};
+use crate::{
+    Action, Explain, Finding, Id, Millis, RecordField, Request, Verb, World, clock_text,
+    duration_text,
+};
 
 /// The set of rules that a preview or decision follows.
 #[data(Copy, Default, Eq, PartialOrd, Ord)]
@@ -44,6 +47,28 @@ impl Default for PreviewOptions {
     }
 }
 
+impl PreviewOptions {
+    /// Returns the default options, with `max_steps` raised so that every node can be replaced one at a time.
+    #[must_use]
+    pub fn sized_for(world: &World, request: Option<&Request>) -> Self {
+        const STEPS_PER_NODE: u32 = 16;
+        let requested = match request {
+            Some(Request::Create { cluster, .. } | Request::Update { cluster }) => Some(cluster),
+            _ => None,
+        };
+        let pools = world.desired.pools().map(|(_, pool)| pool);
+        let sizes = pools
+            .chain(requested.into_iter().flat_map(|it| it.pools()))
+            .map(|pool| pool.size);
+        let nodes = sizes.fold(to_u32(world.observed.nodes.len()), u32::saturating_add);
+        let defaults = Self::default();
+        Self {
+            max_steps: nodes.saturating_mul(STEPS_PER_NODE).max(defaults.max_steps),
+            ..defaults
+        }
+    }
+}
+
 /// The result of `preview`: the simulated steps of a change, its estimated duration and its risks.
 ///
 /// Check `feasible` first. If it is false, `blockers` explains why the change cannot finish.
@@ -77,6 +102,35 @@ pub struct Plan {
     pub risks: Vec<Finding>,
     /// Results of the same request with the opposite strategy, or with one more spare machine.
     pub alternatives: Vec<Alternative>,
+    /// Maximum number of machines that all pools together use at the same time.
+    #[serde(default)]
+    #[cfg_attr(feature = "schema", schemars(!default))]
+    pub total_peak_machines: u32,
+    /// Minimum number of nodes that are available in all pools together at any time.
+    #[serde(default)]
+    #[cfg_attr(feature = "schema", schemars(!default))]
+    pub total_min_available: u32,
+    /// The peak machines and minimum available nodes of each pool, sorted by cluster and name.
+    #[serde(default)]
+    #[cfg_attr(feature = "schema", schemars(!default))]
+    pub pools: Vec<PoolFigures>,
+    /// Sentences that explain the plan, such as what it assumes.
+    #[serde(default)]
+    #[cfg_attr(feature = "schema", schemars(!default))]
+    pub notes: Vec<String>,
+}
+
+/// The machine use and availability of one pool during a plan.
+#[data(Default, Eq)]
+pub struct PoolFigures {
+    /// Name of the pool's cluster, gateway or machine pools document.
+    pub cluster: Id,
+    /// Name of the pool.
+    pub name: Id,
+    /// Maximum number of machines that the pool uses at any time, including machines that MAAS is still releasing.
+    pub peak_machines: u32,
+    /// Minimum number of available nodes at any time. It is 0 for a pool that is created or deleted.
+    pub min_available: u32,
 }
 
 /// One step of a plan: the actions that start at the same simulated time.
@@ -115,13 +169,53 @@ pub struct Alternative {
 }
 
 fn counts(map: &BTreeMap<String, u32>) -> String {
-    if map.is_empty() {
-        return "-".to_owned();
+    if map.len() < 2 {
+        return map.values().next().map_or("-".to_owned(), u32::to_string);
     }
+    named_counts(map)
+}
+
+fn named_counts(map: &BTreeMap<String, u32>) -> String {
     map.iter()
         .map(|(k, v)| format!("{k} {v}"))
         .collect::<Vec<_>>()
         .join(", ")
+}
+
+/// Formats a total, and its parts if there are several.
+fn total_and_counts(total: u32, map: &BTreeMap<String, u32>) -> String {
+    match map.len() {
+        0 | 1 => counts(map),
+        _ => format!("{total} ({})", counts(map)),
+    }
+}
+
+/// Describes an action, such as `deploy workers-6 on machine-6`. `shows_pool` adds the pool to the node's name.
+fn describe(action: &Action, shows_pool: bool) -> String {
+    // The driver replaces the IDs with its own descriptions.
+    let Some(subject) = action.id.strip_suffix(action.verb.name()) else {
+        return action.id.clone();
+    };
+    let node = match action.node() {
+        Some(node) if !shows_pool => node,
+        None if !shows_pool && action.pool().is_some() => "a node",
+        _ => subject.trim_end_matches(['/', '-']),
+    };
+    match (
+        &action.verb,
+        action.verb.system_id().filter(|it| !it.is_empty()),
+    ) {
+        (Verb::Allocate { .. }, Some(machine)) => format!("allocate {machine} for {node}"),
+        (Verb::Deploy { .. }, Some(machine)) => format!("deploy {node} on {machine}"),
+        (Verb::Release { .. }, Some(machine)) => format!("release {machine} from {node}"),
+        (Verb::Record { field, .. }, _) => match field {
+            RecordField::JoinedMs => format!("{node} is ready"),
+            RecordField::ProvisionedMs => format!("{node} is provisioned"),
+            RecordField::UpdateStartedMs => "start the update".to_owned(),
+            RecordField::RequestedMs => format!("register {node}"),
+        },
+        (verb, _) => format!("{} {node}", verb.name().replace('_', " ")),
+    }
 }
 
 /// Formats the plan as a summary, followed by its steps, risks, blockers and alternatives.
@@ -167,43 +261,42 @@ impl fmt::Display for Plan {
                     duration_text(self.duration_p90_s)
                 ),
             ),
-            ("peak machines", counts(&self.peak_machines)),
-            ("min. available", counts(&self.min_available)),
+            (
+                "peak machines",
+                total_and_counts(self.total_peak_machines, &self.peak_machines),
+            ),
+            (
+                "min. available",
+                total_and_counts(self.total_min_available, &self.min_available),
+            ),
         ];
         if !self.peak_ips.is_empty() {
-            rows.push(("extra IPs", counts(&self.peak_ips)));
+            rows.push(("extra IPs", named_counts(&self.peak_ips)));
         }
         if !tolerance.is_empty() {
             rows.push(("etcd tolerance", tolerance));
         }
-        // `Record` actions are internal bookkeeping, so they are not shown as steps.
-        let is_shown = |a: &&Action| !matches!(a.verb, Verb::Record { .. });
-        let steps = self.steps.iter().map(|step| {
-            let shown: Vec<&Action> = step.actions.iter().filter(is_shown).collect();
-            (step.at_ms, shown)
-        });
-        let steps: Vec<_> = steps.filter(|(_, shown)| !shown.is_empty()).collect();
-        rows.push(("steps", steps.len().to_string()));
+        rows.push(("steps", self.steps.len().to_string()));
         for (name, value) in rows {
             write_line!(f, "  {name:<16} {value}")?;
         }
         let start = self.steps.first().map_or(0, |s| s.at_ms);
-        for (i, (at_ms, shown)) in steps.into_iter().enumerate() {
-            let at = u64::try_from(at_ms.saturating_sub(start) / 1000).unwrap_or(0);
-            let what = shown
-                .into_iter()
-                .map(|a| match a.verb.system_id() {
-                    Some(machine) if !machine.is_empty() => format!("{} ({machine})", a.id),
-                    _ => a.id.clone(),
-                })
-                .collect::<Vec<_>>()
-                .join(", ");
+        for (i, step) in self.steps.iter().enumerate() {
+            let at = u64::try_from(step.at_ms.saturating_sub(start) / 1000).unwrap_or(0);
+            let actions = step
+                .actions
+                .iter()
+                .map(|it| describe(it, self.peak_machines.len() > 1));
+            let what = Vec::from_iter(actions).join(", ");
             write_line!(
                 f,
                 "  {:>4}  {:>9}  {what}",
                 i + 1,
                 format!("+{}", clock_text(at * 1000))
             )?;
+        }
+        for note in &self.notes {
+            write_line!(f, "note: {note}")?;
         }
         for finding in self.risks.iter().chain(&self.blockers) {
             writeln!(f, "{finding:#}")?;

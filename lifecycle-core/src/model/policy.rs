@@ -48,6 +48,26 @@ pub struct Policy {
     pub timings: Timings,
 }
 
+impl Policy {
+    /// Returns the policy for machine pools. Without Kubernetes, a machine is ready as soon as it is deployed, and there is
+    /// nothing to drain.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn for_machine_pools(has_kubernetes: bool) -> Self {
+        let instant = |step: StepTime| StepTime::new(0, 0, step.deadline_s);
+        let mut timings = Timings::default();
+        timings.settle = instant(timings.settle);
+        if !has_kubernetes {
+            (timings.join, timings.drain) = (instant(timings.join), instant(timings.drain));
+        }
+        Self {
+            settle_s: 0,
+            timings,
+            ..Self::default()
+        }
+    }
+}
+
 impl Default for Policy {
     fn default() -> Self {
         Self {

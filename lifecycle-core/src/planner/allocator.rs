@@ -46,6 +46,15 @@ fn best<'a>(load: &Load<'a>, found: &[(Place<'a>, usize)]) -> Option<(Place<'a>,
     found.iter().min_by_key(key).copied()
 }
 
+/// Whether the BMC is unreachable, then the CPU cores, the memory and the boot disk size.
+pub(crate) type Preference = (bool, u32, u32, u32);
+
+/// Returns the sort key of a free machine. A machine with an unreachable BMC is unlikely to deploy, and the smallest
+/// matching machine wastes the least.
+pub(crate) fn preference(m: &Machine) -> Preference {
+    (m.power == Power::Error, m.cpu, m.mem_mib, m.boot_disk_gb())
+}
+
 /// The claims on a free machine in this decision.
 #[derive(Clone, Copy, Default)]
 struct Claims {
@@ -64,10 +73,10 @@ pub(crate) struct Lack {
     pub(crate) left: u32,
 }
 
-fn count<'a>(load: &mut Load<'a>, place: Place<'a>, is_up_to_date: bool) {
+fn count<'a>(load: &mut Load<'a>, place: Place<'a>, is_up_to_date: bool, nodes: usize) {
     let mut add = |place| {
         let n = load.entry(place).or_default();
-        *n = (n.0 + usize::from(is_up_to_date), n.1 + 1);
+        *n = (n.0 + usize::from(is_up_to_date) * nodes, n.1 + nodes);
     };
     add((place.0, None));
     if place.1.is_some() {
@@ -161,13 +170,8 @@ impl<'f, 'a> Allocator<'f, 'a> {
             let known = out.memory.machines.get(&m.system_id);
             known.map_or(0, |k| k.failures.len())
         };
-        // All of these machines match, so the smallest wastes the least. They are already sorted by system ID.
-        free.sort_by_cached_key(|m| {
-            // A machine with an unreachable BMC is unlikely to deploy.
-            let has_power_error = m.power == Power::Error;
-            let size = (m.cpu, m.mem_mib, m.boot_disk_gb());
-            (has_power_error, size, failures(m))
-        });
+        // They are already sorted by system ID.
+        free.sort_by_cached_key(|m| (preference(m), failures(m)));
         let is_busy = |node: &&NodeView<'_>| {
             let phases = [Phase::Planned, Phase::Allocated, Phase::Deploying];
             phases.contains(&node.phase)
@@ -273,7 +277,12 @@ impl<'f, 'a> Allocator<'f, 'a> {
         self.loads.entry((cluster_at, pool_at)).or_insert_with(|| {
             let mut load = Load::new();
             for node in pool.nodes.iter().filter(|node| node.phase.is_live()) {
-                count(&mut load, pool.place_of(node), node.up_to_date);
+                count(
+                    &mut load,
+                    pool.place_of(node),
+                    node.up_to_date,
+                    to_usize(node.weight()),
+                );
             }
             load
         })
@@ -406,7 +415,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
         }
         let pool = Context::of(self.fleet, d).pool;
         let place = pool.spec.place(self.free[i]);
-        count(self.load(d.pool()), place, true);
+        count(self.load(d.pool()), place, true, 1);
         *self.given.entry(d.pool()).or_insert(0) += 1;
     }
 
@@ -477,7 +486,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
                     break;
                 };
                 self.claims[i].reserved = true;
-                count(&mut load, place, true);
+                count(&mut load, place, true, 1);
                 let places = self.reserves.entry(cluster.number).or_default();
                 places.entry(place).or_default().insert(i);
                 machines.push(i);

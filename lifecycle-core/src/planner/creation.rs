@@ -161,7 +161,8 @@ impl<'r, 'a> Context<'r, 'a> {
         let (index, pool) = (&self.fleet.index, self.pool);
         let mut new = BTreeMap::new();
         for node in pool.nodes.iter().filter(|node| node.phase.is_staying()) {
-            *new.entry(pool.place_of(node)).or_insert(0) += u32::from(node.up_to_date);
+            *new.entry(pool.place_of(node)).or_insert(0) +=
+                u32::from(node.up_to_date) * node.weight();
         }
         let most = new.values().copied().max().unwrap_or(0);
         let is_there = |m: &Machine| m.fits(pool.spec) && is_free(self.fleet, &out.memory, m);

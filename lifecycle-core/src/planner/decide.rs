@@ -5,7 +5,9 @@ use crate::{
     Verdict, World,
 };
 
-use crate::fleet::{Cluster, Fleet, NodeView, Pool, States, SyntheticSpecs, clock, state};
+use crate::fleet::{
+    Cluster, Fleet, NodeView, OmittedNodes, Pool, States, SyntheticSpecs, clock, state,
+};
 use crate::planner::engine::{allocation, control_plane, guards, unexplained, workers};
 use crate::planner::explain::explain;
 use crate::planner::permit::Permit;
@@ -46,7 +48,12 @@ pub fn decide(world: &World) -> Decision {
 /// [`Planner::ClusterApi`] returns what Cluster API or Palette would do.
 #[must_use]
 pub fn decide_by(planner: Planner, world: &World) -> Decision {
-    let mut decision = decide_at_level(planner, world, ExplainLevel::Everything);
+    let mut decision = decide_at_level(
+        planner,
+        world,
+        &OmittedNodes::new(),
+        ExplainLevel::Everything,
+    );
     for explanation in &mut decision.explain {
         world.names().rename_subject(&mut explanation.subject);
     }
@@ -68,6 +75,7 @@ pub(crate) enum ExplainLevel {
 pub(crate) fn decide_at_level(
     planner: Planner,
     world: &World,
+    omitted: &OmittedNodes,
     explain_level: ExplainLevel,
 ) -> Decision {
     if let Some(diagnostic) = over_limit(world) {
@@ -78,7 +86,7 @@ pub(crate) fn decide_at_level(
         };
     }
     let synthetic = SyntheticSpecs::new(world);
-    let fleet = Fleet::new(world, &synthetic, planner);
+    let fleet = Fleet::with_omitted(world, &synthetic, planner, omitted);
     Run::new(&fleet, explain_level).decision()
 }
 

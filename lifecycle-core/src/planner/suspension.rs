@@ -182,9 +182,10 @@ pub(crate) fn majority_revision<'p>(
     counts: impl Fn(&str) -> bool,
 ) -> Option<&'p str> {
     let mut by: BTreeMap<&str, u32> = BTreeMap::new();
-    let revisions = pool.in_phase(Phase::Active).filter_map(NodeView::revision);
-    for r in revisions.filter(|r| counts(r)) {
-        *by.entry(r).or_insert(0) += 1;
+    for node in pool.in_phase(Phase::Active) {
+        if let Some(revision) = node.revision().filter(|it| counts(it)) {
+            *by.entry(revision).or_insert(0) += node.weight();
+        }
     }
     let most = by.into_iter().max_by_key(|(r, n)| (*n, Reverse(*r)));
     most.map(|(r, _)| r)

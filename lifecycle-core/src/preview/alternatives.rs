@@ -5,7 +5,7 @@ use crate::{
     PreviewOptions, Request, Strategy, World,
 };
 
-use super::{Pace, Scope};
+use super::{IsCancelled, Pace, Scope};
 
 /// Simulates the alternatives to `plan`. An alternative that admission rejects is not feasible.
 pub(super) fn alternatives(
@@ -13,11 +13,12 @@ pub(super) fn alternatives(
     request: Option<&Request>,
     options: &PreviewOptions,
     plan: &Plan,
+    is_cancelled: IsCancelled<'_>,
 ) -> Vec<Alternative> {
     let judged = |change: Change, world: &World, request: Option<&Request>| {
         let scope = Scope::new(world, request, options);
         let plan = if scope.refused.is_empty() {
-            scope.run(Pace::P50, false)
+            scope.run(Pace::P50, false, is_cancelled)
         } else {
             Plan::default()
         };

@@ -4,8 +4,8 @@ use crate::fleet::pool::falls_back;
 use crate::model::counted;
 use crate::prelude::*;
 use crate::{
-    Code, Decision, Explain, Finding, Millis, Node, Plan, Planner, PoolSpec, PoolStatus, Strategy,
-    Verb, Verdict, World, cluster_pool_key, decide, duration_text,
+    Code, Decision, Explain, Finding, Millis, Node, Plan, Planner, PoolFigures, PoolSpec,
+    PoolStatus, Strategy, Verb, Verdict, World, cluster_pool_key, decide, duration_text,
 };
 
 /// Tracks a degraded period: its worst value and its total duration.
@@ -137,8 +137,13 @@ pub(crate) struct Figures {
     planner: Planner,
     spread: Spread,
     peak_machines: BTreeMap<String, u32>,
+    total_peak_machines: u32,
+    total_min_available: Option<u32>,
     peak_ips: BTreeMap<String, u32>,
     min_available: BTreeMap<String, u32>,
+    /// Like `min_available`, but includes provisioning and deletion.
+    fewest_available: BTreeMap<String, u32>,
+    initial_machines: BTreeMap<String, u32>,
     min_tolerance: BTreeMap<String, i32>,
     /// Periods in which etcd tolerates no member failure, by cluster.
     weak: BTreeMap<String, Thin>,
@@ -167,6 +172,7 @@ impl Figures {
     /// Samples the state that a decision was based on.
     pub(crate) fn observe(&mut self, w: &World, d: &Decision) {
         let now = w.now_ms;
+        let (mut held, mut available) = (0_u32, 0_u32);
         for (id, status) in d.status.clusters.iter().chain(&d.status.pcgs) {
             // A low node count is expected during provisioning and deletion, so it is not a risk.
             let serving = status.state.is_serving();
@@ -174,6 +180,14 @@ impl Figures {
                 let key = cluster_pool_key(id, pool);
                 let peak = self.peak_machines.entry(key.clone()).or_insert(0);
                 *peak = (*peak).max(p.held);
+                held = held.saturating_add(p.held);
+                available = available.saturating_add(p.available);
+                if let Some(fewest) = self.fewest_available.get_mut(&key) {
+                    *fewest = p.available.min(*fewest);
+                } else {
+                    self.fewest_available.insert(key.clone(), p.available);
+                    self.initial_machines.insert(key.clone(), p.held);
+                }
                 if serving {
                     let least = self.min_available.entry(key.clone()).or_insert(p.available);
                     *least = (*least).min(p.available);
@@ -189,6 +203,11 @@ impl Figures {
             });
             self.etcd(now, id, seen);
         }
+        self.total_peak_machines = self.total_peak_machines.max(held);
+        self.total_min_available = Some(
+            self.total_min_available
+                .map_or(available, |it| it.min(available)),
+        );
         for s in &w.observed.subnets {
             let most = self.free_ips.get(&s.id).copied().unwrap_or(s.free_ips);
             self.addresses(&s.id, most.saturating_sub(s.free_ips));
@@ -288,9 +307,40 @@ impl Figures {
         pools.filter_map(lost).collect()
     }
 
+    /// Explains why a Contract First pool holds more machines than its size.
+    fn spare_machine_notes(&self, w: &World) -> Vec<String> {
+        let pools = w
+            .desired
+            .pools()
+            .filter(|(_, pool)| pool.strategy == Strategy::ContractFirst);
+        let notes = pools.filter_map(|(id, pool)| {
+        let key = cluster_pool_key(id, &pool.id);
+        let size = pool.size.max(*self.initial_machines.get(&key)?);
+        let extra = self.peak_machines.get(&key)?.saturating_sub(size);
+        let (name, machines) = (&pool.id, counted(extra, "spare machine", "spare machines"));
+        (extra > 0).then(|| format!(
+            "Contract First uses {machines} in pool \"{name}\", so that a new node need not wait for MAAS to release the old machine."
+        ))
+    });
+        notes.collect()
+    }
+
     /// Writes the statistics and risks into the plan. If `halted` is true, current degraded periods are open-ended.
     pub(crate) fn finish(self, plan: &mut Plan, w: &World, halted: bool) {
         plan.risks.extend(self.lost_zones(w));
+        plan.notes.extend(self.spare_machine_notes(w));
+        plan.total_peak_machines = self.total_peak_machines;
+        plan.total_min_available = self.total_min_available.unwrap_or(0);
+        let pools = self.peak_machines.iter().filter_map(|(key, peak)| {
+            let (cluster, name) = key.split_once('/')?;
+            Some(PoolFigures {
+                cluster: cluster.to_owned(),
+                name: name.to_owned(),
+                peak_machines: *peak,
+                min_available: self.fewest_available.get(key).copied().unwrap_or(0),
+            })
+        });
+        plan.pools = pools.collect();
         plan.peak_machines = self.peak_machines;
         plan.peak_ips = self.peak_ips;
         plan.min_available = self.min_available;

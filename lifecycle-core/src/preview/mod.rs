@@ -6,6 +6,7 @@ mod halt;
 mod request;
 mod rollout;
 mod simulate;
+mod working_set;
 
 use serde_json::Value;
 
@@ -13,14 +14,15 @@ use crate::model::counted;
 use crate::planner::decide::{ExplainLevel, decide_at_level};
 use crate::prelude::*;
 use crate::{
-    Code, ConditionCode, Decision, Finding, ManagedBy, Millis, Plan, Planner, PreviewOptions,
-    Refusal, Request, State, Step, Verdict, World, admit,
+    ClusterSpec, Code, ConditionCode, Decision, Finding, ManagedBy, Millis, Plan, Planner,
+    PreviewOptions, Refusal, Request, State, Step, Verdict, World, admit,
 };
 
 use alternatives::alternatives;
 use figures::Figures;
 use halt::halts;
 pub use simulate::{Effect, Pace, Simulation};
+use working_set::WorkingSet;
 
 /// Number of times to poll an idle world again. Some rules need two consecutive observations.
 const LOOKS: u32 = 4;
@@ -60,10 +62,54 @@ const HALT_MS: Millis = 48 * 3_600_000;
 /// ```
 #[must_use]
 pub fn preview(w: &World, request: Option<&Request>, options: &PreviewOptions) -> Plan {
+    preview_cancellable(w, request, options, &|| false)
+}
+
+/// Tells a running preview whether to stop. Once it has returned `true`, it must keep doing so.
+#[doc(hidden)]
+pub type IsCancelled<'a> = &'a dyn Fn() -> bool;
+
+/// Previews an update in the order that the Palette and Cluster API drivers use.
+///
+/// A removed pool keeps its machines until everything else is running, so new pools need other machines.
+#[doc(hidden)]
+#[must_use]
+pub fn preview_update(world: &World, target: ClusterSpec, is_cancelled: IsCancelled<'_>) -> Plan {
+    let planned = |target| {
+        let request = Request::update(target);
+        let options = PreviewOptions::sized_for(world, Some(&request));
+        preview_cancellable(world, Some(&request), &options, is_cancelled)
+    };
+    let present = world.desired.clusters.iter().flat_map(|it| &it.workers);
+    let removed = Vec::from_iter(
+        present
+            .filter(|pool| target.pool(&pool.id).is_none())
+            .cloned(),
+    );
+    if !removed.is_empty() && target.managed_by.follows_cluster_api() {
+        let mut before = target.clone();
+        before.workers.extend(removed);
+        let before = planned(before);
+        if !before.feasible {
+            return before;
+        }
+    }
+    planned(target)
+}
+
+/// Like [`preview()`], but calls `is_cancelled` before each decision. The plan of a cancelled preview is meaningless.
+#[doc(hidden)]
+#[must_use]
+pub fn preview_cancellable(
+    w: &World,
+    request: Option<&Request>,
+    options: &PreviewOptions,
+    is_cancelled: IsCancelled<'_>,
+) -> Plan {
     let scope = Scope::new(w, request, options);
     let mut plan = if scope.refused.is_empty() {
-        let mut plan = scope.run(Pace::P50, true);
-        plan.duration_p90_s = scope.run(Pace::P90, false).duration_p50_s;
+        let mut plan = scope.run(Pace::P50, true, is_cancelled);
+        plan.duration_p90_s = scope.run(Pace::P90, false, is_cancelled).duration_p50_s;
         for blocker in &mut plan.blockers {
             halt::complete_blocker(blocker, &scope.world);
         }
@@ -76,8 +122,8 @@ pub fn preview(w: &World, request: Option<&Request>, options: &PreviewOptions) -
         }
     };
     plan.risks.splice(0..0, scope.warned.iter().cloned());
-    if options.alternatives && scope.can_be_otherwise(request, &plan) {
-        plan.alternatives = alternatives(w, request, options, &plan);
+    if options.alternatives && !is_cancelled() && scope.can_be_otherwise(request, &plan) {
+        plan.alternatives = alternatives(w, request, options, &plan, is_cancelled);
     }
     let explanations = plan.steps.iter_mut().flat_map(|step| &mut step.why);
     let subjects = explanations.map(|explanation| &mut explanation.subject);
@@ -186,11 +232,7 @@ impl Scope {
         if !by_controllers {
             completion::complete(&mut world, &before);
         }
-        // Every decision of the simulation searches these lists, which is faster if they are sorted.
-        let o = &mut world.observed;
-        o.machines.sort_by(|a, b| a.system_id.cmp(&b.system_id));
-        o.nodes
-            .sort_by(|a, b| (&a.cluster, &a.id).cmp(&(&b.cluster, &b.id)));
+        world.observed.sort();
         if !by_controllers {
             let clusters = world.desired.clusters.iter().map(|c| c.id.clone());
             let all: Vec<String> = clusters.collect();
@@ -226,10 +268,13 @@ impl Scope {
         !is_deletion && !is_idle && self.refused.iter().all(is_short)
     }
 
-    fn run(&self, pace: Pace, detailed: bool) -> Plan {
+    fn run(&self, pace: Pace, detailed: bool, is_cancelled: IsCancelled<'_>) -> Plan {
+        if is_cancelled() {
+            return Plan::default();
+        }
         if self.by_controllers {
             let rollout = rollout::Rollout::new(&self.world, self.subject.as_deref(), pace);
-            return rollout.run(self.max_steps);
+            return rollout.run(self.max_steps, is_cancelled);
         }
         let mut sim = Simulation::new(self.world.clone(), pace).keeps_order();
         let start = sim.world.now_ms;
@@ -240,20 +285,27 @@ impl Scope {
         };
         let mut last_move = start;
         let mut halted = false;
-        let mut looks = 0;
-        loop {
+        let (mut looks, mut steps) = (0, 0);
+        let mut working_set = WorkingSet::new(&sim.world, self.planner);
+        while !is_cancelled() {
             let explain_level = if looks < LOOKS {
                 ExplainLevel::Actions
             } else {
                 ExplainLevel::Deadlines
             };
-            let mut decision = decide_at_level(self.planner, &sim.world, explain_level);
+            let mut decision = decide_at_level(
+                self.planner,
+                &sim.world,
+                working_set.omitted(),
+                explain_level,
+            );
             figures.observe(&sim.world, &decision);
             let before =
                 core::mem::replace(&mut sim.world.memory, core::mem::take(&mut decision.memory));
             let done = self.is_done(&decision);
             if !decision.actions.is_empty() {
-                if plan.steps.len() >= to_usize(self.max_steps) {
+                steps += 1;
+                if steps > to_usize(self.max_steps) {
                     plan.blockers.push(too_many_steps(self.max_steps));
                     break;
                 }
@@ -262,8 +314,12 @@ impl Scope {
                 }
                 (last_move, looks) = (sim.world.now_ms, 0);
                 figures.acted(&decision);
+                working_set.update(&mut sim.world, &decision.actions);
+                if !detailed {
+                    continue;
+                }
                 let why = decision.explain.into_iter();
-                let why = why.filter(|e| detailed && e.verdict == Verdict::Did);
+                let why = why.filter(|e| e.verdict == Verdict::Did);
                 plan.steps.push(Step {
                     at_ms: sim.world.now_ms,
                     actions: decision.actions,
@@ -287,7 +343,13 @@ impl Scope {
                 halted = true;
                 // Repeat the last decision with full explanations, to find out what it is waiting for.
                 sim.world.memory = before;
-                let decision = decide_at_level(self.planner, &sim.world, ExplainLevel::Everything);
+                working_set.restore(&mut sim.world);
+                let decision = decide_at_level(
+                    self.planner,
+                    &sim.world,
+                    working_set.omitted(),
+                    ExplainLevel::Everything,
+                );
                 plan.blockers
                     .extend(halts(&decision, self.subject.as_deref()));
                 break;
@@ -299,6 +361,7 @@ impl Scope {
         } else {
             last_move
         };
+        working_set.restore(&mut sim.world);
         figures.finish(&mut plan, &sim.world, halted);
         plan.duration_p50_s = to_u32(end.saturating_sub(start) / 1000);
         plan

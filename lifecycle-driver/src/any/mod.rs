@@ -1,6 +1,8 @@
 //! [`AnyDriver`]: one interface over the three drivers. Only this module selects the driver for a kind of document.
 
 mod document;
+#[doc(hidden)]
+pub mod offline_preview;
 mod preview_and_outcome;
 
 pub use self::document::{AnyDocument, Described, DocumentKind};
@@ -185,7 +187,7 @@ impl AnyDriver {
             }
             (Self::Clusters(driver), _) => to_any(driver.delete(name)),
             (Self::ClusterApi(driver), _) => to_any(driver.delete(name)),
-            (Self::Pools(driver), Some(document)) => to_any(driver.give_back(&document.pools()?)),
+            (Self::Pools(driver), Some(document)) => to_any(driver.destroy(&document.pools()?)),
             (Self::Pools(driver), None) => to_any(driver.delete(name)),
         })
     }

@@ -115,6 +115,8 @@ impl ClusterApiDriver {
         self
     }
 
+    crate::driver_methods::polling_setters!();
+
     /// Sets the poll interval and the timeout of operations.
     #[must_use]
     pub fn watch(mut self, options: WatchOptions) -> Self {

@@ -4,8 +4,14 @@
 
 use std::sync::Arc;
 
-use crate::ClusterApiDriver;
-use crate::pools::ServiceTargets;
+use sdk_transport::Error;
+
+use crate::driver_methods::cluster_node_methods;
+use crate::pools::{
+    RepairOptions, RepairPreview, RepairedServers, ServiceOptions, ServicePreview, ServiceTargets,
+    ServicedPools,
+};
+use crate::{ClusterApiDriver, NodeSeen, Operation};
 
 impl ClusterApiDriver {
     /// Returns the worker machines of a cluster as the target of a rolling restart, hardware tests or a repair.
@@ -15,4 +21,6 @@ impl ClusterApiDriver {
         let (maas, manager) = (&context.maas, Arc::new(context.clone()));
         ServiceTargets::for_cluster(cluster, manager, maas, &context.watch, &context.limits)
     }
+
+    cluster_node_methods!();
 }

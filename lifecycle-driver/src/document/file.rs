@@ -16,9 +16,9 @@ use crate::Problem;
 /// ```no_run
 /// # mod palette_maas { pub(crate) use {lifecycle_driver as driver}; }
 /// # async fn example(driver: lifecycle_driver::Driver) -> Result<(), sdk_transport::Error> {
-/// use palette_maas::driver::{ApplyOptions, ClusterFile};
+/// use palette_maas::driver::{ApplyOptions, ClusterDocument};
 ///
-/// let mut cluster = ClusterFile::read("cluster.yaml")?;
+/// let mut cluster = ClusterDocument::read("cluster.yaml")?;
 /// cluster.workers[0].size += 1;
 /// println!("{}", driver.preview(&cluster).await?);
 /// println!("{}", driver.apply(&cluster, &ApplyOptions::new()).await?);
@@ -71,6 +71,12 @@ impl Deref for ClusterFile {
 impl DerefMut for ClusterFile {
     fn deref_mut(&mut self) -> &mut ClusterDocument {
         &mut self.document
+    }
+}
+
+impl From<&ClusterFile> for lifecycle_core::WorldSource {
+    fn from(file: &ClusterFile) -> Self {
+        (&file.document).into()
     }
 }
 

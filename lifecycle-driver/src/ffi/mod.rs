@@ -1,11 +1,12 @@
 //! Entry points for the Python and Node bindings: queries and operations by name, with JSON arguments and results.
 
 mod documents;
+mod engine;
 mod operations;
 mod queries;
 
 use futures_util::future::BoxFuture;
-use lifecycle_core::{Finding, Plan};
+use lifecycle_core::{Eligibility, Finding, Plan};
 use sdk_transport::Error;
 use serde_json::Value;
 
@@ -22,6 +23,7 @@ use crate::{
 };
 
 pub use self::documents::{cluster_api, read_document, write_document};
+pub use self::engine::call_engine;
 pub use self::operations::Limits;
 pub(crate) use self::operations::start_operation_without_hooks;
 pub use crate::any::AnyDriver;
@@ -118,6 +120,7 @@ displayable_types![
     DeletedCluster,
     DeletionPreview,
     Difference,
+    Eligibility,
     Event,
     Finding,
     InstalledGateway,

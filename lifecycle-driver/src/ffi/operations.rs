@@ -167,7 +167,7 @@ fn dispatch(
                 WatchSource::File(path) => path.into(),
                 WatchSource::Document(source) => source.parse_for_driver(driver)?.pools()?.into(),
             };
-            driver.pools(call_name)?.keep(source).into_json()
+            driver.pools(call_name)?.reconcile(source).into_json()
         }
     })
 }

@@ -1,5 +1,6 @@
 //! The MAAS inventory: zones, resource pools, images, subnets and machines, and their conversion for the engine.
 
+pub(crate) mod cache;
 pub(crate) mod vm_hosts;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -13,6 +14,7 @@ use maas_client::{
 use sdk_transport::{Error, ErrorKind, Message, Suggestion, message};
 use serde::Deserialize;
 
+use self::cache::{MAX_FILTER_VALUES, MachineListCache};
 use self::vm_hosts::{
     check_boot_nic_can_be_bridged, host_meets_pool_constraints, is_vm_pool, usable_vm_hosts,
     vms_that_fit_on_hosts,
@@ -70,6 +72,14 @@ impl MaasInventory {
         maas: &maas_client::Client,
         document: &ClusterDocument,
     ) -> Result<Self, Error> {
+        Self::fetch_cached(maas, document, &MachineListCache::default()).await
+    }
+
+    pub(crate) async fn fetch_cached(
+        maas: &maas_client::Client,
+        document: &ClusterDocument,
+        cache: &MachineListCache,
+    ) -> Result<Self, Error> {
         let version = maas.version().await?.version;
         let user = maas.whoami().await?;
         let (zones, pools, domains, images, subnets, vm_hosts) = tokio::join!(
@@ -82,7 +92,7 @@ impl MaasInventory {
         );
         let known_pools: &[String] = pools.as_deref().unwrap_or_default();
         let plan = document.plan();
-        let listed = list_resource_pool_machines(maas, &plan, known_pools).await;
+        let listed = list_resource_pool_machines(maas, &plan, known_pools, cache).await;
         let undeployable = match &listed {
             Ok(machines) => find_undeployable_machines(maas, document, machines).await?,
             Err(_) => Vec::new(),
@@ -256,7 +266,8 @@ pub(crate) async fn list_candidate_machines(
     spec: &ClusterSpec,
     known_pools: &[String],
 ) -> Result<Vec<Machine>, Error> {
-    let listed = list_resource_pool_machines(maas, spec, known_pools).await?;
+    let listed =
+        list_resource_pool_machines(maas, spec, known_pools, &MachineListCache::default()).await?;
     let mut machines: Vec<Machine> = listed.iter().map(to_pool_candidate).collect();
     if spec.pools().any(is_vm_pool) {
         let hosts = vm_hosts::list_vm_hosts(maas).await?;
@@ -271,11 +282,11 @@ async fn list_resource_pool_machines(
     maas: &maas_client::Client,
     spec: &ClusterSpec,
     known_pools: &[String],
+    cache: &MachineListCache,
 ) -> Result<Vec<maas_client::Machine>, Error> {
     let mut wanted = BTreeSet::from_iter(spec.pools().map(|pool| pool.resource_pool.clone()));
     if wanted.contains("") {
-        let all = maas.machines().list(&MachineFilter::new()).await?;
-        return Ok(all.into_items());
+        return cache.list(maas, MachineFilter::new()).await;
     }
     // MAAS rejects the whole request if one resource pool is unknown.
     wanted.retain(|pool| known_pools.contains(pool));
@@ -283,8 +294,7 @@ async fn list_resource_pool_machines(
         return Ok(Vec::new());
     }
     let filter = MachineFilter::new().pool(Vec::from_iter(wanted));
-    // Skip machines that cannot be decoded.
-    Ok(maas.machines().list(&filter).await?.into_items())
+    cache.list(maas, filter).await
 }
 
 fn to_pool_candidate(machine: &maas_client::Machine) -> Machine {
@@ -354,9 +364,6 @@ impl MachineSummary {
         self.workload_annotations.as_ref()?.get(key)
     }
 }
-
-/// Maximum number of filter values in one request, whose request line is limited to 8 KiB.
-const MAX_FILTER_VALUES: usize = 100;
 
 pub(crate) async fn list_machines_by_filter(
     filter: fn(MachineFilter, Vec<String>) -> MachineFilter,

@@ -5,6 +5,7 @@ use palette_client::{CloudAccount, MaasCredentials};
 use sdk_transport::{Clock, Error, ErrorKind, Secret};
 
 use crate::WatchOptions;
+use crate::inventory::cache::MachineListCache;
 use crate::plan::preview::format_palette_project_scope;
 use crate::plan::safety_limits::OperationLimits;
 use crate::plan::saved_plan::{Place, normalize_url};
@@ -59,6 +60,7 @@ pub(crate) struct Context {
     pub(crate) policy: Policy,
     pub(crate) watch: WatchOptions,
     pub(crate) limits: OperationLimits,
+    pub(crate) machine_cache: MachineListCache,
 }
 
 impl Context {
@@ -72,6 +74,15 @@ impl Context {
             policy: Policy::default(),
             watch: WatchOptions::default(),
             limits: OperationLimits::default(),
+            machine_cache: MachineListCache::default(),
+        }
+    }
+
+    /// Returns the context for one operation, which lists its resource pools once and then follows MAAS events.
+    pub(crate) fn with_machine_cache(&self) -> Self {
+        Self {
+            machine_cache: MachineListCache::enabled(),
+            ..self.clone()
         }
     }
 

@@ -101,7 +101,7 @@ pub(crate) fn start_cluster_creation(
     context: &Context,
     source: DocumentRef<'_>,
 ) -> Operation<CreatedCluster> {
-    let (context, (document, positions)) = (context.clone(), source.into_owned());
+    let (context, (document, positions)) = (context.with_machine_cache(), source.into_owned());
     Operation::start(context.clock.clone(), |report| async move {
         let (context, _) = find_cluster_and_project(&context, &document.name).await?;
         let uid =
@@ -135,7 +135,11 @@ pub(crate) async fn plan_creation(context: &Context, source: DocumentRef<'_>) ->
         let world = new_cluster_planning_input(context, maas, &palette)?;
         let request = Request::create(document.plan());
         let rejection = admit(&request, &world).err().map(plan_rejection_to_error);
-        let plan = preview(&world, Some(&request), &PreviewOptions::default());
+        let plan = preview(
+            &world,
+            Some(&request),
+            &PreviewOptions::sized_for(&world, Some(&request)),
+        );
         Ok((rejection, plan, palette))
     });
     CreationPlan { preflight, planned }

@@ -24,12 +24,12 @@ use super::describe::{
     export_cluster_api_document, export_document, fetch_kubeconfig, fetch_status,
 };
 use super::gateway::delete::{preview_gateway_deletion, start_gateway_deletion};
-use super::gateway::gateway_context_or_error;
 use super::gateway::install::{InstalledGateway, start_gateway_install};
 use super::gateway::preflight::{fetch_gateway_status, preflight_gateway, preview_gateway};
 use super::gateway::wizard::{
     GatewayAnswers, GatewayQuestion, GatewayStep, Reply, next_wizard_step, run_wizard,
 };
+use super::gateway::{VendorInstaller, gateway_context_or_error, vendor_installers};
 use super::plan::{UpdatePreview, fetch_planning_input};
 use super::preflight::preflight_cluster;
 use super::preview::{preflight_document, preview_apply};
@@ -41,13 +41,18 @@ use super::update::{
 };
 use super::watch::{start_cluster_event_stream, start_gateway_event_stream};
 use crate::any::AnyDriver;
+use crate::driver_methods::{cluster_node_methods, polling_setters};
 use crate::ffi::start_operation_without_hooks;
 use crate::plan::render;
-use crate::pools::ServiceTargets;
+use crate::pools::{
+    RepairOptions, RepairPreview, RepairedServers, ServiceOptions, ServicePreview, ServiceTargets,
+    ServicedPools,
+};
 use crate::preflight::Preflight;
 use crate::{
     Agreement, AppliedCluster, ApplyOptions, ClusterApiDriver, ClusterPreview, Created,
-    DeletedCluster, DeletionPreview, DocumentRef, Look, ManagementCluster, Operation, WatchOptions,
+    DeletedCluster, DeletionPreview, DocumentRef, Look, ManagementCluster, NodeSeen, Operation,
+    WatchOptions,
 };
 
 impl Driver {
@@ -87,10 +92,30 @@ impl Driver {
 
     /// Sets the MAAS API key for cloud accounts that the driver creates, with the URL of the driver's MAAS client.
     #[must_use]
-    pub fn account_api_key(self, api_key: impl Into<Secret>) -> Self {
+    pub fn maas_api_key(self, api_key: impl Into<Secret>) -> Self {
         let endpoint = self.context.maas_address();
         self.account_credentials(endpoint, api_key)
     }
+
+    /// The former name of [`maas_api_key`](Self::maas_api_key).
+    #[doc(hidden)]
+    #[must_use]
+    pub fn account_api_key(self, api_key: impl Into<Secret>) -> Self {
+        self.maas_api_key(api_key)
+    }
+
+    /// Creates a driver from `MAAS_URL`, `MAAS_API_KEY`, `PALETTE_URL`, `PALETTE_API_KEY` and `PALETTE_PROJECT`.
+    ///
+    /// # Errors
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) names a variable that is missing or malformed.
+    pub fn from_env() -> Result<Self, Error> {
+        Ok(Self::new(
+            maas_client::Client::from_env()?,
+            palette_client::Client::from_env()?,
+        ))
+    }
+
+    polling_setters!();
 
     /// Sets the engine's limits, tolerances and step durations.
     #[must_use]
@@ -447,6 +472,14 @@ impl Driver {
         let manager = Arc::new(context.clone());
         let maas = &context.maas;
         ServiceTargets::for_cluster(cluster, manager, maas, &context.watch, &context.limits)
+    }
+
+    cluster_node_methods!();
+
+    /// Returns the instructions for installing a gateway with Spectro Cloud's own installers.
+    #[must_use]
+    pub fn vendor_installers(&self, gateway: &GatewayDocument) -> [VendorInstaller; 2] {
+        vendor_installers(gateway)
     }
 
     /// Returns a driver for the Palette URL and API key in a gateway document. Use it for methods that take a gateway

@@ -179,7 +179,7 @@ async fn observe_cluster(
 ) -> Result<ObservedCluster, Error> {
     let ((stored, details, profiles), maas, gateways, locations, in_maintenance) = tokio::try_join!(
         Box::pin(observe_profiles(context, document, uid)),
-        MaasInventory::fetch(&context.maas, document),
+        MaasInventory::fetch_cached(&context.maas, document, &context.machine_cache),
         list_gateways(&context.palette),
         list_backup_locations(&context.palette, document),
         system_ids_in_maintenance(&context.maas, &context.policy),

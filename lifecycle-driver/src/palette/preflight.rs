@@ -42,7 +42,7 @@ pub(crate) async fn fetch_maas_and_palette_inventories(
     Result<PaletteInventory, Error>,
 ) {
     let (maas, mut palette) = tokio::join!(
-        MaasInventory::fetch(&context.maas, document),
+        MaasInventory::fetch_cached(&context.maas, document, &context.machine_cache),
         PaletteInventory::fetch(&context.palette, document),
     );
     if let (Ok(inventory), Some(refusal)) = (&mut palette, context.project.ambiguity_error()) {

@@ -44,6 +44,9 @@ const PACK_RETRY_MS: Millis = 5 * 60_000;
 /// A failed pack ends an unfinished rollout if no node has changed for this long, as when the network pack fails.
 const PACK_STALL_MS: Millis = 60 * 60_000;
 
+/// The resource pools are listed again if nothing has happened for this long.
+const RELIST_AFTER_MS: Millis = 10 * 60_000;
+
 pub(crate) struct UpdateReconciler<'a> {
     context: &'a Context,
     source: DocumentRef<'a>,
@@ -68,6 +71,7 @@ pub(crate) struct UpdateReconciler<'a> {
     has_reported_waiting: bool,
     /// When this operation last sent a change.
     last_write_ms: Option<Millis>,
+    machines_listed_ms: Millis,
 }
 
 pub(crate) struct UpdateObservation {
@@ -173,6 +177,7 @@ impl<'a> UpdateReconciler<'a> {
             is_repave_handled: false,
             has_reported_waiting: false,
             last_write_ms: None,
+            machines_listed_ms: look.at_ms,
         }
     }
 
@@ -202,6 +207,25 @@ impl<'a> UpdateReconciler<'a> {
             && packs
                 .iter()
                 .any(|pack| addons.iter().any(|it| it.name == pack.profile))
+    }
+
+    /// A machine can become usable or unusable without a MAAS event, so a blocked operation needs a complete list.
+    async fn relist_machines_if_blocked(&mut self, look: &Look) {
+        let is_busy = look.unreleased_machines().any(|it| {
+            matches!(
+                it.status,
+                MachineStatus::Deploying | MachineStatus::DiskErasing
+            )
+        });
+        let changes_ms = look.machines.iter().map(|it| it.since_ms);
+        let quiet_ms = look.at_ms
+            - changes_ms.fold(self.goal.since_ms.max(self.machines_listed_ms), Millis::max);
+        if self.blocked_count > 0
+            || !is_busy && quiet_ms >= RELIST_AFTER_MS && !self.goal.is_reached(look)
+        {
+            self.context.machine_cache.invalidate().await;
+            self.machines_listed_ms = look.at_ms;
+        }
     }
 
     /// Returns whether an identical request was sent. The size of an autoscaled pool is ignored.
@@ -364,6 +388,7 @@ impl Reconciler for UpdateReconciler<'_> {
             || has_unhandled_repave
             || (is_reached && !self.awaits_packs(look));
         if is_due && !has_ended {
+            self.relist_machines_if_blocked(look).await;
             let uid = &self.watch.uid;
             observation.plan = match build_update_plan(self.context, self.source, uid).await {
                 Ok(plan) => Some(Box::new(plan)),

@@ -50,7 +50,7 @@ pub(crate) fn start_update(
     source: DocumentRef<'_>,
     options: UpdateOptions,
 ) -> Operation<UpdatedCluster> {
-    let (context, (document, positions)) = (context.clone(), source.into_owned());
+    let (context, (document, positions)) = (context.with_machine_cache(), source.into_owned());
     Operation::start(context.clock.clone(), |report| async move {
         report.report_step(format!(
             "{} (cluster): reading current state",
@@ -177,7 +177,7 @@ pub(crate) fn start_apply(
     source: DocumentRef<'_>,
     options: UpdateOptions,
 ) -> Operation<AppliedCluster> {
-    let (context, (document, positions)) = (context.clone(), source.into_owned());
+    let (context, (document, positions)) = (context.with_machine_cache(), source.into_owned());
     Operation::start(context.clock.clone(), |report| async move {
         let source = DocumentRef::from((&document, &positions));
         let (context, found) = find_cluster_and_project(&context, source.name()).await?;

@@ -10,36 +10,30 @@ pub(crate) mod saved_plan;
 
 use std::collections::BTreeMap;
 
-use lifecycle_core::{
-    ClusterSpec, Plan, PreviewOptions, Request, World, cluster_pool_key, preview,
-};
+use lifecycle_core::{ClusterSpec, IsCancelled, Plan, World, cluster_pool_key, preview_update};
+use sdk_transport::{Error, ErrorKind};
+use tokio::sync::oneshot;
 
 use crate::problem::plan_blocking_problems;
 use crate::{DocumentRef, Problem};
 
 /// Plans the update of a cluster in the order that Palette and Cluster API use.
-///
-/// A removed pool keeps its machines until everything else is running. New pools therefore need other machines,
-/// although the engine alone would let them wait for the released ones.
 pub(crate) fn plan_update(world: &World, target: ClusterSpec) -> Plan {
-    let planned = |target| {
-        let request = Request::update(target);
-        preview(world, Some(&request), &PreviewOptions::default())
-    };
-    let present = world.desired.clusters.iter().flat_map(|it| &it.workers);
-    let removed: Vec<_> = present
-        .filter(|pool| target.pool(&pool.id).is_none())
-        .cloned()
-        .collect();
-    if !removed.is_empty() {
-        let mut before = target.clone();
-        before.workers.extend(removed);
-        let before = planned(before);
-        if !before.feasible {
-            return before;
-        }
-    }
-    planned(target)
+    preview_update(world, target, &|| false)
+}
+
+/// Runs a long computation on a blocking thread, so that signals are still handled. Dropping the future cancels it.
+pub(crate) async fn run_cancellable<T: Send + 'static>(
+    compute: impl FnOnce(IsCancelled<'_>) -> T + Send + 'static,
+) -> Result<T, Error> {
+    let (sender, receiver) = oneshot::channel();
+    tokio::task::spawn_blocking(move || {
+        let result = compute(&|| sender.is_closed());
+        drop(sender.send(result));
+    });
+    receiver
+        .await
+        .map_err(|_| Error::new(ErrorKind::Internal, "planning ended without a result"))
 }
 
 pub(crate) fn blockers_with_source_positions(source: DocumentRef<'_>, plan: &Plan) -> Vec<Problem> {

@@ -5,7 +5,7 @@ use std::fmt;
 
 use call_definitions::{Setters, data};
 use lifecycle_core::spec::ClusterDocument;
-use lifecycle_core::{Code, Plan, Verb, cluster_pool_key, duration_text};
+use lifecycle_core::{Code, Plan, cluster_pool_key, duration_text};
 use sdk_transport::write_escaped;
 use serde::{Deserialize, Serialize};
 
@@ -159,15 +159,7 @@ impl ClusterPreview {
         if let Some(saved) = &self.agreement {
             return saved.turnover();
         }
-        let mut pools: BTreeMap<String, PoolTurnover> = BTreeMap::new();
-        for action in self.plan.steps.iter().flat_map(|step| &step.actions) {
-            let pool = pools
-                .entry(action.pool().unwrap_or_default().to_owned())
-                .or_default();
-            pool.leaving += usize::from(matches!(action.verb, Verb::Release { .. }));
-            pool.joining += usize::from(matches!(action.verb, Verb::Deploy { .. }));
-        }
-        pools
+        PoolTurnover::of_plan(&self.plan)
     }
 
     pub(crate) fn empty(name: &str) -> Self {

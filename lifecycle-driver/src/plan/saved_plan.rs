@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 use call_definitions::data;
 use lifecycle_core::Millis;
 use lifecycle_core::spec::{ClusterDocument, fingerprint};
+use lifecycle_core::{Plan, Verb};
 use sdk_transport::Error;
 use serde_json::json;
 
@@ -143,6 +144,21 @@ pub(crate) struct PoolTurnover {
     pub(crate) names: Vec<String>,
     pub(crate) leaving: usize,
     pub(crate) joining: usize,
+}
+
+impl PoolTurnover {
+    /// Counts the releases and deployments in each pool.
+    pub(crate) fn of_plan(plan: &Plan) -> BTreeMap<String, Self> {
+        let mut pools: BTreeMap<String, Self> = BTreeMap::new();
+        for action in plan.steps.iter().flat_map(|step| &step.actions) {
+            let pool = pools
+                .entry(action.pool().unwrap_or_default().to_owned())
+                .or_default();
+            pool.leaving += usize::from(matches!(action.verb, Verb::Release { .. }));
+            pool.joining += usize::from(matches!(action.verb, Verb::Deploy { .. }));
+        }
+        pools
+    }
 }
 
 impl Agreement {

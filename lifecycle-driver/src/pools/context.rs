@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use lifecycle_core::{Millis, Policy, StepTime, Timings};
+use lifecycle_core::{Millis, Policy};
 use maas_client::{Client, Machine, MachineFilter};
 use sdk_transport::{Clock, Error, ErrorKind};
 
@@ -37,28 +37,11 @@ impl Context {
     }
 
     pub(super) fn new(maas: Client) -> Self {
-        // Without Kubernetes, a machine is ready as soon as it is deployed.
-        let instant = |deadline_s| StepTime {
-            p50_s: 0,
-            p90_s: 0,
-            deadline_s,
-        };
-        let defaults = Timings::default();
-        let policy = Policy {
-            settle_s: 0,
-            timings: Timings {
-                join: instant(defaults.join.deadline_s),
-                settle: instant(defaults.settle.deadline_s),
-                drain: instant(defaults.drain.deadline_s),
-                ..defaults
-            },
-            ..Policy::default()
-        };
         Self {
             clock: maas.server_clock(),
             identity: Identity::new(maas.clone()),
             maas,
-            policy,
+            policy: Policy::for_machine_pools(false),
             watch: WatchOptions::default(),
             hooks: Hooks::default(),
             limits: OperationLimits::default(),

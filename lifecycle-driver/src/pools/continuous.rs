@@ -37,7 +37,7 @@ const IDLE_INTERVAL: Duration = Duration::from_secs(30);
 const ANNOTATION_POLL_INTERVAL: u32 = 2;
 const MAX_BACKOFF: Duration = Duration::from_secs(300);
 
-/// The source of the document that [`PoolDriver::keep`](crate::PoolDriver::keep) reconciles towards.
+/// The source of the document that [`PoolDriver::reconcile`](crate::PoolDriver::reconcile) reconciles towards.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub enum PoolsSource {
@@ -62,6 +62,19 @@ impl PoolsSource {
 impl From<PoolsFile> for PoolsSource {
     fn from(file: PoolsFile) -> Self {
         Self::Document(Box::new(file))
+    }
+}
+
+impl From<&PoolsFile> for PoolsSource {
+    fn from(file: &PoolsFile) -> Self {
+        file.clone().into()
+    }
+}
+
+/// The text is the path of a file.
+impl From<&str> for PoolsSource {
+    fn from(path: &str) -> Self {
+        Self::File(path.into())
     }
 }
 
@@ -121,8 +134,6 @@ struct ContinuousReconciler<'a> {
 impl ContinuousReconciler<'_> {
     /// Starts a tick, after validating the document if it is new or the last tick failed.
     async fn begin_iteration(&mut self, report: &Reporter) -> Result<(), Error> {
-        let observer = &mut self.state.observer;
-        observer.init_event_cursor(&self.ctx.maas).await?;
         let desired = match self.desired.take() {
             Some(desired) => desired,
             None => self.load_desired_state().await?,
@@ -202,7 +213,7 @@ impl ContinuousReconciler<'_> {
                 .sleep(&self.ctx.clock, IDLE_INTERVAL)
                 .await;
             let is_relevant = |node: &String| !plan.is_done || members.contains(&**node);
-            match self.state.observer.poll_events(&self.ctx.maas).await {
+            match self.state.observer.cache.poll_events(&self.ctx.maas).await {
                 Ok(nodes) if !nodes.iter().any(is_relevant) => {}
                 // After an error, the next tick reports the cause.
                 _ => return,
@@ -226,6 +237,7 @@ impl ContinuousReconciler<'_> {
                     self.within_limit = None;
                 }
                 self.state.lease.reset_controller_id();
+                self.state.observer.cache.invalidate();
                 self.state.reported.clear();
                 (self.loaded, self.desired, self.failures) = (now, None, 0);
                 self.reported.clear();

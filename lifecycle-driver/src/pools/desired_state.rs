@@ -1,13 +1,13 @@
 //! The desired state of machine pools: the document, and the deployment template of each pool.
 
 use std::collections::BTreeMap;
-use std::ops::Deref;
+use std::ops::{Deref, DerefMut};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use lifecycle_core::spec::tree::Positions;
 use lifecycle_core::spec::{MachinePool, PoolsDocument, user_data};
-use lifecycle_core::{ClusterSpec, Owner, Rev, Severity};
+use lifecycle_core::{ClusterSpec, Owner, Rev, Severity, WorldSource};
 use maas_client::{DeployOptions, Machine};
 use sdk_transport::Error;
 use serde_json::{Value, json};
@@ -95,6 +95,15 @@ impl PoolsFile {
             .collect()
     }
 
+    /// Returns the document with the content of each `user_data` file in place of its path.
+    pub(crate) fn with_inline_user_data(&self) -> Result<PoolsDocument, Error> {
+        let (mut document, mut texts) = (self.document.clone(), self.user_data()?);
+        for pool in &mut document.pools {
+            pool.user_data = texts.remove(&pool.name);
+        }
+        Ok(document)
+    }
+
     /// Returns the name of the document, with the line and column of the field at `path` if they are known.
     fn location(&self, path: &str) -> String {
         match self.positions.locate(path) {
@@ -121,6 +130,30 @@ impl PoolsFile {
     pub(super) fn to_spec(&self) -> Result<ClusterSpec, Error> {
         self.validate()?;
         Ok(self.document.plan(&self.user_data()?))
+    }
+}
+
+impl Deref for PoolsFile {
+    type Target = PoolsDocument;
+
+    fn deref(&self) -> &PoolsDocument {
+        &self.document
+    }
+}
+
+impl DerefMut for PoolsFile {
+    fn deref_mut(&mut self) -> &mut PoolsDocument {
+        &mut self.document
+    }
+}
+
+/// Reads the `user_data` files, so that plans compare their contents. If that fails, plans compare their paths.
+impl From<&PoolsFile> for WorldSource {
+    fn from(file: &PoolsFile) -> Self {
+        file.with_inline_user_data()
+            .as_ref()
+            .unwrap_or(&file.document)
+            .into()
     }
 }
 

@@ -14,6 +14,7 @@ mod error_codes;
 mod execute;
 mod guarded_requests;
 mod hooks;
+mod machine_lists;
 mod nodes;
 mod observe;
 mod planning_input;
@@ -36,7 +37,7 @@ pub use self::apply::AppliedPools;
 pub use self::auto_ips::addresses_of;
 pub use self::continuous::PoolsSource;
 pub use self::delete::ReleasedPools;
-pub use self::desired_state::PoolsFile;
+pub use self::desired_state::{PoolsFile, PoolsFile as PoolsDocument};
 pub use self::error_codes::CODES;
 pub use self::hooks::{HookReplies, HookRequest, HookedOperation, OperationItem};
 pub use self::preview::PoolsPreview;
@@ -57,8 +58,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use futures_util::future::BoxFuture;
-use lifecycle_core::spec::PoolsDocument;
-use lifecycle_core::{MachineSet, Pct};
+use lifecycle_core::{MachineSet, Pct, spec};
 use maas_client::Client;
 use sdk_transport::Error;
 use tokio::sync::mpsc::UnboundedReceiver;
@@ -80,24 +80,25 @@ use self::status_queries::{
     read_status,
 };
 use crate::deletion::DeletionPreview;
+use crate::driver_methods::polling_setters;
 use crate::{Agreement, Look, NodeSeen, Operation, Preflight, Purpose, WatchOptions};
 
 /// Manages machine pools in one MAAS region, without Palette.
 ///
 /// A machine pool is a group of machines that are deployed with the same configuration. Describe the pools in a
-/// document and read it with [`PoolsFile`]. Then call [`preview`](Self::preview) to see the plan, and
+/// document and read it with [`PoolsDocument`]. Then call [`preview`](Self::preview) to see the plan, and
 /// [`apply`](Self::apply) to allocate, deploy, replace and release machines.
 ///
 /// The driver is cheap to clone and stateless: each call reads the current state from MAAS.
 ///
 /// ```
-/// # mod palette_maas { pub(crate) use {lifecycle_driver as driver, maas_client as maas, sdk_transport::Error}; }
-/// use palette_maas::driver::{PoolDriver, PoolsFile};
+/// # mod palette_maas { pub(crate) use {lifecycle_driver::pools, maas_client as maas, sdk_transport::Error}; }
+/// use palette_maas::pools::{PoolDriver, PoolsDocument};
 /// use palette_maas::{Error, maas};
 ///
 /// async fn deploy_pools(maas: maas::Client) -> Result<(), Error> {
 ///     let driver = PoolDriver::new(maas);
-///     let pools = PoolsFile::read("pools.yaml")?;
+///     let pools = PoolsDocument::read("pools.yaml")?;
 ///     println!("{}", driver.preview(&pools).await?);
 ///     println!("{}", driver.apply(&pools).await?);
 ///     Ok(())
@@ -129,7 +130,18 @@ impl PoolDriver {
         Self { context }
     }
 
-    /// Sets the poll interval and the timeout of operations.
+    /// Creates a driver from the `MAAS_URL` and `MAAS_API_KEY` environment variables.
+    ///
+    /// # Errors
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) names a variable that is missing or malformed.
+    pub fn from_env() -> Result<Self, Error> {
+        Client::from_env().map(Self::new)
+    }
+
+    polling_setters!();
+
+    /// Sets [`interval`](Self::interval) and [`timeout`](Self::timeout) together. To watch pools, use
+    /// [`reconcile`](Self::reconcile).
     #[must_use]
     pub fn watch(mut self, options: WatchOptions) -> Self {
         self.context.watch = options;
@@ -219,7 +231,7 @@ impl PoolDriver {
     /// # Errors
     /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if the document is invalid at the start. Later errors
     /// are reported as events.
-    pub fn keep(&self, source: impl Into<PoolsSource>) -> Operation<()> {
+    pub fn reconcile(&self, source: impl Into<PoolsSource>) -> Operation<()> {
         let (ctx, source) = (self.context.clone(), source.into());
         Operation::start(ctx.clock.clone(), |report| async move {
             run_continuously(&ctx, &source, Repairs::enabled(), &report).await
@@ -227,7 +239,7 @@ impl PoolDriver {
     }
 
     /// Returns the effects of [`delete`](Self::delete) or, given a document with `kubernetes`, those of
-    /// [`give_back`](Self::give_back). Changes nothing.
+    /// [`destroy`](Self::destroy). Changes nothing.
     ///
     /// # Errors
     /// Errors of the MAAS client. Problems that prevent the deletion are listed in [`DeletionPreview::blockers`].
@@ -240,7 +252,7 @@ impl PoolDriver {
     }
 
     /// Releases all machines of the named pools without draining them. For Kubernetes workers, use
-    /// [`give_back`](Self::give_back).
+    /// [`destroy`](Self::destroy).
     ///
     /// # Errors
     /// [`NotFound`](sdk_transport::ErrorKind::NotFound) if the pools do not exist. Errors of the MAAS client.
@@ -255,7 +267,7 @@ impl PoolDriver {
     ///
     /// # Errors
     /// [`Refused`](sdk_transport::ErrorKind::Refused) if a drain is blocked. Errors of [`delete`](Self::delete).
-    pub fn give_back(&self, file: &PoolsFile) -> Operation<ReleasedPools> {
+    pub fn destroy(&self, file: &PoolsFile) -> Operation<ReleasedPools> {
         let (ctx, file) = (self.context.clone(), file.clone());
         Operation::start(ctx.clock.clone(), |report| async move {
             release_pool_machines(&ctx, &file, &report).await
@@ -301,7 +313,10 @@ impl PoolDriver {
     ///
     /// # Errors
     /// Errors of [`check_name`](Self::check_name).
-    pub fn describe<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<PoolsDocument, Error>> {
+    pub fn describe<'a>(
+        &'a self,
+        name: &'a str,
+    ) -> BoxFuture<'a, Result<spec::PoolsDocument, Error>> {
         Box::pin(export_document(&self.context, name))
     }
 
@@ -318,7 +333,7 @@ impl PoolDriver {
 
     /// Overrides the size of a pool, within the `min_size` and `max_size` of its document, and returns the pool's name.
     ///
-    /// The next [`apply`](Self::apply) uses the size, and [`keep`](Self::keep) does so within a minute. `pool` is
+    /// The next [`apply`](Self::apply) uses the size, and [`reconcile`](Self::reconcile) does so within a minute. `pool` is
     /// optional if only one pool can be scaled.
     ///
     /// # Errors
@@ -464,6 +479,18 @@ impl PoolDriver {
         hostname: &'a str,
     ) -> BoxFuture<'a, Result<ServiceTargets, Error>> {
         Box::pin(find_pools_or_cluster_of_machine(&self.context, hostname))
+    }
+
+    /// The former name of [`reconcile`](Self::reconcile).
+    #[doc(hidden)]
+    pub fn keep(&self, source: impl Into<PoolsSource>) -> Operation<()> {
+        self.reconcile(source)
+    }
+
+    /// The former name of [`destroy`](Self::destroy).
+    #[doc(hidden)]
+    pub fn give_back(&self, file: &PoolsFile) -> Operation<ReleasedPools> {
+        self.destroy(file)
     }
 
     pub(crate) fn service_targets(&self, file: &PoolsFile) -> ServiceTargets {

@@ -4,23 +4,22 @@ use std::collections::BTreeSet;
 
 use lifecycle_core::spec::PoolsDocument;
 use lifecycle_core::{ClusterSpec, Decision, Owner, Verb};
-use maas_client::{Client, EventFilter, Machine, MachineFilter, NodeStatus};
+use maas_client::{Machine, MachineFilter};
 use sdk_transport::warning::warn;
 use sdk_transport::{Error, ErrorKind};
 
 use super::context::Context;
 use super::desired_state::DesiredState;
+use super::machine_lists::{MachineCache, MachineLists};
 use super::nodes::read_worker_nodes;
 use super::snapshot::Snapshot;
-use super::store::annotations::{JOINED, REMOVED, agent_name, parse_owner, pool_tag};
-use super::store::ownership::{RELEASE_STATUSES, deduplicate_node_names};
+use super::store::annotations::{JOINED, REMOVED, agent_name, pool_tag};
+use super::store::ownership::deduplicate_node_names;
 use crate::cluster_worker_access::ClusterManager;
 use crate::reconcile::Reporter;
 use crate::status::count;
 use crate::{EventKind, Look, NodeEventState};
 
-/// A machine that was marked broken and then fixed loses its agent name, but still runs its installed system.
-const FIXED_STATUSES: [NodeStatus; 1] = [NodeStatus::Deployed];
 /// The number of event polls after which the machines are read anyway, because some changes produce no event.
 pub(super) const FULL_POLL_INTERVAL: u32 = 10;
 
@@ -54,63 +53,16 @@ pub(super) async fn read_snapshot(
     name: &str,
     spec: Option<&ClusterSpec>,
 ) -> Result<Snapshot, Error> {
-    list_machines_into_snapshot(ctx, name, spec, None).await
+    build_snapshot(ctx, name, MachineLists::read(ctx, name, spec).await?).await
 }
 
-/// Reads a snapshot. `fixed` restricts the search for members without an agent name to known system IDs.
-async fn list_machines_into_snapshot(
-    ctx: &Context,
-    name: &str,
-    spec: Option<&ClusterSpec>,
-    fixed: Option<&[String]>,
-) -> Result<Snapshot, Error> {
+async fn build_snapshot(ctx: &Context, name: &str, lists: MachineLists) -> Result<Snapshot, Error> {
     let mut snapshot = Snapshot::empty(ctx, name);
-    let started = ctx.clock.uncorrected();
-    let machines = ctx.maas.machines();
-    let by_agent = MachineFilter::new().agent_name([agent_name(name)]);
-    // The typed filter rejects an empty string, which could be an unset variable.
-    let without_agent = MachineFilter::new()
-        .status(FIXED_STATUSES)
-        .extra("agent_name", "");
-    let without_agent = match fixed {
-        Some(known) => without_agent.system_id(known.to_vec()),
-        None => without_agent,
-    };
-    let returning = MachineFilter::new().status(RELEASE_STATUSES);
-    let pools = spec.into_iter().flat_map(ClusterSpec::pools);
-    let mut pools: Vec<String> = pools.map(|pool| pool.resource_pool.clone()).collect();
-    pools.sort();
-    pools.dedup();
-    let mut free = MachineFilter::new().status([NodeStatus::Ready]);
-    // An empty name means any resource pool.
-    if pools.first().is_some_and(|pool| !pool.is_empty()) {
-        free = free.pool(pools.clone());
-    }
-    // The lists are read sequentially, in the order in which a released machine passes through them. Concurrent
-    // requests could miss the machine in every list.
-    let mut claimed = machines.list(&by_agent).await?.complete()?;
-    // The first response reveals the skew of the local clock.
-    snapshot.at_ms = ctx.clock.put_right(started).as_millisecond();
-    let fixed = match fixed {
-        Some([]) => Vec::new(),
-        _ => machines.list(&without_agent).await?.complete()?,
-    };
-    let returning = machines.list(&returning).await?.complete()?;
-    let free = match &*pools {
-        [] => Vec::new(),
-        _ => machines.list(&free).await?.complete()?,
-    };
-    let is_annotated = |machine: &Machine| {
-        parse_owner(&machine.workload_annotations).is_some_and(|owner| owner.cluster == name)
-    };
-    let fixed: Vec<Machine> = fixed.into_iter().filter(is_annotated).collect();
-    snapshot.fixed = fixed.iter().map(|it| it.system_id.clone()).collect();
-    claimed.extend(fixed);
-    claimed.extend(returning.into_iter().filter(is_annotated));
-    let caller = ctx.identity.resolve_caller(&claimed).await?;
-    snapshot.classify_annotated_machines(claimed, &caller);
+    snapshot.at_ms = lists.at_ms;
+    let caller = ctx.identity.resolve_caller(&lists.claimed).await?;
+    snapshot.classify_annotated_machines(lists.claimed, &caller);
     deduplicate_node_names(&snapshot.machines, &mut snapshot.owners);
-    for machine in free {
+    for machine in lists.free {
         snapshot.add_machine(machine, None);
     }
     Ok(snapshot)
@@ -209,22 +161,6 @@ async fn read_cluster_workers(
     Ok(snapshot)
 }
 
-/// Returns the system IDs in the events after `last_event_id`, and advances that ID.
-pub(super) async fn machines_with_new_events(
-    maas: &Client,
-    last_event_id: &mut Option<i64>,
-) -> Result<Vec<String>, Error> {
-    let filter = EventFilter::new().level("DEBUG");
-    let filter = match last_event_id {
-        Some(last_event_id) => filter.after(*last_event_id).limit(1000),
-        None => filter.limit(1),
-    };
-    let page = maas.events().query(&filter).await?;
-    let last = page.events.iter().map(|event| event.id).max();
-    *last_event_id = last.max(*last_event_id).or(Some(0));
-    Ok(page.events.into_iter().map(|event| event.node).collect())
-}
-
 /// Pairs of system ID and hostname.
 pub(super) type Hosts = Vec<(String, String)>;
 
@@ -236,9 +172,9 @@ pub(super) fn to_progress(done: u32, total: u32) -> (u8, u32, u32) {
 /// The results of earlier ticks, used to detect changes and to decide when to poll again.
 #[derive(Default)]
 pub(super) struct Observer {
-    last_event_id: Option<i64>,
+    pub(super) cache: MachineCache,
     /// System IDs of members that were marked fixed. They have no agent name to search for.
-    fixed: Option<Vec<String>>,
+    fixed: Option<BTreeSet<String>>,
     failed_releases: BTreeSet<String>,
     initial_machines: Hosts,
     last_status: Look,
@@ -265,8 +201,12 @@ impl Observer {
         ctx: &Context,
         desired: &DesiredState,
     ) -> Result<Snapshot, Error> {
-        let (spec, fixed) = (&desired.spec, self.fixed.as_deref());
-        let mut snapshot = list_machines_into_snapshot(ctx, &spec.id, Some(spec), fixed).await?;
+        let lists = self
+            .cache
+            .read(ctx, &desired.spec, self.fixed.as_ref())
+            .await?;
+        let fixed = lists.fixed.clone();
+        let mut snapshot = build_snapshot(ctx, &desired.spec.id, lists).await?;
         // A machine whose release fails loses its agent name too, and returns to the status Deployed.
         self.failed_releases
             .retain(|id| snapshot.owners.contains_key(id));
@@ -275,11 +215,7 @@ impl Observer {
             .member_machines()
             .filter(is_replaced)
             .map(|it| &it.system_id);
-        let ids = snapshot
-            .fixed
-            .iter()
-            .chain(replaced)
-            .chain(snapshot.retiring.keys());
+        let ids = fixed.iter().chain(replaced).chain(snapshot.retiring.keys());
         self.fixed = Some(ids.chain(&self.failed_releases).cloned().collect());
         if let Some(document) = &desired.document {
             add_just_allocated_members(ctx, document, &mut snapshot).await?;
@@ -290,17 +226,6 @@ impl Observer {
     pub(super) fn track_failed_release(&mut self, system_id: &str) {
         self.failed_releases.insert(system_id.to_owned());
         self.fixed = None;
-    }
-
-    pub(super) async fn init_event_cursor(&mut self, maas: &Client) -> Result<(), Error> {
-        if self.last_event_id.is_none() {
-            self.poll_events(maas).await?;
-        }
-        Ok(())
-    }
-
-    pub(super) async fn poll_events(&mut self, maas: &Client) -> Result<Vec<String>, Error> {
-        machines_with_new_events(maas, &mut self.last_event_id).await
     }
 
     pub(super) fn take_machines_that_left_pools(&mut self, snapshot: &Snapshot) -> Hosts {

@@ -1,7 +1,7 @@
 //! Converts a snapshot to the engine's input. Performs no I/O.
 
 use lifecycle_core::{
-    ClusterSpec, Desired, Drain, DrainBy, DrainState, Exclusion, Millis, Node, Owner, Timings, Tri,
+    ClusterSpec, Desired, Drain, DrainBy, DrainState, Exclusion, Millis, Node, Owner, Policy, Tri,
     World, cluster_pool_key,
 };
 use maas_client::{Machine, NodeStatus};
@@ -33,10 +33,7 @@ pub(super) fn build_planning_input(
 ) -> World {
     let mut world = World::new(snapshot.at_ms);
     world.policy = ctx.policy.clone();
-    if snapshot.workers.is_some() {
-        let (timings, defaults) = (&mut world.policy.timings, Timings::default());
-        (timings.join, timings.drain) = (defaults.join, defaults.drain);
-    }
+    world.policy.timings = Policy::for_machine_pools(snapshot.workers.is_some()).timings;
     let (memory, mut record) = state.memory.to_engine_input();
     world.memory = memory;
     for machine in &snapshot.machines {

@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use call_definitions::data;
 use futures_util::future::BoxFuture;
 use lifecycle_core::{
-    Code, Decision, Plan, PreviewOptions, Verb, Verdict, cluster_pool_key, decide, moment_text,
-    preview,
+    Code, Decision, Plan, PreviewOptions, Verb, Verdict, World, cluster_pool_key, decide,
+    moment_text, preview, preview_cancellable,
 };
 use maas_client::{Machine, MachineFilter, NodeStatus};
 use sdk_transport::{Error, ErrorKind};
@@ -37,6 +37,7 @@ use super::user_data::check_user_data;
 use crate::plan::render::{
     LineKind, PlanView, describe_actions, display_as_plan, format_count, timed_steps, with_remarks,
 };
+use crate::plan::run_cancellable;
 use crate::preflight::failed_login_checks;
 use crate::problem::problems_from_error;
 use crate::status::count;
@@ -81,15 +82,20 @@ struct MachineMoves<'a> {
 
 fn machine_moves(plan: &Plan) -> BTreeMap<&str, MachineMoves<'_>> {
     let mut pools: BTreeMap<&str, MachineMoves<'_>> = BTreeMap::new();
+    let mut released = BTreeSet::new();
     for action in plan.steps.iter().flat_map(|step| &step.actions) {
         let pool = pools.entry(action.pool().unwrap_or_default()).or_default();
         let id = action.verb.system_id().unwrap_or_default();
-        match (&action.verb, pool.leaving.iter().position(|it| *it == id)) {
-            (Verb::Release { .. }, None) => pool.leaving.push(id),
-            (Verb::Deploy { .. }, Some(index)) => pool.redeployed.push(pool.leaving.remove(index)),
-            (Verb::Deploy { .. }, None) => pool.joining.push(id),
+        let key = (action.pool().unwrap_or_default(), id);
+        match &action.verb {
+            Verb::Release { .. } if released.insert(key) => pool.leaving.push(id),
+            Verb::Deploy { .. } if released.remove(&key) => pool.redeployed.push(id),
+            Verb::Deploy { .. } => pool.joining.push(id),
             _ => {}
         }
+    }
+    for (name, pool) in &mut pools {
+        pool.leaving.retain(|id| released.remove(&(*name, *id)));
     }
     pools
 }
@@ -290,7 +296,7 @@ pub(super) fn preview_with_options<'a>(
         state
             .candidates
             .hide_unusable_machines(document, &snapshot, &mut world);
-        let mut plan = preview(&world, None, &options);
+        let (world, mut plan) = simulate(world, options.alternatives).await?;
         count_machines_in_other_resource_pools(ctx, &snapshot, &mut plan).await?;
         let decision = decide(&world);
         let released = ids_to_release(plan.steps.iter().flat_map(|step| &step.actions));
@@ -359,6 +365,24 @@ pub(super) fn preview_with_options<'a>(
             plan,
         })
     })
+}
+
+/// Runs the engine's preview, on another thread if it may take long.
+async fn simulate(world: World, alternatives: bool) -> Result<(World, Plan), Error> {
+    const QUICK_PLAN_MACHINES: usize = 50;
+    let options = PreviewOptions {
+        alternatives,
+        ..PreviewOptions::sized_for(&world, None)
+    };
+    if world.observed.machines.len() <= QUICK_PLAN_MACHINES {
+        let plan = preview(&world, None, &options);
+        return Ok((world, plan));
+    }
+    run_cancellable(move |is_cancelled| {
+        let plan = preview_cancellable(&world, None, &options, is_cancelled);
+        (world, plan)
+    })
+    .await
 }
 
 /// Adds the Ready machines outside the document's resource pools, which a snapshot omits, to the exclusion counts of

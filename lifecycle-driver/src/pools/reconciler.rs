@@ -15,6 +15,7 @@ use super::execute::release::{
     drop_drain_lease, release_machines_of_deleted_pools, renew_drain_leases,
 };
 use super::guarded_requests::Guard;
+use super::machine_lists::Activity;
 use super::observe::Tick;
 use super::planning_input::{build_planning_input, spec_at_current_size};
 use super::reconcile_state::ReconcileState;
@@ -318,6 +319,23 @@ pub(super) async fn execute_plan(
     let (drains, reported) = (&mut state.drains, &mut state.reported);
     plan.is_draining = Box::pin(drains.drain_workers(tick, decision, reported)).await?;
     plan.is_progressing |= plan.is_draining;
+    let activity = match (plan.is_done, plan.is_progressing) {
+        (true, _) => Activity::AtRest,
+        (false, true) => Activity::Changing,
+        (false, false) => Activity::Blocked,
+    };
+    let targets = decision
+        .actions
+        .iter()
+        .filter_map(|it| snapshot.machine_for_action(it));
+    let changing = snapshot
+        .changing_machines()
+        .chain(targets)
+        .map(|it| &it.system_id);
+    state.observer.cache.set_activity(
+        activity,
+        changing.chain(state.repairs.changing_machines()).cloned(),
+    );
     Ok(())
 }
 
@@ -344,7 +362,7 @@ pub(super) async fn sleep_until_next_poll(
             if must_poll && !awaits_redeploy {
                 return;
             }
-            let changed = state.observer.poll_events(&ctx.maas).await;
+            let changed = state.observer.cache.poll_events(&ctx.maas).await;
             let mut members = state.observer.last_status().machines.iter();
             if changed.map_or(true, |ids| members.any(|it| ids.contains(&it.system_id))) {
                 return;
@@ -463,6 +481,10 @@ impl Reconciler for PoolsReconciler<'_> {
         let (now, hold_ms) = (plan.status.at_ms, ms_of(ctx.policy.cancel_hold_s));
         let is_waiting = plan.is_progressing || state.memory.is_backing_off(now, hold_ms);
         self.idle_ticks = if is_waiting { 0 } else { self.idle_ticks + 1 };
+        if self.idle_ticks + 1 == MAX_IDLE_TICKS {
+            // Give up only after a complete read.
+            state.observer.cache.invalidate();
+        }
         if self.idle_ticks >= MAX_IDLE_TICKS {
             return Err(stuck_error(&desired.spec.id, &plan.decision, state));
         }

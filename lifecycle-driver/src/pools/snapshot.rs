@@ -33,7 +33,10 @@ use crate::{Look, MachineSeen, NodeSeen, Problem, inventory};
 pub(super) struct Snapshot {
     pub(super) name: String,
     pub(super) at_ms: Millis,
+    /// Add and remove machines only with methods, which keep `positions` up to date.
     pub(super) machines: Vec<Machine>,
+    /// Indexes into `machines`, by system ID.
+    positions: BTreeMap<String, usize>,
     /// The members, by system ID. Pool and node are absent if a controller stopped before annotating the machine.
     pub(super) owners: BTreeMap<String, Owner>,
     /// Deployed machines that are not ready, by system ID.
@@ -48,8 +51,6 @@ pub(super) struct Snapshot {
     pub(super) workers: Option<Workers>,
     /// In-use machines whose pool is unknown, by system ID. They are never changed.
     pub(super) unassigned: BTreeMap<String, Machine>,
-    /// System IDs of members that were marked fixed.
-    pub(super) fixed: Vec<String>,
     /// The state reported by Palette or Cluster API, if one of them manages the machines.
     pub(super) cluster: ManagedWorkers,
     /// Machines of other MAAS users that claim to be members. They are never changed.
@@ -156,6 +157,23 @@ impl Snapshot {
             }
             !is_unassigned
         });
+        self.index_machines();
+    }
+
+    pub(super) fn remove_machine(&mut self, system_id: &str) {
+        self.machines.retain(|it| it.system_id != system_id);
+        self.index_machines();
+    }
+
+    fn index_machines(&mut self) {
+        if self.positions.len() != self.machines.len() {
+            self.positions = self
+                .machines
+                .iter()
+                .map(|it| it.system_id.clone())
+                .zip(0..)
+                .collect();
+        }
     }
 
     /// Sorts machines that have the agent name or annotations of these pools into members and foreign machines.
@@ -198,12 +216,14 @@ impl Snapshot {
         if self.member_or_replaced(&machine.system_id).is_none() {
             self.owners
                 .extend(owner.map(|owner| (machine.system_id.clone(), owner)));
+            self.positions
+                .insert(machine.system_id.clone(), self.machines.len());
             self.machines.push(machine);
         }
     }
 
     pub(super) fn machine(&self, system_id: &str) -> Option<&Machine> {
-        self.machines.iter().find(|it| it.system_id == system_id)
+        self.machines.get(*self.positions.get(system_id)?)
     }
 
     /// Returns a member's [`machine_label`].
@@ -466,6 +486,18 @@ impl Snapshot {
             return Ok(());
         };
         Err(paused_error(&self.name).with_evidence("since", moment_text(since)))
+    }
+
+    /// Returns the members and replaced machines that may change without a MAAS event, or that are about to change.
+    pub(super) fn changing_machines(&self) -> impl Iterator<Item = &Machine> {
+        let changing = self.member_machines().filter(|machine| {
+            self.pool_membership_state(machine) != Membership::InService
+                || self.health_failure(machine).is_some()
+                || self.is_in_maintenance(machine)
+                || repair_incident(machine).is_open()
+                || !auto_ips::unassigned_ips_to_reserve(machine).is_empty()
+        });
+        changing.chain(self.retiring.values().map(|it| &it.machine))
     }
 
     pub(super) fn running_ids(&self) -> BTreeSet<String> {

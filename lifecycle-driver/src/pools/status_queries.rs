@@ -14,9 +14,7 @@ use serde_json::{Value, json};
 use super::context::{Context, ReportOnce};
 use super::desired_state::{DesiredState, PoolsFile, pool_fields_from_machine};
 use super::nodes::read_worker_nodes;
-use super::observe::{
-    FULL_POLL_INTERVAL, machines_with_new_events, read_members_and_log_other_owners, read_snapshot,
-};
+use super::observe::{FULL_POLL_INTERVAL, read_members_and_log_other_owners, read_snapshot};
 use super::preflight::check_not_paused_by_tag;
 use super::readiness::run_ready_checks_once;
 use super::same_machine::list_pool_tags;
@@ -26,6 +24,7 @@ use super::snapshot::Snapshot;
 use super::store::annotations::{ERASE, LEAVING, REVISION, parse_owner, pool_tag};
 use super::store::ownership::RELEASE_STATUSES;
 use crate::document::pools_of;
+use crate::inventory::cache::EventCursor;
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile, without_timeout};
 use crate::{Look, WatchOptions};
 
@@ -219,7 +218,7 @@ pub(super) async fn follow_status(
         ctx,
         name,
         last: Look::default(),
-        last_event_id: None,
+        events: EventCursor::default(),
         follows_own: None,
         reported: ReportOnce::default(),
     };
@@ -231,7 +230,7 @@ struct StatusFollower<'a> {
     ctx: &'a Context,
     name: &'a str,
     last: Look,
-    last_event_id: Option<i64>,
+    events: EventCursor,
     /// Whether the caller owned members at the first poll. If so, other users' machines are not followed.
     follows_own: Option<bool>,
     reported: ReportOnce,
@@ -242,8 +241,8 @@ impl Reconciler for StatusFollower<'_> {
     type Step = Infallible;
 
     async fn observe(&mut self, report: &Reporter) -> Result<(), Error> {
-        if self.last_event_id.is_none() {
-            machines_with_new_events(&self.ctx.maas, &mut self.last_event_id).await?;
+        if !self.events.is_started() {
+            self.events.poll(&self.ctx.maas).await?;
         }
         let snapshot = read_snapshot(self.ctx, self.name, None).await?;
         let has_members = !snapshot.owners.is_empty();
@@ -278,7 +277,7 @@ impl Reconciler for StatusFollower<'_> {
     async fn sleep(&mut self, clock: &Clock, options: &WatchOptions, _: &Reporter) {
         for _ in 0..FULL_POLL_INTERVAL {
             clock.sleep(options.poll_interval()).await;
-            let changed = machines_with_new_events(&self.ctx.maas, &mut self.last_event_id).await;
+            let changed = self.events.poll(&self.ctx.maas).await;
             let is_member = |id: &String| self.last.nodes.iter().any(|node| node.uid == *id);
             // After an error, the next poll reports the cause.
             if changed.map_or(true, |changed| changed.iter().any(is_member)) {

@@ -195,11 +195,10 @@ impl Look {
                 });
             }
         }
+        let old_machines =
+            BTreeMap::from_iter(before.machines.iter().rev().map(|it| (&it.system_id, it)));
         for machine in &self.machines {
-            let known = before
-                .machines
-                .iter()
-                .find(|m| m.system_id == machine.system_id);
+            let known = old_machines.get(&machine.system_id);
             if known.is_none_or(|m| m.label != machine.label) {
                 events.push(EventKind::Machine {
                     system_id: machine.system_id.clone(),
@@ -217,9 +216,11 @@ impl Look {
             ready,
             zone: node.zone.clone(),
         };
+        let [old_nodes, new_nodes] = [before, self]
+            .map(|status| BTreeMap::from_iter(status.nodes.iter().rev().map(|it| (&it.uid, it))));
         // A machine can be reused between two snapshots, so report removed nodes first.
         for node in &before.nodes {
-            if !self.nodes.iter().any(|n| n.uid == node.uid) {
+            if !new_nodes.contains_key(&node.uid) {
                 events.push(node_event(node, "Gone", false));
             }
         }
@@ -227,7 +228,7 @@ impl Look {
         let mut nodes: Vec<&NodeSeen> = self.nodes.iter().collect();
         nodes.sort_by_key(|node| node.state == "Deleting");
         for node in nodes {
-            let known = before.nodes.iter().find(|n| n.uid == node.uid);
+            let known = old_nodes.get(&node.uid);
             if known.is_none_or(|n| {
                 (&n.state, n.ready, &n.name) != (&node.state, node.ready, &node.name)
             }) {

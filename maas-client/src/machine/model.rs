@@ -308,6 +308,24 @@ pub struct Machine {
 }
 
 impl Machine {
+    /// Returns the machine's memory in MiB.
+    #[must_use]
+    pub const fn memory_mib(&self) -> u64 {
+        self.memory
+    }
+
+    /// Returns the machine's network interfaces.
+    #[must_use]
+    pub fn interfaces(&self) -> &[Interface] {
+        &self.interface_set
+    }
+
+    /// Returns the machine's physical and virtual block devices.
+    #[must_use]
+    pub fn block_devices(&self) -> &[BlockDevice] {
+        &self.blockdevice_set
+    }
+
     /// Returns the message from MAAS that explains the machine's status, or `None` if there is none.
     pub fn reason(&self) -> Option<&str> {
         [

@@ -81,7 +81,7 @@ fn mass(cluster: &Cluster<'_>) -> (u32, u32, bool) {
         all.filter(|node| node.is_joined() && !node.is_absent() && node.phase.is_live())
     };
     let (n, u) = joined().fold((0, 0), |(n, u), node| {
-        (n + 1, u + u32::from(!node.ready().is_true()))
+        (n + node.weight(), u + u32::from(!node.ready().is_true()))
     });
     if u < 3 {
         return (n, u, false);
@@ -89,7 +89,10 @@ fn mass(cluster: &Cluster<'_>) -> (u32, u32, bool) {
     let mut zones: BTreeMap<&str, (u32, u32)> = BTreeMap::new();
     for node in joined() {
         let z = zones.entry(node.zone()).or_default();
-        *z = (z.0 + 1, z.1 + u32::from(!node.ready().is_true()));
+        *z = (
+            z.0 + node.weight(),
+            z.1 + u32::from(!node.ready().is_true()),
+        );
     }
     let mut zones = zones.values();
     (n, u, zones.any(|(all, down)| *all >= 3 && all == down))

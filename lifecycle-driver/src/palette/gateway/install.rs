@@ -72,7 +72,7 @@ pub(crate) fn start_gateway_install(
     manifest: PathBuf,
     options: UpdateOptions,
 ) -> Operation<InstalledGateway> {
-    let context = context.clone();
+    let context = context.with_machine_cache();
     let (gateway, positions) = (gateway.clone(), positions.clone());
     Operation::start(context.clock.clone(), |report| async move {
         let context = gateway_context_or_error(&context, &gateway)?.for_tenant();

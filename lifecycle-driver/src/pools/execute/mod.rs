@@ -120,6 +120,11 @@ impl<'a> Executor<'a> {
             if has_changed || guard_holds(world, action).is_err() {
                 continue;
             }
+            if !Box::pin(self.confirm_target(action, target)).await? {
+                // The next tick plans again with current data.
+                acted = true;
+                continue;
+            }
             if let Verb::Release { system_id, .. } = &action.verb {
                 // Another controller holds the lease, and will release the machine.
                 if is_leased_by_other(snapshot, system_id, self.state.lease.controller_id(report)) {
@@ -150,6 +155,22 @@ impl<'a> Executor<'a> {
             self.execute_action(action).await?;
         }
         Ok(acted)
+    }
+
+    /// Returns whether the data behind an action is current, although some of it may have come from the cache.
+    async fn confirm_target(
+        &mut self,
+        action: &Action,
+        target: Option<&Machine>,
+    ) -> Result<bool, Error> {
+        let cache = &mut self.state.observer.cache;
+        match target {
+            _ if matches!(action.verb, Verb::Drain { .. }) && !cache.confirm_availability() => {
+                Ok(false)
+            }
+            Some(machine) => cache.confirm(self.tick.ctx, &machine.system_id).await,
+            None => Ok(true),
+        }
     }
 
     /// Starts the `before_release` hook if necessary, and returns whether the machine may be released.

@@ -117,7 +117,7 @@ impl Retirements {
                 self.untrack_machine(&id);
                 continue;
             };
-            snapshot.machines.retain(|it| it.system_id != id);
+            snapshot.remove_machine(&id);
             let retiring = Retiring {
                 machine,
                 pool: intent.pool,

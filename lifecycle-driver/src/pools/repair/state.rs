@@ -250,6 +250,15 @@ impl Repairs {
         plan.is_some_and(|plan| phase(&plan.input.incident) != phase(&plan.decision.incident))
     }
 
+    /// Returns the system IDs of the machines whose repair annotation changes in this tick or soon.
+    pub(crate) fn changing_machines(&self) -> impl Iterator<Item = &String> {
+        let plans = self
+            .plans
+            .iter()
+            .filter(|it| it.has_incident_changed() || it.decision.is_pending);
+        plans.map(|it| &it.input.system_id)
+    }
+
     /// Whether a one-shot run must continue.
     pub(crate) fn is_pending(&self) -> bool {
         self.plans.iter().any(|plan| plan.decision.is_pending)

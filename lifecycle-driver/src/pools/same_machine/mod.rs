@@ -6,7 +6,7 @@ pub(super) mod preserved_disks;
 
 use lifecycle_core::spec::PoolsDocument;
 use lifecycle_core::{Code, Decision, Finding, MachineStatus, World};
-use maas_client::{Machine, UpdateTagNodes};
+use maas_client::{Machine, MachineFilter, NodeStatus, UpdateTagNodes};
 use sdk_transport::{Error, ErrorKind};
 
 use self::preserved_disks::{
@@ -81,14 +81,13 @@ pub(super) async fn untag_released_machines(
 ) -> Result<(), Error> {
     let templates = desired.templates.values();
     let tags: Vec<&String> = templates.filter_map(|it| it.pool_tag.as_ref()).collect();
-    if tags.is_empty() {
-        return Ok(());
-    }
-    let snapshot = read_snapshot(ctx, &desired.spec.id, Some(&desired.spec)).await?;
     for tag in tags {
-        let free = snapshot.machines.iter().filter(|machine| {
-            machine.tag_names.contains(tag) && !snapshot.owners.contains_key(&machine.system_id)
-        });
+        let filter = MachineFilter::new()
+            .status([NodeStatus::Ready])
+            .tags([tag.clone()]);
+        // MAAS rejects a filter by a tag that does not exist.
+        let free = ignore_error_kinds(&[ErrorKind::BadRequest], ctx.list_machines(&filter).await)?;
+        let free = free.iter().flatten();
         let free: Vec<String> = free.map(|machine| machine.system_id.clone()).collect();
         if !free.is_empty() {
             remove_from_tag(ctx, tag, free).await?;

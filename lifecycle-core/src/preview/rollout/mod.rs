@@ -3,6 +3,8 @@
 //! It uses no planner: the strategy determines which nodes are replaced, and the step durations determine when. It
 //! names a node or machine only if that is predictable. It cannot predict which machine MAAS allocates, or which
 //! workers a scale-down removes. For an engine-managed cluster, it allocates the smallest matching machine by ID.
+mod members;
+
 use core::cmp::Reverse;
 
 use crate::fleet::etcd::quorum;
@@ -13,53 +15,24 @@ use crate::planner::{MachineDeployment, MachineSet, rolling_update};
 use crate::prelude::*;
 use crate::{
     Action, ClusterObs, ClusterSpec, Code, Decision, DeployMode, Erase, Finding, Id, Machine,
-    MachineStatus, Maintenance, Millis, Node, Plan, Planner, PoolSpec, PoolStatus, State, Status,
-    Step, StepTime, Strategy, Timings, Verb, World, cluster_pool_key,
+    MachineStatus, Maintenance, ManagedBy, Millis, Node, Plan, Planner, PoolSpec, PoolStatus,
+    State, Status, Step, StepTime, Strategy, Timings, Verb, World, cluster_pool_key,
 };
 
+use self::members::{Member, Members, Phase};
 use super::figures::{Figures, would_wait};
-use super::{Pace, too_many_steps, unapproved};
-
-/// A node's lifecycle phase, with the time at which that phase ends.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Phase {
-    Creating(Millis),
-    Ready,
-    /// The node is not Ready, and the model never recovers it.
-    Unwell,
-    Draining(Millis),
-    Releasing(Millis),
-}
-
-impl Phase {
-    const fn until_ms(self) -> Option<Millis> {
-        match self {
-            Self::Creating(at) | Self::Draining(at) | Self::Releasing(at) => Some(at),
-            Self::Ready | Self::Unwell => None,
-        }
-    }
-
-    const fn is_leaving(self) -> bool {
-        matches!(self, Self::Draining(_) | Self::Releasing(_))
-    }
-}
-
-struct Member {
-    /// The node's name. Empty if it is unpredictable which node this is.
-    id: String,
-    is_old: bool,
-    created_ms: Millis,
-    phase: Phase,
-    /// The node's machine. For a new node, this is one of the machines that MAAS could allocate.
-    machine: Machine,
-}
+use super::{IsCancelled, Pace, too_many_steps, unapproved};
 
 struct Pool {
     spec: PoolSpec,
     is_control_plane: bool,
+    /// The manifests for Cluster API pass `max_parallel` on. Palette has no such setting.
+    uses_max_parallel: bool,
     /// The target revision. `None` if no revision is approved.
     revision: Option<String>,
-    nodes: Vec<Member>,
+    nodes: Members,
+    /// The free machines before this index do not fit the pool, or are taken.
+    next_free: usize,
     /// Number of nodes at the start.
     had: u32,
     /// Number of nodes created so far.
@@ -86,8 +59,8 @@ struct Times {
 
 /// The machines that no node uses.
 struct Machines {
-    /// Free machines, smallest first.
-    free: Vec<Machine>,
+    /// Free machines in allocation order. `None` once a machine is taken.
+    free: Vec<Option<Machine>>,
     /// Machines that MAAS is releasing, each with the time at which it becomes free.
     returning: Vec<(Millis, Machine)>,
     timings: Timings,
@@ -111,7 +84,7 @@ impl Machines {
         let back = self
             .returning
             .extract_if(.., |(due_ms, _)| *due_ms <= now_ms);
-        self.free.extend(back.map(|(_, machine)| machine));
+        self.free.extend(back.map(|(_, machine)| Some(machine)));
     }
 }
 
@@ -128,12 +101,15 @@ impl Pool {
     fn new(w: &World, cluster: &ClusterSpec, spec: PoolSpec, times: Times) -> Self {
         let revision = target(cluster, &spec).map(|target| target.revision.to_owned());
         let is_own = |n: &&Node| n.cluster == cluster.id && n.pool == spec.id;
-        let nodes = w.observed.nodes.iter().filter(is_own);
-        let nodes = nodes.map(|n| member(w, &spec, revision.as_ref(), n, times));
-        let nodes: Vec<Member> = nodes.collect();
+        let mut nodes = Members::default();
+        for node in w.observed.nodes.iter().filter(is_own) {
+            nodes.push(member(w, &spec, revision.as_ref(), node, times));
+        }
         let control_plane = cluster.control_plane.as_ref();
         Self {
-            had: to_u32(nodes.len()),
+            had: nodes.count(|_| true),
+            next_free: 0,
+            uses_max_parallel: cluster.managed_by == ManagedBy::ClusterApi,
             is_control_plane: control_plane.is_some_and(|cp| cp.id == spec.id),
             nodes,
             revision,
@@ -144,7 +120,15 @@ impl Pool {
     }
 
     fn count(&self, is_meant: impl Fn(&Member) -> bool) -> u32 {
-        to_u32(self.nodes.iter().filter(|node| is_meant(node)).count())
+        self.nodes.count(is_meant)
+    }
+
+    fn take_machine(&mut self, free: &mut [Option<Machine>]) -> Option<Machine> {
+        let mut candidates = free.iter_mut().skip(self.next_free);
+        candidates.find_map(|machine| {
+            self.next_free += 1;
+            machine.take_if(|it| it.fits(&self.spec))
+        })
     }
 
     /// Returns whether the pool is at its size, and no node is outdated or in transition.
@@ -168,11 +152,16 @@ impl Pool {
         }
         let fullness = |node: &Member| match self.spec.azs.as_slice() {
             [] => 0,
-            _ => self.count(|other| other.machine.zone == node.machine.zone),
+            _ => self
+                .nodes
+                .iter()
+                .filter(|(_, other)| other.machine.zone == node.machine.zone)
+                .count(),
         };
-        let candidates = self.nodes.iter().enumerate();
+        let candidates = self.nodes.iter();
         let candidates = candidates.filter(|(_, node)| node.is_old || old == 0);
-        let first = candidates.min_by_key(|(_, node)| (Reverse(fullness(node)), node.created_ms));
+        let first =
+            candidates.min_by_key(|(at, node)| (Reverse(fullness(node)), node.created_ms, *at));
         (0, first.map(|(at, _)| at).into_iter().collect())
     }
 
@@ -193,9 +182,9 @@ impl Pool {
         let new = self.machines(|node| !is_outdated(node), self.waiting);
         let old = self.machines(is_outdated, 0);
         let (max_surge, max_unavailable) = match self.spec.strategy {
-            Strategy::ExpandFirst => (1, 0),
-            Strategy::ContractFirst => (0, 1),
-            Strategy::Custom { .. } => self.spec.surge_and_unavailable(),
+            Strategy::ExpandFirst if !self.uses_max_parallel => (1, 0),
+            Strategy::ContractFirst if !self.uses_max_parallel => (0, 1),
+            _ => self.spec.surge_and_unavailable(),
         };
         let targets = rolling_update(&MachineDeployment {
             size: self.spec.size,
@@ -209,14 +198,9 @@ impl Pool {
         let outdated = old.wanted.saturating_sub(targets.old.iter().sum());
         let first = |count: u32, is_old: bool| {
             let is_meant = |node: &Member| is_outdated(node) == is_old && !node.phase.is_leaving();
-            let nodes = self.nodes.iter().enumerate();
-            let nodes = nodes.filter(|(_, node)| is_meant(node));
-            let mut nodes: Vec<(bool, usize)> = nodes
-                .map(|(at, node)| (node.phase == Phase::Ready, at))
-                .collect();
-            nodes.sort_unstable();
-            nodes.truncate(to_usize(count));
-            nodes.into_iter().map(|(_, at)| at)
+            self.nodes
+                .first_to_remove(to_usize(count), is_meant)
+                .into_iter()
         };
         if !may_change {
             return (0, first(surplus, false).collect());
@@ -242,8 +226,11 @@ fn member(
         Some(made_from) => revision.is_some_and(|revision| revision != made_from),
         None => updating_ms.is_some_and(|at| node.created_ms < at),
     };
-    let mut machines = w.observed.machines.iter();
-    let machine = machines.find(|m| node.system_id.as_ref() == Some(&m.system_id));
+    let index = node
+        .system_id
+        .as_ref()
+        .and_then(|id| w.observed.machine_at(id));
+    let machine = index.map(|index| &w.observed.machines[index]);
     Member {
         id: node.id.clone(),
         is_old: is_old && !pool.skip_update,
@@ -326,12 +313,18 @@ impl Cluster {
         let mut actions = Vec::new();
         let pools = self.pools.iter_mut();
         for pool in pools.filter(|pool| pool.is_control_plane != has_workers) {
-            for node in &mut pool.nodes {
-                if !matches!(node.phase, Phase::Releasing(_)) {
-                    node.phase = Phase::Releasing(released_ms);
-                    machines.take_back(released_ms, node.machine.clone());
-                    actions.push(release(&self.spec.id, &pool.spec, node));
-                }
+            let held = pool
+                .nodes
+                .iter()
+                .filter(|(_, node)| !matches!(node.phase, Phase::Releasing(_)));
+            for number in BTreeSet::from_iter(held.map(|(number, _)| number)) {
+                let Some(mut node) = pool.nodes.remove(number) else {
+                    continue;
+                };
+                node.phase = Phase::Releasing(released_ms);
+                machines.take_back(released_ms, node.machine.clone());
+                actions.push(release(&self.spec.id, &pool.spec, &node));
+                pool.nodes.insert(number, node);
             }
         }
         actions
@@ -357,7 +350,12 @@ impl Cluster {
     }
 
     /// Returns the actions that the controllers take now.
-    fn reconcile(&mut self, now_ms: Millis, times: Times, free: &mut Vec<Machine>) -> Vec<Action> {
+    fn reconcile(
+        &mut self,
+        now_ms: Millis,
+        times: Times,
+        free: &mut [Option<Machine>],
+    ) -> Vec<Action> {
         let mut control_plane = self.pools.iter().filter(|pool| pool.is_control_plane);
         // New workers need an API server. After provisioning, they also wait until the control plane is up to date.
         let may_change = if self.is_complete {
@@ -379,13 +377,16 @@ impl Cluster {
                 pool.workers(may_change, has_turn)
             };
             for index in leaving {
-                let node = &mut pool.nodes[index];
+                let Some(mut node) = pool.nodes.remove(index) else {
+                    continue;
+                };
                 let deadline_ms = now_ms.saturating_add(times.drain_ms);
                 node.phase = Phase::Draining(deadline_ms);
                 if !pool.is_control_plane && !node.is_old && pool.spec.size > 0 {
                     node.id.clear();
                 }
                 let id = node.id.clone();
+                pool.nodes.insert(index, node);
                 let drain = Verb::Drain {
                     node: id.clone(),
                     deadline_ms,
@@ -394,11 +395,10 @@ impl Cluster {
             }
             pool.waiting = missing;
             for _ in 0..missing {
-                let Some(found) = free.iter().position(|m| m.fits(&pool.spec)) else {
+                let Some(machine) = pool.take_machine(free) else {
                     break;
                 };
                 (pool.waiting, pool.created) = (pool.waiting - 1, pool.created + 1);
-                let machine = free.remove(found);
                 let id = format!("new-{}", pool.created);
                 let mut system_id = String::new();
                 if names_machines {
@@ -437,23 +437,27 @@ impl Cluster {
     fn pass(&mut self, now_ms: Millis, times: Times, machines: &mut Machines) -> Vec<Action> {
         let mut actions = Vec::new();
         for pool in &mut self.pools {
-            for node in &mut pool.nodes {
+            let is_due =
+                |node: &Member| node.phase.until_ms().is_some_and(|due_ms| due_ms <= now_ms);
+            let due = pool.nodes.unready().filter(|(_, node)| is_due(node));
+            for number in Vec::from_iter(due.map(|(number, _)| number)) {
+                let Some(mut node) = pool.nodes.remove(number) else {
+                    continue;
+                };
                 match node.phase {
-                    Phase::Creating(due_ms) if due_ms <= now_ms => {
-                        (node.phase, self.has_api) = (Phase::Ready, true);
-                    }
-                    Phase::Draining(due_ms) if due_ms <= now_ms => {
+                    Phase::Creating(_) => (node.phase, self.has_api) = (Phase::Ready, true),
+                    Phase::Draining(_) => {
                         let released_ms = now_ms.saturating_add(times.release_ms);
                         node.phase = Phase::Releasing(released_ms);
                         machines.take_back(released_ms, node.machine.clone());
-                        actions.push(release(&self.spec.id, &pool.spec, node));
+                        actions.push(release(&self.spec.id, &pool.spec, &node));
                     }
                     _ => {}
                 }
+                if !is_due(&node) {
+                    pool.nodes.insert(number, node);
+                }
             }
-            let is_gone =
-                |node: &Member| matches!(node.phase, Phase::Releasing(due_ms) if due_ms <= now_ms);
-            pool.nodes.retain(|node| !is_gone(node));
         }
         self.is_complete |= !self.is_terminating() && self.is_done();
         actions
@@ -533,7 +537,7 @@ impl Cluster {
         let pools = self.pools.iter().filter(|pool| !pool.is_settled());
         let blocked = pools.filter_map(|pool| {
             let name = &pool.spec.id;
-            let mut nodes = pool.nodes.iter();
+            let mut nodes = pool.nodes.unready().map(|(_, node)| node);
             let mut args = facts! {"pool": name.as_str()};
             let (code, message, hint) = if pool.waiting > 0 {
                 let message = shortage_message("pool", name, format!("{} more", pool.waiting), 0);
@@ -636,7 +640,7 @@ impl Rollout {
         Self {
             clusters: specs.map(|spec| Cluster::new(world, spec, times)).collect(),
             machines: Machines {
-                free,
+                free: free.into_iter().map(Some).collect(),
                 returning: Vec::new(),
                 timings: t.clone(),
                 pace,
@@ -662,7 +666,7 @@ impl Rollout {
     }
 
     /// Runs the model to its end, and returns the plan.
-    pub(super) fn run(mut self, max_steps: u32) -> Plan {
+    pub(super) fn run(mut self, max_steps: u32, is_cancelled: IsCancelled<'_>) -> Plan {
         let start = self.world.clone();
         let start_ms = start.now_ms;
         let mut figures = Figures::new(&self.world, Planner::ClusterApi);
@@ -670,7 +674,7 @@ impl Rollout {
             planner: Planner::ClusterApi,
             ..Plan::default()
         };
-        loop {
+        while !is_cancelled() {
             let (now_ms, times) = (self.world.now_ms, self.times);
             let mut actions = Vec::new();
             self.machines.pass(now_ms);
@@ -701,8 +705,8 @@ impl Rollout {
                 continue;
             }
             let pools = self.clusters.iter().flat_map(|cluster| &cluster.pools);
-            let nodes = pools.flat_map(|pool| &pool.nodes);
-            let nodes = nodes.filter_map(|node| node.phase.until_ms());
+            let nodes = pools.flat_map(|pool| pool.nodes.unready());
+            let nodes = nodes.filter_map(|(_, node)| node.phase.until_ms());
             let awaits = self.clusters.iter().any(Cluster::awaits_machines);
             let machines = self.machines.returning.iter().filter(|_| awaits);
             let Some(next_ms) = nodes.chain(machines.map(|(due_ms, _)| *due_ms)).min() else {

@@ -1,0 +1,307 @@
+//! Common questions as single calls. Each builds a world and passes it to `preview`, `admit` or `validate`.
+pub(crate) mod eligibility;
+pub(crate) mod source;
+pub(crate) mod world;
+
+use self::source::{WorldSource, rejected_edits, specs_of_change};
+use self::world::world_before_change;
+use crate::model::counted;
+use crate::prelude::*;
+use crate::validate::first_error;
+use crate::{
+    ClusterSpec, Code, Finding, IsCancelled, Limits, MachineStatus, ManagedBy, Plan, PoolRole,
+    PoolSpec, Refusal, Strategy, World, preview_update,
+};
+
+/// Describes the pool for [`plan_rollout`] and [`plan_resize`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct RolloutOptions {
+    /// The pool's role. Default: worker.
+    pub role: PoolRole,
+    /// The rolling update strategy. Default: Expand First.
+    pub strategy: Strategy,
+    /// The number of free machines. Default: as many as the change needs.
+    pub spare_machines: Option<u32>,
+    /// The maximum number of nodes that are replaced or removed at once. Default: 1, or what a custom strategy allows.
+    pub max_parallel: Option<u32>,
+    /// The availability zones across which the nodes and the spare machines are spread. Default: one zone.
+    pub zones: Vec<String>,
+    /// The back end whose rules apply. Default: the engine, which manages machine pools.
+    pub backend: ManagedBy,
+}
+
+impl Default for RolloutOptions {
+    fn default() -> Self {
+        Self::new()
+    }
+}
+
+impl RolloutOptions {
+    /// Returns the default options.
+    #[must_use]
+    pub const fn new() -> Self {
+        Self {
+            role: PoolRole::Worker,
+            strategy: Strategy::ExpandFirst,
+            spare_machines: None,
+            max_parallel: None,
+            zones: Vec::new(),
+            backend: ManagedBy::Engine,
+        }
+    }
+
+    /// Sets the pool's role.
+    #[must_use]
+    pub fn role(self, role: PoolRole) -> Self {
+        Self { role, ..self }
+    }
+
+    /// Sets the rolling update strategy.
+    #[must_use]
+    pub fn strategy(self, strategy: Strategy) -> Self {
+        Self { strategy, ..self }
+    }
+
+    /// Sets the number of free machines.
+    #[must_use]
+    pub fn spare_machines(self, count: u32) -> Self {
+        Self {
+            spare_machines: Some(count),
+            ..self
+        }
+    }
+
+    /// Sets the maximum number of nodes that are replaced or removed at once.
+    #[must_use]
+    pub fn max_parallel(self, nodes: u32) -> Self {
+        Self {
+            max_parallel: Some(nodes),
+            ..self
+        }
+    }
+
+    /// Sets the availability zones.
+    #[must_use]
+    pub fn zones<S: Into<String>>(self, zones: impl IntoIterator<Item = S>) -> Self {
+        Self {
+            zones: zones.into_iter().map(Into::into).collect(),
+            ..self
+        }
+    }
+
+    /// Sets the back end whose rules apply.
+    #[must_use]
+    pub fn backend(self, backend: ManagedBy) -> Self {
+        Self { backend, ..self }
+    }
+
+    /// Returns a cluster with only this pool.
+    fn to_spec(&self, size: u32, revision: &str) -> ClusterSpec {
+        let name = match self.role {
+            PoolRole::ControlPlane => "control-plane",
+            PoolRole::Worker => "workers",
+        };
+        let pool = PoolSpec::new(name, self.role, size)
+            .revision(revision)
+            .strategy(self.strategy)
+            .azs(&self.zones);
+        let (surge, unavailable) = pool.surge_and_unavailable();
+        let pool = pool.max_parallel(self.max_parallel.unwrap_or(surge.max(unavailable)));
+        let cluster = ClusterSpec {
+            managed_by: self.backend,
+            ..ClusterSpec::new("example")
+        };
+        match self.role {
+            PoolRole::ControlPlane => cluster.control_plane(pool),
+            PoolRole::Worker => cluster.worker(pool),
+        }
+    }
+
+    /// Like [`to_spec`](Self::to_spec), but rejects an invalid pool. `size_argument` names the size in errors.
+    fn to_valid_spec(
+        &self,
+        size: u32,
+        size_argument: &'static str,
+        revision: &str,
+    ) -> Result<ClusterSpec, Refusal> {
+        let spec = self.to_spec(size, revision);
+        reject_invalid_spec(&spec, |path| {
+            let arguments = [
+                ("strategy", "strategy"),
+                ("max_parallel", "max_parallel"),
+                ("azs", "zones"),
+            ];
+            let found = arguments
+                .into_iter()
+                .find(|(field, _)| path.split('/').any(|it| it == *field));
+            found.map_or(size_argument, |(_, argument)| argument)
+        })?;
+        Ok(spec)
+    }
+}
+
+/// Plans a rolling update that replaces every node of a healthy pool of `size` nodes.
+///
+/// ```
+/// # mod palette_maas { pub use lifecycle_core as lifecycle; }
+/// use palette_maas::lifecycle::{RolloutOptions, plan_rollout};
+///
+/// assert_eq!(plan_rollout(5, &RolloutOptions::new())?.total_peak_machines, 6);
+/// // Expand First needs a spare machine.
+/// assert!(!plan_rollout(5, &RolloutOptions::new().spare_machines(0))?.feasible);
+/// # Ok::<(), palette_maas::lifecycle::Refusal>(())
+/// ```
+///
+/// # Errors
+/// Fails if no such pool can exist. The error names the argument.
+pub fn plan_rollout(size: u32, options: &RolloutOptions) -> Result<Plan, Refusal> {
+    Ok(Scenario::rollout(size, options)?.plan(&|| false))
+}
+
+/// Plans the scaling of a healthy pool from `size` nodes to `to` nodes.
+///
+/// # Errors
+/// Fails if the pool cannot have one of these sizes. The error names the argument.
+pub fn plan_resize(size: u32, to: u32, options: &RolloutOptions) -> Result<Plan, Refusal> {
+    Ok(Scenario::resize(size, to, options)?.plan(&|| false))
+}
+
+/// Plans the change between two versions of a cluster document or machine pools document, without any server.
+///
+/// The plan assumes that `before` is applied and healthy, and lists its assumptions in `notes`. If `spare_machines` is
+/// `None`, there are as many free machines as the change needs.
+///
+/// # Errors
+/// Fails if a document is invalid, or if the two differ in kind or name. The error names the argument.
+pub fn plan_change(
+    before: impl Into<WorldSource>,
+    after: impl Into<WorldSource>,
+    spare_machines: impl Into<Option<u32>>,
+) -> Result<Plan, Refusal> {
+    Ok(Scenario::change(&before.into(), &after.into(), spare_machines.into())?.plan(&|| false))
+}
+
+/// A running cluster and its target. The bindings use it to plan in a way that they can cancel.
+#[doc(hidden)]
+#[derive(Clone, Debug)]
+pub struct Scenario {
+    pub world: World,
+    target: ClusterSpec,
+    notes: Vec<String>,
+    blockers: Vec<Finding>,
+}
+
+impl Scenario {
+    pub fn rollout(size: u32, options: &RolloutOptions) -> Result<Self, Refusal> {
+        let current = options.to_valid_spec(size, "size", "r1")?;
+        Self::new(
+            &current,
+            options.to_spec(size, "r2"),
+            options.spare_machines,
+        )
+    }
+
+    pub fn resize(size: u32, to: u32, options: &RolloutOptions) -> Result<Self, Refusal> {
+        let current = options.to_valid_spec(size, "size", "r1")?;
+        Self::new(
+            &current,
+            options.to_valid_spec(to, "to", "r1")?,
+            options.spare_machines,
+        )
+    }
+
+    pub fn change(
+        before: &WorldSource,
+        after: &WorldSource,
+        spare_machines: Option<u32>,
+    ) -> Result<Self, Refusal> {
+        let (current, target, notes) = specs_of_change(before, after)?;
+        reject_invalid_spec(&current, |_| "before")?;
+        reject_invalid_spec(&target, |_| "after")?;
+        let mut scenario = Self::new(&current, target, spare_machines)?;
+        scenario.world.policy = after.policy();
+        let assumptions = [
+            "Assumes that the old document is fully applied, and that its machines are healthy.",
+            "Assumes that every machine has the required hardware and tags. Machine and node names are placeholders.",
+        ];
+        scenario.notes.splice(0..0, assumptions.map(str::to_owned));
+        scenario.notes.extend(notes);
+        scenario.blockers = rejected_edits(before, after);
+        Ok(scenario)
+    }
+
+    fn new(
+        current: &ClusterSpec,
+        target: ClusterSpec,
+        spare_machines: Option<u32>,
+    ) -> Result<Self, Refusal> {
+        check_count("spare_machines", spare_machines.unwrap_or(0))?;
+        let world = world_before_change(current, &target, spare_machines);
+        let free = world
+            .observed
+            .machines
+            .iter()
+            .filter(|it| it.status == MachineStatus::Ready);
+        let spares = counted(free.count(), "spare machine", "spare machines");
+        let mut notes = vec![format!("Assumes {spares} and typical step durations.")];
+        let is_ignored = |pool: &PoolSpec| {
+            pool.max_parallel > 1 && !matches!(pool.strategy, Strategy::Custom { .. })
+        };
+        if target.managed_by == ManagedBy::Palette && target.pools().any(is_ignored) {
+            notes.push("Palette ignores `max_parallel`. To replace several nodes at once, use a custom strategy.".to_owned());
+        }
+        Ok(Self {
+            world,
+            target,
+            notes,
+            blockers: Vec::new(),
+        })
+    }
+
+    #[must_use]
+    pub fn plan(&self, is_cancelled: IsCancelled<'_>) -> Plan {
+        if !self.blockers.is_empty() {
+            return Plan {
+                blockers: self.blockers.clone(),
+                ..Plan::default()
+            };
+        }
+        let mut plan = preview_update(&self.world, self.target.clone(), is_cancelled);
+        plan.notes.extend_from_slice(&self.notes);
+        plan
+    }
+}
+
+/// Returns the error for a bad argument. `problem` continues a sentence that starts with the argument's name.
+fn invalid_argument(argument: &str, problem: &str, hint: &str) -> Refusal {
+    Refusal::new(Code::Invalid, format!("`{argument}` {problem}"))
+        .hint(hint)
+        .arg("argument", argument)
+}
+
+/// Rejects a number of machines before any memory is allocated for them.
+fn check_count(argument: &str, count: u32) -> Result<(), Refusal> {
+    // A change can need as many spare machines as it has nodes.
+    let limit = Limits::default().machines / 2;
+    if count <= limit {
+        return Ok(());
+    }
+    let problem = format!("asks for {count} machines, and the limit is {limit}");
+    Err(invalid_argument(argument, &problem, "use a smaller number"))
+}
+
+/// Rejects an invalid spec. `argument_at` returns the argument that a path in the spec comes from.
+fn reject_invalid_spec(
+    spec: &ClusterSpec,
+    argument_at: impl Fn(&str) -> &'static str,
+) -> Result<(), Refusal> {
+    if let Some(error) = first_error(spec, false) {
+        let problem = format!("is invalid: {}", error.message);
+        return Err(Refusal {
+            code: error.code,
+            ..invalid_argument(argument_at(&error.path), &problem, &error.hint)
+        });
+    }
+    check_count(argument_at(""), crate::fleet::assembly::nodes_wanted(spec))
+}

@@ -1,0 +1,174 @@
+//! Plans the change between two documents without any server.
+
+use std::collections::BTreeMap;
+
+use call_definitions::data;
+use lifecycle_core::{IsCancelled, ManagedBy, Plan, Scenario, WorldSource};
+use sdk_transport::Error;
+use serde_json::{Value, json};
+
+use super::document::{AnyDocument, Described};
+use crate::Problem;
+use crate::plan::diff::{FieldDiff, diff_fields};
+use crate::plan::render::{
+    LineKind, PlanView, PoolTurnover, describe_actions, display_as_plan, timed_steps,
+};
+use crate::plan::run_cancellable;
+use crate::problem::{bad_argument_to_error, plan_blocking_problems};
+
+/// The result of `palette-maas plan --from`.
+#[doc(hidden)]
+#[data]
+pub struct OfflinePreview {
+    pub name: String,
+    pub managed_by: ManagedBy,
+    pub feasible: bool,
+    /// The changed fields, each with a description of the change.
+    pub changes: BTreeMap<String, String>,
+    pub blockers: Vec<Problem>,
+    pub plan: Plan,
+}
+
+pub(crate) fn to_world_source(document: &AnyDocument) -> Result<WorldSource, Error> {
+    match &document.described {
+        Described::Cluster(cluster) => Ok((&**cluster).into()),
+        Described::Pools(_) => Ok((&document.pools()?.with_inline_user_data()?).into()),
+        Described::Gateway(_) => {
+            let message = format!(
+                "cannot plan gateway \"{}\" without a server",
+                document.name()
+            );
+            Err(Error::invalid_input(message)
+                .with_hint("pass a cluster document or a machine pools document"))
+        }
+    }
+}
+
+impl OfflinePreview {
+    /// Plans on another thread, which stops when the future is dropped.
+    ///
+    /// # Errors
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) unless both are versions of one document.
+    pub async fn compute(
+        before: AnyDocument,
+        after: AnyDocument,
+        spare_machines: Option<u32>,
+    ) -> Result<Self, Error> {
+        run_cancellable(move |is_cancelled| {
+            Self::new(&before, &after, spare_machines, is_cancelled)
+        })
+        .await?
+    }
+
+    fn new(
+        before: &AnyDocument,
+        after: &AnyDocument,
+        spare_machines: Option<u32>,
+        is_cancelled: IsCancelled<'_>,
+    ) -> Result<Self, Error> {
+        let (old, new) = (to_world_source(before)?, to_world_source(after)?);
+        let plan = Scenario::change(&old, &new, spare_machines)
+            .map_err(bad_argument_to_error)?
+            .plan(is_cancelled);
+        let diffs = diff_fields(&comparable_fields(&old), &comparable_fields(&new));
+        let blockers = plan_blocking_problems(&plan).into_iter();
+        Ok(Self {
+            name: after.name().to_owned(),
+            managed_by: after.managed_by(),
+            feasible: plan.feasible,
+            changes: diffs
+                .iter()
+                .filter_map(|diff| describe_field(diff, &diffs))
+                .collect(),
+            blockers: blockers
+                .map(|it| it.with_position(&after.positions))
+                .collect(),
+            plan,
+        })
+    }
+
+    #[must_use]
+    pub fn has_work(&self) -> bool {
+        !self.changes.is_empty() || !self.plan.steps.is_empty()
+    }
+
+    #[must_use]
+    pub fn view(&self, shows_all: bool) -> PlanView {
+        let mut view = PlanView::new(&self.name, None, shows_all);
+        let is_pools = self.managed_by == ManagedBy::Engine;
+        if is_pools {
+            view.kind = "Machine pools";
+        }
+        view.endpoints.push("offline".to_owned());
+        for (field, change) in &self.changes {
+            view.add_row(LineKind::Update, field.clone(), change.clone());
+        }
+        if self.feasible {
+            view.add_turnover(
+                &PoolTurnover::of_plan(&self.plan),
+                &self.plan,
+                if is_pools { "machine" } else { "node" },
+            );
+        }
+        if !self.has_work() {
+            "no changes".clone_into(&mut view.summary);
+        }
+        view.is_serial &= self.managed_by != ManagedBy::Palette;
+        view.notes.clone_from(&self.plan.notes);
+        view.steps = timed_steps(&self.plan, &describe_actions(&self.plan, &BTreeMap::new()));
+        view.with_problems(&self.blockers, &[], &self.plan)
+    }
+}
+
+display_as_plan!(OfflinePreview);
+
+/// Returns a document's fields with pools and profiles keyed by name, so that their order is not a difference.
+fn comparable_fields(source: &WorldSource) -> Value {
+    let mut fields = match source {
+        WorldSource::Cluster(document) => json!(document),
+        WorldSource::Pools(document) => json!(document),
+        _ => Value::Null,
+    };
+    for key in ["pools", "workers", "addon_profiles"] {
+        if let Some(Value::Array(items)) = fields.get(key) {
+            let named = items
+                .iter()
+                .filter_map(|it| Some((it["name"].as_str()?.to_owned(), it.clone())));
+            fields[key] = Value::Object(named.collect());
+        }
+    }
+    fields
+}
+
+/// Describes a changed field. An entry that is added or removed is described once, by its name.
+fn describe_field(diff: &FieldDiff, all: &[FieldDiff]) -> Option<(String, String)> {
+    let is_added_or_removed = |it: &&FieldDiff| it.current.is_null() || it.desired.is_null();
+    let entries = all
+        .iter()
+        .filter(is_added_or_removed)
+        .filter_map(|it| it.path.strip_suffix("name"));
+    let mut entries = entries.filter(|it| it.ends_with('/') && it.matches('/').count() == 3);
+    if let Some(entry) =
+        entries.find(|entry| diff.path.starts_with(entry) && !entry.starts_with("/control_plane"))
+    {
+        let change = if diff.current.is_null() {
+            "added"
+        } else {
+            "removed"
+        };
+        return (diff.path[entry.len()..] == *"name")
+            .then(|| (entry.trim_matches('/').to_owned(), change.to_owned()));
+    }
+    let may_be_secret = diff
+        .path
+        .split('/')
+        .any(|it| ["user_data", "values", "variables", "addons"].contains(&it));
+    Some((
+        diff.name(),
+        if may_be_secret {
+            "changed".to_owned()
+        } else {
+            diff.describe_change()
+        },
+    ))
+}

@@ -1,0 +1,77 @@
+//! Methods that several drivers have, defined once so that they have the same names as in Python and Node.js.
+
+/// Defines the setters of a driver that has `context.watch`.
+macro_rules! polling_setters {
+    () => {
+        /// Sets the time between two polls. Default: 20 seconds.
+        #[must_use]
+        pub fn interval(mut self, interval: std::time::Duration) -> Self {
+            self.context.watch = self.context.watch.interval(interval);
+            self
+        }
+
+        /// Sets the maximum duration of an operation. Default: 24 hours, or twice the planned duration if that is longer.
+        #[must_use]
+        pub fn timeout(mut self, timeout: std::time::Duration) -> Self {
+            self.context.watch = self.context.watch.timeout(timeout);
+            self
+        }
+    };
+}
+pub(crate) use polling_setters;
+
+/// Defines the operations on the nodes of a cluster, for a driver that has `status` and `workers`. The types in the
+/// signatures must be in scope.
+macro_rules! cluster_node_methods {
+    () => {
+        /// Returns the current nodes of a cluster.
+        ///
+        /// # Errors
+        /// Errors of [`status`](Self::status).
+        pub async fn nodes(&self, cluster: &str) -> Result<Vec<NodeSeen>, Error> {
+            Ok(self.status(cluster).await?.nodes)
+        }
+
+        /// Runs a rolling restart or rolling hardware tests on a cluster's workers. To set hooks, use
+        /// [`workers`](Self::workers).
+        ///
+        /// # Errors
+        /// Errors of [`ServiceTargets::service`].
+        pub fn service(&self, cluster: &str, options: &ServiceOptions) -> Operation<ServicedPools> {
+            self.workers(cluster).service(options)
+        }
+
+        /// Returns the plan that [`service`](Self::service) would run. Changes nothing.
+        ///
+        /// # Errors
+        /// Errors of [`ServiceTargets::preview_service`].
+        pub async fn preview_service(
+            &self,
+            cluster: &str,
+            options: &ServiceOptions,
+        ) -> Result<ServicePreview, Error> {
+            self.workers(cluster).preview_service(options).await
+        }
+
+        /// Repairs a cluster's unhealthy workers.
+        ///
+        /// # Errors
+        /// Errors of [`ServiceTargets::repair`].
+        pub fn repair(&self, cluster: &str, options: &RepairOptions) -> Operation<RepairedServers> {
+            self.workers(cluster).repair(options)
+        }
+
+        /// Lists the unhealthy workers and the next step that [`repair`](Self::repair) would take. Changes nothing.
+        ///
+        /// # Errors
+        /// Errors of [`ServiceTargets::preview_repair`].
+        pub async fn preview_repair(
+            &self,
+            cluster: &str,
+            options: &RepairOptions,
+        ) -> Result<RepairPreview, Error> {
+            self.workers(cluster).preview_repair(options).await
+        }
+    };
+}
+pub(crate) use cluster_node_methods;

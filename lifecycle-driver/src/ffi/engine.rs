@@ -1,0 +1,129 @@
+//! The engine's short calls by name, with their arguments in one JSON object.
+
+use std::time::Duration;
+
+use lifecycle_core::{
+    ClusterSpec, ForceDeleteQuery, IsCancelled, Refusal, Role, RolloutOptions, Scenario, State,
+    WorldSource, can_delete, can_delete_gateway, can_force_delete, can_resize_gateway, check_pool,
+    running_world,
+};
+use sdk_transport::Error;
+use sdk_transport::input::{self, Quoting};
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+use serde_json::{Map, Value};
+
+use super::documents::{DocumentArg, to_json};
+use crate::any::DocumentKind;
+use crate::any::offline_preview::to_world_source;
+use crate::problem::bad_argument_to_error;
+
+/// Calls `plan_rollout`, `can_delete` or another of the engine's short calls, and returns its result as JSON.
+///
+/// # Errors
+/// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) names the argument that is missing or invalid.
+pub fn call_engine(
+    name: &str,
+    arguments: Map<String, Value>,
+    is_cancelled: IsCancelled<'_>,
+) -> Result<String, Error> {
+    let args = Arguments(arguments);
+    let plan =
+        |scenario: Result<Scenario, Refusal>| respond(scenario.map(|it| it.plan(is_cancelled)));
+    match name {
+        "plan_rollout" => plan(Scenario::rollout(
+            args.required("size")?,
+            &args.rollout_options()?,
+        )),
+        "plan_resize" => plan(Scenario::resize(
+            args.required("size")?,
+            args.required("to")?,
+            &args.rollout_options()?,
+        )),
+        "plan_change" => plan(Scenario::change(
+            &args.document("before")?,
+            &args.document("after")?,
+            args.optional("spare_machines")?,
+        )),
+        "running_world" => {
+            let spare_machines = args.optional("spare_machines")?.unwrap_or(0);
+            respond(
+                running_world(args.document("document")?)
+                    .spare_machines(spare_machines)
+                    .build(),
+            )
+        }
+        "can_delete" => respond(can_delete(args.required("state")?)),
+        "can_force_delete" => {
+            let query =
+                ForceDeleteQuery::new(Duration::from_millis(args.required("deleting_for_ms")?))
+                    .state(args.optional("state")?.unwrap_or(State::Deleting))
+                    .role(args.optional("role")?.unwrap_or(Role::ProjectAdmin));
+            respond(can_force_delete(query))
+        }
+        "can_delete_gateway" => respond(can_delete_gateway(args.required("clusters")?)),
+        "can_resize_gateway" => respond(can_resize_gateway(
+            args.required("size")?,
+            args.required("to")?,
+        )),
+        "check_pool" => respond(check_pool(
+            args.required("role")?,
+            args.required("size")?,
+            args.optional("strategy")?.unwrap_or_default(),
+        )),
+        _ => Err(Error::invalid_input(format!("unknown function {name}"))),
+    }
+}
+
+fn respond<T: Serialize>(result: Result<T, Refusal>) -> Result<String, Error> {
+    to_json(&result.map_err(bad_argument_to_error)?)
+}
+
+/// Named arguments, in `snake_case` or `camelCase`. Errors use the caller's spelling.
+struct Arguments(Map<String, Value>);
+
+impl Arguments {
+    fn optional<T: DeserializeOwned>(&self, name: &str) -> Result<Option<T>, Error> {
+        let letters = |name: &str| name.replace('_', "").to_lowercase();
+        let Some((key, value)) = self.0.iter().find(|(key, _)| letters(key) == letters(name))
+        else {
+            return Ok(None);
+        };
+        // Palette capitalizes the states that `status` returns.
+        let text = if name == "state" {
+            value.to_string().to_lowercase()
+        } else {
+            value.to_string()
+        };
+        input::from_json(key, &text, Quoting::Plain)
+    }
+
+    fn required<T: DeserializeOwned>(&self, name: &str) -> Result<T, Error> {
+        self.optional(name)?
+            .ok_or_else(|| Error::invalid_input(format!("`{name}` is required")))
+    }
+
+    fn rollout_options(&self) -> Result<RolloutOptions, Error> {
+        let mut options = RolloutOptions::new();
+        options.role = self.optional("role")?.unwrap_or(options.role);
+        options.strategy = self.optional("strategy")?.unwrap_or_default();
+        options.spare_machines = self.optional("spare_machines")?;
+        options.max_parallel = self.optional("max_parallel")?;
+        options.zones = self.optional("zones")?.unwrap_or_default();
+        options.backend = self.optional("backend")?.unwrap_or_default();
+        Ok(options)
+    }
+
+    fn document(&self, name: &str) -> Result<WorldSource, Error> {
+        let mut document: DocumentArg = self.required(name)?;
+        // Only a spec has an `id`.
+        if document.fields.get("id").is_some() {
+            let spec: ClusterSpec =
+                input::from_json(name, &document.fields.to_string(), Quoting::Plain)?;
+            return Ok((&spec).into());
+        }
+        document.file.get_or_insert_with(|| name.to_owned());
+        let kind = DocumentKind::detect_from_keys(|key| document.fields.get(key).is_some());
+        to_world_source(&document.parse_as_kind(kind)?)
+    }
+}

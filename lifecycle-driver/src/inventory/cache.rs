@@ -1,0 +1,148 @@
+//! Keeps machine lists current from the MAAS event log. A region spends about 25 ms on each machine that it lists, and
+//! 10 ms on a page of events.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use maas_client::{Client, EventFilter, Machine, MachineFilter};
+use sdk_transport::Error;
+use tokio::sync::Mutex;
+
+/// Maximum number of filter values in one request, whose request line is limited to 8 KiB.
+pub(crate) const MAX_FILTER_VALUES: usize = 100;
+const EVENT_PAGE_SIZE: u16 = 1000;
+
+/// A position in the MAAS event log.
+#[derive(Debug, Default)]
+pub(crate) struct EventCursor {
+    last_id: Option<i64>,
+    is_behind: bool,
+}
+
+impl EventCursor {
+    pub(crate) const fn is_started(&self) -> bool {
+        self.last_id.is_some()
+    }
+
+    /// Whether the last poll may have missed events, because it was the first, failed, or filled its page.
+    pub(crate) const fn is_behind(&self) -> bool {
+        self.is_behind
+    }
+
+    /// Returns the system IDs in the events since the last poll.
+    pub(crate) async fn poll(&mut self, maas: &Client) -> Result<BTreeSet<String>, Error> {
+        let filter = EventFilter::new().level("DEBUG");
+        let filter = match self.last_id {
+            Some(last_id) => filter.after(last_id).limit(EVENT_PAGE_SIZE.into()),
+            None => filter.limit(1),
+        };
+        self.is_behind = true;
+        let events = maas.events().query(&filter).await?.events;
+        self.is_behind = !self.is_started() || events.len() >= EVENT_PAGE_SIZE.into();
+        self.last_id = events
+            .iter()
+            .map(|event| event.id)
+            .max()
+            .max(self.last_id)
+            .or(Some(0));
+        Ok(events
+            .into_iter()
+            .map(|event| event.node)
+            .filter(|id| !id.is_empty())
+            .collect())
+    }
+}
+
+/// Splits a filter into the requests for these system IDs. Without IDs, returns the filter itself.
+pub(crate) fn restrict_filter(
+    filter: MachineFilter,
+    only: Option<&BTreeSet<String>>,
+) -> Vec<MachineFilter> {
+    let Some(ids) = only else {
+        return vec![filter];
+    };
+    let ids = Vec::from_iter(ids.iter().cloned());
+    ids.chunks(MAX_FILTER_VALUES)
+        .map(|ids| filter.clone().system_id(ids.to_vec()))
+        .collect()
+}
+
+/// Updates a list with the response to a request for the machines in `requested`, or for all machines.
+pub(crate) fn merge_machines(
+    list: &mut Vec<Machine>,
+    requested: Option<&BTreeSet<String>>,
+    response: Vec<Machine>,
+) {
+    let Some(requested) = requested else {
+        *list = response;
+        return;
+    };
+    // If a machine is listed twice, its first entry counts.
+    let mut fresh = BTreeMap::from_iter(
+        response
+            .into_iter()
+            .rev()
+            .map(|it| (it.system_id.clone(), it)),
+    );
+    list.retain_mut(|machine| match fresh.remove(&machine.system_id) {
+        Some(now) => {
+            *machine = now;
+            true
+        }
+        None => !requested.contains(&machine.system_id),
+    });
+    list.extend(fresh.into_values());
+}
+
+/// The machines that a cluster operation plans with. Clones share the list. The default value caches nothing.
+#[derive(Clone, Default)]
+pub(crate) struct MachineListCache(Option<Arc<Mutex<CachedList>>>);
+
+#[derive(Default)]
+struct CachedList {
+    /// The filter of `machines`. `None` if they must be listed again.
+    filter: Option<MachineFilter>,
+    machines: Vec<Machine>,
+    events: EventCursor,
+}
+
+impl std::fmt::Debug for MachineListCache {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.debug_struct("MachineListCache").finish_non_exhaustive()
+    }
+}
+
+impl MachineListCache {
+    pub(crate) fn enabled() -> Self {
+        Self(Some(Arc::default()))
+    }
+
+    /// Lists machines, and skips those that cannot be decoded. A repeated call reads only the machines with new events.
+    pub(crate) async fn list(
+        &self,
+        maas: &Client,
+        filter: MachineFilter,
+    ) -> Result<Vec<Machine>, Error> {
+        let Some(cache) = &self.0 else {
+            return Ok(maas.machines().list(&filter).await?.into_items());
+        };
+        let mut cache = cache.lock().await;
+        let is_same_list = cache.filter.take().as_ref() == Some(&filter);
+        let changed = cache.events.poll(maas).await.ok();
+        let changed = changed.filter(|_| is_same_list && !cache.events.is_behind());
+        let mut response = Vec::new();
+        for request in restrict_filter(filter.clone(), changed.as_ref()) {
+            response.extend(maas.machines().list(&request).await?.into_items());
+        }
+        merge_machines(&mut cache.machines, changed.as_ref(), response);
+        cache.filter = Some(filter);
+        Ok(cache.machines.clone())
+    }
+
+    /// Makes the next call list all machines. Some changes, such as a new tag or resource pool, have no event.
+    pub(crate) async fn invalidate(&self) {
+        if let Some(cache) = &self.0 {
+            cache.lock().await.filter = None;
+        }
+    }
+}

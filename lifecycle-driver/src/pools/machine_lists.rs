@@ -1,0 +1,332 @@
+//! The machine lists behind a snapshot, and the cache that limits how much of them a reconcile loop reads again.
+//!
+//! The lists are read sequentially, in the order in which a released machine passes through them: active members,
+//! releasing members, free machines. Concurrent requests could miss the machine in every list.
+
+use std::collections::BTreeSet;
+
+use lifecycle_core::{ClusterSpec, Millis};
+use maas_client::{Client, Machine, MachineFilter, NodeStatus};
+use sdk_transport::Error;
+
+use super::context::Context;
+use super::store::annotations::{CREATED, SIZES, agent_name, parse_owner, parse_timestamp};
+use super::store::ownership::{RELEASE_STATUSES, is_modifiable_and_staying_in_pool};
+use crate::inventory::cache::{EventCursor, merge_machines, restrict_filter};
+
+/// A machine that was marked broken and then fixed loses its agent name, but still runs its installed system.
+const FIXED_STATUSES: [NodeStatus; 1] = [NodeStatus::Deployed];
+/// Lists up to this length take MAAS less than a second, and are read whole while the pools are changing.
+const SHORT_LIST: usize = 32;
+/// The minimum time between two complete reads of a longer list.
+const MIN_RELIST_MS: Millis = 10 * 60_000;
+/// The members are read completely after this time, even if no drain is due.
+const MAX_RELIST_MS: Millis = 30 * 60_000;
+
+type Ids = BTreeSet<String>;
+
+fn ids_of(machines: &[Machine]) -> Ids {
+    machines.iter().map(|it| it.system_id.clone()).collect()
+}
+
+async fn list(
+    ctx: &Context,
+    filter: MachineFilter,
+    only: Option<&Ids>,
+) -> Result<Vec<Machine>, Error> {
+    let mut machines = Vec::new();
+    for request in restrict_filter(filter, only) {
+        machines.extend(ctx.list_machines(&request).await?);
+    }
+    Ok(machines)
+}
+
+fn is_annotated(machine: &Machine, name: &str) -> bool {
+    parse_owner(&machine.workload_annotations).is_some_and(|owner| owner.cluster == name)
+}
+
+/// The machines that claim to be members of one document's pools, and the free machines in their resource pools.
+#[derive(Clone, Default)]
+pub(super) struct MachineLists {
+    pub(super) at_ms: Millis,
+    pub(super) claimed: Vec<Machine>,
+    /// System IDs of the claimed machines that were marked fixed.
+    pub(super) fixed: Ids,
+    pub(super) free: Vec<Machine>,
+}
+
+impl MachineLists {
+    /// Reads the members and, given a spec, the free machines.
+    pub(super) async fn read(
+        ctx: &Context,
+        name: &str,
+        spec: Option<&ClusterSpec>,
+    ) -> Result<Self, Error> {
+        let mut lists = Self::read_active_members(ctx, name, None, None).await?;
+        lists.add_releasing_members(ctx, name, None).await?;
+        if let Some(filter) = spec.and_then(free_machine_filter) {
+            lists.free = list(ctx, filter, None).await?;
+        }
+        Ok(lists)
+    }
+
+    /// `fixed` restricts the search for members without an agent name, and `only` restricts the others.
+    async fn read_active_members(
+        ctx: &Context,
+        name: &str,
+        only: Option<&Ids>,
+        fixed: Option<&Ids>,
+    ) -> Result<Self, Error> {
+        let started = ctx.clock.uncorrected();
+        let mut claimed = list(
+            ctx,
+            MachineFilter::new().agent_name([agent_name(name)]),
+            only,
+        )
+        .await?;
+        // The first response reveals the skew of the local clock.
+        let at_ms = ctx.clock.put_right(started).as_millisecond();
+        // The typed filter rejects an empty string, which could be an unset variable.
+        let without_agent = MachineFilter::new()
+            .status(FIXED_STATUSES)
+            .extra("agent_name", "");
+        let mut others = list(ctx, without_agent, fixed).await?;
+        others.retain(|it| is_annotated(it, name));
+        let fixed = ids_of(&others);
+        claimed.extend(others);
+        Ok(Self {
+            at_ms,
+            claimed,
+            fixed,
+            free: Vec::new(),
+        })
+    }
+
+    async fn add_releasing_members(
+        &mut self,
+        ctx: &Context,
+        name: &str,
+        only: Option<&Ids>,
+    ) -> Result<(), Error> {
+        let releasing = list(ctx, MachineFilter::new().status(RELEASE_STATUSES), only).await?;
+        self.claimed
+            .extend(releasing.into_iter().filter(|it| is_annotated(it, name)));
+        Ok(())
+    }
+
+    /// Returns the member that stores the engine's memory. Settings for the whole document are on it too.
+    fn oldest_stable_member(&self) -> Option<&Machine> {
+        let stable = self
+            .claimed
+            .iter()
+            .filter(|it| is_modifiable_and_staying_in_pool(it));
+        stable.min_by_key(|it| {
+            (
+                parse_timestamp(&it.workload_annotations, CREATED),
+                &it.system_id,
+            )
+        })
+    }
+
+    fn stored_sizes(&self) -> Option<String> {
+        self.oldest_stable_member()?
+            .workload_annotations
+            .get(SIZES)
+            .cloned()
+    }
+}
+
+fn free_machine_filter(spec: &ClusterSpec) -> Option<MachineFilter> {
+    let pools = BTreeSet::from_iter(spec.pools().map(|pool| pool.resource_pool.clone()));
+    let ready = MachineFilter::new().status([NodeStatus::Ready]);
+    // An empty name means any resource pool.
+    Some(match pools.first()?.is_empty() {
+        true => ready,
+        false => ready.pool(Vec::from_iter(pools)),
+    })
+}
+
+/// What the pools were doing at the last tick.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) enum Activity {
+    /// The last tick failed, or there was none.
+    #[default]
+    Unknown,
+    AtRest,
+    Changing,
+    /// The pools cannot reach their desired state, for example because no machine is free.
+    Blocked,
+}
+
+/// The lists of the last tick. Of a long list, a tick reads only the machines that are changing or have a new event.
+///
+/// Tags and annotations change without an event, so [`confirm`](Self::confirm) must precede every action.
+#[derive(Default)]
+pub(super) struct MachineCache {
+    lists: MachineLists,
+    events: EventCursor,
+    /// The machines to read again.
+    changed: Ids,
+    /// The machines that the last tick took from the cache.
+    unconfirmed: Ids,
+    activity: Activity,
+    /// When the members were last read completely. `None` if they must be.
+    members_listed_ms: Option<Millis>,
+    /// The same for the free machines, with their filter.
+    free_listed: Option<(Millis, MachineFilter)>,
+}
+
+impl MachineCache {
+    /// Returns the system IDs in the new events, and remembers them for the next read.
+    pub(super) async fn poll_events(&mut self, maas: &Client) -> Result<Ids, Error> {
+        if !self.events.is_started() && self.lists.at_ms != 0 {
+            self.invalidate();
+        }
+        let changed = self.events.poll(maas).await?;
+        self.changed.extend(changed.iter().cloned());
+        Ok(changed)
+    }
+
+    /// Records the outcome of a tick. `changing` are the machines to read again at the next one.
+    pub(super) fn set_activity(
+        &mut self,
+        activity: Activity,
+        changing: impl Iterator<Item = String>,
+    ) {
+        self.activity = activity;
+        self.changed.extend(changing);
+    }
+
+    /// Makes the next read complete.
+    pub(super) fn invalidate(&mut self) {
+        (self.members_listed_ms, self.free_listed) = (None, None);
+    }
+
+    /// Returns the current lists. `fixed` restricts the search for members without an agent name.
+    pub(super) async fn read(
+        &mut self,
+        ctx: &Context,
+        spec: &ClusterSpec,
+        fixed: Option<&Ids>,
+    ) -> Result<MachineLists, Error> {
+        let activity = std::mem::take(&mut self.activity);
+        let is_long = self.lists.claimed.len().max(self.lists.free.len()) > SHORT_LIST;
+        if (is_long || !self.events.is_started())
+            && (self.poll_events(&ctx.maas).await.is_err() || self.events.is_behind())
+        {
+            self.invalidate();
+        }
+        self.unconfirmed.clear();
+        let (before, sizes) = (ids_of(&self.lists.claimed), self.lists.stored_sizes());
+        self.read_members(ctx, &spec.id, fixed, activity).await?;
+        if !self.unconfirmed.is_empty() && self.lists.stored_sizes() != sizes {
+            // Scaling changes an annotation on every member.
+            self.read_members(ctx, &spec.id, fixed, Activity::Unknown)
+                .await?;
+        }
+        let members = ids_of(&self.lists.claimed);
+        self.lists
+            .free
+            .retain(|it| !members.contains(&it.system_id));
+        self.changed.extend(before.difference(&members).cloned());
+        self.changed.retain(|id| !members.contains(id));
+        match free_machine_filter(spec) {
+            Some(filter) => {
+                self.read_free_machines(ctx, filter, activity, members == before)
+                    .await?
+            }
+            None => self.lists.free.clear(),
+        }
+        Ok(self.lists.clone())
+    }
+
+    async fn read_members(
+        &mut self,
+        ctx: &Context,
+        name: &str,
+        fixed: Option<&Ids>,
+        activity: Activity,
+    ) -> Result<(), Error> {
+        let max_age_ms = match activity {
+            Activity::Changing => MAX_RELIST_MS,
+            Activity::Blocked => MIN_RELIST_MS,
+            // Only a complete read shows an operator's request, such as the removal of a machine.
+            Activity::AtRest | Activity::Unknown => 0,
+        };
+        let is_recent = self
+            .members_listed_ms
+            .is_some_and(|at| (0..max_age_ms).contains(&(ctx.now_ms() - at)));
+        self.changed.extend(
+            self.lists
+                .oldest_stable_member()
+                .map(|it| it.system_id.clone()),
+        );
+        self.changed.extend(self.lists.fixed.iter().cloned());
+        let only = (is_recent && self.lists.claimed.len() > SHORT_LIST).then_some(&self.changed);
+        let known = ids_of(&self.lists.claimed);
+        let mut fresh = MachineLists::read_active_members(ctx, name, only, fixed).await?;
+        let missing = only.unwrap_or(&known) - &ids_of(&fresh.claimed);
+        let is_restricted = only.is_some() || activity == Activity::AtRest;
+        fresh
+            .add_releasing_members(ctx, name, is_restricted.then_some(&missing))
+            .await?;
+        merge_machines(&mut self.lists.claimed, only, fresh.claimed);
+        (self.lists.at_ms, self.lists.fixed) = (fresh.at_ms, fresh.fixed);
+        self.unconfirmed = only.map(|read| &known - read).unwrap_or_default();
+        if only.is_none() {
+            self.members_listed_ms = Some(fresh.at_ms);
+        }
+        Ok(())
+    }
+
+    async fn read_free_machines(
+        &mut self,
+        ctx: &Context,
+        filter: MachineFilter,
+        activity: Activity,
+        has_same_members: bool,
+    ) -> Result<(), Error> {
+        let listed = self
+            .free_listed
+            .as_ref()
+            .filter(|(_, listed)| *listed == filter);
+        let age_ms = listed.map(|(at_ms, _)| self.lists.at_ms - at_ms);
+        if age_ms.is_some() && activity == Activity::AtRest && has_same_members {
+            self.unconfirmed.extend(ids_of(&self.lists.free));
+            return Ok(());
+        }
+        let is_recent =
+            age_ms.is_some_and(|age_ms| activity == Activity::Changing || age_ms < MIN_RELIST_MS);
+        let only = (is_recent && self.lists.free.len() > SHORT_LIST).then_some(&self.changed);
+        let response = list(ctx, filter.clone(), only).await?;
+        merge_machines(&mut self.lists.free, only, response);
+        match only {
+            Some(read) => self.unconfirmed.extend(&ids_of(&self.lists.free) - read),
+            None => self.free_listed = Some((self.lists.at_ms, filter)),
+        }
+        self.changed.clear();
+        Ok(())
+    }
+
+    /// Returns whether an action may rely on the last read of this machine. If not, the next read is up to date.
+    pub(super) async fn confirm(&mut self, ctx: &Context, system_id: &str) -> Result<bool, Error> {
+        if !self.unconfirmed.contains(system_id) {
+            return Ok(true);
+        }
+        self.changed.insert(system_id.to_owned());
+        let now = ctx
+            .list_machines(&MachineFilter::new().system_id([system_id]))
+            .await?;
+        let mut cached = self.lists.claimed.iter().chain(&self.lists.free);
+        Ok(cached.find(|it| it.system_id == system_id) == now.first())
+    }
+
+    /// Returns whether the members were read recently enough to take one out of service. If not, the next read is
+    /// complete. Whether a drain is safe depends on all members, so this is the best time for that read.
+    pub(super) fn confirm_availability(&mut self) -> bool {
+        self.members_listed_ms = self
+            .members_listed_ms
+            .filter(|at_ms| self.lists.at_ms - at_ms < MIN_RELIST_MS);
+        self.members_listed_ms.is_some()
+    }
+}
