@@ -138,7 +138,7 @@ pub(crate) fn left_alone<'a>(
     }
     let (node, machine) = (view.observed?, view.machine);
     if node.maintenance == Maintenance::Locked || machine.is_some_and(|m| m.locked) {
-        return Some(LeftAlone::new("locked", "unlock the node", true));
+        return Some(LeftAlone::new("locked", "unlock the machine", true));
     }
     if let Some(why) = &node.must_stay {
         let back = "resolve the reason why the node is being kept";

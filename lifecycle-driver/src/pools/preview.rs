@@ -441,8 +441,6 @@ pub(super) fn skipped_machine_warnings(decision: &Decision) -> Vec<Problem> {
     });
     let warnings = skipped.map(|entry| {
         let unblock = entry.unblocks_when.first().map(ToString::to_string);
-        // The lock is on the MAAS machine, which may have no node.
-        let unblock = unblock.map(|it| it.replace("unlock the node", "unlock the machine"));
         let warning =
             Problem::warning(LEFT_ALONE, &entry.message).hint(unblock.unwrap_or_default());
         let node = entry.subject.rsplit('/').next().unwrap_or_default();
