@@ -225,7 +225,10 @@ impl<'a> Writer<'a> {
                     "list of {}s",
                     self.resolved(&schema["items"])["type"].as_str()?
                 ),
-                "object" if Self::reference(&schema["additionalProperties"]) == Some("VariableValue") => {
+                "object"
+                    if Self::reference(&schema["additionalProperties"])
+                        == Some("VariableValue") =>
+                {
                     "map of strings or secrets".to_owned()
                 }
                 "object" if schema["properties"].is_null() => {
