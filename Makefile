@@ -55,7 +55,7 @@ node: ## Run node:test, vitest, jest, the Node.js examples and tsc.
 
 bench: ## Run the benchmarks and compare the results with their targets.
 	cargo bench --locked -p lifecycle-core --bench engine --bench search
-	cargo bench --locked -p lifecycle-driver --bench pools
+	cargo bench --locked -p lifecycle-driver --bench pools --bench region_load
 	bash tests/bench.sh
 
 # If only some of the variables are set, the program runs and reports which are missing.
@@ -71,7 +71,7 @@ live: ## Test against your own MAAS and Palette. To allow changes, set ARGS="--m
 
 prove: export PROVE = 1
 prove: ## Run the long tests: exhaustive searches, soak tests, fault injection, python-libmaas compatibility and a browser check.
-	cargo test --locked --release -p lifecycle-core --test it -- --nocapture search:: fleets:: hostile_json:: golden::
+	cargo test --locked --release -p lifecycle-core --test it -- --nocapture search:: fleets:: hostile_json:: golden:: large_pools::
 	cargo test --locked --release -p lifecycle-core --test repair -- --nocapture --test-threads 2
 	cargo test --locked --release -p lifecycle-core --test growth -- --nocapture
 	cargo test --locked --release -p testbed --test it soak::

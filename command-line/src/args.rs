@@ -99,6 +99,7 @@ pub(crate) enum Command {
         Examples:\n  \
         palette-maas plan cluster.yaml\n  \
         palette-maas plan cluster.yaml --out plan.json\n  \
+        palette-maas plan --from old.yaml new.yaml --spare-machines 2\n  \
         palette-maas plan cluster.yaml -o html > plan.html")]
     Plan(PlanArguments),
     /// Create or update clusters, gateways and machine pools

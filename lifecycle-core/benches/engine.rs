@@ -12,7 +12,7 @@ use std::process::{Command, ExitCode};
 use std::time::Duration;
 
 use lifecycle_core::{
-    NetworkInput, PreviewOptions, World, canonical_json, decide, plan_network, preview,
+    ManagedBy, NetworkInput, PreviewOptions, RolloutOptions, plan_rollout, World, canonical_json, decide, plan_network, preview,
 };
 
 const GROWTH: f64 = 2.3;
@@ -21,7 +21,7 @@ const MEMORY_MIB: f64 = 150.0;
 /// What is measured; false: over the limit.
 type Row = (&'static str, fn() -> bool);
 
-const ROWS: [Row; 16] = [
+const ROWS: [Row; 18] = [
     ("B3", big_fleet),
     ("B1", || {
         let w = worlds::converged(1000);
@@ -54,6 +54,8 @@ const ROWS: [Row; 16] = [
         decided("B9", "10,000 machines, 500 demands", 30.0, &w)
     }),
     ("B10", json),
+    ("growth-plan", || plan_grows(ManagedBy::Engine)),
+    ("growth-plan-palette", || plan_grows(ManagedBy::Palette)),
     ("growth-converged", || {
         grows("converged", 5000, worlds::converged, run)
     }),
@@ -131,6 +133,18 @@ fn grows<T>(shape: &str, n: usize, make: impl Fn(usize) -> T, run: impl Fn(&T)) 
         if ok { "" } else { "   OVER LIMIT" }
     );
     ok
+}
+
+/// Plans a rollout of 500 and of 5,000 nodes, one node at a time.
+fn plan_grows(backend: ManagedBy) -> bool {
+    const LIMIT: f64 = 15.0;
+    let options = RolloutOptions::new().backend(backend);
+    let [small, large] = [500, 5000].map(|size| {
+        measure::best(3, Duration::from_millis(150), || assert!(plan_rollout(size, &options).unwrap().feasible))
+    });
+    let (shape, factor) = (format!("rollout plan, {backend:?}: {small:.2} s, {large:.2} s"), large / small);
+    println!("     {shape:<45}   500 ×10      ×{factor:.2}, at most ×{LIMIT}");
+    factor <= LIMIT
 }
 
 /// Most memory that this process has used, in MiB.

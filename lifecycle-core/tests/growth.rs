@@ -32,7 +32,7 @@ fn grows<T>(name: &str, n: usize, make: impl Fn(usize) -> T, run: impl Fn(&T)) {
 fn nothing_grows_with_the_square() {
     decide_grows_with_the_fleet();
     the_sweep_over_ranges_grows_with_their_number();
-    preview_grows_with_steps_and_nodes();
+    preview_grows_with_the_pool();
 }
 
 fn decide_grows_with_the_fleet() {
@@ -58,21 +58,11 @@ fn the_sweep_over_ranges_grows_with_their_number() {
     grows("ranges", 4000, sweep, |input| drop(plan_network(input)));
 }
 
-/// A rollout of twice the nodes has twice the steps over twice the nodes: ×4 is its measure, and not ×8.
-fn preview_grows_with_steps_and_nodes() {
+fn preview_grows_with_the_pool() {
+    let pool = |n: usize| worlds::huge_pool(u32::try_from(n).unwrap());
     let options = PreviewOptions {
         alternatives: false,
         ..PreviewOptions::default()
     };
-    let (small, large) = (worlds::huge_pool(40), worlds::huge_pool(80));
-    let run = |w: &lifecycle_core::World| {
-        assert!(preview(w, None, &options).feasible);
-    };
-    let most = 5.5;
-    let factor = measure::factor(most, ROUND, || run(&small), || run(&large));
-    println!("{:<30} {:>6} ×2: ×{factor:.2}", "preview", 40);
-    assert!(
-        factor <= most,
-        "twice the nodes take {factor:.2} times as long"
-    );
+    grows("preview", 100, pool, |w| assert!(preview(w, None, &options).feasible));
 }

@@ -395,6 +395,7 @@ fn count_machines_by_pool(
     for pool in approved.lost.iter().filter_map(|it| it.pool.as_ref()) {
         counts.entry(pool.clone()).or_default().may_release += 1;
     }
+    let releasable = BTreeMap::from_iter(approved.lost.iter().map(|it| (&it.uid, it)));
     for (machine, owner) in snapshot.members() {
         let Some(pool) = &owner.pool else { continue };
         let count = counts.entry(pool.clone()).or_default();
@@ -405,10 +406,7 @@ fn count_machines_by_pool(
         let resource = to_saved_plan_entry(machine, None);
         if was_allocated_by_saved_plan(machine, approved) {
             count.allocated += u32::from(is_staying);
-        } else if approved
-            .lost
-            .iter()
-            .any(|it| it.is_same_resource(&resource))
+        } else if releasable.get(&machine.system_id).is_some_and(|it| it.is_same_resource(&resource))
         {
             count.remaining += u32::from(!RELEASE_STATUSES.contains(&machine.status));
         }

@@ -280,11 +280,12 @@ pub(super) async fn persist_state(
     state.memory.save(ctx, &plan.snapshot).await?;
     save_size_overrides(ctx, desired, &plan.snapshot).await?;
     // A continuous operation is always interrupted eventually, so its machines are not reported as leftovers.
-    for (machine, owner) in plan.snapshot.members().filter(|_| !ctx.is_continuous()) {
-        let id = Some(machine.system_id.clone());
-        let resource =
-            Resource::machine(&machine.hostname, id).with_owner(to_resource_owner(owner));
-        report.update_created_resources(|created| created.put(resource.clone()));
+    if !ctx.is_continuous() {
+        let machines = plan.snapshot.members().map(|(machine, owner)| {
+            let id = Some(machine.system_id.clone());
+            Resource::machine(&machine.hostname, id).with_owner(to_resource_owner(owner))
+        });
+        report.update_created_resources(|created| created.put_all(machines.collect()));
     }
     state
         .observer

@@ -1,6 +1,6 @@
 //! The resources that an operation created, their owners, and how to remove them.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
 use call_definitions::data;
@@ -221,6 +221,14 @@ impl Created {
         self.0.retain(|r| !r.is_same_resource(&resource));
         self.0.push(resource);
         self.0.sort_by_key(|r| r.kind);
+    }
+
+    /// Calls [`put`](Self::put) for many distinct resources, in one pass.
+    pub(crate) fn put_all(&mut self, resources: Vec<Resource>) {
+        let keys = BTreeSet::from_iter(resources.iter().map(|it| (it.kind, &*it.name)));
+        self.0.retain(|it| !keys.contains(&(it.kind, &*it.name)));
+        self.0.extend(resources);
+        self.0.sort_by_key(|it| it.kind);
     }
 
     /// Removes the entry with the same kind and name.

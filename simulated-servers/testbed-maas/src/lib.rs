@@ -279,6 +279,12 @@ impl Region {
         response
     }
 
+    /// Returns the number of machines in all API responses so far. A real region spends about 25 ms on each.
+    #[must_use]
+    pub fn serialized_machines(&self) -> u64 {
+        self.state().serialized_nodes.get()
+    }
+
     /// Returns whether the API key belongs to a user of this region.
     #[must_use]
     pub fn accepts(&self, api_key: &str) -> bool {

@@ -241,6 +241,7 @@ impl State {
 
     /// Thousands of nodes are much text, which is kept for the next time.
     fn write(&self, node: &Node, out: &mut Vec<u8>) {
+        self.serialized_nodes.set(self.serialized_nodes.get() + 1);
         let changes = self.nodes.changes + self.store.changes;
         let mut shown = node.shown.borrow_mut();
         if let Some((_, text)) = shown.as_ref().filter(|(known, _)| *known == changes) {

@@ -115,6 +115,8 @@ pub(crate) struct State {
     pub(crate) slow_starts: HashMap<String, i64>,
     /// What the request that is being answered has done to a running system.
     pub(crate) power_cut: Option<PowerCut>,
+    /// The number of nodes in all responses so far.
+    pub(crate) serialized_nodes: std::cell::Cell<u64>,
     /// Whether the region runs MAAS 4, which has no VM hosts.
     pub(crate) is_maas_4: bool,
     /// Keyed by hostname.
@@ -248,6 +250,7 @@ impl State {
             deploy_orders: HashMap::new(),
             slow_starts: HashMap::new(),
             power_cut: None,
+            serialized_nodes: 0.into(),
             is_maas_4: false,
             failing_tests: HashMap::new(),
             rng: fastrand::Rng::with_seed(beginning.seed),

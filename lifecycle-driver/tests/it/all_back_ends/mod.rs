@@ -2,4 +2,5 @@
 
 mod machines_in_maintenance;
 mod preflight;
+mod region_load;
 mod vm_hosts;

@@ -10,6 +10,7 @@ pub(crate) mod palette_fixture;
 pub(crate) mod pools_fixture;
 pub(crate) mod profiles_fixture;
 pub(crate) mod real_management_cluster;
+pub(crate) mod region_load;
 pub(crate) mod request_history;
 pub(crate) mod sample_documents;
 pub(crate) mod simulated_time;

@@ -1,0 +1,93 @@
+//! A preview omits the idle nodes of large pools. Its steps must be those of `decide` on the complete world.
+
+use lifecycle_core::{
+    Action, ClusterSpec, Millis, Pace, PoolSpec, PreviewOptions, RolloutOptions, Simulation, State, Strategy, World,
+    decide, plan_rollout, preview, preview_cancellable, running_world,
+};
+use proptest::prelude::*;
+
+/// Runs the engine on the complete world. Returns `None` if the cluster does not reach its desired state.
+fn simulate_complete_world(world: &World) -> Option<Vec<(Millis, Vec<Action>)>> {
+    let (mut simulation, mut steps) = (Simulation::new(world.clone(), Pace::P50), Vec::new());
+    let mut idle_decisions = 0;
+    while idle_decisions < 300 {
+        let decision = decide(&simulation.world);
+        simulation.world.memory = decision.memory;
+        if !decision.actions.is_empty() {
+            for action in &decision.actions {
+                simulation.execute(action);
+            }
+            steps.push((simulation.world.now_ms, decision.actions));
+            idle_decisions = 0;
+        } else if decision.status.clusters["lab"].state == State::Running {
+            return Some(steps);
+        } else {
+            let next = [simulation.next_effect_ms(), decision.next_wakeup_ms];
+            simulation.advance(next.into_iter().flatten().min()?);
+            idle_decisions += 1;
+        }
+    }
+    None
+}
+
+prop_compose! {
+    /// A pool before and after a change.
+    fn pool_change(name: &'static str, sizes: std::ops::Range<u32>)(
+        size in sizes.clone(),
+        to in prop::option::of(sizes),
+        revision in prop::sample::select(&["r1", "r2", "r2"][..]),
+        strategy in prop::sample::select(&[Strategy::ExpandFirst, Strategy::ContractFirst][..]),
+        max_parallel in 1..4_u32,
+        zones in 0..4_usize,
+    ) -> (PoolSpec, PoolSpec) {
+        let pool = PoolSpec::worker(name, size).revision("r1").strategy(strategy).max_parallel(max_parallel);
+        let pool = pool.azs(["a", "b", "c"].into_iter().take(zones));
+        (pool.clone(), PoolSpec { size: to.unwrap_or(size), ..pool.revision(revision) })
+    }
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig::with_cases(if std::env::var_os("PROVE").is_some() { 1000 } else { 24 }))]
+
+    #[test]
+    fn preview_has_the_steps_of_the_complete_world(
+        large in pool_change("large", 24..50),
+        small in pool_change("small", 0..12),
+        spare_machines in 0..50_u32,
+        locked in prop::option::of(0..24_usize),
+    ) {
+        let cluster = ClusterSpec::new("lab").worker(large.0).worker(small.0);
+        let mut world = running_world(&cluster).spare_machines(spare_machines).build().unwrap();
+        world.desired.clusters[0].workers = vec![large.1, small.1];
+        if let Some(index) = locked {
+            world.observed.machines[index].locked = true;
+        }
+        let plan = preview(&world, None, &PreviewOptions { alternatives: false, ..PreviewOptions::default() });
+        let expected = simulate_complete_world(&world);
+        prop_assert_eq!(plan.feasible, expected.is_some());
+        if let Some(expected) = expected {
+            for (step, (at_ms, actions)) in plan.steps.iter().zip(&expected) {
+                prop_assert_eq!((step.at_ms, &step.actions), (*at_ms, actions));
+            }
+            prop_assert_eq!(plan.steps.len(), expected.len());
+        }
+    }
+}
+
+#[test]
+fn rollout_may_have_more_steps_than_the_default_limit() {
+    let plan = plan_rollout(2500, &RolloutOptions::new()).unwrap();
+    assert!(plan.feasible, "{:?}", plan.blockers);
+    assert!(plan.steps.len() > PreviewOptions::default().max_steps as usize);
+    assert_eq!((plan.total_peak_machines, plan.total_min_available), (2501, 2500));
+}
+
+#[test]
+fn cancelled_preview_stops_at_the_next_decision() {
+    let cluster = ClusterSpec::new("lab").worker(PoolSpec::worker("workers", 100));
+    let mut world = running_world(&cluster).spare_machines(1).build().unwrap();
+    world.desired.clusters[0].workers[0].revision = "new".to_owned();
+    let checks = std::cell::Cell::new(0);
+    let plan = preview_cancellable(&world, None, &PreviewOptions::default(), &|| checks.replace(checks.get() + 1) >= 10);
+    assert!(!plan.feasible && plan.steps.len() <= 10 && plan.alternatives.is_empty());
+}
