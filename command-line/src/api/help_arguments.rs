@@ -100,7 +100,7 @@ const ARGUMENTS: &[(&str, &str, &str)] = &[
     ("redirect_uri", "The URL that the provider redirects to after login", "https://maas.example.com/MAAS/r/login/oidc/callback"),
     ("report", "The UID of the report", "$REPORT_UID"),
     ("request_uid", "The UID that Palette returned for the request", "$REQUEST_UID"),
-    ("resource_id", "The ID of the resource", "0"),
+    ("resource_id", "The ID of the resource pool, or 0 if the resource type is `maas`", "0"),
     ("resource_type", "The type of resource that the entitlement applies to", "maas"),
     ("rrdata", "The data of the record", "site-verification=1234"),
     ("rrtype", "The record type, such as `CNAME`, `MX` or `TXT`", "TXT"),

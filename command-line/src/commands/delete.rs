@@ -40,7 +40,7 @@ pub(crate) struct DeleteArguments {
     /// Force delete a Palette cluster whose deletion is stuck. Its machines are listed, but not released
     #[arg(long, value_name = "REASON", help_heading = DELETION)]
     force: Option<String>,
-    /// Machine pools: run CMD before releasing each machine, as `apply` does
+    /// Machine pools: run CMD before releasing an in-use machine, with MACHINE_NAME, MACHINE_ADDRESSES, MACHINE_POOL and MACHINE_ID in its environment
     #[arg(long, value_name = "CMD", help_heading = DELETION)]
     before_release: Option<String>,
     /// Skip the confirmation prompt

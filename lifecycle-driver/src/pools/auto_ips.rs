@@ -97,7 +97,7 @@ pub(super) async fn reserve_unassigned_ips(
         reserve_ip(ctx, machine, address).await?;
         reserved.insert(address);
         write_ip_annotation(ctx, machine, RESERVED_ADDRESSES, reserved.clone()).await?;
-        let message = format!("reserved IP address {address}, which {name} still uses");
+        let message = format!("IP address {address} is now reserved, because {name} still uses it");
         let warning = Problem::warning(ADDRESS_RESERVED, message)
             .with_evidence("cause", "MAAS released the address after a failed test")
             .hint(format!(

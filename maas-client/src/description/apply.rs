@@ -221,7 +221,7 @@ impl MachineHandle {
 
 #[calls(noun = "machine", part = "description")]
 impl MachineHandle {
-    /// Compares the machine with a description, without changing anything. Returns the differences, with the steps that
+    /// Compares the machine with a configuration, without changing anything. Returns the differences, with the steps that
     /// [`MachineHandle::apply`] would run.
     ///
     /// Deployment wipes the start of every disk that MAAS knows, including disks that the description omits. Storage
@@ -239,7 +239,7 @@ impl MachineHandle {
         Ok(differences)
     }
 
-    /// Configures the machine to match a description. Requires admin permissions.
+    /// Applies a configuration to the machine. Requires admin permissions.
     ///
     /// Runs the steps that [`MachineHandle::plan`] shows and returns them. The list is empty if the machine is up to
     /// date. Disks can be changed only while the machine is Ready. Filesystems and interfaces can also be changed while

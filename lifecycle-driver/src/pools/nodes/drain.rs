@@ -292,7 +292,7 @@ pub(crate) async fn drain_permission_warnings(
     let results = wanted.into_iter().zip(results);
     let missing = Vec::from_iter(results.filter_map(|(kind, allowed)| (!allowed).then_some(kind)));
     if !missing.is_empty() {
-        let message = "drains will skip the checks that the Kubernetes user has no permission for";
+        let message = "some drain checks will be skipped, because the Kubernetes user cannot list their resources";
         let warning = missing_permission_warning(message.to_owned(), GRANT_HINT)
             .with_evidence("kubeconfig", &workers.api.file)
             .with_evidence("cannot list", missing.join(", "));
