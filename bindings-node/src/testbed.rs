@@ -27,6 +27,7 @@ struct StartOptions {
     port: Option<u16>,
     tls: Option<bool>,
     healthy: Option<bool>,
+    machines: Option<u16>,
 }
 
 impl StartOptions {
@@ -36,6 +37,7 @@ impl StartOptions {
             .seed(self.seed.unwrap_or_default())
             .paused(self.paused.unwrap_or_default())
             .port(self.port.unwrap_or_default())
+            .machines(self.machines.unwrap_or_default().into())
             .healthy(self.healthy.unwrap_or_default());
         if let Some(milliseconds) = self.start_time {
             let time = Timestamp::from_millisecond(milliseconds)
@@ -97,6 +99,13 @@ struct FailTest {
 struct Slow {
     hostname: String,
     milliseconds: u64,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Serial {
+    hostname: String,
+    serial: String,
 }
 
 /// The native testbed. It is unusable before it is started and after it is stopped.
@@ -175,6 +184,15 @@ impl NativeTestbed {
                 "machine.fill_disks" => {
                     let Hostname { hostname } = asked.read()?;
                     answer(&testbed.region().fill_disks(&hostname).map_err(refused)?)
+                }
+                "machine.set_serial" => {
+                    let Serial { hostname, serial } = asked.read()?;
+                    answer(
+                        &testbed
+                            .region()
+                            .set_serial(&hostname, &serial)
+                            .map_err(refused)?,
+                    )
                 }
                 "history" => answer(&testbed.history().requests()),
                 "reset" => answer(&testbed.reset()),

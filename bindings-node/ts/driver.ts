@@ -13,7 +13,8 @@ import { decided } from './decisive.js';
 import { invalidInput, PaletteMaasError } from './error.js';
 import type {
   Agreement, AppliedCluster, ClusterDocument as ClusterFields, ClusterPreview, CreatedCluster, DeletedCluster, DeletionPreview, Event, GatewayDocument as GatewayFields, GatewayQuestion,
-  GatewayStep, InstalledGateway, Look, NodeSeen, Preflight, Problem, Resource, RepairedServers, RepairPreview, ServicedPools, ServicePreview, UpdatedCluster, UpdatePreview, WorkerPoolDocument,
+  GatewayStep, InstalledGateway, Look, MachineHolders, NodeSeen,
+  Preflight, Problem, Resource, RepairedServers, RepairPreview, ServicedPools, ServicePreview, UpdatedCluster, UpdatePreview, WorkerPoolDocument,
 } from './lifecycle-types.js';
 import { Client as MaasClient } from './maas.js';
 import { documentText, environment, NativeDriver, NativeOperation, readDocument, writeDocument } from './native.js';
@@ -27,6 +28,7 @@ export type {
   Agreement, AppliedCluster, ClusterChange, ClusterPreview, Comparison, CreatedCluster, DeletedCluster, DeletionPreview, Difference, Event, GatewayQuestion, InstalledGateway, Leftover, Look, Plan,
   Preflight, Problem, Resource, RepairedServers, RepairPreview, ServicedPools, ServicePreview, UpdatedCluster, UpdatePreview,
 } from './lifecycle-types.js';
+export type { HeldMachine, HolderKind, MachineHolders } from './lifecycle-types.js';
 /** The types of the fields in a document. */
 export type {
   AddonProfile, ProfileScope, SecretVariable,
@@ -742,6 +744,11 @@ export class Driver {
     return ClusterDocument._of(await this.#ask('describe', 'ClusterDocument', nameOf(cluster), options));
   }
 
+  /** Lists every allocated or deployed machine with what holds it, according to MAAS and this back end. */
+  async machineHolders(options?: OperationOptions): Promise<MachineHolders> {
+    return this.#ask('machine_holders', 'MachineHolders', null, options);
+  }
+
   /** Returns the current nodes of a cluster. */
   async nodes(cluster: string | ClusterFields, options?: OperationOptions): Promise<NodeSeen[]> {
     return (await this.status(cluster, options)).nodes;
@@ -963,7 +970,7 @@ export class Driver {
     });
   }
 
-  async #ask<T>(name: string, kind: string, given: object | string, options?: OperationOptions): Promise<T> {
+  async #ask<T>(name: string, kind: string, given: object | string | null, options?: OperationOptions): Promise<T> {
     const answer = await call((...parts) => this.#native.ask(name, environment(), ...parts), given, checked(options), { logger: 'driver' });
     return inWordsToo(kind, answer as T);
   }

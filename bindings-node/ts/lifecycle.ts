@@ -23,7 +23,7 @@ import type {
   Admission, ClusterDocument, ClusterSpec, Decision, Desired, Eligibility, Finding, ManagedBy, NetworkInput, NetworkPlan, Plan, PoolRole, PoolsDocument,
   PreviewOptions, Rebuild, Request, Role, State, Strategy, World,
 } from './lifecycle-types.js';
-import { optionsOf } from './plain-data.js';
+import { knownOptions } from './plain-data.js';
 import { inWordsToo } from './words.js';
 
 export type * from './lifecycle-types.js';
@@ -41,14 +41,6 @@ function run(name: string, arguments_: string[]): string {
 /** Calls one of the engine's short calls, whose result has the type `kind`. */
 function callEngine<T>(name: string, kind: string, arguments_: object): T {
   return inWordsToo(kind, JSON.parse(run(name, [stringify(arguments_)])) as T);
-}
-
-/** Returns the options, after checking that each of them is in `known`. */
-function knownOptions<Options extends object>(options: Options | undefined, known: readonly string[]): Options {
-  const fields = optionsOf(options, `an object with \`${known.join('`, `')}\``);
-  const unknown = Object.keys(fields).find((name) => !known.includes(name));
-  if (unknown !== undefined) throw invalidInput(`unknown option \`${unknown}\``, `valid options are ${known.join(', ')}`);
-  return fields;
 }
 
 function documentArgument(name: string, document: WorldSource): object {

@@ -167,3 +167,11 @@ function refuse(path: Path, what: string, hint?: string): never {
   const name = place === '' ? 'the argument' : `\`${place.replace(/^\./, '')}\``;
   throw invalidInput(`${name} is ${what}, which cannot be converted to JSON`, hint);
 }
+
+/** Returns the options, after checking that each of them is in `known`. */
+export function knownOptions<Options extends object>(options: Options | undefined, known: readonly string[]): Options {
+  const fields = optionsOf(options, `an object with \`${known.join('`, `')}\``);
+  const unknown = Object.keys(fields).find((name) => !known.includes(name));
+  if (unknown !== undefined) throw invalidInput(`unknown option \`${unknown}\``, `valid options are ${known.join(', ')}`);
+  return fields;
+}

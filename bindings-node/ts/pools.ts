@@ -10,21 +10,48 @@ import {
 } from './driver.js';
 import { invalidInput } from './error.js';
 import type {
+  AdoptedMachines, AdoptionPreview, DisownedMachines, DisownPreview, MachineHolders,
   AppliedPools, DeletionPreview, Look, MachineSet, NodeSeen, PoolsDocument as PoolsFields, PoolsPreview, Preflight, Problem, ReleasedPools, RepairedServers, RepairPreview,
   ServicedPools, ServicePreview,
 } from './lifecycle-types.js';
 import { Client as MaasClient } from './maas.js';
 import { environment, NativeDriver } from './native.js';
-import { optionsOf } from './plain-data.js';
+import { knownOptions, optionsOf } from './plain-data.js';
 import { type RepairOptions, serviceOf, type ServiceOptions } from './service.js';
 import { inWordsToo } from './words.js';
 
 export type {
+  AdoptedMachines, AdoptionPreview, DisownedMachines, DisownPreview, MachineHolders,
   Agreement, AppliedPools, DeletionPreview, Look, MachineSet, NodeSeen, PoolsPreview, Preflight, ReleasedPools, RepairedServers, RepairPreview, ServicedPools, ServicePreview,
 } from './lifecycle-types.js';
 /** The types of the fields in a document. */
 export type { KubernetesWorkers, MachineConditions, MachinePool, ReadyCheck, Repair, Strategy } from './lifecycle-types.js';
 export type { RepairOptions, ServiceOptions } from './service.js';
+
+/** Selects the deployed machines to adopt. A machine must match every filter that is set. */
+export interface AdoptOptions {
+  /** The pool that the machines join. Optional if the document has only one pool. */
+  pool?: string | undefined;
+  /** Hostnames or system IDs. */
+  machines?: readonly string[] | undefined;
+  /** Only machines with all of these MAAS tags. */
+  tags?: readonly string[] | undefined;
+  /** Only machines in this availability zone. */
+  zone?: string | undefined;
+  /** Only machines in this MAAS resource pool. */
+  resourcePool?: string | undefined;
+  /** Adopt even if the next `apply` would then release or redeploy a machine. */
+  allowReplacement?: boolean | undefined;
+  /** Accept machines that have an agent name, which usually means that another tool manages them. */
+  ignoreAgentName?: boolean | undefined;
+}
+
+function adoptionOf(selection: AdoptOptions): object {
+  const { resourcePool, allowReplacement, ignoreAgentName, ...rest } = knownOptions(selection, [
+    'pool', 'machines', 'tags', 'zone', 'resourcePool', 'allowReplacement', 'ignoreAgentName',
+  ]);
+  return { ...rest, resource_pool: resourcePool, allow_replacement: allowReplacement, ignore_agent_name: ignoreAgentName };
+}
 
 /** The fields of a machine pools document. See `examples/pools.yaml` for a commented example. */
 export interface PoolsDocument extends PoolsFields {
@@ -319,6 +346,39 @@ export class PoolDriver {
    */
   async previewRepair(document: PoolsFields, what: RepairOptions = {}, options?: OperationOptions): Promise<RepairPreview> {
     return new Operation<RepairPreview>(this.#native, 'preview_repair', 'RepairPreview', () => ({ given: [written(document), optionsOf(what)], options, known: LIMITS, hooks: this.#hooks }));
+  }
+
+  /** Returns the plan for {@link PoolDriver.adopt}, and for the `apply` after it. Changes nothing. */
+  async previewAdopt(document: PoolsFields, selection: AdoptOptions, options?: OperationOptions): Promise<AdoptionPreview> {
+    return this.#ask('preview_adopt', 'AdoptionPreview', [written(document), adoptionOf(selection)], options);
+  }
+
+  /**
+   * Makes deployed machines members of a pool. It never powers, releases or redeploys them, and you can repeat it.
+   *
+   * Requires the API key of the machines' owner, who must be a MAAS administrator.
+   */
+  async adopt(document: PoolsFields, selection: AdoptOptions, options?: OperationOptions): Promise<AdoptedMachines> {
+    return this.#ask('adopt', 'AdoptedMachines', [written(document), adoptionOf(selection)], options);
+  }
+
+  /** Returns the plan for {@link PoolDriver.disown}, without changing anything. */
+  async previewDisown(pools: string | PoolsFields, machines: string | readonly string[], options?: OperationOptions): Promise<DisownPreview> {
+    return this.#ask('preview_disown', 'DisownPreview', [nameOf(pools), [machines].flat()], options);
+  }
+
+  /**
+   * Removes machines from their pools, by hostname or system ID, and leaves them running.
+   *
+   * The next {@link PoolDriver.apply} allocates replacements, unless you lower the pool's `size`.
+   */
+  async disown(pools: string | PoolsFields, machines: string | readonly string[], options?: OperationOptions): Promise<DisownedMachines> {
+    return this.#ask('disown', 'DisownedMachines', [nameOf(pools), [machines].flat()], options);
+  }
+
+  /** Lists every allocated or deployed machine with what holds it, according to MAAS alone. */
+  async machineHolders(options?: OperationOptions): Promise<MachineHolders> {
+    return this.#ask('machine_holders', 'MachineHolders', null, options);
   }
 
   /**

@@ -25,6 +25,8 @@ export interface TestbedOptions {
   tls?: boolean | undefined;
   /** Make every simulated machine work. By default, `node22`, `node23` and `node24` are faulty. */
   healthy?: boolean | undefined;
+  /** Add Ready machines until the region has this many. Default: only the recorded machines. */
+  machines?: number | undefined;
   /**
    * Point every client that has no explicit `url` to this testbed and its simulated clock, until the testbed stops.
    *
@@ -338,6 +340,11 @@ export class Testbed implements AsyncDisposable {
   /** Writes new data to all of the machine's disks. {@link Testbed.disks} then reports whether this data survives. */
   async fillDisks(hostname: string, options?: CallOptions): Promise<void> {
     await this.#call('machine.fill_disks', { hostname }, options);
+  }
+
+  /** Sets the machine's serial number. Each of its disks gets one too: `serial`, a dash and the disk's name. */
+  async setSerial(hostname: string, serial: string, options?: CallOptions): Promise<void> {
+    await this.#call('machine.set_serial', { hostname, serial }, options);
   }
 
   /** Stops the simulated MAAS and Palette servers. */

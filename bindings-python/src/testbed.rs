@@ -366,6 +366,13 @@ impl Testbed {
         disks.map(drop).map_err(refused)
     }
 
+    /// Sets the machine's serial number. Each of its disks gets one too: `serial`, a dash and the disk's name.
+    fn set_serial(&self, hostname: &Bound<'_, PyAny>, serial: &Bound<'_, PyAny>) -> PyResult<()> {
+        let (hostname, serial) = (text("hostname", hostname)?, text("serial", serial)?);
+        let disks = self.with(|running| running.region().set_serial(&hostname, &serial))?;
+        disks.map(drop).map_err(refused)
+    }
+
     /// Lists the resources that were created or allocated since the start and have not been cleaned up.
     fn leftovers<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
         plain(py, &self.with(testbed::Testbed::leftovers)?)

@@ -6,6 +6,7 @@ use std::path::PathBuf;
 use clap::builder::NonEmptyStringValueParser;
 use clap::{Args, Parser, Subcommand, ValueEnum};
 
+use crate::commands::adoption::{AdoptArguments, DeployedMachineArgs, DisownArguments};
 use crate::commands::ansible_inventory::InventoryArguments;
 use crate::commands::apply::ApplyArguments;
 use crate::commands::completion::CompletionArguments;
@@ -79,7 +80,8 @@ pub(crate) enum Command {
     #[command(after_help = "\
         Examples:\n  \
         palette-maas init cluster edge-lab\n  \
-        palette-maas init pools lab --write lab.yaml")]
+        palette-maas init pools lab --write lab.yaml\n  \
+        palette-maas init pools lab --from-deployed --tag storage")]
     Init(InitArguments),
     /// Validate documents and check their prerequisites
     ///
@@ -116,6 +118,7 @@ pub(crate) enum Command {
         Examples:\n  \
         palette-maas status\n  \
         palette-maas status edge-lab --watch\n  \
+        palette-maas status --machines\n  \
         palette-maas status pools.yaml -o wide")]
     Status(StatusArguments),
     /// Export a running cluster or machine pools as a document
@@ -328,6 +331,7 @@ impl Command {
 }
 
 #[derive(Args, Debug)]
+#[command(mut_group("DeployedMachineArgs", |group| group.requires("from_deployed")))]
 pub(crate) struct InitArguments {
     /// Kind of document
     pub(crate) kind: DocumentKind,
@@ -336,6 +340,11 @@ pub(crate) struct InitArguments {
     /// File to create, or `-` for standard output [default: cluster.yaml, gateway.yaml or pools.yaml]
     #[arg(long, value_name = "FILE")]
     pub(crate) write: Option<PathBuf>,
+    /// Machine pools: describe machines that are already deployed, so that you can adopt them
+    #[arg(long)]
+    pub(crate) from_deployed: bool,
+    #[command(flatten)]
+    pub(crate) filters: DeployedMachineArgs,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
@@ -429,6 +438,23 @@ pub(crate) enum PoolsCommand {
         #[arg(short, long)]
         watch: bool,
     },
+    /// Add deployed machines to a pool without redeploying them
+    ///
+    /// Requires the API key of the machines' owner, who must be a MAAS administrator. To resume an interrupted run, run
+    /// the same command again.
+    #[command(alias = "import")]
+    #[command(after_help = "\
+        Examples:\n  \
+        palette-maas pools adopt pools.yaml --pool storage node01 node02 --dry-run\n  \
+        palette-maas pools adopt pools.yaml --pool storage --tag storage")]
+    Adopt(AdoptArguments),
+    /// Stop managing machines, and leave them running
+    ///
+    /// The next `apply` allocates replacements, unless you lower the pool's `size`.
+    #[command(after_help = "\
+        Examples:\n  \
+        palette-maas pools disown lab node02")]
+    Disown(DisownArguments),
     /// Mark a machine for replacement by the next `apply`
     ///
     /// The pools do not allocate the machine again for a week, unless you run `palette-maas pools readmit`.

@@ -12,7 +12,8 @@ use std::process::{Command, ExitCode};
 use std::time::Duration;
 
 use lifecycle_core::{
-    ManagedBy, NetworkInput, PreviewOptions, RolloutOptions, plan_rollout, World, canonical_json, decide, plan_network, preview,
+    ManagedBy, NetworkInput, PreviewOptions, RolloutOptions, World, canonical_json, decide,
+    plan_network, plan_rollout, preview,
 };
 
 const GROWTH: f64 = 2.3;
@@ -140,9 +141,14 @@ fn plan_grows(backend: ManagedBy) -> bool {
     const LIMIT: f64 = 15.0;
     let options = RolloutOptions::new().backend(backend);
     let [small, large] = [500, 5000].map(|size| {
-        measure::best(3, Duration::from_millis(150), || assert!(plan_rollout(size, &options).unwrap().feasible))
+        measure::best(3, Duration::from_millis(150), || {
+            assert!(plan_rollout(size, &options).unwrap().feasible)
+        })
     });
-    let (shape, factor) = (format!("rollout plan, {backend:?}: {small:.2} s, {large:.2} s"), large / small);
+    let (shape, factor) = (
+        format!("rollout plan, {backend:?}: {small:.2} s, {large:.2} s"),
+        large / small,
+    );
     println!("     {shape:<45}   500 ×10      ×{factor:.2}, at most ×{LIMIT}");
     factor <= LIMIT
 }

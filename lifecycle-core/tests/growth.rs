@@ -64,5 +64,7 @@ fn preview_grows_with_the_pool() {
         alternatives: false,
         ..PreviewOptions::default()
     };
-    grows("preview", 100, pool, |w| assert!(preview(w, None, &options).feasible));
+    grows("preview", 100, pool, |w| {
+        assert!(preview(w, None, &options).feasible)
+    });
 }

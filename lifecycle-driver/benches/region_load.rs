@@ -12,8 +12,13 @@ async fn main() {
         let load = region_load::idle_watch_load(region).await;
         println!("idle `repair --watch`, region of {region}: {load} machines per hour, target 400");
         let (load, involved) = region_load::cluster_creation_load(region).await;
-        println!("Palette cluster creation, region of {region}: {load} machines, target {} (three lists)", 3 * involved);
+        println!(
+            "Palette cluster creation, region of {region}: {load} machines, target {} (three lists)",
+            3 * involved
+        );
     }
     let load = region_load::rollout_load(500).await;
-    println!("rollout in a pool of 500: {load} machines per hour, target 3000 (six lists) plus the changing machines");
+    println!(
+        "rollout in a pool of 500: {load} machines per hour, target 3000 (six lists) plus the changing machines"
+    );
 }

@@ -179,15 +179,14 @@ pub(crate) async fn leftover_dns_names(
         .collect()
 }
 
-/// Returns whether the name matches the provider's pattern for this cluster, such as `edge-lab-3f9a0c.maas`.
+/// Returns the cluster in a name that matches the provider's pattern, such as `edge-lab-3f9a0c.maas`.
+pub(crate) fn cluster_of_api_server_dns_name(fqdn: &str) -> Option<&str> {
+    let (cluster, suffix) = fqdn.split('.').next()?.rsplit_once('-')?;
+    (suffix.len() == 6 && suffix.bytes().all(|byte| byte.is_ascii_hexdigit())).then_some(cluster)
+}
+
 fn is_api_server_dns_name(fqdn: &str, cluster: &str) -> bool {
-    let name = fqdn.split('.').next().unwrap_or_default();
-    let suffix = name
-        .strip_prefix(cluster)
-        .and_then(|rest| rest.strip_prefix('-'));
-    suffix.is_some_and(|suffix| {
-        suffix.len() == 6 && suffix.bytes().all(|byte| byte.is_ascii_hexdigit())
-    })
+    cluster_of_api_server_dns_name(fqdn) == Some(cluster)
 }
 
 fn is_machine_releasing(machine: &MachineSeen) -> bool {

@@ -31,6 +31,7 @@ pub mod doctor;
 pub mod document;
 mod driver_methods;
 pub mod ffi;
+mod holders;
 mod inventory;
 mod kubernetes;
 pub mod manifests;
@@ -46,6 +47,7 @@ pub mod stored_file;
 pub use self::cluster_api::{ClusterApiDriver, ManagementCluster};
 pub use deletion::{DeletedCluster, DeletionPreview, Leftover};
 pub use document::{ClusterFile, ClusterFile as ClusterDocument, DocumentRef};
+pub use holders::{HeldMachine, HolderKind, MachineHolders, machine_holders};
 pub use inventory::IN_MAINTENANCE;
 pub use inventory::vm_hosts::VM_HOST_IN_USE;
 pub use palette::{

@@ -398,6 +398,8 @@ class Testbed:
         """
     def fill_disks(self, hostname: str) -> None:
         """Writes new data to all of the machine's disks. `disks()` then reports whether this data survives."""
+    def set_serial(self, hostname: str, serial: str) -> None:
+        """Sets the machine's serial number. Each of its disks gets one too: `serial`, a dash and the disk's name."""
     def leftovers(self) -> list[dict[str, str]]:
         """Lists the resources that were created or allocated since the start and have not been cleaned up."""
     def reset(self) -> None:

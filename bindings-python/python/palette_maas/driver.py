@@ -55,6 +55,7 @@ from .lifecycle_types import (
     InstalledGateway,
     Look,
     MaasAccess,
+    MachineHolders,
     MachineRequirements,
     NetworkDocument,
     NodeSeen,
@@ -108,6 +109,7 @@ __all__ = [
     "InstalledGateway",
     "Look",
     "MaasAccess",
+    "MachineHolders",
     "MachineRequirements",
     "NetworkDocument",
     "NodeSeen",
@@ -987,6 +989,10 @@ class Driver(_Driver):
         """Returns the current state of a cluster, with its nodes and machines."""
         return given(Look, self._native.ask("status", _name_of(cluster)))
 
+    def machine_holders(self) -> MachineHolders:
+        """Lists every allocated or deployed machine with what holds it, according to MAAS and this back end."""
+        return given(MachineHolders, self._native.ask("machine_holders", None))
+
     def nodes(self, cluster: str | Document) -> list[NodeSeen]:
         """Returns the current nodes of a cluster."""
         return self.status(cluster).nodes
@@ -1129,6 +1135,10 @@ class AsyncDriver(_Driver):
     async def status(self, cluster: str | Document) -> Look:
         """Returns the current state of a cluster, with its nodes and machines."""
         return given(Look, await self._native.ask("status", _name_of(cluster)))
+
+    async def machine_holders(self) -> MachineHolders:
+        """Lists every allocated or deployed machine with what holds it, according to MAAS and this back end."""
+        return given(MachineHolders, await self._native.ask("machine_holders", None))
 
     async def nodes(self, cluster: str | Document) -> list[NodeSeen]:
         """Returns the current nodes of a cluster."""

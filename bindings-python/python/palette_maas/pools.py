@@ -30,12 +30,17 @@ from ._typing import Self
 from .driver import Agreed, Operation, T, _Document, _limits, _milliseconds, _name_of, _repair, _service, _written
 from .errors import *  # noqa: F403
 from .lifecycle_types import (
+    AdoptedMachines,
+    AdoptionPreview,
     Agreement,
     AppliedPools,
     DeletionPreview,
+    DisownPreview,
+    DisownedMachines,
     KubernetesWorkers,
     Look,
     MachineConditions,
+    MachineHolders,
     MachinePool,
     NodeSeen,
     PoolsPreview,
@@ -52,13 +57,18 @@ from .lifecycle_types import (
 )
 
 __all__ = [
+    "AdoptedMachines",
+    "AdoptionPreview",
     "Agreement",
     "AppliedPools",
     "AsyncPoolDriver",
     "DeletionPreview",
+    "DisownPreview",
+    "DisownedMachines",
     "KubernetesWorkers",
     "Look",
     "MachineConditions",
+    "MachineHolders",
     "MachinePool",
     "NodeSeen",
     "PoolDriver",
@@ -101,6 +111,23 @@ Pools = Union[PoolsDocument, Mapping[str, Any]]
 
 Check = Callable[[NodeSeen], Union[bool, Awaitable[bool]]]
 """A readiness check: called with a machine, and returns whether the machine is ready."""
+
+
+def _names(names: str | Sequence[str]) -> Sequence[str]:
+    return [names] if isinstance(names, str) else names
+
+
+def _adoption(
+    pool: str | None,
+    machines: str | Sequence[str],
+    tags: str | Sequence[str],
+    zone: str | None,
+    resource_pool: str | None,
+    allow_replacement: bool,
+    ignore_agent_name: bool,
+) -> dict[str, object]:
+    selection = {"machines": _names(machines), "tags": _names(tags), "zone": zone, "resource_pool": resource_pool}
+    return {"pool": pool, **selection, "allow_replacement": allow_replacement, "ignore_agent_name": ignore_agent_name}
 
 
 class _PoolDriver:
@@ -394,6 +421,71 @@ class PoolDriver(_PoolDriver):
         """Returns the current MAAS status of the machines in a document's pools."""
         return given(Look, self._native.ask("status", _name_of(pools)))
 
+    @checked
+    def preview_adopt(
+        self,
+        document: Pools,
+        pool: str | None = None,
+        machines: str | Sequence[str] = (),
+        *,
+        tags: str | Sequence[str] = (),
+        zone: str | None = None,
+        resource_pool: str | None = None,
+        allow_replacement: bool = False,
+        ignore_agent_name: bool = False,
+    ) -> AdoptionPreview:
+        """Returns the plan for `adopt()` with these arguments, and for the `apply()` after it. Changes nothing."""
+        options = _adoption(pool, machines, tags, zone, resource_pool, allow_replacement, ignore_agent_name)
+        return given(AdoptionPreview, self._native.ask("preview_adopt", [_written(document), options]))
+
+    @checked
+    def adopt(
+        self,
+        document: Pools,
+        pool: str | None = None,
+        machines: str | Sequence[str] = (),
+        *,
+        tags: str | Sequence[str] = (),
+        zone: str | None = None,
+        resource_pool: str | None = None,
+        allow_replacement: bool = False,
+        ignore_agent_name: bool = False,
+    ) -> AdoptedMachines:
+        """Makes deployed machines members of a pool. It never powers, releases or redeploys them, and you can repeat it.
+
+        Requires the API key of the machines' owner, who must be a MAAS administrator.
+
+        Args:
+            document: The document that describes the machine pools.
+            pool: The pool that the machines join. Optional if the document has only one pool.
+            machines: Hostnames or system IDs.
+            tags: Select the deployed machines with all of these MAAS tags.
+            zone: Select the deployed machines in this availability zone.
+            resource_pool: Select the deployed machines in this MAAS resource pool.
+            allow_replacement: Adopt even if the next `apply()` would then release or redeploy a machine.
+            ignore_agent_name: Accept machines that have an agent name, which usually means that another tool manages them.
+
+        Raises:
+            RefusedError: A machine cannot be adopted, or would be replaced.
+        """
+        options = _adoption(pool, machines, tags, zone, resource_pool, allow_replacement, ignore_agent_name)
+        return given(AdoptedMachines, self._native.ask("adopt", [_written(document), options]))
+
+    def preview_disown(self, pools: str | Pools, machines: str | Sequence[str]) -> DisownPreview:
+        """Returns the plan for `disown()`, without changing anything."""
+        return given(DisownPreview, self._native.ask("preview_disown", [_name_of(pools), _names(machines)]))
+
+    def disown(self, pools: str | Pools, machines: str | Sequence[str]) -> DisownedMachines:
+        """Removes machines from their pools, by hostname or system ID, and leaves them running.
+
+        The next `apply()` allocates replacements, unless you lower the pool's `size`.
+        """
+        return given(DisownedMachines, self._native.ask("disown", [_name_of(pools), _names(machines)]))
+
+    def machine_holders(self) -> MachineHolders:
+        """Lists every allocated or deployed machine with what holds it, according to MAAS alone."""
+        return given(MachineHolders, self._native.ask("machine_holders", None))
+
     def remove(self, pools: str | Pools, machine: str) -> None:
         """Marks a machine for removal from its pool, by hostname or system ID.
 
@@ -513,6 +605,71 @@ class AsyncPoolDriver(_PoolDriver):
     async def status(self, pools: str | Pools) -> Look:
         """Returns the current MAAS status of the machines in a document's pools."""
         return given(Look, await self._native.ask("status", _name_of(pools)))
+
+    @checked
+    async def preview_adopt(
+        self,
+        document: Pools,
+        pool: str | None = None,
+        machines: str | Sequence[str] = (),
+        *,
+        tags: str | Sequence[str] = (),
+        zone: str | None = None,
+        resource_pool: str | None = None,
+        allow_replacement: bool = False,
+        ignore_agent_name: bool = False,
+    ) -> AdoptionPreview:
+        """Returns the plan for `adopt()` with these arguments, and for the `apply()` after it. Changes nothing."""
+        options = _adoption(pool, machines, tags, zone, resource_pool, allow_replacement, ignore_agent_name)
+        return given(AdoptionPreview, await self._native.ask("preview_adopt", [_written(document), options]))
+
+    @checked
+    async def adopt(
+        self,
+        document: Pools,
+        pool: str | None = None,
+        machines: str | Sequence[str] = (),
+        *,
+        tags: str | Sequence[str] = (),
+        zone: str | None = None,
+        resource_pool: str | None = None,
+        allow_replacement: bool = False,
+        ignore_agent_name: bool = False,
+    ) -> AdoptedMachines:
+        """Makes deployed machines members of a pool. It never powers, releases or redeploys them, and you can repeat it.
+
+        Requires the API key of the machines' owner, who must be a MAAS administrator.
+
+        Args:
+            document: The document that describes the machine pools.
+            pool: The pool that the machines join. Optional if the document has only one pool.
+            machines: Hostnames or system IDs.
+            tags: Select the deployed machines with all of these MAAS tags.
+            zone: Select the deployed machines in this availability zone.
+            resource_pool: Select the deployed machines in this MAAS resource pool.
+            allow_replacement: Adopt even if the next `apply()` would then release or redeploy a machine.
+            ignore_agent_name: Accept machines that have an agent name, which usually means that another tool manages them.
+
+        Raises:
+            RefusedError: A machine cannot be adopted, or would be replaced.
+        """
+        options = _adoption(pool, machines, tags, zone, resource_pool, allow_replacement, ignore_agent_name)
+        return given(AdoptedMachines, await self._native.ask("adopt", [_written(document), options]))
+
+    async def preview_disown(self, pools: str | Pools, machines: str | Sequence[str]) -> DisownPreview:
+        """Returns the plan for `disown()`, without changing anything."""
+        return given(DisownPreview, await self._native.ask("preview_disown", [_name_of(pools), _names(machines)]))
+
+    async def disown(self, pools: str | Pools, machines: str | Sequence[str]) -> DisownedMachines:
+        """Removes machines from their pools, by hostname or system ID, and leaves them running.
+
+        The next `apply()` allocates replacements, unless you lower the pool's `size`.
+        """
+        return given(DisownedMachines, await self._native.ask("disown", [_name_of(pools), _names(machines)]))
+
+    async def machine_holders(self) -> MachineHolders:
+        """Lists every allocated or deployed machine with what holds it, according to MAAS alone."""
+        return given(MachineHolders, await self._native.ask("machine_holders", None))
 
     async def remove(self, pools: str | Pools, machine: str) -> None:
         """Marks a machine for removal from its pool, by hostname or system ID.

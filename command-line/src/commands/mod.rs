@@ -1,5 +1,6 @@
 //! The subcommands, except for the generated `maas` and `palette` commands in [`crate::api`].
 
+pub(crate) mod adoption;
 pub(crate) mod ansible_inventory;
 pub(crate) mod apply;
 pub(crate) mod completion;
@@ -9,6 +10,7 @@ pub(crate) mod doctor;
 pub(crate) mod gateway;
 pub(crate) mod init;
 pub(crate) mod login;
+mod machine_holders;
 pub(crate) mod manifests;
 pub(crate) mod plan;
 pub(crate) mod pools;

@@ -14,6 +14,7 @@ use serde::Serialize;
 use serde_json::json;
 
 use crate::args::{MachineSelector, MaintenanceArguments, PoolsCommand};
+use crate::commands::adoption;
 use crate::help::HOOK_OPTIONS;
 use crate::input::documents::parse_name_or_document_file_argument;
 use crate::invocation::{ExitReason, Invocation};
@@ -124,6 +125,8 @@ pub(crate) async fn run(invocation: &Invocation, command: PoolsCommand) -> Resul
         PoolsCommand::List { watch } => {
             list_pools(invocation, &driver, watch.then_some(&clock)).await?;
         }
+        PoolsCommand::Adopt(arguments) => adoption::adopt(invocation, &driver, arguments).await?,
+        PoolsCommand::Disown(arguments) => adoption::disown(invocation, &driver, arguments).await?,
         PoolsCommand::Remove { name, machine } => {
             let name = resolve_pools_document_name(&driver, &name).await?;
             driver.remove(&name, &machine).await?;

@@ -12,7 +12,7 @@ use serde::Serialize;
 use serde_json::json;
 
 use crate::args::PoolsCommand;
-use crate::commands::{gateway, pools};
+use crate::commands::{gateway, machine_holders, pools};
 use crate::context::driver_selection::BackendArgs;
 use crate::input::documents::parse_name_or_document_file_argument;
 use crate::invocation::{ExitReason, Invocation};
@@ -29,6 +29,12 @@ pub(crate) struct StatusArguments {
     /// Name of a cluster or machine pools, or path of a document [default: list clusters, or machine pools if Palette is not configured]
     #[arg(value_parser = NonEmptyStringValueParser::new())]
     name: Option<String>,
+    /// List every allocated or deployed machine with the cluster, gateway or pool that holds it
+    #[arg(long, conflicts_with_all = ["name", "watch"])]
+    machines: bool,
+    /// List only the machines that a deleted cluster left behind, with the command that releases each
+    #[arg(long, conflicts_with_all = ["name", "watch"])]
+    orphans: bool,
     /// Keep running, and print a line for each change
     #[arg(short, long, help_heading = "Watch options")]
     watch: bool,
@@ -44,6 +50,9 @@ pub(crate) async fn run(
     arguments: StatusArguments,
 ) -> Result<(), ExitReason> {
     let backend = &arguments.backend;
+    if arguments.machines || arguments.orphans {
+        return machine_holders::run(invocation, backend, arguments.orphans).await;
+    }
     let Some(name) = arguments.name else {
         return list_clusters(invocation, backend, arguments.watch).await;
     };

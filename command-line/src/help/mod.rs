@@ -76,7 +76,7 @@ pub(crate) fn output_formats(path: &str) -> &'static [&'static str] {
         "apply" | "delete" | "service" | "repair" => {
             &["table", "wide", "json", "yaml", "name", "markdown"]
         }
-        "scale" => &["table", "wide", "json", "yaml", "name"],
+        "scale" | "pools adopt" | "pools disown" => &["table", "wide", "json", "yaml", "name"],
         "check" | "gateway delete" => &["table", "json", "yaml", "name"],
         "describe" | "manifests" => &["yaml", "json", "name"],
         "status" | "pools list" => &[

@@ -8,12 +8,12 @@ use lifecycle_core::{
 use lifecycle_driver::gateway::{GatewayStep, InstalledGateway};
 use lifecycle_driver::manifests::Manifests;
 use lifecycle_driver::pools::{
-    AppliedPools, PoolsPreview, ReleasedPools, RepairPreview, RepairedServers, ServicePreview,
-    ServicedPools,
+    AdoptedMachines, AdoptionPreview, AppliedPools, DisownPreview, DisownedMachines, PoolsPreview,
+    ReleasedPools, RepairPreview, RepairedServers, ServicePreview, ServicedPools,
 };
 use lifecycle_driver::{
     AppliedCluster, ClusterPreview, CreatedCluster, DeletedCluster, DeletionPreview, Event,
-    Preflight, UpdatePreview, UpdatedCluster,
+    MachineHolders, Preflight, UpdatePreview, UpdatedCluster,
 };
 use schemars::{Schema, schema_for};
 
@@ -51,15 +51,20 @@ pub(crate) fn engine() -> Vec<(&'static str, Schema)> {
 /// Those of what the driver tells.
 pub(crate) fn driver() -> Vec<(&'static str, Schema)> {
     schemas![
+        "adopted-machines" AdoptedMachines,
+        "adoption-preview" AdoptionPreview,
         "applied-cluster" AppliedCluster,
         "applied-pools" AppliedPools,
         "cluster-preview" ClusterPreview,
         "created-cluster" CreatedCluster,
         "deleted-cluster" DeletedCluster,
         "deletion-preview" DeletionPreview,
+        "disown-preview" DisownPreview,
+        "disowned-machines" DisownedMachines,
         "event" Event,
         "gateway-step" GatewayStep,
         "installed-gateway" InstalledGateway,
+        "machine-holders" MachineHolders,
         "manifests" Manifests,
         "pools-preview" PoolsPreview,
         "preflight" Preflight,

@@ -116,6 +116,17 @@ impl Machine {
         !all.any(|why| why.is_missed(self, pool))
     }
 
+    /// Describes the first of the pool's constraints that the machine does not meet.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn unmet_constraint(&self, pool: &PoolSpec) -> Option<String> {
+        let mut unmet = self
+            .misses(pool)
+            .filter(|it| !matches!(it, Constraint::Excluded | Constraint::Reservation));
+        let (has, _, needs, _) = unmet.next()?.misfit(self, pool);
+        Some(format!("has {has}, but the pool requires {needs}"))
+    }
+
     /// Iterates over the pool's constraints that the machine does not meet.
     pub(crate) fn misses<'m>(&'m self, pool: &'m PoolSpec) -> impl Iterator<Item = Constraint> {
         let all = Constraint::OF_MACHINES.into_iter();

@@ -1,8 +1,8 @@
 //! A preview omits the idle nodes of large pools. Its steps must be those of `decide` on the complete world.
 
 use lifecycle_core::{
-    Action, ClusterSpec, Millis, Pace, PoolSpec, PreviewOptions, RolloutOptions, Simulation, State, Strategy, World,
-    decide, plan_rollout, preview, preview_cancellable, running_world,
+    Action, ClusterSpec, Millis, Pace, PoolSpec, PreviewOptions, RolloutOptions, Simulation, State,
+    Strategy, World, decide, plan_rollout, preview, preview_cancellable, running_world,
 };
 use proptest::prelude::*;
 
@@ -79,7 +79,10 @@ fn rollout_may_have_more_steps_than_the_default_limit() {
     let plan = plan_rollout(2500, &RolloutOptions::new()).unwrap();
     assert!(plan.feasible, "{:?}", plan.blockers);
     assert!(plan.steps.len() > PreviewOptions::default().max_steps as usize);
-    assert_eq!((plan.total_peak_machines, plan.total_min_available), (2501, 2500));
+    assert_eq!(
+        (plan.total_peak_machines, plan.total_min_available),
+        (2501, 2500)
+    );
 }
 
 #[test]
@@ -88,6 +91,8 @@ fn cancelled_preview_stops_at_the_next_decision() {
     let mut world = running_world(&cluster).spare_machines(1).build().unwrap();
     world.desired.clusters[0].workers[0].revision = "new".to_owned();
     let checks = std::cell::Cell::new(0);
-    let plan = preview_cancellable(&world, None, &PreviewOptions::default(), &|| checks.replace(checks.get() + 1) >= 10);
+    let plan = preview_cancellable(&world, None, &PreviewOptions::default(), &|| {
+        checks.replace(checks.get() + 1) >= 10
+    });
     assert!(!plan.feasible && plan.steps.len() <= 10 && plan.alternatives.is_empty());
 }

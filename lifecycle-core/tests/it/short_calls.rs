@@ -3,9 +3,9 @@
 use std::time::Duration;
 
 use lifecycle_core::{
-    ClusterSpec, Code, DeleteAction, ManagedBy, PoolRole, PoolSpec, PreviewOptions, Request, Role, RolloutOptions, State,
-    Strategy, admit, can_delete, can_delete_gateway, can_force_delete, can_resize_gateway, check_pool, plan_resize,
-    plan_rollout, preview, running_world,
+    ClusterSpec, Code, DeleteAction, ManagedBy, PoolRole, PoolSpec, PreviewOptions, Request, Role,
+    RolloutOptions, State, Strategy, admit, can_delete, can_delete_gateway, can_force_delete,
+    can_resize_gateway, check_pool, plan_resize, plan_rollout, preview, running_world,
 };
 use proptest::prelude::*;
 
@@ -57,17 +57,31 @@ proptest! {
 fn strategies_trade_machines_for_availability() {
     for backend in [ManagedBy::Engine, ManagedBy::Palette, ManagedBy::ClusterApi] {
         let figures = |strategy| {
-            let plan = plan_rollout(5, &RolloutOptions::new().backend(backend).strategy(strategy)).unwrap();
-            (plan.feasible, plan.total_peak_machines, plan.total_min_available)
+            let plan = plan_rollout(
+                5,
+                &RolloutOptions::new().backend(backend).strategy(strategy),
+            )
+            .unwrap();
+            (
+                plan.feasible,
+                plan.total_peak_machines,
+                plan.total_min_available,
+            )
         };
         assert_eq!(figures(Strategy::ExpandFirst), (true, 6, 5), "{backend:?}");
-        assert_eq!(figures(Strategy::ContractFirst), (true, 5, 4), "{backend:?}");
+        assert_eq!(
+            figures(Strategy::ContractFirst),
+            (true, 5, 4),
+            "{backend:?}"
+        );
     }
 }
 
 #[test]
 fn contract_first_plan_says_why_it_uses_a_spare_machine() {
-    let options = RolloutOptions::new().strategy(Strategy::ContractFirst).spare_machines(1);
+    let options = RolloutOptions::new()
+        .strategy(Strategy::ContractFirst)
+        .spare_machines(1);
     insta::assert_snapshot!(plan_rollout(2, &options).unwrap());
 }
 
@@ -75,20 +89,36 @@ fn contract_first_plan_says_why_it_uses_a_spare_machine() {
 fn provisioning_cluster_is_aborted_and_not_deleted() {
     let answer = |state| can_delete(state).map(|it| (it.allowed, it.action)).unwrap();
     assert_eq!(answer(State::Running), (true, Some(DeleteAction::Delete)));
-    assert_eq!(answer(State::Provisioning), (false, Some(DeleteAction::Abort)));
+    assert_eq!(
+        answer(State::Provisioning),
+        (false, Some(DeleteAction::Abort))
+    );
 }
 
 #[test]
 fn gateway_only_grows_and_outlives_its_clusters() {
-    assert_eq!([0, 2].map(|clusters| can_delete_gateway(clusters).unwrap().allowed), [true, false]);
+    assert_eq!(
+        [0, 2].map(|clusters| can_delete_gateway(clusters).unwrap().allowed),
+        [true, false]
+    );
     let resizes = [(1, 3), (3, 1), (1, 2), (1, u32::MAX)];
-    assert_eq!(resizes.map(|(size, to)| can_resize_gateway(size, to).unwrap().allowed), [true, false, false, false]);
+    assert_eq!(
+        resizes.map(|(size, to)| can_resize_gateway(size, to).unwrap().allowed),
+        [true, false, false, false]
+    );
 }
 
 #[test]
 fn control_plane_size_must_be_odd() {
-    let code = |size| check_pool(PoolRole::ControlPlane, size, Strategy::ExpandFirst).unwrap().code;
-    assert_eq!([0, 2, 3].map(code), [Some(Code::CpSizeZero), Some(Code::CpSizeEven), None]);
+    let code = |size| {
+        check_pool(PoolRole::ControlPlane, size, Strategy::ExpandFirst)
+            .unwrap()
+            .code
+    };
+    assert_eq!(
+        [0, 2, 3].map(code),
+        [Some(Code::CpSizeZero), Some(Code::CpSizeEven), None]
+    );
 }
 
 #[test]
@@ -96,9 +126,18 @@ fn errors_name_the_argument() {
     let options = RolloutOptions::new;
     for (argument, error) in [
         ("size", plan_rollout(u32::MAX, &options()).err()),
-        ("to", plan_resize(3, 4, &options().role(PoolRole::ControlPlane)).err()),
-        ("max_parallel", plan_rollout(3, &options().max_parallel(0)).err()),
-        ("spare_machines", plan_rollout(3, &options().spare_machines(u32::MAX)).err()),
+        (
+            "to",
+            plan_resize(3, 4, &options().role(PoolRole::ControlPlane)).err(),
+        ),
+        (
+            "max_parallel",
+            plan_rollout(3, &options().max_parallel(0)).err(),
+        ),
+        (
+            "spare_machines",
+            plan_rollout(3, &options().spare_machines(u32::MAX)).err(),
+        ),
         ("size", can_resize_gateway(2, 3).err()),
         ("state", can_delete(State::Installing).err()),
     ] {

@@ -7,6 +7,7 @@ mod context;
 mod delete;
 mod describe;
 mod diff;
+mod machine_claims;
 mod machine_maintenance;
 mod object;
 mod observe;
@@ -19,6 +20,7 @@ mod stall_detection;
 mod watch;
 mod worker_machines;
 
+pub(crate) use self::machine_claims::add_machine_claims;
 pub(crate) use self::preview::run_only_maas_checks;
 
 pub use self::preflight::check;
@@ -116,6 +118,14 @@ impl ClusterApiDriver {
     }
 
     crate::driver_methods::polling_setters!();
+
+    /// Lists every allocated or deployed machine with what holds it, according to MAAS and Cluster API. Changes nothing.
+    ///
+    /// # Errors
+    /// Errors of [`machine_holders`](crate::machine_holders).
+    pub fn machine_holders(&self) -> BoxFuture<'_, Result<crate::MachineHolders, Error>> {
+        crate::machine_holders(&self.context.maas, None, Some(self))
+    }
 
     /// Sets the poll interval and the timeout of operations.
     #[must_use]

@@ -205,6 +205,10 @@ impl Kind {
     pub(super) fn api_path(&self, namespace: &str) -> String {
         format!("{}/namespaces/{namespace}/{}", self.api, self.plural)
     }
+
+    pub(super) fn all_namespaces_path(&self) -> String {
+        format!("{}/{}", self.api, self.plural)
+    }
 }
 
 /// The kinds of templates, with the JSON pointers at which pool objects refer to them.

@@ -279,6 +279,7 @@ impl Snapshot {
         NodeSeen {
             name: names.next().unwrap_or(machine.name()).to_owned(),
             uid: machine.uid().to_owned(),
+            system_id: has_machine.then(|| maas_text("/spec/systemID").to_owned()),
             pool: pool_name(machine).to_owned(),
             zone: zone.next().map(str::to_owned),
             state: state.to_owned(),

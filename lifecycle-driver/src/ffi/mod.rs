@@ -13,13 +13,14 @@ use serde_json::Value;
 use crate::manifests::Manifests;
 use crate::palette::gateway::InstalledGateway;
 use crate::pools::{
-    AppliedPools, HookedOperation, PoolsPreview, ReleasedPools, RepairPreview, RepairedServers,
-    ServicePreview, ServicedPools,
+    AdoptedMachines, AdoptionPreview, AppliedPools, DisownPreview, DisownedMachines,
+    HookedOperation, PoolsPreview, ReleasedPools, RepairPreview, RepairedServers, ServicePreview,
+    ServicedPools,
 };
 use crate::{
     AppliedCluster, Change as ClusterChange, ClusterPreview, CreatedCluster, DeletedCluster,
-    DeletionPreview, Difference, Event, Leftover, Preflight, Problem, Resource, UpdatePreview,
-    UpdatedCluster,
+    DeletionPreview, Difference, Event, HeldMachine, Leftover, MachineHolders, Preflight, Problem,
+    Resource, UpdatePreview, UpdatedCluster,
 };
 
 pub use self::documents::{cluster_api, read_document, write_document};
@@ -76,7 +77,10 @@ impl AnyDriver {
     /// | Palette | `read_back` | list of resources |
     /// | Palette | `preview_delete_gateway` | name |
     /// | Palette | `gateway_question` | answers so far |
+    /// | any | `machine_holders` | none |
     /// | machine pools | `list` | none |
+    /// | machine pools | `adopt`, `preview_adopt` | document, options |
+    /// | machine pools | `disown`, `preview_disown` | name, machines |
     /// | machine pools | `get`, `pause`, `resume` | name |
     /// | machine pools | `scale` | name, pool or `null`, size |
     /// | machine pools | `remove`, `readmit` | name, machine |
@@ -112,6 +116,8 @@ macro_rules! displayable_types {
 }
 
 displayable_types![
+    AdoptedMachines,
+    AdoptionPreview,
     AppliedCluster,
     AppliedPools,
     ClusterChange,
@@ -120,11 +126,15 @@ displayable_types![
     DeletedCluster,
     DeletionPreview,
     Difference,
+    DisownPreview,
+    DisownedMachines,
     Eligibility,
     Event,
     Finding,
+    HeldMachine,
     InstalledGateway,
     Leftover,
+    MachineHolders,
     Manifests,
     Plan,
     PoolsPreview,

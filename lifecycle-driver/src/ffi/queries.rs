@@ -10,7 +10,7 @@ use crate::Created;
 use crate::any::AnyDriver;
 use crate::manifests::check;
 use crate::palette::gateway::{GatewayAnswers, vendor_installers};
-use crate::pools::{RepairOptions, ServiceOptions};
+use crate::pools::{AdoptOptions, RepairOptions, ServiceOptions};
 
 #[derive(Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -21,6 +21,7 @@ enum Query {
     Status(String),
     Describe(String),
     Kubeconfig(String),
+    MachineHolders,
     // Palette clusters and gateways.
     Preflight(DocumentArg),
     PreviewUpdate(DocumentArg),
@@ -36,6 +37,10 @@ enum Query {
     // Machine pools.
     List,
     Get(String),
+    Adopt(DocumentArg, AdoptOptions),
+    PreviewAdopt(DocumentArg, AdoptOptions),
+    Disown(String, Vec<String>),
+    PreviewDisown(String, Vec<String>),
     Remove(String, String),
     Readmit(String, String),
     BeginMaintenance(MachineSet),
@@ -95,6 +100,25 @@ pub(super) async fn run_query(
         Query::VendorInstallers(source) => {
             let installers = vendor_installers(&source.parse_gateway()?.0);
             to_json(&installers.map(|installer| installer.to_string()))
+        }
+        Query::MachineHolders => to_json(&match driver {
+            AnyDriver::Clusters(driver) => driver.machine_holders().await?,
+            AnyDriver::ClusterApi(driver) => driver.machine_holders().await?,
+            AnyDriver::Pools(driver) => driver.machine_holders().await?,
+        }),
+        Query::Adopt(source, options) => to_json(
+            &pools()?
+                .adopt(&source.parse_for_driver(driver)?.pools()?, &options)
+                .await?,
+        ),
+        Query::PreviewAdopt(source, options) => to_json(
+            &pools()?
+                .preview_adopt(&source.parse_for_driver(driver)?.pools()?, &options)
+                .await?,
+        ),
+        Query::Disown(name, machines) => to_json(&pools()?.disown(&name, machines).await?),
+        Query::PreviewDisown(name, machines) => {
+            to_json(&pools()?.preview_disown(&name, machines).await?)
         }
         Query::List => to_json(&pools()?.list().await?),
         Query::Get(name) => to_json(&pools()?.get(&name).await?),

@@ -595,6 +595,14 @@ impl Driver {
         Box::pin(fetch_gateway_status(&self.context, name))
     }
 
+    /// Lists every allocated or deployed machine with what holds it, according to MAAS and Palette. Changes nothing.
+    ///
+    /// # Errors
+    /// Errors of [`machine_holders`](crate::machine_holders).
+    pub fn machine_holders(&self) -> BoxFuture<'_, Result<crate::MachineHolders, Error>> {
+        crate::machine_holders(&self.context.maas, Some(self), None)
+    }
+
     /// Reports the status of a gateway and then each change, until the gateway is deleted. Changes nothing.
     ///
     /// # Errors

@@ -12,6 +12,7 @@ mod driver;
 pub mod gateway;
 mod guarded_requests;
 mod inventory;
+mod machine_claims;
 mod machine_maintenance;
 mod plan;
 mod preflight;
@@ -27,6 +28,7 @@ mod update;
 mod watch;
 
 pub use self::create::CreatedCluster;
+pub(crate) use self::machine_claims::add_machine_claims;
 pub use self::plan::UpdatePreview;
 pub(crate) use self::profiles::requests::fetch_cluster_manifests;
 pub use self::repave::UpdateOptions;

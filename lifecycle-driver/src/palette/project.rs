@@ -162,7 +162,7 @@ async fn list_clusters_by_name(palette: &Client, name: &str) -> Result<Vec<Clust
     Ok(found)
 }
 
-fn project_uid_and_name(cluster: &ClusterSummary) -> Option<(String, String)> {
+pub(super) fn project_uid_and_name(cluster: &ClusterSummary) -> Option<(String, String)> {
     let project = cluster.spec.project_meta.clone().unwrap_or_default();
     let uid = cluster
         .metadata

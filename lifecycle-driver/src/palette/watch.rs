@@ -220,6 +220,10 @@ impl<'a> ClusterWatch<'a> {
         let names: Vec<String> = names.cloned().collect();
         let found =
             list_machines_by_filter(MachineFilter::hostname, &names, &self.context.maas).await?;
+        let system_ids = BTreeMap::from_iter(found.iter().map(|it| (&it.hostname, &it.system_id)));
+        for node in &mut look.nodes {
+            node.system_id = system_ids.get(&node.name).map(|id| (*id).clone());
+        }
         add_cluster_repairs(look, &found);
         let ids = [self.uid.as_str(), self.name.as_str()];
         let annotations = found
@@ -340,7 +344,10 @@ pub(crate) fn are_old_machines_released(look: &Look) -> bool {
     })
 }
 
-async fn list_pool_nodes(pool: NodePoolHandle, name: &str) -> Result<Vec<NodeSeen>, Error> {
+pub(super) async fn list_pool_nodes(
+    pool: NodePoolHandle,
+    name: &str,
+) -> Result<Vec<NodeSeen>, Error> {
     let all = palette_client::MachineFilter::default();
     let machines = match pool.machines(&all).collect_all().await {
         // The pool may have been deleted since the last request.
@@ -363,6 +370,7 @@ fn to_observed_node(pool: &str, machine: &palette_client::Machine) -> NodeSeen {
     NodeSeen {
         name: host.split('.').next().unwrap_or_default().to_owned(),
         uid: machine.metadata.uid.clone(),
+        system_id: None,
         pool: pool.to_owned(),
         zone: Some(machine.spec.az.clone()).filter(|zone| !zone.is_empty()),
         state: state.map_or("Unknown", MachineState::as_str).to_owned(),

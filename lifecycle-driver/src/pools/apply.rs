@@ -117,7 +117,7 @@ async fn preflight_and_preview(
     let attempt = || -> BoxFuture<'_, _> {
         Box::pin(async {
             let snapshot = check_preconditions(ctx, file).await?;
-            let preview = preview_with_options(ctx, file, options.clone());
+            let preview = preview_with_options(ctx, file, options.clone(), &[]);
             Ok((preview.await?, snapshot))
         })
     };

@@ -1,8 +1,11 @@
 //! Error and warning codes that are specific to machine pools.
 
 pub(super) const ADDRESS_RESERVED: &str = "W_ADDRESS_RESERVED";
+pub(super) const ADOPTION_REPLACES: &str = "E_ADOPTION_REPLACES";
+pub(super) const ADOPTION_UNVERIFIED: &str = "W_ADOPTION_UNVERIFIED";
 pub(super) const HOOK_FAILED: &str = "E_HOOK_FAILED";
 pub(super) const LEFT_ALONE: &str = "W_LEFT_ALONE";
+pub(super) const NOT_ADOPTABLE: &str = "E_NOT_ADOPTABLE";
 pub(super) const NOT_MENTIONED: &str = "E_NOT_MENTIONED";
 pub(super) const OTHER_CLUSTER: &str = "E_OTHER_CLUSTER";
 pub(super) const OTHER_DOCUMENT: &str = "E_OTHER_DOCUMENT";
@@ -17,10 +20,22 @@ pub(super) const TESTS_FAILED: &str = "W_TESTS_FAILED";
 pub(super) const UNCLEAR_MACHINE: &str = "W_UNCLEAR_MACHINE";
 
 /// The error and warning codes that are specific to machine pools, each with its description.
-pub const CODES: [(&str, &str); 15] = [
+pub const CODES: [(&str, &str); 18] = [
     (
         ADDRESS_RESERVED,
         "MAAS released an automatic IP address after a machine failed its tests. The address was reserved, because the installed system still uses it.",
+    ),
+    (
+        ADOPTION_REPLACES,
+        "After this adoption, the next `apply` would release or redeploy a machine.",
+    ),
+    (
+        ADOPTION_UNVERIFIED,
+        "MAAS does not show enough about a machine to check that it fits its new pool.",
+    ),
+    (
+        NOT_ADOPTABLE,
+        "A machine cannot be adopted, for example because it is not Deployed or something else holds it.",
     ),
     (
         HOOK_FAILED,

@@ -406,7 +406,9 @@ fn count_machines_by_pool(
         let resource = to_saved_plan_entry(machine, None);
         if was_allocated_by_saved_plan(machine, approved) {
             count.allocated += u32::from(is_staying);
-        } else if releasable.get(&machine.system_id).is_some_and(|it| it.is_same_resource(&resource))
+        } else if releasable
+            .get(&machine.system_id)
+            .is_some_and(|it| it.is_same_resource(&resource))
         {
             count.remaining += u32::from(!RELEASE_STATUSES.contains(&machine.status));
         }

@@ -7,12 +7,15 @@ use std::collections::BTreeSet;
 
 use lifecycle_core::{ClusterSpec, Millis};
 use maas_client::{Client, Machine, MachineFilter, NodeStatus};
-use sdk_transport::Error;
+use sdk_transport::{Error, ErrorKind};
 
 use super::context::Context;
-use super::store::annotations::{CREATED, SIZES, agent_name, parse_owner, parse_timestamp};
+use super::store::annotations::{
+    CREATED, SIZES, adoption_tag, agent_name, disowned_by, parse_owner, parse_timestamp,
+};
 use super::store::ownership::{RELEASE_STATUSES, is_modifiable_and_staying_in_pool};
 use crate::inventory::cache::{EventCursor, merge_machines, restrict_filter};
+use crate::problem::ignore_error_kinds;
 
 /// A machine that was marked broken and then fixed loses its agent name, but still runs its installed system.
 const FIXED_STATUSES: [NodeStatus; 1] = [NodeStatus::Deployed];
@@ -91,9 +94,21 @@ impl MachineLists {
             .status(FIXED_STATUSES)
             .extra("agent_name", "");
         let mut others = list(ctx, without_agent, fixed).await?;
-        others.retain(|it| is_annotated(it, name));
+        let tag = adoption_tag(name);
+        others.retain(|it| is_annotated(it, name) && !it.tag_names.contains(&tag));
         let fixed = ids_of(&others);
         claimed.extend(others);
+        // MAAS rejects a filter by a tag that does not exist.
+        let tagged = ignore_error_kinds(
+            &[ErrorKind::BadRequest],
+            list(ctx, MachineFilter::new().tags([tag]), only).await,
+        )?;
+        let known = ids_of(&claimed);
+        claimed.extend(tagged.into_iter().flatten().filter(|it| {
+            (is_annotated(it, name) || disowned_by(it) == Some(name))
+                && !known.contains(&it.system_id)
+                && !RELEASE_STATUSES.contains(&it.status)
+        }));
         Ok(Self {
             at_ms,
             claimed,
@@ -119,7 +134,7 @@ impl MachineLists {
         let stable = self
             .claimed
             .iter()
-            .filter(|it| is_modifiable_and_staying_in_pool(it));
+            .filter(|it| is_modifiable_and_staying_in_pool(it) && disowned_by(it).is_none());
         stable.min_by_key(|it| {
             (
                 parse_timestamp(&it.workload_annotations, CREATED),

@@ -3,6 +3,7 @@
 //! All state is stored in MAAS, in agent names and workload annotations, so any process can resume an operation.
 
 mod admin_commands;
+mod adoption;
 mod apply;
 mod auto_ips;
 mod candidate_machines;
@@ -33,6 +34,10 @@ mod status_queries;
 mod store;
 mod user_data;
 
+#[doc(hidden)]
+pub use self::adoption::candidates::adoptable_machines;
+pub use self::adoption::disown::{DisownPreview, DisownedMachines};
+pub use self::adoption::options::{AdoptOptions, AdoptedMachines, AdoptionPreview};
 pub use self::apply::AppliedPools;
 pub use self::auto_ips::addresses_of;
 pub use self::continuous::PoolsSource;
@@ -45,6 +50,7 @@ pub use self::repair::options::{RepairOptions, RepairPreview, RepairedServers, S
 pub use self::rolling_restart::options::{ServiceOptions, ServicePreview, ServicedPools};
 pub use self::rolling_restart::targets::ServiceTargets;
 pub use self::store::annotations::{rename_annotations, snapshot_annotations};
+pub(crate) use self::store::last_deployment_time;
 pub use self::store::ownership::{agent_name_of, owner_of};
 
 // Former names, which existing code may still use.
@@ -67,6 +73,8 @@ use self::admin_commands::{
     begin_maintenance, end_maintenance, pause_pools, readmit_machine, remove_machine, resume_pools,
     scale_pool,
 };
+use self::adoption::disown::{disown_machines, preview_disown};
+use self::adoption::{adopt_machines, plan_adoption};
 use self::apply::run_apply;
 use self::context::Context;
 use self::continuous::run_continuously;
@@ -346,6 +354,68 @@ impl PoolDriver {
         size: u32,
     ) -> BoxFuture<'a, Result<String, Error>> {
         Box::pin(scale_pool(&self.context, name, pool, size))
+    }
+
+    /// Returns the plan for [`adopt`](Self::adopt), and for the `apply` after it. Changes nothing.
+    ///
+    /// # Errors
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for an unknown pool or an empty selection. Errors of the
+    /// MAAS client. Problems with the machines are listed in [`AdoptionPreview::blockers`].
+    pub fn preview_adopt<'a>(
+        &'a self,
+        file: &'a PoolsFile,
+        options: &'a AdoptOptions,
+    ) -> BoxFuture<'a, Result<AdoptionPreview, Error>> {
+        Box::pin(async { Ok(plan_adoption(&self.context, file, options).await?.preview) })
+    }
+
+    /// Makes deployed machines members of a pool. It never powers, releases or redeploys them, and you can repeat it.
+    ///
+    /// It requires the API key of the machines' owner, who must be a MAAS administrator.
+    ///
+    /// # Errors
+    /// The errors and blockers of [`preview_adopt`](Self::preview_adopt), before anything is written.
+    pub fn adopt<'a>(
+        &'a self,
+        file: &'a PoolsFile,
+        options: &'a AdoptOptions,
+    ) -> BoxFuture<'a, Result<AdoptedMachines, Error>> {
+        Box::pin(adopt_machines(&self.context, file, options))
+    }
+
+    /// Returns the plan for [`disown`](Self::disown). Changes nothing.
+    ///
+    /// # Errors
+    /// Errors of the MAAS client. Problems with the machines are listed in [`DisownPreview::blockers`].
+    pub fn preview_disown<'a>(
+        &'a self,
+        name: &'a str,
+        machines: impl IntoIterator<Item = impl Into<String>>,
+    ) -> BoxFuture<'a, Result<DisownPreview, Error>> {
+        let machines = Vec::from_iter(machines.into_iter().map(Into::into));
+        Box::pin(async move { preview_disown(&self.context, name, &machines).await })
+    }
+
+    /// Removes machines, given by hostname or system ID, from their pools and leaves them running. The next
+    /// [`apply`](Self::apply) allocates replacements, unless you lower `size`.
+    ///
+    /// # Errors
+    /// The errors and blockers of [`preview_disown`](Self::preview_disown), before anything is written.
+    pub fn disown<'a>(
+        &'a self,
+        name: &'a str,
+        machines: impl IntoIterator<Item = impl Into<String>>,
+    ) -> BoxFuture<'a, Result<DisownedMachines, Error>> {
+        let machines = Vec::from_iter(machines.into_iter().map(Into::into));
+        Box::pin(async move { disown_machines(&self.context, name, &machines).await })
+    }
+
+    /// Lists every allocated or deployed machine with what holds it, according to MAAS alone. Changes nothing.
+    ///
+    /// # Errors
+    /// Errors of [`machine_holders`](crate::machine_holders).
+    pub fn machine_holders(&self) -> BoxFuture<'_, Result<crate::MachineHolders, Error>> {
+        crate::machine_holders(&self.context.maas, None, None)
     }
 
     /// Marks a machine, given by hostname or system ID, for replacement by the next [`apply`](Self::apply). The pools

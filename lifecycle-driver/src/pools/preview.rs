@@ -30,7 +30,7 @@ use super::reconcile_state::ReconcileState;
 use super::release_limit::plan_without_repairs;
 use super::same_machine::{check_preserved_disks, pin_tagged_machines, reallocation_race_risk};
 use super::snapshot::Snapshot;
-use super::store::annotations::{BY, CREATED, parse_timestamp};
+use super::store::annotations::{ADOPTED, BY, CREATED, parse_timestamp};
 use super::store::lease::ControllerId;
 use super::store::ownership::RELEASE_STATUSES;
 use super::user_data::check_user_data;
@@ -259,13 +259,15 @@ pub(super) fn preview_apply<'a>(
     ctx: &'a Context,
     file: &'a PoolsFile,
 ) -> BoxFuture<'a, Result<PoolsPreview, Error>> {
-    preview_with_options(ctx, file, PreviewOptions::default())
+    preview_with_options(ctx, file, PreviewOptions::default(), &[])
 }
 
+/// `adopted` are machines with the annotations that an adoption would write. They count as members.
 pub(super) fn preview_with_options<'a>(
     ctx: &'a Context,
     file: &'a PoolsFile,
     options: PreviewOptions,
+    adopted: &'a [Machine],
 ) -> BoxFuture<'a, Result<PoolsPreview, Error>> {
     Box::pin(async move {
         let file = &*resolve_images_and_sizes(ctx, file).await?;
@@ -275,6 +277,7 @@ pub(super) fn preview_with_options<'a>(
         let mut snapshot = read_snapshot(ctx, &spec.id, Some(&spec)).await?;
         add_just_allocated_members(ctx, &file.document, &mut snapshot).await?;
         let mut snapshot = snapshot.or_other_users_pools();
+        snapshot.add_annotated_members(adopted);
         let no_access = check_cluster_access(file, &mut snapshot).await?;
         let foreign = snapshot.other_owner_error();
         let unsupported = unsupported_maas_feature_error(ctx, &file.document).await?;
@@ -460,7 +463,8 @@ fn describe_existing_machines(snapshot: &Snapshot) -> Option<String> {
     let age = |machine: &&Machine| (created(machine), machine.system_id.clone());
     let first = members.iter().copied().min_by_key(age)?;
     let machines = format_count(members.len(), "machine");
-    let mut text = format!("{} already has {machines}, allocated", snapshot.name);
+    let verb = annotation(first, ADOPTED).map_or("allocated", |_| "adopted");
+    let mut text = format!("{} already has {machines}, {verb}", snapshot.name);
     if let Some(owner) = &first.owner {
         text.push_str(&format!(" by {owner}"));
     }

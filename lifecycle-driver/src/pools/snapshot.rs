@@ -14,8 +14,8 @@ use super::error_codes::UNCLEAR_MACHINE;
 use super::nodes::workers::Workers;
 use super::rolling_restart::annotation::is_restart_or_test_running;
 use super::store::annotations::{
-    CREATED, JOINED, LEAVING, NODE_ANNOTATION, PAUSED, READMITTED, REMOVED, REVISION, parse_owner,
-    parse_timestamp, removal_reason,
+    CREATED, DISOWNED, JOINED, LEAVING, NODE_ANNOTATION, PAUSED, READMITTED, REMOVED, REVISION,
+    disowned_by, parse_owner, parse_timestamp, removal_reason,
 };
 use super::store::ownership::{
     Caller, ForeignMachines, annotated_owner, check_unlocked, deduplicate_node_names,
@@ -51,6 +51,8 @@ pub(super) struct Snapshot {
     pub(super) workers: Option<Workers>,
     /// In-use machines whose pool is unknown, by system ID. They are never changed.
     pub(super) unassigned: BTreeMap<String, Machine>,
+    /// The owner annotations that the Kubernetes Nodes of disowned machines still have.
+    pub(super) disowned_nodes: BTreeSet<String>,
     /// The state reported by Palette or Cluster API, if one of them manages the machines.
     pub(super) cluster: ManagedWorkers,
     /// Machines of other MAAS users that claim to be members. They are never changed.
@@ -184,7 +186,10 @@ impl Snapshot {
             if owner.cluster != self.name || has_left_pool(&machine) {
                 continue;
             }
-            if !caller.owns(&machine) {
+            if disowned_by(&machine).is_some() {
+                self.disowned_nodes
+                    .extend(machine.workload_annotations.get(DISOWNED).cloned());
+            } else if !caller.owns(&machine) {
                 self.foreign.insert(machine);
             } else if is_retiring(&machine) {
                 let retiring = Retiring {
@@ -198,6 +203,12 @@ impl Snapshot {
             } else {
                 self.add_machine(machine, Some(owner));
             }
+        }
+    }
+
+    pub(super) fn add_annotated_members(&mut self, machines: &[Machine]) {
+        for machine in machines {
+            self.add_machine(machine.clone(), parse_owner(&machine.workload_annotations));
         }
     }
 
@@ -385,6 +396,7 @@ impl Snapshot {
         NodeSeen {
             name: machine.hostname.clone(),
             uid: machine.system_id.clone(),
+            system_id: Some(machine.system_id.clone()),
             pool: owner.pool.clone().unwrap_or_default(),
             zone: machine.zone.as_ref().map(|zone| zone.name.clone()),
             // The cluster back ends use the same state for a ready node.

@@ -93,6 +93,8 @@ pub struct NodeSeen {
     pub name: String,
     /// The machine's UID in Palette, or the MAAS system ID of a machine in a machine pool.
     pub uid: String,
+    /// The MAAS system ID of the node's machine. Absent until the node has a machine.
+    pub system_id: Option<String>,
     /// The pool of the node.
     pub pool: String,
     /// The MAAS zone.

@@ -539,9 +539,13 @@ impl<'a> Batch<'a> {
 
     /// Allocates this machine. Returns `None` if another process allocated it first.
     async fn allocate(&self, system_id: &str) -> Result<Option<Machine>, Error> {
-        let wanted = AllocateOptions::new()
+        let mut wanted = AllocateOptions::new()
             .system_id(system_id)
             .agent_name(&self.agent_name);
+        if self.options.deployment.agent_name.is_none() {
+            // MAAS never returns an agent name. The event lets an adoption tell this one from another tool's.
+            wanted = wanted.comment(format!("{OPERATION}={}", self.agent_name));
+        }
         for is_last in [false, true] {
             match self.machines.allocate_unchecked(&wanted).await {
                 Ok(machine) => return Ok(Some(machine)),

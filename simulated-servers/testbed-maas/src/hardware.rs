@@ -205,6 +205,38 @@ impl super::Region {
         })
     }
 
+    /// Sets the machine's serial number. Each of its disks gets one too: `serial`, a dash and the disk's name.
+    ///
+    /// # Errors
+    /// [`RegionError`] if no machine has this hostname.
+    pub fn set_serial(&self, hostname: &str, serial: &str) -> Result<Vec<Disk>, RegionError> {
+        self.on_machine_named(hostname, |state, at| {
+            let node = &mut state.nodes[at];
+            let mut info = node
+                .own
+                .get("hardware_info")
+                .and_then(|it| it.as_object())
+                .cloned()
+                .unwrap_or_default();
+            info.insert("system_serial".to_owned(), serial.into());
+            node.set("hardware_info", info);
+            for disk in &mut node.disks {
+                let value = format!("{serial}-{}", disk.found.name);
+                for device in node
+                    .storage
+                    .device_mut(disk.found.id)
+                    .into_iter()
+                    .chain([&mut disk.found])
+                {
+                    if let Backing::Disk { serial, .. } = &mut device.backing {
+                        serial.clone_from(&value);
+                    }
+                }
+            }
+            state.disks(at)
+        })
+    }
+
     pub(crate) fn on_machine_named<T>(
         &self,
         hostname: &str,

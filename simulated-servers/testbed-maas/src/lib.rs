@@ -486,6 +486,17 @@ impl Region {
         })
     }
 
+    /// Sets a machine's swap size to 0, as the Cluster API provider does before each deployment.
+    ///
+    /// # Errors
+    /// [`RegionError`] if there is no such machine.
+    pub fn disable_swap(&self, system_id: &str) -> Result<(), RegionError> {
+        self.on_machine(system_id, |state, at| {
+            state.nodes[at].set("swap_size", 0);
+            Ok(())
+        })
+    }
+
     /// Starts releasing a machine.
     ///
     /// With `erase`, the disks get a quick erase first, unless the region's settings require another method.

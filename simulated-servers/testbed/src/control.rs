@@ -13,6 +13,7 @@
 //! | `GET /_testbed/leftovers` | List the resources that were not cleaned up |
 //! | `GET /_testbed/inventory` | List a summary of each machine |
 //! | `GET`, `POST /_testbed/machines/{hostname}/disks` | List the [disks](crate::maas::Disk) and whether their data survived; write new data to them |
+//! | `PUT /_testbed/machines/{hostname}/serial` | Set the serial numbers of the machine and its disks |
 //! | `PUT /_testbed/machines/{hostname}/deploy` | Make deployments fail or take longer: `{"fail": "reason"}`, `{"seconds": 5400}` |
 //! | `PUT /_testbed/machines/{hostname}/power` | Make the BMC unreachable: `{"reachable": false}`; shut down or start the OS: `{"on": false}`; set the boot time: `{"start_seconds": 1200}` |
 //! | `PUT /_testbed/machines/{hostname}/tests` | Make a test fail: `{"fail": "memtester", "output": "bad memory", "times": 1}`; `{}` makes all tests pass |
@@ -32,7 +33,7 @@ use crate::maas::{Disk, RegionError};
 use crate::server::Shared;
 
 /// The index of the control API for curl users: methods, path and an example body.
-const ROUTES: [&str; 16] = [
+const ROUTES: [&str; 17] = [
     "GET, PUT /_testbed/clock {\"speed\": 1000, \"paused\": false}",
     "POST /_testbed/clock/advance {\"seconds\": 60}",
     "GET, POST, DELETE /_testbed/faults {\"method\": \"POST\", \"path\": \"/v1/*\", \"kind\": \"status\", \"status\": 503}",
@@ -46,6 +47,7 @@ const ROUTES: [&str; 16] = [
     "PUT /_testbed/machines/{hostname}/power {\"reachable\": false}",
     "PUT /_testbed/machines/{hostname}/tests {\"fail\": \"memtester\"}",
     "GET, POST /_testbed/machines/{hostname}/disks",
+    "PUT /_testbed/machines/{hostname}/serial {\"serial\": \"SN123\"}",
     "MAAS: /MAAS/api/2.0/",
     "GET, PUT /_testbed/palette {\"gateway\": \"stopped\", \"rules\": {\"guards_gateways\": false}}",
     "Palette: /v1/",
@@ -93,6 +95,11 @@ pub(crate) async fn answer(shared: &Shared, parts: &Parts, body: &Bytes) -> Resp
         ("GET", ["machines", hostname, "disks"]) => shown_disks(shared.region.disks(hostname)),
         ("POST", ["machines", hostname, "disks"]) => {
             shown_disks(shared.region.fill_disks(hostname))
+        }
+        ("PUT", ["machines", hostname, "serial"]) => {
+            read(body).and_then(|SerialChange { serial }| {
+                shown_disks(shared.region.set_serial(hostname, &serial))
+            })
         }
         ("GET", ["palette"]) => Ok(answered(&shared.palette.describe())),
         ("PUT", ["palette"]) => read(body).map(|settings| {
@@ -248,6 +255,12 @@ fn shown_disks(disks: Result<Vec<Disk>, RegionError>) -> Answer {
 struct DeployChange {
     fail: Option<String>,
     seconds: Option<f64>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct SerialChange {
+    serial: String,
 }
 
 fn check_machine(shared: &Shared, hostname: &str) -> Result<(), Refused> {

@@ -1,5 +1,6 @@
 //! `palette-maas init`: writes a starter document with values from MAAS and Palette.
 
+mod from_deployed;
 mod unique_name;
 
 use std::collections::BTreeMap;
@@ -31,6 +32,16 @@ pub(crate) async fn run(
     };
     let file = arguments.write.unwrap_or_else(|| PathBuf::from(file));
     let given = arguments.name.as_deref();
+    if arguments.from_deployed {
+        if arguments.kind != DocumentKind::Pools {
+            let error = Error::invalid_input("`--from-deployed` applies only to `init pools`");
+            return Err(error
+                .with_hint("to export an existing cluster, use `palette-maas describe`")
+                .into());
+        }
+        return from_deployed::run(invocation, given, &file, &arguments.filters.into_options())
+            .await;
+    }
     let wanted = given.unwrap_or(name);
     let known = match invocation.resolve_api_config() {
         Ok(servers) => {

@@ -17,9 +17,10 @@ use crate::pools::preflight::{erase_conflict_error, region_erases_disks};
 use crate::pools::repair::annotation::encode_repair_history_comment;
 use crate::pools::repair::replaced_machines::Intent;
 use crate::pools::same_machine::preserved_disks::parse_disk_lists;
+use crate::pools::same_machine::reserve_adopted_member;
 use crate::pools::store::annotations::{
-    BROKEN, BY, ERASE, JOINED, LEAVING, NEW, NODE_ANNOTATION, REMOVED, RENEWED, RETIRING,
-    annotated_pool, encode_event_comment, parse_timestamp, pool_tag,
+    ADOPTED, BROKEN, BY, ERASE, JOINED, LEAVING, NEW, NODE_ANNOTATION, REMOVED, RENEWED, RETIRING,
+    adoption_tag, annotated_pool, encode_event_comment, parse_timestamp, pool_tag,
 };
 use crate::pools::store::lease::{Lease, RENEW_INTERVAL_MS, other_lease_holder};
 use crate::pools::store::ownership::is_same_allocation;
@@ -287,6 +288,9 @@ async fn send_release_request(
     if let Some(tag) = tag.filter(|_| is_new) {
         remove_from_tag(ctx, tag, vec![machine.system_id.clone()]).await?;
     }
+    if let Some(template) = template.filter(|_| annotations.contains_key(ADOPTED)) {
+        Box::pin(reserve_adopted_member(ctx, machine, template)).await?;
+    }
     let options = match erase {
         Erase::None => ReleaseOptions::new(),
         Erase::Quick => ReleaseOptions::new().erase(true).quick_erase(true),
@@ -314,6 +318,10 @@ async fn send_release_request(
         return Err(erase_conflict_error(&pool));
     }
     auto_ips::free_reserved_ips(ctx, machine, report).await;
+    if machine.tag_names.contains(&adoption_tag(name)) {
+        // A tag that stays behind has no effect without the annotations.
+        drop(remove_from_tag(ctx, &adoption_tag(name), vec![machine.system_id.clone()]).await);
+    }
     Ok(())
 }
 

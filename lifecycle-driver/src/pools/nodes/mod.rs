@@ -135,6 +135,7 @@ pub(super) async fn read_worker_nodes(
         let unreleased = snapshot.retiring.values().map(|it| &it.machine);
         let mut foreign = snapshot.foreign.machines().chain(unreleased);
         let is_member = owner.cluster == snapshot.name
+            && !snapshot.disowned_nodes.contains(annotation?)
             && !foreign.any(|it| it.workload_annotations.get(NODE_ANNOTATION) == annotation);
         // A Ready Node without a known machine runs on a machine that has a new owner.
         let is_expired = system_id.is_some() || !node.is_ready().is_true();

@@ -191,7 +191,7 @@ async fn read_mark_broken_progress(
     if machine.status == NodeStatus::Broken {
         return Ok(Some((machine, Retirement::Finished)));
     }
-    let mut events = list_machine_events(ctx, system_id).await?;
+    let mut events = list_machine_events(&ctx.maas, system_id).await?;
     let caller = ctx.identity.username().await?;
     events.retain(event_changes_allocation);
     let intent = events

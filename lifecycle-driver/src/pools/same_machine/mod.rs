@@ -11,14 +11,16 @@ use sdk_transport::{Error, ErrorKind};
 
 use self::preserved_disks::{
     DiskSelection, cannot_deploy_error, copy_disk_lists_to_machines, format_disk_names,
-    identify_preserved_disks, read_preserved_disks,
+    identify_preserved_disks, read_preserved_disks, save_disk_list_to_tag,
 };
 use super::context::Context;
 use super::desired_state::{DesiredState, PoolsFile, PreservedDisks, Template};
 use super::guarded_requests::ids_to_release;
 use super::observe::read_snapshot;
 use super::snapshot::Snapshot;
-use super::store::annotations::{POOL_COMMENT, REVISION, annotated_pool, pool_tag};
+use super::store::annotations::{
+    POOL_COMMENT, REMOVED, REVISION, adoption_tag, annotated_pool, pool_tag,
+};
 use super::store::{read_tag_comment, remove_from_tag, update_tag};
 use crate::inventory::convert_machine_status;
 use crate::problem::{Problem, ignore_error_kinds};
@@ -27,11 +29,19 @@ use crate::problem::{Problem, ignore_error_kinds};
 /// free tagged machine is enough. Also sets the document's limit on concurrent deployments.
 pub(super) fn pin_tagged_machines(document: &PoolsDocument, world: &mut World, prefer_free: bool) {
     world.policy.max_concurrent_deploys = document.max_concurrent_deploys;
+    let adopted = adoption_tag(&document.name);
     for pool in document.pools.iter().filter(|pool| pool.same_machine) {
         let tag = pool_tag(&document.name, &pool.name);
         let machines = world.observed.machines.iter_mut();
-        let members =
-            machines.filter(|it| it.tags.contains(&tag) && !it.status.is_gone() && !it.locked);
+        let members = machines.filter(|it| {
+            let is_member = it
+                .owner
+                .as_ref()
+                .is_some_and(|owner| owner.pool.as_ref() == Some(&pool.name));
+            // An adopted member gets the pool's tag only at its first release.
+            let is_adopted = is_member && it.excluded.is_none() && it.tags.contains(&adopted);
+            (is_adopted || it.tags.contains(&tag)) && !it.status.is_gone() && !it.locked
+        });
         let members: Vec<_> = members.collect();
         let has_free = members
             .iter()
@@ -75,6 +85,28 @@ pub(super) async fn add_to_pool_tag(
     update_tag(ctx, tag, POOL_COMMENT, &options).await
 }
 
+/// Reserves an adopted member for its pool before its first release.
+///
+/// Its disks are recorded first, because MAAS still lists all of them. A tagged machine without a disk list could have
+/// hidden disks, so a misspelled name in `keep_disks` would go unnoticed.
+pub(super) async fn reserve_adopted_member(
+    ctx: &Context,
+    machine: &Machine,
+    template: &Template,
+) -> Result<(), Error> {
+    let is_returning = template.size > 0 && !machine.workload_annotations.contains_key(REMOVED);
+    let Some(tag) = template.pool_tag.as_ref().filter(|_| is_returning) else {
+        return Ok(());
+    };
+    if let Some(preserved) = template.preserved_disks() {
+        let selection = read_preserved_disks(ctx, machine, preserved).await?;
+        let selection = selection
+            .map_err(|error| cannot_deploy_error(ErrorKind::StateConflict, machine, &error))?;
+        save_disk_list_to_tag(ctx, &selection.record).await?;
+    }
+    add_to_pool_tag(ctx, tag, &machine.system_id).await
+}
+
 pub(super) async fn untag_released_machines(
     ctx: &Context,
     desired: &DesiredState,
@@ -113,7 +145,9 @@ pub(super) async fn list_pool_tags(ctx: &Context, name: &str) -> Result<Vec<Stri
     let tags = ctx.maas.tags().list().await?.complete()?;
     let names = tags.into_iter().map(|it| it.name);
     let prefix = pool_tag(name, "");
-    Ok(names.filter(|tag| tag.starts_with(&prefix)).collect())
+    Ok(names
+        .filter(|tag| tag.starts_with(&prefix) || *tag == adoption_tag(name))
+        .collect())
 }
 
 /// Deletes the tags of deleted pools, and returns whether there were any.

@@ -372,7 +372,7 @@ pub(super) async fn copy_disk_lists_to_machines(ctx: &Context, tag: &str) -> Res
 }
 
 /// Writes a disk list to the tag's comment and verifies it, because the last of two concurrent writes wins.
-async fn save_disk_list_to_tag(ctx: &Context, record: &DiskList) -> Result<(), Error> {
+pub(super) async fn save_disk_list_to_tag(ctx: &Context, record: &DiskList) -> Result<(), Error> {
     let tags = ctx.maas.tags();
     for _ in 0..MAX_WRITE_ATTEMPTS {
         let Some(comment) = read_tag_comment(ctx, &record.pool).await? else {

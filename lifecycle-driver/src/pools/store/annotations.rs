@@ -11,11 +11,15 @@ use crate::status::created_resources::Holder;
 pub(crate) use crate::status::created_resources::NODE_ANNOTATION;
 pub(crate) use crate::status::repairs::{BROKEN, REPAIR, RETIRING};
 
-pub(super) const PREFIX: &str = "palette-maas.";
+pub(crate) const PREFIX: &str = "palette-maas.";
 /// The revision of the pool's template that was deployed.
 pub(crate) const REVISION: &str = "palette-maas.revision";
 /// When the machine was allocated.
 pub(crate) const CREATED: &str = "palette-maas.created";
+/// When it was adopted. Absent if its pool deployed it.
+pub(crate) const ADOPTED: &str = "palette-maas.adopted";
+/// The former value of [`NODE_ANNOTATION`] on a machine that has left its pool, but may still have its agent name.
+pub(crate) const DISOWNED: &str = "palette-maas.disowned";
 /// When its tests before deployment started.
 pub(crate) const TESTED: &str = "palette-maas.tested";
 /// When its deployment started.
@@ -57,7 +61,7 @@ pub(crate) const ADDRESSES: &str = "palette-maas.addresses";
 /// IP addresses that are reserved in MAAS because the installed system still uses them, separated by spaces.
 pub(crate) const RESERVED_ADDRESSES: &str = "palette-maas.reserved-addresses";
 /// A timestamp and the engine's memory as JSON.
-pub(super) const MEMORY: &str = "palette-maas.memory";
+pub(crate) const MEMORY: &str = "palette-maas.memory";
 /// The initial comment of a pool's tag. It is never compared.
 pub(crate) const POOL_COMMENT: &str =
     "Reserves these machines for a machine pool. Managed by palette-maas.";
@@ -66,6 +70,8 @@ pub(crate) const EXCLUSION_MS: Millis = 7 * 86_400_000;
 /// The annotations that hold the state of machine pools. None of them holds a value from a parameter or from user data.
 const SNAPSHOT_KEYS: &[&str] = &[
     ADDRESSES,
+    ADOPTED,
+    DISOWNED,
     SAVED_PLAN_ID,
     BY,
     COMPLETE,
@@ -149,6 +155,21 @@ pub(crate) fn to_resource_owner(owner: &Owner) -> Holder {
 
 pub(crate) fn pool_tag(name: &str, pool: &str) -> String {
     format!("palette-maas_{name}_{pool}")
+}
+
+/// Returns the tag that finds adopted members, which lack the agent name. The tag never proves membership.
+pub(crate) fn adoption_tag(name: &str) -> String {
+    format!("palette-maas-adopted_{name}")
+}
+
+/// Returns the name of the document that has disowned a machine, unless the machine has joined a pool since.
+pub(crate) fn disowned_by(machine: &Machine) -> Option<&str> {
+    let annotations = &machine.workload_annotations;
+    annotations
+        .get(DISOWNED)
+        .filter(|_| !annotations.contains_key(NODE_ANNOTATION))?
+        .split('/')
+        .next()
 }
 
 /// Returns the pool in a machine's annotations, or an empty string.

@@ -5,10 +5,10 @@ pub(super) mod lease;
 pub(super) mod ownership;
 pub(super) mod state_recovery;
 
-use maas_client::{CreateTag, Event, EventFilter, Machine, MachineFilter, UpdateTagNodes};
+use maas_client::{Client, CreateTag, Event, EventFilter, Machine, MachineFilter, UpdateTagNodes};
 use sdk_transport::{Error, ErrorKind};
 
-use self::annotations::{NODE_ANNOTATION, PREFIX, agent_name};
+use self::annotations::{NODE_ANNOTATION, PREFIX, agent_name, disowned_by};
 use self::ownership::{RELEASE_STATUSES, is_same_allocation};
 use super::context::Context;
 use super::snapshot::Snapshot;
@@ -30,7 +30,7 @@ pub(super) async fn reload_if_owned(
     let Some(now) = now.filter(|now| is_same_allocation(machine, now)) else {
         return Ok(None);
     };
-    if !ctx.identity.owns(&now).await? {
+    if disowned_by(&now).is_some() || !ctx.identity.owns(&now).await? {
         return Ok(None);
     }
     if now.workload_annotations.contains_key(NODE_ANNOTATION) {
@@ -115,12 +115,22 @@ pub(super) async fn read_tag_comment(ctx: &Context, tag: &str) -> Result<Option<
 
 /// Returns a machine's events, newest first.
 pub(super) async fn list_machine_events(
-    ctx: &Context,
+    maas: &Client,
     system_id: &str,
 ) -> Result<Vec<Event>, Error> {
     let filter = EventFilter::new().system_id([system_id.to_owned()]);
     let filter = filter.level("DEBUG").limit(1000);
-    Ok(ctx.maas.events().query(&filter).await?.events)
+    Ok(maas.events().query(&filter).await?.events)
+}
+
+pub(crate) async fn last_deployment_time(
+    maas: &Client,
+    system_id: &str,
+) -> Result<Option<jiff::Timestamp>, Error> {
+    let mut events = list_machine_events(maas, system_id).await?.into_iter();
+    Ok(events
+        .find(|it| it.kind == DEPLOYMENT_EVENT)
+        .and_then(|it| it.created))
 }
 
 pub(super) async fn last_event_by_current_user(
@@ -128,7 +138,7 @@ pub(super) async fn last_event_by_current_user(
     system_id: &str,
     kinds: &[&str],
 ) -> Result<Option<Event>, Error> {
-    let mut events = list_machine_events(ctx, system_id).await?.into_iter();
+    let mut events = list_machine_events(&ctx.maas, system_id).await?.into_iter();
     // After erasing the disks, MAAS logs a second release without a description.
     match events.find(|event| kinds.contains(&&*event.kind) && !event.description.is_empty()) {
         Some(event) if ctx.identity.is_event_author(&event).await? => Ok(Some(event)),

@@ -4,7 +4,9 @@ use std::time::Duration;
 
 use lifecycle_core::MachineSet;
 
-use crate::support::region_load::{cluster_creation_load, idle_watch_load, large_pool, rollout_load, start_with_pool};
+use crate::support::region_load::{
+    cluster_creation_load, idle_watch_load, large_pool, rollout_load, start_with_pool,
+};
 use crate::support::simulated_time::run_until;
 
 #[tokio::test]
@@ -34,9 +36,21 @@ async fn large_rollout_respects_maintenance_that_begins_between_complete_reads()
     let mut rollout = driver.apply(&document);
     run_until(&testbed, &mut rollout, Duration::from_secs(180), || false).await;
     for member in &members {
-        driver.begin_maintenance(&MachineSet::Machine(member.name.clone())).await.unwrap();
+        driver
+            .begin_maintenance(&MachineSet::Machine(member.name.clone()))
+            .await
+            .unwrap();
     }
     run_until(&testbed, &mut rollout, Duration::from_secs(3600), || false).await;
-    let releases = testbed.history().requests().into_iter().filter(|it| it.query == "op=release");
-    assert_eq!(releases.filter(|request| members.iter().any(|it| request.path.contains(&it.uid))).count(), 0);
+    let releases = testbed
+        .history()
+        .requests()
+        .into_iter()
+        .filter(|it| it.query == "op=release");
+    assert_eq!(
+        releases
+            .filter(|request| members.iter().any(|it| request.path.contains(&it.uid)))
+            .count(),
+        0
+    );
 }

@@ -29,18 +29,39 @@ fn turnover(plan: &Plan) -> BTreeMap<(&str, &str), usize> {
 
 #[test]
 fn offline_plan_of_machine_pools_matches_the_online_plan() {
-    const FIELDS: &[&str] = &["", "max_parallel: 2", "rolling_update: contract_first", r##"user_data: "#cloud-config\n{}\n""##, "machines: {min_cpu: 1}", "erase: quick"];
-    let pool = || (1..5_u32, prop::sample::select(&["jammy", "noble"][..]), prop::sample::select(FIELDS));
-    check_async_property(4, (pool(), prop::collection::vec(pool(), 10)), async |(before, changes)| {
-        let driver = PoolsFixture::start().await;
-        let before = lab_document(before.0, before.1, before.2);
-        driver.admin.apply(&before).await.unwrap();
-        for change in changes {
-            let after = lab_document(change.0, change.1, change.2);
-            let online = driver.admin.preview(&after).await.unwrap().plan;
-            assert_eq!(turnover(&plan_change(&before, &after, None).unwrap()), turnover(&online), "{change:?}");
-        }
-    });
+    const FIELDS: &[&str] = &[
+        "",
+        "max_parallel: 2",
+        "rolling_update: contract_first",
+        r##"user_data: "#cloud-config\n{}\n""##,
+        "machines: {min_cpu: 1}",
+        "erase: quick",
+    ];
+    let pool = || {
+        (
+            1..5_u32,
+            prop::sample::select(&["jammy", "noble"][..]),
+            prop::sample::select(FIELDS),
+        )
+    };
+    check_async_property(
+        4,
+        (pool(), prop::collection::vec(pool(), 10)),
+        async |(before, changes)| {
+            let driver = PoolsFixture::start().await;
+            let before = lab_document(before.0, before.1, before.2);
+            driver.admin.apply(&before).await.unwrap();
+            for change in changes {
+                let after = lab_document(change.0, change.1, change.2);
+                let online = driver.admin.preview(&after).await.unwrap().plan;
+                assert_eq!(
+                    turnover(&plan_change(&before, &after, None).unwrap()),
+                    turnover(&online),
+                    "{change:?}"
+                );
+            }
+        },
+    );
 }
 
 #[test]
@@ -65,7 +86,11 @@ fn offline_plan_of_a_cluster_matches_the_online_plan() {
             let mut after = before.clone();
             edits.iter().for_each(|edit| EDITS[*edit](&mut after));
             let online = driver.preview(&after).await.unwrap().plan;
-            assert_eq!(turnover(&plan_change(&before, &after, None).unwrap()), turnover(&online), "{edits:?}");
+            assert_eq!(
+                turnover(&plan_change(&before, &after, None).unwrap()),
+                turnover(&online),
+                "{edits:?}"
+            );
         }
     });
 }

@@ -12,35 +12,58 @@ use super::simulated_time::{maas_client, palette_driver, run_until, testbed_buil
 const HOUR: Duration = Duration::from_secs(3600);
 
 pub(crate) fn large_pool(size: usize, series: &str) -> PoolsDocument {
-    let pool = format!("{{name: web, size: {size}, image: ubuntu/{series}, repair: {{restart_after_s: 600}}, machines: {{resource_pool: pool-a}}}}");
-    let text = format!("{{schema_version: 1, name: lab, max_concurrent_deploys: 500, pools: [{pool}]}}");
+    let pool = format!(
+        "{{name: web, size: {size}, image: ubuntu/{series}, repair: {{restart_after_s: 600}}, machines: {{resource_pool: pool-a}}}}"
+    );
+    let text =
+        format!("{{schema_version: 1, name: lab, max_concurrent_deploys: 500, pools: [{pool}]}}");
     PoolsDocument::parse(&text, "pools.yaml").unwrap()
 }
 
 async fn start_region(machines: usize) -> Testbed {
-    testbed_builder().timings(Timings::default()).machines(machines).start().await.unwrap()
+    testbed_builder()
+        .timings(Timings::default())
+        .machines(machines)
+        .start()
+        .await
+        .unwrap()
 }
 
 pub(crate) async fn start_with_pool(region: usize, pool: usize) -> (Testbed, PoolDriver) {
     let testbed = start_region(region).await;
     let driver = PoolDriver::new(maas_client(&testbed));
-    driver.clone().interval(HOUR / 12).apply(&large_pool(pool, "jammy")).await.unwrap();
+    driver
+        .clone()
+        .interval(HOUR / 12)
+        .apply(&large_pool(pool, "jammy"))
+        .await
+        .unwrap();
     (testbed, driver)
 }
 
 /// Returns the load of one hour, after the operation's initial reads.
 async fn load_per_hour<T>(testbed: &Testbed, mut operation: Operation<T>) -> u64 {
     run_until(testbed, &mut operation, HOUR / 60, || false).await;
-    let (before, end) = (testbed.region().serialized_machines(), testbed.clock().now() + HOUR);
+    let (before, end) = (
+        testbed.region().serialized_machines(),
+        testbed.clock().now() + HOUR,
+    );
     let log = run_until(testbed, &mut operation, HOUR, || false).await;
-    assert!(testbed.clock().now() >= end, "the operation ended early:\n{log}");
+    assert!(
+        testbed.clock().now() >= end,
+        "the operation ended early:\n{log}"
+    );
     testbed.region().serialized_machines() - before
 }
 
 /// `repair --watch` on five healthy machines.
 pub(crate) async fn idle_watch_load(region: usize) -> u64 {
     let (testbed, driver) = start_with_pool(region, 5).await;
-    load_per_hour(&testbed, driver.repair(&large_pool(5, "jammy"), &RepairOptions::new().watch(true))).await
+    load_per_hour(
+        &testbed,
+        driver.repair(&large_pool(5, "jammy"), &RepairOptions::new().watch(true)),
+    )
+    .await
 }
 
 /// A rolling update of one machine at a time.
@@ -52,10 +75,22 @@ pub(crate) async fn rollout_load(pool: usize) -> u64 {
 /// Returns the load of creating the example cluster, and the number of machines in its resource pools.
 pub(crate) async fn cluster_creation_load(region: usize) -> (u64, u64) {
     let testbed = start_region(region).await;
-    let document = ClusterDocument::parse(include_str!("../../../../examples/cluster.yaml"), "cluster.yaml").unwrap();
+    let document = ClusterDocument::parse(
+        include_str!("../../../../examples/cluster.yaml"),
+        "cluster.yaml",
+    )
+    .unwrap();
     let driver = palette_driver(&testbed).interval(Duration::from_secs(20));
     driver.apply(&document, &ApplyOptions::new()).await.unwrap();
     let load = testbed.region().serialized_machines();
     let involved = MachineFilter::new().pool(["default", "pool-a"]);
-    (load, maas_client(&testbed).machines().list(&involved).await.unwrap().len() as u64)
+    (
+        load,
+        maas_client(&testbed)
+            .machines()
+            .list(&involved)
+            .await
+            .unwrap()
+            .len() as u64,
+    )
 }

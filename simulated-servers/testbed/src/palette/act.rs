@@ -106,6 +106,7 @@ impl State {
                             "the machine does not boot from the network",
                         );
                     }
+                    region.disable_swap(system_id)?;
                     region.deploy(system_id, "")?;
                 }
                 let (version, inplace) =

@@ -1,0 +1,40 @@
+//! Reads which machines the clusters of a management cluster hold.
+
+use super::context::{CLUSTER_NAME_LABEL, Context};
+use super::object::{MAAS_MACHINE, Object};
+use super::observe::pool_name;
+use crate::holders::{Claim, Claims, HolderKind};
+
+pub(crate) async fn add_machine_claims(context: &Context, claims: &mut Claims) {
+    let all = context
+        .api
+        .list("kubernetes.list", &MAAS_MACHINE.all_namespaces_path(), "")
+        .await;
+    let machines: Vec<Object> = match claims.ok_or_warn(
+        "the MaasMachines in all namespaces of the management cluster",
+        all,
+    ) {
+        Some(machines) => machines,
+        // The user may be limited to one namespace.
+        None => context
+            .api
+            .list(
+                "kubernetes.list",
+                &MAAS_MACHINE.api_path(&context.namespace),
+                "",
+            )
+            .await
+            .unwrap_or_default(),
+    };
+    for machine in &machines {
+        let cluster = machine.label(CLUSTER_NAME_LABEL).unwrap_or_default();
+        let claim = Claim::new(
+            HolderKind::ClusterApiCluster,
+            cluster,
+            Some(pool_name(machine)),
+        );
+        claims
+            .by_system_id
+            .insert(machine.str_at("/spec/systemID").to_owned(), claim);
+    }
+}

@@ -1,0 +1,267 @@
+//! Lists the allocated machines of a region, each with the cluster, gateway or machine pool that holds it.
+
+pub(crate) mod provider_evidence;
+
+use std::collections::BTreeMap;
+use std::fmt;
+
+use call_definitions::data;
+use futures_util::future::BoxFuture;
+use maas_client::{Client, Machine, MachineFilter, NodeStatus};
+use sdk_transport::{Error, ErrorKind, write_escaped};
+
+use self::provider_evidence::{DeletedClusterRecord, add_provider_claims};
+use crate::plan::render::{append_lines, append_reports, format_count};
+use crate::{ClusterApiDriver, Driver, Problem, cluster_api, palette, pools};
+
+/// The statuses in which a machine can have an owner and is not being released.
+const HELD_STATUSES: [NodeStatus; 14] = [
+    NodeStatus::Allocated,
+    NodeStatus::Deploying,
+    NodeStatus::Deployed,
+    NodeStatus::FailedDeployment,
+    NodeStatus::FailedReleasing,
+    NodeStatus::FailedDiskErasing,
+    NodeStatus::Broken,
+    NodeStatus::Testing,
+    NodeStatus::FailedTesting,
+    NodeStatus::RescueMode,
+    NodeStatus::EnteringRescueMode,
+    NodeStatus::FailedEnteringRescueMode,
+    NodeStatus::ExitingRescueMode,
+    NodeStatus::FailedExitingRescueMode,
+];
+
+/// What holds a machine.
+#[data(Copy, Eq)]
+#[non_exhaustive]
+pub enum HolderKind {
+    /// A Palette cluster.
+    PaletteCluster,
+    /// A private cloud gateway.
+    Gateway,
+    /// A Cluster API cluster.
+    ClusterApiCluster,
+    /// A machine pool.
+    MachinePool,
+    /// A Palette cluster that no longer exists. The machine is an orphan.
+    DeletedCluster,
+    /// Nothing that palette-maas knows. A person or another tool may be using the machine.
+    None,
+    /// The holder may be in a source that was not read.
+    Unknown,
+}
+
+impl fmt::Display for HolderKind {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Self::PaletteCluster => "Palette cluster",
+            Self::Gateway => "gateway",
+            Self::ClusterApiCluster => "Cluster API cluster",
+            Self::MachinePool => "machine pool",
+            Self::DeletedCluster => "deleted cluster",
+            Self::None => "nothing known",
+            Self::Unknown => "unknown",
+        })
+    }
+}
+
+/// An allocated or deployed machine, and what holds it.
+#[data(Eq)]
+#[non_exhaustive]
+pub struct HeldMachine {
+    /// The hostname.
+    pub hostname: String,
+    /// The MAAS system ID.
+    pub system_id: String,
+    /// The MAAS status, such as `Deployed`.
+    pub status: String,
+    /// The MAAS user who owns the machine.
+    pub owner: Option<String>,
+    /// What holds the machine.
+    pub holder: HolderKind,
+    /// The name of the cluster, gateway or machine pools document.
+    pub holder_name: Option<String>,
+    /// The machine's pool within its holder.
+    pub pool: Option<String>,
+    /// Whether the machine was deployed for a cluster that no longer exists.
+    pub orphan: bool,
+    /// Why the machine is an orphan, or why its holder is unknown.
+    pub evidence: Option<String>,
+    /// The command that releases an orphan.
+    pub release_command: Option<String>,
+}
+
+impl fmt::Display for HeldMachine {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let name = Vec::from_iter(self.holder_name.iter().chain(&self.pool).cloned()).join("/");
+        let holder = format!("{} {name}", self.holder);
+        write_escaped!(
+            f,
+            "{} ({}): {}",
+            self.hostname,
+            self.status,
+            holder.trim_end()
+        )
+    }
+}
+
+/// The allocated and deployed machines of a region.
+#[data]
+#[non_exhaustive]
+pub struct MachineHolders {
+    /// The machines, sorted by hostname.
+    pub machines: Vec<HeldMachine>,
+    /// A warning for each source that could not be read completely.
+    pub warnings: Vec<Problem>,
+}
+
+impl fmt::Display for MachineHolders {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} in use", format_count(self.machines.len(), "machine"))?;
+        append_lines(f, &self.machines)?;
+        append_reports(f, &self.warnings)
+    }
+}
+
+/// What one source says about a machine.
+#[derive(Clone)]
+pub(crate) struct Claim {
+    pub(crate) kind: HolderKind,
+    pub(crate) name: Option<String>,
+    pub(crate) pool: Option<String>,
+    pub(crate) evidence: Option<String>,
+}
+
+impl Claim {
+    pub(crate) fn new(kind: HolderKind, name: &str, pool: Option<&str>) -> Self {
+        Self {
+            kind,
+            name: Some(name.to_owned()),
+            pool: pool.map(str::to_owned),
+            evidence: None,
+        }
+    }
+
+    const fn unnamed(kind: HolderKind, evidence: Option<String>) -> Self {
+        Self {
+            kind,
+            name: None,
+            pool: None,
+            evidence,
+        }
+    }
+}
+
+/// What all sources say.
+#[derive(Default)]
+pub(crate) struct Claims {
+    pub(crate) by_system_id: BTreeMap<String, Claim>,
+    /// Palette does not report system IDs.
+    pub(crate) by_hostname: BTreeMap<String, Claim>,
+    pub(crate) deleted_clusters: Vec<DeletedClusterRecord>,
+    failures: Vec<Problem>,
+}
+
+impl Claims {
+    /// Returns the response of a source, or records that the source could not be read.
+    pub(crate) fn ok_or_warn<T>(&mut self, source: &str, response: Result<T, Error>) -> Option<T> {
+        let warn = |error: Error| {
+            let mut warning = Problem::from_error(&error)
+                .into_warning()
+                .with_evidence("cause", error.message());
+            warning.message = format!("cannot read {source}");
+            self.failures.push(warning);
+        };
+        response.map_err(warn).ok()
+    }
+
+    pub(crate) fn of(&self, machine: &Machine) -> Option<Claim> {
+        let member = pools::owner_of(machine)
+            .map(|it| Claim::new(HolderKind::MachinePool, &it.cluster, it.pool.as_deref()));
+        member.or_else(|| {
+            self.by_system_id
+                .get(&machine.system_id)
+                .or(self.by_hostname.get(&machine.hostname))
+                .cloned()
+        })
+    }
+
+    fn to_held_machine(&self, machine: Machine) -> HeldMachine {
+        let claim = self
+            .of(&machine)
+            .unwrap_or_else(|| match self.failures.first() {
+                Some(failure) => Claim::unnamed(HolderKind::Unknown, Some(failure.message.clone())),
+                None => Claim::unnamed(HolderKind::None, None),
+            });
+        let orphan = claim.kind == HolderKind::DeletedCluster;
+        // Users pipe the command into a shell.
+        let is_plain_id = machine
+            .system_id
+            .chars()
+            .all(|it| it.is_ascii_alphanumeric());
+        HeldMachine {
+            release_command: (orphan && is_plain_id)
+                .then(|| format!("palette-maas maas machine release {}", machine.system_id)),
+            hostname: machine.hostname,
+            system_id: machine.system_id,
+            status: machine.status_name,
+            owner: machine.owner,
+            holder: claim.kind,
+            holder_name: claim.name,
+            pool: claim.pool,
+            orphan,
+            evidence: claim.evidence,
+        }
+    }
+}
+
+pub(crate) async fn list_held_machines(maas: &Client) -> Result<Vec<Machine>, Error> {
+    let mut machines = maas
+        .machines()
+        .list(&MachineFilter::new().status(HELD_STATUSES))
+        .await?
+        .complete()?;
+    machines.retain(|it| it.owner.is_some() || it.status == NodeStatus::Deployed);
+    machines.sort_by(|a, b| a.hostname.cmp(&b.hostname));
+    Ok(machines)
+}
+
+/// Lists every allocated or deployed machine with what holds it, according to MAAS and these drivers. Changes nothing.
+///
+/// # Errors
+/// Fails if MAAS cannot list the machines. Any other failure is a warning, and makes unclaimed machines `unknown`.
+pub fn machine_holders<'a>(
+    maas: &'a Client,
+    palette: Option<&'a Driver>,
+    cluster_api: Option<&'a ClusterApiDriver>,
+) -> BoxFuture<'a, Result<MachineHolders, Error>> {
+    Box::pin(async move {
+        // MAAS comes first, so that a cluster that is allocating a machine has recorded it by the time it is read.
+        let machines = list_held_machines(maas).await?;
+        let mut claims = Claims::default();
+        if let Some(driver) = palette {
+            palette::add_machine_claims(&driver.context.palette, &mut claims).await;
+        }
+        if let Some(driver) = cluster_api {
+            cluster_api::add_machine_claims(&driver.context, &mut claims).await;
+        }
+        if claims.failures.is_empty() {
+            let added = add_provider_claims(maas, &machines, &mut claims).await;
+            claims.ok_or_warn("the DNS records and events in MAAS", added);
+        }
+        let machines = machines
+            .into_iter()
+            .map(|it| claims.to_held_machine(it))
+            .collect();
+        let mut warnings = claims.failures;
+        if maas.whoami().await?.is_no_administrator() {
+            let warning = Problem::warning(
+                ErrorKind::Forbidden.code(),
+                "the list may omit the machines of other MAAS users",
+            );
+            warnings.push(warning.hint("use an administrator's API key"));
+        }
+        Ok(MachineHolders { machines, warnings })
+    })
+}

@@ -1,0 +1,209 @@
+//! Recognizes cluster nodes from what the Cluster API provider for MAAS, which Palette also uses, leaves in MAAS.
+//!
+//! The provider writes no annotation. It points a DNS record at the control plane, and sets the swap size of every
+//! node to 0. The swap size outlives a release, so it is never enough evidence by itself.
+
+use std::collections::BTreeSet;
+use std::ops::RangeInclusive;
+
+use jiff::Timestamp;
+use maas_client::{Client, Machine, MachineFilter};
+use sdk_transport::Error;
+
+use super::{Claim, Claims, HolderKind};
+use crate::deletion::cluster_of_api_server_dns_name;
+use crate::inventory::cache::restrict_filter;
+use crate::pools::last_deployment_time;
+
+/// A cluster that Palette lists as deleted.
+pub(crate) struct DeletedClusterRecord {
+    pub(crate) name: String,
+    /// From its creation to the request to delete it.
+    pub(crate) lifetime: RangeInclusive<Timestamp>,
+}
+
+/// The machines behind the DNS record of an API server, if no source claims any of them.
+struct ControlPlane<'a> {
+    fqdn: &'a str,
+    cluster: &'a str,
+    machines: Vec<&'a Machine>,
+    /// Present if Palette has deleted the cluster.
+    lifetime: Option<RangeInclusive<Timestamp>>,
+}
+
+impl ControlPlane<'_> {
+    fn orphan_claim(&self, evidence: String) -> Claim {
+        Claim {
+            evidence: Some(evidence),
+            ..Claim::new(HolderKind::DeletedCluster, self.cluster, None)
+        }
+    }
+}
+
+pub(crate) fn has_provider_swap_size(machine: &Machine) -> bool {
+    machine.swap_size == Some(0)
+}
+
+/// Returns those of the machines that have this agent name, which may be empty. MAAS only filters by it.
+pub(crate) async fn ids_with_agent_name(
+    maas: &Client,
+    ids: &BTreeSet<String>,
+    agent_name: &str,
+) -> Result<BTreeSet<String>, Error> {
+    let mut found = BTreeSet::new();
+    for filter in restrict_filter(
+        MachineFilter::new().extra("agent_name", agent_name),
+        Some(ids),
+    ) {
+        found.extend(
+            maas.machines()
+                .list(&filter)
+                .await?
+                .complete()?
+                .into_iter()
+                .map(|it| it.system_id),
+        );
+    }
+    Ok(found)
+}
+
+async fn were_deployed_during(
+    maas: &Client,
+    machines: &[&Machine],
+    lifetime: &RangeInclusive<Timestamp>,
+) -> Result<bool, Error> {
+    for machine in machines {
+        if !last_deployment_time(maas, &machine.system_id)
+            .await?
+            .is_some_and(|it| lifetime.contains(&it))
+        {
+            return Ok(false);
+        }
+    }
+    Ok(true)
+}
+
+/// Claims the nodes of clusters that no source lists: as orphans if Palette has deleted the cluster, and otherwise
+/// with an unknown holder.
+pub(crate) async fn add_provider_claims(
+    maas: &Client,
+    machines: &[Machine],
+    claims: &mut Claims,
+) -> Result<(), Error> {
+    let records = maas
+        .dns_resources()
+        .list(&Default::default())
+        .await?
+        .complete()?;
+    let mut control_planes = Vec::new();
+    for record in &records {
+        let Some(cluster) = cluster_of_api_server_dns_name(&record.fqdn) else {
+            continue;
+        };
+        let is_target = |machine: &&Machine| {
+            record
+                .ip_addresses
+                .iter()
+                .flat_map(|it| &it.ip)
+                .any(|ip| machine.ip_addresses.contains(ip))
+        };
+        let machines = Vec::from_iter(machines.iter().filter(is_target));
+        if machines.is_empty() || machines.iter().any(|it| claims.of(it).is_some()) {
+            continue;
+        }
+        let mut lifetime = None;
+        for deleted in claims
+            .deleted_clusters
+            .iter()
+            .filter(|it| it.name == cluster)
+        {
+            if were_deployed_during(maas, &machines, &deleted.lifetime).await? {
+                lifetime = Some(deleted.lifetime.clone());
+            }
+        }
+        control_planes.push(ControlPlane {
+            fqdn: &record.fqdn,
+            cluster,
+            machines,
+            lifetime,
+        });
+    }
+    for plane in &control_planes {
+        let evidence = format!(
+            "the API server DNS record {} points to this machine",
+            plane.fqdn
+        );
+        let claim = match plane.lifetime {
+            Some(_) => plane.orphan_claim(evidence),
+            None => Claim::unnamed(HolderKind::Unknown, Some(evidence)),
+        };
+        claims.by_system_id.extend(
+            plane
+                .machines
+                .iter()
+                .map(|it| (it.system_id.clone(), claim.clone())),
+        );
+    }
+    if control_planes.is_empty() {
+        return Ok(());
+    }
+    let workers = Vec::from_iter(
+        machines
+            .iter()
+            .filter(|it| has_provider_swap_size(it) && claims.of(it).is_none()),
+    );
+    let compared = control_planes
+        .iter()
+        .map(|it| &it.machines[0])
+        .chain(&workers);
+    let ids = compared.map(|it| it.system_id.clone()).collect();
+    let without_agent = ids_with_agent_name(maas, &ids, "").await?;
+    let allocator = |it: &Machine| (it.owner.clone(), without_agent.contains(&it.system_id));
+    for worker in workers {
+        let planes = Vec::from_iter(
+            control_planes
+                .iter()
+                .filter(|it| allocator(it.machines[0]) == allocator(worker)),
+        );
+        let claim = claim_worker(maas, worker, &planes).await?;
+        claims
+            .by_system_id
+            .extend(claim.map(|claim| (worker.system_id.clone(), claim)));
+    }
+    Ok(())
+}
+
+/// Attributes a machine to one of the control planes that were allocated in the same way.
+async fn claim_worker(
+    maas: &Client,
+    worker: &Machine,
+    planes: &[&ControlPlane<'_>],
+) -> Result<Option<Claim>, Error> {
+    let unknown = |plane: &ControlPlane<'_>| {
+        let evidence = format!(
+            "it has the owner and swap size of a node in cluster \"{}\"",
+            plane.cluster
+        );
+        Claim::unnamed(HolderKind::Unknown, Some(evidence))
+    };
+    if let Some(plane) = planes.iter().find(|it| it.lifetime.is_none()) {
+        return Ok(Some(unknown(plane)));
+    }
+    let mut claim = None;
+    for plane in planes {
+        if let Some(lifetime) = &plane.lifetime
+            && were_deployed_during(maas, &[worker], lifetime).await?
+        {
+            if plane
+                .machines
+                .iter()
+                .any(|it| it.distro_series == worker.distro_series)
+            {
+                let evidence = "it was deployed while the cluster existed, with the owner, image and swap size of the control plane";
+                return Ok(Some(plane.orphan_claim(evidence.to_owned())));
+            }
+            claim = Some(unknown(plane));
+        }
+    }
+    Ok(claim)
+}

@@ -1,0 +1,104 @@
+//! Reads which machines the clusters and gateways of a Palette tenant hold.
+
+use palette_client::{Client, ClusterFilter, ClusterState, ClusterSummary};
+use sdk_transport::Error;
+
+use super::inventory::list_gateways;
+use super::project::project_uid_and_name;
+use super::watch::list_pool_nodes;
+use crate::NodeSeen;
+use crate::holders::provider_evidence::DeletedClusterRecord;
+use crate::holders::{Claim, Claims, HolderKind};
+
+pub(crate) async fn add_machine_claims(palette: &Client, claims: &mut Claims) {
+    let tenant = palette.tenant();
+    let clusters = match claims.ok_or_warn(
+        "the clusters of all Palette projects",
+        list_clusters(&tenant, false).await,
+    ) {
+        Some(clusters) => clusters,
+        // The API key may be limited to one project.
+        None => match list_clusters(palette, false).await {
+            Ok(clusters) => clusters,
+            Err(_) => return,
+        },
+    };
+    let mut holders = Vec::new();
+    for cluster in clusters {
+        let scope = project_uid_and_name(&cluster)
+            .map_or_else(|| tenant.clone(), |(uid, _)| palette.project(uid));
+        holders.push((
+            HolderKind::PaletteCluster,
+            cluster.metadata.name,
+            scope,
+            cluster.metadata.uid,
+        ));
+    }
+    for gateway in claims
+        .ok_or_warn("the gateways in Palette", list_gateways(palette).await)
+        .unwrap_or_default()
+    {
+        holders.push((
+            HolderKind::Gateway,
+            gateway.metadata.name,
+            tenant.clone(),
+            gateway.spec.spectro_cluster_uid,
+        ));
+    }
+    holders.retain(|(.., uid)| !uid.is_empty());
+    for (kind, name, scope, uid) in holders {
+        let nodes = claims.ok_or_warn(
+            &format!("the nodes of {kind} \"{name}\""),
+            list_nodes(&scope, &uid).await,
+        );
+        for node in nodes.unwrap_or_default() {
+            claims
+                .by_hostname
+                .insert(node.name, Claim::new(kind, &name, Some(&node.pool)));
+        }
+    }
+    let deleted = claims.ok_or_warn(
+        "the deleted clusters in Palette",
+        list_clusters(&tenant, true).await,
+    );
+    claims
+        .deleted_clusters
+        .extend(
+            deleted
+                .into_iter()
+                .flatten()
+                .filter_map(|ClusterSummary { metadata, .. }| {
+                    Some(DeletedClusterRecord {
+                        lifetime: metadata.creation_timestamp?..=metadata.deletion_timestamp?,
+                        name: metadata.name,
+                    })
+                }),
+        );
+}
+
+async fn list_clusters(palette: &Client, deleted: bool) -> Result<Vec<ClusterSummary>, Error> {
+    let filter = ClusterFilter::new().cloud("maas").deleted(deleted);
+    let mut clusters = palette
+        .clusters()
+        .list(&filter)
+        .collect_all()
+        .await?
+        .complete()?;
+    clusters.retain(|it| deleted == (it.status.state == Some(ClusterState::Deleted)));
+    Ok(clusters)
+}
+
+async fn list_nodes(palette: &Client, uid: &str) -> Result<Vec<NodeSeen>, Error> {
+    let (cluster, mut nodes) = (palette.cluster(uid).get().await?, Vec::new());
+    // A gateway can run in another cloud.
+    if let Some(uid) = cluster
+        .cloud_config_uid()
+        .filter(|uid| !uid.is_empty() && cluster.spec.cloud_type == "maas")
+    {
+        let config = palette.cloud_config(uid);
+        for pool in config.get().await?.spec.node_pools {
+            nodes.extend(list_pool_nodes(config.node_pool(&pool.name), &pool.name).await?);
+        }
+    }
+    Ok(nodes)
+}

@@ -1,0 +1,269 @@
+//! Selects the machines of an adoption, and checks that nothing else holds them.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use maas_client::{Machine, MachineFilter, NodeStatus};
+use sdk_transport::{Error, ErrorKind, Message, Suggestion, message};
+
+use super::options::AdoptOptions;
+use crate::Problem;
+use crate::holders::provider_evidence::{
+    add_provider_claims, has_provider_swap_size, ids_with_agent_name,
+};
+use crate::holders::{Claims, list_held_machines};
+use crate::inventory::MAX_FILTER_VALUES;
+use crate::pools::PoolDriver;
+use crate::pools::context::Context;
+use crate::pools::error_codes::{LEFT_ALONE, NOT_ADOPTABLE};
+use crate::pools::store::annotations::{disowned_by, parse_event_comment, parse_owner};
+use crate::pools::store::last_event_by_current_user;
+
+const ALLOCATION_EVENT: &str = "User acquiring node";
+/// The key under which a batch deployment logs its generated agent name.
+const BATCH_AGENT_KEY: &str = "palette-maas.operation";
+
+/// Returns the named machines, sorted by hostname.
+pub(super) async fn find_machines(ctx: &Context, names: &[String]) -> Result<Vec<Machine>, Error> {
+    if names.iter().any(|it| it.trim().is_empty()) {
+        return Err(Error::invalid_input("a machine name is empty")
+            .with_hint("pass a hostname or system ID"));
+    }
+    let mut found: BTreeMap<String, Machine> = BTreeMap::new();
+    let mut missing = names.to_vec();
+    let filters: [fn(MachineFilter, Vec<String>) -> MachineFilter; 2] =
+        [MachineFilter::hostname, MachineFilter::system_id];
+    for filter in filters {
+        for chunk in missing.clone().chunks(MAX_FILTER_VALUES) {
+            for machine in ctx
+                .list_machines(&filter(MachineFilter::new(), chunk.to_vec()))
+                .await?
+            {
+                missing.retain(|it| *it != machine.hostname && *it != machine.system_id);
+                found.insert(machine.hostname.clone(), machine);
+            }
+        }
+    }
+    match missing.is_empty() {
+        true => Ok(found.into_values().collect()),
+        false => Err(Error::new(
+            ErrorKind::NotFound,
+            format!("machine not found in MAAS: \"{}\"", missing.join("\", \"")),
+        )
+        .with_hint("pass the hostname or system ID of each machine")),
+    }
+}
+
+/// Returns the selected machines, and a warning if the filters also match machines that are not Deployed.
+pub(super) async fn select_machines(
+    ctx: &Context,
+    options: &AdoptOptions,
+) -> Result<(Vec<Machine>, Option<Problem>), Error> {
+    let filters = [
+        ("tag", &*options.tags),
+        ("zone", options.zone.as_slice()),
+        ("resource pool", options.resource_pool.as_slice()),
+    ];
+    if let Some((filter, _)) = filters
+        .iter()
+        .find(|(_, values)| values.iter().any(|it| it.trim().is_empty()))
+    {
+        return Err(
+            Error::invalid_input(format!("the {filter} filter is empty"))
+                .with_hint("give it a value, or omit it"),
+        );
+    }
+    let matches = |it: &Machine| {
+        options.tags.iter().all(|tag| it.tag_names.contains(tag))
+            && options
+                .zone
+                .iter()
+                .all(|name| it.zone.as_ref().is_some_and(|zone| zone.name == *name))
+            && options
+                .resource_pool
+                .iter()
+                .all(|name| it.pool.as_ref().is_some_and(|pool| pool.name == *name))
+    };
+    if !options.machines.is_empty() {
+        let named = find_machines(ctx, &options.machines).await?;
+        return match named.iter().find(|it| !matches(it)) {
+            Some(machine) => Err(Error::invalid_input(format!(
+                "{} does not match the filters",
+                machine.hostname
+            ))
+            .with_hint("select machines either by name or by filter")),
+            None => Ok((named, None)),
+        };
+    }
+    let mut filter = MachineFilter::new();
+    [filter.tags, filter.zone, filter.pool] =
+        filters.map(|(_, values)| (!values.is_empty()).then(|| values.to_vec()));
+    if filter == MachineFilter::new() {
+        filter = filter.status([NodeStatus::Deployed]);
+    }
+    let mut machines = ctx.list_machines(&filter).await?;
+    // MAAS before 3.3 ignores some filters.
+    machines.retain(matches);
+    machines.sort_by(|a, b| a.hostname.cmp(&b.hostname));
+    let others = machines.extract_if(.., |it| it.status != NodeStatus::Deployed);
+    let others = Vec::from_iter(others.map(|it| format!("{} ({})", it.hostname, it.status_name)));
+    if machines.is_empty() {
+        return Err(Error::new(
+            ErrorKind::NotFound,
+            "no Deployed machine matches the selection",
+        )
+        .with_hint("check the filters, and that the MAAS API key belongs to the machines' owner"));
+    }
+    let warning = Problem::warning(LEFT_ALONE, "skipping machines that are not Deployed")
+        .with_evidence(
+            "machines",
+            crate::plan::render::format_names(&others, false),
+        );
+    Ok((machines, (!others.is_empty()).then_some(warning)))
+}
+
+pub(super) fn not_adoptable(machine: &Machine, reason: &str, hint: impl Into<Message>) -> Problem {
+    let error = Error::refused(
+        NOT_ADOPTABLE,
+        format!("cannot adopt {}: {reason}", machine.hostname),
+    );
+    Problem::from_error(&error.with_hint(hint.into()))
+        .arg("machine", &*machine.hostname)
+        .arg("reason", reason)
+}
+
+/// Checks everything that the machine's own fields show.
+pub(super) fn check_machine(machine: &Machine, username: &str) -> Option<Problem> {
+    let (reason, hint): (String, Message) = if let Some(owner) =
+        parse_owner(&machine.workload_annotations)
+    {
+        (
+            format!(
+                "it belongs to machine pool {}/{}",
+                owner.cluster,
+                owner.pool.unwrap_or_default()
+            ),
+            "disown it from that pool first".into(),
+        )
+    } else if machine.status != NodeStatus::Deployed {
+        (
+            format!("its status is {}, not Deployed", machine.status_name),
+            "select only Deployed machines; `apply` allocates Ready ones by itself".into(),
+        )
+    } else if machine.owner.as_deref() != Some(username) {
+        let owner = machine.owner.as_deref().unwrap_or("none");
+        (
+            format!("its owner in MAAS is {owner}, not {username}"),
+            "use the owner's API key, and make the owner a MAAS administrator".into(),
+        )
+    } else if machine
+        .workload_annotations
+        .keys()
+        .any(|key| key.starts_with("juju-"))
+    {
+        ("Juju manages it".to_owned(), "run `juju remove-machine --keep-instance`, then delete its `juju-` workload annotations".into())
+    } else if machine.locked {
+        (
+            "it is locked in MAAS".to_owned(),
+            message![
+                "unlock it with `",
+                Suggestion::maas("machine", format!("unlock {}", machine.system_id)),
+                "`"
+            ],
+        )
+    } else {
+        return None;
+    };
+    Some(not_adoptable(machine, &reason, hint))
+}
+
+/// Separates the machines that are free to adopt from the reasons why the others are not.
+pub(super) async fn check_holders(
+    ctx: &Context,
+    machines: Vec<Machine>,
+    options: &AdoptOptions,
+) -> Result<(Vec<Machine>, Vec<Problem>), Error> {
+    let (username, mut claims) = (ctx.identity.username().await?, Claims::default());
+    match machines.iter().any(has_provider_swap_size) {
+        // A worker is recognized by its control plane, which need not be selected.
+        true => {
+            add_provider_claims(
+                &ctx.maas,
+                &list_held_machines(&ctx.maas).await?,
+                &mut claims,
+            )
+            .await?
+        }
+        false => add_provider_claims(&ctx.maas, &machines, &mut claims).await?,
+    }
+    let ids = machines.iter().map(|it| it.system_id.clone()).collect();
+    let without_agent = ids_with_agent_name(&ctx.maas, &ids, "").await?;
+    let (mut free, mut problems) = (Vec::new(), Vec::new());
+    for machine in machines {
+        if let Some(problem) = check_machine(&machine, &username) {
+            problems.push(problem);
+        } else if disowned_by(&machine).is_some() {
+            free.push(machine);
+        } else if let Some(claim) = claims.of(&machine) {
+            let hint = "leave it to Palette or Cluster API; if neither uses it, clear its swap size and remove it from that cluster's DNS record";
+            let problem = not_adoptable(
+                &machine,
+                "it appears to be a node of a cluster or gateway",
+                hint,
+            );
+            problems.push(problem.with_evidence("cause", claim.evidence.unwrap_or_default()));
+        } else if options.ignore_agent_name
+            || without_agent.contains(&machine.system_id)
+            || was_deployed_in_batch(ctx, &machine).await?
+        {
+            free.push(machine);
+        } else {
+            let hint = message![
+                "if no tool manages it any more, adopt it with ",
+                Suggestion::Option("ignore_agent_name")
+            ];
+            problems.push(not_adoptable(
+                &machine,
+                "it has an agent name, so another tool such as Juju allocated it",
+                hint,
+            ));
+        }
+    }
+    Ok((free, problems))
+}
+
+/// Whether the machine's agent name is one that the MAAS client generated for a batch deployment.
+async fn was_deployed_in_batch(ctx: &Context, machine: &Machine) -> Result<bool, Error> {
+    let event = last_event_by_current_user(ctx, &machine.system_id, &[ALLOCATION_EVENT]).await?;
+    let Some(agent_name) =
+        event.and_then(|it| parse_event_comment(&it.description, BATCH_AGENT_KEY))
+    else {
+        return Ok(false);
+    };
+    Ok(!ids_with_agent_name(
+        &ctx.maas,
+        &BTreeSet::from([machine.system_id.clone()]),
+        &agent_name,
+    )
+    .await?
+    .is_empty())
+}
+
+/// Returns the selected machines that a pool could adopt, and warnings about the others. Empty options select all.
+///
+/// # Errors
+/// [`NotFound`](ErrorKind::NotFound) if no Deployed machine matches. Errors of the MAAS client.
+pub async fn adoptable_machines(
+    driver: &PoolDriver,
+    options: &AdoptOptions,
+) -> Result<(Vec<Machine>, Vec<Problem>), Error> {
+    let (selected, skipped) = select_machines(&driver.context, options).await?;
+    let (machines, problems) = check_holders(&driver.context, selected, options).await?;
+    Ok((
+        machines,
+        problems
+            .into_iter()
+            .map(Problem::into_warning)
+            .chain(skipped)
+            .collect(),
+    ))
+}

@@ -1,0 +1,89 @@
+//! Adds deployed machines to a pool, and removes them, without touching the machines themselves.
+//!
+//! MAAS sets an agent name only at allocation. So a tag finds an adopted machine, and its annotations prove membership.
+//! The tag is written first, and all annotations of a machine in one request, so an adoption can stop at any point.
+
+pub(super) mod candidates;
+pub(super) mod disown;
+pub(super) mod options;
+mod plan;
+
+use maas_client::{Machine, UpdateTagNodes};
+use sdk_transport::{Error, ErrorKind, Suggestion::Retry, message};
+
+use self::candidates::check_machine;
+use self::options::{AdoptOptions, AdoptedMachines};
+pub(super) use self::plan::plan_adoption;
+use super::context::Context;
+use super::desired_state::PoolsFile;
+use super::store::annotations::{DISOWNED, NODE_ANNOTATION, PREFIX, adoption_tag};
+use super::store::update_tag;
+use crate::inventory::MAX_FILTER_VALUES;
+use crate::problem::problems_to_error;
+
+const TAG_COMMENT: &str = "Finds the adopted machines of machine pools. Managed by palette-maas.";
+
+pub(super) async fn adopt_machines(
+    ctx: &Context,
+    file: &PoolsFile,
+    options: &AdoptOptions,
+) -> Result<AdoptedMachines, Error> {
+    let plan = plan_adoption(ctx, file, options).await?;
+    if !plan.preview.feasible {
+        return Err(problems_to_error(&plan.preview.blockers));
+    }
+    for ids in plan.untagged.chunks(MAX_FILTER_VALUES) {
+        update_tag(
+            ctx,
+            &adoption_tag(&file.name),
+            TAG_COMMENT,
+            &UpdateTagNodes::new().add(ids.to_vec()),
+        )
+        .await?;
+    }
+    for (done, member) in plan.new_members.iter().enumerate() {
+        write_membership(ctx, member).await.map_err(|error| {
+            let progress = format!(
+                "adopted {done} of {} machines; to resume, repeat ",
+                plan.new_members.len()
+            );
+            error.with_evidence("progress", message![progress, Retry])
+        })?;
+    }
+    Ok(plan.preview.into())
+}
+
+/// Writes the annotations of `member`, unless the machine has changed since it was checked.
+async fn write_membership(ctx: &Context, member: &Machine) -> Result<(), Error> {
+    let now = ctx.maas.machine(&member.system_id).get().await?;
+    if now.workload_annotations.get(NODE_ANNOTATION)
+        == member.workload_annotations.get(NODE_ANNOTATION)
+    {
+        return Ok(());
+    }
+    if let Some(problem) = check_machine(&now, &ctx.identity.username().await?) {
+        return Err(problems_to_error(&[problem]));
+    }
+    if now.current_installation_result_id != member.current_installation_result_id {
+        return Err(Error::new(
+            ErrorKind::StateConflict,
+            format!("cannot adopt {}: it has just been redeployed", now.hostname),
+        ));
+    }
+    let own = member
+        .workload_annotations
+        .iter()
+        .filter(|(key, _)| key.starts_with(PREFIX));
+    let updates = own.map(|(key, value)| {
+        (
+            &**key,
+            if key == DISOWNED {
+                String::new()
+            } else {
+                value.clone()
+            },
+        )
+    });
+    ctx.annotate_machine(&member.system_id, updates.collect())
+        .await
+}

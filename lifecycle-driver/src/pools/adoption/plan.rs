@@ -1,0 +1,387 @@
+//! Checks that machines fit a pool, and previews the `apply` that follows their adoption. Makes no writes.
+
+use futures_util::future::BoxFuture;
+use lifecycle_core::{Erase, PreviewOptions};
+use maas_client::Machine;
+use sdk_transport::{Error, ErrorKind, Suggestion, message};
+
+use super::candidates::{check_holders, not_adoptable, select_machines};
+use super::options::{AdoptOptions, AdoptionPreview};
+use crate::Problem;
+use crate::holders::provider_evidence::has_provider_swap_size;
+use crate::inventory::to_engine_machine;
+use crate::plan::render::format_names;
+use crate::pools::auto_ips::auto_addresses_annotation;
+use crate::pools::context::Context;
+use crate::pools::desired_state::{DesiredState, PoolsFile, Template};
+use crate::pools::error_codes::{ADOPTION_REPLACES, ADOPTION_UNVERIFIED};
+use crate::pools::nodes::check_cluster_access;
+use crate::pools::observe::read_snapshot;
+use crate::pools::preflight::{resolve_images_and_sizes, undeclared_pools_error};
+use crate::pools::preview::preview_with_options;
+use crate::pools::readiness::run_ready_checks_once;
+use crate::pools::same_machine::preserved_disks::identify_preserved_disks;
+use crate::pools::snapshot::Snapshot;
+use crate::pools::store::annotations::{
+    ADOPTED, COMPLETE, CREATED, ERASE, JOINED, NODE_ANNOTATION, NOTHING_KEPT, PAUSED, READMITTED,
+    REMOVED, REVISION, SIZES, STARTED, WORKER, adoption_tag, annotated_pool, pause_tag_name,
+};
+use crate::pools::store::ownership::{RELEASE_STATUSES, node_name, runs_other_image};
+use crate::pools::store::read_tag_comment;
+
+/// The revision of a machine that does not match its pool. No pool has it, so the machine is outdated.
+const UNMATCHED_REVISION: &str = "adopted";
+
+pub(crate) struct AdoptionPlan {
+    pub(crate) preview: AdoptionPreview,
+    /// The machines to adopt, with the annotations that they will have.
+    pub(super) new_members: Vec<Machine>,
+    /// System IDs of the machines that need the adoption tag.
+    pub(super) untagged: Vec<String>,
+}
+
+pub(crate) fn plan_adoption<'a>(
+    ctx: &'a Context,
+    written: &'a PoolsFile,
+    options: &'a AdoptOptions,
+) -> BoxFuture<'a, Result<AdoptionPlan, Error>> {
+    Box::pin(async move {
+        check_selection_and_rights(ctx, options).await?;
+        let file = &*resolve_images_and_sizes(ctx, written).await?;
+        let desired = &DesiredState::from_file(file)?;
+        let pool = TargetPool::find(desired, options.pool.as_deref())?;
+        let mut snapshot = read_snapshot(ctx, &file.name, None).await?;
+        snapshot.check_owner("cannot adopt machines into these pools")?;
+        let (selected, skipped) = select_machines(ctx, options).await?;
+        let (members, others): (Vec<_>, Vec<_>) = selected.into_iter().partition(|it| {
+            snapshot.member(&it.system_id).is_some() && annotated_pool(it) == pool.template.name
+        });
+        let (mut new_members, mut blockers) = check_holders(ctx, others, options).await?;
+        let is_paused = read_tag_comment(ctx, &pause_tag_name(&file.name))
+            .await?
+            .is_some();
+        for machine in &mut new_members {
+            pool.annotate(machine, &snapshot, is_paused);
+        }
+        snapshot.add_annotated_members(&new_members);
+        blockers.extend(undeclared_pools_error(file, &snapshot));
+        blockers.extend(check_cluster_access(file, &mut snapshot).await?);
+        blockers.extend(
+            pool.check_nodes_and_disks(ctx, &new_members, &snapshot)
+                .await?,
+        );
+        let hostnames =
+            |machines: &[Machine]| machines.iter().map(|it| it.hostname.clone()).collect();
+        let mut preview = AdoptionPreview {
+            name: file.name.clone(),
+            pool: pool.template.name.clone(),
+            feasible: false,
+            machines: hostnames(&new_members),
+            already_members: hostnames(&members),
+            notes: Vec::from_iter(
+                new_members
+                    .first()
+                    .map(|_| pool.user_data_note().to_owned()),
+            ),
+            blockers,
+            warnings: new_members
+                .iter()
+                .flat_map(unverified_warnings)
+                .chain(skipped)
+                .collect(),
+            next_apply: None,
+        };
+        if preview.blockers.is_empty() {
+            run_ready_checks_once(ctx, desired, &mut snapshot).await;
+            let quick = PreviewOptions {
+                alternatives: false,
+                ..PreviewOptions::default()
+            };
+            let next = preview_with_options(ctx, written, quick, &new_members).await?;
+            for (problem, fix) in pool.replacements(&new_members, &snapshot, &next.releases) {
+                match options.allow_replacement || new_members.is_empty() {
+                    true => preview.warnings.push(problem.into_warning()),
+                    false => preview.blockers.push(problem.hint(message![
+                        fix,
+                        ", or accept this with ",
+                        Suggestion::Option("allow_replacement")
+                    ])),
+                }
+            }
+            preview
+                .warnings
+                .extend(next.blockers.iter().cloned().map(Problem::into_warning));
+            preview.next_apply = Some(next);
+        }
+        preview.feasible = preview.blockers.is_empty();
+        let tag = adoption_tag(&file.name);
+        let untagged = members.iter().chain(&new_members).filter(|it| {
+            it.workload_annotations.contains_key(ADOPTED) && !it.tag_names.contains(&tag)
+        });
+        Ok(AdoptionPlan {
+            preview,
+            untagged: untagged.map(|it| it.system_id.clone()).collect(),
+            new_members,
+        })
+    })
+}
+
+async fn check_selection_and_rights(ctx: &Context, options: &AdoptOptions) -> Result<(), Error> {
+    if options.machines.is_empty()
+        && options.tags.is_empty()
+        && options.zone.is_none()
+        && options.resource_pool.is_none()
+    {
+        return Err(Error::invalid_input("no machines were selected")
+            .with_hint("name the machines, or select them by tag, zone or resource pool"));
+    }
+    if ctx.maas.whoami().await?.is_no_administrator() {
+        return Err(Error::new(
+            ErrorKind::Forbidden,
+            "adoption requires a MAAS administrator, because it tags the machines",
+        )
+        .with_hint("make the machines' owner an administrator, and use that user's API key"));
+    }
+    Ok(())
+}
+
+fn unverified_warnings(machine: &Machine) -> impl Iterator<Item = Problem> {
+    let doubts = [
+        (
+            machine.distro_series.is_empty(),
+            "MAAS does not know its image",
+            "check that it runs the pool's image",
+        ),
+        (
+            has_provider_swap_size(machine),
+            "its swap size is 0, as on a cluster node",
+            "check that no Palette or Cluster API cluster uses it",
+        ),
+    ];
+    doubts
+        .into_iter()
+        .filter(|(applies, ..)| *applies)
+        .map(|(_, reason, hint)| {
+            let warning = Problem::warning(
+                ADOPTION_UNVERIFIED,
+                format!("{}: {reason}", machine.hostname),
+            );
+            warning
+                .hint(hint)
+                .arg("machine", &*machine.hostname)
+                .arg("reason", reason)
+        })
+}
+
+/// The pool that adopts the machines.
+struct TargetPool<'a> {
+    desired: &'a DesiredState,
+    template: &'a Template,
+}
+
+impl<'a> TargetPool<'a> {
+    fn find(desired: &'a DesiredState, name: Option<&str>) -> Result<Self, Error> {
+        let templates = &desired.templates;
+        let template = match name {
+            Some(name) => templates
+                .get(name)
+                .ok_or_else(|| format!("pool \"{name}\" is not in the document")),
+            None => templates
+                .values()
+                .next()
+                .filter(|_| templates.len() == 1)
+                .ok_or_else(|| "the document has several pools".to_owned()),
+        };
+        template
+            .map(|template| Self { desired, template })
+            .map_err(|message| {
+                Error::invalid_input(message)
+                    .with_evidence(
+                        "available",
+                        Vec::from_iter(templates.keys().cloned()).join(", "),
+                    )
+                    .with_hint(message!["choose one with ", Suggestion::Option("pool")])
+            })
+    }
+
+    const fn user_data_note(&self) -> &'static str {
+        match self.template.user_data {
+            Some(_) => {
+                "Assumes that the machines were deployed with the pool's user data. Changing `user_data` will replace them."
+            }
+            None => {
+                "Assumes that the machines were deployed without user data. Adding `user_data` will replace them."
+            }
+        }
+    }
+
+    /// Describes how a machine differs from one that the pool would deploy.
+    fn mismatch(&self, machine: &Machine) -> Option<String> {
+        let (image, os) = (&self.template.image, &machine.osystem);
+        let has_other_os = image
+            .split_once('/')
+            .is_some_and(|(wanted, _)| !os.is_empty() && wanted != os);
+        if has_other_os || runs_other_image(machine, image) {
+            return Some(format!(
+                "runs {os}/{}, but the pool's image is {image}",
+                machine.distro_series
+            ));
+        }
+        if machine.ephemeral_deploy != self.template.in_memory {
+            return Some(format!(
+                "was not deployed with `in_memory: {}`",
+                self.template.in_memory
+            ));
+        }
+        to_engine_machine(machine).unmet_constraint(self.desired.spec.pool(&self.template.name)?)
+    }
+
+    /// Adds the annotations of a member that has just become ready.
+    fn annotate(&self, machine: &mut Machine, snapshot: &Snapshot, is_paused: bool) {
+        let (pool, now) = (&self.template.name, snapshot.at_ms.to_string());
+        let revision = self
+            .mismatch(machine)
+            .map_or(&*self.template.revision, |_| UNMATCHED_REVISION);
+        let mut updates = vec![
+            (
+                NODE_ANNOTATION,
+                format!(
+                    "{}/{pool}/{}",
+                    snapshot.name,
+                    node_name(pool, &machine.system_id)
+                ),
+            ),
+            (REVISION, revision.to_owned()),
+            (NOTHING_KEPT, "yes".to_owned()),
+        ];
+        let times = [ADOPTED, CREATED, STARTED, JOINED, COMPLETE]
+            .into_iter()
+            .chain(is_paused.then_some(PAUSED));
+        updates.extend(times.map(|key| (key, now.clone())));
+        updates.extend(auto_addresses_annotation(machine));
+        updates.extend(
+            self.desired
+                .kubernetes
+                .as_ref()
+                .map(|_| (WORKER, "yes".to_owned())),
+        );
+        match self.template.erase {
+            Erase::Quick => updates.push((ERASE, "quick".to_owned())),
+            Erase::Secure => updates.push((ERASE, "secure".to_owned())),
+            Erase::None => {}
+        }
+        // Every member has the settings of the whole document.
+        for key in [PAUSED, READMITTED, SIZES] {
+            updates.extend(
+                snapshot
+                    .member_machines()
+                    .find_map(|it| Some((key, it.workload_annotations.get(key)?.clone()))),
+            );
+        }
+        machine.workload_annotations.extend(
+            updates
+                .into_iter()
+                .map(|(key, value)| (key.to_owned(), value)),
+        );
+    }
+
+    async fn check_nodes_and_disks(
+        &self,
+        ctx: &Context,
+        machines: &[Machine],
+        snapshot: &Snapshot,
+    ) -> Result<Vec<Problem>, Error> {
+        let lacks_node = |it: &&Machine| {
+            snapshot
+                .workers
+                .as_ref()
+                .is_some_and(|workers| !workers.has_node(&it.system_id))
+        };
+        let mut problems = Vec::from_iter(machines.iter().filter(lacks_node).map(|it| {
+            not_adoptable(
+                it,
+                "it is not a node of the document's Kubernetes cluster",
+                "join it to the cluster first",
+            )
+        }));
+        if let Some(preserved) = self.template.preserved_disks() {
+            let comment = read_tag_comment(ctx, preserved.tag)
+                .await?
+                .unwrap_or_default();
+            problems.extend(machines.iter().filter_map(|it| {
+                let error = identify_preserved_disks(it, preserved, &comment).err()?;
+                Some(not_adoptable(
+                    it,
+                    error.message(),
+                    error.hint().unwrap_or_default(),
+                ))
+            }));
+        }
+        Ok(problems)
+    }
+
+    /// Returns the reasons why the next `apply` would release a machine, each with a way to avoid that. They also hold
+    /// if that `apply` is blocked for now, and therefore plans no release.
+    fn replacements(
+        &self,
+        machines: &[Machine],
+        snapshot: &Snapshot,
+        planned: &[String],
+    ) -> Vec<(Problem, &'static str)> {
+        let problem = |what: String| {
+            Problem::from_error(&Error::refused(
+                ADOPTION_REPLACES,
+                format!("the next `apply` would {what}"),
+            ))
+        };
+        let replaces_unready = self
+            .template
+            .ready
+            .as_ref()
+            .is_some_and(|it| it.replace_after_s.is_some())
+            || self.template.repair.is_some();
+        let mut found = Vec::from_iter(machines.iter().filter_map(|machine| {
+            let failure = snapshot
+                .health_failure(machine)
+                .filter(|_| replaces_unready);
+            let (verb, reason, fix) = match (self.mismatch(machine), failure) {
+                (Some(reason), _) => ("replace", reason, "change the pool to match"),
+                (None, failure) => (
+                    "repair or replace",
+                    format!("is unhealthy ({})", failure?),
+                    "fix the machine first",
+                ),
+            };
+            let name = &*machine.hostname;
+            Some((
+                problem(format!("{verb} {name}: it {reason}"))
+                    .arg("machine", name)
+                    .arg("reason", reason),
+                fix,
+            ))
+        }));
+        let (name, size) = (&self.template.name, self.template.size);
+        let is_staying = |it: &&Machine| {
+            !it.workload_annotations.contains_key(REMOVED) && !RELEASE_STATUSES.contains(&it.status)
+        };
+        let count = snapshot.pool_members(name).filter(is_staying).count();
+        if count > size as usize {
+            found.push((
+                problem(format!(
+                    "release machines: pool \"{name}\" would have {count}, but its `size` is {size}"
+                )),
+                "raise `size`",
+            ));
+        }
+        if found.is_empty() && !planned.is_empty() {
+            found.push((
+                problem(format!(
+                    "release or redeploy {}",
+                    format_names(planned, false)
+                )),
+                "apply or revert the document's other changes first",
+            ));
+        }
+        found
+    }
+}
