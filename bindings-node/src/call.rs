@@ -262,7 +262,14 @@ pub(crate) fn envelope(answer: Answer) -> String {
 
 /// Renders a suggestion with the method names of JavaScript.
 fn render_suggestion(suggestion: &Suggestion) -> Option<String> {
-    Some(suggestion.to_javascript_text())
+    let camel_case_option = match suggestion {
+        Suggestion::Option("allow_power_cut") => "allowPowerCut",
+        Suggestion::Option("allow_replacement") => "allowReplacement",
+        Suggestion::Option("ignore_agent_name") => "ignoreAgentName",
+        Suggestion::Option("max_lost") => "maxLost",
+        _ => return Some(suggestion.to_javascript_text()),
+    };
+    Some(format!("`{camel_case_option}`"))
 }
 
 pub(crate) fn error_json(error: &Error) -> Value {

@@ -131,3 +131,20 @@ test('machines are removed, left alone and kept', async () => {
   await assert.rejects(driver.watch('nowhere.yaml'), /nowhere\.yaml/);
   await driver.delete('lab');
 });
+
+test('deployed machines are adopted and disowned', async (context) => {
+  const large = await testbed.start({ speed: 2000, healthy: true, machines: 50 });
+  context.after(() => large.stop());
+  const region = new maas.Client(large.maasUrl, large.maasApiKey, { clock: large.clock });
+  const [driver, pools, machines] = [new PoolDriver(region), document({ machines: {} }), ['node00049', 'node00050']];
+  await large.setSerial(machines[0], 'SN49');
+  assert.equal((await large.disks(machines[0]))[0].serial, 'SN49-sda');
+  await region.machines.deploy(2, { deployment: { distro_series: 'ubuntu/jammy' }, machines: { hostname: machines } });
+  await assert.rejects(driver.adopt(document({ size: 1 }), { machines }), { code: 'E_ADOPTION_REPLACES' });
+  assert.match(String(await driver.previewAdopt(pools, { machines })), /Next `apply`: no changes/);
+  assert.deepEqual((await driver.adopt(pools, { pool: 'storage', machines })).machines, machines);
+  assert.ok((await driver.previewDisown('lab', machines[0])).feasible);
+  await driver.disown('lab', machines[0]);
+  const held = (await driver.machineHolders()).machines.filter((it) => it.holder === 'machine_pool');
+  assert.deepEqual(held.map((it) => it.hostname), [machines[1]]);
+});

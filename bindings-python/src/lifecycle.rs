@@ -90,7 +90,7 @@ fn run_interruptible<T: Send>(
         let (checked, exception) = (Cell::new(Instant::now()), OnceCell::new());
         let result = compute(&|| {
             if exception.get().is_none() && checked.get().elapsed() >= SIGNAL_CHECK_INTERVAL {
-                if let Some(Err(error)) = Python::try_attach(|py| py.check_signals()) {
+                if let Some(error) = Python::try_attach(|py| py.check_signals().err()).flatten() {
                     exception.get_or_init(|| error);
                 }
                 checked.set(Instant::now());

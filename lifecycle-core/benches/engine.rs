@@ -142,7 +142,7 @@ fn plan_grows(backend: ManagedBy) -> bool {
     let options = RolloutOptions::new().backend(backend);
     let [small, large] = [500, 5000].map(|size| {
         measure::best(3, Duration::from_millis(150), || {
-            assert!(plan_rollout(size, &options).unwrap().feasible)
+            assert!(plan_rollout(size, &options).unwrap().feasible);
         })
     });
     let (shape, factor) = (

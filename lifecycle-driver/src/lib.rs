@@ -45,9 +45,10 @@ mod status;
 pub mod stored_file;
 
 pub use self::cluster_api::{ClusterApiDriver, ManagementCluster};
+pub use any::machine_holders;
 pub use deletion::{DeletedCluster, DeletionPreview, Leftover};
 pub use document::{ClusterFile, ClusterFile as ClusterDocument, DocumentRef};
-pub use holders::{HeldMachine, HolderKind, MachineHolders, machine_holders};
+pub use holders::{HeldMachine, HolderKind, MachineHolders};
 pub use inventory::IN_MAINTENANCE;
 pub use inventory::vm_hosts::VM_HOST_IN_USE;
 pub use palette::{

@@ -182,6 +182,8 @@ fn each_feature_that_brings_a_crate_shows_its_module() {
 
 /// The only parts of the driver that may import a back end other than their own.
 const ABOVE_BACK_ENDS: &[&str] = &[
+    // Checks the assumptions that the Palette back end makes.
+    "doctor.rs",
     "any",
     "cluster_api/worker_machines.rs",
     "ffi",

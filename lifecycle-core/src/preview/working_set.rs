@@ -251,22 +251,21 @@ fn group_if_idle(
 
 /// Returns more free machines than the rules can allocate or reserve before the next refill.
 fn free_window(fleet: &Fleet<'_>) -> usize {
-    let sum = |of: fn(&Pool<'_>) -> u32| {
-        let pools = fleet.clusters.iter().flat_map(|cluster| &cluster.pools);
-        pools.map(of).fold(0, u32::saturating_add)
-    };
+    let pools = || fleet.clusters.iter().flat_map(|cluster| &cluster.pools);
     // A new cluster reserves all of its machines. That matters only before it starts, or if anything competes for them.
     let is_alone = fleet.clusters.len() == 1 && fleet.index.subnets.is_empty();
     let reserves = |it: &Cluster<'_>| {
         it.provisioned_ms.is_none() && !(is_alone && it.is_started() && it.cp().is_none())
     };
-    let mut missing = sum(|pool| pool.size.saturating_sub(pool.avail).saturating_add(SLACK));
+    let mut missing = pools()
+        .map(|pool| pool.size.saturating_sub(pool.avail).saturating_add(SLACK))
+        .fold(0, u32::saturating_add);
     if !fleet.clusters.iter().any(reserves) {
         missing = missing.min(fleet.index.policy.max_concurrent_deploys);
     }
     to_usize(
         missing
-            .saturating_add(sum(|pool| pool.parallel()))
+            .saturating_add(pools().map(Pool::parallel).fold(0, u32::saturating_add))
             .saturating_add(SLACK),
     )
 }

@@ -19,6 +19,7 @@ use palette_client::Kubeconfig;
 use sdk_transport::{Error, Suggestion, message};
 
 use crate::cluster_api::{ClusterApiDriver, run_only_maas_checks};
+use crate::holders::{ClaimSource, MachineHolders, list_holders};
 use crate::manifests::with_addons;
 use crate::plan::render;
 use crate::plan::safety_limits::OperationLimits;
@@ -36,6 +37,20 @@ pub enum AnyDriver {
     ClusterApi(Box<ClusterApiDriver>),
     /// Machine pools on MAAS.
     Pools(Box<PoolDriver>),
+}
+
+/// Lists every allocated or deployed machine with what holds it, according to MAAS and these drivers. Changes nothing.
+///
+/// # Errors
+/// Fails if MAAS cannot list the machines. Any other failure is a warning, and makes unclaimed machines `unknown`.
+pub fn machine_holders<'a>(
+    maas: &'a maas_client::Client,
+    palette: Option<&'a Driver>,
+    cluster_api: Option<&'a ClusterApiDriver>,
+) -> futures_util::future::BoxFuture<'a, Result<MachineHolders, Error>> {
+    let sources: [Option<&dyn ClaimSource>; 2] =
+        [palette.map(|it| it as _), cluster_api.map(|it| it as _)];
+    list_holders(maas, sources.into_iter().flatten().collect())
 }
 
 /// Makes a call that both cluster drivers have, and fails for machine pools.

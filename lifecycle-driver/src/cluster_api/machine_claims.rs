@@ -1,11 +1,19 @@
 //! Reads which machines the clusters of a management cluster hold.
 
+use futures_util::future::BoxFuture;
+
 use super::context::{CLUSTER_NAME_LABEL, Context};
 use super::object::{MAAS_MACHINE, Object};
 use super::observe::pool_name;
-use crate::holders::{Claim, Claims, HolderKind};
+use crate::holders::{Claim, ClaimSource, Claims, HolderKind};
 
-pub(crate) async fn add_machine_claims(context: &Context, claims: &mut Claims) {
+impl ClaimSource for super::ClusterApiDriver {
+    fn add_claims<'a>(&'a self, claims: &'a mut Claims) -> BoxFuture<'a, ()> {
+        Box::pin(add_machine_claims(&self.context, claims))
+    }
+}
+
+async fn add_machine_claims(context: &Context, claims: &mut Claims) {
     let all = context
         .api
         .list("kubernetes.list", &MAAS_MACHINE.all_namespaces_path(), "")

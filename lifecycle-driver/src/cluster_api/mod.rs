@@ -20,7 +20,6 @@ mod stall_detection;
 mod watch;
 mod worker_machines;
 
-pub(crate) use self::machine_claims::add_machine_claims;
 pub(crate) use self::preview::run_only_maas_checks;
 
 pub use self::preflight::check;
@@ -124,7 +123,7 @@ impl ClusterApiDriver {
     /// # Errors
     /// Errors of [`machine_holders`](crate::machine_holders).
     pub fn machine_holders(&self) -> BoxFuture<'_, Result<crate::MachineHolders, Error>> {
-        crate::machine_holders(&self.context.maas, None, Some(self))
+        crate::holders::list_holders(&self.context.maas, vec![self])
     }
 
     /// Sets the poll interval and the timeout of operations.

@@ -11,8 +11,9 @@ use maas_client::{Client, Machine, MachineFilter, NodeStatus};
 use sdk_transport::{Error, ErrorKind, write_escaped};
 
 use self::provider_evidence::{DeletedClusterRecord, add_provider_claims};
+use crate::Problem;
 use crate::plan::render::{append_lines, append_reports, format_count};
-use crate::{ClusterApiDriver, Driver, Problem, cluster_api, palette, pools};
+use crate::status::created_resources::NODE_ANNOTATION;
 
 /// The statuses in which a machine can have an owner and is not being released.
 const HELD_STATUSES: [NodeStatus; 14] = [
@@ -119,7 +120,7 @@ pub struct MachineHolders {
 impl fmt::Display for MachineHolders {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} in use", format_count(self.machines.len(), "machine"))?;
-        append_lines(f, &self.machines)?;
+        append_lines(f, "  ", &self.machines)?;
         append_reports(f, &self.warnings)
     }
 }
@@ -177,8 +178,17 @@ impl Claims {
     }
 
     pub(crate) fn of(&self, machine: &Machine) -> Option<Claim> {
-        let member = pools::owner_of(machine)
-            .map(|it| Claim::new(HolderKind::MachinePool, &it.cluster, it.pool.as_deref()));
+        let member = machine
+            .workload_annotations
+            .get(NODE_ANNOTATION)
+            .and_then(|value| {
+                let mut parts = value.split('/');
+                Some(Claim::new(
+                    HolderKind::MachinePool,
+                    parts.next()?,
+                    parts.next(),
+                ))
+            });
         member.or_else(|| {
             self.by_system_id
                 .get(&machine.system_id)
@@ -227,24 +237,21 @@ pub(crate) async fn list_held_machines(maas: &Client) -> Result<Vec<Machine>, Er
     Ok(machines)
 }
 
-/// Lists every allocated or deployed machine with what holds it, according to MAAS and these drivers. Changes nothing.
-///
-/// # Errors
-/// Fails if MAAS cannot list the machines. Any other failure is a warning, and makes unclaimed machines `unknown`.
-pub fn machine_holders<'a>(
+/// A back end that knows the machines of its clusters.
+pub(crate) trait ClaimSource: Sync {
+    fn add_claims<'a>(&'a self, claims: &'a mut Claims) -> BoxFuture<'a, ()>;
+}
+
+pub(crate) fn list_holders<'a>(
     maas: &'a Client,
-    palette: Option<&'a Driver>,
-    cluster_api: Option<&'a ClusterApiDriver>,
+    sources: Vec<&'a dyn ClaimSource>,
 ) -> BoxFuture<'a, Result<MachineHolders, Error>> {
     Box::pin(async move {
         // MAAS comes first, so that a cluster that is allocating a machine has recorded it by the time it is read.
         let machines = list_held_machines(maas).await?;
         let mut claims = Claims::default();
-        if let Some(driver) = palette {
-            palette::add_machine_claims(&driver.context.palette, &mut claims).await;
-        }
-        if let Some(driver) = cluster_api {
-            cluster_api::add_machine_claims(&driver.context, &mut claims).await;
+        for source in sources {
+            source.add_claims(&mut claims).await;
         }
         if claims.failures.is_empty() {
             let added = add_provider_claims(maas, &machines, &mut claims).await;

@@ -13,7 +13,7 @@ use sdk_transport::Error;
 use super::{Claim, Claims, HolderKind};
 use crate::deletion::cluster_of_api_server_dns_name;
 use crate::inventory::cache::restrict_filter;
-use crate::pools::last_deployment_time;
+use crate::inventory::events::last_deployment_time;
 
 /// A cluster that Palette lists as deleted.
 pub(crate) struct DeletedClusterRecord {

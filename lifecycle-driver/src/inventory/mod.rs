@@ -1,6 +1,7 @@
 //! The MAAS inventory: zones, resource pools, images, subnets and machines, and their conversion for the engine.
 
 pub(crate) mod cache;
+pub(crate) mod events;
 pub(crate) mod vm_hosts;
 
 use std::collections::{BTreeMap, BTreeSet};

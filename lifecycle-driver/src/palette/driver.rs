@@ -600,7 +600,7 @@ impl Driver {
     /// # Errors
     /// Errors of [`machine_holders`](crate::machine_holders).
     pub fn machine_holders(&self) -> BoxFuture<'_, Result<crate::MachineHolders, Error>> {
-        crate::machine_holders(&self.context.maas, Some(self), None)
+        crate::holders::list_holders(&self.context.maas, vec![self])
     }
 
     /// Reports the status of a gateway and then each change, until the gateway is deleted. Changes nothing.

@@ -1,5 +1,6 @@
 //! Reads which machines the clusters and gateways of a Palette tenant hold.
 
+use futures_util::future::BoxFuture;
 use palette_client::{Client, ClusterFilter, ClusterState, ClusterSummary};
 use sdk_transport::Error;
 
@@ -8,9 +9,15 @@ use super::project::project_uid_and_name;
 use super::watch::list_pool_nodes;
 use crate::NodeSeen;
 use crate::holders::provider_evidence::DeletedClusterRecord;
-use crate::holders::{Claim, Claims, HolderKind};
+use crate::holders::{Claim, ClaimSource, Claims, HolderKind};
 
-pub(crate) async fn add_machine_claims(palette: &Client, claims: &mut Claims) {
+impl ClaimSource for super::Driver {
+    fn add_claims<'a>(&'a self, claims: &'a mut Claims) -> BoxFuture<'a, ()> {
+        Box::pin(add_machine_claims(&self.context.palette, claims))
+    }
+}
+
+async fn add_machine_claims(palette: &Client, claims: &mut Claims) {
     let tenant = palette.tenant();
     let clusters = match claims.ok_or_warn(
         "the clusters of all Palette projects",

@@ -28,7 +28,6 @@ mod update;
 mod watch;
 
 pub use self::create::CreatedCluster;
-pub(crate) use self::machine_claims::add_machine_claims;
 pub use self::plan::UpdatePreview;
 pub(crate) use self::profiles::requests::fetch_cluster_manifests;
 pub use self::repave::UpdateOptions;

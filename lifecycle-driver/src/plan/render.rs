@@ -58,7 +58,7 @@ pub enum LineKind {
 }
 
 impl LineKind {
-    const fn mark(self) -> &'static str {
+    pub(crate) const fn mark(self) -> &'static str {
         match self {
             Self::Add => "+",
             Self::Update => "~",

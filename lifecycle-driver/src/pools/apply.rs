@@ -4,7 +4,7 @@ use std::fmt;
 
 use call_definitions::data;
 use futures_util::future::BoxFuture;
-use lifecycle_core::{PreviewOptions, duration_text};
+use lifecycle_core::duration_text;
 use sdk_transport::{Error, ErrorKind, Suggestion::Retry, write_escaped};
 
 use super::context::Context;
@@ -105,11 +105,6 @@ async fn preflight_and_preview(
     file: &PoolsFile,
     report: &Reporter,
 ) -> Result<(PoolsPreview, Snapshot), Error> {
-    // Skip alternative plans; only `preview` shows them.
-    let options = PreviewOptions {
-        alternatives: false,
-        ..PreviewOptions::default()
-    };
     let is_unavailable = |result: &Result<_, Error>| {
         let error = result.as_ref().err();
         error.is_some_and(|error: &Error| error.kind() == ErrorKind::Unavailable)
@@ -117,7 +112,7 @@ async fn preflight_and_preview(
     let attempt = || -> BoxFuture<'_, _> {
         Box::pin(async {
             let snapshot = check_preconditions(ctx, file).await?;
-            let preview = preview_with_options(ctx, file, options.clone(), &[]);
+            let preview = preview_with_options(ctx, file, false, &[]);
             Ok((preview.await?, snapshot))
         })
     };

@@ -248,7 +248,7 @@ impl MachineCache {
         match free_machine_filter(spec) {
             Some(filter) => {
                 self.read_free_machines(ctx, filter, activity, members == before)
-                    .await?
+                    .await?;
             }
             None => self.lists.free.clear(),
         }

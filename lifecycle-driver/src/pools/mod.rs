@@ -50,7 +50,6 @@ pub use self::repair::options::{RepairOptions, RepairPreview, RepairedServers, S
 pub use self::rolling_restart::options::{ServiceOptions, ServicePreview, ServicedPools};
 pub use self::rolling_restart::targets::ServiceTargets;
 pub use self::store::annotations::{rename_annotations, snapshot_annotations};
-pub(crate) use self::store::last_deployment_time;
 pub use self::store::ownership::{agent_name_of, owner_of};
 
 // Former names, which existing code may still use.
@@ -415,7 +414,7 @@ impl PoolDriver {
     /// # Errors
     /// Errors of [`machine_holders`](crate::machine_holders).
     pub fn machine_holders(&self) -> BoxFuture<'_, Result<crate::MachineHolders, Error>> {
-        crate::machine_holders(&self.context.maas, None, None)
+        crate::holders::list_holders(&self.context.maas, Vec::new())
     }
 
     /// Marks a machine, given by hostname or system ID, for replacement by the next [`apply`](Self::apply). The pools

@@ -259,14 +259,14 @@ pub(super) fn preview_apply<'a>(
     ctx: &'a Context,
     file: &'a PoolsFile,
 ) -> BoxFuture<'a, Result<PoolsPreview, Error>> {
-    preview_with_options(ctx, file, PreviewOptions::default(), &[])
+    preview_with_options(ctx, file, true, &[])
 }
 
 /// `adopted` are machines with the annotations that an adoption would write. They count as members.
 pub(super) fn preview_with_options<'a>(
     ctx: &'a Context,
     file: &'a PoolsFile,
-    options: PreviewOptions,
+    alternatives: bool,
     adopted: &'a [Machine],
 ) -> BoxFuture<'a, Result<PoolsPreview, Error>> {
     Box::pin(async move {
@@ -299,7 +299,7 @@ pub(super) fn preview_with_options<'a>(
         state
             .candidates
             .hide_unusable_machines(document, &snapshot, &mut world);
-        let (world, mut plan) = simulate(world, options.alternatives).await?;
+        let (world, mut plan) = simulate(world, alternatives).await?;
         count_machines_in_other_resource_pools(ctx, &snapshot, &mut plan).await?;
         let decision = decide(&world);
         let released = ids_to_release(plan.steps.iter().flat_map(|step| &step.actions));

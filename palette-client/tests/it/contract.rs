@@ -98,7 +98,11 @@ async fn run(
         .send(exercise.call, given.into())
         .await
         .and_then(read);
-    let sent = recorder.sent.lock().unwrap().clone();
+    let mut sent = recorder.sent.lock().unwrap().clone();
+    // The generated values are not UIDs, so the client first looks for a project with that name.
+    if sent.len() == 2 && sent[0].method == "GET" && sent[0].path.contains("/projects") {
+        sent.remove(0);
+    }
     (result, answer, sent)
 }
 

@@ -11,14 +11,14 @@ use crate::holders::provider_evidence::{
     add_provider_claims, has_provider_swap_size, ids_with_agent_name,
 };
 use crate::holders::{Claims, list_held_machines};
-use crate::inventory::MAX_FILTER_VALUES;
+use crate::inventory::cache::MAX_FILTER_VALUES;
+use crate::inventory::events::ALLOCATION_EVENT;
 use crate::pools::PoolDriver;
 use crate::pools::context::Context;
 use crate::pools::error_codes::{LEFT_ALONE, NOT_ADOPTABLE};
 use crate::pools::store::annotations::{disowned_by, parse_event_comment, parse_owner};
 use crate::pools::store::last_event_by_current_user;
 
-const ALLOCATION_EVENT: &str = "User acquiring node";
 /// The key under which a batch deployment logs its generated agent name.
 const BATCH_AGENT_KEY: &str = "palette-maas.operation";
 

@@ -18,7 +18,7 @@ use super::context::Context;
 use super::desired_state::PoolsFile;
 use super::store::annotations::{DISOWNED, NODE_ANNOTATION, PREFIX, adoption_tag};
 use super::store::update_tag;
-use crate::inventory::MAX_FILTER_VALUES;
+use crate::inventory::cache::MAX_FILTER_VALUES;
 use crate::problem::problems_to_error;
 
 const TAG_COMMENT: &str = "Finds the adopted machines of machine pools. Managed by palette-maas.";

@@ -1,7 +1,7 @@
 //! Checks that machines fit a pool, and previews the `apply` that follows their adoption. Makes no writes.
 
 use futures_util::future::BoxFuture;
-use lifecycle_core::{Erase, PreviewOptions};
+use lifecycle_core::Erase;
 use maas_client::Machine;
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
@@ -93,11 +93,7 @@ pub(crate) fn plan_adoption<'a>(
         };
         if preview.blockers.is_empty() {
             run_ready_checks_once(ctx, desired, &mut snapshot).await;
-            let quick = PreviewOptions {
-                alternatives: false,
-                ..PreviewOptions::default()
-            };
-            let next = preview_with_options(ctx, written, quick, &new_members).await?;
+            let next = preview_with_options(ctx, written, false, &new_members).await?;
             for (problem, fix) in pool.replacements(&new_members, &snapshot, &next.releases) {
                 match options.allow_replacement || new_members.is_empty() {
                     true => preview.warnings.push(problem.into_warning()),
@@ -334,12 +330,8 @@ impl<'a> TargetPool<'a> {
                 format!("the next `apply` would {what}"),
             ))
         };
-        let replaces_unready = self
-            .template
-            .ready
-            .as_ref()
-            .is_some_and(|it| it.replace_after_s.is_some())
-            || self.template.repair.is_some();
+        let replaces_unready =
+            self.template.ready.replace_after_s.is_some() || self.template.repair.is_some();
         let mut found = Vec::from_iter(machines.iter().filter_map(|machine| {
             let failure = snapshot
                 .health_failure(machine)

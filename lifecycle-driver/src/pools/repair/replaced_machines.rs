@@ -13,14 +13,14 @@ use maas_client::{
 };
 use sdk_transport::{Error, ErrorKind};
 
+use crate::inventory::events::{ALLOCATION_EVENT, DEPLOYMENT_EVENT, list_machine_events};
 use crate::pools::context::Context;
 use crate::pools::snapshot::{Retiring, Snapshot};
+use crate::pools::store::RELEASE_EVENTS;
 use crate::pools::store::annotations::{BROKEN, RETIRING, annotated_pool, parse_event_comment};
-use crate::pools::store::{DEPLOYMENT_EVENT, RELEASE_EVENTS, list_machine_events};
 use crate::problem::{ignore_error_kinds, none_if_not_found};
 use crate::status::repairs::{QUARANTINE_PREFIX, repair_incident};
 
-const ALLOCATION_EVENT: &str = "User acquiring node";
 /// The type of the event that ends a retirement. MAAS logs "User marking node broken" even if that request fails.
 const FIXED_EVENT: &str = "User marking node fixed";
 const DAY_MS: Millis = 86_400_000;

@@ -5,19 +5,18 @@ pub(super) mod lease;
 pub(super) mod ownership;
 pub(super) mod state_recovery;
 
-use maas_client::{Client, CreateTag, Event, EventFilter, Machine, MachineFilter, UpdateTagNodes};
+use maas_client::{CreateTag, Event, Machine, MachineFilter, UpdateTagNodes};
 use sdk_transport::{Error, ErrorKind};
 
 use self::annotations::{NODE_ANNOTATION, PREFIX, agent_name, disowned_by};
 use self::ownership::{RELEASE_STATUSES, is_same_allocation};
 use super::context::Context;
 use super::snapshot::Snapshot;
+use crate::inventory::events::list_machine_events;
 use crate::problem::{ignore_error_kinds, none_if_not_found};
 
 /// The types of the MAAS events that contain the comment of a release, without and with disk erasing.
 pub(super) const RELEASE_EVENTS: [&str; 2] = ["User releasing node", "User erasing disk"];
-/// The type of the MAAS event that contains the comment of a deployment.
-pub(super) const DEPLOYMENT_EVENT: &str = "User starting deployment";
 
 /// Reads a machine again, and returns it if it is still the same allocation. Other processes may share the API key.
 pub(super) async fn reload_if_owned(
@@ -111,26 +110,6 @@ pub(super) async fn remove_from_tag(
 pub(super) async fn read_tag_comment(ctx: &Context, tag: &str) -> Result<Option<String>, Error> {
     let found = none_if_not_found(ctx.maas.tags().get(tag).await)?;
     Ok(found.map(|tag| tag.comment))
-}
-
-/// Returns a machine's events, newest first.
-pub(super) async fn list_machine_events(
-    maas: &Client,
-    system_id: &str,
-) -> Result<Vec<Event>, Error> {
-    let filter = EventFilter::new().system_id([system_id.to_owned()]);
-    let filter = filter.level("DEBUG").limit(1000);
-    Ok(maas.events().query(&filter).await?.events)
-}
-
-pub(crate) async fn last_deployment_time(
-    maas: &Client,
-    system_id: &str,
-) -> Result<Option<jiff::Timestamp>, Error> {
-    let mut events = list_machine_events(maas, system_id).await?.into_iter();
-    Ok(events
-        .find(|it| it.kind == DEPLOYMENT_EVENT)
-        .and_then(|it| it.created))
 }
 
 pub(super) async fn last_event_by_current_user(

@@ -11,7 +11,8 @@ use super::annotations::{
     parse_timestamp,
 };
 use super::ownership::{is_in_use, node_name};
-use super::{DEPLOYMENT_EVENT, annotate_if_owned, last_event_by_current_user};
+use super::{annotate_if_owned, last_event_by_current_user};
+use crate::inventory::events::DEPLOYMENT_EVENT;
 use crate::pools::context::{Context, is_worth_retrying};
 use crate::pools::snapshot::Snapshot;
 

@@ -1,5 +1,6 @@
 //! Features that more than one back end shares.
 
+mod machine_holders;
 mod machines_in_maintenance;
 mod preflight;
 mod region_load;

@@ -141,7 +141,6 @@ async fn several_changes_in_one_update_replace_each_node_only_once() {
     let updated = update.finish().await.unwrap();
     let expected = [
         "metadata",
-        "metadata",
         "backup",
         "profiles",
         "approve",

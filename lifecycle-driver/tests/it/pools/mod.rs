@@ -1,6 +1,7 @@
 //! Machine pools on MAAS.
 
 mod admin_commands;
+mod adoption;
 mod continuous_reconcile;
 mod controller_conflicts;
 mod hooks;

@@ -74,7 +74,7 @@ fn offline_plan_of_a_cluster_matches_the_online_plan() {
         |it| it.ntp_servers.push("ntp2.lab.test".to_owned()),
         |it| it.tags.push("site:west".to_owned()),
         |it| it.workers[0].name = "renamed".to_owned(),
-        |it| it.cluster_profile.version = Some("1.1.0".to_owned()),
+        |it| it.cluster_profile.as_mut().unwrap().version = Some("1.1.0".to_owned()),
     ];
     let changes = prop::collection::vec(prop::collection::btree_set(0..EDITS.len(), 1..3), 20);
     check_async_property(1, changes, async |changes| {

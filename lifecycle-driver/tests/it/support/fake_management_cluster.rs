@@ -324,6 +324,15 @@ impl Responder {
     fn handle_request(&self, request: &Request) -> ResponseTemplate {
         let mut objects = self.0.lock().unwrap();
         let path: Vec<&str> = request.url.path().trim_matches('/').split('/').collect();
+        if let ["apis", _, _, "maasmachines"] = *path {
+            let items = objects
+                .all
+                .iter()
+                .filter(|((kind, _), _)| kind == "MaasMachine");
+            return ok_response(
+                &json!({"items": Vec::from_iter(items.map(|(_, it)| it)), "metadata": {}}),
+            );
+        }
         let Some(at) = path.iter().position(|part| *part == "namespaces") else {
             let kinds = KINDS.map(|kind| json!({"name": format!("{}s", kind.to_lowercase())}));
             return ok_response(&json!({"resources": kinds, "items": [], "metadata": {}}));

@@ -86,6 +86,52 @@ impl PoolsFixture {
         machine.unwrap().system_id
     }
 
+    /// Deploys machines outside any pool, in the resource pool `store`, with data on their disks.
+    pub(crate) async fn deploy_by_hand(
+        &self,
+        count: usize,
+        owner: &str,
+        agent_name: &str,
+    ) -> Vec<String> {
+        let region = self.testbed.region();
+        drop(
+            self.maas
+                .resource_pools()
+                .create("store", &Default::default())
+                .await,
+        );
+        let free = MachineFilter::new()
+            .status([NodeStatus::Ready])
+            .pool(["pool-a"]);
+        let free = self.maas.machines().list(&free).await.unwrap().into_iter();
+        let mut hostnames = Vec::new();
+        for machine in free
+            .filter(|it| it.power_type != "manual" && it.block_devices().len() > 1)
+            .take(count)
+        {
+            self.maas
+                .machine(&machine.system_id)
+                .update(&MachineUpdate::new().pool("store"))
+                .await
+                .unwrap();
+            region
+                .set_serial(&machine.hostname, &machine.system_id)
+                .unwrap();
+            region
+                .allocate(&machine.system_id, owner, agent_name)
+                .unwrap();
+            region.deploy(&machine.system_id, "jammy").unwrap();
+            hostnames.push(machine.hostname);
+        }
+        assert_eq!(hostnames.len(), count);
+        self.testbed.clock().advance(HOUR).await;
+        for hostname in &hostnames {
+            region.fill_disks(hostname).unwrap();
+        }
+        hostnames.sort();
+        hostnames
+    }
+
     /// Allocates every free machine, and returns their system IDs.
     pub(crate) async fn allocate_all_spares(&self) -> Vec<String> {
         let mut spares = Vec::new();
