@@ -231,6 +231,9 @@ impl<'a> Writer<'a> {
                 {
                     "map of strings or secrets".to_owned()
                 }
+                "object" if Self::reference(&schema["additionalProperties"]) == Some("SecretVariable") => {
+                    "map of secrets".to_owned()
+                }
                 "object" if schema["properties"].is_null() => {
                     format!(
                         "map of {}s",
