@@ -13,7 +13,7 @@ const client = bed
 try {
   console.log(`MAAS ${(await client.version()).version} as ${(await client.whoami()).username}`);
   const machine = await client.machines.allocate({ min_cpu: 4, min_memory_mib: 8192, architecture: 'amd64' });
-  console.log(`allocated ${machine.hostname}: ${machine.cpu_count} cores, ${machine.memory} MiB, zone ${machine.zone?.name}`);
+  console.log(`allocated ${machine.hostname}: ${machine.cpu_count} cores, ${machine.memory_mib} MiB, zone ${machine.zone?.name}`);
 
   const handle = client.machine(machine);
   await handle.deploy({ distro_series: 'jammy', user_data: '#cloud-config\npackages: [htop]\n' });

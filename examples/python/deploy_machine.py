@@ -21,7 +21,7 @@ def deploy(client: maas.Client) -> None:
     machine = client.machines.allocate(min_cpu=4, min_memory_mib=8192)
     handle = client.machine(machine)
     zone = machine.zone.name if machine.zone else "-"
-    print(f"allocated {machine.hostname} in {zone}: {machine.cpu_count} cores, {machine.memory} MiB")
+    print(f"allocated {machine.hostname} in {zone}: {machine.cpu_count} cores, {machine.memory_mib} MiB")
     try:
         handle.deploy(distro_series="jammy", user_data="#cloud-config\npackages: [htop]\n")
         node = handle.wait_deployed(timeout=2400, on_progress=show)

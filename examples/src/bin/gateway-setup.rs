@@ -130,13 +130,9 @@ async fn run() -> Result<(), Box<dyn std::error::Error>> {
                 maas.clock(clock.clone()).build()?,
                 palette.clock(clock).build()?,
             );
-            driver.account_api_key(bed.maas_api_key())
+            driver.maas_api_key(bed.maas_api_key())
         }
-        None => Driver::new(
-            maas_client::Client::from_env()?,
-            palette_client::Client::from_env()?,
-        )
-        .account_api_key(std::env::var("MAAS_API_KEY")?),
+        None => Driver::from_env()?.maas_api_key(std::env::var("MAAS_API_KEY")?),
     };
 
     let path = match arguments.document {

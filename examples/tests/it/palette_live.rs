@@ -8,7 +8,7 @@ use std::process::{Command, Output, Stdio};
 use std::time::Duration;
 
 use lifecycle_driver::document::read_cluster;
-use lifecycle_driver::{Driver, UpdateOptions, WatchOptions};
+use lifecycle_driver::{Driver, UpdateOptions};
 use palette_client::{Client, ClientBuilder, MachineFilter};
 use testbed::{Fault, FaultKind, Testbed, maas::Timings};
 
@@ -54,8 +54,8 @@ impl Tenant {
             .build()
             .unwrap();
         let driver = Driver::new(maas, palette.clone())
-            .account_api_key(testbed.maas_api_key())
-            .watch(WatchOptions::new().interval(Duration::from_secs(20)));
+            .maas_api_key(testbed.maas_api_key())
+            .interval(Duration::from_secs(20));
         let (document, positions) = read_cluster(CLUSTER).unwrap();
         driver.create(&document, &positions).await.unwrap();
         testbed.history().clear();

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use lifecycle_driver::{Driver, WatchOptions};
+use lifecycle_driver::Driver;
 use maas_client::ApiKey;
 use sdk_transport::{Clock, Error, Redactor, Secret};
 use testbed::Testbed;
@@ -243,7 +243,7 @@ impl Servers {
         }
         let driver = Driver::new(maas.clone(), palette.clone())
             .account_credentials(endpoint(&maas), addresses.maas_api_key.clone())
-            .watch(WatchOptions::new().interval(Duration::from_secs(20)));
+            .interval(Duration::from_secs(20));
         Ok(Self {
             addresses,
             asks: testbed.is_none() && !arguments.yes,
