@@ -116,12 +116,74 @@ export type Action = {
   verb: 'unknown';
 });
 
+/** Palette add-on profile of a cluster, such as a load balancer or monitoring. */
+export interface AddonProfile {
+  /** Name of the add-on profile. */
+  name: string;
+  /** Pack values for this cluster, which override the values in the add-on profile. Default: none. */
+  packs?: PackOverride[];
+  /**
+   * Scope in which to find the add-on profile. Default: the scope of the attached profile with this name, or else
+   * the first of `project`, `tenant` and `system` that has the profile.
+   */
+  scope?: ProfileScope | null;
+  /**
+   * Values for the add-on profile's variables, keyed by variable name. Each value is a string, or a secret such as
+   * `{env: GRAFANA_PASSWORD, version: 2}`. Default: none.
+   */
+  variables?: Record<string, VariableValue>;
+  /** Version of the add-on profile. Default: the highest published version that is not a pre-release. */
+  version?: string | null;
+}
+
 /** The result of an accepted request: the new desired state and any warnings. */
 export interface Admission {
   /** The desired state with the request applied. Store it as `World.desired`. */
   desired: Desired;
   /** Warnings that did not prevent the request from being accepted. */
   warnings: Finding[];
+}
+
+/** The result of an adoption. */
+export interface AdoptedMachines {
+  /** The hostnames of the selected machines that were members already. */
+  already_members: string[];
+  /** The hostnames of the machines that became members. */
+  machines: string[];
+  /** The name of the document. */
+  name: string;
+  /** What the adoption assumed, and what the next `apply` will do. */
+  notes: string[];
+  /** The pool that the machines joined. */
+  pool: string;
+  /** The warnings of the preview. */
+  warnings: Problem[];
+  /** What it says, in words. */
+  toString(): string;
+}
+
+/** The plan for an adoption. */
+export interface AdoptionPreview {
+  /** The hostnames of the selected machines that are members already. */
+  already_members: string[];
+  /** The problems that prevent the adoption. */
+  blockers: Problem[];
+  /** Whether the machines can be adopted. If not, `blockers` has the reasons. */
+  feasible: boolean;
+  /** The hostnames of the machines that will become members. */
+  machines: string[];
+  /** The name of the document. */
+  name: string;
+  /** What `apply` would do after the adoption. Absent if a selected machine cannot join the pool at all. */
+  next_apply?: PoolsPreview | null;
+  /** What the adoption assumes because MAAS cannot confirm it. */
+  notes: string[];
+  /** The pool that the machines join. */
+  pool: string;
+  /** Warnings, for example about machines that the next `apply` will replace. */
+  warnings: Problem[];
+  /** What it says, in words. */
+  toString(): string;
 }
 
 /**
@@ -275,7 +337,10 @@ export interface Choice {
  * document.
  */
 export interface CloudAccount {
-  /** Name of the Private Cloud Gateway through which Palette reaches MAAS. */
+  /**
+   * Name of the Private Cloud Gateway through which Palette reaches MAAS. A self-hosted Palette also has the
+   * built-in `System Private Gateway`.
+   */
   gateway: string;
   /** Name of the Palette cloud account. `apply` creates the cloud account if it does not exist. */
   name: string;
@@ -320,6 +385,16 @@ export type ClusterChange = {
   kind: 'settings';
   /** Whether the change replaces all nodes. */
   replaces_nodes: boolean;
+} | {
+  /** The packs and variables that differ, without their values. */
+  details: string[];
+  /** The attached version. Absent if the profile is not attached. */
+  from?: string | null;
+  kind: 'addon_profile';
+  /** The name of the profile. */
+  name: string;
+  /** The desired version. Absent if the profile is to be detached. */
+  to?: string | null;
 };
 
 /**
@@ -331,9 +406,14 @@ export type ClusterChange = {
  */
 export interface ClusterDocument {
   /**
+   * Palette add-on profiles to attach, upgrade and configure. Removing an entry detaches its profile only if a
+   * document attached it. Other profiles of the cluster are not changed. Default: none.
+   */
+  addon_profiles?: AddonProfile[];
+  /**
    * Kubernetes manifests to install in the cluster, such as the CNI plugin. Each entry is either the path of a
    * manifest file, relative to the document, or a manifest written inline as multi-line YAML. With Palette, this
-   * field is ignored, so add packs to the cluster profile instead. Default: none.
+   * field is ignored, so use `addon_profiles` instead. Default: none.
    */
   addons?: string[];
   /** Palette cloud account that gives access to MAAS. This field is required when `managed_by` is `palette`. */
@@ -491,13 +571,23 @@ export interface ClusterProfile {
   name?: string | null;
   /** Pack values for this cluster, which override the values in the cluster profile. Default: none. */
   packs?: PackOverride[];
+  /**
+   * Scope in which to find the cluster profile by `name`. Default: the scope of the attached profile with this name,
+   * or else the first of `project`, `tenant` and `system` that has the profile.
+   */
+  scope?: ProfileScope | null;
+  /**
+   * Profile variables whose values come from the environment, keyed by variable name. Each entry has the form
+   * `{env: REGISTRY_TOKEN, version: 2}`. Default: none.
+   */
+  secret_variables?: Record<string, SecretVariable>;
   /** UID of the cluster profile. Identify the profile by either `name` or `uid`. */
   uid?: string | null;
   /** Values for the profile's variables, keyed by variable name. Default: none. */
   variables?: Record<string, string>;
   /**
    * Version of the cluster profile. You can set a version only if you identify the profile by `name`. Default: the
-   * latest version.
+   * highest published version that is not a pre-release.
    */
   version?: string | null;
 }
@@ -708,6 +798,9 @@ export interface Decision {
   status: FleetStatus;
 }
 
+/** The operation that removes a cluster. */
+export type DeleteAction = 'delete' | 'abort';
+
 /** The result of deleting a cluster or a gateway. */
 export interface DeletedCluster {
   /** MAAS DNS names of its API server, which Palette never removes. They are harmless. */
@@ -785,6 +878,30 @@ export interface Difference {
   toString(): string;
 }
 
+/** The plan for disowning machines. */
+export interface DisownPreview {
+  /** The problems that prevent the operation. */
+  blockers: Problem[];
+  /** Whether the machines can be disowned. If not, `blockers` has the reasons. */
+  feasible: boolean;
+  /** The hostnames of the machines that will leave their pools, or have already been disowned. */
+  machines: string[];
+  /** The name of the document. */
+  name: string;
+  /** What it says, in words. */
+  toString(): string;
+}
+
+/** The result of disowning machines. */
+export interface DisownedMachines {
+  /** The hostnames of the machines, which are still running. */
+  machines: string[];
+  /** The name of the document. */
+  name: string;
+  /** What it says, in words. */
+  toString(): string;
+}
+
 /** Observed state of a node's drain. */
 export interface Drain {
   /** What is blocking the drain, such as `pdb namespace/name` for a PodDisruptionBudget. */
@@ -806,6 +923,24 @@ export type DrainBy = 'none' | 'engine' | 'operator';
 
 /** Progress of a node's drain. */
 export type DrainState = 'done' | 'blocked' | 'running';
+
+/** Whether an operation or a configuration is allowed, and why. */
+export interface Eligibility {
+  /** The operation that removes a cluster in this state. Only `can_delete` sets it. */
+  action?: DeleteAction | null;
+  /** Whether the rules allow it. */
+  allowed: boolean;
+  /** The error code, such as `E_FORCE_TOO_EARLY`. Absent if it is allowed. */
+  code?: Code | null;
+  /** What to do instead. Empty if it is allowed. */
+  hint: string;
+  /** Why it is allowed or not. */
+  reason: string;
+  /** The time until it becomes allowed, in milliseconds. Absent if waiting does not help. */
+  retry_after_ms?: number | null;
+  /** What it says, in words. */
+  toString(): string;
+}
 
 /** How MAAS erases a machine's disks when it is released. */
 export type Erase = 'none' | 'quick' | 'secure';
@@ -1199,6 +1334,32 @@ export interface Guard {
   view_max_age_s?: number | null;
 }
 
+/** An allocated or deployed machine, and what holds it. */
+export interface HeldMachine {
+  /** Why the machine is an orphan, or why its holder is unknown. */
+  evidence?: string | null;
+  /** What holds the machine. */
+  holder: HolderKind;
+  /** The name of the cluster, gateway or machine pools document. */
+  holder_name?: string | null;
+  /** The hostname. */
+  hostname: string;
+  /** Whether the machine was deployed for a cluster that no longer exists. */
+  orphan: boolean;
+  /** The MAAS user who owns the machine. */
+  owner?: string | null;
+  /** The machine's pool within its holder. */
+  pool?: string | null;
+  /** The command that releases an orphan. */
+  release_command?: string | null;
+  /** The MAAS status, such as `Deployed`. */
+  status: string;
+  /** The MAAS system ID. */
+  system_id: string;
+  /** What it says, in words. */
+  toString(): string;
+}
+
 /**
  * The owner of a machine according to MAAS.
  *
@@ -1211,6 +1372,9 @@ export interface Holder {
   /** The MAAS user. */
   owner?: string | null;
 }
+
+/** What holds a machine. */
+export type HolderKind = 'palette_cluster' | 'gateway' | 'cluster_api_cluster' | 'machine_pool' | 'deleted_cluster' | 'none' | 'unknown';
 
 /** A private container registry that hosts the images for the gateway installation. */
 export interface ImageRegistry {
@@ -1308,6 +1472,8 @@ export interface Look {
   repave_pending: boolean;
   /** The state as Palette names it. Absent if it is not reported. `Deleted` also if the cluster no longer exists. */
   state?: string | null;
+  /** The Palette packs that have failed, or that a running cluster is still installing. */
+  unready_packs?: UnreadyPack[];
 }
 
 /** A resource in use that an operation may release, redeploy or delete. */
@@ -1408,6 +1574,16 @@ export interface MachineConditions {
   resource_pool?: string;
   /** MAAS tags that a machine must have. A machine needs all of the listed tags. Default: none. */
   tags?: string[];
+}
+
+/** The allocated and deployed machines of a region. */
+export interface MachineHolders {
+  /** The machines, sorted by hostname. */
+  machines: HeldMachine[];
+  /** A warning for each source that could not be read completely. */
+  warnings: Problem[];
+  /** What it says, in words. */
+  toString(): string;
 }
 
 /** State that the engine remembers about a machine. */
@@ -1790,6 +1966,8 @@ export interface NodeSeen {
    * An unhealthy node is never `Running`: in a cluster, it is `NotReady`, or `Unhealthy` if `ready` is still true.
    */
   state: string;
+  /** The MAAS system ID of the node's machine. Absent until the node has a machine. */
+  system_id?: string | null;
   /** The machine's UID in Palette, or the MAAS system ID of a machine in a machine pool. */
   uid: string;
   /** The MAAS zone. */
@@ -1963,16 +2141,24 @@ export interface Plan {
   min_available: Record<string, number>;
   /** Minimum number of etcd member failures that each cluster can tolerate at any time, keyed by cluster name. */
   min_etcd_tolerance: Record<string, number>;
+  /** Sentences that explain the plan, such as what it assumes. */
+  notes: string[];
   /** Maximum number of additional IP addresses in use at any time, keyed by subnet ID. */
   peak_ips: Record<string, number>;
   /** Maximum number of machines that each pool uses at any time, keyed by `cluster/pool`. */
   peak_machines: Record<string, number>;
   /** The rules that were simulated: the engine's or Cluster API's. */
   planner: Planner;
+  /** The peak machines and minimum available nodes of each pool, sorted by cluster and name. */
+  pools: PoolFigures[];
   /** Warnings about the change, such as a period of reduced capacity. */
   risks: Finding[];
   /** The simulated steps, in chronological order. */
   steps: Step[];
+  /** Minimum number of nodes that are available in all pools together at any time. */
+  total_min_available: number;
+  /** Maximum number of machines that all pools together use at the same time. */
+  total_peak_machines: number;
   /** What it says, in words. */
   toString(): string;
 }
@@ -2056,6 +2242,18 @@ export interface PoolCapacity {
   spare: number;
   /** Number of free machines that meet the pool's constraints, keyed by availability zone. */
   zones: Record<string, number>;
+}
+
+/** The machine use and availability of one pool during a plan. */
+export interface PoolFigures {
+  /** Name of the pool's cluster, gateway or machine pools document. */
+  cluster: string;
+  /** Minimum number of available nodes at any time. It is 0 for a pool that is created or deleted. */
+  min_available: number;
+  /** Name of the pool. */
+  name: string;
+  /** Maximum number of machines that the pool uses at any time, including machines that MAAS is still releasing. */
+  peak_machines: number;
 }
 
 /** State that the engine remembers about a pool. */
@@ -2314,6 +2512,9 @@ export interface Problem {
   /** What it says, in words. */
   toString(): string;
 }
+
+/** Level at which a Palette profile is defined. */
+export type ProfileScope = 'project' | 'tenant' | 'system';
 
 /** Progress of a cluster, gateway or pool toward its desired state. */
 export interface Progress {
@@ -2664,6 +2865,17 @@ export type SecretSource = 'prompt' | {
   file: string;
 };
 
+/** Profile variable whose value comes from the environment, and is never printed or stored. */
+export interface SecretVariable {
+  /** Name of the environment variable that holds the value. */
+  env: string;
+  /**
+   * Change this number to send a new value. Palette does not return secrets, so `apply` cannot compare them.
+   * Default: 1.
+   */
+  version?: number;
+}
+
 /** The plan of `service`. */
 export interface ServicePreview {
   /** The plan to approve, which lists the machines that may be powered off. Absent if there are blockers. */
@@ -2867,6 +3079,18 @@ export type UnblockKind = 'time' | 'machine' | 'node' | 'etcd' | 'control_plane'
 /** An operation on a cluster that is still in progress. */
 export type Unfinished = 'creation' | 'change';
 
+/** A Palette pack that has failed or is being installed. */
+export interface UnreadyPack {
+  /** Whether Palette reports an error for the pack. */
+  failed: boolean;
+  /** Palette's description of the pack's state. May be empty. */
+  message: string;
+  /** The name of the pack. */
+  name: string;
+  /** The name of the profile that contains the pack. */
+  profile: string;
+}
+
 /** The changes and the plan for a cluster update. */
 export interface UpdatePreview {
   /** The differences between the cluster and the document. */
@@ -2903,6 +3127,9 @@ export interface UpdatedCluster {
   /** What it says, in words. */
   toString(): string;
 }
+
+/** Value of a variable in an add-on profile. */
+export type VariableValue = string | SecretVariable;
 
 /** Outcome of a rule for a cluster, pool or node. */
 export type Verdict = 'did' | 'waiting' | 'blocked' | 'refused';
@@ -3022,6 +3249,8 @@ export interface World {
 /** @internal Types that have a text representation, and the fields that contain such types. */
 export const worded: Record<string, { prints: boolean; fields: Record<string, string> }> = {
   Admission: { prints: false, fields: { warnings: 'Finding' } },
+  AdoptedMachines: { prints: true, fields: { warnings: 'Problem' } },
+  AdoptionPreview: { prints: true, fields: { blockers: 'Problem', next_apply: 'PoolsPreview', warnings: 'Problem' } },
   AppliedCluster: { prints: true, fields: { changes: 'ClusterChange', warnings: 'Problem' } },
   AppliedPools: { prints: true, fields: { warnings: 'Problem' } },
   Check: { prints: false, fields: { problems: 'Problem' } },
@@ -3032,12 +3261,17 @@ export const worded: Record<string, { prints: boolean; fields: Record<string, st
   DeletedCluster: { prints: true, fields: { dns_names: 'Leftover', leftovers: 'Leftover', objects: 'Leftover' } },
   DeletionPreview: { prints: true, fields: { blockers: 'Problem' } },
   Difference: { prints: true, fields: {} },
+  DisownPreview: { prints: true, fields: { blockers: 'Problem' } },
+  DisownedMachines: { prints: true, fields: {} },
+  Eligibility: { prints: true, fields: {} },
   Event: { prints: true, fields: { difference: 'Difference', problem: 'Problem', resource: 'Resource' } },
   Finding: { prints: true, fields: {} },
   GatewayQuestion: { prints: false, fields: { problems: 'Problem' } },
   GatewayStep: { prints: false, fields: {} },
+  HeldMachine: { prints: true, fields: {} },
   InstalledGateway: { prints: true, fields: { changes: 'ClusterChange', created: 'Resource' } },
   Leftover: { prints: true, fields: { resource: 'Resource' } },
+  MachineHolders: { prints: true, fields: { machines: 'HeldMachine', warnings: 'Problem' } },
   Manifests: { prints: true, fields: { warnings: 'Problem' } },
   NetworkPlan: { prints: false, fields: { findings: 'Finding' } },
   Plan: { prints: true, fields: { blockers: 'Finding', risks: 'Finding' } },

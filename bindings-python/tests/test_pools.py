@@ -207,12 +207,12 @@ def test_errors_are_found_where_their_calls_are() -> None:
 
 
 def test_machines_of_a_batch_deployment_are_adopted_and_disowned(bed: testbed.Testbed, client: maas.Client) -> None:
-    driver, pools = PoolDriver(client), document(machines={})
-    client.machines.deploy(2, deployment={"distro_series": "ubuntu/jammy"}, machines={"hostname": ["node02", "node03"]})
-    bed.set_serial("node02", "SN2")
-    assert client.machine("node02").get().hardware_info.system_serial == "SN2"
-    assert "Next `apply`: no changes" in str(driver.preview_adopt(pools, "storage", ["node02", "node03"]))
-    assert driver.adopt(pools, machines=["node02", "node03"]).machines == ["node02", "node03"]
-    assert driver.preview_disown("lab", "node02").feasible
-    assert "lower the pool's `size`" in str(driver.disown("lab", "node02"))
-    assert [it.hostname for it in driver.machine_holders().machines if it.holder == "machine_pool"] == ["node03"]
+    driver, pools = PoolDriver(client), document()
+    client.machines.deploy(2, deployment={"distro_series": "ubuntu/jammy"}, machines={"hostname": ["node03", "node04"]})
+    bed.set_serial("node03", "SN2")
+    assert client.machine("node03").get().hardware_info.system_serial == "SN2"
+    assert "Next `apply`: no changes" in str(driver.preview_adopt(pools, "storage", ["node03", "node04"]))
+    assert driver.adopt(pools, machines=["node03", "node04"]).machines == ["node03", "node04"]
+    assert driver.preview_disown("lab", "node03").feasible
+    assert "lower the pool's `size`" in str(driver.disown("lab", "node03"))
+    assert [it.hostname for it in driver.machine_holders().machines if it.holder == "machine_pool"] == ["node04"]

@@ -1538,8 +1538,8 @@ export class MachineHandle extends Calls {
   }
 
   /**
-   * Compares the machine with a description, without changing anything. Returns the differences, with the steps that
-   * `MachineHandle.apply` would run.
+   * Compares the machine with a configuration, without changing anything. Returns the differences, with the steps
+   * that `MachineHandle.apply` would run.
    *
    * Deployment wipes the start of every disk that MAAS knows, including disks that the description omits. Storage
    * differences list those disks in `wiped_disks`. They also list, in `found_by_name`, the disks that are matched
@@ -1554,7 +1554,7 @@ export class MachineHandle extends Calls {
   }
 
   /**
-   * Configures the machine to match a description. Requires admin permissions.
+   * Applies a configuration to the machine. Requires admin permissions.
    *
    * Runs the steps that `MachineHandle.plan` shows and returns them. The list is empty if the machine is up to date.
    * Disks can be changed only while the machine is Ready. Filesystems and interfaces can also be changed while it is

@@ -5,6 +5,7 @@ import type { AttachedPack, PackUpdateOptions } from './attached_profile.js';
 import type { ClusterFips } from './cluster_overview.js';
 import type { Metadata, Reference } from './metadata.js';
 import type { Pack, PackOptions, PackType } from './pack.js';
+import type { Project } from './project.js';
 import type { ProfileVariable, VariableOptions, VariablesOptions } from './variable.js';
 
 /**
@@ -230,7 +231,7 @@ export interface CopyProfileOptions {
   /** The name of the new profile. */
   name: string;
   /** The UID of the project to clone the profile into. Default: the client's project. */
-  project_uid?: string | undefined;
+  project_uid?: string | Pick<Project, 'metadata'> | undefined;
   /** The scope that owns the new profile. Default: project. */
   scope: Scope;
   /** The version of the new profile. Default: the version of the original. */

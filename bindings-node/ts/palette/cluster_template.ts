@@ -5,6 +5,7 @@ import type { Cluster } from './cluster.js';
 import type { ClusterProfile } from './cluster_profile.js';
 import type { MaintenancePolicy } from './maintenance_policy.js';
 import type { Metadata, Reference } from './metadata.js';
+import type { Project } from './project.js';
 
 /**
  * Whether a template variable has one shared value or a value per cluster. Mirrors
@@ -84,7 +85,7 @@ export interface ClusterTemplateFilter {
   /** Only templates that use the policy with this UID. */
   policy_uid?: string;
   /** Only templates in the project with this UID. */
-  project_uid?: string;
+  project_uid?: string | Pick<Project, 'metadata'>;
   /** Only cluster templates that have one of these tags. */
   tags?: Many<string>;
   /** Additional request values that this version has no field for, keyed by their path in the request. */

@@ -71,7 +71,7 @@ export interface ResourceRolesOptions {
   /** The UIDs of the tag filters that select the resources. */
   filter_uids?: Many<string> | undefined;
   /** The UIDs of the projects that the roles apply to. */
-  project_uids?: Many<string> | undefined;
+  project_uids?: Many<string | Pick<Project, 'metadata'>> | undefined;
   /** The UIDs of the roles to assign for the matching resources. */
   roles?: Many<string> | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */

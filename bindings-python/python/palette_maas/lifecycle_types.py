@@ -4,6 +4,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from datetime import timedelta
 from typing import TYPE_CHECKING, Any, Literal, Union, overload
 
 from ._data import Data, default, resolve
@@ -312,6 +313,25 @@ class ActionUnknown(Data, of='Action'):
     verb: Literal['unknown']
 
 
+class AddonProfile(Data):
+    """Palette add-on profile of a cluster, such as a load balancer or monitoring."""
+
+    name: str
+    """Name of the add-on profile."""
+    packs: list[PackOverride] = default([])
+    """Pack values for this cluster, which override the values in the add-on profile. Default: none."""
+    scope: ProfileScope | None = None
+    """Scope in which to find the add-on profile. Default: the scope of the attached profile with this name, or else
+    the first of `project`, `tenant` and `system` that has the profile.
+    """
+    variables: dict[str, VariableValue] = default({})
+    """Values for the add-on profile's variables, keyed by variable name. Each value is a string, or a secret such as
+    `{env: GRAFANA_PASSWORD, version: 2}`. Default: none.
+    """
+    version: str | None = None
+    """Version of the add-on profile. Default: the highest published version that is not a pre-release."""
+
+
 class Admission(Data):
     """The result of an accepted request: the new desired state and any warnings."""
 
@@ -319,6 +339,46 @@ class Admission(Data):
     """The desired state with the request applied. Store it as `World.desired`."""
     warnings: list[Finding]
     """Warnings that did not prevent the request from being accepted."""
+
+
+class AdoptedMachines(Data):
+    """The result of an adoption."""
+
+    already_members: list[str]
+    """The hostnames of the selected machines that were members already."""
+    machines: list[str]
+    """The hostnames of the machines that became members."""
+    name: str
+    """The name of the document."""
+    notes: list[str]
+    """What the adoption assumed, and what the next `apply` will do."""
+    pool: str
+    """The pool that the machines joined."""
+    warnings: list[Problem]
+    """The warnings of the preview."""
+
+
+class AdoptionPreview(Data):
+    """The plan for an adoption."""
+
+    already_members: list[str]
+    """The hostnames of the selected machines that are members already."""
+    blockers: list[Problem]
+    """The problems that prevent the adoption."""
+    feasible: bool
+    """Whether the machines can be adopted. If not, `blockers` has the reasons."""
+    machines: list[str]
+    """The hostnames of the machines that will become members."""
+    name: str
+    """The name of the document."""
+    next_apply: PoolsPreview | None = None
+    """What `apply` would do after the adoption. Absent if a selected machine cannot join the pool at all."""
+    notes: list[str]
+    """What the adoption assumes because MAAS cannot confirm it."""
+    pool: str
+    """The pool that the machines join."""
+    warnings: list[Problem]
+    """Warnings, for example about machines that the next `apply` will replace."""
 
 
 class Agreement(Data):
@@ -459,9 +519,25 @@ class CloudAccount(Data):
     """
 
     gateway: str
-    """Name of the Private Cloud Gateway through which Palette reaches MAAS."""
+    """Name of the Private Cloud Gateway through which Palette reaches MAAS. A self-hosted Palette also has the
+    built-in `System Private Gateway`.
+    """
     name: str
     """Name of the Palette cloud account. `apply` creates the cloud account if it does not exist."""
+
+
+class ClusterChangeAddonProfile(Data, of='ClusterChange'):
+    """An add-on profile to attach, upgrade, configure or detach."""
+
+    details: list[str]
+    """The packs and variables that differ, without their values."""
+    from_: str | None = None
+    """The attached version. Absent if the profile is not attached."""
+    kind: Literal['addon_profile']
+    name: str
+    """The name of the profile."""
+    to: str | None = None
+    """The desired version. Absent if the profile is to be detached."""
 
 
 class ClusterChangeNewPool(Data, of='ClusterChange'):
@@ -528,10 +604,14 @@ class ClusterDocument(Data):
     commented example.
     """
 
+    addon_profiles: list[AddonProfile] = default([])
+    """Palette add-on profiles to attach, upgrade and configure. Removing an entry detaches its profile only if a
+    document attached it. Other profiles of the cluster are not changed. Default: none.
+    """
     addons: list[str] = default([])
     """Kubernetes manifests to install in the cluster, such as the CNI plugin. Each entry is either the path of a
     manifest file, relative to the document, or a manifest written inline as multi-line YAML. With Palette, this
-    field is ignored, so add packs to the cluster profile instead. Default: none.
+    field is ignored, so use `addon_profiles` instead. Default: none.
     """
     cloud_account: CloudAccount | None = None
     """Palette cloud account that gives access to MAAS. This field is required when `managed_by` is `palette`."""
@@ -597,6 +677,7 @@ class ClusterDocument(Data):
         def __init__(
             self,
             *,
+            addon_profiles: list[AddonProfile] = ...,
             addons: list[str] = ...,
             cloud_account: CloudAccount | None = ...,
             cluster_profile: ClusterProfile | None = ...,
@@ -709,13 +790,21 @@ class ClusterProfile(Data):
     """Name of the cluster profile. Identify the profile by either `name` or `uid`."""
     packs: list[PackOverride] = default([])
     """Pack values for this cluster, which override the values in the cluster profile. Default: none."""
+    scope: ProfileScope | None = None
+    """Scope in which to find the cluster profile by `name`. Default: the scope of the attached profile with this name,
+    or else the first of `project`, `tenant` and `system` that has the profile.
+    """
+    secret_variables: dict[str, SecretVariable] = default({})
+    """Profile variables whose values come from the environment, keyed by variable name. Each entry has the form
+    `{env: REGISTRY_TOKEN, version: 2}`. Default: none.
+    """
     uid: str | None = None
     """UID of the cluster profile. Identify the profile by either `name` or `uid`."""
     variables: dict[str, str] = default({})
     """Values for the profile's variables, keyed by variable name. Default: none."""
     version: str | None = None
     """Version of the cluster profile. You can set a version only if you identify the profile by `name`. Default: the
-    latest version.
+    highest published version that is not a pre-release.
     """
 
 
@@ -973,6 +1062,28 @@ class Difference(Data):
     """The `"cluster/pool"` that the figure concerns, or empty for the whole operation."""
 
 
+class DisownPreview(Data):
+    """The plan for disowning machines."""
+
+    blockers: list[Problem]
+    """The problems that prevent the operation."""
+    feasible: bool
+    """Whether the machines can be disowned. If not, `blockers` has the reasons."""
+    machines: list[str]
+    """The hostnames of the machines that will leave their pools, or have already been disowned."""
+    name: str
+    """The name of the document."""
+
+
+class DisownedMachines(Data):
+    """The result of disowning machines."""
+
+    machines: list[str]
+    """The hostnames of the machines, which are still running."""
+    name: str
+    """The name of the document."""
+
+
 class Drain(TypedDict):
     """Observed state of a node's drain."""
 
@@ -988,6 +1099,32 @@ class Drain(TypedDict):
     """Time at which the drain began, in milliseconds since the Unix epoch."""
     state: NotRequired[DrainState]
     """Whether the drain is running, blocked or done."""
+
+
+class Eligibility(Data):
+    """Whether an operation or a configuration is allowed, and why."""
+
+    action: DeleteAction | None = None
+    """The operation that removes a cluster in this state. Only `can_delete` sets it."""
+    allowed: bool
+    """Whether the rules allow it."""
+    code: Code | None = None
+    """The error code, such as `E_FORCE_TOO_EARLY`. Absent if it is allowed."""
+    hint: str
+    """What to do instead. Empty if it is allowed."""
+    reason: str
+    """Why it is allowed or not."""
+    retry_after_ms: int | None = None
+    """The time until it becomes allowed, in milliseconds. Absent if waiting does not help."""
+
+    @property
+    def retry_after(self) -> timedelta | None:
+        """The time until the operation becomes allowed, or `None` if waiting does not help."""
+        return None if self.retry_after_ms is None else timedelta(milliseconds=self.retry_after_ms)
+
+    def __bool__(self) -> bool:
+        """Returns `allowed`."""
+        return self.allowed
 
 
 class EraseRate(TypedDict):
@@ -1545,6 +1682,31 @@ class Guard(Data):
     """Maximum age, in seconds, that the observed etcd state may have for the action to run."""
 
 
+class HeldMachine(Data):
+    """An allocated or deployed machine, and what holds it."""
+
+    evidence: str | None = None
+    """Why the machine is an orphan, or why its holder is unknown."""
+    holder: HolderKind
+    """What holds the machine."""
+    holder_name: str | None = None
+    """The name of the cluster, gateway or machine pools document."""
+    hostname: str
+    """The hostname."""
+    orphan: bool
+    """Whether the machine was deployed for a cluster that no longer exists."""
+    owner: str | None = None
+    """The MAAS user who owns the machine."""
+    pool: str | None = None
+    """The machine's pool within its holder."""
+    release_command: str | None = None
+    """The command that releases an orphan."""
+    status: str
+    """The MAAS status, such as `Deployed`."""
+    system_id: str
+    """The MAAS system ID."""
+
+
 class Holder(Data):
     """The owner of a machine according to MAAS.
 
@@ -1652,6 +1814,8 @@ class Look(Data):
     """Whether replacing nodes is waiting for approval."""
     state: str | None = None
     """The state as Palette names it. Absent if it is not reported. `Deleted` also if the cluster no longer exists."""
+    unready_packs: list[UnreadyPack] = default([])
+    """The Palette packs that have failed, or that a running cluster is still installing."""
 
 
 class Lost(Data):
@@ -1750,6 +1914,15 @@ class MachineConditions(Data):
     """
     tags: list[str] = default([])
     """MAAS tags that a machine must have. A machine needs all of the listed tags. Default: none."""
+
+
+class MachineHolders(Data):
+    """The allocated and deployed machines of a region."""
+
+    machines: list[HeldMachine]
+    """The machines, sorted by hostname."""
+    warnings: list[Problem]
+    """A warning for each source that could not be read completely."""
 
 
 class MachineMemory(Data):
@@ -2112,6 +2285,8 @@ class NodeSeen(Data):
     """The state as Palette names it. For a machine in a machine pool, the MAAS status, or `Running` once it is ready.
     An unhealthy node is never `Running`: in a cluster, it is `NotReady`, or `Unhealthy` if `ready` is still true.
     """
+    system_id: str | None = None
+    """The MAAS system ID of the node's machine. Absent until the node has a machine."""
     uid: str
     """The machine's UID in Palette, or the MAAS system ID of a machine in a machine pool."""
     zone: str | None = None
@@ -2283,16 +2458,24 @@ class Plan(Data):
     """Minimum number of available nodes in each pool at any time, keyed by `cluster/pool`."""
     min_etcd_tolerance: dict[str, int]
     """Minimum number of etcd member failures that each cluster can tolerate at any time, keyed by cluster name."""
+    notes: list[str]
+    """Sentences that explain the plan, such as what it assumes."""
     peak_ips: dict[str, int]
     """Maximum number of additional IP addresses in use at any time, keyed by subnet ID."""
     peak_machines: dict[str, int]
     """Maximum number of machines that each pool uses at any time, keyed by `cluster/pool`."""
     planner: Planner
     """The rules that were simulated: the engine's or Cluster API's."""
+    pools: list[PoolFigures]
+    """The peak machines and minimum available nodes of each pool, sorted by cluster and name."""
     risks: list[Finding]
     """Warnings about the change, such as a period of reduced capacity."""
     steps: list[Step]
     """The simulated steps, in chronological order."""
+    total_min_available: int
+    """Minimum number of nodes that are available in all pools together at any time."""
+    total_peak_machines: int
+    """Maximum number of machines that all pools together use at the same time."""
 
 
 class Policy(TypedDict):
@@ -2369,6 +2552,19 @@ class PoolCapacity(Data):
     """
     zones: dict[str, int]
     """Number of free machines that meet the pool's constraints, keyed by availability zone."""
+
+
+class PoolFigures(Data):
+    """The machine use and availability of one pool during a plan."""
+
+    cluster: str
+    """Name of the pool's cluster, gateway or machine pools document."""
+    min_available: int
+    """Minimum number of available nodes at any time. It is 0 for a pool that is created or deleted."""
+    name: str
+    """Name of the pool."""
+    peak_machines: int
+    """Maximum number of machines that the pool uses at any time, including machines that MAAS is still releasing."""
 
 
 class PoolMemory(Data):
@@ -3018,6 +3214,17 @@ class SecretSourceFile(Data, of='SecretSource'):
     file: str
 
 
+class SecretVariable(Data):
+    """Profile variable whose value comes from the environment, and is never printed or stored."""
+
+    env: str
+    """Name of the environment variable that holds the value."""
+    version: int = 1
+    """Change this number to send a new value. Palette does not return secrets, so `apply` cannot compare them.
+    Default: 1.
+    """
+
+
 class ServicePreview(Data):
     """The plan of `service`."""
 
@@ -3210,6 +3417,19 @@ class Unblock(Data):
     """What the engine is waiting for, such as a machine or an approval."""
 
 
+class UnreadyPack(Data):
+    """A Palette pack that has failed or is being installed."""
+
+    failed: bool
+    """Whether Palette reports an error for the pack."""
+    message: str
+    """Palette's description of the pack's state. May be empty."""
+    name: str
+    """The name of the pack."""
+    profile: str
+    """The name of the profile that contains the pack."""
+
+
 class UpdatePreview(Data):
     """The changes and the plan for a cluster update."""
 
@@ -3356,7 +3576,7 @@ CheckName = Literal['document', 'maas_server', 'palette_server', 'maas_key', 'pa
 """The subject of a preflight check."""
 CheckOutcome = Literal['passed', 'warned', 'failed', 'skipped']
 """The outcome of a preflight check."""
-ClusterChange = Union["ClusterChangeProfile", "ClusterChangePool", "ClusterChangeNewPool", "ClusterChangeRemovedPool", "ClusterChangeSettings"]
+ClusterChange = Union["ClusterChangeProfile", "ClusterChangePool", "ClusterChangeNewPool", "ClusterChangeRemovedPool", "ClusterChangeSettings", "ClusterChangeAddonProfile"]
 """One difference between a cluster and its document."""
 Code = Literal['E_CP_SIZE_EVEN', 'E_CP_SIZE_ZERO', 'E_CP_SIZE_TOO_LARGE', 'E_CP_CONTRACT_SINGLE', 'E_CP_STRATEGY', 'E_CP_MULTI_STEP_LOSS', 'E_NO_SPARE_SINGLE_NODE', 'E_SURGE_AND_UNAVAILABLE_ZERO', 'E_CONTRACT_WOULD_LOSE_CAPACITY', 'E_CAPACITY', 'E_DELETE_NOT_PROVISIONED', 'E_ABORT_ALREADY_PROVISIONED', 'E_FORCE_NOT_DELETING', 'E_FORCE_TOO_EARLY', 'E_FORBIDDEN_ROLE', 'E_UPDATE_WHILE_PROVISIONING', 'E_TERMINATING', 'E_DELETED', 'E_REPAVE_NOT_APPROVED', 'E_PCG_IN_USE', 'E_PCG_SHRINK', 'E_PCG_SIZE', 'E_PCG_RESIZE_BUSY', 'E_PCG_UNHEALTHY', 'E_PCG_MISSING', 'E_VERSION_SKEW', 'E_VERSION_SKIP', 'E_DOWNGRADE', 'E_IP_SHORT', 'E_CIDR_OVERLAP', 'E_CIDR_TOO_SMALL', 'E_CIDR_NOT_CANONICAL', 'E_NO_PROXY', 'E_VIP_IN_CIDR', 'E_VIP_OUTSIDE_SUBNET', 'E_STALE_INPUT', 'E_POOL_LAST_CP', 'E_POOL_DUPLICATE', 'E_AZ_UNKNOWN', 'E_TAINT_EFFECT', 'E_LABEL_SYNTAX', 'E_NAME_TAKEN', 'E_NOT_FOUND', 'E_LIMIT', 'E_UNSUPPORTED', 'E_UNKNOWN_FIELD', 'E_DUPLICATE_FIELD', 'E_REQUIRED', 'E_TYPE', 'E_SYNTAX', 'E_INVALID', 'W_NO_SPARE', 'W_MACHINE_UNFIT', 'W_FREE_FOR_A_MOMENT', 'W_SMALL_MEMORY', 'W_IP_PEAK', 'W_IP_HEADROOM', 'W_PODS_SHARED', 'W_MAAS_DEFAULT_SUBNET', 'W_ORPHANS', 'W_CUSTOM_ROUNDED_TO_ZERO', 'W_TOLERANCE_ZERO', 'W_BELOW_FLOOR', 'W_BELOW_SIZE', 'W_ZONE_SPREAD', 'W_LEFT_OUT', 'W_WOULD_WAIT', 'E_MAX_STEPS', 'E_PAUSED', 'E_FROZEN', 'E_QUORUM_LOST', 'E_STUCK']
 """The stable code of a refusal or a warning."""
@@ -3364,6 +3584,8 @@ ConditionCode = Literal['Degraded', 'QuorumLost', 'EtcdUnknown', 'EtcdNotObserva
 """Types of status conditions for clusters and gateways."""
 Created = list[Resource]
 """The resources that an operation created or may have created, in the order in which to remove them."""
+DeleteAction = Literal['delete', 'abort']
+"""The operation that removes a cluster."""
 DeployMode = Literal['init', 'join_control_plane', 'join_worker']
 """How a newly deployed node enters its cluster."""
 DiagnosticCode = Literal['ClockWentBackwards', 'ClockJumpedForward', 'ClockHwmReset', 'ObservationFromFuture', 'Unmanaged', 'MachineNotListed', 'TimeInFuture', 'MachineOwnedTwice', 'DuplicateId', 'UnknownPool', 'LimitExceeded']
@@ -3387,6 +3609,8 @@ Figure = Literal['peak_machines', 'min_available', 'new_nodes', 'duration']
 """A figure of an operation that can differ from the plan."""
 GatewayStep = Union["GatewayStepAsk", "GatewayStepDone"]
 """The next step of the gateway wizard."""
+HolderKind = Literal['palette_cluster', 'gateway', 'cluster_api_cluster', 'machine_pool', 'deleted_cluster', 'none', 'unknown']
+"""What holds a machine."""
 IncludeClusterResources = Literal['always', 'auto', 'never']
 """Whether a backup includes cluster-scoped (non-namespaced) resources."""
 MachineSet = Union["MachineSetMachine", "MachineSetZone", "MachineSetTag"]
@@ -3415,6 +3639,8 @@ PoolRole = Literal['control_plane', 'worker']
 """Whether a pool contains control-plane nodes or worker nodes."""
 Power = Literal['on', 'off', 'error', 'unknown']
 """A machine's power state."""
+ProfileScope = Literal['project', 'tenant', 'system']
+"""Level at which a Palette profile is defined."""
 Purpose = Literal['apply', 'delete', 'service']
 """The operation that a saved plan is for."""
 RecordField = Literal['joined_ms', 'provisioned_ms', 'update_started_ms', 'requested_ms']
@@ -3451,6 +3677,8 @@ UnblockKind = Literal['time', 'machine', 'node', 'etcd', 'control_plane', 'gatew
 """What the engine is waiting for."""
 Unfinished = Literal['creation', 'change']
 """An operation on a cluster that is still in progress."""
+VariableValue = Union["str", "SecretVariable"]
+"""Value of a variable in an add-on profile."""
 Verdict = Literal['did', 'waiting', 'blocked', 'refused']
 """Outcome of a rule for a cluster, pool or node."""
 Version = str

@@ -231,7 +231,10 @@ impl<'a> Writer<'a> {
                 {
                     "map of strings or secrets".to_owned()
                 }
-                "object" if Self::reference(&schema["additionalProperties"]) == Some("SecretVariable") => {
+                "object"
+                    if Self::reference(&schema["additionalProperties"])
+                        == Some("SecretVariable") =>
+                {
                     "map of secrets".to_owned()
                 }
                 "object" if schema["properties"].is_null() => {

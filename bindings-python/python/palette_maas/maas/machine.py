@@ -2123,7 +2123,7 @@ class MachineHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> list[maas.Difference]:
-        """Compares the machine with a description, without changing anything. Returns the differences, with the steps
+        """Compares the machine with a configuration, without changing anything. Returns the differences, with the steps
         that `MachineHandle.apply` would run.
 
         Deployment wipes the start of every disk that MAAS knows, including disks that the description omits. Storage
@@ -2222,7 +2222,7 @@ class MachineHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> list[str]:
-        """Configures the machine to match a description. Requires admin permissions.
+        """Applies a configuration to the machine. Requires admin permissions.
 
         Runs the steps that `MachineHandle.plan` shows and returns them. The list is empty if the machine is up to
         date. Disks can be changed only while the machine is Ready. Filesystems and interfaces can also be changed
@@ -3482,7 +3482,7 @@ class AsyncMachineHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> list[maas.Difference]:
-        """Compares the machine with a description, without changing anything. Returns the differences, with the steps
+        """Compares the machine with a configuration, without changing anything. Returns the differences, with the steps
         that `MachineHandle.apply` would run.
 
         Deployment wipes the start of every disk that MAAS knows, including disks that the description omits. Storage
@@ -3581,7 +3581,7 @@ class AsyncMachineHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> list[str]:
-        """Configures the machine to match a description. Requires admin permissions.
+        """Applies a configuration to the machine. Requires admin permissions.
 
         Runs the steps that `MachineHandle.plan` shows and returns them. The list is empty if the machine is up to
         date. Disks can be changed only while the machine is Ready. Filesystems and interfaces can also be changed

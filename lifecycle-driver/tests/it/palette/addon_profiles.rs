@@ -7,10 +7,10 @@ use sdk_transport::warning::heard;
 use serde_json::{Value, json};
 use testbed::{Fault, FaultKind};
 
-use crate::support::simulated_time::run_until;
 use crate::support::fault_injection::inject_fault;
 use crate::support::profiles_fixture::{ProfilesFixture, RANGES, infra_packs, nginx};
 use crate::support::request_history::write_requests;
+use crate::support::simulated_time::run_until;
 
 const SECRET: &str = "correct horse battery";
 
@@ -137,9 +137,17 @@ async fn ownership_survives_an_interruption_and_ends_when_a_user_detaches_the_pr
     let uid = lab.publish("ingress@1.0.0", nginx("1.12.3")).await;
     lab.apply().await.unwrap();
     lab.fields["addon_profiles"] = json!([{"name": "ingress"}]);
-    let mut run = lab.driver.apply(&lab.document(), &lifecycle_driver::ApplyOptions::new());
+    let mut run = lab
+        .driver
+        .apply(&lab.document(), &lifecycle_driver::ApplyOptions::new());
     let is_sent = || lab.testbed.history().count("PATCH", "/profiles") > 0;
-    run_until(&lab.testbed, &mut run, std::time::Duration::from_secs(600), is_sent).await;
+    run_until(
+        &lab.testbed,
+        &mut run,
+        std::time::Duration::from_secs(600),
+        is_sent,
+    )
+    .await;
     drop(run);
     lab.fields["addon_profiles"] = json!([]);
     assert!(plan(&lab).await.contains("detach 1.0.0"));

@@ -88,7 +88,7 @@ async fn eight_machines_are_adopted_untouched_and_rolled_with_their_data() {
     let hostnames = lab.deploy_by_hand(8, "admin", "").await;
     let (document, options) = (
         lab_document(8, "jammy", ""),
-        AdoptOptions::new().resource_pool("store"),
+        named(&hostnames),
     );
     lab.testbed.history().clear();
     let preview = lab.admin.preview_adopt(&document, &options).await.unwrap();
@@ -277,7 +277,7 @@ async fn adoption_that_leads_to_a_release_must_be_allowed() {
     ] {
         assert_refused(&lab, &document, named(&hostnames), reason).await;
     }
-    let elsewhere = lab_document(2, "jammy", "machines: {resource_pool: default}");
+    let elsewhere = lab_document(2, "jammy", "machines: {resource_pool: pool-a}");
     lab.admin
         .adopt(&elsewhere, &named(&hostnames).allow_replacement(true))
         .await

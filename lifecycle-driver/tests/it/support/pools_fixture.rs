@@ -86,7 +86,7 @@ impl PoolsFixture {
         machine.unwrap().system_id
     }
 
-    /// Deploys machines outside any pool, in the resource pool `store`, with data on their disks.
+    /// Deploys machines outside any pool, in the default resource pool, with data on their disks.
     pub(crate) async fn deploy_by_hand(
         &self,
         count: usize,
@@ -94,12 +94,6 @@ impl PoolsFixture {
         agent_name: &str,
     ) -> Vec<String> {
         let region = self.testbed.region();
-        drop(
-            self.maas
-                .resource_pools()
-                .create("store", &Default::default())
-                .await,
-        );
         let free = MachineFilter::new()
             .status([NodeStatus::Ready])
             .pool(["pool-a"]);
@@ -111,7 +105,7 @@ impl PoolsFixture {
         {
             self.maas
                 .machine(&machine.system_id)
-                .update(&MachineUpdate::new().pool("store"))
+                .update(&MachineUpdate::new().pool("default"))
                 .await
                 .unwrap();
             region
