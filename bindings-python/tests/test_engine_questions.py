@@ -1,9 +1,11 @@
 """The engine's short calls."""
 
+import re
 import signal
 import subprocess
 import sys
 from datetime import timedelta
+from pathlib import Path
 
 import pytest
 
@@ -64,3 +66,10 @@ except KeyboardInterrupt:
     print(frames[3])
 """
     assert subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, check=True).stdout == "_call\n"
+
+
+def test_readme_shows_the_output_of_its_example(capsys):
+    readme = (Path(__file__).parents[2] / "README.md").read_text()
+    code, output = re.search(r"```python\n(from datetime.*?)```\s+```text\n(.*?)```", readme, re.DOTALL).groups()
+    exec(code, {})
+    assert capsys.readouterr().out == output

@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use clap::Args;
 use lifecycle_driver::pools::{AdoptOptions, PoolDriver, PoolsDocument};
 
+use crate::context::api_clients::ApiConfig;
 use crate::input::documents::{
     log_validation_problems, parse_name_or_document_file_argument, read_file_or_stdin,
 };
@@ -79,9 +80,17 @@ pub(crate) struct DisownArguments {
     yes: bool,
 }
 
+/// Returns a driver that also asks Palette which machines are in use, if Palette is configured.
+pub(super) fn adoption_driver(servers: &ApiConfig) -> Result<PoolDriver, sdk_transport::Error> {
+    let driver = PoolDriver::new(servers.maas_client()?);
+    Ok(match servers.has_palette_url() {
+        true => driver.with_palette(servers.palette_driver()?),
+        false => driver,
+    })
+}
+
 pub(crate) async fn adopt(
     invocation: &Invocation,
-    driver: &PoolDriver,
     arguments: AdoptArguments,
 ) -> Result<(), ExitReason> {
     let (text, file) = read_file_or_stdin(&arguments.file)?;
@@ -93,6 +102,7 @@ pub(crate) async fn adopt(
         .machines(arguments.machines)
         .allow_replacement(arguments.allow_replacement);
     options.pool = arguments.pool;
+    let driver = adoption_driver(&invocation.resolve_api_config()?)?;
     if arguments.dry_run {
         let preview = driver.preview_adopt(&document, &options).await?;
         let (mut view, code) = (

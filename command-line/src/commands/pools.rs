@@ -125,7 +125,7 @@ pub(crate) async fn run(invocation: &Invocation, command: PoolsCommand) -> Resul
         PoolsCommand::List { watch } => {
             list_pools(invocation, &driver, watch.then_some(&clock)).await?;
         }
-        PoolsCommand::Adopt(arguments) => adoption::adopt(invocation, &driver, arguments).await?,
+        PoolsCommand::Adopt(arguments) => adoption::adopt(invocation, arguments).await?,
         PoolsCommand::Disown(arguments) => adoption::disown(invocation, &driver, arguments).await?,
         PoolsCommand::Remove { name, machine } => {
             let name = resolve_pools_document_name(&driver, &name).await?;

@@ -53,6 +53,16 @@ pub fn machine_holders<'a>(
     list_holders(maas, sources.into_iter().flatten().collect())
 }
 
+impl PoolDriver {
+    /// Makes [`adopt`](Self::adopt) ask Palette which machines its clusters and gateways hold. Otherwise it recognizes
+    /// them by their DNS records and swap size in MAAS.
+    #[must_use]
+    pub fn with_palette(mut self, palette: Driver) -> Self {
+        self.context.clusters = Some(Arc::new(palette));
+        self
+    }
+}
+
 /// Makes a call that both cluster drivers have, and fails for machine pools.
 macro_rules! with_cluster_driver {
     ($any:expr, $driver:ident => $call:expr) => {

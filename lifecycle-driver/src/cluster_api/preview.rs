@@ -118,7 +118,13 @@ pub(super) async fn simulate_rollout(
     for node in nodes.filter(|node| outdated.contains(&node.id)) {
         node.revision = Some("outdated".to_owned());
     }
-    let planned = |request| preview(&world, Some(&request), &PreviewOptions::sized_for(&world, Some(&request)));
+    let planned = |request| {
+        preview(
+            &world,
+            Some(&request),
+            &PreviewOptions::sized_for(&world, Some(&request)),
+        )
+    };
     let Some(present) = present else {
         return Ok(planned(Request::create(target)));
     };

@@ -161,7 +161,7 @@ pub(crate) struct Claims {
     /// Palette does not report system IDs.
     pub(crate) by_hostname: BTreeMap<String, Claim>,
     pub(crate) deleted_clusters: Vec<DeletedClusterRecord>,
-    failures: Vec<Problem>,
+    pub(crate) failures: Vec<Problem>,
 }
 
 impl Claims {
@@ -238,7 +238,7 @@ pub(crate) async fn list_held_machines(maas: &Client) -> Result<Vec<Machine>, Er
 }
 
 /// A back end that knows the machines of its clusters.
-pub(crate) trait ClaimSource: Sync {
+pub(crate) trait ClaimSource: fmt::Debug + Send + Sync {
     fn add_claims<'a>(&'a self, claims: &'a mut Claims) -> BoxFuture<'a, ()>;
 }
 

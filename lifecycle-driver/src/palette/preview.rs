@@ -83,7 +83,11 @@ pub(crate) async fn preview_existing_cluster(
             let hint =
                 "no action is needed: `apply` waits until the cluster is running, then updates it";
             result.warnings.push(problem.hint(hint));
-            result.plan = preview(&diff.world, None, &PreviewOptions::sized_for(&diff.world, None));
+            result.plan = preview(
+                &diff.world,
+                None,
+                &PreviewOptions::sized_for(&diff.world, None),
+            );
             result.needs_approval = needs_user_approval(context, &diff).await?;
         }
         Err(error) => {

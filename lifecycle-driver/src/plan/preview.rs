@@ -149,7 +149,11 @@ impl ClusterPreview {
             view.notes
                 .push(format!("No worker will be ready for up to {time}."));
         }
-        if shows_all {
+        // The rows of a renamed pool do not show that the old pool is removed last.
+        let has = |is_kind: fn(&Change) -> bool| self.changes.iter().any(is_kind);
+        view.shows_steps = has(|it| matches!(it, Change::NewPool { .. }))
+            && has(|it| matches!(it, Change::RemovedPool { .. }));
+        if shows_all || view.shows_steps {
             view.steps = timed_steps(&self.plan, &describe_actions(&self.plan, &BTreeMap::new()));
         }
         view.with_problems(&self.blockers, &self.warnings, &self.plan)

@@ -123,6 +123,8 @@ pub struct PlanView {
     pub(crate) is_serial: bool,
     /// Whether lists are complete, and the steps are shown.
     pub(crate) shows_all: bool,
+    /// Whether the order of the changes matters, so that the steps are always shown.
+    pub(crate) shows_steps: bool,
     problems: Vec<Problem>,
 }
 
@@ -473,7 +475,7 @@ impl PlanView {
     #[must_use]
     pub fn lines(&self) -> Vec<Line> {
         let mut steps = self.step_lines();
-        steps.retain(|_| self.shows_all || self.rows.is_empty());
+        steps.retain(|_| self.shows_all || self.shows_steps || self.rows.is_empty());
         if !steps.is_empty() {
             steps.insert(0, Line::new(LineKind::Heading, "Steps:", "", ""));
         }

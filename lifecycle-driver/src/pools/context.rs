@@ -1,6 +1,7 @@
 //! Clients and settings that all operations on machine pools share.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use lifecycle_core::{Millis, Policy};
 use maas_client::{Client, Machine, MachineFilter};
@@ -8,6 +9,7 @@ use sdk_transport::{Clock, Error, ErrorKind};
 
 use super::hooks::Hooks;
 use super::store::ownership::Identity;
+use crate::holders::ClaimSource;
 use crate::plan::safety_limits::OperationLimits;
 use crate::reconcile::Reporter;
 use crate::{IN_MAINTENANCE, Place, Problem, WatchOptions};
@@ -29,6 +31,8 @@ pub(crate) struct Context {
     pub(super) hooks: Hooks,
     pub(crate) limits: OperationLimits,
     pub(super) mode: Mode,
+    /// A back end whose machines an adoption must refuse.
+    pub(crate) clusters: Option<Arc<dyn ClaimSource>>,
 }
 
 impl Context {
@@ -46,6 +50,7 @@ impl Context {
             hooks: Hooks::default(),
             limits: OperationLimits::default(),
             mode: Mode::Once,
+            clusters: None,
         }
     }
 

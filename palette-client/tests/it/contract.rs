@@ -100,7 +100,8 @@ async fn run(
         .and_then(read);
     let mut sent = recorder.sent.lock().unwrap().clone();
     // The generated values are not UIDs, so the client first looks for a project with that name.
-    if sent.len() == 2 && sent[0].method == "GET" && sent[0].path.contains("/projects") {
+    let is_lookup = |it: &Sent| it.method == "GET" && it.path.contains("/projects");
+    if (sent.len() == 2 || result.is_err()) && sent.first().is_some_and(is_lookup) {
         sent.remove(0);
     }
     (result, answer, sent)

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 use std::path::Path;
 
-use lifecycle_driver::pools::{AdoptOptions, PoolDriver, adoptable_machines};
+use lifecycle_driver::pools::{AdoptOptions, adoptable_machines};
 use maas_client::Machine;
 use sdk_transport::text::one_line;
 use sdk_transport::{Error, ErrorKind, Report};
@@ -12,6 +12,7 @@ use sdk_transport::{Error, ErrorKind, Report};
 use super::unique_name::{choose_unused_name, fetch_names_in_use};
 use super::{quote_yaml, validate_document_name, write_new_file};
 use crate::args::DocumentKind;
+use crate::commands::adoption::adoption_driver;
 use crate::invocation::{ExitReason, Invocation};
 
 const HEADER: &str = "\
@@ -50,11 +51,8 @@ pub(super) async fn run(
     let servers = invocation.resolve_api_config()?;
     let existing = fetch_names_in_use(&servers, DocumentKind::Pools, name.unwrap_or("lab")).await?;
     let name = choose_unused_name(DocumentKind::Pools, name, "lab", &existing)?;
-    let (machines, warnings) = Box::pin(adoptable_machines(
-        &PoolDriver::new(servers.maas_client()?),
-        selection,
-    ))
-    .await?;
+    let (machines, warnings) =
+        Box::pin(adoptable_machines(&adoption_driver(&servers)?, selection)).await?;
     for warning in warnings {
         log_lines!("{}", warning.report());
     }

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use maas_client::{Machine, MachineFilter, NodeStatus};
+use sdk_transport::warning::warn;
 use sdk_transport::{Error, ErrorKind, Message, Suggestion, message};
 
 use super::options::AdoptOptions;
@@ -10,7 +11,7 @@ use crate::Problem;
 use crate::holders::provider_evidence::{
     add_provider_claims, has_provider_swap_size, ids_with_agent_name,
 };
-use crate::holders::{Claims, list_held_machines};
+use crate::holders::{Claim, Claims, list_held_machines};
 use crate::inventory::cache::MAX_FILTER_VALUES;
 use crate::inventory::events::ALLOCATION_EVENT;
 use crate::pools::PoolDriver;
@@ -176,25 +177,56 @@ pub(super) fn check_machine(machine: &Machine, username: &str) -> Option<Problem
     Some(not_adoptable(machine, &reason, hint))
 }
 
+async fn read_claims(ctx: &Context, machines: &[Machine]) -> Result<Claims, Error> {
+    let (mut listed, mut claims) = (Claims::default(), Claims::default());
+    if let Some(clusters) = &ctx.clusters {
+        clusters.add_claims(&mut listed).await;
+    }
+    match listed.failures.first() {
+        // A partial list could account for a control plane, and so hide its workers.
+        Some(failure) => warn(&format!(
+            "{}, so cluster nodes are recognized by what MAAS shows",
+            failure.message
+        )),
+        None => claims.by_hostname.append(&mut listed.by_hostname),
+    }
+    // A worker is recognized by its control plane, which need not be selected.
+    let all = match machines.iter().any(has_provider_swap_size) {
+        true => Some(list_held_machines(&ctx.maas).await?),
+        false => None,
+    };
+    add_provider_claims(&ctx.maas, all.as_deref().unwrap_or(machines), &mut claims).await?;
+    claims.by_hostname.append(&mut listed.by_hostname);
+    Ok(claims)
+}
+
+fn cluster_node_error(machine: &Machine, claim: Claim) -> Problem {
+    if let Some(name) = claim.name {
+        return not_adoptable(
+            machine,
+            &format!("it belongs to {} \"{name}\"", claim.kind),
+            "manage it through Palette",
+        );
+    }
+    let hint = "leave it to Palette or Cluster API; if neither uses it, clear its swap size and remove it from that cluster's DNS record";
+    not_adoptable(
+        machine,
+        "it appears to be a node of a cluster or gateway",
+        hint,
+    )
+    .with_evidence("cause", claim.evidence.unwrap_or_default())
+}
+
 /// Separates the machines that are free to adopt from the reasons why the others are not.
 pub(super) async fn check_holders(
     ctx: &Context,
     machines: Vec<Machine>,
     options: &AdoptOptions,
 ) -> Result<(Vec<Machine>, Vec<Problem>), Error> {
-    let (username, mut claims) = (ctx.identity.username().await?, Claims::default());
-    match machines.iter().any(has_provider_swap_size) {
-        // A worker is recognized by its control plane, which need not be selected.
-        true => {
-            add_provider_claims(
-                &ctx.maas,
-                &list_held_machines(&ctx.maas).await?,
-                &mut claims,
-            )
-            .await?
-        }
-        false => add_provider_claims(&ctx.maas, &machines, &mut claims).await?,
-    }
+    let (username, claims) = (
+        ctx.identity.username().await?,
+        read_claims(ctx, &machines).await?,
+    );
     let ids = machines.iter().map(|it| it.system_id.clone()).collect();
     let without_agent = ids_with_agent_name(&ctx.maas, &ids, "").await?;
     let (mut free, mut problems) = (Vec::new(), Vec::new());
@@ -204,13 +236,7 @@ pub(super) async fn check_holders(
         } else if disowned_by(&machine).is_some() {
             free.push(machine);
         } else if let Some(claim) = claims.of(&machine) {
-            let hint = "leave it to Palette or Cluster API; if neither uses it, clear its swap size and remove it from that cluster's DNS record";
-            let problem = not_adoptable(
-                &machine,
-                "it appears to be a node of a cluster or gateway",
-                hint,
-            );
-            problems.push(problem.with_evidence("cause", claim.evidence.unwrap_or_default()));
+            problems.push(cluster_node_error(&machine, claim));
         } else if options.ignore_agent_name
             || without_agent.contains(&machine.system_id)
             || was_deployed_in_batch(ctx, &machine).await?

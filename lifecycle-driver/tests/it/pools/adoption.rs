@@ -86,10 +86,7 @@ async fn assert_refused(
 async fn eight_machines_are_adopted_untouched_and_rolled_with_their_data() {
     let lab = PoolsFixture::start().await;
     let hostnames = lab.deploy_by_hand(8, "admin", "").await;
-    let (document, options) = (
-        lab_document(8, "jammy", ""),
-        named(&hostnames),
-    );
+    let (document, options) = (lab_document(8, "jammy", ""), named(&hostnames));
     lab.testbed.history().clear();
     let preview = lab.admin.preview_adopt(&document, &options).await.unwrap();
     assert!(

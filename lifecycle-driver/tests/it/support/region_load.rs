@@ -75,8 +75,14 @@ pub(crate) async fn rollout_load(pool: usize) -> u64 {
 /// Returns the load of creating the example cluster, and the number of machines in its resource pools.
 pub(crate) async fn cluster_creation_load(region: usize) -> (u64, u64) {
     let testbed = start_region(region).await;
+    // The simulator widens its subnets for a large region.
+    let subnet = if region > 200 {
+        "10.10.0.0/16"
+    } else {
+        "10.10.0.0/24"
+    };
     let document = ClusterDocument::parse(
-        include_str!("../../../../examples/cluster.yaml"),
+        &include_str!("../../../../examples/cluster.yaml").replace("10.10.0.0/24", subnet),
         "cluster.yaml",
     )
     .unwrap();
