@@ -101,6 +101,10 @@ impl Line {
 /// A plan as it is shown: the target, the changes, the problems and the totals.
 #[doc(hidden)]
 #[derive(Clone, Debug, Default)]
+#[allow(
+    clippy::struct_excessive_bools,
+    reason = "independent display settings"
+)]
 pub struct PlanView {
     /// The kind of target, such as `Cluster`.
     pub kind: &'static str,

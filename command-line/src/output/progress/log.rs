@@ -121,7 +121,8 @@ impl ProgressLog {
                 Tone::Warning
             }
             _ if event.up_to_date => {
-                "machine pools are up to date; watching for changes".clone_into(&mut text);
+                "machine pools are up to date and healthy; watching for changes"
+                    .clone_into(&mut text);
                 Tone::Success
             }
             EventKind::Node {
