@@ -58,8 +58,7 @@ impl Shared {
         self.faults.clear();
         self.faults.reseed(self.seed);
         self.history.clear();
-        self.region.reset();
-        self.palette.reset();
+        self.palette.reset_with_region();
     }
 }
 

@@ -350,9 +350,11 @@ impl Palette {
     }
 
     /// Everything as at the start. The region has been reset already.
-    pub(crate) fn reset(&self) {
+    pub(crate) fn reset_with_region(&self) {
         let inner = &self.inner;
         let mut state = self.state();
+        // The lock keeps an old cluster from allocating a machine in the new region.
+        inner.region.reset();
         let (planner, authority) = (state.planner, state.authority.take());
         *state = State::new(
             inner.seed,
