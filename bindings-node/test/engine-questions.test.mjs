@@ -10,7 +10,7 @@ const pools = (image) => PoolsDocument.parse(`{schema_version: 1, name: lab, poo
 test('a rollout reports its peak and its minimum', () => {
   const plan = lifecycle.planRollout({ size: 5, strategy: 'contract_first', spareMachines: 0 });
   assert.deepEqual([plan.feasible, plan.total_peak_machines, plan.total_min_available], [true, 5, 4]);
-  assert.ok(String(plan).includes(`${plan.steps.length} steps`));
+  assert.match(String(plan), new RegExp(`steps +${plan.steps.length}\n`));
   assert.equal(lifecycle.planResize({ size: 3, to: 5, role: 'control_plane' }).total_peak_machines, 5);
 });
 

@@ -20,9 +20,14 @@ def pools(image):
 def test_rollout_reports_peak_and_minimum():
     plan = lifecycle.plan_rollout(size=5, strategy="contract_first", spare_machines=0)
     assert (plan.feasible, plan.total_peak_machines, plan.total_min_available) == (True, 5, 4)
-    assert f"{len(plan.steps)} steps" in str(plan)
+    assert re.search(rf"steps +{len(plan.steps)}\n", str(plan))
     assert not lifecycle.plan_rollout(5, spare_machines=0).feasible
     assert lifecycle.plan_resize(3, 5, role="control_plane", backend="palette").total_peak_machines == 5
+
+
+def test_only_palette_ignores_max_parallel():
+    peaks = [lifecycle.plan_rollout(6, max_parallel=3, backend=backend).total_peak_machines for backend in ("engine", "cluster_api", "palette")]
+    assert peaks == [9, 9, 7]
 
 
 def test_eligibility():

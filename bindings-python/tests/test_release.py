@@ -147,6 +147,9 @@ class TypeComparison:
                 yield f"{before.path}: the type was {before.annotation}, and is now {after.annotation}"
 
     def find_signature_changes(self, old: Any, new: Any) -> Iterator[str]:
+        if new.overloads and not old.overloads:
+            # Type checkers ignore the implementation. The last overload must be the former signature.
+            new = new.overloads[-1]
         if ("async" in old.labels) != ("async" in new.labels):
             yield f"{old.path}: changed between a coroutine and a blocking function"
         if not self.is_compatible_result(str(old.returns), str(new.returns)):
@@ -234,7 +237,9 @@ class Schemas:
             if still != [None] and not all(value in still for value in allowed):
                 yield f"{place}: {name} was {allowed}"
         for name in ("pattern", "minimum", "maximum"):
-            if not self.answered and now.get(name, then.get(name)) != then.get(name):
+            # `^(old|new)$` accepts everything that `^old$` did.
+            is_widened = name == "pattern" and name in then and now.get(name, "").startswith(f"^({then[name][1:-1]}|")
+            if not self.answered and not is_widened and now.get(name, then.get(name)) != then.get(name):
                 yield f"{place}: {name} was {then.get(name)}"
         needed, needs = (set(schema.get("required", ())) for schema in (then, now))
         for name in sorted(needed - needs if self.answered else needs - needed):

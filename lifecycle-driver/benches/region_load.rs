@@ -6,6 +6,10 @@ mod region_load;
 #[path = "../tests/it/support/simulated_time.rs"]
 mod simulated_time;
 
+use std::time::{Duration, Instant};
+
+use lifecycle_driver::PoolDriver;
+
 #[tokio::main]
 async fn main() {
     for region in [50, 500, 2000] {
@@ -20,5 +24,36 @@ async fn main() {
     let load = region_load::rollout_load(500).await;
     println!(
         "rollout in a pool of 500: {load} machines per hour, target 3000 (six lists) plus the changing machines"
+    );
+    Box::pin(roll_large_pool(5000)).await;
+}
+
+/// Plans a new image for a pool, one machine at a time, and applies the first hour of that plan.
+async fn roll_large_pool(size: usize) {
+    const HOUR: Duration = Duration::from_secs(3600);
+    let testbed = simulated_time::testbed_builder()
+        .machines(size * 6 / 5)
+        .start()
+        .await
+        .unwrap();
+    let driver = PoolDriver::new(simulated_time::maas_client(&testbed)).interval(HOUR / 12);
+    let [old, new] = ["jammy", "noble"].map(|series| {
+        let mut document = region_load::large_pool(size, series);
+        document.pools[0].machines.resource_pool.clear();
+        document
+    });
+    driver.apply(&old).await.unwrap();
+    let started = Instant::now();
+    let preview = driver.preview(&new).await.unwrap();
+    println!(
+        "plan that replaces {} machines: {:.1?}, including the simulated MAAS",
+        preview.releases.len(),
+        started.elapsed()
+    );
+    let mut rollout = driver.agreed(&preview.agreement.unwrap()).apply(&new);
+    let events = simulated_time::run_until(&testbed, &mut rollout, HOUR, || false).await;
+    println!(
+        "its first hour released {} machines",
+        events.matches(": releasing").count()
     );
 }

@@ -3,7 +3,10 @@
 use std::collections::BTreeMap;
 
 use call_definitions::data;
-use lifecycle_core::{IsCancelled, ManagedBy, Plan, Scenario, WorldSource};
+use lifecycle_core::spec::PoolsDocument;
+use lifecycle_core::{
+    IsCancelled, ManagedBy, Plan, Scenario, Severity, WorldSource, cluster_pool_key,
+};
 use sdk_transport::Error;
 use serde_json::{Value, json};
 
@@ -67,9 +70,12 @@ impl OfflinePreview {
         is_cancelled: IsCancelled<'_>,
     ) -> Result<Self, Error> {
         let (old, new) = (to_world_source(before)?, to_world_source(after)?);
-        let plan = Scenario::change(&old, &new, spare_machines)
+        let mut plan = Scenario::change(&old, &new, spare_machines)
             .map_err(bad_argument_to_error)?
             .plan(is_cancelled);
+        if let WorldSource::Pools(document) = &new {
+            point_to_pool_fields(&mut plan, document);
+        }
         let diffs = diff_fields(&comparable_fields(&old), &comparable_fields(&new));
         let blockers = plan_blocking_problems(&plan).into_iter();
         Ok(Self {
@@ -121,6 +127,21 @@ impl OfflinePreview {
 }
 
 display_as_plan!(OfflinePreview);
+
+/// Converts the engine's paths, which refer to a cluster's workers, to paths in a machine pools document.
+fn point_to_pool_fields(plan: &mut Plan, document: &PoolsDocument) {
+    for finding in plan.blockers.iter_mut().chain(&mut plan.risks) {
+        let mut pools = document.pools.iter();
+        if let Some(rest) = finding.path.strip_prefix("/workers/") {
+            finding.path = format!("/pools/{rest}");
+        } else if let Some(index) =
+            pools.position(|it| cluster_pool_key(&document.name, &it.name) == finding.path)
+            && finding.severity == Severity::Error
+        {
+            finding.path = format!("/pools/{index}");
+        }
+    }
+}
 
 /// Returns a document's fields with pools and profiles keyed by name, so that their order is not a difference.
 fn comparable_fields(source: &WorldSource) -> Value {

@@ -28,8 +28,9 @@ pub fn call_engine(
     is_cancelled: IsCancelled<'_>,
 ) -> Result<String, Error> {
     let args = Arguments(arguments);
-    let plan =
-        |scenario: Result<Scenario, Refusal>| respond(scenario.map(|it| it.plan(is_cancelled)));
+    let plan = |scenario: Result<Scenario, Refusal>| {
+        args.respond(scenario.map(|it| it.plan(is_cancelled)))
+    };
     match name {
         "plan_rollout" => plan(Scenario::rollout(
             args.required("size")?,
@@ -47,26 +48,26 @@ pub fn call_engine(
         )),
         "running_world" => {
             let spare_machines = args.optional("spare_machines")?.unwrap_or(0);
-            respond(
+            args.respond(
                 running_world(args.document("document")?)
                     .spare_machines(spare_machines)
                     .build(),
             )
         }
-        "can_delete" => respond(can_delete(args.required("state")?)),
+        "can_delete" => args.respond(can_delete(args.required("state")?)),
         "can_force_delete" => {
             let query =
                 ForceDeleteQuery::new(Duration::from_millis(args.required("deleting_for_ms")?))
                     .state(args.optional("state")?.unwrap_or(State::Deleting))
                     .role(args.optional("role")?.unwrap_or(Role::ProjectAdmin));
-            respond(can_force_delete(query))
+            args.respond(can_force_delete(query))
         }
-        "can_delete_gateway" => respond(can_delete_gateway(args.required("clusters")?)),
-        "can_resize_gateway" => respond(can_resize_gateway(
+        "can_delete_gateway" => args.respond(can_delete_gateway(args.required("clusters")?)),
+        "can_resize_gateway" => args.respond(can_resize_gateway(
             args.required("size")?,
             args.required("to")?,
         )),
-        "check_pool" => respond(check_pool(
+        "check_pool" => args.respond(check_pool(
             args.required("role")?,
             args.required("size")?,
             args.optional("strategy")?.unwrap_or_default(),
@@ -75,18 +76,27 @@ pub fn call_engine(
     }
 }
 
-fn respond<T: Serialize>(result: Result<T, Refusal>) -> Result<String, Error> {
-    to_json(&result.map_err(bad_argument_to_error)?)
-}
-
 /// Named arguments, in `snake_case` or `camelCase`. Errors use the caller's spelling.
 struct Arguments(Map<String, Value>);
 
 impl Arguments {
-    fn optional<T: DeserializeOwned>(&self, name: &str) -> Result<Option<T>, Error> {
+    fn find(&self, name: &str) -> Option<(&String, &Value)> {
         let letters = |name: &str| name.replace('_', "").to_lowercase();
-        let Some((key, value)) = self.0.iter().find(|(key, _)| letters(key) == letters(name))
-        else {
+        self.0.iter().find(|(key, _)| letters(key) == letters(name))
+    }
+
+    fn respond<T: Serialize>(&self, result: Result<T, Refusal>) -> Result<String, Error> {
+        to_json(&result.map_err(|refusal| {
+            let name = refusal.args["argument"].as_str().unwrap_or_default();
+            match self.find(name).filter(|(key, _)| *key != name) {
+                Some((key, _)) => bad_argument_to_error(refusal).with_evidence("option", key),
+                None => bad_argument_to_error(refusal),
+            }
+        })?)
+    }
+
+    fn optional<T: DeserializeOwned>(&self, name: &str) -> Result<Option<T>, Error> {
+        let Some((key, value)) = self.find(name) else {
             return Ok(None);
         };
         // Palette capitalizes the states that `status` returns.

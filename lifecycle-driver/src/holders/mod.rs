@@ -1,8 +1,11 @@
 //! Lists the allocated machines of a region, each with the cluster, gateway or machine pool that holds it.
 
+mod claims;
 pub(crate) mod provider_evidence;
 
-use std::collections::BTreeMap;
+pub use self::claims::HolderKind;
+pub(crate) use self::claims::{Claim, ClaimSource, Claims, DeletedClusterRecord};
+
 use std::fmt;
 
 use call_definitions::data;
@@ -10,10 +13,9 @@ use futures_util::future::BoxFuture;
 use maas_client::{Client, Machine, MachineFilter, NodeStatus};
 use sdk_transport::{Error, ErrorKind, write_escaped};
 
-use self::provider_evidence::{DeletedClusterRecord, add_provider_claims};
+use self::provider_evidence::add_provider_claims;
 use crate::Problem;
 use crate::plan::render::{append_lines, append_reports, format_count};
-use crate::status::created_resources::NODE_ANNOTATION;
 
 /// The statuses in which a machine can have an owner and is not being released.
 const HELD_STATUSES: [NodeStatus; 14] = [
@@ -32,40 +34,6 @@ const HELD_STATUSES: [NodeStatus; 14] = [
     NodeStatus::ExitingRescueMode,
     NodeStatus::FailedExitingRescueMode,
 ];
-
-/// What holds a machine.
-#[data(Copy, Eq)]
-#[non_exhaustive]
-pub enum HolderKind {
-    /// A Palette cluster.
-    PaletteCluster,
-    /// A private cloud gateway.
-    Gateway,
-    /// A Cluster API cluster.
-    ClusterApiCluster,
-    /// A machine pool.
-    MachinePool,
-    /// A Palette cluster that no longer exists. The machine is an orphan.
-    DeletedCluster,
-    /// Nothing that palette-maas knows. A person or another tool may be using the machine.
-    None,
-    /// The holder may be in a source that was not read.
-    Unknown,
-}
-
-impl fmt::Display for HolderKind {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            Self::PaletteCluster => "Palette cluster",
-            Self::Gateway => "gateway",
-            Self::ClusterApiCluster => "Cluster API cluster",
-            Self::MachinePool => "machine pool",
-            Self::DeletedCluster => "deleted cluster",
-            Self::None => "nothing known",
-            Self::Unknown => "unknown",
-        })
-    }
-}
 
 /// An allocated or deployed machine, and what holds it.
 #[data(Eq)]
@@ -125,104 +93,31 @@ impl fmt::Display for MachineHolders {
     }
 }
 
-/// What one source says about a machine.
-#[derive(Clone)]
-pub(crate) struct Claim {
-    pub(crate) kind: HolderKind,
-    pub(crate) name: Option<String>,
-    pub(crate) pool: Option<String>,
-    pub(crate) evidence: Option<String>,
-}
-
-impl Claim {
-    pub(crate) fn new(kind: HolderKind, name: &str, pool: Option<&str>) -> Self {
-        Self {
-            kind,
-            name: Some(name.to_owned()),
-            pool: pool.map(str::to_owned),
-            evidence: None,
-        }
-    }
-
-    const fn unnamed(kind: HolderKind, evidence: Option<String>) -> Self {
-        Self {
-            kind,
-            name: None,
-            pool: None,
-            evidence,
-        }
-    }
-}
-
-/// What all sources say.
-#[derive(Default)]
-pub(crate) struct Claims {
-    pub(crate) by_system_id: BTreeMap<String, Claim>,
-    /// Palette does not report system IDs.
-    pub(crate) by_hostname: BTreeMap<String, Claim>,
-    pub(crate) deleted_clusters: Vec<DeletedClusterRecord>,
-    pub(crate) failures: Vec<Problem>,
-}
-
-impl Claims {
-    /// Returns the response of a source, or records that the source could not be read.
-    pub(crate) fn ok_or_warn<T>(&mut self, source: &str, response: Result<T, Error>) -> Option<T> {
-        let warn = |error: Error| {
-            let mut warning = Problem::from_error(&error)
-                .into_warning()
-                .with_evidence("cause", error.message());
-            warning.message = format!("cannot read {source}");
-            self.failures.push(warning);
-        };
-        response.map_err(warn).ok()
-    }
-
-    pub(crate) fn of(&self, machine: &Machine) -> Option<Claim> {
-        let member = machine
-            .workload_annotations
-            .get(NODE_ANNOTATION)
-            .and_then(|value| {
-                let mut parts = value.split('/');
-                Some(Claim::new(
-                    HolderKind::MachinePool,
-                    parts.next()?,
-                    parts.next(),
-                ))
-            });
-        member.or_else(|| {
-            self.by_system_id
-                .get(&machine.system_id)
-                .or(self.by_hostname.get(&machine.hostname))
-                .cloned()
-        })
-    }
-
-    fn to_held_machine(&self, machine: Machine) -> HeldMachine {
-        let claim = self
-            .of(&machine)
-            .unwrap_or_else(|| match self.failures.first() {
-                Some(failure) => Claim::unnamed(HolderKind::Unknown, Some(failure.message.clone())),
-                None => Claim::unnamed(HolderKind::None, None),
-            });
-        let orphan = claim.kind == HolderKind::DeletedCluster;
-        // Users pipe the command into a shell.
-        let is_plain_id = machine
-            .system_id
-            .chars()
-            .all(|it| it.is_ascii_alphanumeric());
-        HeldMachine {
-            release_command: (orphan && is_plain_id)
-                .then(|| format!("palette-maas maas machine release {}", machine.system_id)),
-            hostname: machine.hostname,
-            system_id: machine.system_id,
-            status: machine.status_name,
-            owner: machine.owner,
-            holder: claim.kind,
-            holder_name: claim.name,
-            pool: claim.pool,
-            orphan,
-            evidence: claim.evidence,
-        }
+fn to_held_machine(claims: &Claims, machine: Machine) -> HeldMachine {
+    let claim = claims
+        .of(&machine)
+        .unwrap_or_else(|| match claims.failures.first() {
+            Some(failure) => Claim::unnamed(HolderKind::Unknown, Some(failure.message.clone())),
+            None => Claim::unnamed(HolderKind::None, None),
+        });
+    let orphan = claim.kind == HolderKind::DeletedCluster;
+    // Users pipe the command into a shell.
+    let is_plain_id = machine
+        .system_id
+        .chars()
+        .all(|it| it.is_ascii_alphanumeric());
+    HeldMachine {
+        release_command: (orphan && is_plain_id)
+            .then(|| format!("palette-maas maas machine release {}", machine.system_id)),
+        hostname: machine.hostname,
+        system_id: machine.system_id,
+        status: machine.status_name,
+        owner: machine.owner,
+        holder: claim.kind,
+        holder_name: claim.name,
+        pool: claim.pool,
+        orphan,
+        evidence: claim.evidence,
     }
 }
 
@@ -235,11 +130,6 @@ pub(crate) async fn list_held_machines(maas: &Client) -> Result<Vec<Machine>, Er
     machines.retain(|it| it.owner.is_some() || it.status == NodeStatus::Deployed);
     machines.sort_by(|a, b| a.hostname.cmp(&b.hostname));
     Ok(machines)
-}
-
-/// A back end that knows the machines of its clusters.
-pub(crate) trait ClaimSource: fmt::Debug + Send + Sync {
-    fn add_claims<'a>(&'a self, claims: &'a mut Claims) -> BoxFuture<'a, ()>;
 }
 
 pub(crate) fn list_holders<'a>(
@@ -259,7 +149,7 @@ pub(crate) fn list_holders<'a>(
         }
         let machines = machines
             .into_iter()
-            .map(|it| claims.to_held_machine(it))
+            .map(|it| to_held_machine(&claims, it))
             .collect();
         let mut warnings = claims.failures;
         if maas.whoami().await?.is_no_administrator() {

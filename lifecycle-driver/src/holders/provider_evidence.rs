@@ -10,17 +10,10 @@ use jiff::Timestamp;
 use maas_client::{Client, Machine, MachineFilter};
 use sdk_transport::Error;
 
-use super::{Claim, Claims, HolderKind};
+use super::claims::{Claim, Claims, HolderKind};
 use crate::deletion::cluster_of_api_server_dns_name;
 use crate::inventory::cache::restrict_filter;
 use crate::inventory::events::last_deployment_time;
-
-/// A cluster that Palette lists as deleted.
-pub(crate) struct DeletedClusterRecord {
-    pub(crate) name: String,
-    /// From its creation to the request to delete it.
-    pub(crate) lifetime: RangeInclusive<Timestamp>,
-}
 
 /// The machines behind the DNS record of an API server, if no source claims any of them.
 struct ControlPlane<'a> {

@@ -8,8 +8,7 @@ use super::inventory::list_gateways;
 use super::project::project_uid_and_name;
 use super::watch::list_pool_nodes;
 use crate::NodeSeen;
-use crate::holders::provider_evidence::DeletedClusterRecord;
-use crate::holders::{Claim, ClaimSource, Claims, HolderKind};
+use crate::holders::{Claim, ClaimSource, Claims, DeletedClusterRecord, HolderKind};
 
 impl ClaimSource for super::Driver {
     fn add_claims<'a>(&'a self, claims: &'a mut Claims) -> BoxFuture<'a, ()> {

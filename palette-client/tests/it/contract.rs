@@ -100,8 +100,11 @@ async fn run(
         .and_then(read);
     let mut sent = recorder.sent.lock().unwrap().clone();
     // The generated values are not UIDs, so the client first looks for a project with that name.
-    let is_lookup = |it: &Sent| it.method == "GET" && it.path.contains("/projects");
-    if (sent.len() == 2 || result.is_err()) && sent.first().is_some_and(is_lookup) {
+    let is_lookup = |it: &Sent| it.method == "GET" && it.path == "/v1/dashboard/projects/metadata";
+    if sent
+        .first()
+        .is_some_and(|it| is_lookup(it) && it.path != template)
+    {
         sent.remove(0);
     }
     (result, answer, sent)

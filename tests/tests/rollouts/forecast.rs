@@ -31,7 +31,9 @@ fn spec(change: &Change, managed_by: ManagedBy) -> ClusterSpec {
         let pool = if name == CONTROL_PLANE {
             PoolSpec::control_plane(in_plan(name), target.size)
         } else {
-            PoolSpec::worker(name, target.size).max_parallel(2)
+            // The recordings replace several nodes at once only with a custom strategy.
+            let is_custom = matches!(target.strategy, lifecycle_core::Strategy::Custom { .. });
+            PoolSpec::worker(name, target.size).max_parallel(if is_custom { 2 } else { 1 })
         };
         let revision = if target.is_rolled { "new" } else { "old" };
         let pool = pool.revision(revision).strategy(target.strategy);
