@@ -34,8 +34,6 @@ mod status_queries;
 mod store;
 mod user_data;
 
-#[doc(hidden)]
-pub use self::adoption::candidates::adoptable_machines;
 pub use self::adoption::disown::{DisownPreview, DisownedMachines};
 pub use self::adoption::options::{AdoptOptions, AdoptedMachines, AdoptionPreview};
 pub use self::apply::AppliedPools;
@@ -64,7 +62,7 @@ use std::sync::Arc;
 
 use futures_util::future::BoxFuture;
 use lifecycle_core::{MachineSet, Pct, spec};
-use maas_client::Client;
+use maas_client::{Client, Machine};
 use sdk_transport::Error;
 use tokio::sync::mpsc::UnboundedReceiver;
 
@@ -72,6 +70,7 @@ use self::admin_commands::{
     begin_maintenance, end_maintenance, pause_pools, readmit_machine, remove_machine, resume_pools,
     scale_pool,
 };
+use self::adoption::candidates::find_adoptable_machines;
 use self::adoption::disown::{disown_machines, preview_disown};
 use self::adoption::{adopt_machines, plan_adoption};
 use self::apply::run_apply;
@@ -88,7 +87,7 @@ use self::status_queries::{
 };
 use crate::deletion::DeletionPreview;
 use crate::driver_methods::polling_setters;
-use crate::{Agreement, Look, NodeSeen, Operation, Preflight, Purpose, WatchOptions};
+use crate::{Agreement, Look, NodeSeen, Operation, Preflight, Problem, Purpose, WatchOptions};
 
 /// Manages machine pools in one MAAS region, without Palette.
 ///
@@ -577,4 +576,13 @@ impl PoolDriver {
     fn hooks_mut(&mut self) -> &mut Hooks {
         &mut self.context.hooks
     }
+}
+
+/// Returns the machines that `init pools --from-deployed` describes, and warnings about the other selected machines.
+#[doc(hidden)]
+pub async fn adoptable_machines(
+    driver: &PoolDriver,
+    options: &AdoptOptions,
+) -> Result<(Vec<Machine>, Vec<Problem>), Error> {
+    find_adoptable_machines(&driver.context, options).await
 }

@@ -14,7 +14,6 @@ use crate::holders::provider_evidence::{
 use crate::holders::{Claim, Claims, list_held_machines};
 use crate::inventory::cache::MAX_FILTER_VALUES;
 use crate::inventory::events::ALLOCATION_EVENT;
-use crate::pools::PoolDriver;
 use crate::pools::context::Context;
 use crate::pools::error_codes::{LEFT_ALONE, NOT_ADOPTABLE};
 use crate::pools::store::annotations::{disowned_by, parse_event_comment, parse_owner};
@@ -275,15 +274,12 @@ async fn was_deployed_in_batch(ctx: &Context, machine: &Machine) -> Result<bool,
 }
 
 /// Returns the selected machines that a pool could adopt, and warnings about the others. Empty options select all.
-///
-/// # Errors
-/// [`NotFound`](ErrorKind::NotFound) if no Deployed machine matches. Errors of the MAAS client.
-pub async fn adoptable_machines(
-    driver: &PoolDriver,
+pub(in crate::pools) async fn find_adoptable_machines(
+    ctx: &Context,
     options: &AdoptOptions,
 ) -> Result<(Vec<Machine>, Vec<Problem>), Error> {
-    let (selected, skipped) = select_machines(&driver.context, options).await?;
-    let (machines, problems) = check_holders(&driver.context, selected, options).await?;
+    let (selected, skipped) = select_machines(ctx, options).await?;
+    let (machines, problems) = check_holders(ctx, selected, options).await?;
     Ok((
         machines,
         problems
