@@ -207,9 +207,11 @@ async fn a_gateway_is_paired_configured_resized_upgraded_and_deleted() {
         .done(Method::PUT, &format!("{overlord}/reset"), None)
         .await;
     console
-        .until("the machines are back", async |console| {
+        .until("the gateway's cluster is deleted", async |console| {
             let left = console.testbed.leftovers();
-            !left.iter().any(|left| left.kind == "machine")
+            !left
+                .iter()
+                .any(|left| left.kind == "machine" || left.kind == "cluster")
         })
         .await;
     console.done(Method::DELETE, &overlord, None).await;
