@@ -1,6 +1,6 @@
 //! Invariants of one cluster that is not being deleted: etcd, drains, ceilings and versions.
 use lifecycle_core::{
-    Action, ClusterSpec, ConditionCode, Decision, DeployMode, DrainBy, Etcd, Machine,
+    Action, ClusterSpec, ConditionCode, Decision, DeployMode, DrainBy, DrainState, Etcd, Machine,
     MachineStatus, Maintenance, PoolSpec, Power, Strategy, Verb, World,
 };
 
@@ -499,11 +499,18 @@ impl<'s> Scene<'s> {
         let is_member = |id: &str| {
             members.is_some_and(|list| list.iter().any(|m| m.node.as_deref() == Some(id)))
         };
+        // A later cordon changes the node's phase, but does not return it to the control plane.
+        let is_drained = |x: &Seen<'_>| {
+            x.phase.is_draining()
+                || x.node.is_some_and(|n| {
+                    n.drain.by == DrainBy::Engine && n.drain.state == DrainState::Done
+                })
+        };
         let minors = |p: &Counted<'_>| -> Vec<u32> {
             let has_left = |id| p.is_cp && members.is_some() && !is_member(id);
             p.nodes
                 .iter()
-                .filter(|x| x.phase.is_live() && !(x.phase.is_draining() && has_left(x.id)))
+                .filter(|x| x.phase.is_live() && !(is_drained(x) && has_left(x.id)))
                 .filter_map(|x| Some(x.node?.k8s_version?.minor))
                 .collect()
         };

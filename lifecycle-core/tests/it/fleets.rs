@@ -204,6 +204,63 @@ fn play(shape: &Shape, script: &[(u8, Event)]) {
     }
 }
 
+/// A lock delays the release of an old control-plane node that has left etcd. It is cordoned after the workers were upgraded.
+#[test]
+fn upgrade_finishes_after_a_removed_control_plane_node_is_cordoned() {
+    let pool = |size, strategy, zones, wide| PoolShape {
+        size,
+        strategy,
+        on_no_spare: OnNoSpare::Wait,
+        max_parallel: 1,
+        zones,
+        wide,
+    };
+    let cluster = |cp, running| ClusterShape {
+        cp,
+        workers: Vec::new(),
+        priority: 0,
+        behind: None,
+        running,
+        rolls: running,
+    };
+    let rolling = || cluster(pool(3, Rollout::ContractFirst, 1, true), true);
+    let shape = Shape {
+        clusters: vec![
+            cluster(pool(3, Rollout::ExpandFirst, 0, true), false),
+            ClusterShape {
+                priority: 1,
+                behind: Some(0),
+                ..rolling()
+            },
+            ClusterShape {
+                workers: vec![pool(2, Rollout::ExpandFirst, 2, false)],
+                ..rolling()
+            },
+        ],
+        gateways: vec![3],
+        spares: 7,
+        addresses: None,
+        pools_rolling: 1,
+        leases_held: false,
+    };
+    let script = [
+        (18, Event::Spare(0)),
+        (5, Event::Unlocks),
+        (4, Event::Resize(8058, 0)),
+        (13, Event::Upgrade(1163)),
+        (12, Event::GatewayDelete(59966)),
+        (18, Event::Resize(24649, 49833)),
+        (21, Event::Locks(46237)),
+        (21, Event::Spare(12088)),
+        (17, Event::Abort(30713)),
+        (11, Event::Fails(29833)),
+        (4, Event::GatewayUpgrades(63589)),
+        (22, Event::Cordons(51125)),
+        (12, Event::Upgrade(24023)),
+    ];
+    play(&shape, &script);
+}
+
 fn config(cases: u32, proving: u32) -> ProptestConfig {
     let proves = proves();
     ProptestConfig {
