@@ -149,7 +149,11 @@ impl<'f, 'a> Reclaim<'f, 'a> {
                     }
                 }
                 if !c.is_palette && !self.stopped.contains(&c.number) {
-                    candidates(at, out, &mut list);
+                    let starts_drain = pool
+                        .nodes
+                        .iter()
+                        .any(|node| drained.contains(&(c.id, node.id)));
+                    candidates(at, starts_drain, out, &mut list);
                 }
             }
         }
@@ -198,8 +202,14 @@ impl<'f, 'a> Reclaim<'f, 'a> {
     }
 }
 
-/// Adds the pool's reclaimable nodes to `list`.
-fn candidates<'f, 'a>(at: Context<'f, 'a>, out: &Draft<'_>, list: &mut Vec<Candidate<'f, 'a>>) {
+/// Adds the pool's reclaimable nodes to `list`. If this decision already starts a drain in the pool, joined nodes wait
+/// for the next one, because the pool's counts do not include that drain yet.
+fn candidates<'f, 'a>(
+    at: Context<'f, 'a>,
+    starts_drain: bool,
+    out: &Draft<'_>,
+    list: &mut Vec<Candidate<'f, 'a>>,
+) {
     let (cluster, pool) = (at.cluster, at.pool);
     // If the state of etcd is unknown, this node may be a member (3.5.3).
     if pool.is_cp && !matches!(cluster.etcd.view, View::Good | View::Uninitialised) {
@@ -209,6 +219,7 @@ fn candidates<'f, 'a>(at: Context<'f, 'a>, out: &Draft<'_>, list: &mut Vec<Candi
     // A paused cluster would cancel the drain.
     let surplus = !pool.is_cp
         && !cluster.spec.paused
+        && !starts_drain
         && pool.live > pool.size
         && pool.draining < pool.parallel();
     let goes = |node: &NodeView<'_>| !suspension::protects(out, pool, node);

@@ -1,7 +1,7 @@
 //! Machine allocation among competing pools: reserved, skipped and reclaimed machines, addresses and labels.
 use lifecycle_core::{
-    ClusterSpec, ConditionCode, Machine, MachineStatus, NetSpec, PcgSpec, Pct, PoolSpec, State,
-    Strategy, Subnet, Tri, World,
+    ClusterSpec, ConditionCode, DrainBy, Machine, MachineStatus, NetSpec, PcgSpec, Pct, PoolSpec,
+    State, Strategy, Subnet, Tri, World,
 };
 
 use super::{blocked, control_plane, creates, ids, rolls, workers};
@@ -125,6 +125,34 @@ fn reclaim_takes_the_newest_of_the_lowest_class_and_spares_clusters_in_creation(
         .filter(|id| id.ends_with("release"))
         .collect();
     assert_eq!(given, ["c/w/w-4/release"]);
+}
+
+#[test]
+fn reclaim_adds_no_drain_to_one_that_the_rollout_starts_in_the_same_decision() {
+    let mut w = world(2);
+    let mut workers = PoolSpec::worker("w", 4);
+    (workers.azs, workers.max_parallel) = (vec!["z1".into(), "z2".into()], 2);
+    add_running(&mut w, ClusterSpec::new("c").worker(workers));
+    rolls(&mut w, "w", EXPAND);
+    for (node, machine) in [("w-5", "f1"), ("w-6", "f2")] {
+        machine_for(&mut w, machine).zone = "z1".into();
+        crate::common::trace::place_joined(&mut w, "c", "w", node, machine);
+        node_of(&mut w, "c", node).revision = Some("r2".into());
+    }
+    // The rollout is working through z2, and one more available node may go.
+    let draining = node_of(&mut w, "c", "w-4");
+    draining.cordoned = true;
+    (draining.drain.by, draining.drain.started_ms) = (DrainBy::Engine, Some(T0 - 60_000));
+    // Another cluster's control plane needs a machine from z1.
+    let mut control_plane = PoolSpec::control_plane("cp", 3);
+    control_plane.azs = vec!["z1".into()];
+    add_running(&mut w, ClusterSpec::new("d").control_plane(control_plane));
+    lose(&mut w, "d", "cp-1");
+    w.observed.etcd.get_mut("d").unwrap().members.remove(0);
+
+    let taken = first(w);
+    let drains = Vec::from_iter(ids(&taken).into_iter().filter(|id| id.ends_with("/drain")));
+    assert_eq!(drains, ["c/w/w-2/drain"]);
 }
 
 #[test]
