@@ -190,7 +190,8 @@ async fn concurrent_controllers_restart_a_machine_once() {
 #[tokio::test]
 async fn repair_soak_recovers_machines_or_marks_them_broken() {
     let (size, rounds, machines) = match std::env::var("PROVE") {
-        Ok(_) => (60, 180_u32, 400),
+        // The faults use up 72 spare machines, and a third of the region is in the pool's resource pool.
+        Ok(_) => (60, 180_u32, 450),
         Err(_) => (12, 12, 80),
     };
     let lab = RepairFixture::on(
@@ -212,8 +213,15 @@ async fn repair_soak_recovers_machines_or_marks_them_broken() {
     lab.driver.apply(&file).await.unwrap();
     let (region, clock) = (lab.testbed.region(), lab.testbed.clock());
     let before = region.machines();
+    let count_free = || {
+        region
+            .machines()
+            .iter()
+            .filter(|it| it.status == "Ready")
+            .count()
+    };
     for round in 1..=rounds {
-        let members = lab.hostnames();
+        let (members, free_before) = (lab.hostnames(), count_free());
         let victim = &members[round as usize * 7 % members.len()];
         // Every fifth machine never recovers and fails its tests. Every fourth machine has a dead BMC for a while.
         let is_beyond_repair = round.is_multiple_of(5);
@@ -257,7 +265,13 @@ async fn repair_soak_recovers_machines_or_marks_them_broken() {
             size as usize,
             "{log}"
         );
-        if is_beyond_repair || !lab.hostnames().contains(victim) {
+        let is_replaced = !lab.hostnames().contains(victim);
+        assert_eq!(
+            count_free(),
+            free_before - usize::from(is_replaced),
+            "{log}"
+        );
+        if is_beyond_repair || is_replaced {
             let machine = lab.details(victim).await;
             assert!(
                 machine.status_name == "Broken" && !machine.error_description.is_empty(),
