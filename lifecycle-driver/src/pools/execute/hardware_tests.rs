@@ -143,7 +143,7 @@ pub(crate) async fn describe_test_failure(
     let handle = ctx.maas.machine(&machine.system_id);
     match handle.wait_tested(&WaitOptions::new()).await {
         Err(error) if error.kind() == ErrorKind::FailedState => Ok(match error.evidence() {
-            [(_, cause), ..] => format!("{}: {cause}", error.message()),
+            [(_, cause), ..] => cause.to_string(),
             [] => error.message().to_owned(),
         }),
         other => other.map(|machine| machine.status_name),
