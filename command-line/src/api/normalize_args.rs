@@ -134,13 +134,14 @@ pub(crate) fn canonicalize_subcommand_names(
     let (first, second) = (next(), next());
     let third = next();
     let mut named = CallName::from_user_spelling(known, &first, &second);
-    // In the MAAS CLI, `files read` lists the files. With a file name, it is our call of that name.
+    // In the MAAS CLI, `files read` lists the files. With a file name or `--help`, it is our call of that name.
     let has_operand = !third.is_empty()
         && !third.contains('=')
         && words
             .get(2)
             .is_some_and(|it| !it.to_string_lossy().starts_with('-'));
-    if first == "files" && second == "read" && has_operand {
+    let wants_help = words.get(2).is_some_and(|it| it == "--help" || it == "-h");
+    if first == "files" && second == "read" && (has_operand || wants_help) {
         named.call = second;
     }
     let (resource, call) = (named.resource, named.call);

@@ -399,3 +399,19 @@ async fn error_names_the_file_that_was_rejected() {
         assert!(error.contains(expected), "{error}");
     }
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn help_for_files_read_describes_the_download() {
+    let testbed = Testbed::builder().start().await.unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    for flag in ["--help", "-h"] {
+        let (code, out, err) = run(cli_for(
+            &testbed,
+            folder.path(),
+            &["maas", "files", "read", flag],
+        ))
+        .await;
+        assert_eq!(code, 0, "{err}");
+        assert!(out.starts_with("Download the content of a file"), "{out}");
+    }
+}
