@@ -106,7 +106,7 @@ pub(super) fn too_many_unhealthy_warnings(repairs: &Repairs) -> Vec<Problem> {
         names.sort_unstable();
         let (count, total) = (names.len(), members().count());
         let message = format!(
-            "not repairing pool \"{pool}\": too many machines are unhealthy ({count} of {total})"
+            "pool \"{pool}\" has too many unhealthy machines ({count} of {total}), so none is repaired"
         );
         Problem::warning(LEFT_ALONE, message)
             .with_evidence("unhealthy", format_names(&names, false))

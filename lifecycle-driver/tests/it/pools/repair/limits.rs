@@ -20,7 +20,10 @@ async fn no_machine_is_repaired_if_too_many_are_unhealthy() {
         .for_each(|name| lab.make_unreachable(name, 1));
     lab.testbed.history().clear();
     let log = lab.run_for(lab.driver.keep(file.clone()), 6 * HOUR).await;
-    assert!(log.contains(r#"not repairing pool "storage""#), "{log}");
+    assert!(
+        log.contains(r#"pool "storage" has too many unhealthy machines"#),
+        "{log}"
+    );
     let error = lab
         .driver
         .repair(&file, &RepairOptions::new())
@@ -67,7 +70,7 @@ async fn powered_off_machines_count_as_unhealthy() {
     let preview = preview.unwrap().to_string();
     assert!(
         preview.contains("unhealthy (3 of 4)")
-            && preview.contains(r#"not repairing pool "storage""#),
+            && preview.contains(r#"pool "storage" has too many unhealthy machines"#),
         "{preview}"
     );
     let log = lab.run_for(lab.driver.keep(file.clone()), 4 * HOUR).await;
