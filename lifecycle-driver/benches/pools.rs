@@ -31,13 +31,13 @@ fn peak_memory_mib() -> usize {
         / 1024
 }
 
-/// The number of machine list requests, which polls send, and the total number of requests.
-fn count_requests(testbed: &Testbed) -> (usize, usize) {
-    let requests = testbed.history().requests();
-    let lists = requests
-        .iter()
-        .filter(|it| it.method == "GET" && it.path.ends_with("/machines/"));
-    (lists.count(), requests.len())
+/// The number of requests so far. The history keeps only the most recent requests, so its length would be too low.
+fn count_requests(testbed: &Testbed) -> u64 {
+    testbed
+        .history()
+        .requests()
+        .last()
+        .map_or(0, |request| request.id)
 }
 
 #[tokio::main]
@@ -89,15 +89,15 @@ async fn measure(pools: usize) {
     let driver =
         PoolDriver::new(client).watch(WatchOptions::new().interval(Duration::from_secs(300)));
     let file = PoolsFile::parse(&text, "pools.yaml").unwrap();
-    for phase in ["all machines come", "at rest"] {
-        testbed.history().clear();
+    for phase in ["creation", "unchanged document"] {
+        let before = count_requests(&testbed);
         let began = Instant::now();
         let applied = driver.apply(&file).await.unwrap();
         assert_eq!(applied.look.nodes.len(), pools * SIZE);
         let took = began.elapsed().as_secs_f64();
-        let (lists, all) = count_requests(&testbed);
+        let requests = count_requests(&testbed) - before;
         println!(
-            "{pools} pools, {} machines, {phase}: {all} calls, {lists} of them lists, {took:.1} s, peak {} MiB",
+            "{pools} pools, {} machines, {phase}: {requests} requests, {took:.1} s, peak {} MiB",
             pools * SIZE,
             peak_memory_mib()
         );

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use lifecycle_driver::pools::RepairOptions;
 use lifecycle_driver::{ApplyOptions, ClusterDocument, Operation, PoolDriver, PoolsDocument};
-use maas_client::MachineFilter;
+use maas_client::{DeployOptions, MachineFilter, NodeStatus};
 use testbed::{Testbed, Timings};
 
 use super::simulated_time::{maas_client, palette_driver, run_until, testbed_builder};
@@ -56,9 +56,32 @@ async fn load_per_hour<T>(testbed: &Testbed, mut operation: Operation<T>) -> u64
     testbed.region().serialized_machines() - before
 }
 
-/// `repair --watch` on five healthy machines.
+/// Deploys every second free machine without an agent name, as a person or Palette does.
+async fn deploy_unmanaged_machines(testbed: &Testbed) {
+    let maas = maas_client(testbed);
+    let ready = MachineFilter::new()
+        .status(NodeStatus::Ready)
+        .pool(["pool-a"]);
+    for machine in maas
+        .machines()
+        .list(&ready)
+        .await
+        .unwrap()
+        .iter()
+        .step_by(2)
+    {
+        maas.machine(&machine.system_id)
+            .deploy(&DeployOptions::new())
+            .await
+            .unwrap();
+    }
+    testbed.clock().advance(HOUR).await;
+}
+
+/// `repair --watch` on five healthy machines, in a region that also has free and unmanaged machines.
 pub(crate) async fn idle_watch_load(region: usize) -> u64 {
     let (testbed, driver) = start_with_pool(region, 5).await;
+    deploy_unmanaged_machines(&testbed).await;
     load_per_hour(
         &testbed,
         driver.repair(&large_pool(5, "jammy"), &RepairOptions::new().watch(true)),
