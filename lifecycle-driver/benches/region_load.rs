@@ -1,5 +1,5 @@
 //! Prints the number of machines that operations make MAAS serialize, each with its target.
-#![allow(clippy::unwrap_used, missing_docs)]
+#![allow(clippy::unwrap_used, clippy::disallowed_methods, missing_docs)]
 
 #[path = "../tests/it/support/region_load.rs"]
 mod region_load;
