@@ -69,8 +69,9 @@ async fn powered_off_machines_count_as_unhealthy() {
         .await;
     let preview = preview.unwrap().to_string();
     assert!(
-        preview.contains("unhealthy (3 of 4)")
-            && preview.contains(r#"pool "storage" has too many unhealthy machines"#),
+        preview.contains(
+            r#"pool "storage" has too many unhealthy machines (3 of 4), so none is repaired"#
+        ),
         "{preview}"
     );
     let log = lab.run_for(lab.driver.keep(file.clone()), 4 * HOUR).await;
