@@ -52,3 +52,8 @@ jobs:
           cargo semver-checks --baseline-rev c788ab80 --release-type minor
           --package cluster-api --package lifecycle-core --package lifecycle-driver
           --package maas-client --package palette-client --package sdk-transport
+      # This commit has adoption and add-on profiles. `make test` checks its record in tests/fixtures/api-fb5407d9.
+      - run: >
+          cargo semver-checks --baseline-rev fb5407d9 --release-type minor
+          --package cluster-api --package lifecycle-core --package lifecycle-driver
+          --package maas-client --package palette-client --package sdk-transport

@@ -16,3 +16,7 @@ mod macros;
 #[rustfmt::skip]
 #[path = "../fixtures/api-c788ab80/rust/mod.rs"]
 mod api_c788ab80;
+
+#[rustfmt::skip]
+#[path = "../fixtures/api-fb5407d9/rust/mod.rs"]
+mod api_fb5407d9;

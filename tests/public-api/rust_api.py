@@ -20,7 +20,7 @@ CRATES = [
     "testbed", "testbed_maas",
 ]
 # An item with several paths is described under the first of these modules that exports it.
-MODULE_ORDER = ["root", "lifecycle", "cluster_api", "maas", "palette", "driver", "testbed"]
+MODULE_ORDER = ["root", "lifecycle", "cluster_api", "maas", "palette", "driver", "pools", "testbed"]
 AUTO_TRAITS = {"Send", "Sync", "Unpin"}
 SUPERTRAITS = AUTO_TRAITS | {"'static", "Clone", "Debug", "Sized"}
 # Traits that the record names without a path. `macros.rs` imports those that are not in the standard prelude.
