@@ -2,6 +2,7 @@
 
 use std::sync::{Arc, Mutex};
 
+use lifecycle_driver::ClusterFile;
 use sdk_transport::environment::Environment;
 use sdk_transport::warning::heard;
 use serde_json::{Value, json};
@@ -11,6 +12,7 @@ use crate::support::fault_injection::inject_fault;
 use crate::support::profiles_fixture::{ProfilesFixture, RANGES, infra_packs, nginx};
 use crate::support::request_history::write_requests;
 use crate::support::simulated_time::run_until;
+use crate::support::stored_data::read_stored_data;
 
 const SECRET: &str = "correct horse battery";
 
@@ -313,4 +315,39 @@ async fn invalid_entries_are_refused_before_any_write() {
         lab.fields["addon_profiles"] = json!([]);
         lab.apply().await.unwrap();
     }
+}
+
+#[tokio::test]
+async fn profiles_annotation_of_an_earlier_build_keeps_its_meaning() {
+    let stored: Value = read_stored_data("cluster-with-addons");
+    let file = ClusterFile::parse(stored["document"].as_str().unwrap(), "cluster.yaml").unwrap();
+    let mut lab = ProfilesFixture::start().await;
+    let uid = lab.publish("web@1.0.0", nginx("1.13.1")).await;
+    lab.apply().await.unwrap();
+    lab.attach(json!({"uid": uid, "packValues": stored["packs"], "variables": [stored["variables"][0], {"name": "token", "value": SECRET}]}))
+        .await;
+    let cluster = lab.palette.clusters().find("shop").await.unwrap();
+    let cluster = lab.palette.cluster(&cluster.metadata.uid);
+    for (name, text) in stored["annotations"].as_object().unwrap() {
+        cluster
+            .set_own_annotation(name, text.as_str())
+            .await
+            .unwrap();
+    }
+    // The secret's version is recorded, so its environment variable is not needed.
+    lab.fields["addon_profiles"] = json!(file.document.addon_profiles);
+    lab.assert_up_to_date().await;
+    lab.fields["addon_profiles"][0]["variables"]["token"]["version"] = json!(3);
+    lab.assert_refused("export WEB_TOKEN").await;
+
+    // A document set the variable and the pack, and attached the profile, so omitting them undoes that.
+    let secret = json!({"token": {"env": "TOKEN"}});
+    lab.fields["addon_profiles"] = json!([{"name": "web", "variables": secret}]);
+    environment().during(lab.apply()).await.unwrap();
+    let web = &lab.profiles().await["web"];
+    assert_eq!(web["variables"]["region"], "north");
+    assert_eq!(web["packs"]["nginx"]["values"], "replicas: 1\n");
+    lab.fields["addon_profiles"] = json!([]);
+    lab.apply().await.unwrap();
+    assert_eq!(lab.profiles().await.get("web"), None);
 }

@@ -15,3 +15,4 @@ pub(crate) mod request_history;
 pub(crate) mod sample_documents;
 pub(crate) mod simulated_time;
 pub(crate) mod status_summary;
+pub(crate) mod stored_data;
