@@ -618,7 +618,7 @@ impl Api for Client {
     const PASSES_OVER_UNKNOWN: bool = true;
 
     fn reads_like_name(text: &str) -> bool {
-        node_names::reads_like_name(text)
+        looks_like_system_id(text)
     }
 
     fn is_about_key(error: &Error) -> bool {
@@ -644,6 +644,10 @@ impl Api for Client {
     fn look_up<'a>(&'a self, record: &'static Record, names: &'a [String]) -> Option<LookUp<'a>> {
         (record.key == Some(SYSTEM_ID))
             .then(|| Box::pin(node_names::look_up(self, names)) as LookUp<'a>)
+    }
+
+    fn numbers_may_be_names(&self) -> bool {
+        self.for_people
     }
 
     fn names_similar(&self, record: &'static Record) -> bool {

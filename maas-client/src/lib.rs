@@ -137,6 +137,8 @@ pub use any_call::AnyCall;
 pub use client::{Client, ClientBuilder};
 pub use constraint::{DiskConstraint, InterfaceConstraint};
 pub use failure::is_gone;
+#[doc(hidden)]
+pub use node_names::find_machines;
 #[doc(no_inline)]
 pub use option_names::*;
 

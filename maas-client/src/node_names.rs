@@ -1,9 +1,14 @@
-//! Looks up machines, devices and controllers by hostname.
+//! The names of machines, devices and controllers.
+//!
+//! A name is a system ID, or else a hostname with or without its domain. Hostnames are case-sensitive, as in MAAS.
 
-use sdk_transport::{Error, definition::Named};
+use sdk_transport::{
+    Error,
+    definition::{Named, ambiguous},
+};
 use serde::Deserialize;
 
-use crate::{Client, MachineFilter};
+use crate::{Client, Machine, MachineFilter};
 
 /// The key of all nodes.
 pub(crate) const SYSTEM_ID: &str = "system_id";
@@ -19,10 +24,15 @@ pub(crate) struct Node {
     pub(crate) fqdn: String,
 }
 
-impl Node {
-    fn is_called(&self, name: &str) -> bool {
-        self.hostname == name || self.fqdn == name
-    }
+/// Returns the name without its domain, because the `hostname` filter of MAAS takes no domain.
+fn host_of(name: &str) -> &str {
+    name.split_once('.').map_or(name, |(host, _)| host)
+}
+
+/// Whether `name` is this hostname or FQDN. As in DNS, the domain may have any case and a final dot.
+fn is_called(hostname: &str, fqdn: &str, name: &str) -> bool {
+    let is_fqdn = || fqdn.eq_ignore_ascii_case(name.strip_suffix('.').unwrap_or(name));
+    hostname == name || hostname == host_of(name) && is_fqdn()
 }
 
 /// The characters of a system ID. `z` is included because users type `zzzzzz` for a nonexistent ID.
@@ -33,10 +43,12 @@ pub(crate) fn looks_like_system_id(name: &str) -> bool {
     name.len() == 6 && name.chars().all(|letter| IDS_HAVE.contains(letter))
 }
 
-/// Whether a system ID could also be a hostname, such as `master`. Few random IDs look like a word.
-pub(crate) fn reads_like_name(id: &str) -> bool {
-    let is_vowel = |letter: u8| b"aeiou".contains(&letter);
-    id.bytes().all(|letter| letter.is_ascii_lowercase()) && id.bytes().any(is_vowel)
+/// Also accepts `node-UUID`, the system ID of a machine that was added before MAAS 2.0.
+fn may_be_system_id(name: &str) -> bool {
+    looks_like_system_id(name)
+        || name
+            .strip_prefix("node-")
+            .is_some_and(|uuid| uuid.len() == 36)
 }
 
 /// The nodes that the filter lets through for these names.
@@ -56,14 +68,12 @@ pub(crate) async fn found(
 
 /// Looks up nodes by hostname, with or without the domain.
 pub(crate) async fn look_up(client: &Client, names: &[String]) -> Result<Vec<Named>, Error> {
-    let hosts = names.iter().map(|name| match name.split_once('.') {
-        Some((host, _)) => host.to_owned(),
-        None => name.clone(),
-    });
-    let hosts: Vec<String> = hosts.collect();
+    let hosts = Vec::from_iter(names.iter().map(|name| host_of(name).to_owned()));
     let nodes = found(client, &hosts, |hosts| MachineFilter::new().hostname(hosts)).await?;
     let named = nodes.iter().flat_map(|node| {
-        let names = names.iter().filter(|name| node.is_called(name));
+        let names = names
+            .iter()
+            .filter(|name| is_called(&node.hostname, &node.fqdn, name));
         names.map(|name| Named {
             name: name.clone(),
             key: node.system_id.as_str().into(),
@@ -71,4 +81,80 @@ pub(crate) async fn look_up(client: &Client, names: &[String]) -> Result<Vec<Nam
         })
     });
     Ok(named.collect())
+}
+
+/// Returns the machine that each name refers to, in the order of the names.
+///
+/// # Errors
+/// [`InvalidInput`](crate::ErrorKind::InvalidInput) if several machines have one of the hostnames.
+#[doc(hidden)]
+pub async fn find_machines(
+    client: &Client,
+    names: &[String],
+) -> Result<Vec<Option<Machine>>, Error> {
+    let list = async |filter: MachineFilter| client.machines().list(&filter).await?.complete();
+    let hosts = Vec::from_iter(names.iter().map(|name| host_of(name).to_owned()));
+    let ids = Vec::from_iter(names.iter().filter(|name| may_be_system_id(name)).cloned());
+    let mut machines = Vec::new();
+    for hosts in hosts.chunks(AT_ONCE) {
+        machines.extend(list(MachineFilter::new().hostname(hosts.to_vec())).await?);
+    }
+    for ids in ids.chunks(AT_ONCE) {
+        machines.extend(list(MachineFilter::new().system_id(ids.to_vec())).await?);
+    }
+    machines.sort_by(|a, b| a.system_id.cmp(&b.system_id));
+    machines.dedup_by(|a, b| a.system_id == b.system_id);
+    names
+        .iter()
+        .map(|name| Ok(select_machine(&machines, name)?.cloned()))
+        .collect()
+}
+
+fn select_machine<'a>(machines: &'a [Machine], name: &str) -> Result<Option<&'a Machine>, Error> {
+    if let Some(machine) = machines.iter().find(|it| it.system_id == name) {
+        return Ok(Some(machine));
+    }
+    let named = Vec::from_iter(
+        machines
+            .iter()
+            .filter(|it| is_called(&it.hostname, &it.fqdn, name)),
+    );
+    match *named {
+        [] | [_] => Ok(named.first().copied()),
+        _ => Err(ambiguous("Machine", name, named.iter().map(|it| &*it.fqdn))),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn name_selects_one_machine_or_is_rejected_as_ambiguous() {
+        let machines = [
+            ("aaaaaa", "db", "east"),
+            ("bbbbbb", "db", "west"),
+            ("cccccc", "aaaaaa", "east"),
+        ];
+        let machines = machines.map(|(id, host, domain)| {
+            let machine =
+                json!({"system_id": id, "hostname": host, "fqdn": format!("{host}.{domain}")});
+            serde_json::from_value::<Machine>(machine).unwrap()
+        });
+        for (name, id) in [
+            ("aaaaaa", Some("aaaaaa")),
+            ("aaaaaa.east", Some("cccccc")),
+            ("db.west", Some("bbbbbb")),
+            ("db.WEST.", Some("bbbbbb")),
+            ("DB.west", None),
+            ("db.north", None),
+        ] {
+            let found = select_machine(&machines, name).unwrap();
+            assert_eq!(found.map(|it| &*it.system_id), id, "{name}");
+        }
+        let error = select_machine(&machines, "db").unwrap_err();
+        assert_eq!(error.hint(), Some(r#"use one of: "db.east", "db.west""#));
+    }
 }

@@ -238,7 +238,15 @@ impl Client {
                 continue;
             }
             return match answer {
-                Err(error) => Err(asked.explained(self, error).await),
+                Err(error) => {
+                    let error = asked.explained(self, error).await;
+                    Err(
+                        match error.kind() == ErrorKind::NotFound && !operation.tenant {
+                            true => self.explain_other_scope(&asked, error).await,
+                            false => error,
+                        },
+                    )
+                }
                 answer => answer,
             };
         }

@@ -1,13 +1,62 @@
-//! Clusters and profiles by their names.
+//! Clusters and profiles by their names, and names that exist only in another scope.
+
+use std::pin::Pin;
 
 use sdk_transport::{
-    Error,
-    definition::{Named, ambiguous},
+    Error, ErrorKind,
+    definition::{NameResolver, Named, ambiguous},
 };
 
 use crate::{Client, ClusterFilter, ClusterProfileFilter, ClusterState, ClusterSummary};
 
 impl Client {
+    /// If a deletion did not find its object by name, names the projects that have such an object.
+    ///
+    /// The error stays [`NotFound`](ErrorKind::NotFound) only if a project is selected, because objects in different
+    /// projects can share a name. The future is boxed because listing the projects is itself a call.
+    pub(crate) fn explain_other_scope<'a>(
+        &'a self,
+        asked: &'a NameResolver,
+        error: Error,
+    ) -> Pin<Box<dyn Future<Output = Error> + Send + 'a>> {
+        Box::pin(async move {
+            let Some(name) = asked.unknown_name_to_delete() else {
+                return error;
+            };
+            let all = self.tenant().projects().list().await.unwrap_or_default();
+            let mut projects = Vec::new();
+            for project in all {
+                if asked.is_found_by(&self.project(project.metadata.uid)).await {
+                    projects.push(project.metadata.name);
+                }
+            }
+            let is_in_project = self.project_name_or_uid().is_some();
+            let (kind, place, hint) = match &*projects {
+                [] if is_in_project && asked.is_found_by(&self.tenant()).await => (
+                    ErrorKind::Scope,
+                    "the tenant scope".to_owned(),
+                    "unset PALETTE_PROJECT, or use a client without a project",
+                ),
+                [] => return error,
+                _ => (
+                    if is_in_project {
+                        ErrorKind::NotFound
+                    } else {
+                        ErrorKind::Scope
+                    },
+                    format!("project {}", projects.join(", ")),
+                    "select that project with PALETTE_PROJECT or the client's `project` setting",
+                ),
+            };
+            Error::new(
+                kind,
+                format!("\"{name}\" is not in the selected scope, but exists in {place}"),
+            )
+            .with_operation(error.operation().unwrap_or_default().to_owned())
+            .with_hint(hint)
+        })
+    }
+
     /// The clusters of exactly this name that are not deleted, without those inside of others.
     async fn clusters_of_name(&self, name: &str) -> Result<Vec<ClusterSummary>, Error> {
         let filter = ClusterFilter::default()

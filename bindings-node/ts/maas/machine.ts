@@ -1800,7 +1800,8 @@ export class Machines extends Calls {
   }
 
   /**
-   * Finds a machine by hostname or FQDN. The match is case-sensitive and takes one request.
+   * Finds a machine by hostname, FQDN or system ID. The match is case-sensitive. A hostname takes one request,
+   * unless it looks like a system ID.
    *
    * @throws `NOT_FOUND` if you cannot see a machine with this name.
    */

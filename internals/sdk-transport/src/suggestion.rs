@@ -80,6 +80,11 @@ pub enum Suggestion {
         /// The action and its arguments, such as `release 4y3h7n`.
         action: String,
     },
+    /// The arguments of a `palette-maas` command, without backticks. The CLI adds the options that select its servers.
+    Command(Vec<String>),
+    /// The arguments of a `kubectl` command for the Cluster API management cluster, without backticks. The CLI adds the
+    /// options that select that cluster.
+    Kubectl(Vec<String>),
     /// A call on a known object. The CLI adds the object to the command; the default text is that of the call.
     ForObject {
         /// The suggested call.
@@ -121,6 +126,16 @@ impl Suggestion {
         Self::MaasCommand { resource, action }
     }
 
+    /// Creates a [`Suggestion::Command`]. Each argument is quoted for the shell when it is shown.
+    pub fn command<'a>(arguments: impl IntoIterator<Item = &'a str>) -> Self {
+        Self::Command(arguments.into_iter().map(str::to_owned).collect())
+    }
+
+    /// Creates a [`Suggestion::Kubectl`]. Each argument is quoted for the shell when it is shown.
+    pub fn kubectl<'a>(arguments: impl IntoIterator<Item = &'a str>) -> Self {
+        Self::Kubectl(arguments.into_iter().map(str::to_owned).collect())
+    }
+
     /// Wraps this call in a [`Suggestion::ForObject`].
     #[must_use]
     pub fn for_object(self, object: impl fmt::Display) -> Self {
@@ -153,6 +168,8 @@ impl Suggestion {
             Self::GetRequest(path) => format!("`GET {path}`"),
             Self::DeleteRequest { collection, uid } => format!("DELETE {collection}/{uid}"),
             Self::MaasCommand { resource, action } => format!("maas <profile> {resource} {action}"),
+            Self::Command(arguments) => format!("palette-maas {}", shell_words(arguments)),
+            Self::Kubectl(arguments) => format!("kubectl {}", shell_words(arguments)),
             Self::ForObject { call, .. } => call.to_sdk_text(rename),
         }
     }
@@ -170,6 +187,16 @@ impl Suggestion {
             })
         })
     }
+}
+
+/// Joins words with spaces, and quotes each word that a POSIX shell would split or expand.
+pub fn shell_words(words: &[impl AsRef<str>]) -> String {
+    let is_plain = |it: char| it.is_alphanumeric() || "-_./:=@,+".contains(it);
+    let quote = |word: &str| match !word.is_empty() && word.chars().all(is_plain) {
+        true => word.to_owned(),
+        false => format!("'{}'", word.replace('\'', r"'\''")),
+    };
+    Vec::from_iter(words.iter().map(|it| quote(it.as_ref()))).join(" ")
 }
 
 /// Writes the text of the current front end, or else the default text. Control characters are escaped.

@@ -78,17 +78,14 @@ impl Machines {
     #[get("machines/{system_id}/")]
     pub async fn get(&self, #[of(Machine)] system_id: &str) -> Result<Machine, Error>;
 
-    /// Finds a machine by hostname or FQDN. The match is case-sensitive and takes one request.
+    /// Finds a machine by hostname, FQDN or system ID. The match is case-sensitive. A hostname takes one request, unless
+    /// it looks like a system ID.
     ///
     /// # Errors
     /// [`NotFound`](ErrorKind::NotFound) if you cannot see a machine with this name.
     pub async fn find(&self, hostname: &str) -> Result<Machine, Error> {
-        let (name, domain) = hostname.split_once('.').unwrap_or((hostname, ""));
-        let filter = MachineFilter::new().hostname(name);
-        let found = self.list(&filter).await?.complete()?;
-        let found = found
-            .into_iter()
-            .find(|machine| domain.is_empty() || machine.fqdn == hostname);
+        let found = crate::node_names::find_machines(&self.client, &[hostname.to_owned()]).await?;
+        let found = found.into_iter().flatten().next();
         found.ok_or_else(|| {
             Error::new(ErrorKind::NotFound, format!("machine {hostname} not found"))
                 .with_operation("machine.find")

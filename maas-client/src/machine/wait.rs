@@ -7,6 +7,7 @@ use std::{
 };
 
 use jiff::Timestamp;
+use sdk_transport::definition::Api;
 use sdk_transport::{
     Error, ErrorKind, Observation, Suggestion, WaitOptions, definition::calls, message,
 };
@@ -216,7 +217,16 @@ impl MachineHandle {
         {
             return Ok(seen.machine.clone());
         }
-        let machine = self.get().await?;
+        let machine = match &*seen {
+            // Once the machine is deleted, its ID must not be looked up as a hostname.
+            Some(seen) if seen.machine.system_id == self.system_id => {
+                let id = &self.system_id;
+                let handle = self.client.machine(id);
+                Api::remembered(&handle.client).remember("Machine", id, id.as_str().into());
+                handle.get().await?
+            }
+            _ => self.get().await?,
+        };
         *seen = Some(Seen {
             machine: machine.clone(),
             change: change.unwrap_or_default(),

@@ -4497,7 +4497,8 @@ class Machines(Calls):
 
     @checked
     def find(self, hostname: str, *, timeout: float | timedelta | None = None) -> Machine:
-        """Finds a machine by hostname or FQDN. The match is case-sensitive and takes one request.
+        """Finds a machine by hostname, FQDN or system ID. The match is case-sensitive. A hostname takes one request,
+        unless it looks like a system ID.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -6048,7 +6049,8 @@ class AsyncMachines(Calls):
 
     @checked
     async def find(self, hostname: str, *, timeout: float | timedelta | None = None) -> Machine:
-        """Finds a machine by hostname or FQDN. The match is case-sensitive and takes one request.
+        """Finds a machine by hostname, FQDN or system ID. The match is case-sensitive. A hostname takes one request,
+        unless it looks like a system ID.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.

@@ -188,6 +188,11 @@ pub trait Api: Clone + Send + Sync + 'static {
         false
     }
 
+    /// Returns whether a number may be the name of an object. A command line cannot distinguish `42` from `"42"`.
+    fn numbers_may_be_names(&self) -> bool {
+        false
+    }
+
     /// Returns whether a not-found error refers to the object itself, rather than to one of its parts.
     fn is_about_key(_error: &Error) -> bool {
         false

@@ -4,6 +4,9 @@
 //! resolved before the request: a string where the server needs a number, and a string that the server would silently
 //! ignore, such as a list element.
 //!
+//! A deletion never acts on a name that has the form of an ID, because the ID of a deleted object may be the name of
+//! another. The name is still looked up, so that the call fails instead of reporting that the object does not exist.
+//!
 //! An object with a [tag](Record::tag), such as a VLAN, can also be identified by that number: `10`, or `fabric-1/10`.
 
 use std::{
@@ -32,13 +35,15 @@ use crate::{Error, ErrorKind, Suggestion, input, message};
 const SUGGESTION_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Paths of the fields that hold an object's name.
-const NAME_FIELDS: [&str; 6] = [
+const NAME_FIELDS: [&str; 8] = [
     "/hostname",
     "/fqdn",
     "/name",
     "/metadata/name",
     "/username",
     "/cidr",
+    "/ip",
+    "/spec/email_id",
 ];
 
 /// Object keys, indexed by object type and name.
@@ -197,7 +202,11 @@ async fn replace_names<A: Api>(
         let mut value = value.take();
         let mut wanted: Vec<(&'static Field, BTreeSet<String>)> = Vec::new();
         visit_keys(field, &mut value, &mut |field, value| {
-            if let Some(name) = name_to_resolve(client, field, value, phase) {
+            let name = name_to_resolve(client, field, value, phase).or_else(|| match phase {
+                Phase::BeforeRequest => None,
+                Phase::AfterNotFound(_) => id_to_check_as_name(client, definition, field, value),
+            });
+            if let Some(name) = name {
                 let mut same = wanted.iter_mut();
                 match same.find(|(other, _)| std::ptr::eq(*other, field)) {
                     Some((_, names)) => _ = names.insert(name),
@@ -208,6 +217,15 @@ async fn replace_names<A: Api>(
         for (name_field, names) in wanted {
             let found = match find_keys(client, name_field, &names, args.values()).await {
                 Ok(found) => found,
+                // Without the lookup, a deletion would report an object as gone that may exist.
+                Err(error)
+                    if is_deletion(definition) && matches!(phase, Phase::AfterNotFound(_)) =>
+                {
+                    if error.kind() != ErrorKind::NotFound {
+                        return Err(error.with_operation(definition.name));
+                    }
+                    BTreeMap::new()
+                }
                 // The server may still accept the string as a key.
                 Err(error) if !is_number(name_field) && error.kind() != ErrorKind::InvalidInput => {
                     BTreeMap::new()
@@ -223,7 +241,11 @@ async fn replace_names<A: Api>(
                     *value = key.clone();
                 }
             });
-            let missing = names.into_iter().filter(|name| !found.contains_key(name));
+            let is_deleted_id =
+                |name: &str| is_deletion(definition) && looks_like_id::<A>(name_field, name);
+            let missing = names
+                .into_iter()
+                .filter(|name| !found.contains_key(name) && !is_deleted_id(name));
             unknown.extend(missing.map(|name| Unknown {
                 field: name_field,
                 name,
@@ -235,6 +257,34 @@ async fn replace_names<A: Api>(
     Ok(unknown)
 }
 
+fn is_deletion(definition: &Definition) -> bool {
+    let operation = definition.operation.as_ref();
+    operation.is_some_and(|operation| operation.method == "DELETE")
+}
+
+/// Returns whether the text has the form of an ID that the server generates, such as a number or a UID.
+fn looks_like_id<A: Api>(field: &Field, text: &str) -> bool {
+    match field.kind.element() {
+        // Any text is a key if the object is identified by its name, as a tag is.
+        Type::Text => is_key::<A>(field, text) && !is_key::<A>(field, ""),
+        _ => text.trim().parse::<i64>().is_ok(),
+    }
+}
+
+/// Returns the ID in a deletion, if the caller may have meant it as a name.
+fn id_to_check_as_name<A: Api>(
+    client: &A,
+    definition: &Definition,
+    field: &Field,
+    value: &Value,
+) -> Option<String> {
+    let text = key_text(value).filter(|_| value.is_string() || client.numbers_may_be_names())?;
+    let is_list = matches!(field.kind.required().0, Type::List(_));
+    // Every call looks up a key that reads like a name, if the error is about that key.
+    let is_checked = is_deletion(definition) && !is_list && !A::reads_like_name(&text);
+    (is_checked && looks_like_id::<A>(field, &text)).then(|| text.into_owned())
+}
+
 /// Rejects deletion by a name that looks like a key. A repeated deletion could otherwise remove a different object.
 fn reject_ambiguous_delete<A: Api>(
     definition: &Definition,
@@ -242,9 +292,7 @@ fn reject_ambiguous_delete<A: Api>(
     name: &str,
     key: &Value,
 ) -> Result<(), Error> {
-    let operation = definition.operation.as_ref();
-    let deletes = operation.is_some_and(|operation| operation.method == "DELETE");
-    if !deletes || is_number(field) || !is_key::<A>(field, name) || key == name {
+    if !is_deletion(definition) || !looks_like_id::<A>(field, name) || text(key) == name {
         return Ok(());
     }
     let message = format!("no object has the ID \"{name}\", but one has that name");
@@ -286,7 +334,8 @@ impl NameResolver {
                     let may_be_name = value
                         .as_str()
                         .is_some_and(|text| !is_key::<A>(field, text) || A::reads_like_name(text))
-                        || may_be_tag(field, value);
+                        || may_be_tag(field, value)
+                        || id_to_check_as_name(client, definition, field, value).is_some();
                     if may_be_name && retry_args.is_none() {
                         retry_args = Some(args.clone());
                     }
@@ -348,6 +397,31 @@ impl NameResolver {
                 client.remembered().remember(record().name, key, key.into());
             }
         }
+    }
+
+    /// Returns the name of a deletion's object, if the name matches no object.
+    pub fn unknown_name_to_delete(&self) -> Option<&str> {
+        let unknown = self
+            .unknown
+            .first()
+            .filter(|_| is_deletion(self.definition))?;
+        Some(&unknown.name)
+    }
+
+    /// Returns whether a client with another scope finds the first name that matches no object. Caches nothing.
+    pub async fn is_found_by<A: Api>(&self, client: &A) -> bool {
+        let Some(Unknown { field, name, keys }) = self.unknown.first() else {
+            return false;
+        };
+        let Some(record) = field.of.first().map(|record| record()) else {
+            return false;
+        };
+        let names = std::slice::from_ref(name);
+        let found = match client.look_up(record, names) {
+            Some(found) => found.await,
+            None => find_in_list(client, field, record, names, keys).await,
+        };
+        found.is_ok_and(|found| !found.is_empty())
     }
 
     /// Adds the existing names, most similar first, to an error about a name that matches no object.
