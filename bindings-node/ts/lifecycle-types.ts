@@ -1955,7 +1955,7 @@ export interface NodeSeen {
   cordoned: boolean;
   /** When the node was created, in milliseconds since the epoch. */
   created_ms?: number | null;
-  /** The name of the node, which is the machine's hostname. */
+  /** The name of the node, which is the machine's hostname. A cluster's node keeps its name if the machine is renamed. */
   name: string;
   /** The pool of the node. */
   pool: string;

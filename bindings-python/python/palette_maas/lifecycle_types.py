@@ -2276,7 +2276,7 @@ class NodeSeen(Data):
     created_ms: int | None = None
     """When the node was created, in milliseconds since the epoch."""
     name: str
-    """The name of the node, which is the machine's hostname."""
+    """The name of the node, which is the machine's hostname. A cluster's node keeps its name if the machine is renamed."""
     pool: str
     """The pool of the node."""
     ready: bool

@@ -281,9 +281,19 @@ fn add_object_name_to_error(error: &Error, object: &Object, namespace: &str) -> 
     let owners = owners.into_iter().collect::<Vec<_>>().join(", ");
     let fields: Vec<&str> = conflicts.iter().map(|(field, _)| &**field).collect();
     let message = format!("cannot apply {label}: another field manager owns the changed fields");
-    let hint = format!(
-        "make the change with that tool, or take ownership with `palette-maas manifests FILE --namespace {namespace} | kubectl apply --server-side --force-conflicts --field-manager={FIELD_MANAGER} -f -`"
-    );
+    let manifests =
+        sdk_transport::Suggestion::command(["manifests", "FILE", "--namespace", namespace]);
+    let manager = format!("--field-manager={FIELD_MANAGER}");
+    let apply = sdk_transport::Suggestion::kubectl([
+        "apply",
+        "--server-side",
+        "--force-conflicts",
+        &manager,
+        "-f",
+        "-",
+    ]);
+    let hint =
+        format!("make the change with that tool, or take ownership with `{manifests} | {apply}`");
     Error::new(ErrorKind::StateConflict, message)
         .with_evidence("fields", fields.join(", "))
         .with_evidence("owned by", owners)

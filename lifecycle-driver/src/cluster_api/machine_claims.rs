@@ -6,6 +6,7 @@ use super::context::{CLUSTER_NAME_LABEL, Context};
 use super::object::{MAAS_MACHINE, Object};
 use super::observe::pool_name;
 use crate::holders::{Claim, ClaimSource, Claims, HolderKind};
+use crate::status::node_machines::system_id_in_provider_id;
 
 impl ClaimSource for super::ClusterApiDriver {
     fn add_claims<'a>(&'a self, claims: &'a mut Claims) -> BoxFuture<'a, ()> {
@@ -41,8 +42,11 @@ async fn add_machine_claims(context: &Context, claims: &mut Claims) {
             cluster,
             Some(pool_name(machine)),
         );
+        let system_id = Some(machine.str_at("/spec/systemID")).filter(|it| !it.is_empty());
+        let system_id =
+            system_id.or_else(|| system_id_in_provider_id(machine.str_at("/spec/providerID")));
         claims
             .by_system_id
-            .insert(machine.str_at("/spec/systemID").to_owned(), claim);
+            .extend(system_id.map(|id| (id.to_owned(), claim)));
     }
 }

@@ -422,8 +422,9 @@ pub(super) async fn observe_existing_cluster(
     }
     let namespace = &ctx.namespace;
     let message = format!("cluster \"{name}\" not found in namespace \"{namespace}\"");
+    let list = sdk_transport::Suggestion::kubectl(["get", "clusters", "--all-namespaces"]);
     Err(Error::new(ErrorKind::NotFound, message)
-        .with_hint("run `kubectl get clusters --all-namespaces` to find its name and namespace"))
+        .with_hint(format!("run `{list}` to find its name and namespace")))
 }
 
 #[cfg(test)]

@@ -164,8 +164,8 @@ fn detect_deploy_stall(machine: &Object, maas_machine: &Object, subject: &str) -
     };
     let stall = if message.contains("No available machine matches") {
         let help = if is_retry_restricted_to_failed_zone(machine, maas_machine) {
-            let name = machine.name();
-            format!("run `kubectl delete machine {name}` to try all zones; the provider retries only in the failed machine's zone").into()
+            let delete = Suggestion::kubectl(["delete", "machine", machine.name()]);
+            format!("run `{delete}` to try all zones; the provider retries only in the failed machine's zone").into()
         } else {
             Cow::from(NO_MACHINE_HINT)
         };
@@ -266,8 +266,9 @@ pub(super) fn find_rollout_stalls(observed: &Snapshot) -> Vec<Stall> {
     let name = cluster.name();
     let subject = format!("cluster \"{name}\"");
     if cluster.0.pointer("/spec/paused") == Some(&true.into()) {
-        let patch = r#"--type=merge -p '{"spec":{"paused":false}}'"#;
-        let help = format!("resume it with `kubectl patch cluster {name} {patch}`");
+        let patch = r#"{"spec":{"paused":false}}"#;
+        let resume = Suggestion::kubectl(["patch", "cluster", name, "--type=merge", "-p", patch]);
+        let help = format!("resume it with `{resume}`");
         stalls.push(Stall::new(&subject, "it is paused", help));
     }
     stalls.extend(detect_unreachable_api_server(cluster, &subject));

@@ -63,10 +63,11 @@ struct TreeBuilder {
 }
 
 pub(super) fn parse_document(text: &str) -> Result<Node, SyntaxError> {
+    let init = sdk_transport::Suggestion::command(["init", "cluster"]);
     parse_single_doc(
         text,
         DOCUMENT_LIMITS,
-        "generate a document with `palette-maas init cluster`",
+        &format!("generate a document with `{init}`"),
     )
 }
 

@@ -10,8 +10,9 @@ use jiff::Timestamp;
 use maas_client::Machine;
 use sdk_transport::Error;
 
-use crate::Problem;
 use crate::status::created_resources::NODE_ANNOTATION;
+use crate::status::node_machines::{MachineIdentity, match_nodes};
+use crate::{NodeSeen, Problem};
 
 /// What holds a machine.
 #[data(Copy, Eq)]
@@ -29,7 +30,7 @@ pub enum HolderKind {
     DeletedCluster,
     /// Nothing that palette-maas knows. A person or another tool may be using the machine.
     None,
-    /// The holder may be in a source that was not read.
+    /// The holder may be in a source that was not read, or the machine may be a node that was not identified.
     Unknown,
 }
 
@@ -88,12 +89,19 @@ impl Claim {
     }
 }
 
+/// A cluster or gateway that Palette lists, with its nodes.
+pub(crate) struct ListedCluster {
+    pub(crate) kind: HolderKind,
+    pub(crate) name: String,
+    pub(crate) nodes: Vec<NodeSeen>,
+}
+
 /// What all sources say.
 #[derive(Default)]
 pub(crate) struct Claims {
     pub(crate) by_system_id: BTreeMap<String, Claim>,
-    /// Palette does not report system IDs.
-    pub(crate) by_hostname: BTreeMap<String, Claim>,
+    /// The clusters whose nodes [`Self::match_nodes`] must find among the machines.
+    pub(crate) clusters: Vec<ListedCluster>,
     pub(crate) deleted_clusters: Vec<DeletedClusterRecord>,
     pub(crate) failures: Vec<Problem>,
 }
@@ -111,6 +119,22 @@ impl Claims {
         response.map_err(warn).ok()
     }
 
+    /// Claims the machine of each node that can be identified.
+    pub(crate) fn match_nodes(&mut self, machines: &[Machine]) {
+        let mut nodes = Vec::from_iter(self.clusters.iter_mut().flat_map(|it| &mut it.nodes));
+        match_nodes(
+            &mut nodes,
+            &Vec::from_iter(machines.iter().map(MachineIdentity::from)),
+        );
+        for cluster in &self.clusters {
+            for node in &cluster.nodes {
+                let claim = Claim::new(cluster.kind, &cluster.name, Some(&node.pool));
+                self.by_system_id
+                    .extend(node.system_id.clone().map(|id| (id, claim)));
+            }
+        }
+    }
+
     pub(crate) fn of(&self, machine: &Machine) -> Option<Claim> {
         let member = machine
             .workload_annotations
@@ -123,11 +147,6 @@ impl Claims {
                     parts.next(),
                 ))
             });
-        member.or_else(|| {
-            self.by_system_id
-                .get(&machine.system_id)
-                .or(self.by_hostname.get(&machine.hostname))
-                .cloned()
-        })
+        member.or_else(|| self.by_system_id.get(&machine.system_id).cloned())
     }
 }

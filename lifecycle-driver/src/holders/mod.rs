@@ -4,14 +4,14 @@ mod claims;
 pub(crate) mod provider_evidence;
 
 pub use self::claims::HolderKind;
-pub(crate) use self::claims::{Claim, ClaimSource, Claims, DeletedClusterRecord};
+pub(crate) use self::claims::{Claim, ClaimSource, Claims, DeletedClusterRecord, ListedCluster};
 
 use std::fmt;
 
 use call_definitions::data;
 use futures_util::future::BoxFuture;
 use maas_client::{Client, Machine, MachineFilter, NodeStatus};
-use sdk_transport::{Error, ErrorKind, write_escaped};
+use sdk_transport::{Error, ErrorKind, Suggestion, write_escaped};
 
 use self::provider_evidence::add_provider_claims;
 use crate::Problem;
@@ -107,8 +107,9 @@ fn to_held_machine(claims: &Claims, machine: Machine) -> HeldMachine {
         .chars()
         .all(|it| it.is_ascii_alphanumeric());
     HeldMachine {
-        release_command: (orphan && is_plain_id)
-            .then(|| format!("palette-maas maas machine release {}", machine.system_id)),
+        release_command: (orphan && is_plain_id).then(|| {
+            Suggestion::command(["maas", "machine", "release", &machine.system_id]).to_string()
+        }),
         hostname: machine.hostname,
         system_id: machine.system_id,
         status: machine.status_name,
@@ -143,6 +144,7 @@ pub(crate) fn list_holders<'a>(
         for source in sources {
             source.add_claims(&mut claims).await;
         }
+        claims.match_nodes(&machines);
         if claims.failures.is_empty() {
             let added = add_provider_claims(maas, &machines, &mut claims).await;
             claims.ok_or_warn("the DNS records and events in MAAS", added);

@@ -7,13 +7,14 @@ use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
 use jiff::Timestamp;
-use maas_client::{Client, Machine, MachineFilter};
+use maas_client::{Client, DnsResource, Machine, MachineFilter};
 use sdk_transport::Error;
 
 use super::claims::{Claim, Claims, HolderKind};
 use crate::deletion::cluster_of_api_server_dns_name;
 use crate::inventory::cache::restrict_filter;
 use crate::inventory::events::last_deployment_time;
+use crate::status::node_machines::{MachineIdentity, PROVIDER_SWAP_SIZE};
 
 /// The machines behind the DNS record of an API server, if no source claims any of them.
 struct ControlPlane<'a> {
@@ -34,7 +35,7 @@ impl ControlPlane<'_> {
 }
 
 pub(crate) fn has_provider_swap_size(machine: &Machine) -> bool {
-    machine.swap_size == Some(0)
+    machine.swap_size == Some(PROVIDER_SWAP_SIZE)
 }
 
 /// Returns those of the machines that have this agent name, which may be empty. MAAS only filters by it.
@@ -77,7 +78,7 @@ async fn were_deployed_during(
 }
 
 /// Claims the nodes of clusters that no source lists: as orphans if Palette has deleted the cluster, and otherwise
-/// with an unknown holder.
+/// with an unknown holder. Call [`Claims::match_nodes`] first.
 pub(crate) async fn add_provider_claims(
     maas: &Client,
     machines: &[Machine],
@@ -137,6 +138,7 @@ pub(crate) async fn add_provider_claims(
                 .map(|it| (it.system_id.clone(), claim.clone())),
         );
     }
+    claim_possible_nodes(&records, machines, claims);
     if control_planes.is_empty() {
         return Ok(());
     }
@@ -164,6 +166,36 @@ pub(crate) async fn add_provider_claims(
             .extend(claim.map(|claim| (worker.system_id.clone(), claim)));
     }
     Ok(())
+}
+
+/// While a node of a listed cluster has no machine, makes the holder unknown for each machine that could be that node.
+fn claim_possible_nodes(records: &[DnsResource], machines: &[Machine], claims: &mut Claims) {
+    let mut unknown = Vec::new();
+    for cluster in &claims.clusters {
+        // A tenant can have clusters in several MAAS regions.
+        let has_record =
+            |it: &DnsResource| cluster_of_api_server_dns_name(&it.fqdn) == Some(&cluster.name);
+        if cluster.nodes.iter().all(|it| it.system_id.is_none()) && !records.iter().any(has_record)
+        {
+            continue;
+        }
+        for node in cluster.nodes.iter().filter(|it| it.system_id.is_none()) {
+            // Palette has not deployed a machine for this node yet.
+            if node.state == "Pending" && node.addresses.is_empty() {
+                continue;
+            }
+            let evidence = format!(
+                "it could be node {} of {} \"{}\", whose machine was not identified",
+                node.name, cluster.kind, cluster.name
+            );
+            let claim = Claim::unnamed(HolderKind::Unknown, Some(evidence));
+            let possible = machines
+                .iter()
+                .filter(|it| MachineIdentity::from(*it).could_be(node) && claims.of(it).is_none());
+            unknown.extend(possible.map(|it| (it.system_id.clone(), claim.clone())));
+        }
+    }
+    claims.by_system_id.extend(unknown);
 }
 
 /// Attributes a machine to one of the control planes that were allocated in the same way.

@@ -358,6 +358,10 @@ pub(crate) struct MachineSummary {
     pub(crate) workload_annotations: Option<BTreeMap<String, String>>,
     #[serde(default)]
     pub(crate) power_state: Option<PowerState>,
+    #[serde(default)]
+    pub(crate) ip_addresses: Option<Vec<String>>,
+    #[serde(default)]
+    pub(crate) swap_size: Option<u64>,
 }
 
 impl MachineSummary {
@@ -438,7 +442,10 @@ pub(crate) fn reject_machines_in_maintenance(
     if hostnames.is_empty() {
         return Ok(());
     }
-    let hint = "when the maintenance is finished, remove the MAAS tag `maintenance` or run `palette-maas pools maintenance NODE --end`";
+    let end = sdk_transport::Suggestion::command(["pools", "maintenance", "NODE", "--end"]);
+    let hint = format!(
+        "when the maintenance is finished, remove the MAAS tag `maintenance` or run `{end}`"
+    );
     Err(Error::refused(IN_MAINTENANCE, consequence)
         .with_evidence("in maintenance", hostnames.join(", "))
         .with_hint(hint))

@@ -8,7 +8,7 @@ use super::inventory::list_gateways;
 use super::project::project_uid_and_name;
 use super::watch::list_pool_nodes;
 use crate::NodeSeen;
-use crate::holders::{Claim, ClaimSource, Claims, DeletedClusterRecord, HolderKind};
+use crate::holders::{ClaimSource, Claims, DeletedClusterRecord, HolderKind, ListedCluster};
 
 impl ClaimSource for super::Driver {
     fn add_claims<'a>(&'a self, claims: &'a mut Claims) -> BoxFuture<'a, ()> {
@@ -57,11 +57,9 @@ async fn add_machine_claims(palette: &Client, claims: &mut Claims) {
             &format!("the nodes of {kind} \"{name}\""),
             list_nodes(&scope, &uid).await,
         );
-        for node in nodes.unwrap_or_default() {
-            claims
-                .by_hostname
-                .insert(node.name, Claim::new(kind, &name, Some(&node.pool)));
-        }
+        claims
+            .clusters
+            .extend(nodes.map(|nodes| ListedCluster { kind, name, nodes }));
     }
     let deleted = claims.ok_or_warn(
         "the deleted clusters in Palette",

@@ -92,7 +92,10 @@ impl<'l> OutgoingMachines<'l> {
             let current = stored.pool(pool);
             let desired = document.workers.iter().find(|it| it.name == *pool);
             let may_be_surplus = current.zip(desired).is_some_and(|(current, desired)| {
-                may_be_removed_by_scale_down(desired, current.size, &machine.hostname)
+                let mut nodes = look.nodes.iter();
+                let node = nodes.find(|it| it.runs_on(&machine.system_id, &machine.hostname));
+                let name = node.map_or(&machine.hostname, |it| &it.name);
+                may_be_removed_by_scale_down(desired, current.size, name)
             });
             let leaves = may_be_surplus || removed.contains(pool);
             (leaves || changes.may_replace_pool(pool)).then_some((machine, leaves))
@@ -208,7 +211,7 @@ impl ClusterManager for Context {
             let nodes = || {
                 look.nodes
                     .iter()
-                    .filter(|node| node.name == machine.hostname)
+                    .filter(|node| node.runs_on(&machine.system_id, &machine.hostname))
             };
             if nodes().any(|node| node.state == MachineState::Deleting.as_str()) {
                 managed.busy_reason = Some(format!("{} is being replaced", machine.hostname));

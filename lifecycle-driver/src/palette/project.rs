@@ -22,11 +22,26 @@ pub(crate) async fn find_cluster_and_project(
     context: &Context,
     name: &str,
 ) -> Result<(Context, Option<ClusterMatch>), Error> {
+    locate_cluster(context, name, &mut Vec::new()).await
+}
+
+/// If the selected project has no such cluster, adds the projects that have one to `other_projects`.
+async fn locate_cluster(
+    context: &Context,
+    name: &str,
+    other_projects: &mut Vec<String>,
+) -> Result<(Context, Option<ClusterMatch>), Error> {
     if context.palette.project_name_or_uid().is_some() {
         let mut found =
             reject_ambiguous_clusters(list_clusters_by_name(&context.palette, name).await?)?;
         if found.is_none() {
             let mut outside = search_all_projects(context, name).await?;
+            other_projects.extend(
+                outside
+                    .iter()
+                    .filter_map(project_uid_and_name)
+                    .map(|(_, name)| name),
+            );
             outside.retain(|cluster| project_uid_and_name(cluster).is_none());
             found = reject_ambiguous_clusters(outside)?;
             if found.is_some() {
@@ -52,7 +67,8 @@ pub(crate) async fn find_cluster_or_fail(
     context: &Context,
     name: &str,
 ) -> Result<(Context, ClusterMatch), Error> {
-    let (scoped, found) = find_cluster_and_project(context, name).await?;
+    let mut other_projects = Vec::new();
+    let (scoped, found) = locate_cluster(context, name, &mut other_projects).await?;
     let found = found.ok_or_else(|| {
         let place = scoped.project.format_project_phrase();
         let place = place.map_or_else(String::new, |place| format!(" {place}"));
@@ -60,7 +76,11 @@ pub(crate) async fn find_cluster_or_fail(
             ErrorKind::NotFound,
             format!("cluster \"{name}\" not found{place}"),
         )
-        .with_hint("check the cluster name and the Palette project")
+        .with_evidence("projects with such a cluster", other_projects.join(", "))
+        .with_hint(match other_projects.is_empty() {
+            true => "check the cluster name and the Palette project",
+            false => SELECT_PROJECT_HINT,
+        })
     })?;
     Ok((scoped, found))
 }

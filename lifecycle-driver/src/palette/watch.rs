@@ -6,7 +6,7 @@ use std::convert::Infallible;
 use futures_util::StreamExt;
 use futures_util::future::try_join_all;
 use lifecycle_core::{MachineStatus, Millis};
-use maas_client::MachineFilter;
+use maas_client::{MachineFilter, NodeStatus};
 use palette_client::{ClusterHandle, EventFilter, MachineState, NodePoolHandle};
 use sdk_transport::{Clock, Error, ErrorKind, Suggestion, message};
 
@@ -17,10 +17,12 @@ use super::stored_cluster::{
 };
 use crate::deletion::{Leftover, find_unreleased_machines};
 use crate::inventory::{
-    convert_machine_status, is_being_released, is_free, is_in_use, list_machines_by_filter,
+    MachineSummary, convert_machine_status, is_being_released, is_free, is_in_use,
+    list_machines_by_filter,
 };
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile, without_timeout};
 use crate::status::machine_tracking::{AllocationTracker, MachineFailures};
+use crate::status::node_machines::{MachineIdentity, match_nodes, system_id_in_provider_id};
 use crate::status::repairs::add_cluster_repairs;
 use crate::status::{Look, MachineSeen, NodeSeen, cluster_timeout_error};
 use crate::{EventKind, Holder, Operation, Resource, WatchOptions};
@@ -32,8 +34,7 @@ pub(crate) struct ClusterWatch<'a> {
     name: String,
     config_uid: Option<String>,
     pools: Vec<String>,
-    /// The pool of every node observed so far. Machines stay here so that their release can be tracked.
-    pool_by_hostname: BTreeMap<String, String>,
+    node_machines: NodeMachines,
     /// Keyed by system ID.
     ownership: BTreeMap<String, MachineOwnership>,
     /// The workload annotation keys that have been observed to name this cluster.
@@ -56,7 +57,7 @@ impl<'a> ClusterWatch<'a> {
             name: name.to_owned(),
             config_uid: None,
             pools,
-            pool_by_hostname: BTreeMap::new(),
+            node_machines: NodeMachines::default(),
             ownership: BTreeMap::new(),
             cluster_annotations: BTreeSet::new(),
             foreign: BTreeSet::new(),
@@ -110,16 +111,15 @@ impl<'a> ClusterWatch<'a> {
         )?;
         look.health = health;
         look.nodes = nodes;
-        for node in &look.nodes {
-            self.pool_by_hostname
-                .insert(node.name.clone(), node.pool.clone());
-        }
         self.add_machines(&mut look).await?;
         let is_deleting = deleted || state == ClusterState::Deleting;
         for machine in look.machines.iter_mut().filter(|_| !is_deleting) {
             // A live cluster may allocate a machine again after releasing it.
             if machine.back
-                && look.nodes.iter().any(|node| node.name == machine.hostname)
+                && look
+                    .nodes
+                    .iter()
+                    .any(|node| node.runs_on(&machine.system_id, &machine.hostname))
                 && !is_free(machine.status)
                 && !self.foreign.contains(&machine.system_id)
             {
@@ -216,14 +216,10 @@ impl<'a> ClusterWatch<'a> {
 
     /// Adds the MAAS machines and their repair states to a status that has its nodes.
     async fn add_machines(&mut self, look: &mut Look) -> Result<(), Error> {
-        let names = self.pool_by_hostname.keys().filter(|name| !name.is_empty());
-        let names: Vec<String> = names.cloned().collect();
-        let found =
-            list_machines_by_filter(MachineFilter::hostname, &names, &self.context.maas).await?;
-        let system_ids = BTreeMap::from_iter(found.iter().map(|it| (&it.hostname, &it.system_id)));
-        for node in &mut look.nodes {
-            node.system_id = system_ids.get(&node.name).map(|id| (*id).clone());
-        }
+        let found = self
+            .node_machines
+            .fetch(&self.context.maas, &mut look.nodes)
+            .await?;
         add_cluster_repairs(look, &found);
         let ids = [self.uid.as_str(), self.name.as_str()];
         let annotations = found
@@ -250,7 +246,7 @@ impl<'a> ClusterWatch<'a> {
                 ownership.holder.merge(holder);
             }
             let back = ownership.update_and_check_released(has_new_owner, status);
-            let pool = self.pool_by_hostname.get(&machine.hostname).cloned();
+            let pool = self.node_machines.pools.get(&machine.system_id).cloned();
             let pool = pool.unwrap_or_default();
             let previous = (&self.last, look.at_ms);
             look.machines
@@ -302,6 +298,87 @@ impl<'a> ClusterWatch<'a> {
     }
 }
 
+/// The machines of every node observed so far. They stay here so that their release can be tracked.
+#[derive(Default)]
+struct NodeMachines {
+    /// The names under which to request the machines.
+    hostnames: BTreeSet<String>,
+    /// The pool of each machine, by system ID.
+    pools: BTreeMap<String, String>,
+    /// The system ID of each node, by UID and name. A node keeps its UID if Palette retries on another machine.
+    system_ids: BTreeMap<(String, String), String>,
+    /// The UIDs of the nodes whose machine was searched by address.
+    searched: BTreeSet<String>,
+}
+
+impl NodeMachines {
+    /// Sets the system IDs of the nodes, and returns the machines of these and all earlier nodes.
+    async fn fetch(
+        &mut self,
+        maas: &maas_client::Client,
+        nodes: &mut [NodeSeen],
+    ) -> Result<Vec<MachineSummary>, Error> {
+        let key = |node: &NodeSeen| (node.uid.clone(), node.name.clone());
+        let mut nodes = Vec::from_iter(nodes.iter_mut().filter(|it| !it.name.is_empty()));
+        for node in &mut nodes {
+            self.hostnames.insert(node.name.clone());
+            let known = self.system_ids.get(&key(node)).cloned();
+            node.system_id = node.system_id.take().or(known);
+        }
+        let names = Vec::from_iter(self.hostnames.iter().cloned());
+        let mut found = list_machines_by_filter(MachineFilter::hostname, &names, maas).await?;
+        match_nodes(
+            &mut nodes,
+            &Vec::from_iter(found.iter().map(MachineIdentity::from)),
+        );
+
+        // MAAS cannot filter by address, so the whole region is read, but only once for each node.
+        let lost = nodes
+            .iter()
+            .filter(|it| it.system_id.is_none() && !it.addresses.is_empty());
+        let lost = Vec::from_iter(
+            lost.map(|it| it.uid.clone())
+                .filter(|uid| !self.searched.contains(uid)),
+        );
+        if !lost.is_empty() {
+            let all = maas
+                .machines()
+                .list_as::<MachineSummary>(&MachineFilter::new())
+                .await?;
+            let mut all = all.complete()?;
+            all.retain(|it| it.owner.is_some() || it.status == NodeStatus::Deployed);
+            match_nodes(
+                &mut nodes,
+                &Vec::from_iter(all.iter().map(MachineIdentity::from)),
+            );
+            self.searched.extend(lost);
+        }
+        for node in &nodes {
+            if let Some(system_id) = &node.system_id {
+                self.system_ids.insert(key(node), system_id.clone());
+                self.pools.insert(system_id.clone(), node.pool.clone());
+            }
+        }
+
+        found.retain(|it| self.pools.contains_key(&it.system_id));
+        let listed = BTreeSet::from_iter(found.iter().map(|it| it.system_id.clone()));
+        let unlisted = Vec::from_iter(
+            self.pools
+                .keys()
+                .filter(|id| !listed.contains(*id))
+                .cloned(),
+        );
+        let renamed = list_machines_by_filter(MachineFilter::system_id, &unlisted, maas).await?;
+        self.hostnames
+            .extend(renamed.iter().map(|it| it.hostname.clone()));
+        // The other machines were deleted from MAAS.
+        self.pools
+            .retain(|id, _| listed.contains(id) || renamed.iter().any(|it| it.system_id == *id));
+        found.extend(renamed);
+        Ok(found)
+    }
+}
+
 pub(crate) fn failed_packs_error(cluster: &str, look: &Look) -> Option<Error> {
     let failed: Vec<_> = look
         .unready_packs
@@ -340,7 +417,10 @@ pub(crate) fn are_old_machines_released(look: &Look) -> bool {
         machine.back
             || machine.status.is_gone()
             || machine.status == MachineStatus::DiskErasing
-            || look.nodes.iter().any(|node| node.name == machine.hostname)
+            || look
+                .nodes
+                .iter()
+                .any(|node| node.runs_on(&machine.system_id, &machine.hostname))
     })
 }
 
@@ -370,7 +450,7 @@ fn to_observed_node(pool: &str, machine: &palette_client::Machine) -> NodeSeen {
     NodeSeen {
         name: host.split('.').next().unwrap_or_default().to_owned(),
         uid: machine.metadata.uid.clone(),
-        system_id: None,
+        system_id: reported_system_id(machine),
         pool: pool.to_owned(),
         zone: Some(machine.spec.az.clone()).filter(|zone| !zone.is_empty()),
         state: state.map_or("Unknown", MachineState::as_str).to_owned(),
@@ -379,6 +459,20 @@ fn to_observed_node(pool: &str, machine: &palette_client::Machine) -> NodeSeen {
         created_ms: created.map(jiff::Timestamp::as_millisecond),
         addresses: addresses.map(|it| it.address.clone()).collect(),
     }
+}
+
+/// Palette's API specification has no system ID, but a response may have the fields of the provider's MaasMachine.
+fn reported_system_id(machine: &palette_client::Machine) -> Option<String> {
+    let field = |name: &str| {
+        machine
+            .spec
+            .extra
+            .get(name)?
+            .as_str()
+            .filter(|it| !it.is_empty())
+    };
+    let system_id = field("systemID").or_else(|| system_id_in_provider_id(field("providerID")?));
+    system_id.map(str::to_owned)
 }
 
 #[derive(Default)]
@@ -503,6 +597,24 @@ pub(crate) async fn poll_status_once(
 mod tests {
     use super::*;
     use MachineStatus::{Allocated, Deployed, Deploying, FailedReleasing, Ready, Releasing};
+
+    #[test]
+    fn node_has_the_system_id_that_palette_reports() {
+        for (spec, expected) in [
+            (r#"{"systemID": "p77gwg"}"#, Some("p77gwg")),
+            (
+                r#"{"systemID": "", "providerID": "maas:///zone-a/p77gwg"}"#,
+                Some("p77gwg"),
+            ),
+            (r#"{"hostname": "node01"}"#, None),
+        ] {
+            let machine = serde_json::from_str(&format!(r#"{{"spec": {spec}}}"#)).unwrap();
+            assert_eq!(
+                to_observed_node("workers", &machine).system_id.as_deref(),
+                expected
+            );
+        }
+    }
 
     #[test]
     fn machine_counts_as_released_if_reallocated_but_not_if_its_release_failed() {

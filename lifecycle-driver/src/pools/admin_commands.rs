@@ -10,6 +10,7 @@ use sdk_transport::{Error, ErrorKind};
 
 use super::context::Context;
 use super::guarded_requests::Guard;
+use super::machine_names::{find_machine, find_machines};
 use super::observe::read_members_and_log_other_owners;
 use super::same_machine::remove_from_pool_tag;
 use super::size_overrides::write_size_override;
@@ -32,7 +33,8 @@ pub(super) async fn remove_machine(ctx: &Context, name: &str, machine: &str) -> 
     let snapshot = read_members_and_log_other_owners(ctx, name).await?;
     let failure = format!("cannot remove {machine}");
     snapshot.check_owner(&failure)?;
-    let is_match = |it: &Machine| it.system_id == machine || it.hostname == machine;
+    let system_id = find_machine(ctx, machine).await?.map(|it| it.system_id);
+    let is_match = |it: &Machine| system_id.as_ref() == Some(&it.system_id);
     let Some(found) = snapshot.member_machines().find(|it| is_match(it)) else {
         let names: Vec<&str> = snapshot.members().map(|(it, _)| &*it.hostname).collect();
         let message = format!("machine {machine} not found in machine pools \"{name}\"");
@@ -172,17 +174,11 @@ async fn select_machines(ctx: &Context, machines: &MachineSet) -> Result<Vec<Mac
     let filter = match machines {
         MachineSet::Zone(zone) => all.zone([zone.clone()]),
         MachineSet::Tag(tag) => all.tags([tag.clone()]),
-        MachineSet::Machine(machine) => all.hostname([machine.clone()]),
+        MachineSet::Machine(name) => return find_machines(ctx, std::slice::from_ref(name)).await,
     };
     let found = ctx.list_machines(&filter).await?;
     if !found.is_empty() {
         return Ok(found);
-    }
-    if let MachineSet::Machine(system_id) = machines {
-        let machine = ctx.maas.machine(system_id).get().await;
-        let machine =
-            machine.map_err(|error| error.with_evidence("requested", system_id.clone()))?;
-        return Ok(vec![machine]);
     }
     let message = format!("no machines found for {machines}");
     Err(Error::new(ErrorKind::NotFound, message))

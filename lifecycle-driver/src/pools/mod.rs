@@ -16,6 +16,7 @@ mod execute;
 mod guarded_requests;
 mod hooks;
 mod machine_lists;
+mod machine_names;
 mod nodes;
 mod observe;
 mod planning_input;

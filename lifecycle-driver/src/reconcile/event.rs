@@ -304,7 +304,8 @@ impl fmt::Display for EventKind {
             Self::Warning { problem } => write_escaped!(f, "warning: {problem}"),
             Self::ApplyManifest { file } => write_escaped!(
                 f,
-                "waiting for the gateway to register: run `kubectl apply -f {file}`"
+                "waiting for the gateway to register: run `kubectl apply -f {}`",
+                sdk_transport::suggestion::shell_words(&[file])
             ),
             Self::LookFailed { message, .. } => write_escaped!(f, "retrying after {message}"),
             Self::Difference { difference } => write!(f, "differs from the plan: {difference}"),

@@ -127,12 +127,17 @@ impl Resource {
         }
         let name = &self.name;
         if let Some(namespace) = &self.namespace {
-            let delete = format!("kubectl --namespace {namespace} delete");
+            let delete = ["--namespace", namespace, "delete"].into_iter();
             return match self.kind {
                 ResourceKind::Cluster => format!(
-                    "to delete it and release its machines, use {Delete} or `{delete} cluster {name}`"
+                    "to delete it and release its machines, use {Delete} or `{}`",
+                    Suggestion::kubectl(delete.chain(["cluster", name]))
                 ),
-                _ => format!("to delete it, run `{delete} {name}`"),
+                // The name of an object starts with its kind.
+                _ => format!(
+                    "to delete it, run `{}`",
+                    Suggestion::kubectl(delete.chain(name.split(' ')))
+                ),
             };
         }
         let check_list =

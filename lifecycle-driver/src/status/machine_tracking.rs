@@ -159,7 +159,8 @@ fn machines_released_while_deploying<'l>(
         !nodes.any(|it| (&it.uid, &it.name) == (&node.uid, &node.name))
     });
     let machines = removed.filter_map(|node| {
-        let is_node_machine = |machine: &&MachineSeen| machine.hostname == node.name;
+        let is_node_machine =
+            |machine: &&MachineSeen| node.runs_on(&machine.system_id, &machine.hostname);
         let earlier = before.machines.iter().find(is_node_machine)?;
         let machine = now.machines.iter().find(is_node_machine)?;
         let is_hidden = is_being_deployed(earlier.status) && !is_failed_status(machine.status);

@@ -2,6 +2,7 @@
 
 pub(crate) mod created_resources;
 pub(crate) mod machine_tracking;
+pub(crate) mod node_machines;
 pub(crate) mod planning_input;
 pub(crate) mod repairs;
 
@@ -89,7 +90,7 @@ pub struct ConditionSeen {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct NodeSeen {
-    /// The name of the node, which is the machine's hostname.
+    /// The name of the node, which is the machine's hostname. A cluster's node keeps its name if the machine is renamed.
     pub name: String,
     /// The machine's UID in Palette, or the MAAS system ID of a machine in a machine pool.
     pub uid: String,
@@ -245,7 +246,11 @@ impl Look {
         if node.ready {
             return 1000;
         }
-        let Some(machine) = self.machines.iter().find(|m| m.hostname == node.name) else {
+        let Some(machine) = self
+            .machines
+            .iter()
+            .find(|it| node.runs_on(&it.system_id, &it.hostname))
+        else {
             return 0;
         };
         match machine.status {

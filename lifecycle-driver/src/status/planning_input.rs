@@ -71,9 +71,15 @@ impl EngineInput<'_> {
             let cluster = to_planner_cluster(look);
             observed.clusters.insert(spec.id.clone(), cluster);
             let named = look.nodes.iter().filter(|node| !node.name.is_empty());
-            let by_hostname = BTreeMap::from_iter(named.clone().map(|node| (&node.name, node)));
+            let by_machine = named
+                .clone()
+                .map(|it| (it.system_id.as_ref().unwrap_or(&it.name), it));
+            let by_machine = BTreeMap::from_iter(by_machine);
             for machine in &mut observed.machines {
-                let node = by_hostname.get(&machine.hostname);
+                let node = [&machine.system_id, &machine.hostname]
+                    .into_iter()
+                    .filter_map(|key| by_machine.get(key))
+                    .find(|node| node.runs_on(&machine.system_id, &machine.hostname));
                 machine.owner = node.map(|node| Owner {
                     cluster: spec.id.clone(),
                     pool: Some(node.pool.clone()),
@@ -114,7 +120,10 @@ fn to_planner_node(spec: &ClusterSpec, look: &Look, observed: &NodeSeen) -> Node
     node.revision = pool.map(|pool| pool.revision.clone());
     node.k8s_version = pool.and_then(|pool| pool.k8s_version);
     node.inplace_revision = pool.and_then(|pool| pool.inplace_revision.clone());
-    let machine = look.machines.iter().find(|it| it.hostname == observed.name);
+    let machine = look
+        .machines
+        .iter()
+        .find(|it| observed.runs_on(&it.system_id, &it.hostname));
     node.system_id = machine.map(|machine| machine.system_id.clone());
     node.created_ms = observed.created_ms.unwrap_or(look.at_ms);
     node.zone = observed.zone.clone();

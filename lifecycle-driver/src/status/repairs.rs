@@ -88,7 +88,9 @@ pub(crate) fn add_cluster_repairs(status: &mut Look, machines: &[MachineSummary]
         status.repairs.extend(replaced);
     }
     for node in status.nodes.iter_mut().filter(|node| node.has_joined()) {
-        let machine = machines.iter().find(|it| it.hostname == node.name);
+        let machine = machines
+            .iter()
+            .find(|it| node.runs_on(&it.system_id, &it.hostname));
         let incident = parse_incident(machine.and_then(|it| it.annotation(REPAIR)));
         let is_off = |it: &MachineSummary| {
             it.status == NodeStatus::Deployed && it.power_state == Some(PowerState::Off)

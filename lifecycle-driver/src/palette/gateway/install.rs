@@ -332,7 +332,7 @@ async fn register_gateway(
             let error = Error::new(ErrorKind::Timeout, message).with_hint(message![
                 format!(
                     "run `kubectl apply -f {}` on a cluster that can reach Palette, then repeat ",
-                    manifest.display()
+                    sdk_transport::suggestion::shell_words(&[manifest.to_string_lossy()])
                 ),
                 Retry
             ]);

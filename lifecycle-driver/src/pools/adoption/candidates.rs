@@ -1,6 +1,6 @@
 //! Selects the machines of an adoption, and checks that nothing else holds them.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use maas_client::{Machine, MachineFilter, NodeStatus};
 use sdk_transport::warning::warn;
@@ -12,46 +12,15 @@ use crate::holders::provider_evidence::{
     add_provider_claims, has_provider_swap_size, ids_with_agent_name,
 };
 use crate::holders::{Claim, Claims, list_held_machines};
-use crate::inventory::cache::MAX_FILTER_VALUES;
 use crate::inventory::events::ALLOCATION_EVENT;
 use crate::pools::context::Context;
 use crate::pools::error_codes::{LEFT_ALONE, NOT_ADOPTABLE};
+use crate::pools::machine_names::find_machines;
 use crate::pools::store::annotations::{disowned_by, parse_event_comment, parse_owner};
 use crate::pools::store::last_event_by_current_user;
 
 /// The key under which a batch deployment logs its generated agent name.
 const BATCH_AGENT_KEY: &str = "palette-maas.operation";
-
-/// Returns the named machines, sorted by hostname.
-pub(super) async fn find_machines(ctx: &Context, names: &[String]) -> Result<Vec<Machine>, Error> {
-    if names.iter().any(|it| it.trim().is_empty()) {
-        return Err(Error::invalid_input("a machine name is empty")
-            .with_hint("pass a hostname or system ID"));
-    }
-    let mut found: BTreeMap<String, Machine> = BTreeMap::new();
-    let mut missing = names.to_vec();
-    let filters: [fn(MachineFilter, Vec<String>) -> MachineFilter; 2] =
-        [MachineFilter::hostname, MachineFilter::system_id];
-    for filter in filters {
-        for chunk in missing.clone().chunks(MAX_FILTER_VALUES) {
-            for machine in ctx
-                .list_machines(&filter(MachineFilter::new(), chunk.to_vec()))
-                .await?
-            {
-                missing.retain(|it| *it != machine.hostname && *it != machine.system_id);
-                found.insert(machine.hostname.clone(), machine);
-            }
-        }
-    }
-    match missing.is_empty() {
-        true => Ok(found.into_values().collect()),
-        false => Err(Error::new(
-            ErrorKind::NotFound,
-            format!("machine not found in MAAS: \"{}\"", missing.join("\", \"")),
-        )
-        .with_hint("pass the hostname or system ID of each machine")),
-    }
-}
 
 /// Returns the selected machines, and a warning if the filters also match machines that are not Deployed.
 pub(super) async fn select_machines(
@@ -187,15 +156,18 @@ async fn read_claims(ctx: &Context, machines: &[Machine]) -> Result<Claims, Erro
             "{}, so cluster nodes are recognized by what MAAS shows",
             failure.message
         )),
-        None => claims.by_hostname.append(&mut listed.by_hostname),
+        None => claims.clusters.append(&mut listed.clusters),
     }
     // A worker is recognized by its control plane, which need not be selected.
     let all = match machines.iter().any(has_provider_swap_size) {
         true => Some(list_held_machines(&ctx.maas).await?),
         false => None,
     };
-    add_provider_claims(&ctx.maas, all.as_deref().unwrap_or(machines), &mut claims).await?;
-    claims.by_hostname.append(&mut listed.by_hostname);
+    let all = all.as_deref().unwrap_or(machines);
+    claims.match_nodes(all);
+    add_provider_claims(&ctx.maas, all, &mut claims).await?;
+    claims.clusters.append(&mut listed.clusters);
+    claims.match_nodes(all);
     Ok(claims)
 }
 

@@ -6,10 +6,10 @@ use call_definitions::data;
 use maas_client::{Machine, NodeStatus};
 use sdk_transport::{Error, ErrorKind, write_escaped};
 
-use super::candidates::find_machines;
 use crate::Problem;
 use crate::plan::render::{LineKind, PlanView, display_as_plan, format_count, format_names};
 use crate::pools::context::Context;
+use crate::pools::machine_names::find_machines;
 use crate::pools::observe::read_snapshot;
 use crate::pools::rolling_restart::annotation::is_restart_or_test_running;
 use crate::pools::snapshot::Snapshot;

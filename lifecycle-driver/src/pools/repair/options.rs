@@ -17,8 +17,8 @@ use crate::plan::render::{LineKind, PlanView, display_as_plan, format_count};
 #[serde(default, deny_unknown_fields)]
 #[non_exhaustive]
 pub struct RepairOptions {
-    /// Hostnames of machines to repair now, even if they are healthy. Each machine is restarted, and then power-cycled
-    /// if the restart does not help.
+    /// Hostnames, FQDNs or system IDs of machines to repair now, even if they are healthy. Each machine is restarted,
+    /// and then power-cycled if the restart does not help.
     pub machines: Vec<String>,
     /// The repair policy for pools that have none in their document, such as the worker pools of a cluster.
     pub allowed: Option<Repair>,

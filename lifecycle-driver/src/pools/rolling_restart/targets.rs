@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use futures_util::future::BoxFuture;
 use lifecycle_core::{ClusterSpec, PoolSpec};
-use maas_client::{Client, MachineFilter};
+use maas_client::Client;
 use sdk_transport::{Error, ErrorKind};
 use tokio::sync::mpsc::UnboundedReceiver;
 
@@ -17,6 +17,7 @@ use crate::plan::safety_limits::OperationLimits;
 use crate::pools::context::Context;
 use crate::pools::desired_state::{DesiredState, PoolsFile};
 use crate::pools::hooks::{HookReplies, HookRequest, Hooks, hook_setters};
+use crate::pools::machine_names::{find_machine, to_hostnames};
 use crate::pools::observe::read_snapshot;
 use crate::pools::preflight::resolve_images_and_sizes;
 use crate::pools::repair::options::{RepairOptions, RepairPreview, RepairedServers};
@@ -177,9 +178,16 @@ impl ServiceTargets {
         &'a self,
         options: &'a RepairOptions,
     ) -> BoxFuture<'a, Result<RepairPreview, Error>> {
-        Box::pin(
-            async move { preview_repairs(&self.ctx, &self.desired_state().await?, options).await },
-        )
+        Box::pin(async move {
+            let desired = self.desired_state().await?;
+            preview_repairs(&self.ctx, &desired, &self.with_hostnames(options).await?).await
+        })
+    }
+
+    /// Repairs identify the requested machines by hostname.
+    async fn with_hostnames(&self, options: &RepairOptions) -> Result<RepairOptions, Error> {
+        let hostnames = to_hostnames(&self.ctx, &options.machines).await?;
+        Ok(options.clone().machines(hostnames))
     }
 
     /// Runs [`Self::preview_repair`] as an operation, so that the bindings can answer its hook calls.
@@ -207,6 +215,7 @@ impl ServiceTargets {
                 TargetKind::Pools(file) => Some(&**file),
                 _ => None,
             };
+            let options = targets.with_hostnames(&options).await?;
             run_repair(&targets.ctx, &desired, file, &options, &report).await
         })
     }
@@ -216,9 +225,8 @@ pub(crate) async fn find_pools_or_cluster_of_machine(
     ctx: &Context,
     hostname: &str,
 ) -> Result<ServiceTargets, Error> {
-    let filter = MachineFilter::new().hostname([hostname.to_owned()]);
-    let found = ctx.list_machines(&filter).await?;
-    let Some(owner) = found.iter().find_map(owner_of) else {
+    let found = find_machine(ctx, hostname).await?;
+    let Some(owner) = found.as_ref().and_then(owner_of) else {
         let message = format!("{hostname} is not a member of any machine pool");
         return Err(Error::new(ErrorKind::NotFound, message));
     };

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use lifecycle_driver::pools::AdoptOptions;
 use lifecycle_driver::{ApplyOptions, Driver, HolderKind, MachineHolders};
+use maas_client::MachineUpdate;
 use testbed::palette::GatewayState;
 use testbed::{Fault, FaultKind};
 
@@ -170,6 +171,104 @@ async fn machines_of_a_force_deleted_cluster_are_orphans_until_they_are_redeploy
         ),
         nodes
     );
+}
+
+async fn first_worker(driver: &Driver, cluster: &str) -> lifecycle_driver::NodeSeen {
+    let status = driver.status(cluster).await.unwrap();
+    status.pool("workers").next().unwrap().clone()
+}
+
+async fn rename(lab: &PoolsFixture, system_id: &str, hostname: &str) {
+    let update = MachineUpdate::new().hostname(hostname);
+    lab.maas.machine(system_id).update(&update).await.unwrap();
+}
+
+#[tokio::test]
+async fn renamed_worker_of_a_running_cluster_is_never_an_orphan() {
+    let lab = PoolsFixture::start().await;
+    let driver = palette_driver(&lab.testbed);
+    for name in ["gone", "live"] {
+        let mut document = example_cluster().0;
+        document.name = name.to_owned();
+        (document.control_plane.size, document.workers[0].size) = (1, 1);
+        driver.apply(&document, &ApplyOptions::new()).await.unwrap();
+    }
+    let (left, running) = (
+        first_worker(&driver, "gone").await,
+        first_worker(&driver, "live").await,
+    );
+    let (left_id, running_id) = (left.system_id.unwrap(), running.system_id.unwrap());
+    lab.testbed
+        .palette()
+        .set_gateway_state(GatewayState::Stopped);
+    driver
+        .clone()
+        .timeout(HOUR / 3)
+        .delete("gone")
+        .await
+        .unwrap_err();
+    driver.force_delete("gone", "stuck").await.unwrap();
+    lab.testbed
+        .palette()
+        .set_gateway_state(GatewayState::Running);
+    let holders_of_workers = async || {
+        let machines = driver.machine_holders().await.unwrap().machines;
+        [&running_id, &left_id].map(|id| {
+            let machine = machines.iter().find(|it| it.system_id == *id).unwrap();
+            assert_eq!(
+                machine.release_command.is_some(),
+                machine.holder == HolderKind::DeletedCluster
+            );
+            machine.holder
+        })
+    };
+    let identified = [HolderKind::PaletteCluster, HolderKind::DeletedCluster];
+
+    rename(&lab, &running_id, "moved").await;
+    assert_eq!(holders_of_workers().await, identified);
+    rename(&lab, &left_id, &running.name).await;
+    assert_eq!(holders_of_workers().await, identified);
+
+    // Without the provider's swap size, the address alone does not identify the node.
+    let update = MachineUpdate::new().swap_size(1 << 30);
+    lab.maas.machine(&running_id).update(&update).await.unwrap();
+    assert_eq!(holders_of_workers().await, [HolderKind::Unknown; 2]);
+    let options = AdoptOptions::new()
+        .machines(["moved"])
+        .ignore_agent_name(true);
+    let adopter = lab.admin.clone().with_palette(driver.clone());
+    let preview = adopter
+        .preview_adopt(&lab_document(1, "jammy", ""), &options)
+        .await
+        .unwrap();
+    assert!(preview.to_string().contains("could be node"), "{preview}");
+}
+
+#[tokio::test]
+async fn cluster_operations_follow_a_renamed_machine() {
+    let (lab, driver, nodes) = start_cluster().await;
+    let worker = first_worker(&driver, "edge-lab").await;
+    let id = worker.system_id.clone().unwrap();
+    let other = lab.system_id(&lab.deploy_by_hand(1, "admin", "").await[0]);
+    rename(&lab, &id, "moved").await;
+    rename(&lab, &other, &worker.name).await;
+    assert_eq!(
+        first_worker(&driver, "edge-lab").await.system_id,
+        Some(id.clone())
+    );
+
+    let moved = lifecycle_core::MachineSet::Machine("moved".to_owned());
+    lab.admin.begin_maintenance(&moved).await.unwrap();
+    let error = driver.delete("edge-lab").await.unwrap_err();
+    assert_eq!(error.code(), "E_IN_MAINTENANCE", "{error}");
+    lab.admin.end_maintenance(&moved).await.unwrap();
+
+    let deleted = driver.delete("edge-lab").await.unwrap();
+    assert_eq!(
+        BTreeSet::from_iter(deleted.machines.into_iter().map(|it| it.system_id)),
+        nodes
+    );
+    assert_eq!(deleted.leftovers, []);
 }
 
 #[tokio::test]

@@ -1,0 +1,44 @@
+//! Resolves the machine names that users pass to operations, by the same rules as the MAAS client's calls.
+
+use maas_client::Machine;
+use sdk_transport::{Error, ErrorKind};
+
+use super::context::Context;
+
+async fn look_up(ctx: &Context, names: &[String]) -> Result<Vec<Option<Machine>>, Error> {
+    if names.iter().any(|it| it.trim().is_empty()) {
+        return Err(Error::invalid_input("a machine name is empty")
+            .with_hint("pass a hostname or system ID"));
+    }
+    Box::pin(maas_client::find_machines(&ctx.maas, names)).await
+}
+
+/// Returns the named machine, or `None` if MAAS has no such machine.
+pub(super) async fn find_machine(ctx: &Context, name: &str) -> Result<Option<Machine>, Error> {
+    Ok(look_up(ctx, &[name.to_owned()]).await?.pop().flatten())
+}
+
+/// Returns each named machine once, sorted by hostname. Fails if MAAS lacks any of them.
+pub(super) async fn find_machines(ctx: &Context, names: &[String]) -> Result<Vec<Machine>, Error> {
+    let found = look_up(ctx, names).await?;
+    let missing = names.iter().zip(&found).filter(|(_, it)| it.is_none());
+    let missing = Vec::from_iter(missing.map(|(name, _)| name.as_str()));
+    if !missing.is_empty() {
+        let message = format!("machine not found in MAAS: \"{}\"", missing.join("\", \""));
+        return Err(Error::new(ErrorKind::NotFound, message)
+            .with_hint("pass the hostname or system ID of each machine"));
+    }
+    let mut machines = Vec::from_iter(found.into_iter().flatten());
+    machines.sort_by(|a, b| (&a.hostname, &a.system_id).cmp(&(&b.hostname, &b.system_id)));
+    machines.dedup_by(|a, b| a.system_id == b.system_id);
+    Ok(machines)
+}
+
+/// Replaces each name with its machine's hostname. An unknown name is kept, so that the caller can list its own
+/// machines in the error.
+pub(super) async fn to_hostnames(ctx: &Context, names: &[String]) -> Result<Vec<String>, Error> {
+    let found = names.iter().zip(look_up(ctx, names).await?);
+    Ok(found
+        .map(|(name, machine)| machine.map_or_else(|| name.clone(), |it| it.hostname))
+        .collect())
+}

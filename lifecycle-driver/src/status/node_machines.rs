@@ -1,0 +1,171 @@
+//! Finds the MAAS machine of a cluster's node. No I/O.
+//!
+//! A node keeps its name when an administrator renames the machine, and MAAS reuses both hostnames and addresses. The
+//! strongest evidence therefore decides: the system ID, then the name, and only then an address.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use maas_client::Machine;
+
+use crate::NodeSeen;
+use crate::inventory::MachineSummary;
+
+/// The swap size that the Cluster API provider for MAAS, which Palette also uses, sets on every node.
+pub(crate) const PROVIDER_SWAP_SIZE: u64 = 0;
+
+/// The fields of a machine that can identify it as a node.
+#[derive(Clone, Copy)]
+pub(crate) struct MachineIdentity<'a> {
+    system_id: &'a str,
+    hostname: &'a str,
+    addresses: &'a [String],
+    has_provider_swap_size: bool,
+}
+
+impl<'a> From<&'a Machine> for MachineIdentity<'a> {
+    fn from(machine: &'a Machine) -> Self {
+        Self {
+            system_id: &machine.system_id,
+            hostname: &machine.hostname,
+            addresses: &machine.ip_addresses,
+            has_provider_swap_size: machine.swap_size == Some(PROVIDER_SWAP_SIZE),
+        }
+    }
+}
+
+impl<'a> From<&'a MachineSummary> for MachineIdentity<'a> {
+    fn from(machine: &'a MachineSummary) -> Self {
+        Self {
+            system_id: &machine.system_id,
+            hostname: &machine.hostname,
+            addresses: machine.ip_addresses.as_deref().unwrap_or_default(),
+            has_provider_swap_size: machine.swap_size == Some(PROVIDER_SWAP_SIZE),
+        }
+    }
+}
+
+impl MachineIdentity<'_> {
+    /// Kubernetes converts a node's name to lower case.
+    fn has_name_of(self, node: &NodeSeen) -> bool {
+        self.hostname.eq_ignore_ascii_case(&node.name)
+    }
+
+    fn has_address_of(self, node: &NodeSeen) -> bool {
+        node.addresses.iter().any(|it| self.addresses.contains(it))
+    }
+
+    fn contradicts_addresses_of(self, node: &NodeSeen) -> bool {
+        !self.addresses.is_empty() && !node.addresses.is_empty() && !self.has_address_of(node)
+    }
+
+    /// Whether the machine could be a node for which [`match_nodes`] found no machine.
+    pub(crate) fn could_be(self, node: &NodeSeen) -> bool {
+        self.has_provider_swap_size || self.has_name_of(node) || self.has_address_of(node)
+    }
+}
+
+/// Sets the system ID of each node that has none, if exactly one of the machines fits.
+pub(crate) fn match_nodes(nodes: &mut [&mut NodeSeen], machines: &[MachineIdentity<'_>]) {
+    let mut by_name: BTreeMap<String, Vec<MachineIdentity<'_>>> = BTreeMap::new();
+    for machine in machines {
+        let name = machine.hostname.to_ascii_lowercase();
+        by_name.entry(name).or_default().push(*machine);
+    }
+    let namesakes = |node: &NodeSeen| by_name.get(&node.name.to_ascii_lowercase());
+    for node in nodes.iter_mut().filter(|it| it.system_id.is_none()) {
+        let named = namesakes(node).into_iter().flatten();
+        node.system_id = only_id(named.filter(|it| !it.contradicts_addresses_of(node)));
+    }
+    let taken = BTreeSet::from_iter(nodes.iter().filter_map(|it| it.system_id.clone()));
+    for node in nodes.iter_mut().filter(|it| it.system_id.is_none()) {
+        // If its machine was redeployed, a dead node still lists an address that another machine may have by now.
+        if node.ready || namesakes(node).is_none() {
+            node.system_id = only_id(machines.iter().filter(|it| {
+                it.has_provider_swap_size
+                    && it.has_address_of(node)
+                    && !taken.contains(it.system_id)
+            }));
+        }
+    }
+}
+
+fn only_id<'a>(mut machines: impl Iterator<Item = &'a MachineIdentity<'a>>) -> Option<String> {
+    let first = machines.next()?;
+    machines
+        .next()
+        .is_none()
+        .then(|| first.system_id.to_owned())
+}
+
+/// Returns the system ID in a provider ID such as `maas:///zone-a/p77gwg`.
+pub(crate) fn system_id_in_provider_id(provider_id: &str) -> Option<&str> {
+    let (_, system_id) = provider_id.strip_prefix("maas://")?.rsplit_once('/')?;
+    Some(system_id).filter(|it| !it.is_empty())
+}
+
+impl NodeSeen {
+    /// Whether this is the node of the machine. The hostname counts only if the node's system ID is unknown.
+    pub(crate) fn runs_on(&self, system_id: &str, hostname: &str) -> bool {
+        match &self.system_id {
+            Some(own) => own == system_id,
+            None => self.name == hostname,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Each machine is its system ID, hostname and address. Machines named `manual` lack the provider's swap size.
+    fn machine_of(mut node: NodeSeen, machines: &[(&str, &str, &str)]) -> Option<String> {
+        let addresses = Vec::from_iter(machines.iter().map(|it| [it.2.to_owned()]));
+        let machines = machines.iter().zip(&addresses);
+        let machines = machines.map(|((system_id, hostname, _), addresses)| MachineIdentity {
+            system_id,
+            hostname,
+            addresses,
+            has_provider_swap_size: *hostname != "manual",
+        });
+        match_nodes(&mut [&mut node], &Vec::from_iter(machines));
+        node.system_id
+    }
+
+    fn node(ready: bool) -> NodeSeen {
+        NodeSeen {
+            name: "web".to_owned(),
+            addresses: vec!["10.0.0.1".to_owned()],
+            ready,
+            ..NodeSeen::default()
+        }
+    }
+
+    #[test]
+    fn strongest_evidence_selects_the_machine() {
+        let swapped = [("a", "web", "10.0.0.2"), ("b", "rack4", "10.0.0.1")];
+        for (machines, expected) in [
+            (
+                &[("a", "Web", "10.0.0.1"), ("b", "db", "10.0.0.1")][..],
+                Some("a"),
+            ),
+            (&[("a", "rack4", "10.0.0.1")], Some("a")),
+            (&swapped, Some("b")),
+            (&[("a", "web", "10.0.0.2")], None),
+            (&[("a", "manual", "10.0.0.1")], None),
+            (&[("a", "rack4", "10.0.0.1"), ("b", "db", "10.0.0.1")], None),
+        ] {
+            assert_eq!(
+                machine_of(node(true), machines).as_deref(),
+                expected,
+                "{machines:?}"
+            );
+        }
+        assert_eq!(machine_of(node(false), &swapped), None);
+        let identified = NodeSeen {
+            system_id: Some("c".to_owned()),
+            ..node(true)
+        };
+        let namesake = [("a", "web", "10.0.0.1")];
+        assert_eq!(machine_of(identified, &namesake).as_deref(), Some("c"));
+    }
+}
