@@ -55,6 +55,9 @@ pub(crate) struct GlobalArgs {
         value_parser = NonEmptyStringValueParser::new()
     )]
     pub(crate) profile: Option<String>,
+    /// Palette project, by name or UID [default: the profile's project, or $PALETTE_PROJECT]
+    #[arg(long, global = true, value_name = "NAME", value_parser = NonEmptyStringValueParser::new())]
+    pub(crate) project: Option<String>,
     #[command(flatten)]
     pub(crate) output_args: OutputArgs,
 }
@@ -68,6 +71,7 @@ impl GlobalArgs {
         output_args.no_headers |= overrides.no_headers;
         output_args.show_secrets |= overrides.show_secrets;
         self.profile = call.profile.clone().or(self.profile.take());
+        self.project = call.project.clone().or(self.project.take());
     }
 }
 
@@ -172,13 +176,16 @@ pub(crate) enum Command {
     Scale(ScaleArguments),
     /// Delete clusters, gateways or machine pools
     ///
-    /// Deleting also releases the machines in MAAS. If Palette is configured and you pass --yes, NAME always refers to a cluster:
-    /// to delete machine pools, pass their document.
+    /// Deleting also releases the machines in MAAS. KIND is `cluster`, `gateway` or `pools`. Without KIND, NAME refers to
+    /// a cluster or machine pools, and only to a cluster if Palette is configured and you pass --yes. If a target does
+    /// not exist, nothing is deleted.
+    #[command(override_usage = "palette-maas delete [OPTIONS] [KIND] <NAME|FILE>...")]
     #[command(alias = "destroy")]
     #[command(after_help = "\
         Examples:\n  \
         palette-maas delete edge-lab --dry-run\n  \
         palette-maas delete edge-lab\n  \
+        palette-maas delete pools lab\n  \
         palette-maas delete pools.yaml --yes")]
     Delete(DeleteArguments),
     /// Manage the gateways that connect Palette to MAAS

@@ -10,7 +10,7 @@ use sdk_transport::{Error, Report};
 use tokio::sync::watch;
 
 use crate::args::GlobalArgs;
-use crate::context::api_clients::ApiConfig;
+use crate::context::api_clients::{ApiConfig, SelectedProject};
 use crate::metrics::{self, Metrics};
 use crate::output::Output;
 
@@ -35,6 +35,7 @@ type InterruptReport = Box<dyn Fn() -> Option<String> + Send>;
 pub(crate) struct Invocation {
     pub(crate) output: Output,
     pub(crate) global_args: GlobalArgs,
+    pub(crate) project: SelectedProject,
     /// The command that starts this CLI.
     pub(crate) self_command: Vec<OsString>,
     pub(crate) is_verbose: bool,
@@ -52,6 +53,12 @@ impl Invocation {
     ) -> Self {
         Self {
             output: Output::new(global_args.output_args.clone()),
+            project: Arc::new(
+                global_args
+                    .project
+                    .clone()
+                    .map_or_else(OnceLock::new, OnceLock::from),
+            ),
             global_args,
             self_command,
             is_verbose,
@@ -104,7 +111,8 @@ impl Invocation {
     }
 
     pub(crate) fn resolve_api_config(&self) -> Result<ApiConfig, Error> {
-        ApiConfig::from_profile_or_env(self.global_args.profile.as_deref())
+        let config = ApiConfig::from_profile_or_env(self.global_args.profile.as_deref())?;
+        Ok(config.with_project(self.project.clone()))
     }
 
     /// Runs `work` until it finishes or a shutdown signal arrives, and returns the exit code.

@@ -12,6 +12,12 @@ macro_rules! log_lines {
     ($($text:tt)*) => { $crate::output::write_log(&format!($($text)*)) };
 }
 
+/// A `palette-maas` command for the user to run. It is shown with quoted arguments, and with the options that select
+/// the servers of the running command.
+macro_rules! command {
+    ($($argument:expr),+) => { ::sdk_transport::Suggestion::command([$(AsRef::<str>::as_ref(&$argument)),+]) };
+}
+
 mod api;
 mod args;
 mod commands;
@@ -34,6 +40,7 @@ use crate::commands::{
     ansible_inventory, apply, completion, delete, describe, doctor, gateway, init, login,
     manifests, plan, pools, region_snapshot, repair, scale, service_machines, simulate, status,
 };
+use crate::context::server_options::ServerOptions;
 use crate::help::usage_error;
 use crate::input::argument_masking;
 use crate::invocation::{ExitReason, Invocation};
@@ -49,9 +56,9 @@ use crate::output::shell_exports_and_hooks::Shell;
 #[must_use]
 pub fn run(program: Vec<OsString>, arguments: Vec<OsString>) -> u8 {
     argument_masking::register_secrets_for_masking(&arguments);
-    let words = std::iter::once(OsString::from("palette-maas")).chain(arguments);
-    let words = aliases::expand_top_level_aliases(words.collect());
-    let (mut arguments, is_dry_run) = match parse_arguments(&words) {
+    let typed = Vec::from_iter(std::iter::once(OsString::from("palette-maas")).chain(arguments));
+    let words = aliases::expand_top_level_aliases(typed.clone());
+    let (mut arguments, is_dry_run, mut servers) = match parse_arguments(&words) {
         Ok(parsed) => parsed,
         Err(error) => {
             if simulate::is_mistyped_simulator_start_command(&words, &error) {
@@ -64,11 +71,12 @@ pub fn run(program: Vec<OsString>, arguments: Vec<OsString>) -> u8 {
             return usage_error::print(&error, &words);
         }
     };
-    let call = match ApiCall::from_command(&arguments.command) {
+    let mut call = match ApiCall::from_command(&arguments.command) {
         Ok(call) => call,
         Err(error) => return usage_error::print(&error, &words),
     };
-    if let Some(call) = &call {
+    if let Some(call) = &mut call {
+        call.is_shortcut = words != typed;
         arguments
             .global_args
             .override_with_subcommand_args(&call.global_args);
@@ -92,13 +100,15 @@ pub fn run(program: Vec<OsString>, arguments: Vec<OsString>) -> u8 {
         output::enable_json_logs();
     }
     let invocation = Invocation::new(program, arguments.global_args, log_args.verbose);
+    servers.profile.clone_from(&invocation.global_args.profile);
+    servers.project = invocation.project.clone();
     let call_options = call
         .as_ref()
         .map(|call| call.options.clone())
         .unwrap_or_default();
     // The command runs on this thread, so the renderer applies to everything that it formats.
     let code = suggestion::sync_scope(
-        move |suggestion| output::hints::render_suggestion(suggestion, &call_options),
+        move |suggestion| output::hints::render_suggestion(suggestion, &call_options, &servers),
         || {
             runtime.block_on(invocation.run(dispatch_subcommand(
                 arguments.command,
@@ -131,24 +141,31 @@ fn reject_unsupported_plan_format(
         _ if matches!(command, Command::Plan(_)) => return Ok(()),
         Some("html") => (
             "only `palette-maas plan` supports `-o html`",
-            "for an HTML report of a run, use `palette-maas apply --report FILE`",
+            format!(
+                "for an HTML report of a run, use `{}`",
+                command!("apply", "--report", "FILE")
+            ),
         ),
         Some("markdown") if !is_dry_run => (
             "only `palette-maas plan` and `--dry-run` support `-o markdown`",
-            "remove `-o markdown`",
+            "remove `-o markdown`".to_owned(),
         ),
         _ => return Ok(()),
     };
     Err(Error::invalid_input(message).with_hint(hint))
 }
 
-/// Parses the command line. Also returns whether the command has `--dry-run` set.
-fn parse_arguments(words: &[OsString]) -> Result<(Arguments, bool), clap::Error> {
+/// Parses the command line. Also returns whether the command has `--dry-run` set, and its back end options.
+fn parse_arguments(words: &[OsString]) -> Result<(Arguments, bool, ServerOptions), clap::Error> {
     let matches = help::build_cli().try_get_matches_from(words)?;
     let is_dry_run = matches
         .subcommand()
         .is_some_and(|(_, options)| matches!(options.try_get_one("dry_run"), Ok(Some(true))));
-    Ok((Arguments::from_arg_matches(&matches)?, is_dry_run))
+    Ok((
+        Arguments::from_arg_matches(&matches)?,
+        is_dry_run,
+        ServerOptions::from_matches(&matches),
+    ))
 }
 
 async fn dispatch_subcommand(

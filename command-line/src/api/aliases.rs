@@ -223,6 +223,18 @@ pub(crate) fn positional_indices(words: &[OsString], command: &Command) -> Vec<u
     indices
 }
 
+/// Returns `maas` or `palette` if that API has a resource with this name or alias, such as `machine`.
+pub(crate) fn api_of_resource(word: &str) -> Option<&'static str> {
+    let word = word.replace('-', "_");
+    let has_it =
+        |known: ApiCommands| !find_resources_matching_user_spelling(&known, &word).is_empty();
+    match has_it(api::group_api_calls_by_resource::<maas_client::Client>()) {
+        true => Some("maas"),
+        false => has_it(api::group_api_calls_by_resource::<palette_client::Client>())
+            .then_some("palette"),
+    }
+}
+
 fn find_api_offering_resource(resource: &str, maas: &ApiCommands) -> Option<&'static str> {
     let resource = resource.replace('-', "_");
     if is_known_api_resource(&resource, maas) {

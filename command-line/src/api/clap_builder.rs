@@ -175,7 +175,8 @@ fn build_api_call_subcommand<A: Api>(client: &str, resource: &str, known: &ApiCo
             .help("Exit with status 0 if the object does not exist");
         command = command.arg(ignore);
     }
-    use_short_help_for_both_help_flags(with_global_args(command, known.call))
+    command = command.args(super::deletion_prompt::yes_option(known));
+    use_short_help_for_both_help_flags(with_global_args(command, client, known.call))
 }
 
 /// Whether the options of a call select the objects that it returns.
@@ -201,7 +202,7 @@ pub(crate) fn can_read_options_from_file(known: &ApiCommand) -> bool {
 /// Adds the global options, except those that conflict with an argument of the call.
 ///
 /// Output options that have no effect on the call's response are accepted, but hidden from the help.
-fn with_global_args(mut command: Command, call: &Definition) -> Command {
+fn with_global_args(mut command: Command, client: &str, call: &Definition) -> Command {
     let response = call.answer.required().0;
     let is_list = api_response::returns_list(call);
     let is_table = is_list || matches!(response, Type::Record(_) | Type::OneOf(_));
@@ -219,7 +220,8 @@ fn with_global_args(mut command: Command, call: &Definition) -> Command {
     let common = GlobalArgs::augment_args(Command::new("common")).arg(show_secrets);
     let mut options: Vec<&Arg> = common.get_arguments().collect();
     // Headings appear in the order of their first option.
-    options.sort_by_key(|option| option.get_id() == "profile");
+    options.sort_by_key(|option| ["profile", "project"].contains(&option.get_id().as_str()));
+    options.retain(|option| option.get_id() != "project" || client == "palette");
     for option in options {
         let is_taken = |other: &Arg| {
             other.get_id() == option.get_id()

@@ -34,7 +34,7 @@ const OPTION_ALIASES: [(&[&str], &[&str]); 13] = [
 ];
 
 /// Global options, which are never treated as abbreviations of other options.
-const GLOBAL_OPTIONS: [&str; 11] = [
+const GLOBAL_OPTIONS: [&str; 13] = [
     "",
     "file",
     "filename",
@@ -43,9 +43,11 @@ const GLOBAL_OPTIONS: [&str; 11] = [
     "no_headers",
     "output",
     "profile",
+    "project",
     "show_secrets",
     "sort_by",
     "timeout",
+    "yes",
 ];
 
 /// Rewrites `key=value` pairs and aliases as canonical options. Words that could be literal values are unchanged.

@@ -8,6 +8,7 @@ mod clap_builder;
 #[cfg(test)]
 mod compatibility_tests;
 mod completion_parser;
+mod deletion_prompt;
 pub(crate) mod file_arguments;
 mod hardware_filter;
 mod help_arguments;
@@ -46,6 +47,7 @@ use clap_builder::{
     non_positional_argument_names,
 };
 pub(crate) use completion_parser::PartialCommand;
+use deletion_prompt::DeletionPrompt;
 use hardware_filter::HardwareFilter;
 pub(crate) use hardware_filter::RowFilter;
 
@@ -63,6 +65,9 @@ pub(crate) struct ApiCall {
     /// Whether the call runs until it is stopped.
     is_streaming: bool,
     hardware: HardwareFilter,
+    deletion_prompt: Option<DeletionPrompt>,
+    /// Whether the user omitted `maas` or `palette`, as in `cluster delete NAME`.
+    pub(crate) is_shortcut: bool,
 }
 
 impl ApiCall {
@@ -80,6 +85,9 @@ impl ApiCall {
     }
 
     pub(crate) async fn run(mut self, invocation: &Invocation) -> Result<(), ExitReason> {
+        if let Some(prompt) = self.deletion_prompt.as_ref().filter(|_| self.is_shortcut) {
+            prompt.confirm(invocation).await?;
+        }
         let changes = ChangeLog::default();
         let servers = invocation.resolve_api_config()?;
         let is_streaming = self.is_streaming;
@@ -288,6 +296,7 @@ fn parse_global_args(known: &ApiCommand, matches: &ArgMatches) -> GlobalArgs {
     };
     GlobalArgs {
         profile: one("profile"),
+        project: one("project"),
         output_args: OutputArgs {
             output: matches.try_get_one("output").ok().flatten().cloned(),
             sort_by: one("sort_by"),
@@ -368,6 +377,8 @@ impl ApiCall {
             global_args: parse_global_args(known, matches),
             ignores_not_found: is_delete_call(known.call) && matches.get_flag(IGNORE_NOT_FOUND),
             is_streaming: api_response::is_streaming_call(known.call),
+            deletion_prompt: DeletionPrompt::from_matches(known, matches),
+            is_shortcut: false,
         })
     }
 }

@@ -208,6 +208,8 @@ impl CallName {
                     .get(name)
                     .and_then(|calls| find_api_call_by_name(calls, typed))
                     && !similar.is_empty()
+                    // `events delete node02` must not delete the machine.
+                    && call != "delete"
                 {
                     return named(name, call, 2);
                 }
@@ -362,6 +364,9 @@ fn option_takes_value(name: &str, arguments: &[(&'static Field, bool)]) -> bool 
         "no_headers",
         "show_secrets",
         "ignore_not_found",
+        "y",
+        "yes",
+        "auto_approve",
     ]
     .contains(&name);
     let mut fields = arguments.iter().map(|(field, _)| field);

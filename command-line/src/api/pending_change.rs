@@ -28,10 +28,12 @@ impl PendingChange {
         let is_machine = call.name.starts_with("machine.");
         let power_hint = |state: &str| match is_machine {
             true => format!(
-                "to wait for it, run `palette-maas maas machine wait-power {hostname} {state}`"
+                "to wait for it, run `{}`",
+                command!("maas", "machine", "wait-power", hostname, state)
             ),
             false => format!(
-                "to check it, run `palette-maas maas rack-controllers query-power-state {hostname}`"
+                "to check it, run `{}`",
+                command!("maas", "rack-controllers", "query-power-state", hostname)
             ),
         };
         let (action, hint) = match call.function {
@@ -46,7 +48,10 @@ impl PendingChange {
                 };
                 (
                     "abort",
-                    format!("to check it, run `palette-maas maas {resource} get {hostname}`"),
+                    format!(
+                        "to check it, run `{}`",
+                        command!("maas", resource, "get", hostname)
+                    ),
                 )
             }
             _ => return None,

@@ -250,9 +250,10 @@ impl ApplyArguments {
         }
         if self.watch && documents.len() > 1 {
             let error = Error::invalid_input("`--watch` supports only one document at a time");
-            return Err(
-                error.with_hint("run a separate `palette-maas apply --watch` for each document")
-            );
+            return Err(error.with_hint(format!(
+                "run a separate `{}` for each document",
+                command!("apply", "--watch")
+            )));
         }
         Ok(())
     }

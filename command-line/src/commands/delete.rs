@@ -8,6 +8,8 @@ use lifecycle_driver::pools::PoolDriver;
 use lifecycle_driver::{DeletionPreview, Look, PlanView};
 use sdk_transport::{Error, Report};
 
+use crate::args::DocumentKind;
+use crate::commands::gateway::resolve_gateway_name;
 use crate::commands::plan::set_target;
 use crate::commands::pools::{self, HookArgs};
 use crate::commands::status::fetch_status;
@@ -15,7 +17,10 @@ use crate::context::api_clients;
 use crate::context::driver_selection::BackendArgs;
 use crate::context::target_endpoints::TargetEndpoints;
 use crate::help::APPROVAL_OPTIONS;
-use crate::input::documents::{FilenameArgs, is_resource_name_not_file_path, read_documents};
+use crate::input::deletion_operands::{
+    RequestedDeletion, leading_kind_word, read_leading_kind, read_requested_deletions,
+};
+use crate::input::documents::FilenameArgs;
 use crate::input::inapplicable_options::{self, OptionScope};
 use crate::input::saved_plan::PlanFileArgs;
 use crate::invocation::{ExitReason, Invocation};
@@ -31,10 +36,10 @@ const DELETION: &str = "Deletion options";
 
 #[derive(Args, Debug)]
 pub(crate) struct DeleteArguments {
-    /// Names of clusters or machine pools, or documents of clusters, gateways or machine pools
+    /// Names or documents of clusters, gateways or machine pools. KIND/NAME gives the kind of one name
     #[arg(value_name = "NAME|FILE", required_unless_present = "filename", value_parser = NonEmptyStringValueParser::new())]
     name: Vec<String>,
-    /// Succeed even if there is nothing to delete
+    /// Skip targets that do not exist
     #[arg(long, help_heading = DELETION)]
     ignore_not_found: bool,
     /// Force delete a Palette cluster whose deletion is stuck. Its machines are listed, but not released
@@ -62,6 +67,8 @@ pub(crate) struct DeleteArguments {
 /// A resource to delete, and its driver.
 struct DeletionTarget {
     name: String,
+    /// Absent for a plain name.
+    kind: Option<DocumentKind>,
     document: Option<AnyDocument>,
     driver: AnyDriver,
 }
@@ -70,12 +77,13 @@ pub(crate) async fn run(
     invocation: &Invocation,
     arguments: DeleteArguments,
 ) -> Result<(), ExitReason> {
+    let requested = arguments.requested_deletions(invocation).await?;
     if arguments.dry_run {
-        return print_dry_run(invocation, &arguments).await;
+        return print_dry_run(invocation, &arguments, requested).await;
     }
     let mut is_repeat = false;
     while let Some((deleted, is_complete)) =
-        delete_targets(invocation, &arguments, is_repeat).await?
+        delete_targets(invocation, &arguments, &requested, is_repeat).await?
     {
         let was_prompted = !arguments.yes && !arguments.plan.has_plan_file();
         if !was_prompted || !document_results::log_plans_changed_since_approval(&deleted) {
@@ -90,13 +98,19 @@ pub(crate) async fn run(
 async fn print_dry_run(
     invocation: &Invocation,
     arguments: &DeleteArguments,
+    requested: Vec<RequestedDeletion>,
 ) -> Result<(), ExitReason> {
     let (mut previews, mut views) = (Vec::new(), Vec::new());
-    for (name, document) in arguments.resources_in_deletion_order()? {
+    for requested in requested {
         let (resource, _) = arguments
-            .resolve_deletion_target(invocation, name, document)
+            .resolve_deletion_target(invocation, requested)
             .await?;
-        let preview = resource.preview().await;
+        let preview = match resource.preview().await {
+            Err(error) if is_gone(&error) => Err(arguments
+                .explain_missing(invocation, &resource, error)
+                .await),
+            preview => preview,
+        };
         if let Ok(preview) = &preview {
             views.push(resource.build_view(invocation, &arguments.backend, preview)?);
         }
@@ -116,24 +130,31 @@ type DeletionResults = (Vec<DocumentResult<AnyOutcome>>, bool);
 async fn delete_targets(
     invocation: &Invocation,
     arguments: &DeleteArguments,
+    requested: &[RequestedDeletion],
     is_repeat: bool,
 ) -> Result<Option<DeletionResults>, ExitReason> {
-    let named = arguments.resources_in_deletion_order()?;
-    let is_single = named.len() == 1;
+    let is_single = requested.len() == 1;
     let mut found = Vec::new();
-    for (name, document) in named {
+    for requested in requested.iter().cloned() {
         found.push(
             arguments
-                .resolve_deletion_target(invocation, name, document)
+                .resolve_deletion_target(invocation, requested)
                 .await?,
         );
+    }
+    // After a changed plan, the first attempt may have deleted some of the targets.
+    let skips_missing = arguments.ignore_not_found || is_repeat;
+    if !is_single
+        && let Some(failures) =
+            reject_unresolved_targets(invocation, arguments, &found, skips_missing).await
+    {
+        return Ok(Some((failures, false)));
     }
     let mut targets = TargetEndpoints::default();
     let mut deleted = Vec::new();
     let (mut existing, mut shown_plans) = (Vec::new(), Vec::new());
     for (resource, snapshot) in found {
-        let is_missing =
-            matches!(&snapshot, Err(error) if api_clients::is_object_not_found_error(error, false));
+        let is_missing = snapshot.as_ref().is_err_and(is_gone);
         // A forced deletion follows no plan. If the preview fails or is blocked, the deletion itself reports why.
         let preview = match arguments.force.is_none() || is_missing {
             true => resource.preview().await.ok(),
@@ -175,12 +196,14 @@ async fn delete_targets(
                 if !is_single {
                     log!("{heading}: not found");
                 }
-                let error = match resource.driver {
-                    AnyDriver::Pools(_) => error,
-                    _ => error.with_hint("check the name and the Palette project; for machine pools, run `palette-maas delete FILE`"),
-                };
+                let error = arguments
+                    .explain_missing(invocation, &resource, error)
+                    .await;
                 if !arguments.ignore_not_found {
                     deleted.push(resource.to_document_result(Err(error)));
+                } else if !is_gone(&error) {
+                    let warning = Report::warning("", error.message());
+                    log_lines!("{}", warning.with_hint(error.hint().unwrap_or_default()));
                 }
                 continue;
             }
@@ -216,7 +239,7 @@ async fn delete_targets(
         let outcome = resource
             .delete(invocation, arguments.force.as_deref())
             .await;
-        if arguments.ignore_not_found && is_not_found_error(&outcome) {
+        if arguments.ignore_not_found && outcome.as_ref().is_err_and(is_gone) {
             continue;
         }
         is_complete &= outcome.as_ref().is_ok_and(AnyOutcome::is_complete);
@@ -228,24 +251,73 @@ async fn delete_targets(
     Ok(Some((deleted, is_complete)))
 }
 
-fn is_not_found_error(outcome: &Result<AnyOutcome, Error>) -> bool {
-    matches!(outcome, Err(error) if api_clients::is_object_not_found_error(error, false))
+/// If any target cannot be identified, returns a failure for every target, so that a typo deletes nothing.
+async fn reject_unresolved_targets(
+    invocation: &Invocation,
+    arguments: &DeleteArguments,
+    found: &[(DeletionTarget, Result<Look, Error>)],
+    skips_missing: bool,
+) -> Option<Vec<DocumentResult<AnyOutcome>>> {
+    let mut errors = Vec::new();
+    for (resource, status) in found {
+        errors.push(match resource.check_exists(status).await {
+            Err(error) if !is_gone(&error) => Some(error),
+            Err(error) if !skips_missing => {
+                Some(arguments.explain_missing(invocation, resource, error).await)
+            }
+            _ => None,
+        });
+    }
+    let ((culprit, _), cause) = found
+        .iter()
+        .zip(&errors)
+        .find_map(|(it, error)| Some((it, error.as_ref()?)))?;
+    let hint = match is_gone(cause) {
+        true => "correct that name, or add `--ignore-not-found` to skip it",
+        false => "fix that error, or remove that target from the command",
+    };
+    let failures = found.iter().zip(errors).map(|((resource, _), error)| {
+        resource.to_document_result(Err(error.unwrap_or_else(|| {
+            let message = format!(
+                "\"{}\" was not deleted, because \"{}\" could not be resolved",
+                resource.name, culprit.name
+            );
+            Error::invalid_input(message).with_hint(hint)
+        })))
+    });
+    Some(failures.collect())
+}
+
+fn is_gone(error: &Error) -> bool {
+    api_clients::is_object_not_found_error(error, false)
+}
+
+fn pool_driver(invocation: &Invocation) -> Result<PoolDriver, Error> {
+    Ok(PoolDriver::new(
+        invocation.resolve_api_config()?.maas_client()?,
+    ))
 }
 
 impl DeleteArguments {
-    /// Returns the names and documents in deletion order: clusters before the gateways that they need.
-    fn resources_in_deletion_order(&self) -> Result<Vec<(String, Option<AnyDocument>)>, Error> {
-        let (names, files): (Vec<&String>, Vec<&String>) = self
-            .name
-            .iter()
-            .partition(|name| is_resource_name_not_file_path(name));
-        let files = files.into_iter().map(Into::into);
-        let files: Vec<_> = files
-            .chain(self.filename_args.filename.iter().cloned())
-            .collect();
-        let documents = read_documents(&files, self.filename_args.recursive)?;
-        let documents = documents.into_iter().rev().map(Some);
-        let documents: Vec<_> = names.iter().map(|_| None).chain(documents).collect();
+    /// Reads the operands, and checks that the options apply to them.
+    async fn requested_deletions(
+        &self,
+        invocation: &Invocation,
+    ) -> Result<Vec<RequestedDeletion>, Error> {
+        let mut kind = None;
+        if let Some(word) = leading_kind_word(&self.name, &self.filename_args) {
+            let status = async |driver: &AnyDriver| driver.status(word).await;
+            let is_name = match invocation
+                .run_with_matching_driver(&self.backend, (word, None), status)
+                .await
+            {
+                Err(error) if is_gone(&error) => false,
+                found => found.map(|_| true)?,
+            };
+            kind = read_leading_kind(word, is_name, &self.name[1..])?;
+        }
+        let operands = &self.name[usize::from(kind.is_some())..];
+        let requested = read_requested_deletions(kind, operands, &self.filename_args)?;
         let given = [
             (
                 "--before-release",
@@ -255,55 +327,114 @@ impl DeleteArguments {
             ("--force", self.force.is_some(), OptionScope::Clusters),
             self.backend.first_given_backend_flag(),
         ];
-        inapplicable_options::reject_inapplicable_options(
-            &given,
-            documents.iter().map(Option::as_ref),
-        )?;
-        let is_cluster = |document: &Option<AnyDocument>| {
-            document
-                .as_ref()
-                .is_none_or(|document| document.cluster().is_ok())
-        };
-        if self.force.is_some() && !documents.iter().all(is_cluster) {
+        let kinds = Vec::from_iter(
+            requested
+                .iter()
+                .map(|it| it.kind.unwrap_or(DocumentKind::Cluster)),
+        );
+        inapplicable_options::reject_options_of_other_kinds(&given, &kinds)?;
+        if self.force.is_some() && kinds.iter().any(|it| *it != DocumentKind::Cluster) {
             let error = Error::invalid_input("`--force` applies only to clusters");
             return Err(error.with_hint(
                 "delete gateways and machine pools in a separate command, without `--force`",
             ));
         }
-        let mut names = names.into_iter();
-        let named = documents.into_iter().map(|document| {
-            let name = document.as_ref().map(AnyDocument::name);
-            let name = name.or_else(|| names.next().map(String::as_str));
-            (name.unwrap_or_default().to_owned(), document)
-        });
-        Ok(named.collect())
+        Ok(requested)
+    }
+
+    /// If a resource of another kind has the name of a missing target, says how to delete that resource.
+    async fn explain_missing(
+        &self,
+        invocation: &Invocation,
+        target: &DeletionTarget,
+        error: Error,
+    ) -> Error {
+        let (_, has_backend, _) = self.backend.first_given_backend_flag();
+        if has_backend || target.document.is_some() {
+            return error;
+        }
+        let name = &target.name;
+        let exists = async |kind: DocumentKind| {
+            let servers = invocation.resolve_api_config()?;
+            match kind {
+                DocumentKind::Pools => pool_driver(invocation)?.check_name(name).await,
+                DocumentKind::Gateway => servers
+                    .palette_client()?
+                    .gateways()
+                    .find(name)
+                    .await
+                    .map(drop),
+                DocumentKind::Cluster => servers.palette_driver()?.place_of(name).await.map(drop),
+            }
+        };
+        for kind in [
+            DocumentKind::Pools,
+            DocumentKind::Gateway,
+            DocumentKind::Cluster,
+        ] {
+            if kind == target.resolved_kind() || exists(kind).await.is_err() {
+                continue;
+            }
+            let (is, is_not) = (kind.noun_phrase(), target.resolved_kind().noun_phrase());
+            let delete = command!("delete", kind.word(), name);
+            return Error::invalid_input(format!(
+                "\"{name}\" is the name of {is}, not of {is_not}"
+            ))
+            .with_hint(format!("to delete {is}, run `{delete}`"));
+        }
+        error
     }
 
     /// Selects the driver of a resource and fetches its status.
     async fn resolve_deletion_target(
         &self,
         invocation: &Invocation,
-        name: String,
-        document: Option<AnyDocument>,
+        requested: RequestedDeletion,
     ) -> Result<(DeletionTarget, Result<Look, Error>), Error> {
+        let RequestedDeletion {
+            mut name,
+            kind,
+            document,
+        } = requested;
         let backend = &self.backend;
+        let named_kind = match kind {
+            _ if self.force.is_some() => Some(DocumentKind::Cluster),
+            _ if document.is_some() => None,
+            // With `--yes`, a name must not fall back to machine pools of the same name. Without it, the user sees the
+            // machines before confirming.
+            None if self.yes && invocation.resolve_api_config()?.has_palette_url() => {
+                Some(DocumentKind::Cluster)
+            }
+            kind => kind,
+        };
         let status =
             async |driver: &AnyDriver| fetch_status(driver, &name, document.as_ref()).await;
-        // With `--yes`, a name must not fall back to machine pools of the same name. Without it, the user sees the
-        // machines before confirming.
-        let assumes_cluster =
-            document.is_none() && self.yes && invocation.resolve_api_config()?.has_palette_url();
-        let (driver, snapshot) = if self.force.is_some() || assumes_cluster {
-            let driver = invocation.create_driver(backend, document.as_ref())?;
-            if self.force.is_some() {
-                driver.palette("`--force`")?;
+        let (driver, snapshot) = match named_kind {
+            Some(DocumentKind::Cluster) => {
+                let driver = invocation.create_driver(backend, document.as_ref())?;
+                if self.force.is_some() {
+                    driver.palette("`--force`")?;
+                }
+                let snapshot = status(&driver).await;
+                (driver, snapshot)
             }
-            let snapshot = status(&driver).await;
-            (driver, snapshot)
-        } else {
-            let named = (&*name, document.as_ref());
-            match invocation
-                .run_with_matching_driver(backend, named, status)
+            Some(DocumentKind::Gateway) => {
+                let servers = invocation.resolve_api_config()?;
+                name = resolve_gateway_name(&servers.palette_client()?, &name).await?;
+                let driver = servers.palette_driver()?;
+                let snapshot = driver.gateway_status(&name).await;
+                (AnyDriver::Clusters(Box::new(driver)), snapshot)
+            }
+            Some(DocumentKind::Pools) => {
+                let driver = pool_driver(invocation)?;
+                let snapshot = match driver.check_name(&name).await {
+                    Ok(()) => driver.status(&name).await,
+                    Err(error) => Err(error),
+                };
+                (AnyDriver::Pools(Box::new(driver)), snapshot)
+            }
+            None => match invocation
+                .run_with_matching_driver(backend, (&name, document.as_ref()), status)
                 .await
             {
                 Ok((driver, snapshot)) => (driver, Ok(snapshot)),
@@ -312,17 +443,15 @@ impl DeleteArguments {
                         .create_driver_for_existing_resource(backend, document.as_ref())
                     {
                         // Without Palette, a name can only refer to machine pools.
-                        Err(_) if api_clients::is_object_not_found_error(&error, false) => {
-                            let driver =
-                                PoolDriver::new(invocation.resolve_api_config()?.maas_client()?);
-                            AnyDriver::Pools(Box::new(driver))
+                        Err(_) if is_gone(&error) => {
+                            AnyDriver::Pools(Box::new(pool_driver(invocation)?))
                         }
                         Err(_) if document.is_none() => return Err(error),
                         driver => driver?,
                     };
                     (driver, Err(error))
                 }
-            }
+            },
         };
         let hooks = HookArgs {
             before_release: self.before_release.clone(),
@@ -330,6 +459,7 @@ impl DeleteArguments {
         };
         let resource = DeletionTarget {
             name,
+            kind,
             document,
             driver: pools::add_shell_hooks_to_pool_driver(driver, &hooks),
         };
@@ -362,16 +492,33 @@ impl DeletionTarget {
     }
 
     fn is_gateway(&self) -> bool {
-        let document = self.document.as_ref();
-        document.is_some_and(|document| document.gateway().is_ok())
+        self.kind == Some(DocumentKind::Gateway)
+    }
+
+    fn resolved_kind(&self) -> DocumentKind {
+        match self.is_machine_pools() {
+            true => DocumentKind::Pools,
+            false => self.kind.unwrap_or(DocumentKind::Cluster),
+        }
     }
 
     /// Returns the kind as the heading of a plan names it.
     fn kind(&self) -> &'static str {
-        match (self.is_machine_pools(), self.is_gateway()) {
-            (true, _) => "Machine pools",
-            (_, true) => "Gateway",
-            _ => "Cluster",
+        match self.resolved_kind() {
+            DocumentKind::Pools => "Machine pools",
+            DocumentKind::Gateway => "Gateway",
+            DocumentKind::Cluster => "Cluster",
+        }
+    }
+
+    /// Fails unless the name identifies one resource, or what an interrupted deletion left of it.
+    async fn check_exists(&self, status: &Result<Look, Error>) -> Result<(), Error> {
+        match (&self.driver, status) {
+            // A document has a status even if its pools do not exist.
+            (AnyDriver::Pools(driver), _) => driver.check_name(&self.name).await,
+            (_, Ok(_)) => Ok(()),
+            // The status of a new cluster may be unreadable, although the cluster can be deleted.
+            (_, Err(_)) => self.preview().await.map(drop),
         }
     }
 
@@ -389,6 +536,9 @@ impl DeletionTarget {
             &self.driver,
             self.document.as_ref(),
         )?;
+        if self.is_gateway() {
+            view.kind = self.kind();
+        }
         Ok(view)
     }
 
@@ -405,14 +555,21 @@ impl DeletionTarget {
     fn format_heading(&self) -> String {
         match &self.document {
             Some(document) => format_document_heading(document),
-            None if self.is_machine_pools() => format!("machine pools {}", self.name),
-            None => format!("cluster {}", self.name),
+            None => format!("{} {}", self.kind().to_lowercase(), self.name),
         }
     }
 
     async fn preview(&self) -> Result<DeletionPreview, Error> {
-        let document = self.document.as_ref();
-        self.driver.preview_delete(&self.name, document).await
+        match &self.driver {
+            AnyDriver::Clusters(driver) if self.is_gateway() => {
+                driver.preview_delete_gateway(&self.name).await
+            }
+            driver => {
+                driver
+                    .preview_delete(&self.name, self.document.as_ref())
+                    .await
+            }
+        }
     }
 
     fn to_document_result<T>(&self, result: Result<T, Error>) -> DocumentResult<T> {
@@ -432,7 +589,13 @@ impl DeletionTarget {
             name,
             document,
             driver,
+            ..
         } = self;
+        if let (AnyDriver::Clusters(driver), true) = (driver, self.is_gateway()) {
+            return Ok(run_with_progress(invocation, driver.delete_gateway(name))
+                .await?
+                .into());
+        }
         if let Some(reason) = force {
             let driver = driver.palette("`--force`")?;
             let forced = run_with_progress(invocation, driver.force_delete(name, reason));

@@ -52,7 +52,10 @@ pub(crate) async fn run(invocation: &Invocation) -> Result<(), ExitReason> {
     let count = rows.len();
     if count == 0 {
         let error = Error::invalid_input("neither MAAS nor Palette is configured");
-        let hint = "run `palette-maas login`, or set MAAS_URL and MAAS_API_KEY";
+        let hint = format!(
+            "run `{}`, or set MAAS_URL and MAAS_API_KEY",
+            command!("login")
+        );
         return Err(error.with_hint(hint).into());
     }
     let written = invocation.output.print_table(COLUMNS, rows);

@@ -51,7 +51,10 @@ pub(crate) fn list_profiles(invocation: &Invocation) -> Result<(), ExitReason> {
     });
     let rows = rows.collect::<Result<Vec<_>, Error>>()?;
     if rows.is_empty() && is_human_readable_format(invocation) {
-        log!("No profiles found. To create one, run `palette-maas login`.");
+        log!(
+            "No profiles found. To create one, run `{}`.",
+            command!("login")
+        );
         return Ok(());
     }
     invocation.output.print_table(COLUMNS, rows)
@@ -78,6 +81,16 @@ pub(crate) async fn login(invocation: &Invocation) -> Result<(), ExitReason> {
             "PALETTE_API_KEY" | "PALETTE_PROJECT" => stored.contains_key("PALETTE_URL"),
             _ => true,
         };
+        if let ("PALETTE_PROJECT", Some(project)) = (variable, &invocation.global_args.project) {
+            stored.insert(variable.to_owned(), project.clone());
+            if can_prompt {
+                log!(
+                    "{}",
+                    verify_url_or_api_key_with_timeout(variable, &stored).await?
+                );
+            }
+            continue;
+        }
         match non_empty_env_var(variable) {
             Some(value) => {
                 stored.insert(variable.to_owned(), value.trim().to_owned());

@@ -45,7 +45,8 @@ pub(crate) async fn run(
             .any(|it| it.holder == HolderKind::Unknown)
     {
         log!(
-            "Machines with an unknown holder are not listed. To see them, run `palette-maas status --machines -o wide`."
+            "Machines with an unknown holder are not listed. To see them, run `{}`.",
+            command!("status", "--machines", "-o", "wide")
         );
     }
     holders.machines.retain(|it| it.orphan || !only_orphans);

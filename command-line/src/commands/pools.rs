@@ -109,7 +109,8 @@ pub(crate) async fn reconcile_continuously(
     let on_event = move |event| {
         report.record_event(event);
         let hint = format!(
-            "The machines of \"{name}\" stay as they are. To resume, run `palette-maas apply` again."
+            "The machines of \"{name}\" stay as they are. To resume, run `{}` again.",
+            command!("apply")
         );
         invocation.set_interrupt_message_callback(move || Some(hint.clone()));
     };
@@ -131,7 +132,8 @@ pub(crate) async fn run(invocation: &Invocation, command: PoolsCommand) -> Resul
             let name = resolve_pools_document_name(&driver, &name).await?;
             driver.remove(&name, &machine).await?;
             log!(
-                "Marked {machine} for removal from \"{name}\". The next `palette-maas apply` will replace it."
+                "Marked {machine} for removal from \"{name}\". The next `{}` will replace it.",
+                command!("apply")
             );
         }
         PoolsCommand::Readmit { name, machine } => {
@@ -140,12 +142,13 @@ pub(crate) async fn run(invocation: &Invocation, command: PoolsCommand) -> Resul
             log!("Readmitted {machine}: the machine pools \"{name}\" can use it again.");
         }
         PoolsCommand::Scale { name, size, .. } => {
-            let (pool, size) = size.parse(&format!("pools scale {name}"))?;
+            let (pool, size) = size.parse(&["pools", "scale", &name])?;
             let name = resolve_pools_document_name(&driver, &name).await?;
             let pool = driver.scale(&name, pool.as_deref(), size).await?;
             log!("Set the size of pool \"{pool}\" in \"{name}\" to {size}.");
             log!(
-                "It takes effect at the next `palette-maas apply`, or within a minute if `apply --watch` is running."
+                "It takes effect at the next `{}`, or within a minute if `apply --watch` is running.",
+                command!("apply")
             );
         }
         PoolsCommand::Maintenance(MaintenanceArguments { machines, end }) => {
@@ -175,7 +178,10 @@ pub(crate) async fn run(invocation: &Invocation, command: PoolsCommand) -> Resul
         PoolsCommand::Pause { name } => {
             let name = resolve_pools_document_name(&driver, &name).await?;
             driver.pause(&name).await?;
-            log!("Paused \"{name}\". To resume, run `palette-maas pools resume {name}`.");
+            log!(
+                "Paused \"{name}\". To resume, run `{}`.",
+                command!("pools", "resume", name)
+            );
         }
         PoolsCommand::Resume { name } => {
             let name = resolve_pools_document_name(&driver, &name).await?;
@@ -222,7 +228,10 @@ async fn list_pools(
     }
     let all = all().await?;
     if all.is_empty() && is_human_readable_format(invocation) {
-        log!("No machine pools found. To get started, run `palette-maas init pools`.");
+        log!(
+            "No machine pools found. To get started, run `{}`.",
+            command!("init", "pools")
+        );
         return Ok(());
     }
     let columns = "NAME:.name,POOL:.pool,MACHINES:.machines,STATE:.state,+READY:.ready";

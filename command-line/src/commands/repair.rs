@@ -11,7 +11,7 @@ use sdk_transport::{Error, ErrorKind};
 
 use crate::commands::service_machines::parse_seconds;
 use crate::context::driver_selection::BackendArgs;
-use crate::input::documents::parse_name_or_document_file_argument;
+use crate::input::documents::{may_be_hostname, parse_name_or_document_file_argument};
 use crate::invocation::{ExitReason, Invocation};
 use crate::metrics;
 use crate::output::plan_text::log_plan;
@@ -82,7 +82,10 @@ pub(crate) async fn run(
     if let Some(address) = arguments.listen {
         invocation.serve_metrics(address).await?;
     }
-    let (name, document) = parse_name_or_document_file_argument(&arguments.name)?;
+    let (name, document) = match may_be_hostname(&arguments.name) {
+        true => (arguments.name, None),
+        false => parse_name_or_document_file_argument(&arguments.name)?,
+    };
     let document = document.as_ref();
     let mut options = RepairOptions::new().machines(arguments.machine);
     options.watch = arguments.watch;
@@ -116,10 +119,11 @@ pub(crate) async fn run(
             (&name, document),
             preview_repair,
         );
-        let may_be_hostname = document.is_none() && options.machines.is_empty();
+        let may_be_worker = document.is_none() && options.machines.is_empty();
         let (driver, preview) = named.await.map_err(|error| match error.kind() {
-            ErrorKind::NotFound if may_be_hostname => error.with_hint(format!(
-                "to repair a cluster worker, run `palette-maas repair CLUSTER --machine {name}`"
+            ErrorKind::NotFound if may_be_worker => error.with_hint(format!(
+                "to repair a cluster worker, run `{}`",
+                command!("repair", "CLUSTER", "--machine", name)
             )),
             _ => error,
         })?;

@@ -49,10 +49,11 @@ pub(crate) struct PoolSizeArgs {
 
 impl PoolSizeArgs {
     /// Combines `workers 5`, `workers=5` or `5` with the options. `command` precedes the example in the hint.
-    pub(crate) fn parse(&self, command: &str) -> Result<(Option<String>, u32), Error> {
+    pub(crate) fn parse(&self, command: &[&str]) -> Result<(Option<String>, u32), Error> {
         let invalid = |message: String| {
             Error::invalid_input(message).with_hint(format!(
-                "pass the pool and its size once, as in `palette-maas {command} workers 5`"
+                "pass the pool and its size once, as in `{}`",
+                sdk_transport::Suggestion::command([command, &["workers", "5"]].concat())
             ))
         };
         let words = self.operands.iter().flat_map(|word| word.split('='));
@@ -84,13 +85,16 @@ pub(crate) async fn run(
     arguments: ScaleArguments,
 ) -> Result<(), ExitReason> {
     let name = arguments.name;
-    let (pool, size) = arguments.size.parse(&format!("scale {name}"))?;
+    let (pool, size) = arguments.size.parse(&["scale", &name])?;
     let (backend, pool) = (arguments.backend, pool.as_deref());
     let preview = async |driver: &AnyDriver| match driver {
         AnyDriver::Pools(_) => Err(Error::invalid_input(format!(
             "\"{name}\" refers to machine pools, not to a cluster"
         ))
-        .with_hint("use `palette-maas pools scale` to resize a machine pool")),
+        .with_hint(format!(
+            "use `{}` to resize a machine pool",
+            command!("pools", "scale")
+        ))),
         AnyDriver::Clusters(driver) => driver.preview_scale(&name, pool, size).await.map(Some),
         AnyDriver::ClusterApi(_) => Ok(None),
     };
@@ -153,7 +157,7 @@ mod tests {
         let matches = command.try_get_matches_from(line.split(' ')).unwrap();
         PoolSizeArgs::from_arg_matches(&matches)
             .unwrap()
-            .parse("scale")
+            .parse(&["scale"])
             .ok()
     }
 

@@ -126,7 +126,8 @@ async fn list_clusters(
 ) -> Result<(), ExitReason> {
     if backend.select_backend(None) == ManagedBy::ClusterApi {
         let message = "`status` requires a cluster name with Cluster API";
-        let hint = "run `kubectl get clusters --all-namespaces` to list the clusters";
+        let list = sdk_transport::Suggestion::kubectl(["get", "clusters", "--all-namespaces"]);
+        let hint = format!("run `{list}` to list the clusters");
         return Err(Error::invalid_input(message).with_hint(hint).into());
     }
     let servers = invocation.resolve_api_config()?;

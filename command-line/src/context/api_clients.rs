@@ -1,7 +1,9 @@
 //! Creates the MAAS and Palette clients from environment variables or a stored profile.
 
+use std::sync::{Arc, OnceLock};
+
 use lifecycle_driver::Driver;
-use sdk_transport::{Error, ErrorKind};
+use sdk_transport::{Error, ErrorKind, Suggestion};
 
 use crate::context::login_profiles::{DEFAULT, Profiles, Variables};
 
@@ -23,11 +25,16 @@ pub(crate) const VARIABLES: [&str; 5] = [
 /// Alternative variable names that other tools use.
 const VARIABLE_ALIASES: [&str; 3] = ["MAAS_API_URL", "SPECTROCLOUD_HOST", "SPECTROCLOUD_APIKEY"];
 
+/// The Palette project of a command, unless a login profile selects it. `--project` sets it at the start, and
+/// PALETTE_PROJECT sets it when the command first connects to Palette.
+pub(crate) type SelectedProject = Arc<OnceLock<String>>;
+
 /// The endpoints and credentials of MAAS and Palette. `stored` is `None` if they come from the environment.
 pub(crate) struct ApiConfig {
     stored: Option<Variables>,
     /// The name of the login profile that `stored` was read from.
     profile: Option<String>,
+    project: SelectedProject,
 }
 
 impl ApiConfig {
@@ -51,19 +58,31 @@ impl ApiConfig {
         let profile = stored
             .as_ref()
             .map(|_| profile.unwrap_or(DEFAULT).to_owned());
-        Ok(Self { stored, profile })
+        Ok(Self {
+            stored,
+            profile,
+            project: SelectedProject::default(),
+        })
+    }
+
+    pub(crate) fn with_project(self, project: SelectedProject) -> Self {
+        Self { project, ..self }
     }
 
     pub(crate) fn from_profile_variables(variables: Variables) -> Self {
         Self {
             stored: Some(variables),
             profile: None,
+            project: SelectedProject::default(),
         }
     }
 
     /// Returns a variable even if it is empty, so that the client rejects it and does not fall back to an alias.
     fn read_variable_from_profile_or_env(&self, name: &str) -> Option<String> {
         let value = match &self.stored {
+            _ if name == "PALETTE_PROJECT" && self.project.get().is_some() => {
+                self.project.get().cloned()
+            }
             Some(stored) if VARIABLES.contains(&name) => stored.get(name).cloned(),
             _ => std::env::var(name).ok(),
         };
@@ -117,7 +136,8 @@ impl ApiConfig {
         ))
         .with_evidence("missing from the profile", missing.join(", "))
         .with_hint(format!(
-            "add them with `palette-maas login --profile {profile}`"
+            "add them with `{}`",
+            Suggestion::command(["login", "--profile", profile])
         ))
     }
 
@@ -135,6 +155,9 @@ impl ApiConfig {
     }
 
     pub(crate) fn palette_client(&self) -> Result<palette_client::Client, Error> {
+        if let (None, Some(project)) = (&self.stored, non_empty_env_var("PALETTE_PROJECT")) {
+            self.project.get_or_init(|| project);
+        }
         palette_client::ClientBuilder::from_vars(|name| {
             self.read_variable_from_profile_or_env(name)
         })

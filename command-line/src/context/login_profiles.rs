@@ -8,7 +8,7 @@ use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
 use lifecycle_driver::stored_file::{self, Readers};
-use sdk_transport::Error;
+use sdk_transport::{Error, Suggestion};
 use serde_json::{Map, Value, json};
 
 use crate::context::api_clients::{VARIABLES, non_empty_env_var};
@@ -36,9 +36,10 @@ impl Profiles {
                     "cannot read login profiles from {}: {error}",
                     file.display()
                 );
-                Error::invalid_input(message).with_hint(
-                    "fix the JSON, or move the file away and run `palette-maas login` again",
-                )
+                Error::invalid_input(message).with_hint(format!(
+                    "fix the JSON, or move the file away and run `{}` again",
+                    Suggestion::command(["login"])
+                ))
             })?,
             Err(error) if error.kind() == ErrorKind::NotFound => Map::new(),
             Err(error) => {
@@ -89,7 +90,8 @@ impl Profiles {
         Error::invalid_input(format!("login profile \"{name}\" does not exist"))
             .with_evidence("available", self.names().join(", "))
             .with_hint(format!(
-                "create it with `palette-maas login --profile {name}`"
+                "create it with `{}`",
+                Suggestion::command(["login", "--profile", name])
             ))
     }
 

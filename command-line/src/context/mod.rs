@@ -4,4 +4,5 @@ pub(crate) mod api_clients;
 pub(crate) mod driver_selection;
 pub(crate) mod kubeconfig;
 pub(crate) mod login_profiles;
+pub(crate) mod server_options;
 pub(crate) mod target_endpoints;

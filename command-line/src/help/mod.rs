@@ -166,8 +166,27 @@ fn adapt_global_option(option: Arg, path: &str) -> Arg {
                 _ => option,
             }
         }
+        ("project", _) => option
+            .help_heading(GLOBAL_OPTIONS)
+            .hide(!uses_palette_project(path)),
         _ => option.help_heading(GLOBAL_OPTIONS),
     }
+}
+
+/// Whether the Palette project affects a command, such as `status` or `pools list`. Gateways belong to the tenant.
+pub(crate) fn uses_palette_project(path: &str) -> bool {
+    let command = path.split(' ').next().unwrap_or_default();
+    ![
+        "completion",
+        "gateway",
+        "logout",
+        "maas",
+        "pools",
+        "profiles",
+        "simulate",
+        "twin",
+    ]
+    .contains(&command)
 }
 
 fn describe_formats(path: &str) -> String {

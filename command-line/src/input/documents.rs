@@ -240,6 +240,15 @@ pub(crate) fn is_resource_name_not_file_path(name: &str) -> bool {
         && !name.contains(|character| character == '.' || std::path::is_separator(character))
 }
 
+/// Whether an argument may be a hostname or an FQDN. An existing file takes precedence over an FQDN.
+pub(crate) fn may_be_hostname(name: &str) -> bool {
+    let is_document = [".yaml", ".yml", ".json"]
+        .iter()
+        .any(|it| name.ends_with(it));
+    let is_path = name == "-" || name.contains(std::path::is_separator) || Path::new(name).exists();
+    is_resource_name_not_file_path(name) || !is_document && !is_path
+}
+
 /// Reads a file, or standard input for `-`. Returns the text and a file name for messages.
 pub(crate) fn read_file_or_stdin(path: &Path) -> Result<(String, String), Error> {
     let file = path.display().to_string();
@@ -253,16 +262,25 @@ pub(crate) fn read_file_or_stdin(path: &Path) -> Result<(String, String), Error>
         let message = format!("cannot read {file}: {error}");
         Error::invalid_input(message).with_hint(match error.kind() {
             ErrorKind::NotFound if file.contains("pools") => {
-                "check the path, or create a document with `palette-maas init pools`"
+                format!(
+                    "check the path, or create a document with `{}`",
+                    command!("init", "pools")
+                )
             }
             ErrorKind::NotFound if file.contains("gateway") => {
-                "check the path, or create a document with `palette-maas init gateway`"
+                format!(
+                    "check the path, or create a document with `{}`",
+                    command!("init", "gateway")
+                )
             }
             ErrorKind::NotFound => {
-                "check the path, or create a document with `palette-maas init cluster`"
+                format!(
+                    "check the path, or create a document with `{}`",
+                    command!("init", "cluster")
+                )
             }
-            ErrorKind::PermissionDenied => "check the file's permissions",
-            _ => "check the path",
+            ErrorKind::PermissionDenied => "check the file's permissions".to_owned(),
+            _ => "check the path".to_owned(),
         })
     })?;
     Ok((decode(&bytes, &file)?, file))

@@ -1,7 +1,9 @@
 //! Rejects options that apply to none of the given documents.
 
-use lifecycle_driver::any::{AnyDocument, Described};
+use lifecycle_driver::any::AnyDocument;
 use sdk_transport::Error;
+
+use crate::args::DocumentKind;
 
 /// The kinds of document that an option applies to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -13,17 +15,11 @@ pub(crate) enum OptionScope {
 }
 
 impl OptionScope {
-    fn applies_to(self, document: Option<&AnyDocument>) -> bool {
-        match document.map(|document| &document.described) {
-            // A name without a document refers to a cluster.
-            None | Some(Described::Cluster(_)) => {
-                matches!(self, Self::Clusters | Self::ClustersAndGateways)
-            }
-            Some(Described::Gateway(_)) => {
-                matches!(self, Self::Gateways | Self::ClustersAndGateways)
-            }
-            Some(Described::Pools(_)) => self == Self::Pools,
-            Some(_) => true,
+    fn applies_to(self, kind: DocumentKind) -> bool {
+        match kind {
+            DocumentKind::Cluster => matches!(self, Self::Clusters | Self::ClustersAndGateways),
+            DocumentKind::Gateway => matches!(self, Self::Gateways | Self::ClustersAndGateways),
+            DocumentKind::Pools => self == Self::Pools,
         }
     }
 
@@ -42,9 +38,20 @@ pub(crate) fn reject_inapplicable_options<'a>(
     options: &[(&str, bool, OptionScope)],
     documents: impl IntoIterator<Item = Option<&'a AnyDocument>>,
 ) -> Result<(), Error> {
-    let documents: Vec<_> = documents.into_iter().collect();
+    // A name without a document refers to a cluster.
+    let kinds = documents
+        .into_iter()
+        .map(|it| it.map_or(DocumentKind::Cluster, DocumentKind::of));
+    reject_options_of_other_kinds(options, &Vec::from_iter(kinds))
+}
+
+/// Fails if an option was given but applies to none of `kinds`.
+pub(crate) fn reject_options_of_other_kinds(
+    options: &[(&str, bool, OptionScope)],
+    kinds: &[DocumentKind],
+) -> Result<(), Error> {
     let is_inapplicable = |(_, is_given, scope): &&(&str, bool, OptionScope)| {
-        *is_given && !documents.iter().any(|document| scope.applies_to(*document))
+        *is_given && !kinds.iter().any(|kind| scope.applies_to(*kind))
     };
     let Some((option, _, scope)) = options.iter().find(is_inapplicable) else {
         return Ok(());

@@ -1,6 +1,7 @@
 //! User input: documents, saved plans and checks of command-line arguments.
 
 pub(crate) mod argument_masking;
+pub(crate) mod deletion_operands;
 pub(crate) mod documents;
 pub(crate) mod gateway_dependencies;
 pub(crate) mod inapplicable_options;

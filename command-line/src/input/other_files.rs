@@ -7,7 +7,13 @@ use serde_json::Value;
 
 use crate::input::saved_plan::text_is_saved_plan;
 
-const DESCRIBE_HINT: &str = "run `palette-maas describe NAME` to generate a document from a running cluster, or `palette-maas init cluster` to start a new one";
+fn describe_hint() -> String {
+    format!(
+        "run `{}` to generate a document from a running cluster, or `{}` to start a new one",
+        command!("describe", "NAME"),
+        command!("init", "cluster")
+    )
+}
 
 /// A file that is not a document.
 pub(crate) struct OtherFile {
@@ -34,17 +40,16 @@ impl OtherFile {
         let file = path_for_command(file);
         let (description, hint) = match foreign {
             Some(kind @ ForeignFile::PaletteProfile) => {
-                let format = if text.trim_start().starts_with('{') {
-                    ""
-                } else {
-                    " --format yaml"
-                };
-                let command = format!(
-                    "palette-maas palette cluster-profiles import-file @{file}{format} --publish"
-                );
+                let content = format!("@{file}");
+                let mut words = vec!["palette", "cluster-profiles", "import-file", &content];
+                if !text.trim_start().starts_with('{') {
+                    words.extend(["--format", "yaml"]);
+                }
+                let command =
+                    sdk_transport::Suggestion::command(words.into_iter().chain(["--publish"]));
                 (kind.description(), format!("import it with `{command}`"))
             }
-            Some(kind) => (kind.description(), DESCRIBE_HINT.to_owned()),
+            Some(kind) => (kind.description(), describe_hint()),
             None if objects
                 .first()
                 .is_some_and(|it| it["kind"] == "Config" && it["clusters"].is_array()) =>
@@ -59,16 +64,21 @@ impl OtherFile {
             None if !objects.is_empty() && objects.iter().all(is_object) => {
                 let hint = match objects.iter().any(|it| it["kind"] == "Cluster") {
                     true => format!(
-                        "convert it to a document with `palette-maas manifests --read {file}`"
+                        "convert it to a document with `{}`",
+                        command!("manifests", "--read", file)
                     ),
-                    false => format!("apply it with `kubectl apply -f {file}`"),
+                    false => format!(
+                        "apply it with `{}`",
+                        sdk_transport::Suggestion::kubectl(["apply", "-f", file])
+                    ),
                 };
                 ("a Kubernetes manifest", hint)
             }
             None if text_is_saved_plan(text) => (
                 "a saved plan",
                 format!(
-                    "pass it together with its document: `palette-maas apply FILE --plan {file}`"
+                    "pass it together with its document: `{}`",
+                    command!("apply", "FILE", "--plan", file)
                 ),
             ),
             None if text.starts_with("#cloud-config") => (

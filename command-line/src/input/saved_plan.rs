@@ -104,10 +104,13 @@ impl PlanOutputFile {
 }
 
 fn read_saved_plans(path: &Path, names: &[&str]) -> Result<Vec<Agreement>, Error> {
-    let hint = "save a new plan with `palette-maas plan FILE --out plan.json`, or with `--dry-run -o json` for `delete` and `service`";
-    let (text, file) = read_file_or_stdin(path).map_err(|error| error.with_hint(hint))?;
+    let hint = format!(
+        "save a new plan with `{}`, or with `--dry-run -o json` for `delete` and `service`",
+        command!("plan", "FILE", "--out", "plan.json")
+    );
+    let (text, file) = read_file_or_stdin(path).map_err(|error| error.with_hint(&hint))?;
     let invalid_plan =
-        |reason: String| Error::invalid_input(format!("{file}: {reason}")).with_hint(hint);
+        |reason: String| Error::invalid_input(format!("{file}: {reason}")).with_hint(&hint);
     let tree = read_tree(&text).map_err(|error| error.in_file(&file))?;
     let plans = match tree.to_json() {
         Value::Array(plans) => plans,

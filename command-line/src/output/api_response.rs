@@ -88,7 +88,8 @@ impl<'a> ResponsePrinter<'a> {
         if is_machine && is_shown && has_failed {
             let name = row_display_name(value);
             log!(
-                "hint: run `palette-maas maas machine diagnose {name}` to see why its status is {status}"
+                "hint: run `{}` to see why its status is {status}",
+                command!("maas", "machine", "diagnose", name)
             );
         }
     }

@@ -3,6 +3,8 @@
 use sdk_transport::Suggestion;
 use sdk_transport::definition::{Api, Definition};
 
+use crate::context::server_options::ServerOptions;
+
 type Maas = maas_client::Client;
 type Palette = palette_client::Client;
 
@@ -12,70 +14,112 @@ pub(crate) const SHOW_STEPS: &str = "steps (use `-o wide` to list them)";
 /// Returns the CLI's text for a suggestion, or `None` if the libraries' text applies.
 ///
 /// `call_options` holds the names of the arguments that the running API command takes as options.
-pub(crate) fn render_suggestion(suggestion: &Suggestion, call_options: &[&str]) -> Option<String> {
+pub(crate) fn render_suggestion(
+    suggestion: &Suggestion,
+    call_options: &[&str],
+    servers: &ServerOptions,
+) -> Option<String> {
     let flag = |name: &str| format!("`--{}`", name.replace('_', "-"));
+    fn words(arguments: &[String]) -> Vec<&str> {
+        arguments.iter().map(String::as_str).collect()
+    }
     Some(match suggestion {
         Suggestion::Retry => "the same command".to_owned(),
-        Suggestion::LogIn => "`palette-maas login`".to_owned(),
         Suggestion::TrustCa => "set SSL_CERT_FILE to a PEM file with the server's CA certificate, or use the hostname in the server's certificate".to_owned(),
-        Suggestion::Apply | Suggestion::Update | Suggestion::InstallGateway => "`palette-maas apply`".to_owned(),
-        Suggestion::Delete => "`palette-maas delete`".to_owned(),
-        Suggestion::ResumePools(name) => format!("`palette-maas pools resume {name}`"),
-        Suggestion::Preview => "`palette-maas plan`".to_owned(),
         Suggestion::ShowSteps => SHOW_STEPS.to_owned(),
         Suggestion::VendorInstaller => "see the Palette documentation".to_owned(),
         Suggestion::Option(name) => flag(name),
         // A name of one word already reads like its option.
         Suggestion::Argument(name) if name.contains('_') && call_options.contains(&name.as_str()) => flag(name),
-        Suggestion::Call { resource: Some(resource), method } if resource == "driver" => match *method {
-            "begin_maintenance" => "`palette-maas pools maintenance`".to_owned(),
-            "remove" => "`palette-maas pools remove`".to_owned(),
+        Suggestion::MaasCommand { resource, action } => {
+            let resource = if *resource == "dnsresource" { "dns-resources" } else { resource };
+            format!("palette-maas maas {resource} {action}{}", servers.options_for(&["maas"]))
+        }
+        Suggestion::Command(arguments) => servers.command(&words(arguments)),
+        Suggestion::Kubectl(arguments) => servers.kubectl(&words(arguments)),
+        _ => format!("`{}`", servers.command(&words(&arguments_of_suggested_command(suggestion)?))),
+    })
+}
+
+/// Returns the arguments of the command that does what a suggested call does.
+fn arguments_of_suggested_command(suggestion: &Suggestion) -> Option<Vec<String>> {
+    let words = |command: &str, object: Option<&str>| {
+        command
+            .split(' ')
+            .chain(object)
+            .map(str::to_owned)
+            .collect()
+    };
+    Some(match suggestion {
+        Suggestion::LogIn => words("login", None),
+        Suggestion::Apply | Suggestion::Update | Suggestion::InstallGateway => words("apply", None),
+        Suggestion::Delete => words("delete", None),
+        Suggestion::ResumePools(name) => words("pools resume", Some(name)),
+        Suggestion::Preview => words("plan", None),
+        Suggestion::Call {
+            resource: Some(resource),
+            method,
+        } if resource == "driver" => match *method {
+            "begin_maintenance" => words("pools maintenance", None),
+            "remove" => words("pools remove", None),
             _ => return None,
         },
         Suggestion::Call { resource, method } => {
-            let accessor = resource.as_deref().and_then(|resource| resource.split('(').next());
-            cli_command_for_sdk_method(accessor, method)?
+            let accessor = resource
+                .as_deref()
+                .and_then(|resource| resource.split('(').next());
+            words(&cli_command_for_sdk_method(accessor, method)?, None)
         }
-        Suggestion::ClusterCall(method) => cli_command_for_sdk_method(Some("cluster"), method)?,
+        Suggestion::ClusterCall(method) => {
+            words(&cli_command_for_sdk_method(Some("cluster"), method)?, None)
+        }
         // Unlike the API call, this command lists the machines that stay allocated.
         Suggestion::ForObject { call, object } if **call == Suggestion::Method("force_delete") => {
-            format!("`palette-maas delete {object} --force REASON`")
+            ["delete", object, "--force", "REASON"]
+                .map(str::to_owned)
+                .into()
         }
         Suggestion::ForObject { call, object } => {
-            let command = render_suggestion(call, call_options)?;
-            format!("`{} {object}`", command.trim_matches('`'))
+            [arguments_of_suggested_command(call)?, vec![object.clone()]].concat()
         }
-        Suggestion::Method("delete_gateway") => "`palette-maas gateway delete`".to_owned(),
-        Suggestion::Method(method) => cli_command_for_sdk_method(None, method)?,
-        Suggestion::GetRequest(path) => format!("`{}`", cli_command_for_http_request("GET", |template| template == *path)?),
+        Suggestion::Method("delete_gateway") => words("gateway delete", None),
+        Suggestion::Method(method) => words(&cli_command_for_sdk_method(None, method)?, None),
+        Suggestion::GetRequest(path) => words(
+            &cli_command_for_http_request("GET", |template| template == *path)?,
+            None,
+        ),
         // The call that sends only this request is `delete-in-use`, which ignores dependent clusters.
-        Suggestion::DeleteRequest { collection: "/v1/overlords", uid } => format!("`palette-maas palette gateway delete {uid}`"),
+        Suggestion::DeleteRequest {
+            collection: "/v1/overlords",
+            uid,
+        } => words("palette gateway delete", Some(uid)),
         Suggestion::DeleteRequest { collection, uid } => {
             let is_member = |template: &str| {
-                template.rsplit_once('/').is_some_and(|(parent, last)| parent == *collection && last.starts_with('{'))
+                template
+                    .rsplit_once('/')
+                    .is_some_and(|(parent, last)| parent == *collection && last.starts_with('{'))
             };
-            format!("`{} {uid}`", cli_command_for_http_request("DELETE", is_member)?)
+            words(
+                &cli_command_for_http_request("DELETE", is_member)?,
+                Some(uid),
+            )
         }
-        Suggestion::MaasCommand { resource: "dnsresource", action } => format!("palette-maas maas dns-resources {action}"),
-        Suggestion::MaasCommand { resource, action } => format!("palette-maas maas {resource} {action}"),
         _ => return None,
     })
 }
 
-/// Returns the command for a client's method, in backticks. MAAS is searched before Palette.
+/// Returns the subcommand for a client's method. MAAS is searched before Palette.
 fn cli_command_for_sdk_method(accessor: Option<&str>, method: &str) -> Option<String> {
     let is_match = |call: &Definition, _: &str, resource: &str| {
         call.function == method && accessor.is_none_or(|accessor| accessor == resource)
     };
-    let maas = find_matching_subcommand::<Maas>(is_match)
-        .map(|path| format!("`palette-maas maas {path}`"));
+    let maas = find_matching_subcommand::<Maas>(is_match).map(|path| format!("maas {path}"));
     maas.or_else(|| {
-        find_matching_subcommand::<Palette>(is_match)
-            .map(|path| format!("`palette-maas palette {path}`"))
+        find_matching_subcommand::<Palette>(is_match).map(|path| format!("palette {path}"))
     })
 }
 
-/// Returns the command that sends a request to the Palette API.
+/// Returns the subcommand that sends a request to the Palette API.
 fn cli_command_for_http_request(
     method: &str,
     matches_path: impl Fn(&str) -> bool,
@@ -85,7 +129,7 @@ fn cli_command_for_http_request(
         operation
             .is_some_and(|operation| operation.method == method && matches_path(operation.path))
     })?;
-    Some(format!("palette-maas palette {path}"))
+    Some(format!("palette {path}"))
 }
 
 /// Rewrites the rustdoc of a call as help text. `client` is `maas` or `palette`, and names in `options` become flags.
@@ -275,7 +319,11 @@ mod tests {
     }
 
     fn render_suggestion_for_test(suggestion: &Suggestion) -> Option<String> {
-        render_suggestion(suggestion, &["agent_name", "owner"])
+        render_suggestion(
+            suggestion,
+            &["agent_name", "owner"],
+            &ServerOptions::default(),
+        )
     }
 
     #[test]
@@ -388,6 +436,10 @@ mod tests {
             let command = text.trim_matches('`');
             assert_eq!(command, format!("palette-maas {expected}"));
             assert!(is_valid_cli_command(command), "{command}");
+            let mut servers = ServerOptions::default();
+            servers.profile = Some("east".to_owned());
+            let text = render_suggestion(&suggestion, &[], &servers).unwrap();
+            assert_eq!(text.trim_matches('`'), format!("{command} --profile east"));
         }
     }
 

@@ -37,7 +37,8 @@ impl NodeTable {
             true if snapshot.nodes.is_empty() => Some(format!("{name} has no machines")),
             true => snapshot.is("Paused").then(|| {
                 format!(
-                    "{name} is paused. To allow changes again, run `palette-maas pools resume {name}`."
+                    "{name} is paused. To allow changes again, run `{}`.",
+                    command!("pools", "resume", name)
                 )
             }),
         };

@@ -68,7 +68,7 @@ pub(crate) async fn delete_gateway(
 }
 
 /// Returns the name of the gateway with this name or UID, or the text itself if there is none.
-async fn resolve_gateway_name(
+pub(super) async fn resolve_gateway_name(
     palette: &palette_client::Client,
     name_or_uid: &str,
 ) -> Result<String, Error> {
@@ -89,7 +89,10 @@ async fn run_init_wizard(invocation: &Invocation, file: &Path) -> Result<(), Exi
             "`gateway init` is interactive, but standard input is not a terminal",
         );
         return Err(error
-            .with_hint("run `palette-maas init gateway` to write a document without prompts")
+            .with_hint(format!(
+                "run `{}` to write a document without prompts",
+                command!("init", "gateway")
+            ))
             .into());
     }
     let driver = invocation.resolve_api_config()?.palette_driver()?;
@@ -97,8 +100,8 @@ async fn run_init_wizard(invocation: &Invocation, file: &Path) -> Result<(), Exi
     let gateway = driver.guide_gateway(prompt_for_wizard_answer).await?;
     write_new_file(invocation, file, &format!("---\n{}", write(&gateway)?))?;
     log!(
-        "To install the gateway, run `palette-maas apply {}`.",
-        file.display()
+        "To install the gateway, run `{}`.",
+        command!("apply", file.to_string_lossy())
     );
     Ok(())
 }
@@ -121,7 +124,10 @@ pub(crate) async fn print_gateway_status(
     }
     let gateways = gateways().await?;
     if gateways.is_empty() && is_human_readable_format(invocation) {
-        log!("No gateways found. To configure one, run `palette-maas gateway init`.");
+        log!(
+            "No gateways found. To configure one, run `{}`.",
+            command!("gateway", "init")
+        );
         return Ok(());
     }
     let columns = "NAME:.metadata.name,STATE:.status.state,CONNECTED:.status.is_active,READY:.status.is_ready,UID:.metadata.uid";
@@ -174,7 +180,10 @@ async fn upgrade_gateway(invocation: &Invocation, name: &str, yes: bool) -> Resu
             Ok(())
         }
         Err(error) if error.kind() == ErrorKind::Timeout => Err(error
-            .with_hint("run `palette-maas gateway status --watch` to follow the upgrade")
+            .with_hint(format!(
+                "run `{}` to follow the upgrade",
+                command!("gateway", "status", "--watch")
+            ))
             .into()),
         Err(error) => Err(error.into()),
     }

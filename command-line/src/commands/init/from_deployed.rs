@@ -63,7 +63,10 @@ pub(super) async fn run(
             "none of the selected machines can be adopted",
         );
         return Err(error
-            .with_hint("to see what holds them, run `palette-maas status --machines`")
+            .with_hint(format!(
+                "to see what holds them, run `{}`",
+                command!("status", "--machines")
+            ))
             .into());
     }
     let pools = Vec::from_iter(pool_names(&groups, selection).into_iter().zip(&groups));
@@ -81,28 +84,21 @@ pub(super) async fn run(
         "FILE".to_owned()
     } else {
         log!("Wrote {file}. Review it, then adopt the machines:");
-        shell_word(&file)
+        file
     };
-    let option = if selection.ignore_agent_name {
-        " --ignore-agent-name"
-    } else {
-        ""
-    };
+    let option = selection.ignore_agent_name.then_some("--ignore-agent-name");
     for (pool, (_, machines)) in pools {
-        let names = Vec::from_iter(machines.iter().map(|it| shell_word(&it.hostname))).join(" ");
-        log!("  palette-maas pools adopt {file}{option} --pool {pool} {names}");
+        let words = ["pools", "adopt", &file]
+            .into_iter()
+            .chain(option)
+            .chain(["--pool", &pool]);
+        let names = machines.iter().map(|it| it.hostname.as_str());
+        log!(
+            "  {}",
+            sdk_transport::Suggestion::command(words.chain(names))
+        );
     }
     Ok(())
-}
-
-fn shell_word(text: &str) -> String {
-    match text
-        .chars()
-        .all(|it| it.is_alphanumeric() || "-_./".contains(it))
-    {
-        true => text.to_owned(),
-        false => format!("'{}'", text.replace('\'', r"'\''")),
-    }
 }
 
 fn group_machines(machines: &[Machine]) -> BTreeMap<Group, Vec<&Machine>> {

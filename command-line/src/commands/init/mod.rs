@@ -36,7 +36,10 @@ pub(crate) async fn run(
         if arguments.kind != DocumentKind::Pools {
             let error = Error::invalid_input("`--from-deployed` applies only to `init pools`");
             return Err(error
-                .with_hint("to export an existing cluster, use `palette-maas describe`")
+                .with_hint(format!(
+                    "to export an existing cluster, use `{}`",
+                    command!("describe")
+                ))
                 .into());
         }
         return from_deployed::run(invocation, given, &file, &arguments.filters.into_options())
@@ -70,7 +73,10 @@ pub(crate) async fn run(
             );
             log_lines!(
                 "{}",
-                warning.with_hint("run `palette-maas login` first to get values from your MAAS")
+                warning.with_hint(format!(
+                    "run `{}` first to get values from your MAAS",
+                    command!("login")
+                ))
             );
             Default::default()
         }
@@ -83,8 +89,9 @@ pub(crate) async fn run(
     write_new_file(invocation, &file, &text)?;
     if file.as_os_str() != "-" {
         log!(
-            "Wrote {0}. Review it, then run `palette-maas check {0}`.",
-            file.display()
+            "Wrote {}. Review it, then run `{}`.",
+            file.display(),
+            command!("check", file.to_string_lossy())
         );
     }
     Ok(())
@@ -251,9 +258,21 @@ fn render_template(template: &str, values: &TemplateValues) -> String {
             let listed = choices.join(", ").replace(char::is_control, " ");
             Some(format!("{indent}# Available: {listed}\n"))
         }
+        None if line.contains("`palette-maas ") => Some(render_commands(line)),
         None => Some(render_template_line(line, values)),
     });
     lines.collect()
+}
+
+/// Adds the options that select the servers to the commands in a comment.
+fn render_commands(line: &str) -> String {
+    let parts = line
+        .split('`')
+        .map(|part| match part.strip_prefix("palette-maas ") {
+            Some(command) => sdk_transport::Suggestion::command(command.split(' ')).to_string(),
+            None => part.to_owned(),
+        });
+    Vec::from_iter(parts).join("`")
 }
 
 fn render_template_line(line: &str, values: &TemplateValues) -> String {

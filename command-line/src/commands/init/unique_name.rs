@@ -102,7 +102,8 @@ pub(crate) fn choose_unused_name(
         }
         (Some(_), _) => {
             let hint = format!(
-                "choose another name, such as \"{free}\", or export the existing document with `palette-maas describe {name}`"
+                "choose another name, such as \"{free}\", or export the existing document with `{}`",
+                command!("describe", name)
             );
             Err(Error::invalid_input(description.clone()).with_hint(hint))
         }

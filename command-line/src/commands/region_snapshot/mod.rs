@@ -94,7 +94,7 @@ pub(crate) async fn run(invocation: &Invocation, command: TwinCommand) -> Result
     let machines = if count == 1 { "machine" } else { "machines" };
     log!(
         "Saved {count} {machines}. To load the snapshot, run `palette-maas simulate --like {}`.",
-        file.display()
+        sdk_transport::suggestion::shell_words(&[file.to_string_lossy()])
     );
     Ok(())
 }

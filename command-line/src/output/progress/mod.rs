@@ -153,27 +153,40 @@ pub(crate) fn describe_leftover_resources(remainder: &Remainder) -> Option<Strin
 
 fn hint_for_leftover_resource(resource: &Resource) -> String {
     let Resource { name, uid, .. } = resource;
-    let through = match &resource.namespace {
-        Some(namespace) => format!(" --through cluster-api --namespace {namespace}"),
-        None => String::new(),
+    let for_cluster = |command: &str| match &resource.namespace {
+        Some(namespace) => command!(
+            command,
+            name,
+            "--through",
+            "cluster-api",
+            "--namespace",
+            namespace
+        ),
+        None => command!(command, name),
     };
     match (resource.kind, uid) {
         (ResourceKind::Cluster, Some(_)) => {
             format!(
-                "to delete it and release its machines, run `palette-maas delete {name}{through}`"
+                "to delete it and release its machines, run `{}`",
+                for_cluster("delete")
             )
         }
         (ResourceKind::Cluster, None) => {
-            format!("to check whether it exists, run `palette-maas status {name}{through}`")
+            format!(
+                "to check whether it exists, run `{}`",
+                for_cluster("status")
+            )
         }
         (ResourceKind::CloudAccount, _) => format!(
-            "to delete it once no cluster uses it, run `palette-maas palette cloud-accounts delete {name}`"
+            "to delete it once no cluster uses it, run `{}`",
+            command!("palette", "cloud-accounts", "delete", name)
         ),
         (ResourceKind::Gateway, uid) => {
             // The installation may have renamed the gateway since it registered.
             let name = uid.as_ref().unwrap_or(name);
             format!(
-                "to delete it once no cluster uses it, run `palette-maas gateway delete {name}`"
+                "to delete it once no cluster uses it, run `{}`",
+                command!("gateway", "delete", name)
             )
         }
         _ => resource.how_to_remove(),

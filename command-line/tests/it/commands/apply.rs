@@ -275,9 +275,12 @@ async fn ctrl_c_exits_with_status_130_and_prints_delete_and_resume_commands() {
     let (code, rest) = send_ctrl_c_after_log_line(apply, "lab (cluster): waiting").await;
     assert_eq!(code, Some(130));
     // The hints are CLI commands.
-    assert!(rest.contains("`palette-maas delete lab`"), "{rest}");
     assert!(
-        rest.contains("`palette-maas apply` with the same document"),
+        rest.contains("`palette-maas delete lab --project Default`"),
+        "{rest}"
+    );
+    assert!(
+        rest.contains("`palette-maas apply --project Default` with the same document"),
         "{rest}"
     );
     assert!(!rest.contains("DELETE /"), "{rest}");

@@ -3,6 +3,7 @@
 mod ansible_inventory;
 mod apply;
 mod completion;
+mod delete;
 mod doctor;
 mod gateway;
 mod init;

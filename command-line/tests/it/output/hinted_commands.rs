@@ -117,8 +117,7 @@ async fn hints_about_machine_pools() {
 
     let machine = shell.succeed("status lab -o name").await.trim().to_owned();
     shell.succeed(&format!("pools maintenance {machine}")).await;
-    let delete = hinted_command(&shell.fail("delete lab --yes").await);
-    let delete = format!("{} --yes", delete.replace("FILE", "pools.yaml"));
+    let delete = hinted_command(&shell.fail("delete lab --yes").await) + " --yes";
     let end_maintenance = hinted_command(&shell.fail(&delete).await);
     shell
         .succeed(&end_maintenance.replace("NODE", &machine))
@@ -239,4 +238,74 @@ async fn hints_about_login_profiles() {
         code == 1 && err.contains("hint: set MAAS_URL and MAAS_API_KEY"),
         "{err}"
     );
+}
+
+/// Returns each `palette-maas` command in the text. It is in backticks, in a JSON string or on a line of its own.
+fn printed_commands(text: &str) -> Vec<&str> {
+    let parts = text.split(['`', '"', '\n']).map(str::trim);
+    parts.filter(|it| it.starts_with("palette-maas ")).collect()
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn printed_commands_carry_the_profile() {
+    let shell = Shell::start().await;
+    shell.succeed("login --profile east's@2").await;
+    shell.succeed("maas machine deploy node09 --wait").await;
+    let mut outputs = Vec::new();
+    for line in [
+        "pools list",
+        "init cluster edge",
+        "init gateway edge",
+        "init pools lab --write starter.yaml",
+        "init pools lab --from-deployed",
+        "pools adopt pools.yaml node09",
+        "maas machine power-on node09",
+        "pools maintenance node09",
+        "delete pools lab --dry-run -o json",
+        "pools pause lab",
+        "status lab",
+        "apply pools.yaml --yes",
+        "delete lab --yes",
+        "repair node02",
+        "check missing.yaml",
+    ] {
+        let (_, out, err) = run(shell.command(&format!("{line} --profile east's@2"))).await;
+        if !line.starts_with("pools adopt") && !line.starts_with("pools maintenance") {
+            outputs.push(err + &out);
+        }
+    }
+    outputs.extend(["cluster.yaml", "gateway.yaml", "starter.yaml"].map(|it| shell.read(it)));
+    for output in &outputs {
+        // JSON doubles the backslash.
+        let output = output.replace(r"\\", r"\");
+        let commands = printed_commands(&output);
+        let has_profile = |it: &&str| it.ends_with(r" --profile 'east'\''s@2'");
+        assert!(
+            !commands.is_empty() && commands.iter().all(has_profile),
+            "{output}"
+        );
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn printed_commands_carry_the_project_and_the_management_cluster() {
+    let shell = Shell::start().await;
+    shell.succeed("palette projects create Other").await;
+    let mut from_variable = shell.command("repair node02");
+    from_variable.env("PALETTE_PROJECT", "Other");
+    for command in [
+        from_variable,
+        shell.command("repair node02 --project Other"),
+    ] {
+        let (_, _, error) = run(command).await;
+        let repair = hinted_command(&error);
+        assert_eq!(repair, "repair CLUSTER --machine node02 --project Other");
+        let error = shell.fail(&repair).await;
+        assert!(error.contains("Other"), "{error}");
+    }
+    let error = shell
+        .fail("status --management west.conf --context west")
+        .await;
+    let list = "`kubectl get clusters --all-namespaces --kubeconfig west.conf --context west`";
+    assert!(error.contains(list), "{error}");
 }

@@ -1,0 +1,141 @@
+//! The options that select a command's servers. Every command that it prints repeats them, and so reaches the same
+//! MAAS region, Palette project and management cluster.
+
+use clap::ArgMatches;
+use sdk_transport::suggestion::shell_words;
+
+use crate::context::api_clients::SelectedProject;
+use crate::help;
+
+/// The back end options, each with its name in `kubectl`.
+const BACKEND_OPTIONS: [(&str, Option<&str>); 4] = [
+    ("through", None),
+    ("management", Some("kubeconfig")),
+    ("context", Some("context")),
+    ("namespace", Some("namespace")),
+];
+
+/// The values are names and paths, never secrets.
+#[derive(Default)]
+pub(crate) struct ServerOptions {
+    pub(crate) profile: Option<String>,
+    pub(crate) project: SelectedProject,
+    /// The values of [`BACKEND_OPTIONS`].
+    backend: [Option<String>; 4],
+}
+
+impl ServerOptions {
+    /// Reads the back end options of a parsed command line.
+    pub(crate) fn from_matches(matches: &ArgMatches) -> Self {
+        let given = matches
+            .subcommand()
+            .filter(|(name, _)| has_backend_options(name));
+        let backend = BACKEND_OPTIONS.map(|(option, _)| {
+            let mut values = given?.1.get_raw(option)?;
+            Some(values.next()?.to_string_lossy().into_owned())
+        });
+        Self {
+            backend,
+            ..Self::default()
+        }
+    }
+
+    /// Formats a `palette-maas` command with the options that apply to it.
+    pub(crate) fn command(&self, arguments: &[&str]) -> String {
+        format!(
+            "palette-maas {}{}",
+            shell_words(arguments),
+            self.options_for(arguments)
+        )
+    }
+
+    /// Returns the options that apply to a `palette-maas` command and that it lacks, each after a space.
+    pub(crate) fn options_for(&self, arguments: &[&str]) -> String {
+        let name = arguments.first().copied().unwrap_or_default();
+        // Projects belong to the tenant, and the selected project may be the one that does not exist.
+        let project = self.project.get().filter(|_| {
+            help::uses_palette_project(name) && !arguments.starts_with(&["palette", "projects"])
+        });
+        let mut options = vec![("profile", self.profile.as_ref()), ("project", project)];
+        if self.backend.iter().any(Option::is_some) && has_backend_options(name) {
+            let names = BACKEND_OPTIONS.iter().map(|(name, _)| *name);
+            options.extend(names.zip(self.backend.iter().map(Option::as_ref)));
+        }
+        format_missing_options(arguments, options)
+    }
+
+    /// Formats a `kubectl` command for the management cluster.
+    pub(crate) fn kubectl(&self, arguments: &[&str]) -> String {
+        let options = BACKEND_OPTIONS.iter().zip(&self.backend);
+        let options = options
+            .filter_map(|((_, name), value)| Some(((*name)?, value.as_ref())))
+            .filter(|(name, _)| *name != "namespace" || !arguments.contains(&"--all-namespaces"));
+        let options = format_missing_options(arguments, options);
+        format!("kubectl {}{options}", shell_words(arguments))
+    }
+}
+
+fn has_backend_options(command: &str) -> bool {
+    let root = help::build_cli();
+    let command = root.find_subcommand(command);
+    command.is_some_and(|it| {
+        it.get_arguments()
+            .any(|option| option.get_id() == "through")
+    })
+}
+
+fn format_missing_options<'a>(
+    arguments: &[&str],
+    options: impl IntoIterator<Item = (&'a str, Option<&'a String>)>,
+) -> String {
+    let options = options.into_iter().filter_map(|(name, value)| {
+        let (flag, value) = (format!("--{name}"), value?);
+        // After a space, a value with a leading dash would be read as an option.
+        let separator = if value.starts_with('-') { '=' } else { ' ' };
+        (!arguments.contains(&&*flag))
+            .then(|| format!(" {flag}{separator}{}", shell_words(&[value])))
+    });
+    options.collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn printed_command_repeats_only_the_options_that_it_accepts() {
+        let words = [
+            "palette-maas",
+            "status",
+            "edge",
+            "--management",
+            "my config",
+            "--context",
+            "it's",
+            "--namespace",
+            "lab",
+        ];
+        let mut options = ServerOptions::from_matches(&help::build_cli().get_matches_from(words));
+        options.profile = Some("-east".to_owned());
+        options.project.set("Team $A".to_owned()).unwrap();
+        let cluster = r"'my config' --context 'it'\''s'";
+        assert_eq!(
+            options.command(&["delete", "edge", "--namespace", "other"]),
+            format!(
+                "palette-maas delete edge --namespace other --profile=-east --project 'Team $A' --management {cluster}"
+            )
+        );
+        assert_eq!(
+            options.command(&["pools", "resume", "a;b"]),
+            "palette-maas pools resume 'a;b' --profile=-east"
+        );
+        assert_eq!(
+            options.kubectl(&["delete", "machine", "m"]),
+            format!("kubectl delete machine m --kubeconfig {cluster} --namespace lab")
+        );
+        assert_eq!(
+            options.kubectl(&["get", "clusters", "--all-namespaces"]),
+            format!("kubectl get clusters --all-namespaces --kubeconfig {cluster}")
+        );
+    }
+}
