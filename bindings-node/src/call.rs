@@ -204,7 +204,22 @@ pub(crate) fn answer<T: Serialize>(value: &T) -> Answer {
     serde_json::to_string(value).map_err(|error| Error::new(ErrorKind::Internal, error.to_string()))
 }
 
+/// Returns the token that is cancelled when this Node.js environment ends, such as a terminated worker thread.
+///
+/// All environments of a process share one runtime, so their futures would otherwise outlive them.
+fn environment_token(env: &Env) -> napi::Result<CancellationToken> {
+    if let Some(token) = env.get_instance_data::<CancellationToken>()? {
+        return Ok(token.clone());
+    }
+    let token = CancellationToken::new();
+    env.add_env_cleanup_hook(token.clone(), |token| token.cancel())?;
+    env.set_instance_data(token.clone(), (), |_| {})?;
+    Ok(token)
+}
+
 /// Starts an operation and returns the promise of its envelope: `{"value": …}` or `{"error": …}`.
+///
+/// All asynchronous work starts here, so that it ends with its handle or its environment.
 pub(crate) fn start<'env, F, R>(
     env: &'env Env,
     arguments: String,
@@ -217,7 +232,7 @@ where
     F: FnOnce(Asked) -> R + Send + 'static,
     R: Future<Output = Answer> + Send + 'static,
 {
-    let token = handle.token.clone();
+    let (token, environment) = (handle.token.clone(), environment_token(env)?);
     let tell = Tell {
         told: handle.told.clone(),
         listener,
@@ -236,6 +251,7 @@ where
             tokio::select! {
                 biased;
                 () = token.cancelled() => Err(Error::new(ErrorKind::Cancelled, "the call was cancelled")),
+                () = environment.cancelled() => Err(Error::new(ErrorKind::Cancelled, "the calling thread has ended")),
                 answer = operation(asked) => answer,
             }
         };

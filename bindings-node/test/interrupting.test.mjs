@@ -1,8 +1,11 @@
 // A call that changes something and is ended before its answer says what it may have left.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { createServer, request } from 'node:http';
 import { after, before, beforeEach, describe, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { Worker } from 'node:worker_threads';
 
 import { maas, testbed } from 'palette-maas';
 
@@ -121,5 +124,81 @@ describe('ending a call that changes something', () => {
     const ended = spawnSync(process.execPath, [...process.execArgv, '--input-type=module', '-e', program, bed.maasUrl, bed.maasApiKey], { encoding: 'utf8', cwd: import.meta.dirname });
     assert.equal(ended.status, 3, ended.stderr);
     assert.match(ended.stderr, LEFT);
+  });
+});
+
+describe('the work of a worker thread ends with the thread', () => {
+  const POOLS = "{ name: 'lab', pools: [{ name: 'web', size: 1, image: 'ubuntu/jammy' }] }";
+  // Without cancellation, a held request stays open for an hour.
+  const LIMIT = { timeout: 120_000 };
+  let bed;
+  before(async () => { bed = await testbed.start({ speed: 2000, healthy: true }); });
+  beforeEach(() => bed.reset());
+  after(() => bed.stop());
+
+  /** Starts a proxy for MAAS. `hold()` resolves to the next request, which the proxy never answers. */
+  async function startProxy(t) {
+    let onHeld;
+    const proxy = createServer((incoming, response) => {
+      if (onHeld) return onHeld(response);
+      const { method, headers } = incoming;
+      const forward = (answer) => answer.pipe(response.writeHead(answer.statusCode, answer.headers));
+      incoming.pipe(request(new URL(incoming.url, bed.maasUrl), { method, headers }, forward).on('error', () => response.destroy()));
+    });
+    await once(proxy.listen(0, '127.0.0.1'), 'listening');
+    t.after(() => proxy.close().closeAllConnections());
+    return { url: `http://127.0.0.1:${proxy.address().port}/MAAS`, hold: () => new Promise((resolve) => { onHeld = resolve; }) };
+  }
+
+  /** Runs `program` in a worker thread, and waits until it calls `started()`. */
+  async function startWorker(t, url, program) {
+    const source = `
+      const { parentPort, workerData } = require('node:worker_threads');
+      const { maas } = require('palette-maas');
+      const { PoolDriver } = require('palette-maas/pools');
+      const client = new maas.Client({ ...workerData, timeoutMs: 3_600_000 });
+      const started = () => parentPort.postMessage('started');
+      const polling = { minDelayMs: 10, maxDelayMs: 10, onProgress: started };
+      parentPort.on('message', (ending) => {
+        if (ending === 'exit') process.exit();
+        throw new Error('crashed');
+      });
+      (async () => { ${program} })();`;
+    const worker = new Worker(source, { eval: true, workerData: { url, apiKey: bed.maasApiKey }, stderr: true });
+    t.after(() => worker.terminate());
+    await once(worker, 'message');
+    return worker;
+  }
+
+  const operation = `for await (const event of new PoolDriver(client, { intervalMs: 10 }).reconcile(${POOLS})) started();`;
+  const terminate = (worker) => worker.terminate();
+  const cases = [
+    ['an operation, on terminate()', operation, terminate],
+    ['an operation, on process.exit()', operation, (worker) => worker.postMessage('exit')],
+    ['an operation, on an uncaught error', operation, (worker) => worker.on('error', () => {}).postMessage('crash')],
+    ['an operation with a pending hook', `await new PoolDriver(client, { intervalMs: 10, afterDeploy: () => new Promise(started) }).apply(${POOLS});`, terminate],
+    ['a driver query', `for (const driver = new PoolDriver(client); ; started()) await driver.preview(${POOLS});`, terminate],
+    ['a call', 'for (;; started()) await client.zones.list();', terminate],
+    ['a wait', 'await client.machine(await client.machines.allocate()).waitDeployed(polling);', terminate],
+  ];
+  for (const [name, program, end] of cases) {
+    test(name, LIMIT, async (t) => {
+      const proxy = await startProxy(t);
+      const worker = await startWorker(t, proxy.url, program);
+      const held = await proxy.hold();
+      assert.equal(held.closed, false);
+      end(worker);
+      await once(held, 'close');
+    });
+  }
+
+  test('other threads keep their work', LIMIT, async (t) => {
+    const client = new maas.Client({ url: bed.maasUrl, apiKey: bed.maasApiKey, clock: bed.clock });
+    const machine = client.machine(await client.machines.allocate());
+    const waiting = machine.waitDeployed({ timeoutMs: 1e9 });
+    await terminate(await startWorker(t, bed.maasUrl, 'await client.zones.list(); started();'));
+    await startWorker(t, bed.maasUrl, 'await client.zones.list(); started();');
+    await machine.deploy();
+    assert.equal((await waiting).status_name, 'Deployed');
   });
 });
