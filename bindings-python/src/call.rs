@@ -5,14 +5,15 @@
 //! callback ends the call, and Ctrl-C works.
 
 use std::{
+    panic::AssertUnwindSafe,
     sync::{
         Arc, Mutex, OnceLock, PoisonError,
-        mpsc::{Receiver, RecvTimeoutError, Sender, channel},
+        mpsc::{RecvTimeoutError, channel},
     },
     time::Duration,
 };
 
-use futures_util::future::BoxFuture;
+use futures_util::{FutureExt, future::BoxFuture};
 use pyo3::{exceptions::PyRuntimeError, prelude::*, sync::PyOnceLock};
 use sdk_transport::{ChangeLog, Error, warning};
 use tokio::task::AbortHandle;
@@ -110,6 +111,12 @@ pub(crate) type Answer = Box<dyn FnOnce(Python<'_>) -> PyResult<Py<PyAny>> + Sen
 /// Interrupts a call, and returns an error that describes the changes it has made, if any.
 type Interrupt = Box<dyn Fn() -> Option<Error> + Send + Sync>;
 
+/// What a blocking caller receives. One channel carries both, so the result follows all jobs and cannot be missed.
+enum Message {
+    Job(Job),
+    Ended(Result<Answer, Error>),
+}
+
 /// A call that is ready to run but has not started.
 pub(crate) struct Prepared {
     future: BoxFuture<'static, Result<Answer, Error>>,
@@ -177,13 +184,12 @@ impl Prepared {
 
     /// Runs the call and blocks until it finishes, with the GIL released.
     pub(crate) fn block(self, py: Python<'_>) -> PyResult<Py<PyAny>> {
-        let (sender, jobs) = channel::<Job>();
-        let jobs = Mutex::new(jobs);
-        let to_caller = Mutex::new(sender.clone());
-        self.progress
-            .connect(Arc::new(move |job| send(&to_caller, job)));
-        let done = Arc::new(Mutex::new(None));
-        let result = Arc::clone(&done);
+        let (sender, messages) = channel();
+        let messages = Mutex::new(messages);
+        let to_caller = sender.clone();
+        // Sending fails only if the caller is gone.
+        let post = move |job| drop(to_caller.send(Message::Job(job)));
+        self.progress.connect(Arc::new(post));
         let (future, interrupt) = (self.future, self.interrupt);
         let run = |job: Job| match job(py)? {
             None => Ok(()),
@@ -195,39 +201,23 @@ impl Prepared {
                 .err()
                 .unwrap_or(error)
         };
-        let task = AbortOnDrop(
-            runtime()?
-                .spawn(async move {
-                    let ended = future.await;
-                    *result.lock().unwrap_or_else(PoisonError::into_inner) = Some(ended);
-                    let _ = sender.send(Box::new(|_| Ok(None)));
-                })
-                .abort_handle(),
-        );
+        let task = runtime()?.spawn(async move {
+            let ended = catch_panic(future).await;
+            drop(sender.send(Message::Ended(ended)));
+        });
+        let _task = AbortOnDrop(task.abort_handle());
         loop {
-            let job = py.detach(|| {
-                jobs.lock()
+            let message = py.detach(|| {
+                messages
+                    .lock()
                     .unwrap_or_else(PoisonError::into_inner)
                     .recv_timeout(SIGNAL_INTERVAL)
             });
-            match job {
-                Ok(job) => run(job).map_err(interrupted)?,
+            match message {
+                Ok(Message::Job(job)) => run(job).map_err(interrupted)?,
+                Ok(Message::Ended(ended)) => return answer(py, ended),
                 Err(RecvTimeoutError::Timeout) => py.check_signals().map_err(interrupted)?,
-                Err(RecvTimeoutError::Disconnected) => {
-                    return Err(PyRuntimeError::new_err("the call ended without a result"));
-                }
-            }
-            let ended = done.lock().unwrap_or_else(PoisonError::into_inner).take();
-            if let Some(ended) = ended {
-                drop(task);
-                // Deliver pending progress reports before the result.
-                while let Some(job) = next(&jobs) {
-                    run(job).map_err(interrupted)?;
-                }
-                return answer(py, ended);
-            }
-            if task.0.is_finished() {
-                return Err(PyRuntimeError::new_err("the call ended without a result"));
+                Err(RecvTimeoutError::Disconnected) => return Err(no_result()),
             }
         }
     }
@@ -267,14 +257,14 @@ fn cannot_await(py: Python<'_>, awaitable: &Py<PyAny>) -> PyErr {
     )
 }
 
-fn next(jobs: &Mutex<Receiver<Job>>) -> Option<Job> {
-    let jobs = jobs.lock().unwrap_or_else(PoisonError::into_inner);
-    jobs.try_recv().ok()
+/// Turns a panic into a result, so that the caller does not wait forever.
+async fn catch_panic(call: BoxFuture<'static, Result<Answer, Error>>) -> Result<Answer, Error> {
+    let ended = AssertUnwindSafe(call).catch_unwind().await;
+    ended.unwrap_or_else(|_| Ok(Box::new(|_| Err(no_result()))))
 }
 
-fn send(to: &Mutex<Sender<Job>>, job: Job) {
-    // The caller may be gone.
-    let _ = to.lock().unwrap_or_else(PoisonError::into_inner).send(job);
+fn no_result() -> PyErr {
+    PyRuntimeError::new_err("the call ended without a result")
 }
 
 fn answer(py: Python<'_>, ended: Result<Answer, Error>) -> PyResult<Py<PyAny>> {
@@ -361,7 +351,7 @@ impl AwaitedCall {
         let future = prepared.future;
         let _ = self.interrupt.set(prepared.interrupt);
         let task = runtime()?.spawn(async move {
-            let ended = future.await;
+            let ended = catch_panic(future).await;
             post(Box::new(move |py| {
                 let value = answer(py, ended)?;
                 settle.call1(py, (value,))?;

@@ -9,7 +9,7 @@ use lifecycle_driver::{
     pools::{HookReplies, HookedOperation, OperationItem, PoolDriver},
 };
 use pyo3::prelude::*;
-use sdk_transport::{Error, input::Quoting};
+use sdk_transport::{Error, ErrorKind, input::Quoting};
 use serde_json::{Value, json};
 use tokio::sync::{Mutex, watch};
 
@@ -188,16 +188,39 @@ impl Driver {
         let operation = driver
             .start(name, plain_data(given, "")?, &hooks)
             .map_err(|error| raise(&error))?;
+        let left = Box::new(operation.operation().remainder_handle());
+        let answers = operation.answers();
+        let run = Run {
+            operation: Some(operation),
+            outcome: None,
+        };
         Ok(Operation {
-            left: Box::new(operation.operation().remainder_handle()),
-            answers: operation.answers(),
-            work: Connected::new("operation", Arc::new(Mutex::new(Some(operation)))),
+            left,
+            answers,
+            work: Connected::new("operation", Arc::new(Mutex::new(run))),
             stopped: watch::Sender::new(false),
         })
     }
 }
 
-type Work = Arc<Mutex<Option<HookedOperation>>>;
+type Work = Arc<Mutex<Run>>;
+
+/// An operation, and then its outcome. Several threads or tasks may wait for the outcome.
+struct Run {
+    operation: Option<HookedOperation>,
+    outcome: Option<Outcome>,
+}
+
+/// The result of an operation in JSON text, or its error.
+#[derive(Clone)]
+struct Outcome(Arc<Result<String, Error>>);
+
+impl IntoPython for Outcome {
+    fn into_python(self, py: Python<'_>) -> PyResult<Bound<'_, PyAny>> {
+        let text = self.0.as_ref().as_ref().map_err(raise)?;
+        Json(text.clone()).into_python(py)
+    }
+}
 
 /// A running driver operation. It only makes progress while a blocking or asyncio caller waits for an event or the
 /// result.
@@ -233,7 +256,7 @@ impl Operation {
         carry_out(py, awaited, async move {
             let next = async {
                 let mut work = work.lock().await;
-                match work.as_mut() {
+                match work.operation.as_mut() {
                     Some(operation) => operation.next().await,
                     None => None,
                 }
@@ -246,24 +269,20 @@ impl Operation {
         })
     }
 
-    /// Runs the operation to completion and returns its result. Can be called only once.
+    /// Runs the operation to completion and returns its result. Later calls return the same result.
     fn finish(&self, py: Python<'_>, awaited: bool) -> PyResult<Py<PyAny>> {
         let work = self.work()?;
         carry_out(py, awaited, async move {
             let mut work = work.lock().await;
-            let Some(operation) = work.as_mut() else {
-                return Err(Error::invalid_input(
-                    "the operation has already returned its result",
-                ));
-            };
             // If this call is cancelled, the operation remains available for the next call.
-            while operation.next().await.is_some() {}
-            match work.take() {
-                Some(operation) => operation.finish().await.map(Json),
-                None => Err(Error::invalid_input(
-                    "the operation has already returned its result",
-                )),
+            if let Some(operation) = work.operation.as_mut() {
+                while operation.next().await.is_some() {}
             }
+            if let Some(operation) = work.operation.take() {
+                work.outcome = Some(Outcome(Arc::new(operation.finish().await)));
+            }
+            let outcome = work.outcome.clone();
+            outcome.ok_or_else(|| Error::new(ErrorKind::Cancelled, "the operation was stopped"))
         })
     }
 

@@ -216,3 +216,31 @@ def test_machines_of_a_batch_deployment_are_adopted_and_disowned(bed: testbed.Te
     assert driver.preview_disown("lab", "node03").feasible
     assert "lower the pool's `size`" in str(driver.disown("lab", "node03"))
     assert [it.hostname for it in driver.machine_holders().machines if it.holder == "machine_pool"] == ["node04"]
+
+
+def test_stop_between_two_polls_raises_cancelled_error(client: maas.Client) -> None:
+    def stop(machine: NodeSeen) -> None:
+        operation.stop()
+
+    operation = PoolDriver(client, after_deploy=stop).apply(document())
+    for _ in range(2):
+        with pytest.raises(palette_maas.CancelledError, match="apply was stopped") as stopped:
+            operation.result()
+        assert len(stopped.value.details["created"]) == 2
+
+
+@pytest.mark.parametrize("size", [2, 500])
+def test_tasks_that_await_one_operation_get_the_same_outcome(bed: testbed.Testbed, size: int) -> None:
+    async def await_together() -> list[object]:
+        async with maas.AsyncClient(bed.maas_url, bed.maas_api_key, clock=bed.clock) as client:
+            operation = AsyncPoolDriver(client).apply(document(size=size))
+
+            async def wait() -> object:
+                return await operation
+
+            outcomes = await asyncio.gather(*(wait() for _ in range(8)), return_exceptions=True)
+            return [*outcomes, *await asyncio.gather(wait(), return_exceptions=True)]
+
+    first, *others = asyncio.run(await_together())
+    assert ("is up to date" if size == 2 else "E_CAPACITY") in str(first)
+    assert all(other is first for other in others), others

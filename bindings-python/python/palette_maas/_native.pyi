@@ -222,7 +222,7 @@ class Operation:
     def next(self, awaited: bool) -> Any:
         """Returns the next event, a hook request (`{"question": …}`), or `None` when the operation has finished."""
     def finish(self, awaited: bool) -> Any:
-        """Runs the operation to completion and returns its result. Can be called only once."""
+        """Runs the operation to completion and returns its result. Later calls return the same result."""
     @property
     def created(self) -> Any:
         """The resources that this operation has created so far.

@@ -285,12 +285,17 @@ class Operation(Generic[T]):
     ```
     """
 
-    __slots__ = ("_native", "_kind", "_name", "_started", "_outcome", "_hooks", "_is_awaited", "__weakref__")
+    __slots__ = ("_native", "_kind", "_name", "_started", "_outcomes", "_hooks", "_is_awaited", "__weakref__")
 
     def __init__(self, native: _native.Operation, kind: type[T], name: str, hooks: Hooks | None = None, is_awaited: bool = False) -> None:
         self._native, self._kind, self._name, self._started, self._is_awaited = native, kind, name, False, is_awaited
-        self._outcome: T | errors.Error | None = None
+        self._outcomes: list[T | errors.Error] = []
         self._hooks = hooks
+
+    @property
+    def _outcome(self) -> T | errors.Error | None:
+        # Several threads, tasks or hooks can end the operation at once. Appending is atomic, and the first one counts.
+        return self._outcomes[0] if self._outcomes else None
 
     @property
     def created(self) -> list[Resource]:
@@ -303,8 +308,9 @@ class Operation(Generic[T]):
     def stop(self) -> None:
         """Stops the operation without rolling anything back. Code that is waiting for it gets a `CancelledError`."""
         if self._outcome is None:
-            self._outcome = errors.CancelledError(f"{self._name} was stopped before it finished")
-            self._outcome.details = {"created": self.created}
+            stopped = errors.CancelledError(f"{self._name} was stopped before it finished")
+            stopped.details = {"created": self.created}
+            self._outcomes.append(stopped)
         self._native.stop()
         if self._hooks is not None:
             self._hooks.stop()
@@ -331,10 +337,10 @@ class Operation(Generic[T]):
         return self._result_or_raise()
 
     def _result_or_raise(self) -> T:
-        if isinstance(self._outcome, errors.Error):
-            raise self._outcome
-        assert self._outcome is not None
-        return self._outcome
+        outcome = self._outcomes[0]
+        if isinstance(outcome, errors.Error):
+            raise outcome
+        return outcome
 
     def __iter__(self) -> Iterator[Event]:
         return self
@@ -349,7 +355,7 @@ class Operation(Generic[T]):
                     self._hooks.answer(self._native, question)
                 # Another thread may have stopped it meanwhile.
                 if self._outcome is None:
-                    self._outcome = given(self._kind, self._native.finish(awaited=False))
+                    self._outcomes.append(given(self._kind, self._native.finish(awaited=False)))
         self._result_or_raise()
         raise StopIteration
 
@@ -365,7 +371,7 @@ class Operation(Generic[T]):
                         return given(Event, event)  # type: ignore[arg-type]
                     self._hooks.begin(self._native, question)
                 if self._outcome is None:
-                    self._outcome = given(self._kind, await self._native.finish(awaited=True))
+                    self._outcomes.append(given(self._kind, await self._native.finish(awaited=True)))
         self._result_or_raise()
         raise StopAsyncIteration
 
@@ -388,9 +394,11 @@ class Operation(Generic[T]):
         try:
             yield
         except errors.Error as error:
-            self._outcome = error
-            self._add_note(error)
-            raise
+            self._outcomes.append(error)
+            # Otherwise the operation had already ended, and the caller reports that outcome.
+            if self._outcome is error:
+                self._add_note(error)
+                raise
         except BaseException as error:
             self._stopped_by(error)
             raise
