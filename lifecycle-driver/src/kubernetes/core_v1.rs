@@ -68,6 +68,8 @@ pub(crate) struct NodeStatus {
 pub(crate) struct NodeInfo {
     #[serde(rename = "bootID")]
     pub(crate) boot_id: String,
+    #[serde(rename = "systemUUID")]
+    pub(crate) system_uuid: String,
 }
 
 #[derive(Clone, Debug, Default, Deserialize)]

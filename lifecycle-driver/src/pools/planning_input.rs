@@ -8,6 +8,7 @@ use maas_client::{Machine, NodeStatus};
 
 use super::context::Context;
 use super::desired_state::DesiredState;
+use super::nodes::ambiguity::find_ambiguity;
 use super::nodes::workers::Workers;
 use super::reconcile_state::ReconcileState;
 use super::rolling_restart::annotation::is_restart_or_test_running;
@@ -99,7 +100,10 @@ fn to_engine_node(
     let observed = to_engine_machine(machine);
     node.system_id = Some(machine.system_id.clone());
     let unready = snapshot.unready.get(&machine.system_id);
-    let overdue = unready.filter(|it| it.must_be_replaced(snapshot.at_ms));
+    let ambiguity = find_ambiguity(snapshot, &machine.system_id);
+    // A machine whose Node is uncertain may be ready, so its deadlines do not apply.
+    let timed = unready.filter(|_| ambiguity.is_none());
+    let overdue = timed.filter(|it| it.must_be_replaced(snapshot.at_ms));
     let incident = repair_incident(machine);
     node.must_go = if annotations.contains_key(REMOVED) {
         Some(removal_reason(annotations))
@@ -117,7 +121,7 @@ fn to_engine_node(
     } else if state.candidates.has_given_up_deploying(&machine.system_id) {
         Some("MAAS refuses to deploy it".to_owned())
     } else {
-        let overdue = unready.filter(|it| it.is_overdue(snapshot.at_ms));
+        let overdue = timed.filter(|it| it.is_overdue(snapshot.at_ms));
         overdue.map(unready_reason)
     };
     // A new machine's deadline starts at its deployment, because no controller may have run since its allocation.
@@ -146,7 +150,9 @@ fn to_engine_node(
         is_restart_or_test_running(annotations).then(|| "being restarted or tested".to_owned())
     };
     let hooks = &state.hooks;
-    if hooks.is_release_blocked(&machine.system_id, snapshot.at_ms) {
+    if let Some(ambiguity) = ambiguity {
+        node.must_stay = Some(ambiguity.state());
+    } else if hooks.is_release_blocked(&machine.system_id, snapshot.at_ms) {
         node.must_stay = Some("kept for now, because before_release has failed".to_owned());
     } else if let Some(since) = parse_timestamp(annotations, LEAVING) {
         node.cordoned = true;

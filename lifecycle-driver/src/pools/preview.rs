@@ -18,6 +18,7 @@ use super::execute::hardware_tests::test_duration_warning;
 use super::guarded_requests::{
     add_allocations_to_saved_plan, add_members_to_saved_plan, ids_to_release, is_in_service,
 };
+use super::nodes::ambiguity::{allow_partial_plan, ambiguity_warnings};
 use super::nodes::check_cluster_access;
 use super::nodes::drain::{drain_permission_warnings, unmanaged_pods_warning};
 use super::observe::{add_just_allocated_members, read_snapshot};
@@ -300,6 +301,7 @@ pub(super) fn preview_with_options<'a>(
             .candidates
             .hide_unusable_machines(document, &snapshot, &mut world);
         let (world, mut plan) = simulate(world, alternatives).await?;
+        allow_partial_plan(&snapshot, &mut plan);
         count_machines_in_other_resource_pools(ctx, &snapshot, &mut plan).await?;
         let decision = decide(&world);
         let released = ids_to_release(plan.steps.iter().flat_map(|step| &step.actions));
@@ -316,6 +318,7 @@ pub(super) fn preview_with_options<'a>(
         let mut warnings: Vec<Problem> = snapshot.unknown_pool_warnings().collect();
         warnings.extend(snapshot.other_user_warnings());
         warnings.extend(skipped_machine_warnings(&decision));
+        warnings.extend(ambiguity_warnings(&snapshot));
         warnings.extend(test_duration_warning(&file.document, &plan));
         let ignored = check_user_data(file, &texts, &plan, &world).into_iter();
         let (unusable, ignored): (Vec<Problem>, Vec<Problem>) =

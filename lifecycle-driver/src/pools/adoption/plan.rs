@@ -15,6 +15,7 @@ use crate::pools::auto_ips::auto_addresses_annotation;
 use crate::pools::context::Context;
 use crate::pools::desired_state::{DesiredState, PoolsFile, Template};
 use crate::pools::error_codes::{ADOPTION_REPLACES, ADOPTION_UNVERIFIED};
+use crate::pools::nodes::ambiguity::find_ambiguity;
 use crate::pools::nodes::check_cluster_access;
 use crate::pools::observe::read_snapshot;
 use crate::pools::preflight::{resolve_images_and_sizes, undeclared_pools_error};
@@ -294,6 +295,9 @@ impl<'a> TargetPool<'a> {
                 .is_some_and(|workers| !workers.has_node(&it.system_id))
         };
         let mut problems = Vec::from_iter(machines.iter().filter(lacks_node).map(|it| {
+            if let Some(ambiguity) = find_ambiguity(snapshot, &it.system_id) {
+                return not_adoptable(it, &ambiguity.reason(), ambiguity.hint());
+            }
             not_adoptable(
                 it,
                 "it is not a node of the document's Kubernetes cluster",

@@ -70,6 +70,9 @@ impl Drains {
                 report.report_step(step);
             }
         }
+        for ambiguity in workers.ambiguous.values() {
+            reported.warn(ambiguity.to_warning(), report);
+        }
         self.blocked.retain(|id, _| workers.has_node(id));
         self.initial_pods.retain(|id, _| workers.has_node(id));
         workers.ignore_pods_scheduled_after_cordon(&mut self.initial_pods);
@@ -178,6 +181,7 @@ pub(crate) async fn drain_before_restart(
     let Some(workers) = &snapshot.workers else {
         return Ok(None);
     };
+    workers.check_unambiguous(system_id)?;
     let (Some(worker), Some(owner)) = (
         workers.by_machine.get(system_id),
         snapshot.owners.get(system_id),

@@ -3,11 +3,12 @@
 //! The driver annotates each Node with its pool and with the time when it cordoned the Node. Every tick compares these
 //! annotations with MAAS, and corrects whatever an interrupted controller has left.
 
+pub(super) mod ambiguity;
 pub(super) mod drain;
+mod matching;
 pub(super) mod workers;
 
-use std::collections::BTreeMap;
-use std::net::IpAddr;
+use std::collections::{BTreeMap, BTreeSet};
 
 use futures_util::future::try_join_all;
 use lifecycle_core::spec::{MachinePool, PoolsDocument};
@@ -15,8 +16,9 @@ use lifecycle_core::{OnDrainDeadline, Owner, Tri, ms_of};
 use maas_client::Machine;
 use sdk_transport::{Error, ErrorKind};
 
+use self::ambiguity::Ambiguity;
+use self::matching::{Match, describe_identity, is_named_after, match_nodes};
 use self::workers::{Worker, Workers};
-use super::auto_ips::addresses_of;
 use super::desired_state::{PoolsFile, load_kubernetes_client};
 use super::error_codes::OTHER_CLUSTER;
 use super::snapshot::Snapshot;
@@ -46,8 +48,6 @@ const CONTROL_PLANE_LABELS: [&str; 2] = [
     "node-role.kubernetes.io/control-plane",
     "node-role.kubernetes.io/master",
 ];
-/// The prefix of a provider ID such as `maas:///default/p77gwg`.
-const PROVIDER_ID_PREFIX: &str = "maas://";
 
 fn find_pool_in_document<'d>(
     document: Option<&'d PoolsDocument>,
@@ -67,11 +67,13 @@ pub(super) async fn read_worker_nodes(
     snapshot: &Snapshot,
     document: Option<&PoolsDocument>,
 ) -> Result<Workers, Error> {
-    let matched = NodeMatches::new(&snapshot.machines, api.list_nodes().await?);
+    let matched = NodeMatches::new(snapshot, api.list_nodes().await?);
     matched.check_cluster_identity(snapshot, &api.file)?;
     let NodeMatches {
         by_machine: mut found,
+        ambiguous,
         others,
+        ..
     } = matched;
     let mut member_nodes = Vec::new();
     for (machine, owner) in snapshot.members() {
@@ -128,6 +130,8 @@ pub(super) async fn read_worker_nodes(
     let by_machine = try_join_all(workers).await?.into_iter().collect();
     let free = found.into_iter().map(|(id, node)| (Some(id), node));
     let others = others.into_iter().map(|node| (None, node));
+    // The engine deletes a Node by this name, so the name must not also select a member's Node.
+    let mut names = BTreeSet::from_iter(snapshot.owners.values().filter_map(|it| it.node.clone()));
     let left_over = free.chain(others).filter_map(|(system_id, node)| {
         let owner = parse_owner(&node.metadata.annotations)?;
         let annotation = node.metadata.annotations.get(NODE_ANNOTATION);
@@ -142,11 +146,13 @@ pub(super) async fn read_worker_nodes(
         let mut engine_node = lifecycle_core::Node::new(&owner.cluster, owner.pool?, owner.node?);
         engine_node.system_id = system_id;
         engine_node.ready = node.is_ready();
-        (is_member && is_expired).then_some((engine_node, node))
+        let is_left_over = is_member && is_expired && names.insert(engine_node.id.clone());
+        is_left_over.then_some((engine_node, node))
     });
     Ok(Workers {
         api: api.clone(),
         by_machine,
+        ambiguous,
         left_over: left_over.collect(),
     })
 }
@@ -189,89 +195,51 @@ pub(super) async fn check_cluster_access(
     Ok(Some(problem.with_position(&file.positions)))
 }
 
-/// Returns the system ID in a Node's provider ID. IDs of other providers are ignored.
-fn system_id_from_provider_id(node: &Node) -> Option<&str> {
-    let path = node.spec.provider_id.strip_prefix(PROVIDER_ID_PREFIX)?;
-    path.rsplit('/').next().filter(|id| !id.is_empty())
-}
-
-fn node_addresses(node: &Node) -> Vec<IpAddr> {
-    let addresses = node.status.addresses.iter();
-    addresses.filter_map(|it| it.address.parse().ok()).collect()
-}
-
-fn is_node_named_after_machine(node: &Node, machine: &Machine) -> bool {
-    [&machine.hostname, &machine.fqdn].contains(&&node.metadata.name)
-}
-
-fn describe_node_identity(node: &Node) -> String {
-    let provider_id = &node.spec.provider_id;
-    if provider_id.starts_with(PROVIDER_ID_PREFIX) {
-        return format!("provider ID {provider_id}");
-    }
-    let addresses: Vec<String> = node_addresses(node).iter().map(IpAddr::to_string).collect();
-    format!("addresses {}", addresses.join(", "))
-}
-
-fn machine_addresses(machine: &Machine) -> Vec<IpAddr> {
-    let addresses = addresses_of(machine).into_iter();
-    addresses.filter_map(|it| it.parse().ok()).collect()
-}
-
+/// The Nodes of a cluster, sorted by what is known about their machines.
+#[derive(Default)]
 struct NodeMatches {
+    /// The Nodes of members and free machines, by system ID.
     by_machine: BTreeMap<String, Node>,
+    /// The members whose Node is uncertain, by system ID.
+    ambiguous: BTreeMap<String, Ambiguity>,
+    /// Nodes that must not be changed: their match is ambiguous, or their machine is in use outside the pools.
+    protected: Vec<Node>,
+    /// Nodes without a known machine.
     others: Vec<Node>,
 }
 
 impl NodeMatches {
-    /// Matches by MAAS provider ID, otherwise by IP address, and by name only if one side has no address.
-    fn new(machines: &[Machine], nodes: Vec<Node>) -> Self {
-        let mut matched = Self {
-            by_machine: BTreeMap::new(),
-            others: Vec::new(),
-        };
-        let mut unmatched = Vec::new();
-        for node in nodes {
-            let Some(id) = system_id_from_provider_id(&node).map(str::to_owned) else {
-                unmatched.push(node);
-                continue;
-            };
-            let earlier = matched.by_machine.get(&id);
-            let is_known = machines.iter().any(|it| it.system_id == id);
-            // A renamed machine can have two Nodes.
-            if is_known && earlier.is_none_or(|it| !it.is_ready().is_true()) {
-                let earlier = matched.by_machine.insert(id, node);
-                matched.others.extend(earlier);
-            } else {
-                matched.others.push(node);
+    fn new(snapshot: &Snapshot, nodes: Vec<Node>) -> Self {
+        let retiring = snapshot.retiring.values().map(|it| &it.machine);
+        let outside = snapshot.foreign.machines().chain(retiring);
+        let outside = outside.chain(snapshot.unassigned.values());
+        let machines = Vec::from_iter(snapshot.machines.iter().chain(outside));
+        let mut matched = Self::default();
+        let (mut hosts, mut protected) = (BTreeMap::new(), BTreeSet::new());
+        for (system_id, found) in match_nodes(&machines, &nodes) {
+            match found {
+                Match::Node(position) if snapshot.machine(&system_id).is_some() => {
+                    hosts.insert(position, system_id);
+                }
+                Match::Node(position) => drop(protected.insert(position)),
+                Match::Ambiguous(positions) => {
+                    if let Some((machine, _)) = snapshot.member(&system_id) {
+                        let candidates = Vec::from_iter(positions.iter().map(|it| &nodes[*it]));
+                        let ambiguity = Ambiguity::new(machine, &candidates);
+                        matched.ambiguous.insert(system_id, ambiguity);
+                    }
+                    protected.extend(positions);
+                }
             }
         }
-        matched.match_nodes_to_machines_by(machines, &mut unmatched, |machine, node| {
-            let known = machine_addresses(machine);
-            node_addresses(node).iter().any(|it| known.contains(it))
-        });
-        matched.match_nodes_to_machines_by(machines, &mut unmatched, |machine, node| {
-            let has_none = node_addresses(node).is_empty() || machine_addresses(machine).is_empty();
-            has_none && is_node_named_after_machine(node, machine)
-        });
-        matched.others.append(&mut unmatched);
+        for (position, node) in nodes.into_iter().enumerate() {
+            match hosts.remove(&position) {
+                Some(system_id) => drop(matched.by_machine.insert(system_id, node)),
+                None if protected.contains(&position) => matched.protected.push(node),
+                None => matched.others.push(node),
+            }
+        }
         matched
-    }
-
-    fn match_nodes_to_machines_by(
-        &mut self,
-        machines: &[Machine],
-        nodes: &mut Vec<Node>,
-        is_on: impl Fn(&Machine, &Node) -> bool,
-    ) {
-        for machine in machines {
-            if !self.by_machine.contains_key(&machine.system_id)
-                && let Some(index) = nodes.iter().position(|node| is_on(machine, node))
-            {
-                let node = nodes.swap_remove(index);
-                self.by_machine.insert(machine.system_id.clone(), node);
-            }
-        }
     }
 
     /// Checks that the kubeconfig points to the cluster that the members have joined.
@@ -285,12 +253,15 @@ impl NodeMatches {
             is_running(it) && annotations.contains_key(JOINED) && !is_leaving
         };
         let joined: Vec<&Machine> = snapshot.member_machines().filter(has_joined).collect();
-        let lacks_node = |it: &&&Machine| !self.by_machine.contains_key(&it.system_id);
+        let lacks_node = |it: &&&Machine| {
+            !self.by_machine.contains_key(&it.system_id)
+                && !self.ambiguous.contains_key(&it.system_id)
+        };
         let missing: Vec<&&Machine> = joined.iter().filter(lacks_node).collect();
         let mismatch = missing.iter().find_map(|machine| {
-            let mut others = self.others.iter();
-            let node = others.find(|node| is_node_named_after_machine(node, machine))?;
-            let (name, identity) = (&node.metadata.name, describe_node_identity(node));
+            let mut others = self.others.iter().chain(&self.protected);
+            let node = others.find(|node| is_named_after(node, machine))?;
+            let (name, identity) = (&node.metadata.name, describe_identity(node));
             let (hostname, id) = (&machine.hostname, &machine.system_id);
             Some(format!(
                 "node {name} has {identity} and does not run on machine {hostname} ({id})"
@@ -307,7 +278,7 @@ impl NodeMatches {
         let name = &snapshot.name;
         let message =
             format!("the kubeconfig does not point to the cluster of machine pools \"{name}\"");
-        let note = "nodes are matched by provider ID (maas:///ZONE/SYSTEM_ID), then by IP address";
+        let note = "nodes are matched by provider ID (maas:///ZONE/SYSTEM_ID), system UUID, name and IP address, in that order";
         Err(Error::refused(OTHER_CLUSTER, message)
             .with_evidence("kubeconfig", kubeconfig)
             .with_evidence("cause", cause)

@@ -9,6 +9,7 @@ use lifecycle_core::{Drain, DrainBy, DrainState, Millis, Node, Tri};
 use sdk_transport::{Error, ErrorKind};
 use serde_json::{Map, Value, json};
 
+use super::ambiguity::Ambiguity;
 use crate::kubernetes::core_v1::{Metadata, Pod};
 use crate::kubernetes::drain::{PodAction, PodRules};
 use crate::kubernetes::{ApiServer, core_v1};
@@ -45,6 +46,8 @@ impl DrainBlocker {
 pub(crate) struct Workers {
     pub(super) api: ApiServer,
     pub(super) by_machine: BTreeMap<String, Worker>,
+    /// The members whose Node is uncertain, by system ID. They are not in `by_machine`.
+    pub(super) ambiguous: BTreeMap<String, Ambiguity>,
     /// Nodes whose machines have been released, in the engine's form and in that of Kubernetes.
     pub(crate) left_over: Vec<(Node, core_v1::Node)>,
 }
@@ -67,7 +70,39 @@ impl Workers {
         }
     }
 
+    /// Fails if it is uncertain which Node to drain for a machine.
+    pub(super) fn check_unambiguous(&self, system_id: &str) -> Result<(), Error> {
+        let ambiguity = self.ambiguous.get(system_id);
+        ambiguity.map_or(Ok(()), |it| Err(it.to_error()))
+    }
+
+    /// Returns the Nodes to prepare for a restart, or to restore after it.
+    ///
+    /// A match can become ambiguous during the restart, so every candidate is checked for the driver's marks then.
+    fn nodes_for_restart(
+        &self,
+        system_id: &str,
+        is_starting: bool,
+    ) -> Result<&[core_v1::Node], Error> {
+        if is_starting {
+            self.check_unambiguous(system_id)?;
+        }
+        Ok(
+            match (
+                self.by_machine.get(system_id),
+                self.ambiguous.get(system_id),
+            ) {
+                (Some(worker), _) => std::slice::from_ref(&worker.node),
+                (None, Some(ambiguity)) => &ambiguity.candidates,
+                (None, None) => &[],
+            },
+        )
+    }
+
     pub(crate) fn not_ready_reason(&self, system_id: &str) -> Option<String> {
+        if let Some(ambiguity) = self.ambiguous.get(system_id) {
+            return (!ambiguity.is_serving).then(|| ambiguity.state());
+        }
         let Some(worker) = self.by_machine.get(system_id) else {
             return Some("not registered as a Kubernetes node".to_owned());
         };
@@ -215,24 +250,24 @@ impl Workers {
         key: &str,
         is_cordoned: bool,
     ) -> Result<(), Error> {
-        let Some(Worker { node, .. }) = self.by_machine.get(system_id) else {
-            return Ok(());
-        };
-        let is_marked = node.metadata.annotations.contains_key(key);
-        let is_unchanged = match is_cordoned {
-            true => node.spec.unschedulable,
-            false => !is_marked,
-        };
-        if is_unchanged {
-            return Ok(());
+        for node in self.nodes_for_restart(system_id, is_cordoned)? {
+            let is_marked = node.metadata.annotations.contains_key(key);
+            let is_unchanged = match is_cordoned {
+                true => node.spec.unschedulable,
+                false => !is_marked,
+            };
+            if is_unchanged {
+                continue;
+            }
+            let value = |value: Value| if is_cordoned { value } else { Value::Null };
+            let annotations = Map::from_iter([(key.to_owned(), value("".into()))]);
+            let change = json!({
+                "metadata": {"annotations": annotations},
+                "spec": {"unschedulable": value(true.into())},
+            });
+            self.api.patch_node(node, &change).await?;
         }
-        let value = |value: Value| if is_cordoned { value } else { Value::Null };
-        let annotations = Map::from_iter([(key.to_owned(), value("".into()))]);
-        let change = json!({
-            "metadata": {"annotations": annotations},
-            "spec": {"unschedulable": value(true.into())},
-        });
-        self.api.patch_node(node, &change).await
+        Ok(())
     }
 
     /// Stops the cluster autoscaler from removing a drained Node during service, or restores the previous setting.
@@ -241,21 +276,24 @@ impl Workers {
         system_id: &str,
         is_disabled: bool,
     ) -> Result<(), Error> {
-        let Some(worker) = self.by_machine.get(system_id) else {
-            return Ok(());
-        };
-        let (path, name) = ("/api/v1/nodes", &worker.node.metadata.name);
-        let filter = format!("&fieldSelector=metadata.name%3D{name}");
-        let nodes: Vec<core_v1::Node> = self.api.list("kubernetes.nodes", path, &filter).await?;
-        let node = nodes.iter().find(|node| node.metadata.name == *name);
-        let Some(annotations) =
-            node.and_then(|node| autoscaler_annotations(&node.metadata, is_disabled))
-        else {
-            return Ok(());
-        };
-        let path = format!("{path}/{name}");
-        let change = json!({"metadata": {"annotations": annotations}});
-        self.api.patch("kubernetes.annotate", &path, &change).await
+        for node in self.nodes_for_restart(system_id, is_disabled)? {
+            let (path, name) = ("/api/v1/nodes", &node.metadata.name);
+            let filter = format!("&fieldSelector=metadata.name%3D{name}");
+            let nodes: Vec<core_v1::Node> =
+                self.api.list("kubernetes.nodes", path, &filter).await?;
+            let node = nodes.iter().find(|node| node.metadata.name == *name);
+            let Some(annotations) =
+                node.and_then(|node| autoscaler_annotations(&node.metadata, is_disabled))
+            else {
+                continue;
+            };
+            let path = format!("{path}/{name}");
+            let change = json!({"metadata": {"annotations": annotations}});
+            self.api
+                .patch("kubernetes.annotate", &path, &change)
+                .await?;
+        }
+        Ok(())
     }
 
     pub(crate) fn node_label(&self, system_id: &str, key: &str) -> Option<&str> {

@@ -17,6 +17,7 @@ use crate::pools::context::Context;
 use crate::pools::desired_state::{DesiredState, Template};
 use crate::pools::execute::hardware_tests::{describe_test_failure, test_results};
 use crate::pools::hooks::Hook;
+use crate::pools::nodes::ambiguity::find_ambiguity;
 use crate::pools::preflight::region_erases_disks;
 use crate::pools::readiness::has_readiness_check;
 use crate::pools::rolling_restart::annotation::is_restart_or_test_running;
@@ -225,6 +226,8 @@ impl<'a> MemberObserver<'a> {
             Blocker::Status(machine.status_name.clone())
         } else if machine.ephemeral_deploy {
             Blocker::RunsFromMemory
+        } else if let Some(ambiguity) = find_ambiguity(snapshot, id) {
+            Blocker::Cluster(ambiguity.reason())
         } else {
             Blocker::Cluster(worker?.skip_reason.clone()?)
         })

@@ -19,6 +19,7 @@ use crate::pools::error_codes::{NOT_SERVICED, OTHER_PROGRAM};
 use crate::pools::execute::hardware_tests::has_passed_tests_since;
 use crate::pools::guarded_requests::Guard;
 use crate::pools::hooks::Hook;
+use crate::pools::nodes::ambiguity::{Ambiguity, find_ambiguity};
 use crate::pools::nodes::drain::drain_before_restart;
 use crate::pools::observe::read_snapshot_with_nodes;
 use crate::pools::readiness::{has_readiness_check, machine_unready_reason};
@@ -361,6 +362,9 @@ impl<'a> ServiceJob<'a> {
             Guard::new(ctx).power_on_if_off(machine).await?;
         }
         let reason = machine_unready_reason(ctx, desired, &snapshot, machine, owner).await;
+        // Without a certain Node, no boot ID shows that the machine is back.
+        let reason =
+            reason.or_else(|| find_ambiguity(&snapshot, &self.system_id).map(Ambiguity::state));
         let workers = snapshot.workers.as_ref();
         let boot_id = workers.and_then(|workers| workers.boot_id(&self.system_id));
         let is_same_boot = record.boot_id.is_some() && boot_id == record.boot_id;

@@ -22,6 +22,7 @@ use crate::pools::execute::hardware_tests::{
 };
 use crate::pools::guarded_requests::add_members_to_saved_plan;
 use crate::pools::hooks::Hook;
+use crate::pools::nodes::ambiguity::find_ambiguity;
 use crate::pools::nodes::drain::{drain_permission_warnings, unmanaged_pods_warning};
 use crate::pools::observe::read_snapshot_with_nodes;
 use crate::pools::snapshot::Snapshot;
@@ -379,6 +380,8 @@ pub(crate) fn machine_skip_reason(snapshot: &Snapshot, machine: &Machine) -> Opt
     let worker = snapshot.cluster.find_worker(&machine.system_id);
     if let Some(reason) = worker.and_then(|it| it.skip_reason.as_ref()) {
         Some(reason.clone())
+    } else if let Some(ambiguity) = find_ambiguity(snapshot, &machine.system_id) {
+        Some(ambiguity.reason())
     } else if !has_power_control(machine) {
         Some("MAAS has no power control for this machine".to_owned())
     } else {

@@ -24,6 +24,7 @@ use crate::plan::saved_plan::plan_changed_error;
 use crate::pools::context::Context;
 use crate::pools::desired_state::DesiredState;
 use crate::pools::error_codes::NOT_SERVICED;
+use crate::pools::nodes::ambiguity::{Ambiguity, find_ambiguity};
 use crate::pools::observe::{read_snapshot_with_nodes, to_progress};
 use crate::pools::readiness::machine_unready_reason;
 use crate::pools::repair::end_incidents_of_healthy_machines;
@@ -250,6 +251,8 @@ fn find_new_reason_to_skip_machine(
     };
     let is_claimed = is_restart_or_test_running(&machine.workload_annotations);
     let reason = machine_unavailable_reason(snapshot, machine, owner, service.options);
+    let reason =
+        reason.or_else(|| find_ambiguity(snapshot, &next.system_id).map(Ambiguity::reason));
     reason.or_else(|| is_claimed.then(|| "being restarted or tested by another process".to_owned()))
 }
 

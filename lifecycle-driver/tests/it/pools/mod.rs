@@ -11,6 +11,7 @@ mod machine_ownership;
 mod machine_release;
 mod machine_release_limits;
 mod messages;
+mod node_identity;
 mod power_and_ip_recovery;
 mod preserved_disks;
 mod repair;
