@@ -1,66 +1,10 @@
 //! Members whose Kubernetes Node is uncertain. They cannot be drained, so nothing may stop or release them.
 
 use lifecycle_core::{Finding, Plan, Verb};
-use maas_client::Machine;
-use sdk_transport::Error;
 
-use super::matching::has_joined;
+use super::ambiguous_match::Ambiguity;
 use crate::Problem;
-use crate::kubernetes::core_v1::Node;
-use crate::pools::error_codes::{LEFT_ALONE, NOT_SERVICED};
 use crate::pools::snapshot::Snapshot;
-
-/// The Nodes that may run on one member.
-pub(crate) struct Ambiguity {
-    hostname: String,
-    system_id: String,
-    pub(super) candidates: Vec<Node>,
-    /// Whether the member counts as available, so that it does not delay changes to other members.
-    pub(super) is_serving: bool,
-}
-
-impl Ambiguity {
-    pub(super) fn new(machine: &Machine, candidates: &[&Node]) -> Self {
-        let mut candidates = Vec::from_iter(candidates.iter().copied().cloned());
-        candidates.sort_by(|a, b| a.metadata.name.cmp(&b.metadata.name));
-        Self {
-            hostname: machine.hostname.clone(),
-            system_id: machine.system_id.clone(),
-            is_serving: has_joined(machine) && candidates.iter().any(|it| it.is_ready().is_true()),
-            candidates,
-        }
-    }
-
-    /// Describes the machine, in words that can follow "it is".
-    pub(crate) fn state(&self) -> String {
-        let plural = if self.candidates.len() == 1 { "" } else { "s" };
-        let names = Vec::from_iter(self.candidates.iter().map(|it| &*it.metadata.name)).join(", ");
-        format!("ambiguously matched to Kubernetes node{plural} {names}")
-    }
-
-    pub(crate) fn reason(&self) -> String {
-        format!("it is {}", self.state())
-    }
-
-    pub(crate) fn hint(&self) -> String {
-        let (hostname, system_id) = (&self.hostname, &self.system_id);
-        format!(
-            "delete stale nodes with `kubectl delete node`, or give only the node of {hostname} the provider ID maas:///ZONE/{system_id}"
-        )
-    }
-
-    pub(super) fn to_error(&self) -> Error {
-        let message = format!("cannot drain {}: {}", self.hostname, self.reason());
-        Error::refused(NOT_SERVICED, message).with_hint(self.hint())
-    }
-
-    pub(super) fn to_warning(&self) -> Problem {
-        let (hostname, reason) = (&*self.hostname, self.reason());
-        let message = format!("{hostname} will not be drained, restarted or released: {reason}");
-        let warning = Problem::warning(LEFT_ALONE, message).hint(self.hint());
-        warning.arg("machine", hostname).arg("reason", reason)
-    }
-}
 
 pub(crate) fn find_ambiguity<'a>(snapshot: &'a Snapshot, system_id: &str) -> Option<&'a Ambiguity> {
     snapshot.workers.as_ref()?.ambiguous.get(system_id)

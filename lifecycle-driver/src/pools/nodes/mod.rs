@@ -4,6 +4,7 @@
 //! annotations with MAAS, and corrects whatever an interrupted controller has left.
 
 pub(super) mod ambiguity;
+pub(super) mod ambiguous_match;
 pub(super) mod drain;
 mod matching;
 pub(super) mod workers;
@@ -16,7 +17,7 @@ use lifecycle_core::{OnDrainDeadline, Owner, Tri, ms_of};
 use maas_client::Machine;
 use sdk_transport::{Error, ErrorKind};
 
-use self::ambiguity::Ambiguity;
+use self::ambiguous_match::Ambiguity;
 use self::matching::{Match, describe_identity, is_named_after, match_nodes};
 use self::workers::{Worker, Workers};
 use super::desired_state::{PoolsFile, load_kubernetes_client};

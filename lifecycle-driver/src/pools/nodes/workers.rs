@@ -9,7 +9,7 @@ use lifecycle_core::{Drain, DrainBy, DrainState, Millis, Node, Tri};
 use sdk_transport::{Error, ErrorKind};
 use serde_json::{Map, Value, json};
 
-use super::ambiguity::Ambiguity;
+use super::ambiguous_match::Ambiguity;
 use crate::kubernetes::core_v1::{Metadata, Pod};
 use crate::kubernetes::drain::{PodAction, PodRules};
 use crate::kubernetes::{ApiServer, core_v1};
