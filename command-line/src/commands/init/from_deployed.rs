@@ -204,6 +204,7 @@ fn render_pool(
             yaml_list(BTreeSet::from_iter(&selection.tags))
         )
     }));
+    lines.extend(hardware_minimums(machines));
     lines.push("    # The image that the machines run. Changing it replaces them.".to_owned());
     lines.push(format!(
         "    image: {}",
@@ -215,6 +216,41 @@ fn render_pool(
         lines.join("\n"),
         describe_data_disks(machines)
     )
+}
+
+/// Returns the constraints that the least capable machine meets, so that an update does not deploy a smaller one. A
+/// machine that has not reported its hardware to MAAS is ignored.
+fn hardware_minimums(machines: &[&Machine]) -> Vec<String> {
+    let boot_disk_gb = |it: &Machine| {
+        let boot = it.boot_disk.as_ref().or(it.physicalblockdevice_set.first());
+        boot.map_or(0, |disk| disk.size / 1_000_000_000)
+    };
+    let values = |of: fn(&Machine) -> u64| {
+        let values = machines.iter().map(|it| of(it));
+        BTreeSet::from_iter(values.filter(|value| *value > 0))
+    };
+    let fields = [
+        ("min_cpu", values(|it| it.cpu_count.into())),
+        ("min_memory_mib", values(|it| it.memory)),
+        ("min_disk_gb", values(boot_disk_gb)),
+    ];
+    let mut lines = Vec::new();
+    for (field, values) in fields {
+        if let Some((least, most)) = values.first().zip(values.last()) {
+            let range = match least == most {
+                true => String::new(),
+                false => format!("  # The largest machine has {most}."),
+            };
+            lines.push(format!("      {field}: {least}{range}"));
+        }
+    }
+    let architectures = BTreeSet::from_iter(machines.iter().map(|it| &it.architecture));
+    if let [arch] = *Vec::from_iter(architectures)
+        && !arch.is_empty()
+    {
+        lines.push(format!("      arch: {}", quote_yaml(arch)));
+    }
+    lines
 }
 
 /// Returns a comment that lists the disks other than the boot disks, or nothing if there are none.
