@@ -888,6 +888,8 @@ export interface DisownPreview {
   machines: string[];
   /** The name of the document. */
   name: string;
+  /** Warnings about work on the machines that will stay unfinished. */
+  warnings: Problem[];
   /** What it says, in words. */
   toString(): string;
 }
@@ -898,6 +900,8 @@ export interface DisownedMachines {
   machines: string[];
   /** The name of the document. */
   name: string;
+  /** The warnings of the preview. */
+  warnings: Problem[];
   /** What it says, in words. */
   toString(): string;
 }
@@ -1628,7 +1632,7 @@ export interface MachinePool {
   in_memory?: boolean;
   /**
    * Disks whose data is preserved when a machine is redeployed, such as `sdb`. Use the disk names that MAAS shows
-   * when the machine is first allocated to the pool. This field requires `same_machine: true`. Default: none.
+   * when the pool first keeps them. This field requires `same_machine: true`. Default: none.
    */
   keep_disks?: string[];
   /** Constraints for allocating MAAS machines. Default: any machine in the MAAS resource pool `default`. */
@@ -3261,8 +3265,8 @@ export const worded: Record<string, { prints: boolean; fields: Record<string, st
   DeletedCluster: { prints: true, fields: { dns_names: 'Leftover', leftovers: 'Leftover', objects: 'Leftover' } },
   DeletionPreview: { prints: true, fields: { blockers: 'Problem' } },
   Difference: { prints: true, fields: {} },
-  DisownPreview: { prints: true, fields: { blockers: 'Problem' } },
-  DisownedMachines: { prints: true, fields: {} },
+  DisownPreview: { prints: true, fields: { blockers: 'Problem', warnings: 'Problem' } },
+  DisownedMachines: { prints: true, fields: { warnings: 'Problem' } },
   Eligibility: { prints: true, fields: {} },
   Event: { prints: true, fields: { difference: 'Difference', problem: 'Problem', resource: 'Resource' } },
   Finding: { prints: true, fields: {} },

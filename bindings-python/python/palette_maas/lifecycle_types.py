@@ -1073,6 +1073,8 @@ class DisownPreview(Data):
     """The hostnames of the machines that will leave their pools, or have already been disowned."""
     name: str
     """The name of the document."""
+    warnings: list[Problem]
+    """Warnings about work on the machines that will stay unfinished."""
 
 
 class DisownedMachines(Data):
@@ -1082,6 +1084,8 @@ class DisownedMachines(Data):
     """The hostnames of the machines, which are still running."""
     name: str
     """The name of the document."""
+    warnings: list[Problem]
+    """The warnings of the preview."""
 
 
 class Drain(TypedDict):
@@ -1966,7 +1970,7 @@ class MachinePool(Data):
     """
     keep_disks: list[str] = default([])
     """Disks whose data is preserved when a machine is redeployed, such as `sdb`. Use the disk names that MAAS shows
-    when the machine is first allocated to the pool. This field requires `same_machine: true`. Default: none.
+    when the pool first keeps them. This field requires `same_machine: true`. Default: none.
     """
     machines: MachineConditions = default({'resource_pool': 'default'})
     """Constraints for allocating MAAS machines. Default: any machine in the MAAS resource pool `default`."""

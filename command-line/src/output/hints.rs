@@ -61,6 +61,7 @@ fn arguments_of_suggested_command(suggestion: &Suggestion) -> Option<Vec<String>
             method,
         } if resource == "driver" => match *method {
             "begin_maintenance" => words("pools maintenance", None),
+            "disown" => words("pools disown", None),
             "remove" => words("pools remove", None),
             _ => return None,
         },

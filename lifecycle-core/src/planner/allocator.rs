@@ -518,6 +518,32 @@ impl<'f, 'a> Allocator<'f, 'a> {
         lack.map_or(Ok(()), Err)
     }
 
+    /// Returns up to `wanted` free machines that spread a pool best, given the machines that it has.
+    pub(crate) fn choose_beside(
+        mut self,
+        pool: &Pool<'a>,
+        own: &[&'a Machine],
+        wanted: usize,
+    ) -> Vec<&'a Machine> {
+        let own_ids: BTreeSet<&str> = own.iter().map(|m| m.system_id.as_str()).collect();
+        for (machine, claims) in self.free.iter().zip(&mut self.claims) {
+            claims.taken = own_ids.contains(machine.system_id.as_str());
+        }
+        let mut load = Load::new();
+        for machine in own {
+            count(&mut load, pool.spec.place(machine), true, 1);
+        }
+        let mut chosen = Vec::new();
+        while chosen.len() < wanted
+            && let Some((place, i)) = best(&load, &self.firsts(pool, Except::Taken))
+        {
+            self.claims[i].taken = true;
+            count(&mut load, place, true, 1);
+            chosen.push(self.free[i]);
+        }
+        chosen
+    }
+
     /// Returns whether unallocated machines match this pool. After a failed demand, this means that they are reserved
     /// for other clusters.
     pub(crate) fn keeps_for_others(&mut self, pool: &Pool<'a>) -> bool {

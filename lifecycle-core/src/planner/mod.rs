@@ -9,7 +9,7 @@
 //! | `engine` | The engine's own rules |
 //! | `cluster_api`, `rolling_update` | Model of Cluster API's rules, which Palette follows |
 //! | `housekeeping`, `deletion`, `removal`, `creation`, `memory`, `quarantine`, `suspension`, `palette` | Rules that both planners share |
-//! | `permit`, `draft`, `context`, `actions`, `guard_check`, `demand`, `allocator` | Rule inputs and outputs, guards, and machine allocation |
+//! | `permit`, `draft`, `context`, `actions`, `guard_check`, `demand`, `allocator`, `reservation` | Rule inputs and outputs, guards, and machine allocation |
 //! | `rule`, `explain`, `shortage`, `waits`, `wakeup`, `status` | Explanations, wake-up times and status |
 pub(crate) mod actions;
 pub(crate) mod allocator;
@@ -29,6 +29,7 @@ pub(crate) mod palette;
 pub(crate) mod permit;
 pub(crate) mod quarantine;
 pub(crate) mod removal;
+mod reservation;
 mod rolling_update;
 pub(crate) mod rule;
 pub(crate) mod shortage;
@@ -42,5 +43,7 @@ pub use decide::{decide, decide_by};
 pub(crate) use demand::Demand;
 pub(crate) use draft::Draft;
 pub use guard_check::guard_holds;
+#[doc(hidden)]
+pub use reservation::reserve_own_machines;
 pub use rolling_update::{InPlace, MachineDeployment, MachineSet, Targets, rolling_update};
 pub(crate) use rule::{Reason, Rule};

@@ -164,6 +164,8 @@ pub enum Blocker {
     FailedTests,
     /// The machine has preserved disks, which the region would erase on release.
     RegionErasesDisks,
+    /// The machine's pool could not keep the machine or its data after a release, for this reason.
+    NotReleasable(String),
     /// More machines of the pool are unhealthy than `max_unhealthy` allows.
     TooManyUnhealthy,
     /// Too many other machines of the pool are unavailable.
@@ -241,7 +243,7 @@ impl fmt::Display for Blocker {
             Self::Status(status) => return write!(f, "the machine's status is {status}"),
             Self::VmHost => "the machine is a VM host, and its virtual machines would stop",
             Self::RunsFromMemory => "the machine is deployed in memory, and a restart would wipe its operating system",
-            Self::Cluster(reason) => reason,
+            Self::Cluster(reason) | Self::NotReleasable(reason) => reason,
             Self::Cordoned => "the machine's node is cordoned",
             Self::NotInService => "the machine is being deployed or released",
             Self::NoPowerControl => "MAAS has no power control for this machine",

@@ -61,11 +61,17 @@ pub(super) fn next_automatic_step(
     incident: &Incident,
 ) -> Result<(Step, Millis), Blocker> {
     let mut blocker = Blocker::NoStepLeft;
+    let mut has_tried_a_step = false;
     for (step, after_ms) in configured_steps(policy) {
         if incident.tried_ms(step).is_some() {
+            has_tried_a_step = true;
             continue;
         }
         match impossibility(policy, machine, incident, (step, Trigger::Policy)) {
+            // A step that was skipped for lack of a record in MAAS is no evidence against the machine.
+            Some(Blocker::UnknownSystem) if !has_tried_a_step => {
+                return Err(Blocker::UnknownSystem);
+            }
             Some(reason) => blocker = reason,
             None => {
                 let remaining_ms = after_ms.saturating_sub(incident.counted_ms);

@@ -197,9 +197,12 @@ impl Machine {
 
     /// Returns the reason why a release would destroy data that the pool keeps.
     pub(super) fn release_blocker(&self) -> Option<Blocker> {
-        self.replace_blocker
-            .clone()
-            .filter(|blocker| *blocker == Blocker::RegionErasesDisks)
+        self.replace_blocker.clone().filter(|blocker| {
+            matches!(
+                blocker,
+                Blocker::RegionErasesDisks | Blocker::NotReleasable(_)
+            )
+        })
     }
 
     /// Returns the reason why a repair must not touch the machine now. A request overrides a cordon.

@@ -104,7 +104,7 @@ pub struct MachinePool {
     #[or_default]
     pub same_machine: bool,
     /// Disks whose data is preserved when a machine is redeployed, such as `sdb`. Use the disk names that MAAS shows
-    /// when the machine is first allocated to the pool. This field requires `same_machine: true`. Default: none.
+    /// when the pool first keeps them. This field requires `same_machine: true`. Default: none.
     #[or_default]
     pub keep_disks: Vec<String>,
     /// How MAAS erases the disks when a machine is released: `none`, `quick` or `secure`. Default: `none`.

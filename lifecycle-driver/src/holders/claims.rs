@@ -7,7 +7,7 @@ use std::ops::RangeInclusive;
 use call_definitions::data;
 use futures_util::future::BoxFuture;
 use jiff::Timestamp;
-use maas_client::Machine;
+use maas_client::{Machine, NodeStatus};
 use sdk_transport::Error;
 
 use crate::status::created_resources::NODE_ANNOTATION;
@@ -139,6 +139,8 @@ impl Claims {
         let member = machine
             .workload_annotations
             .get(NODE_ANNOTATION)
+            // A Broken machine can keep the annotations of its former pool.
+            .filter(|_| machine.status != NodeStatus::Broken)
             .and_then(|value| {
                 let mut parts = value.split('/');
                 Some(Claim::new(

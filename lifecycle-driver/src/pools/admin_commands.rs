@@ -12,7 +12,6 @@ use super::context::Context;
 use super::guarded_requests::Guard;
 use super::machine_names::{find_machine, find_machines};
 use super::observe::read_members_and_log_other_owners;
-use super::same_machine::remove_from_pool_tag;
 use super::size_overrides::write_size_override;
 use super::status_queries::check_pools_exist;
 use super::store::annotations::{
@@ -48,8 +47,7 @@ pub(super) async fn remove_machine(ctx: &Context, name: &str, machine: &str) -> 
     if repair_incident(found).leaving_step().is_some() {
         updates.push((REPAIR, String::new()));
     }
-    ctx.annotate_machine(&found.system_id, updates).await?;
-    remove_from_pool_tag(ctx, name, found).await
+    ctx.annotate_machine(&found.system_id, updates).await
 }
 
 pub(super) async fn readmit_machine(ctx: &Context, name: &str, machine: &str) -> Result<(), Error> {

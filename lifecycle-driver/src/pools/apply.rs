@@ -15,7 +15,6 @@ use super::preview::{PoolsPreview, preview_with_options, skipped_machine_warning
 use super::reconcile_state::ReconcileState;
 use super::reconciler::PoolsReconciler;
 use super::release_limit::plan_without_repairs;
-use super::same_machine::untag_released_machines;
 use super::snapshot::Snapshot;
 use super::user_data::check_user_data_size;
 use crate::plan::render::{append_reports, format_count};
@@ -55,13 +54,16 @@ pub(super) async fn run_apply(
 ) -> Result<AppliedPools, Error> {
     let file = &*resolve_images_and_sizes(ctx, file).await?;
     check_user_data_size(file)?;
-    let desired = DesiredState::from_file(file)?;
+    let mut desired = DesiredState::from_file(file)?;
+    if purpose == Purpose::Apply {
+        desired.protection.replace_stored();
+    }
     let name = &desired.spec.id;
     report.report_step(format!("{name}: reading machines from MAAS"));
     // A controller that starts after this time with a different document takes precedence.
     let started = report.local_timestamp();
     let mut state = ReconcileState::default();
-    let (preview, snapshot) = preflight_and_preview(ctx, file, report).await?;
+    let (preview, snapshot) = preflight_and_preview(ctx, file, purpose, report).await?;
     state
         .lease
         .set_start_time(report.to_server_time_ms(started));
@@ -90,7 +92,6 @@ pub(super) async fn run_apply(
     ));
     let mut reconciler = PoolsReconciler::new(ctx, &desired, state);
     let last = reconciler.run(report).await?;
-    untag_released_machines(ctx, &desired).await?;
     Ok(AppliedPools {
         name: name.clone(),
         duration_s: report.duration_s(),
@@ -103,6 +104,7 @@ pub(super) async fn run_apply(
 async fn preflight_and_preview(
     ctx: &Context,
     file: &PoolsFile,
+    purpose: Purpose,
     report: &Reporter,
 ) -> Result<(PoolsPreview, Snapshot), Error> {
     let is_unavailable = |result: &Result<_, Error>| {
@@ -112,7 +114,7 @@ async fn preflight_and_preview(
     let attempt = || -> BoxFuture<'_, _> {
         Box::pin(async {
             let snapshot = check_preconditions(ctx, file).await?;
-            let preview = preview_with_options(ctx, file, false, &[]);
+            let preview = preview_with_options(ctx, file, purpose, false, &[]);
             Ok((preview.await?, snapshot))
         })
     };

@@ -11,11 +11,11 @@ use maas_client::{DeployFacts, DeployOptions, Machine, NodeStatus, reserved_by};
 use sdk_transport::{Error, ErrorKind};
 
 use super::context::Context;
-use super::desired_state::{PreservedDisks, deploy_options};
-use super::same_machine::preserved_disks::identify_preserved_disks;
+use super::desired_state::deploy_options;
+use super::protection::obstacles::has_unreported_hardware;
+use super::protection::state::Protections;
 use super::snapshot::Snapshot;
 use super::store::annotations::{LEAVING, REMOVED, REVISION, pool_tag};
-use super::store::read_tag_comment;
 use crate::Problem;
 use crate::plan::render::join_names_truncated;
 
@@ -25,6 +25,8 @@ const MAX_DEPLOY_ERRORS: u32 = 3;
 const FACTS_TTL_MS: Millis = 300_000;
 /// Codes of deployment problems that end when the machine is released.
 const CLEARED_BY_RELEASE: [&str; 4] = ["status", "owner", "locked", "addresses"];
+/// Codes of deployment problems that concern the filesystems.
+const LAYOUT_PROBLEMS: [&str; 2] = ["root_filesystem", "storage"];
 
 /// The data about free and outdated machines that is kept between ticks.
 #[derive(Default)]
@@ -33,8 +35,6 @@ pub(super) struct Candidates {
     facts: Option<(Millis, DeployFacts)>,
     /// The hostnames of unusable machines, by reason.
     unusable: BTreeMap<String, BTreeSet<String>>,
-    /// The comments of the tags of pools that preserve disks, by tag.
-    tag_comments: BTreeMap<String, String>,
     /// The number of refused deployments, by system ID.
     deploy_errors: BTreeMap<String, u32>,
 }
@@ -98,14 +98,6 @@ impl Candidates {
             let all: Vec<&Machine> = machines.iter().map(|(machine, _)| *machine).collect();
             self.facts = Some((snapshot.at_ms, DeployFacts::gather(&ctx.maas, all).await?));
         }
-        self.tag_comments.clear();
-        for pool in &document.pools {
-            if is_short && !pool.keep_disks.is_empty() {
-                let tag = pool_tag(&document.name, &pool.name);
-                let comment = read_tag_comment(ctx, &tag).await?.unwrap_or_default();
-                self.tag_comments.insert(tag, comment);
-            }
-        }
         Ok(())
     }
 
@@ -113,6 +105,7 @@ impl Candidates {
         &mut self,
         document: &PoolsDocument,
         snapshot: &Snapshot,
+        protections: &Protections,
         world: &mut World,
     ) {
         let mut requirements: Vec<PoolRequirements<'_>> = Vec::new();
@@ -123,7 +116,7 @@ impl Candidates {
                 pool,
                 cache_key: earlier.take_while(|it| it.deployment != deployment).count(),
                 deployment,
-                comment: self.tag_comments.get(&tag).cloned(),
+                protections,
                 tag,
             });
         }
@@ -178,8 +171,7 @@ struct PoolRequirements<'a> {
     cache_key: usize,
     /// The tag that reserves machines for this pool.
     tag: String,
-    /// The tag's comment, if the pool preserves disks.
-    comment: Option<String>,
+    protections: &'a Protections,
 }
 
 impl PoolRequirements<'_> {
@@ -187,7 +179,10 @@ impl PoolRequirements<'_> {
     fn unusable_reason(&self, candidate: &mut Candidate<'_>) -> Option<String> {
         let machine = candidate.machine;
         match candidate.leaving_pool {
-            // Its preserved disks are checked immediately before its drain.
+            Some(_) if has_unreported_hardware(machine) => {
+                return Some("MAAS has not commissioned it, and releases it to New".to_owned());
+            }
+            // A member whose kept disks cannot be identified is not released.
             Some(pool) if pool == self.pool.name => return candidate.unusable_reason(self),
             Some(_) => return None,
             None => {}
@@ -198,11 +193,11 @@ impl PoolRequirements<'_> {
         if let Some(reason) = candidate.unusable_reason(self) {
             return Some(reason);
         }
-        let preserved = PreservedDisks {
-            tag: &self.tag,
-            disks: &self.pool.keep_disks,
-        };
-        let error = identify_preserved_disks(machine, preserved, self.comment.as_deref()?).err()?;
+        if self.pool.keep_disks.is_empty() {
+            return None;
+        }
+        let protection = self.protections.of(machine, &self.pool.name);
+        let error = protection.identify_disks(machine).err()?;
         let mut parts = vec![error.message().to_owned()];
         let evidence = error.evidence().iter();
         parts.extend(evidence.map(|(label, value)| format!("{label}: {value}")));
@@ -227,8 +222,10 @@ impl Candidate<'_> {
         let facts = self.facts.filter(|facts| facts.has_image(image))?;
         let check = || {
             let check = facts.check(self.machine, &requirements.deployment);
-            let is_cleared =
-                |code: &str| self.leaving_pool.is_some() && CLEARED_BY_RELEASE.contains(&code);
+            let is_cleared = |code: &str| {
+                let is_unknown = LAYOUT_PROBLEMS.contains(&code) && hides_filesystems(self.machine);
+                self.leaving_pool.is_some() && (CLEARED_BY_RELEASE.contains(&code) || is_unknown)
+            };
             let problems = check.problems.into_iter();
             let fatal = problems.filter(|problem| problem.fatal && !is_cleared(&problem.code));
             let fatal: Vec<String> = fatal.map(|problem| problem.message).collect();
@@ -237,6 +234,16 @@ impl Candidate<'_> {
         let entry = self.cache.entry(requirements.cache_key);
         entry.or_insert_with(check).clone()
     }
+}
+
+/// Whether a Deployed machine has a storage layout whose filesystems MAAS shows again only after the next release. That
+/// follows a failed release and `mark_fixed`. A machine that was enlisted as deployed has no layout at all.
+fn hides_filesystems(machine: &Machine) -> bool {
+    let mut disks = machine.physicalblockdevice_set.iter();
+    let has_layout = machine.current_installation_result_id.is_some()
+        || !machine.virtualblockdevice_set.is_empty()
+        || disks.any(|disk| !disk.partitions.is_empty());
+    machine.osystem.is_empty() && has_layout
 }
 
 fn desired_revision<'a>(pool: &str, spec: &'a ClusterSpec) -> Option<&'a Rev> {

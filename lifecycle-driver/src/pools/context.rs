@@ -8,6 +8,7 @@ use maas_client::{Client, Machine, MachineFilter};
 use sdk_transport::{Clock, Error, ErrorKind};
 
 use super::hooks::Hooks;
+use super::store::adopted_members::AdoptedMembers;
 use super::store::ownership::Identity;
 use crate::holders::ClaimSource;
 use crate::plan::safety_limits::OperationLimits;
@@ -25,6 +26,7 @@ pub(super) enum Mode {
 pub(crate) struct Context {
     pub(crate) maas: Client,
     pub(super) identity: Identity,
+    pub(super) adopted: AdoptedMembers,
     pub(super) clock: Clock,
     pub(super) policy: Policy,
     pub(crate) watch: WatchOptions,
@@ -44,6 +46,7 @@ impl Context {
         Self {
             clock: maas.server_clock(),
             identity: Identity::new(maas.clone()),
+            adopted: AdoptedMembers::default(),
             maas,
             policy: Policy::for_machine_pools(false),
             watch: WatchOptions::default(),

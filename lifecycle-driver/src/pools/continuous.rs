@@ -23,7 +23,6 @@ use super::reconciler::{
 };
 use super::release_limit::plan_without_repairs;
 use super::repair::state::Repairs;
-use super::same_machine::untag_released_machines;
 use super::snapshot::Snapshot;
 use super::user_data::check_user_data_size;
 use crate::plan::render::format_count;
@@ -165,8 +164,9 @@ impl ContinuousReconciler<'_> {
         if !problems.is_empty() {
             return Err(problems_to_error(&problems));
         }
-        let desired = DesiredState::from_file(file)?;
+        let mut desired = DesiredState::from_file(file)?;
         if !self.state.repairs.is_repair_only() {
+            desired.protection.replace_stored();
             self.check_release_limit(file, &snapshot, desired.fingerprint.clone())
                 .await?;
         }
@@ -261,8 +261,8 @@ impl ContinuousReconciler<'_> {
         }
     }
 
-    /// Reports why the pools are waiting. If they are up to date, reports that and untags released machines.
-    async fn report_idle_status(&mut self, plan: &TickPlan, report: &Reporter) {
+    /// Reports why the pools are waiting. If they are up to date, reports that.
+    fn report_idle_status(&mut self, plan: &TickPlan, report: &Reporter) {
         if !plan.is_done {
             for reason in self.state.waiting_reasons(&plan.decision) {
                 if self.reported.insert(reason.clone()) {
@@ -279,12 +279,6 @@ impl ContinuousReconciler<'_> {
             );
             for problem in skipped_machine_warnings(&plan.decision) {
                 self.state.reported.warn(problem, report);
-            }
-            if let Some(desired) = &self.desired
-                && let Err(error) = untag_released_machines(self.ctx, desired).await
-            {
-                self.warn_once(&error, "retrying automatically", report);
-                self.reported.remove("done");
             }
         }
     }
@@ -361,7 +355,7 @@ impl Reconciler for ContinuousReconciler<'_> {
                 return Ok(Requeue::AfterInterval);
             }
         }
-        if let Some(error) = plan.take_blocking_error(&mut self.state.limiter) {
+        if let Some(error) = plan.take_blocking_error(&mut self.state) {
             let problem = Problem::from_error(&error);
             self.state.reported.warn(problem, report);
         }
@@ -373,7 +367,7 @@ impl Reconciler for ContinuousReconciler<'_> {
         if plan.is_progressing && !plan.is_done {
             self.reported.clear();
         } else {
-            self.report_idle_status(&plan, report).await;
+            self.report_idle_status(&plan, report);
         }
         self.last = Some(plan);
         Ok(Requeue::AfterInterval)

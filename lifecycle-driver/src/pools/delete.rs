@@ -4,6 +4,7 @@ use std::fmt;
 
 use call_definitions::data;
 use lifecycle_core::duration_text;
+use sdk_transport::warning::warn;
 use sdk_transport::{Error, Suggestion::Retry, message, write_escaped};
 
 use super::apply::run_apply;
@@ -12,14 +13,19 @@ use super::desired_state::{DesiredState, PoolsFile};
 use super::error_codes::STUCK;
 use super::guarded_requests::{SavedPlanDrift, add_members_to_saved_plan};
 use super::observe::read_snapshot;
-use super::preview::preview_apply;
+use super::planning_input::{build_planning_input, restrict_machines};
+use super::preview::preview_with_options;
+use super::protection::checks::{erase_conflict_error, region_erases_disks};
+use super::protection::settings::Settings;
+use super::protection::tags::delete_pool_tags;
 use super::reconcile_state::ReconcileState;
 use super::reconciler::PoolsReconciler;
-use super::same_machine::delete_pool_tags;
 use super::snapshot::Snapshot;
+use super::store::annotations::annotated_pool;
 use super::store::lease::DELETION_FINGERPRINT;
 use super::store::ownership::check_unlocked;
 use crate::plan::render::format_count;
+use crate::problem::problems_to_error;
 use crate::reconcile::Reporter;
 use crate::{Agreement, DeletionPreview, Problem, Purpose};
 
@@ -72,7 +78,7 @@ pub(super) async fn release_pool_machines(
     if file.document.kubernetes.is_some() {
         drain_and_release(ctx, &zero_pool_sizes(file), report).await
     } else {
-        release_all_machines(ctx, &file.document.name, report).await
+        release_all_machines(ctx, Settings::from_document(file), report).await
     }
 }
 
@@ -88,11 +94,63 @@ pub(super) async fn preview_delete(
     let owned = snapshot.check_owner(NOT_RELEASED);
     let unlocked = owned.and_then(|()| check_unlocked(snapshot.member_machines(), NOT_RELEASED));
     blockers.extend(unlocked.err().iter().map(Problem::from_error));
-    if let Some(file) = file.filter(|file| file.document.kubernetes.is_some()) {
-        blockers.extend(preview_apply(ctx, &zero_pool_sizes(file)).await?.blockers);
+    let own = file.filter(|file| file.name == name);
+    let settings = own.map_or_else(
+        || Settings::without_document(name),
+        |it| Settings::from_document(it),
+    );
+    let protected = Box::pin(protection_blockers(ctx, &snapshot, &settings)).await?;
+    if let Some(file) =
+        file.filter(|file| file.document.kubernetes.is_some() && protected.is_empty())
+    {
+        let file = zero_pool_sizes(file);
+        let preview = preview_with_options(ctx, &file, Purpose::Delete, true, &[]);
+        blockers.extend(preview.await?.blockers);
     }
+    blockers.extend(protected);
     let agreement = saved_plan_for_deletion(ctx, &snapshot).sort_and_compute_id();
     Ok(DeletionPreview::new(agreement, blockers))
+}
+
+/// Returns the reasons why a deletion cannot start without losing kept disks.
+///
+/// A member that cannot be released holds up no other member, so it is only logged unless no other member is left.
+async fn protection_blockers(
+    ctx: &Context,
+    snapshot: &Snapshot,
+    settings: &Settings,
+) -> Result<Vec<Problem>, Error> {
+    let spec = snapshot.to_spec_with_empty_pools();
+    let mut state = ReconcileState::default();
+    state
+        .protections
+        .observe(ctx, settings, &spec, snapshot)
+        .await?;
+    let mut members = snapshot.member_machines();
+    let keeping = members.find(|it| {
+        state
+            .protections
+            .of(it, &annotated_pool(it))
+            .forbids_erasing(it)
+    });
+    if let Some(machine) = keeping
+        && region_erases_disks(ctx).await?
+    {
+        let error = erase_conflict_error(&annotated_pool(machine));
+        return Ok(vec![Problem::from_error(&error)]);
+    }
+    let mut world = build_planning_input(snapshot, ctx, spec, &state);
+    restrict_machines(None, snapshot, &mut state, &mut world);
+    let held = state.protections.held();
+    if held.len() == snapshot.owners.len() {
+        return Ok(held.to_vec());
+    }
+    for problem in held {
+        let effect = "the deletion releases all other machines, and then fails";
+        let warning = problem.clone().into_warning();
+        warn(&warning.with_evidence("effect", effect).to_string());
+    }
+    Ok(Vec::new())
 }
 
 fn saved_plan_for_deletion(ctx: &Context, snapshot: &Snapshot) -> Agreement {
@@ -103,13 +161,14 @@ fn saved_plan_for_deletion(ctx: &Context, snapshot: &Snapshot) -> Agreement {
 
 pub(super) async fn release_all_machines(
     ctx: &Context,
-    name: &str,
+    settings: Settings,
     report: &Reporter,
 ) -> Result<ReleasedPools, Error> {
+    let name = settings.name();
     let started = report.local_timestamp();
     let snapshot = read_snapshot(ctx, name, None).await?;
     let started = report.to_server_time_ms(started);
-    let Some(machines) = machines_to_release(ctx, &snapshot).await? else {
+    let Some(machines) = machines_to_release(ctx, &snapshot, &settings, report).await? else {
         return Ok(ReleasedPools::new(name, Vec::new(), 0));
     };
     check_unlocked(snapshot.member_machines(), NOT_RELEASED)?;
@@ -130,11 +189,12 @@ pub(super) async fn release_all_machines(
     state.limiter.ignore_document_max_lost();
     let desired = DesiredState {
         fingerprint: DELETION_FINGERPRINT.to_owned(),
+        protection: settings.clone(),
         ..DesiredState::from_cluster_spec(spec)
     };
     let mut reconciler = PoolsReconciler::new(ctx, &desired, state);
     reconciler.run(report).await?;
-    delete_pool_tags(ctx, name).await?;
+    delete_pool_tags(ctx, &settings, report).await?;
     Ok(ReleasedPools::new(name, machines, report.duration_s()))
 }
 
@@ -142,19 +202,24 @@ pub(super) async fn release_all_machines(
 ///
 /// # Errors
 /// [`NotFound`](sdk_transport::ErrorKind::NotFound) if the pools do not exist.
-/// [`Refused`](sdk_transport::ErrorKind::Refused) if a member is in maintenance.
+/// [`Refused`](sdk_transport::ErrorKind::Refused) if a member is in maintenance, or kept disks would be lost.
 async fn machines_to_release(
     ctx: &Context,
     snapshot: &Snapshot,
+    settings: &Settings,
+    report: &Reporter,
 ) -> Result<Option<Vec<String>>, Error> {
-    let name = &snapshot.name;
     snapshot.check_owner(NOT_RELEASED)?;
     let machines = match snapshot.member_hostnames_or_error() {
-        Err(_) if delete_pool_tags(ctx, name).await? => return Ok(None),
+        Err(_) if delete_pool_tags(ctx, settings, report).await? => return Ok(None),
         members => members?,
     };
     snapshot.check_none_in_maintenance()?;
-    Ok(Some(machines))
+    let blockers = Box::pin(protection_blockers(ctx, snapshot, settings)).await?;
+    match blockers.is_empty() {
+        true => Ok(Some(machines)),
+        false => Err(problems_to_error(&blockers)),
+    }
 }
 
 async fn drain_and_release(
@@ -163,8 +228,9 @@ async fn drain_and_release(
     report: &Reporter,
 ) -> Result<ReleasedPools, Error> {
     let name = &file.document.name;
+    let settings = Settings::from_document(file);
     let snapshot = read_snapshot(ctx, name, None).await?;
-    let Some(machines) = machines_to_release(ctx, &snapshot).await? else {
+    let Some(machines) = machines_to_release(ctx, &snapshot, &settings, report).await? else {
         return Ok(ReleasedPools::new(name, Vec::new(), 0));
     };
     let hint = message![
@@ -183,7 +249,7 @@ async fn drain_and_release(
         return Err(Error::refused(STUCK, message)
             .with_hint(message!["check the machine's BMC, then repeat ", Retry]));
     }
-    delete_pool_tags(ctx, name).await?;
+    delete_pool_tags(ctx, &settings, report).await?;
     Ok(ReleasedPools::new(name, machines, applied.duration_s))
 }
 

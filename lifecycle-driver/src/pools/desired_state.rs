@@ -12,6 +12,7 @@ use maas_client::{DeployOptions, Machine};
 use sdk_transport::Error;
 use serde_json::{Value, json};
 
+use super::protection::settings::Settings;
 use super::store::annotations::pool_tag;
 use crate::Problem;
 use crate::cluster_worker_access::ClusterManager;
@@ -180,6 +181,7 @@ pub(super) struct DesiredState {
     pub(super) document: Option<PoolsDocument>,
     pub(super) document_sizes: DocumentSizes,
     pub(super) templates: BTreeMap<String, Template>,
+    pub(super) protection: Settings,
     /// The cluster that the machines join as workers.
     pub(super) kubernetes: Option<ApiServer>,
     /// Present if Palette or Cluster API manages the machines.
@@ -193,6 +195,7 @@ impl DesiredState {
 
     pub(super) fn from_cluster_spec(spec: ClusterSpec) -> Self {
         Self {
+            protection: Settings::without_document(&spec.id),
             spec,
             fingerprint: String::new(),
             revisions: BTreeMap::new(),
@@ -221,6 +224,7 @@ impl DesiredState {
         });
         Ok(Self {
             templates: pools.collect(),
+            protection: Settings::from_document(&file.document),
             document: Some(file.document.clone()),
             document_sizes: file.document_sizes.clone(),
             kubernetes: load_kubernetes_client(file)?,
@@ -259,12 +263,6 @@ impl Template {
         }
     }
 
-    pub(super) fn preserved_disks(&self) -> Option<PreservedDisks<'_>> {
-        let tag = self.pool_tag.as_deref()?;
-        let disks = &*self.keep_disks;
-        (!disks.is_empty()).then_some(PreservedDisks { tag, disks })
-    }
-
     /// Returns the tests that an allocated machine must pass. A returning member has passed them before.
     pub(super) fn required_tests(&self, machine: &Machine) -> &[String] {
         let is_returning = |tag: &String| machine.tag_names.contains(tag);
@@ -298,11 +296,4 @@ pub(super) fn pool_fields_from_machine(machine: &Machine) -> Value {
         "image": format!("{}/{}", machine.osystem, machine.distro_series),
         "in_memory": machine.ephemeral_deploy,
     })
-}
-
-#[derive(Clone, Copy)]
-pub(super) struct PreservedDisks<'a> {
-    pub(super) tag: &'a str,
-    /// The disk names in `keep_disks`.
-    pub(super) disks: &'a [String],
 }

@@ -3,10 +3,14 @@
 pub(super) const ADDRESS_RESERVED: &str = "W_ADDRESS_RESERVED";
 pub(super) const ADOPTION_REPLACES: &str = "E_ADOPTION_REPLACES";
 pub(super) const ADOPTION_UNVERIFIED: &str = "W_ADOPTION_UNVERIFIED";
+pub(super) const DATA_NOT_KEPT: &str = "W_DATA_NOT_KEPT";
+pub(super) const DISKS_EXPOSED: &str = "W_DISKS_EXPOSED";
 pub(super) const HOOK_FAILED: &str = "E_HOOK_FAILED";
 pub(super) const LEFT_ALONE: &str = "W_LEFT_ALONE";
+pub(super) const MOUNT_LOST: &str = "W_MOUNT_LOST";
 pub(super) const NOT_ADOPTABLE: &str = "E_NOT_ADOPTABLE";
 pub(super) const NOT_MENTIONED: &str = "E_NOT_MENTIONED";
+pub(super) const NOT_RELEASABLE: &str = "E_NOT_RELEASABLE";
 pub(super) const OTHER_CLUSTER: &str = "E_OTHER_CLUSTER";
 pub(super) const OTHER_DOCUMENT: &str = "E_OTHER_DOCUMENT";
 pub(super) const OTHER_PROGRAM: &str = "W_OTHER_PROGRAM";
@@ -14,13 +18,15 @@ pub(super) const OTHER_USER: &str = "W_OTHER_USER";
 pub(super) const NOT_SERVICED: &str = "E_NOT_SERVICED";
 pub(super) const PODS_END: &str = "W_PODS_END";
 pub(super) const POWER_CUT: &str = "W_POWER_CUT";
+pub(super) const PROTECTION_REMOVED: &str = "W_PROTECTION_REMOVED";
 pub(super) const REPLACED: &str = "W_REPLACED";
 pub(super) const TESTED_FIRST: &str = "W_TESTED_FIRST";
 pub(super) const TESTS_FAILED: &str = "W_TESTS_FAILED";
 pub(super) const UNCLEAR_MACHINE: &str = "W_UNCLEAR_MACHINE";
+pub(super) const UPDATE_BLOCKED: &str = "W_UPDATE_BLOCKED";
 
 /// The error and warning codes that are specific to machine pools, each with its description.
-pub const CODES: [(&str, &str); 18] = [
+pub const CODES: [(&str, &str); 24] = [
     (
         ADDRESS_RESERVED,
         "MAAS released an automatic IP address after a machine failed its tests. The address was reserved, because the installed system still uses it.",
@@ -36,6 +42,30 @@ pub const CODES: [(&str, &str); 18] = [
     (
         NOT_ADOPTABLE,
         "A machine cannot be adopted, for example because it is not Deployed or something else holds it.",
+    ),
+    (
+        DATA_NOT_KEPT,
+        "An adopted machine has data that its first update does not keep: on a disk that `keep_disks` omits, or on a RAID, logical volume or system disk.",
+    ),
+    (
+        DISKS_EXPOSED,
+        "A machine has left its pool, but MAAS still lists its kept disks, so its next deployment would wipe them.",
+    ),
+    (
+        MOUNT_LOST,
+        "MAAS mounted a kept disk. An update keeps the disk's data, but no longer mounts it.",
+    ),
+    (
+        NOT_RELEASABLE,
+        "A machine must be released or redeployed, but it is a VM host, or MAAS has not commissioned it.",
+    ),
+    (
+        PROTECTION_REMOVED,
+        "The document removes `same_machine`, or a disk in `keep_disks`, from a running pool.",
+    ),
+    (
+        UPDATE_BLOCKED,
+        "A later update will stop for a machine, for example because its kept disks cannot be identified.",
     ),
     (
         HOOK_FAILED,

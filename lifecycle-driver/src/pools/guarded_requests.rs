@@ -16,7 +16,7 @@ use super::snapshot::Snapshot;
 use super::store::annotations::{
     CREATED, JOINED, LEAVING, NODE_ANNOTATION, SAVED_PLAN_ID, parse_timestamp,
 };
-use super::store::ownership::{Identity, RELEASE_STATUSES, is_retiring};
+use super::store::ownership::{Identity, RELEASE_STATUSES, is_retiring, power_on_obstacle};
 use crate::ResourceKind;
 use crate::plan::saved_plan::{Agreement, Lost, plan_changed_error};
 
@@ -91,7 +91,11 @@ impl<'a> Guard<'a> {
     ///
     /// The power state that MAAS stores can be five minutes old, and IPMI power-cycles a machine that is already on.
     pub(super) async fn power_on_if_off(&self, machine: &Machine) -> Result<bool, Error> {
-        self.reload_and_check_owner(machine).await?;
+        let now = self.reload_and_check_owner(machine).await?;
+        if let Some(reason) = power_on_obstacle(&now) {
+            let message = format!("cannot power on {}: {reason}", now.hostname);
+            return Err(Error::new(ErrorKind::StateConflict, message));
+        }
         let handle = self.maas.machine(&machine.system_id);
         let is_off = handle.query_power_state().await? == PowerState::Off;
         if is_off {

@@ -11,14 +11,14 @@ use sdk_transport::{Error, ErrorKind};
 
 use super::context::Context;
 use super::store::annotations::{
-    CREATED, SIZES, adoption_tag, agent_name, disowned_by, parse_owner, parse_timestamp,
+    ADOPTED, CREATED, SIZES, adoption_tag, agent_name, disowned_by, parse_owner, parse_timestamp,
 };
-use super::store::ownership::{RELEASE_STATUSES, is_modifiable_and_staying_in_pool};
+use super::store::ownership::{
+    INSTALLED_STATUSES, RELEASE_STATUSES, is_modifiable_and_staying_in_pool,
+};
 use crate::inventory::cache::{EventCursor, merge_machines, restrict_filter};
 use crate::problem::ignore_error_kinds;
 
-/// A machine that was marked broken and then fixed loses its agent name, but still runs its installed system.
-const FIXED_STATUSES: [NodeStatus; 1] = [NodeStatus::Deployed];
 /// Lists up to this length take MAAS less than a second, and are read whole while the pools are changing.
 const SHORT_LIST: usize = 32;
 /// The minimum time between two complete reads of a longer list.
@@ -48,13 +48,15 @@ fn is_annotated(machine: &Machine, name: &str) -> bool {
     parse_owner(&machine.workload_annotations).is_some_and(|owner| owner.cluster == name)
 }
 
+fn is_adopted(machine: &Machine) -> bool {
+    machine.workload_annotations.contains_key(ADOPTED)
+}
+
 /// The machines that claim to be members of one document's pools, and the free machines in their resource pools.
 #[derive(Clone, Default)]
 pub(super) struct MachineLists {
     pub(super) at_ms: Millis,
     pub(super) claimed: Vec<Machine>,
-    /// System IDs of the claimed machines that were marked fixed.
-    pub(super) fixed: Ids,
     pub(super) free: Vec<Machine>,
 }
 
@@ -73,12 +75,15 @@ impl MachineLists {
         Ok(lists)
     }
 
-    /// `fixed` restricts the search for members without an agent name, and `only` restricts the others.
+    /// Reads the machines that have the agent name or the annotations of the pools, and are not being released.
+    ///
+    /// `only` restricts the search. Given the `known` machines of an earlier read, no other machine is expected to have
+    /// lost both its agent name and its adoption tag.
     async fn read_active_members(
         ctx: &Context,
         name: &str,
         only: Option<&Ids>,
-        fixed: Option<&Ids>,
+        known: Option<&Ids>,
     ) -> Result<Self, Error> {
         let started = ctx.clock.uncorrected();
         let mut claimed = list(
@@ -89,30 +94,55 @@ impl MachineLists {
         .await?;
         // The first response reveals the skew of the local clock.
         let at_ms = ctx.clock.put_right(started).as_millisecond();
-        // The typed filter rejects an empty string, which could be an unset variable.
-        let without_agent = MachineFilter::new()
-            .status(FIXED_STATUSES)
-            .extra("agent_name", "");
-        let mut others = list(ctx, without_agent, fixed).await?;
-        let tag = adoption_tag(name);
-        others.retain(|it| is_annotated(it, name) && !it.tag_names.contains(&tag));
-        let fixed = ids_of(&others);
-        claimed.extend(others);
+        let mut found = ids_of(&claimed);
+        let mut add = |machines: Vec<Machine>, found: &mut Ids| {
+            claimed.extend(machines.into_iter().filter(|it| {
+                (is_annotated(it, name) || disowned_by(it) == Some(name))
+                    && !RELEASE_STATUSES.contains(&it.status)
+                    && found.insert(it.system_id.clone())
+            }));
+        };
+        let tagged = list(ctx, MachineFilter::new().tags([adoption_tag(name)]), only).await;
         // MAAS rejects a filter by a tag that does not exist.
-        let tagged = ignore_error_kinds(
-            &[ErrorKind::BadRequest],
-            list(ctx, MachineFilter::new().tags([tag]), only).await,
-        )?;
-        let known = ids_of(&claimed);
-        claimed.extend(tagged.into_iter().flatten().filter(|it| {
-            (is_annotated(it, name) || disowned_by(it) == Some(name))
-                && !known.contains(&it.system_id)
-                && !RELEASE_STATUSES.contains(&it.status)
-        }));
+        let tagged = ignore_error_kinds(&[ErrorKind::BadRequest], tagged)?;
+        add(tagged.unwrap_or_default(), &mut found);
+
+        // A machine loses its agent name when it is marked Broken, and when its release fails. The typed filter rejects
+        // an empty string, which could be an unset variable.
+        let installed = MachineFilter::new().status(INSTALLED_STATUSES);
+        let without_agent = installed.clone().extra("agent_name", "");
+        let is_requested = |id: &&String| only.is_none_or(|only| only.contains(*id));
+        let missing = |ids: &Ids, found: &Ids| -> Ids {
+            ids.difference(found)
+                .filter(is_requested)
+                .cloned()
+                .collect()
+        };
+        let lost = known.map(|known| missing(known, &found));
+        add(list(ctx, without_agent, lost.as_ref()).await?, &mut found);
+
+        // Deploying a member also changes its agent name, so another tool's agent name counts only after an adoption.
+        let is_search_due = known.is_none() && ctx.adopted.is_search_due(name, at_ms);
+        let lost = missing(&ctx.adopted.system_ids(name), &found);
+        let mut others = match is_search_due {
+            true => {
+                let filter =
+                    installed.extra("not_agent_name", vec![String::new(), agent_name(name)]);
+                list(ctx, filter, None).await?
+            }
+            false => list(ctx, installed, Some(&lost)).await?,
+        };
+        others.retain(is_adopted);
+        add(others, &mut found);
+        if is_search_due {
+            ctx.adopted.mark_searched(name, at_ms);
+        }
+        let adopted = claimed.iter().filter(|it| is_adopted(it));
+        let adopted = adopted.map(|it| it.system_id.clone()).collect();
+        ctx.adopted.update(name, adopted, &lost);
         Ok(Self {
             at_ms,
             claimed,
-            fixed,
             free: Vec::new(),
         })
     }
@@ -217,12 +247,16 @@ impl MachineCache {
         (self.members_listed_ms, self.free_listed) = (None, None);
     }
 
-    /// Returns the current lists. `fixed` restricts the search for members without an agent name.
+    /// Makes the next read include these machines, which have changed without an event.
+    pub(super) fn mark_changed(&mut self, system_ids: impl Iterator<Item = String>) {
+        self.changed.extend(system_ids);
+    }
+
+    /// Returns the current lists.
     pub(super) async fn read(
         &mut self,
         ctx: &Context,
         spec: &ClusterSpec,
-        fixed: Option<&Ids>,
     ) -> Result<MachineLists, Error> {
         let activity = std::mem::take(&mut self.activity);
         let is_long = self.lists.claimed.len().max(self.lists.free.len()) > SHORT_LIST;
@@ -233,11 +267,10 @@ impl MachineCache {
         }
         self.unconfirmed.clear();
         let (before, sizes) = (ids_of(&self.lists.claimed), self.lists.stored_sizes());
-        self.read_members(ctx, &spec.id, fixed, activity).await?;
+        self.read_members(ctx, &spec.id, activity).await?;
         if !self.unconfirmed.is_empty() && self.lists.stored_sizes() != sizes {
             // Scaling changes an annotation on every member.
-            self.read_members(ctx, &spec.id, fixed, Activity::Unknown)
-                .await?;
+            self.read_members(ctx, &spec.id, Activity::Unknown).await?;
         }
         let members = ids_of(&self.lists.claimed);
         self.lists
@@ -259,7 +292,6 @@ impl MachineCache {
         &mut self,
         ctx: &Context,
         name: &str,
-        fixed: Option<&Ids>,
         activity: Activity,
     ) -> Result<(), Error> {
         let max_age_ms = match activity {
@@ -276,17 +308,17 @@ impl MachineCache {
                 .oldest_stable_member()
                 .map(|it| it.system_id.clone()),
         );
-        self.changed.extend(self.lists.fixed.iter().cloned());
         let only = (is_recent && self.lists.claimed.len() > SHORT_LIST).then_some(&self.changed);
         let known = ids_of(&self.lists.claimed);
-        let mut fresh = MachineLists::read_active_members(ctx, name, only, fixed).await?;
+        let earlier = (self.lists.at_ms != 0).then_some(&known);
+        let mut fresh = MachineLists::read_active_members(ctx, name, only, earlier).await?;
         let missing = only.unwrap_or(&known) - &ids_of(&fresh.claimed);
         let is_restricted = only.is_some() || activity == Activity::AtRest;
         fresh
             .add_releasing_members(ctx, name, is_restricted.then_some(&missing))
             .await?;
         merge_machines(&mut self.lists.claimed, only, fresh.claimed);
-        (self.lists.at_ms, self.lists.fixed) = (fresh.at_ms, fresh.fixed);
+        self.lists.at_ms = fresh.at_ms;
         self.unconfirmed = only.map(|read| &known - read).unwrap_or_default();
         if only.is_none() {
             self.members_listed_ms = Some(fresh.at_ms);

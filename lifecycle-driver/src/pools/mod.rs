@@ -22,13 +22,13 @@ mod observe;
 mod planning_input;
 mod preflight;
 mod preview;
+mod protection;
 mod readiness;
 mod reconcile_state;
 mod reconciler;
 mod release_limit;
 mod repair;
 mod rolling_restart;
-mod same_machine;
 mod size_overrides;
 mod snapshot;
 mod status_queries;
@@ -80,6 +80,7 @@ use self::continuous::run_continuously;
 use self::delete::{preview_delete, release_all_machines, release_pool_machines};
 use self::hooks::{Hook, Hooks, hook_setters};
 use self::preview::{check_document, preview_apply};
+use self::protection::settings::Settings;
 use self::repair::state::Repairs;
 use self::rolling_restart::targets::find_pools_or_cluster_of_machine;
 use self::status_queries::{
@@ -266,7 +267,7 @@ impl PoolDriver {
     pub fn delete(&self, name: &str) -> Operation<ReleasedPools> {
         let (ctx, name) = (self.context.clone(), name.to_owned());
         Operation::start(ctx.clock.clone(), |report| async move {
-            release_all_machines(&ctx, &name, &report).await
+            release_all_machines(&ctx, Settings::without_document(&name), &report).await
         })
     }
 

@@ -1,7 +1,5 @@
 //! Reads machines and events from MAAS. Makes no writes.
 
-use std::collections::BTreeSet;
-
 use lifecycle_core::spec::PoolsDocument;
 use lifecycle_core::{ClusterSpec, Decision, Owner, Verb};
 use maas_client::{Machine, MachineFilter};
@@ -13,7 +11,7 @@ use super::desired_state::DesiredState;
 use super::machine_lists::{MachineCache, MachineLists};
 use super::nodes::read_worker_nodes;
 use super::snapshot::Snapshot;
-use super::store::annotations::{JOINED, REMOVED, agent_name, pool_tag};
+use super::store::annotations::{JOINED, agent_name, pool_tag};
 use super::store::ownership::deduplicate_node_names;
 use crate::cluster_worker_access::ClusterManager;
 use crate::reconcile::Reporter;
@@ -173,9 +171,6 @@ pub(super) fn to_progress(done: u32, total: u32) -> (u8, u32, u32) {
 #[derive(Default)]
 pub(super) struct Observer {
     pub(super) cache: MachineCache,
-    /// System IDs of members that were marked fixed. They have no agent name to search for.
-    fixed: Option<BTreeSet<String>>,
-    failed_releases: BTreeSet<String>,
     initial_machines: Hosts,
     last_status: Look,
     /// The largest number of members at any tick.
@@ -201,31 +196,12 @@ impl Observer {
         ctx: &Context,
         desired: &DesiredState,
     ) -> Result<Snapshot, Error> {
-        let lists = self
-            .cache
-            .read(ctx, &desired.spec, self.fixed.as_ref())
-            .await?;
-        let fixed = lists.fixed.clone();
+        let lists = self.cache.read(ctx, &desired.spec).await?;
         let mut snapshot = build_snapshot(ctx, &desired.spec.id, lists).await?;
-        // A machine whose release fails loses its agent name too, and returns to the status Deployed.
-        self.failed_releases
-            .retain(|id| snapshot.owners.contains_key(id));
-        let is_replaced = |it: &&Machine| it.workload_annotations.contains_key(REMOVED);
-        let replaced = snapshot
-            .member_machines()
-            .filter(is_replaced)
-            .map(|it| &it.system_id);
-        let ids = fixed.iter().chain(replaced).chain(snapshot.retiring.keys());
-        self.fixed = Some(ids.chain(&self.failed_releases).cloned().collect());
         if let Some(document) = &desired.document {
             add_just_allocated_members(ctx, document, &mut snapshot).await?;
         }
         Ok(snapshot)
-    }
-
-    pub(super) fn track_failed_release(&mut self, system_id: &str) {
-        self.failed_releases.insert(system_id.to_owned());
-        self.fixed = None;
     }
 
     pub(super) fn take_machines_that_left_pools(&mut self, snapshot: &Snapshot) -> Hosts {

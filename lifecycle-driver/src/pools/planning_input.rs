@@ -1,5 +1,6 @@
 //! Converts a snapshot to the engine's input. Performs no I/O.
 
+use lifecycle_core::spec::PoolsDocument;
 use lifecycle_core::{
     ClusterSpec, Desired, Drain, DrainBy, DrainState, Exclusion, Millis, Node, Owner, Policy, Tri,
     World, cluster_pool_key,
@@ -17,7 +18,7 @@ use super::store::annotations::{
     COMPLETE, CREATED, EXCLUSION_MS, JOINED, LEAVING, REMOVED, RESUMED, REVISION, STARTED,
     parse_timestamp, removal_reason,
 };
-use super::store::ownership::{RELEASE_STATUSES, is_running};
+use super::store::ownership::{RELEASE_STATUSES, is_running, power_on_obstacle};
 use crate::inventory::to_engine_machine;
 use crate::status::count;
 use crate::status::repairs::repair_incident;
@@ -72,6 +73,21 @@ pub(super) fn build_planning_input(
         ..Desired::default()
     };
     world
+}
+
+/// Restricts the engine to the machines that each pool can use, must use and must not release.
+pub(super) fn restrict_machines(
+    document: Option<&PoolsDocument>,
+    snapshot: &Snapshot,
+    state: &mut ReconcileState,
+    world: &mut World,
+) {
+    if let Some(document) = document {
+        world.policy.max_concurrent_deploys = document.max_concurrent_deploys;
+        let candidates = &mut state.candidates;
+        candidates.hide_unusable_machines(document, snapshot, &state.protections, world);
+    }
+    state.protections.apply_to_planning_input(snapshot, world);
 }
 
 /// Returns why the pools must not allocate a departing machine again, and until when.
@@ -141,6 +157,11 @@ fn to_engine_node(
     node.unready = unready
         .map(|it| it.reason.clone())
         .or_else(|| is_allocated.then(not_started))
+        .or_else(|| {
+            power_on_obstacle(machine)
+                .filter(|_| is_off)
+                .map(|why| format!("it is off, and {why}"))
+        })
         .or_else(|| is_repaired.then(|| "it is off".to_owned()));
     let since = unready.map(|it| it.since_ms).or(node.joined_ms);
     node.ready_since_ms = Some(since.unwrap_or(node.created_ms));

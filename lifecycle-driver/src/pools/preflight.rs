@@ -12,6 +12,7 @@ use super::desired_state::PoolsFile;
 use super::error_codes::{NOT_MENTIONED, NOT_SERVICED};
 use super::execute::hardware_tests::{list_test_scripts, unknown_test_error, unknown_test_names};
 use super::observe::read_snapshot;
+use super::protection::checks::{erase_conflict_error, region_erases_disks};
 use super::rolling_restart::preflight::check_repair_tests;
 use super::size_overrides::load_size_overrides;
 use super::snapshot::{Snapshot, paused_error};
@@ -182,21 +183,6 @@ async fn check_admin_rights(ctx: &Context, document: &PoolsDocument) -> Result<(
     Err(Error::new(ErrorKind::Forbidden, message).with_hint(format!(
         "use an administrator's API key, or remove `{field}`"
     )))
-}
-
-/// Whether the region erases the disks of every released machine, regardless of the request.
-pub(super) async fn region_erases_disks(ctx: &Context) -> Result<bool, Error> {
-    let configuration = ctx.maas.configuration();
-    Ok(configuration.get(ERASE_ON_RELEASE_SETTING).await? != false)
-}
-
-pub(super) fn erase_conflict_error(pool: &str) -> Error {
-    let message = format!("MAAS would erase the disks in `keep_disks` of pool \"{pool}\"");
-    Error::refused("E_UNSUPPORTED", message)
-        .with_evidence("cause", "MAAS is set to erase every released machine")
-        .with_hint(format!(
-            "set `{ERASE_ON_RELEASE_SETTING}` to false in MAAS, or remove `keep_disks`"
-        ))
 }
 
 /// Checks that the scripts in `tests` exist, and that they do not erase preserved disks.

@@ -22,14 +22,16 @@ use super::nodes::ambiguity::{allow_partial_plan, ambiguity_warnings};
 use super::nodes::check_cluster_access;
 use super::nodes::drain::{drain_permission_warnings, unmanaged_pods_warning};
 use super::observe::{add_just_allocated_members, read_snapshot};
-use super::planning_input::build_planning_input;
+use super::planning_input::{build_planning_input, restrict_machines};
 use super::preflight::{
     missing_images, resolve_images_and_sizes, undeclared_pools_error,
     unsupported_maas_feature_error,
 };
+use super::protection::outlook::reallocation_race_risk;
+use super::protection::plan::protection_problems;
+use super::protection::settings::Settings;
 use super::reconcile_state::ReconcileState;
 use super::release_limit::plan_without_repairs;
-use super::same_machine::{check_preserved_disks, pin_tagged_machines, reallocation_race_risk};
 use super::snapshot::Snapshot;
 use super::store::annotations::{ADOPTED, BY, CREATED, parse_timestamp};
 use super::store::lease::ControllerId;
@@ -260,13 +262,14 @@ pub(super) fn preview_apply<'a>(
     ctx: &'a Context,
     file: &'a PoolsFile,
 ) -> BoxFuture<'a, Result<PoolsPreview, Error>> {
-    preview_with_options(ctx, file, true, &[])
+    preview_with_options(ctx, file, Purpose::Apply, true, &[])
 }
 
 /// `adopted` are machines with the annotations that an adoption would write. They count as members.
 pub(super) fn preview_with_options<'a>(
     ctx: &'a Context,
     file: &'a PoolsFile,
+    purpose: Purpose,
     alternatives: bool,
     adopted: &'a [Machine],
 ) -> BoxFuture<'a, Result<PoolsPreview, Error>> {
@@ -294,12 +297,16 @@ pub(super) fn preview_with_options<'a>(
         candidates
             .load_deploy_requirements(ctx, document, &spec, &snapshot)
             .await?;
+        let mut settings = Settings::from_document(document);
+        if purpose == Purpose::Apply {
+            settings.replace_stored();
+        }
+        let protections = &mut state.protections;
+        protections
+            .observe(ctx, &settings, &spec, &snapshot)
+            .await?;
         let mut world = build_planning_input(&snapshot, ctx, spec, &state);
-        // A pool with too few machines of its own will allocate others later.
-        pin_tagged_machines(document, &mut world, false);
-        state
-            .candidates
-            .hide_unusable_machines(document, &snapshot, &mut world);
+        restrict_machines(Some(document), &snapshot, &mut state, &mut world);
         let (world, mut plan) = simulate(world, alternatives).await?;
         allow_partial_plan(&snapshot, &mut plan);
         count_machines_in_other_resource_pools(ctx, &snapshot, &mut plan).await?;
@@ -323,10 +330,18 @@ pub(super) fn preview_with_options<'a>(
         let ignored = check_user_data(file, &texts, &plan, &world).into_iter();
         let (unusable, ignored): (Vec<Problem>, Vec<Problem>) =
             ignored.partition(Problem::is_error);
-        let lost = check_preserved_disks(ctx, file, &snapshot, &releases).await?;
-        let (lost, unknown_disks): (Vec<Problem>, Vec<Problem>) =
-            lost.into_iter().partition(Problem::is_error);
-        warnings.extend(ignored.into_iter().chain(unknown_disks));
+        let has_other_work = plan.feasible && !plan.steps.is_empty();
+        let protections = &state.protections;
+        let problems = protection_problems(file, &snapshot, protections, &released, has_other_work);
+        let (lost, at_risk): (Vec<Problem>, Vec<Problem>) =
+            problems.into_iter().partition(Problem::is_error);
+        // The engine's own warning about a skipped machine has neither the cause nor the remedy.
+        let is_held = |warning: &Problem| {
+            let mut held = protections.held().iter();
+            held.any(|it| it.args.get("machine") == warning.args.get("machine"))
+        };
+        warnings.retain(|it| it.code != LEFT_ALONE || !is_held(it));
+        warnings.extend(ignored.into_iter().chain(at_risk));
         warnings.extend(unmanaged_pods_warning(&snapshot, &releases).await?);
         warnings.extend(drain_permission_warnings(&snapshot, &releases).await?);
         // An empty plan releases no machine, so it has no such risk.

@@ -9,6 +9,7 @@ use super::guarded_requests::SavedPlanDrift;
 use super::hooks::HookRuns;
 use super::nodes::drain::Drains;
 use super::observe::Observer;
+use super::protection::state::Protections;
 use super::readiness::Readiness;
 use super::release_limit::ReleaseLimiter;
 use super::repair::state::Repairs;
@@ -24,6 +25,7 @@ pub(super) struct ReconcileState {
     pub(super) memory: EngineMemory,
     pub(super) readiness: Readiness,
     pub(super) candidates: Candidates,
+    pub(super) protections: Protections,
     pub(super) hooks: HookRuns,
     pub(super) repairs: Repairs,
     pub(super) drains: Drains,

@@ -14,21 +14,22 @@ use super::execute::Executor;
 use super::execute::release::{
     drop_drain_lease, release_machines_of_deleted_pools, renew_drain_leases,
 };
-use super::guarded_requests::Guard;
+use super::guarded_requests::{Guard, ids_to_release};
 use super::machine_lists::Activity;
 use super::observe::Tick;
-use super::planning_input::{build_planning_input, spec_at_current_size};
+use super::planning_input::{build_planning_input, restrict_machines, spec_at_current_size};
 use super::reconcile_state::ReconcileState;
-use super::release_limit::ReleaseLimiter;
 use super::repair::execute::execute_repairs;
 use super::repair::observation::refresh_power_states;
 use super::repair::state::{Repairs, count_missing_machines};
-use super::same_machine::{is_member_being_released, pin_tagged_machines};
 use super::size_overrides::{apply_size_overrides, save_size_overrides};
 use super::snapshot::Snapshot;
 use super::store::annotations::to_resource_owner;
 use super::store::lease::find_releases_by_other_controllers;
+use super::store::state_recovery::restore_member_records;
 use super::user_data::skip_bad_user_data_actions;
+use crate::inventory::convert_machine_status;
+use crate::problem::problems_to_error;
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile};
 use crate::status::count;
 use crate::{Look, Resource, WatchOptions};
@@ -66,10 +67,11 @@ impl TickPlan {
         })
     }
 
-    pub(super) fn take_blocking_error(&mut self, limiter: &mut ReleaseLimiter) -> Option<Error> {
-        limiter
-            .take_blocking_error()
-            .or(self.user_data_error.take())
+    pub(super) fn take_blocking_error(&mut self, state: &mut ReconcileState) -> Option<Error> {
+        let held = state.protections.held();
+        let held = (!held.is_empty()).then(|| problems_to_error(held));
+        let error = state.limiter.take_blocking_error();
+        error.or(self.user_data_error.take()).or(held)
     }
 }
 
@@ -141,6 +143,7 @@ pub(super) async fn sync_annotations(
     Box::pin(refresh_power_states(ctx, snapshot)).await;
     Box::pin(observe_readiness(ctx, desired, snapshot, state, report)).await?;
     Box::pin(state.repairs.observe(ctx, desired, snapshot)).await?;
+    Box::pin(sync_protection(ctx, desired, snapshot, state, report)).await?;
     let is_member = |id: &str| snapshot.owners.contains_key(id);
     state.hooks.forget_former_members(is_member);
     state.candidates.forget_former_members(is_member);
@@ -153,6 +156,37 @@ pub(super) async fn sync_annotations(
         let candidates = &mut state.candidates;
         Box::pin(candidates.load_deploy_requirements(ctx, document, &spec, snapshot)).await?;
     }
+    Ok(())
+}
+
+/// Stores the members' protection, and hides the kept disks of released machines before any pool can allocate them.
+async fn sync_protection(
+    ctx: &Context,
+    desired: &DesiredState,
+    snapshot: &mut Snapshot,
+    state: &mut ReconcileState,
+    report: &Reporter,
+) -> Result<(), Error> {
+    let (protections, spec) = (&mut state.protections, &desired.spec);
+    protections
+        .observe(ctx, &desired.protection, spec, snapshot)
+        .await?;
+    let mut changed = Vec::new();
+    if let Some(document) = &desired.document {
+        for warning in protections.removal_warnings(snapshot).into_values() {
+            state.reported.warn(warning, report);
+        }
+        changed = protections.store(ctx, snapshot).await?;
+        if !state.repairs.is_repair_only() {
+            changed.extend(restore_member_records(ctx, snapshot, document).await?);
+        }
+    }
+    let (untagged, warnings) = protections.finish_releases(ctx, spec, snapshot).await?;
+    for warning in warnings {
+        state.reported.warn(warning, report);
+    }
+    let cache = &mut state.observer.cache;
+    cache.mark_changed(changed.into_iter().chain(untagged));
     Ok(())
 }
 
@@ -202,12 +236,7 @@ pub(super) fn plan_next_actions(
     };
     let mut world = build_planning_input(&snapshot, ctx, spec, state);
     state.repairs.hide_out_of_scope_pools(&mut world);
-    if let Some(document) = document {
-        pin_tagged_machines(document, &mut world, true);
-        state
-            .candidates
-            .hide_unusable_machines(document, &snapshot, &mut world);
-    }
+    restrict_machines(document, &snapshot, state, &mut world);
     let up_to_date = count(world.observed.nodes.iter().filter(|node| {
         let pool = desired.spec.pool(&node.pool);
         node.ready.is_true() && pool.is_some_and(|it| node.revision.as_ref() == Some(&it.revision))
@@ -217,8 +246,7 @@ pub(super) fn plan_next_actions(
         true => decide(&world),
         false => limiter.plan_within_limit(&ctx.limits, desired, &snapshot, &mut world),
     };
-    let awaits_redeploy =
-        document.is_some_and(|it| is_member_being_released(it, &snapshot, &decision));
+    let awaits_redeploy = is_protected_member_being_released(&snapshot, &decision, state);
     state.observer.set_plan_summary(up_to_date, awaits_redeploy);
     state.memory.update(&decision, &snapshot);
     let cluster = decision.status.clusters.get(&desired.spec.id);
@@ -232,7 +260,7 @@ pub(super) fn plan_next_actions(
         Some(_) => is_running && are_pools_converged(&snapshot, state),
         None => status.machines.is_empty() && snapshot.retiring.is_empty(),
     };
-    let is_done = is_reached && !state.limiter.is_exceeded();
+    let is_done = is_reached && !state.limiter.is_exceeded() && state.protections.held().is_empty();
     let is_busy = || {
         let mut machines = snapshot.member_machines();
         state.has_pending_work(ctx, snapshot.at_ms)
@@ -248,6 +276,21 @@ pub(super) fn plan_next_actions(
         is_done,
         is_draining: false,
         user_data_error: None,
+    })
+}
+
+/// Whether a machine is about to become Ready that its pool must allocate, or whose disks it must hide, at once.
+fn is_protected_member_being_released(
+    snapshot: &Snapshot,
+    decision: &Decision,
+    state: &ReconcileState,
+) -> bool {
+    let released = ids_to_release(&decision.actions);
+    snapshot.members().any(|(machine, owner)| {
+        let is_returning = convert_machine_status(machine.status).is_returning()
+            || released.contains(&*machine.system_id);
+        let is_protected = |pool: &String| state.protections.of(machine, pool).same_machine;
+        is_returning && owner.pool.as_ref().is_some_and(is_protected)
     })
 }
 
@@ -475,7 +518,7 @@ impl Reconciler for PoolsReconciler<'_> {
         // A repair would wait forever for a replacement that cannot be deployed.
         let is_blocked = plan.user_data_error.is_some() && !state.repairs.is_step_in_progress();
         let drift = state.drift.to_error(&desired.spec.id);
-        let error = drift.or_else(|| plan.take_blocking_error(&mut state.limiter));
+        let error = drift.or_else(|| plan.take_blocking_error(state));
         if let Some(error) = error.filter(|_| is_blocked || !plan.is_progressing) {
             return Err(error);
         }

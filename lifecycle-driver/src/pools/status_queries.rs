@@ -16,31 +16,19 @@ use super::desired_state::{DesiredState, PoolsFile, pool_fields_from_machine};
 use super::nodes::read_worker_nodes;
 use super::observe::{FULL_POLL_INTERVAL, read_members_and_log_other_owners, read_snapshot};
 use super::preflight::check_not_paused_by_tag;
+use super::protection::Protection;
+use super::protection::disk_list::DiskLists;
+use super::protection::settings::Settings;
+use super::protection::tags::list_pool_tags;
 use super::readiness::run_ready_checks_once;
-use super::same_machine::list_pool_tags;
-use super::same_machine::preserved_disks::parse_disk_lists;
 use super::size_overrides::pool_min_and_max_size;
 use super::snapshot::Snapshot;
 use super::store::annotations::{ERASE, LEAVING, REVISION, parse_owner, pool_tag};
-use super::store::ownership::RELEASE_STATUSES;
+use super::store::ownership::{INSTALLED_STATUSES, RELEASE_STATUSES, has_left_pool};
 use crate::document::pools_of;
 use crate::inventory::cache::EventCursor;
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile, without_timeout};
 use crate::{Look, WatchOptions};
-
-const MEMBER_STATUSES: [NodeStatus; 11] = [
-    NodeStatus::Allocated,
-    NodeStatus::Deploying,
-    NodeStatus::Deployed,
-    NodeStatus::FailedDeployment,
-    NodeStatus::Broken,
-    NodeStatus::Testing,
-    NodeStatus::FailedTesting,
-    RELEASE_STATUSES[0],
-    RELEASE_STATUSES[1],
-    RELEASE_STATUSES[2],
-    RELEASE_STATUSES[3],
-];
 
 pub(super) async fn read_status(ctx: &Context, name: &str) -> Result<Look, Error> {
     let snapshot = read_members_and_log_other_owners(ctx, name).await?;
@@ -68,9 +56,15 @@ pub(super) async fn read_checked_status(ctx: &Context, file: &PoolsFile) -> Resu
 }
 
 pub(super) async fn list_pools(ctx: &Context) -> Result<BTreeMap<String, Look>, Error> {
-    let in_use = MachineFilter::new().status(MEMBER_STATUSES);
+    let deploying = [
+        NodeStatus::Allocated,
+        NodeStatus::Deploying,
+        NodeStatus::FailedDeployment,
+    ];
+    let statuses = [&deploying[..], &INSTALLED_STATUSES, &RELEASE_STATUSES].concat();
+    let in_use = MachineFilter::new().status(statuses);
     let mut machines = ctx.list_machines(&in_use).await?;
-    machines.retain(|it| parse_owner(&it.workload_annotations).is_some());
+    machines.retain(|it| parse_owner(&it.workload_annotations).is_some() && !has_left_pool(it));
     let caller = ctx.identity.resolve_caller(&machines).await?;
     let mut by_name: BTreeMap<String, Vec<Machine>> = BTreeMap::new();
     for machine in machines {
@@ -130,8 +124,7 @@ pub(super) async fn export_document(ctx: &Context, name: &str) -> Result<PoolsDo
     }
     let mut fields = Vec::new();
     for (pool, machines) in &pools {
-        let tag = pool_tag(name, pool);
-        let disks = preserved_disk_names(ctx, &tag, machines).await?;
+        let disks = preserved_disk_names(ctx, name, pool, machines).await?;
         let mut entry = infer_pool_fields(pool, machines, disks);
         if let Some((min, max)) = pool_min_and_max_size(&snapshot, pool) {
             (entry["min_size"], entry["max_size"]) = (min.into(), max.into());
@@ -152,18 +145,24 @@ pub(super) async fn export_document(ctx: &Context, name: &str) -> Result<PoolsDo
 /// Returns a pool's `keep_disks`, or `None` if it is not a `same_machine` pool.
 async fn preserved_disk_names(
     ctx: &Context,
-    tag: &str,
+    name: &str,
+    pool: &str,
     machines: &[&Machine],
 ) -> Result<Option<Vec<String>>, Error> {
-    let mut tags = machines.iter().flat_map(|machine| &machine.tag_names);
-    if !tags.any(|it| it == tag) {
-        return Ok(None);
+    let settings = Settings::without_document(name);
+    let mut lists = DiskLists::default();
+    if machines
+        .iter()
+        .any(|it| Protection::is_possible(it, pool, &settings))
+    {
+        lists.read(ctx, &pool_tag(name, pool)).await?;
     }
-    let comment = ctx.maas.tags().get(tag).await?.comment;
-    let lists = parse_disk_lists(&comment).into_iter();
-    let lists = lists.filter(|record| record.pool == tag);
-    let disks = BTreeSet::from_iter(lists.flat_map(|record| record.keeps.into_keys()));
-    Ok(Some(disks.into_iter().collect()))
+    let protections = machines
+        .iter()
+        .map(|it| Protection::derive(it, pool, &settings, &lists));
+    let protections = Vec::from_iter(protections.filter(|it| it.same_machine));
+    let disks = BTreeSet::from_iter(protections.iter().flat_map(|it| it.keep_disks.clone()));
+    Ok((!protections.is_empty()).then(|| disks.into_iter().collect()))
 }
 
 /// Reconstructs a pool's fields from its machines. `preserved` is present for a `same_machine` pool.

@@ -3,21 +3,27 @@
 use std::fmt;
 
 use call_definitions::data;
+use lifecycle_core::Millis;
 use maas_client::{Machine, NodeStatus};
 use sdk_transport::{Error, ErrorKind, write_escaped};
 
 use crate::Problem;
-use crate::plan::render::{LineKind, PlanView, display_as_plan, format_count, format_names};
+use crate::plan::render::{
+    LineKind, PlanView, append_reports, display_as_plan, format_count, format_names,
+};
 use crate::pools::context::Context;
+use crate::pools::error_codes::LEFT_ALONE;
 use crate::pools::machine_names::find_machines;
 use crate::pools::observe::read_snapshot;
-use crate::pools::rolling_restart::annotation::is_restart_or_test_running;
+use crate::pools::protection::store::forget_disowned_machine;
+use crate::pools::rolling_restart::annotation::{JobProgress, is_restart_or_test_running};
 use crate::pools::snapshot::Snapshot;
 use crate::pools::store::annotations::{
-    ADDRESSES, DISOWNED, LEAVING, MEMORY, NODE_ANNOTATION, PREFIX, RESERVED_ADDRESSES, WORKER,
-    adoption_tag, disowned_by, pool_tag,
+    ADDRESSES, BY, DISOWNED, LEAVING, MEMORY, NODE_ANNOTATION, PREFIX, RENEWED, RESERVED_ADDRESSES,
+    WORKER, adoption_tag, disowned_by, parse_owner, parse_timestamp, pool_tag,
 };
-use crate::pools::store::ownership::check_unlocked;
+use crate::pools::store::lease::{ControllerId, LEASE_MS};
+use crate::pools::store::ownership::{Caller, check_unlocked, has_failed_release};
 use crate::pools::store::{annotate_if_owned, reload_if_owned, remove_from_tag};
 use crate::problem::problems_to_error;
 use crate::status::repairs::repair_incident;
@@ -36,6 +42,10 @@ pub struct DisownPreview {
     pub machines: Vec<String>,
     /// The problems that prevent the operation.
     pub blockers: Vec<Problem>,
+    /// Warnings about work on the machines that will stay unfinished.
+    #[serde(default)]
+    #[cfg_attr(feature = "schema", schemars(!default))]
+    pub warnings: Vec<Problem>,
 }
 
 impl DisownPreview {
@@ -54,7 +64,7 @@ impl DisownPreview {
             view.notes.push(EFFECT.to_owned());
         }
         view.summary = format!("{} to disown", format_count(self.machines.len(), "machine"));
-        view.with_problems(&self.blockers, &[], &Default::default())
+        view.with_problems(&self.blockers, &self.warnings, &Default::default())
     }
 }
 
@@ -68,6 +78,10 @@ pub struct DisownedMachines {
     pub name: String,
     /// The hostnames of the machines, which are still running.
     pub machines: Vec<String>,
+    /// The warnings of the preview.
+    #[serde(default)]
+    #[cfg_attr(feature = "schema", schemars(!default))]
+    pub warnings: Vec<Problem>,
 }
 
 impl fmt::Display for DisownedMachines {
@@ -78,7 +92,8 @@ impl fmt::Display for DisownedMachines {
             "Disowned {machines}: still running, but no longer managed by \"{}\".",
             self.name
         )?;
-        write!(f, "\n{EFFECT}")
+        write!(f, "\n{EFFECT}")?;
+        append_reports(f, &self.warnings)
     }
 }
 
@@ -103,7 +118,12 @@ async fn plan_disown(
     let snapshot = read_snapshot(ctx, name, None).await?;
     snapshot.check_owner("cannot disown machines")?;
     let members = machines.iter().filter(|it| disowned_by(it) != Some(name));
-    let mut errors = Vec::from_iter(members.filter_map(|it| check_member(it, &snapshot).err()));
+    let caller = ctx.identity.resolve_caller(&machines).await?;
+    let errors = members
+        .clone()
+        .filter_map(|it| check_member(it, &snapshot, &caller).err());
+    let mut errors = Vec::from_iter(errors);
+    let warnings = members.filter_map(unfinished_work_warning).collect();
     if machines
         .iter()
         .any(|it| !tags_to_remove(it, name).is_empty())
@@ -122,38 +142,98 @@ async fn plan_disown(
         feasible: errors.is_empty(),
         machines: machines.iter().map(|it| it.hostname.clone()).collect(),
         blockers: errors.iter().map(Problem::from_error).collect(),
+        warnings,
     };
     Ok((preview, machines, snapshot))
 }
 
-fn check_member(machine: &Machine, snapshot: &Snapshot) -> Result<(), Error> {
-    let (failure, annotations) = (
+/// Accepts every machine that still has a record of the pools, whatever its status. That includes a machine that is no
+/// longer a member, such as a Broken one, which would otherwise return when it is marked fixed.
+fn check_member(machine: &Machine, snapshot: &Snapshot, caller: &Caller) -> Result<(), Error> {
+    let (name, failure) = (
+        &snapshot.name,
         format!("cannot disown {}", machine.hostname),
-        &machine.workload_annotations,
     );
-    if snapshot.member(&machine.system_id).is_none() {
-        return Err(Error::new(
-            ErrorKind::NotFound,
-            format!(
-                "{failure}: it is not in machine pools \"{}\"",
-                snapshot.name
-            ),
-        )
-        .with_hint("check the name of the machine pools and the hostname"));
+    let is_annotated =
+        parse_owner(&machine.workload_annotations).is_some_and(|it| it.cluster == *name);
+    let is_recorded = match machine.owner {
+        Some(_) => {
+            caller.owns(machine) && (is_annotated || snapshot.member(&machine.system_id).is_some())
+        }
+        None => !tags_to_remove(machine, name).is_empty(),
+    };
+    if !is_recorded {
+        let message = format!("{failure}: it is not in machine pools \"{name}\"");
+        return Err(Error::new(ErrorKind::NotFound, message)
+            .with_hint("check the name of the machine pools and the hostname"));
     }
-    let reason = if machine.status != NodeStatus::Deployed {
-        format!("its status is {}, not Deployed", machine.status_name)
-    } else if annotations.contains_key(LEAVING)
-        || is_restart_or_test_running(annotations)
-        || repair_incident(machine).is_out_of_service()
-    {
-        "it is being drained, restarted or repaired".to_owned()
+    let (reason, hint) = if matches!(
+        machine.status,
+        NodeStatus::Releasing | NodeStatus::DiskErasing
+    ) {
+        (
+            "MAAS is releasing it",
+            "try again when the release has ended",
+        )
+    } else if has_active_controller(machine, snapshot.at_ms) && !has_failed_release(machine) {
+        (
+            "it is being drained, restarted or repaired",
+            "try again when the machine is back in service, or five minutes after you stop the process that is working on it",
+        )
     } else {
         return check_unlocked([machine], &failure);
     };
-    Err(
-        Error::new(ErrorKind::StateConflict, format!("{failure}: {reason}"))
-            .with_hint("try again when the machine is back in service"),
+    Err(Error::new(ErrorKind::StateConflict, format!("{failure}: {reason}")).with_hint(hint))
+}
+
+/// Whether a running process holds the lease on a drain, restart or repair step of this machine.
+fn has_active_controller(machine: &Machine, now_ms: Millis) -> bool {
+    let annotations = &machine.workload_annotations;
+    let drain = parse_timestamp(annotations, LEAVING).and_then(|since| {
+        let renewed_ms = parse_timestamp(annotations, RENEWED).unwrap_or(since);
+        Some((annotations.get(BY)?.clone(), renewed_ms))
+    });
+    let job = JobProgress::parse(annotations).filter(|_| is_restart_or_test_running(annotations));
+    let incident = repair_incident(machine);
+    let step = incident
+        .attempt
+        .clone()
+        .filter(|_| incident.is_out_of_service());
+    let leases = [
+        drain,
+        job.map(|it| (it.holder, it.renewed_ms)),
+        step.map(|it| (it.holder, it.renewed_ms)),
+    ];
+    leases.into_iter().flatten().any(|(holder, renewed_ms)| {
+        let has_ended = ControllerId::parse(&holder).is_some_and(|it| it.has_ended_locally());
+        now_ms.saturating_sub(renewed_ms) < LEASE_MS && !has_ended
+    })
+}
+
+fn unfinished_work_warning(machine: &Machine) -> Option<Problem> {
+    let annotations = &machine.workload_annotations;
+    let is_interrupted = annotations.contains_key(LEAVING)
+        || is_restart_or_test_running(annotations)
+        || repair_incident(machine).is_out_of_service();
+    let (reason, hint) = if is_interrupted {
+        (
+            "its release, restart or repair stays unfinished".to_owned(),
+            "check that the machine is powered on, and uncordon its Kubernetes node if it has one",
+        )
+    } else if !matches!(machine.status, NodeStatus::Deployed | NodeStatus::Ready) {
+        (
+            format!("its status stays {}", machine.status_name),
+            "fix or release the machine in MAAS",
+        )
+    } else {
+        return None;
+    };
+    let warning = Problem::warning(LEFT_ALONE, format!("{}: {reason}", machine.hostname));
+    Some(
+        warning
+            .hint(hint)
+            .arg("machine", &*machine.hostname)
+            .arg("reason", reason),
     )
 }
 
@@ -190,10 +270,13 @@ pub(crate) async fn disown_machines(
         annotate_if_owned(ctx, &snapshot, staying, vec![(MEMORY, memory.clone())]).await?;
     }
     for machine in &machines {
-        if disowned_by(machine).is_none() {
+        if disowned_by(machine).is_none() && machine.owner.is_some() {
             write_marker(ctx, machine, &snapshot).await?;
         }
         for tag in tags_to_remove(machine, name) {
+            if *tag != adoption_tag(name) {
+                forget_disowned_machine(ctx, machine, tag).await?;
+            }
             remove_from_tag(ctx, tag, vec![machine.system_id.clone()]).await?;
         }
     }
@@ -203,6 +286,7 @@ pub(crate) async fn disown_machines(
     Ok(DisownedMachines {
         name: preview.name,
         machines: preview.machines,
+        warnings: preview.warnings,
     })
 }
 
@@ -227,7 +311,11 @@ async fn write_marker(ctx: &Context, machine: &Machine, snapshot: &Snapshot) -> 
                 ),
             )
         })?;
-    check_member(&now, snapshot)?;
+    let caller = ctx
+        .identity
+        .resolve_caller(std::slice::from_ref(&now))
+        .await?;
+    check_member(&now, snapshot, &caller)?;
     let annotations = &now.workload_annotations;
     let describes_system = |key: &str| [ADDRESSES, RESERVED_ADDRESSES, WORKER].contains(&key);
     let cleared = annotations

@@ -16,12 +16,15 @@ use self::options::{AdoptOptions, AdoptedMachines};
 pub(super) use self::plan::plan_adoption;
 use super::context::Context;
 use super::desired_state::PoolsFile;
-use super::store::annotations::{DISOWNED, NODE_ANNOTATION, PREFIX, adoption_tag};
+use super::observe::read_snapshot;
+use super::protection::settings::Settings;
+use super::protection::state::Protections;
+use super::store::annotations::{
+    ADOPTION_COMMENT, DISOWNED, NODE_ANNOTATION, PREFIX, adoption_tag,
+};
 use super::store::update_tag;
 use crate::inventory::cache::MAX_FILTER_VALUES;
 use crate::problem::problems_to_error;
-
-const TAG_COMMENT: &str = "Finds the adopted machines of machine pools. Managed by palette-maas.";
 
 pub(super) async fn adopt_machines(
     ctx: &Context,
@@ -36,7 +39,7 @@ pub(super) async fn adopt_machines(
         update_tag(
             ctx,
             &adoption_tag(&file.name),
-            TAG_COMMENT,
+            ADOPTION_COMMENT,
             &UpdateTagNodes::new().add(ids.to_vec()),
         )
         .await?;
@@ -50,6 +53,14 @@ pub(super) async fn adopt_machines(
             error.with_evidence("progress", message![progress, Retry])
         })?;
     }
+    // The annotations already protect the machines. This stores what must outlive a release.
+    let snapshot = read_snapshot(ctx, &file.name, None).await?;
+    let mut protections = Protections::default();
+    let settings = Settings::from_document(file);
+    protections
+        .read_lists(ctx, &settings, &file.to_spec()?, &snapshot)
+        .await?;
+    protections.store(ctx, &snapshot).await?;
     Ok(plan.preview.into())
 }
 

@@ -7,7 +7,6 @@ use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
 use super::candidates::{check_holders, not_adoptable, select_machines};
 use super::options::{AdoptOptions, AdoptionPreview};
-use crate::Problem;
 use crate::holders::provider_evidence::has_provider_swap_size;
 use crate::inventory::to_engine_machine;
 use crate::plan::render::format_names;
@@ -20,15 +19,20 @@ use crate::pools::nodes::check_cluster_access;
 use crate::pools::observe::read_snapshot;
 use crate::pools::preflight::{resolve_images_and_sizes, undeclared_pools_error};
 use crate::pools::preview::preview_with_options;
+use crate::pools::protection::Protection;
+use crate::pools::protection::disk_list::DiskLists;
+use crate::pools::protection::obstacles::{Obstacle, has_unreported_hardware, list_vm_host_ids};
+use crate::pools::protection::outlook::{Fate, data_warnings, obstacle_warning};
 use crate::pools::readiness::run_ready_checks_once;
-use crate::pools::same_machine::preserved_disks::identify_preserved_disks;
 use crate::pools::snapshot::Snapshot;
 use crate::pools::store::annotations::{
     ADOPTED, COMPLETE, CREATED, ERASE, JOINED, NODE_ANNOTATION, NOTHING_KEPT, PAUSED, READMITTED,
-    REMOVED, REVISION, SIZES, STARTED, WORKER, adoption_tag, annotated_pool, pause_tag_name,
+    REMOVED, REVISION, SIZES, STARTED, WORKER, adoption_tag, annotated_pool, erase_annotation,
+    pause_tag_name,
 };
 use crate::pools::store::ownership::{RELEASE_STATUSES, node_name, runs_other_image};
 use crate::pools::store::read_tag_comment;
+use crate::{Problem, Purpose};
 
 /// The revision of a machine that does not match its pool. No pool has it, so the machine is outdated.
 const UNMATCHED_REVISION: &str = "adopted";
@@ -64,13 +68,14 @@ pub(crate) fn plan_adoption<'a>(
         for machine in &mut new_members {
             pool.annotate(machine, &snapshot, is_paused);
         }
+        let outlook = pool.protect(ctx, &mut new_members).await?;
+        let (unprotected, outlook): (Vec<_>, Vec<_>) =
+            outlook.into_iter().partition(Problem::is_error);
         snapshot.add_annotated_members(&new_members);
         blockers.extend(undeclared_pools_error(file, &snapshot));
         blockers.extend(check_cluster_access(file, &mut snapshot).await?);
-        blockers.extend(
-            pool.check_nodes_and_disks(ctx, &new_members, &snapshot)
-                .await?,
-        );
+        blockers.extend(missing_node_errors(&new_members, &snapshot));
+        blockers.extend(unprotected);
         let hostnames =
             |machines: &[Machine]| machines.iter().map(|it| it.hostname.clone()).collect();
         let mut preview = AdoptionPreview {
@@ -88,13 +93,15 @@ pub(crate) fn plan_adoption<'a>(
             warnings: new_members
                 .iter()
                 .flat_map(unverified_warnings)
+                .chain(outlook)
                 .chain(skipped)
                 .collect(),
             next_apply: None,
         };
         if preview.blockers.is_empty() {
             run_ready_checks_once(ctx, desired, &mut snapshot).await;
-            let next = preview_with_options(ctx, written, false, &new_members).await?;
+            let next =
+                preview_with_options(ctx, written, Purpose::Apply, false, &new_members).await?;
             for (problem, fix) in pool.replacements(&new_members, &snapshot, &next.releases) {
                 match options.allow_replacement || new_members.is_empty() {
                     true => preview.warnings.push(problem.into_warning()),
@@ -105,9 +112,16 @@ pub(crate) fn plan_adoption<'a>(
                     ])),
                 }
             }
+            let is_new = |it: &&Problem| {
+                preview
+                    .warnings
+                    .iter()
+                    .all(|other| other.message != it.message)
+            };
+            let blockers = Vec::from_iter(next.blockers.iter().filter(is_new).cloned());
             preview
                 .warnings
-                .extend(next.blockers.iter().cloned().map(Problem::into_warning));
+                .extend(blockers.into_iter().map(Problem::into_warning));
             preview.next_apply = Some(next);
         }
         preview.feasible = preview.blockers.is_empty();
@@ -150,6 +164,11 @@ fn unverified_warnings(machine: &Machine) -> impl Iterator<Item = Problem> {
             "check that it runs the pool's image",
         ),
         (
+            machine.cpu_count == 0,
+            "MAAS does not know its hardware",
+            "check that it meets the pool's constraints",
+        ),
+        (
             has_provider_swap_size(machine),
             "its swap size is 0, as on a cluster node",
             "check that no Palette or Cluster API cluster uses it",
@@ -168,6 +187,25 @@ fn unverified_warnings(machine: &Machine) -> impl Iterator<Item = Problem> {
                 .arg("machine", &*machine.hostname)
                 .arg("reason", reason)
         })
+}
+
+fn missing_node_errors(machines: &[Machine], snapshot: &Snapshot) -> Vec<Problem> {
+    let lacks_node = |it: &&Machine| {
+        snapshot
+            .workers
+            .as_ref()
+            .is_some_and(|workers| !workers.has_node(&it.system_id))
+    };
+    Vec::from_iter(machines.iter().filter(lacks_node).map(|it| {
+        if let Some(ambiguity) = find_ambiguity(snapshot, &it.system_id) {
+            return not_adoptable(it, &ambiguity.reason(), ambiguity.hint());
+        }
+        not_adoptable(
+            it,
+            "it is not a node of the document's Kubernetes cluster",
+            "join it to the cluster first",
+        )
+    }))
 }
 
 /// The pool that adopts the machines.
@@ -230,7 +268,19 @@ impl<'a> TargetPool<'a> {
                 self.template.in_memory
             ));
         }
-        to_engine_machine(machine).unmet_constraint(self.desired.spec.pool(&self.template.name)?)
+        let spec = self.desired.spec.pool(&self.template.name)?;
+        let mut observed = to_engine_machine(machine);
+        // A machine that was enlisted as deployed has no hardware in MAAS until it reports it.
+        if observed.cpu == 0 {
+            observed.cpu = spec.min_cpu;
+        }
+        if observed.mem_mib == 0 {
+            observed.mem_mib = spec.min_mem_mib;
+        }
+        if observed.disk_gb.is_empty() {
+            observed.disk_gb.push(spec.min_disk_gb);
+        }
+        observed.unmet_constraint(spec)
     }
 
     /// Adds the annotations of a member that has just become ready.
@@ -262,10 +312,8 @@ impl<'a> TargetPool<'a> {
                 .as_ref()
                 .map(|_| (WORKER, "yes".to_owned())),
         );
-        match self.template.erase {
-            Erase::Quick => updates.push((ERASE, "quick".to_owned())),
-            Erase::Secure => updates.push((ERASE, "secure".to_owned())),
-            Erase::None => {}
+        if self.template.erase != Erase::None {
+            updates.push((ERASE, erase_annotation(self.template.erase).to_owned()));
         }
         // Every member has the settings of the whole document.
         for key in [PAUSED, READMITTED, SIZES] {
@@ -282,40 +330,44 @@ impl<'a> TargetPool<'a> {
         );
     }
 
-    async fn check_nodes_and_disks(
+    /// Adds each machine's protection to its annotations. Returns warnings about what the first update would do to the
+    /// machines, and an error for each machine that lacks a disk to keep.
+    async fn protect(
         &self,
         ctx: &Context,
-        machines: &[Machine],
-        snapshot: &Snapshot,
+        machines: &mut [Machine],
     ) -> Result<Vec<Problem>, Error> {
-        let lacks_node = |it: &&Machine| {
-            snapshot
-                .workers
-                .as_ref()
-                .is_some_and(|workers| !workers.has_node(&it.system_id))
-        };
-        let mut problems = Vec::from_iter(machines.iter().filter(lacks_node).map(|it| {
-            if let Some(ambiguity) = find_ambiguity(snapshot, &it.system_id) {
-                return not_adoptable(it, &ambiguity.reason(), ambiguity.hint());
+        let mut lists = DiskLists::default();
+        if let Some(tag) = &self.template.pool_tag {
+            lists.read(ctx, tag).await?;
+        }
+        let vm_hosts = list_vm_host_ids(ctx).await?;
+        let mut problems = Vec::new();
+        for machine in machines {
+            let settings = &self.desired.protection;
+            let protection = Protection::derive(machine, &self.template.name, settings, &lists);
+            let is_vm_host = vm_hosts.contains(&machine.system_id);
+            let obstacle = Obstacle::find(machine, &protection, is_vm_host, true);
+            match (protection.identify_disks(machine), obstacle) {
+                (Err(error), _) if !has_unreported_hardware(machine) => {
+                    let hint = error.hint_message().cloned().unwrap_or_default();
+                    let problem = not_adoptable(machine, error.message(), hint);
+                    let evidence = error.evidence().iter();
+                    problems.push(evidence.fold(problem, |it, (label, value)| {
+                        it.with_evidence(label, value.clone())
+                    }));
+                }
+                (_, obstacle) => problems.extend(obstacle.map(|it| obstacle_warning(machine, &it))),
             }
-            not_adoptable(
-                it,
-                "it is not a node of the document's Kubernetes cluster",
-                "join it to the cluster first",
-            )
-        }));
-        if let Some(preserved) = self.template.preserved_disks() {
-            let comment = read_tag_comment(ctx, preserved.tag)
-                .await?
-                .unwrap_or_default();
-            problems.extend(machines.iter().filter_map(|it| {
-                let error = identify_preserved_disks(it, preserved, &comment).err()?;
-                Some(not_adoptable(
-                    it,
-                    error.message(),
-                    error.hint().unwrap_or_default(),
-                ))
-            }));
+            let fate = match protection.stays {
+                true => Fate::Redeployed,
+                false => Fate::Released,
+            };
+            problems.extend(data_warnings(machine, &protection, fate));
+            if protection.same_machine {
+                let (key, value) = protection.to_disk_list(machine).to_annotation();
+                machine.workload_annotations.insert(key.to_owned(), value);
+            }
         }
         Ok(problems)
     }

@@ -10,7 +10,7 @@ use sdk_transport::{Error, ErrorKind, Suggestion, message};
 use self::hardware_tests::{
     describe_test_failure, ensure_tests_passed, has_failed_predeploy_tests,
 };
-use self::release::{acquire_drain_lease, cancel_drain, release_machine};
+use self::release::{Departure, acquire_drain_lease, cancel_drain, release_machine};
 use super::auto_ips;
 use super::candidate_machines::is_deploy_rejected;
 use super::context::{Context, is_worth_retrying};
@@ -19,15 +19,14 @@ use super::error_codes::TESTS_FAILED;
 use super::guarded_requests::Guard;
 use super::hooks::Hook;
 use super::observe::Tick;
+use super::protection::checks::prepare_deployment;
+use super::protection::hiding::{hide_before_allocation, restore_after_failed_allocation};
+use super::protection::state::Protections;
 use super::readiness::run_hook_if_due;
 use super::reconcile_state::ReconcileState;
-use super::same_machine::preserved_disks::{
-    check_disks_unregistered, restore_disks_in_maas, unregister_preserved_disks,
-};
-use super::same_machine::{add_to_pool_tag, check_disks_identifiable};
 use super::store::annotations::{
     BROKEN, COMPLETE, CREATED, DeployComment, ERASE, JOINED, NEW, NODE_ANNOTATION, NOTHING_KEPT,
-    REMOVED, REVISION, SAVED_PLAN_ID, STARTED, TESTED, WORKER, agent_name,
+    REVISION, SAVED_PLAN_ID, STARTED, TESTED, WORKER, agent_name, erase_annotation,
 };
 use super::store::lease::is_leased_by_other;
 use super::store::ownership::node_name;
@@ -140,7 +139,7 @@ impl<'a> Executor<'a> {
                     continue;
                 }
             }
-            if let Some(message) = describe_action(self.tick, action) {
+            if let Some(message) = describe_action(self.tick, &self.state.protections, action) {
                 match action.verb {
                     Verb::Allocate { .. } | Verb::Release { .. } => {
                         report.announce_minor_step(message).await;
@@ -196,7 +195,6 @@ impl<'a> Executor<'a> {
                 {
                     let (releases, now) = (&mut self.state.releases, self.tick.report.now_ms());
                     releases.record_attempt(machine, Some(&error), now);
-                    self.state.observer.track_failed_release(system_id);
                     let mut problem = Problem::from_error(&error);
                     let (name, cause) = (&machine.hostname, &problem.message);
                     problem.message = format!("cannot release {name} yet: {cause}");
@@ -214,7 +212,7 @@ impl<'a> Executor<'a> {
     }
 
     async fn dispatch_action(&mut self, action: &Action) -> Result<(), Error> {
-        let (ctx, snapshot) = (self.tick.ctx, self.tick.snapshot);
+        let snapshot = self.tick.snapshot;
         let (tick, templates) = (self.tick, &self.tick.desired.templates);
         let template = action.pool().and_then(|pool| templates.get(pool));
         let (lease, hooks) = (&mut self.state.lease, &mut self.state.hooks);
@@ -233,20 +231,22 @@ impl<'a> Executor<'a> {
                 _,
             ) => self.save_timestamp(field, node.as_deref(), *value).await,
             (Verb::Drain { .. }, Some(machine)) => {
-                check_disks_identifiable(ctx, machine, template).await?;
                 acquire_drain_lease(tick, lease, machine).await.map(drop)
             }
             (Verb::CancelDrain { .. }, Some(machine)) => {
                 cancel_drain(tick, lease, hooks, machine).await
             }
             (Verb::Release { erase, .. }, Some(machine)) => {
-                let described = template.map(|template| (template, *erase));
+                let departure = Departure {
+                    erase: template.map(|_| *erase),
+                    must_return: self.state.protections.will_be_redeployed(machine),
+                };
                 Box::pin(release_machine(
                     tick,
                     lease,
                     &mut self.state.releases,
                     machine,
-                    described,
+                    departure,
                 ))
                 .await
             }
@@ -338,16 +338,11 @@ impl<'a> Executor<'a> {
         updates.extend(self.state.lease.holder_annotations(report));
         let approved = ctx.limits.agreement.as_ref();
         updates.extend(approved.map(|approved| (SAVED_PLAN_ID, approved.id.clone())));
-        match template.map(|template| template.erase) {
-            Some(Erase::Quick) => updates.push((ERASE, "quick".to_owned())),
-            Some(Erase::Secure) => updates.push((ERASE, "secure".to_owned())),
-            Some(Erase::None) | None => {}
-        }
+        let erase = template.map(|it| it.erase).filter(|it| *it != Erase::None);
+        updates.extend(erase.map(|it| (ERASE, erase_annotation(it).to_owned())));
         // MAAS can delete disks only while the machine is Ready. The controller that then allocates it also deploys it.
-        let hidden = match template.and_then(Template::preserved_disks) {
-            Some(preserved) => Some(unregister_preserved_disks(ctx, system_id, preserved).await?),
-            None => None,
-        };
+        let settings = &self.tick.desired.protection;
+        let hidden = Box::pin(hide_before_allocation(ctx, machine, pool, settings)).await?;
         let agent_name = agent_name(cluster);
         let options = AllocateOptions::new()
             .system_id([system_id.clone()])
@@ -357,16 +352,20 @@ impl<'a> Executor<'a> {
             && !did_allocation_succeed(ctx, system_id, agent_name.clone(), &error).await?
         {
             return Err(match &hidden {
-                Some(disks) => restore_disks_in_maas(ctx, disks, &agent_name, error).await,
+                Some(disks) => {
+                    restore_after_failed_allocation(ctx, disks, &agent_name, error).await
+                }
                 None => error,
             });
         }
-        let tag = template.and_then(|template| template.pool_tag.as_ref());
-        if tag.is_some_and(|tag| !machine.tag_names.contains(tag)) {
-            updates.push((NEW, "yes".to_owned()));
-        }
-        if tag.is_some() && hidden.is_none() {
-            updates.push((NOTHING_KEPT, "yes".to_owned()));
+        if let Some(list) = hidden.map(|it| it.selection.list) {
+            if !machine.tag_names.contains(&list.pool) {
+                updates.push((NEW, "yes".to_owned()));
+            }
+            if list.keeps.is_empty() {
+                updates.push((NOTHING_KEPT, "yes".to_owned()));
+            }
+            updates.push(list.to_annotation());
         }
         let complete = self.state.memory.provisioned_time_ms();
         updates.extend(complete.map(|at| (COMPLETE, at.to_string())));
@@ -393,7 +392,8 @@ impl<'a> Executor<'a> {
         let Some(now) = now.filter(is_allocated) else {
             return Ok(());
         };
-        prepare_deployment(self.tick, &now, template).await?;
+        let settings = &self.tick.desired.protection;
+        prepare_deployment(ctx, &now, &template.name, settings).await?;
         let node = now.workload_annotations.get(NODE_ANNOTATION);
         let record = DeployComment {
             node: node.cloned().unwrap_or_default(),
@@ -430,26 +430,8 @@ async fn did_allocation_succeed(
     Ok(found.iter().any(|it| caller.owns(it) && !is_marked(it)))
 }
 
-/// Runs immediately before a deployment, while the disks are still untouched.
-async fn prepare_deployment(
-    tick: Tick<'_>,
-    machine: &Machine,
-    template: &Template,
-) -> Result<(), Error> {
-    // The tag makes the machine return to this pool after a release.
-    if let Some(tag) = &template.pool_tag
-        && !machine.tag_names.contains(tag)
-    {
-        add_to_pool_tag(tick.ctx, tag, &machine.system_id).await?;
-    }
-    match template.preserved_disks() {
-        Some(preserved) => check_disks_unregistered(tick.ctx, machine, preserved).await,
-        None => Ok(()),
-    }
-}
-
 /// Returns the progress line for an action, unless the action reports itself or is bookkeeping.
-fn describe_action(tick: Tick<'_>, action: &Action) -> Option<String> {
+fn describe_action(tick: Tick<'_>, protections: &Protections, action: &Action) -> Option<String> {
     let (snapshot, pool) = (tick.snapshot, action.pool().unwrap_or_default());
     if let Verb::DeleteNodeObject { node } = &action.verb {
         let name = snapshot.workers.as_ref()?.kubernetes_node_name(node)?;
@@ -457,7 +439,7 @@ fn describe_action(tick: Tick<'_>, action: &Action) -> Option<String> {
         return Some(format!("{label}: deleting the Kubernetes node"));
     }
     let machine = snapshot.machine_for_action(action)?;
-    let state = match (&action.verb, will_be_redeployed(tick, machine, pool)) {
+    let state = match (&action.verb, protections.will_be_redeployed(machine)) {
         (Verb::Allocate { .. }, _) => "allocating",
         (Verb::Drain { .. }, true) => "selected for redeployment",
         (Verb::Drain { .. }, false) => "selected for release",
@@ -469,15 +451,4 @@ fn describe_action(tick: Tick<'_>, action: &Action) -> Option<String> {
     };
     let label = machine_label(&machine.hostname, pool);
     Some(format!("{label}: {state}"))
-}
-
-/// Whether a member returns to its `same_machine` pool after its release, because the pool is not shrinking.
-fn will_be_redeployed(tick: Tick<'_>, machine: &Machine, pool: &str) -> bool {
-    let has = |key| machine.workload_annotations.contains_key(key);
-    tick.desired.templates.get(pool).is_some_and(|template| {
-        template.same_machine
-            && !has(REMOVED)
-            && (has(JOINED) || !has(NEW))
-            && tick.snapshot.pool_members(pool).count() <= template.size as usize
-    })
 }

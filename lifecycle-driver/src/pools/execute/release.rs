@@ -9,22 +9,20 @@ use sdk_transport::{Error, ErrorKind};
 use crate::inventory::{self, convert_machine_status};
 use crate::pools::auto_ips;
 use crate::pools::context::Context;
-use crate::pools::desired_state::{DesiredState, Template};
+use crate::pools::desired_state::DesiredState;
 use crate::pools::guarded_requests::Guard;
 use crate::pools::hooks::{Hook, HookRuns};
 use crate::pools::observe::{Tick, read_snapshot};
-use crate::pools::preflight::{erase_conflict_error, region_erases_disks};
+use crate::pools::protection::checks::{erase_conflict_error, prepare_release};
 use crate::pools::repair::annotation::encode_repair_history_comment;
 use crate::pools::repair::replaced_machines::Intent;
-use crate::pools::same_machine::preserved_disks::parse_disk_lists;
-use crate::pools::same_machine::reserve_adopted_member;
 use crate::pools::store::annotations::{
-    ADOPTED, BROKEN, BY, ERASE, JOINED, LEAVING, NEW, NODE_ANNOTATION, REMOVED, RENEWED, RETIRING,
-    adoption_tag, annotated_pool, encode_event_comment, parse_timestamp, pool_tag,
+    BROKEN, BY, JOINED, LEAVING, NODE_ANNOTATION, RENEWED, RETIRING, adoption_tag, annotated_erase,
+    annotated_pool, disowned_by, encode_event_comment, parse_timestamp,
 };
 use crate::pools::store::lease::{Lease, RENEW_INTERVAL_MS, other_lease_holder};
 use crate::pools::store::ownership::is_same_allocation;
-use crate::pools::store::{read_tag_comment, reload_if_owned, remove_from_tag};
+use crate::pools::store::{reload_if_owned, remove_from_tag};
 use crate::reconcile::Reporter;
 use crate::status::repairs::repair_incident;
 
@@ -208,15 +206,24 @@ pub(super) async fn cancel_drain(
     tick.ctx.annotate_machine(&machine.system_id, updates).await
 }
 
-/// Releases a member. `described` is absent if its pool is being deleted or is not in the document.
+/// How a member leaves its pool.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Departure {
+    /// Absent if the pool is being deleted or is not in the document, so that the machine's annotation decides.
+    pub(super) erase: Option<Erase>,
+    /// Whether the pool expects to deploy the machine again.
+    pub(super) must_return: bool,
+}
+
+/// Releases a member.
 pub(super) async fn release_machine(
     tick: Tick<'_>,
     lease: &mut Lease,
     releases: &mut Releases,
     machine: &Machine,
-    described: Option<(&Template, Erase)>,
+    departure: Departure,
 ) -> Result<(), Error> {
-    let (ctx, name, report) = (tick.ctx, &tick.snapshot.name, tick.report);
+    let (ctx, report) = (tick.ctx, tick.report);
     let annotations = &machine.workload_annotations;
     // Another controller may have just allocated the machine, and be about to annotate it.
     if !annotations.contains_key(NODE_ANNOTATION)
@@ -237,9 +244,10 @@ pub(super) async fn release_machine(
         Err(error) => return Err(error),
     }
     let comment = lease.holder_annotations(report).to_vec();
-    send_release_request(ctx, name, machine, described, comment, report).await?;
-    releases.mark_released(&machine.system_id);
-    releases.record_attempt(machine, None, report.now_ms());
+    if send_release_request(ctx, tick.desired, machine, departure, comment, report).await? {
+        releases.mark_released(&machine.system_id);
+        releases.record_attempt(machine, None, report.now_ms());
+    }
     Ok(())
 }
 
@@ -250,47 +258,36 @@ pub(crate) async fn repeat_release_of_replaced_machine(
     report: &Reporter,
 ) -> Result<(), Error> {
     let template = desired.templates.get(&annotated_pool(machine));
-    let described = template.map(|template| (template, template.erase));
-    // Another controller may have released the machine since the snapshot.
-    if !is_same_allocation(machine, &ctx.maas.machine(&machine.system_id).get().await?) {
-        return Ok(());
-    }
-    let name = &desired.spec.id;
-    send_release_request(ctx, name, machine, described, Vec::new(), report).await
+    let departure = Departure {
+        erase: template.map(|template| template.erase),
+        must_return: false,
+    };
+    let sent = send_release_request(ctx, desired, machine, departure, Vec::new(), report);
+    sent.await.map(drop)
 }
 
-/// Releases a machine of the document `name`. `comment` has annotations to keep in the event log.
+/// Releases a member, unless it has left its pool since the snapshot. Returns whether it did. `comment` has annotations
+/// to keep in the event log.
 async fn send_release_request(
     ctx: &Context,
-    name: &str,
+    desired: &DesiredState,
     machine: &Machine,
-    described: Option<(&Template, Erase)>,
+    departure: Departure,
     mut comment: Vec<(&str, String)>,
     report: &Reporter,
-) -> Result<(), Error> {
-    let annotations = &machine.workload_annotations;
-    let is_new = annotations.contains_key(NEW) && !annotations.contains_key(JOINED);
-    let template = described.map(|(template, _)| template);
-    let annotated = match annotations.get(ERASE).map(|it| &**it) {
-        Some("quick") => Erase::Quick,
-        Some("secure") => Erase::Secure,
-        _ => Erase::None,
+) -> Result<bool, Error> {
+    let now = ctx.maas.machine(&machine.system_id).get().await?;
+    if !is_same_allocation(machine, &now) || disowned_by(&now).is_some() {
+        return Ok(false);
+    }
+    let (name, annotations) = (&desired.spec.id, &machine.workload_annotations);
+    let check = prepare_release(ctx, &now, &desired.protection, departure.must_return);
+    let protection = Box::pin(check).await?;
+    let (must_preserve, pool) = (protection.forbids_erasing(&now), protection.pool);
+    let erase = match must_preserve {
+        true => Erase::None,
+        false => departure.erase.unwrap_or_else(|| annotated_erase(&now)),
     };
-    let erase = described.map_or(annotated, |(_, erase)| erase);
-    let must_preserve =
-        !is_new && erase == Erase::None && preserves_disks(ctx, name, machine, template).await?;
-    let pool = annotated_pool(machine);
-    // An administrator may have enabled erasing since the preflight checks.
-    if must_preserve && region_erases_disks(ctx).await? {
-        return Err(erase_conflict_error(&pool));
-    }
-    let tag = template.and_then(|template| template.pool_tag.as_ref());
-    if let Some(tag) = tag.filter(|_| is_new) {
-        remove_from_tag(ctx, tag, vec![machine.system_id.clone()]).await?;
-    }
-    if let Some(template) = template.filter(|_| annotations.contains_key(ADOPTED)) {
-        Box::pin(reserve_adopted_member(ctx, machine, template)).await?;
-    }
     let options = match erase {
         Erase::None => ReleaseOptions::new(),
         Erase::Quick => ReleaseOptions::new().erase(true).quick_erase(true),
@@ -322,27 +319,7 @@ async fn send_release_request(
         // A tag that stays behind has no effect without the annotations.
         drop(remove_from_tag(ctx, &adoption_tag(name), vec![machine.system_id.clone()]).await);
     }
-    Ok(())
-}
-
-/// Whether disk contents must survive the release. Without a template, the disk list in the pool's tag decides.
-async fn preserves_disks(
-    ctx: &Context,
-    name: &str,
-    machine: &Machine,
-    template: Option<&Template>,
-) -> Result<bool, Error> {
-    if let Some(template) = template {
-        return Ok(template.preserved_disks().is_some());
-    }
-    let tag = pool_tag(name, &annotated_pool(machine));
-    // A removed machine has already lost its tag.
-    if !machine.tag_names.contains(&tag) && !machine.workload_annotations.contains_key(REMOVED) {
-        return Ok(false);
-    }
-    let comment = read_tag_comment(ctx, &tag).await?.unwrap_or_default();
-    let mut lists = parse_disk_lists(&comment).into_iter();
-    Ok(lists.any(|record| record.machine == machine.system_id && !record.keeps.is_empty()))
+    Ok(true)
 }
 
 pub(crate) async fn drop_drain_lease(
@@ -386,7 +363,7 @@ pub(crate) async fn release_machines_of_deleted_pools(
         );
         let by = machine.workload_annotations.get(BY);
         if is_new && by == Some(&own) {
-            release_machine(tick, lease, releases, machine, None).await?;
+            release_machine(tick, lease, releases, machine, Departure::default()).await?;
         }
     }
     Ok(())

@@ -23,10 +23,10 @@ use crate::pools::guarded_requests::Guard;
 use crate::pools::hooks::Hook;
 use crate::pools::nodes::drain::drain_before_restart;
 use crate::pools::observe::{Tick, read_snapshot_with_nodes};
+use crate::pools::protection::hiding::finish_release;
 use crate::pools::rolling_restart::job::{
     call_hook_if_machine_owned, request_shutdown, set_node_cordon_for_restart,
 };
-use crate::pools::same_machine::{add_to_pool_tag, remove_from_pool_tag};
 use crate::pools::store::annotations::encode_event_comment;
 use crate::reconcile::{Reporter, is_transient};
 use crate::status::machine_label;
@@ -247,6 +247,14 @@ impl ActionTarget {
                 Box::pin(release).await?;
             }
             Action::Reserve => {
+                // The machine is not Ready again until an operator marks it fixed.
+                Box::pin(finish_release(
+                    ctx,
+                    machine,
+                    &self.intent.pool,
+                    &desired.protection,
+                ))
+                .await?;
                 let options = AllocateOptions::new().system_id([machine.system_id.clone()]);
                 let comment = encode_event_comment(&self.intent.to_annotations());
                 guard
@@ -326,11 +334,7 @@ impl ActionTarget {
         let id = &machine.system_id;
         let step = self.attempt.as_ref().map(|attempt| attempt.step);
         if matches!(step, Some(Step::Redeploy | Step::Replace)) {
-            let template = desired.templates.get(&self.intent.pool);
-            return match template.and_then(|it| it.pool_tag.as_ref()) {
-                Some(tag) => add_to_pool_tag(ctx, tag, id).await,
-                None => Ok(()),
-            };
+            return Ok(());
         }
         if let Err(error) = auto_ips::reserve_unassigned_ips(ctx, machine, &self.report).await {
             self.report.warn(Problem::from_error(&error));
@@ -356,14 +360,11 @@ impl ActionTarget {
         let (ctx, machine, name) = (&self.ctx, &self.machine, &self.intent.document);
         // MAAS cannot release a machine in the status Failed testing.
         self.override_failed_tests().await?;
-        if let Some(manager) = &self.desired.manager {
-            move_into_quarantine(ctx, machine).await?;
-            manager.replace_machine(name, &machine.system_id).await
-        } else if self.attempt.as_ref().map(|attempt| attempt.step) == Some(Step::Replace) {
-            remove_from_pool_tag(ctx, name, machine).await
-        } else {
-            Ok(())
-        }
+        let Some(manager) = &self.desired.manager else {
+            return Ok(());
+        };
+        move_into_quarantine(ctx, machine).await?;
+        manager.replace_machine(name, &machine.system_id).await
     }
 
     async fn call_hook(&self, hook: Hook) -> Result<(), Error> {

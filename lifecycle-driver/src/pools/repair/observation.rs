@@ -14,16 +14,16 @@ use super::annotation::{
 };
 use crate::inventory::to_engine_machine;
 use crate::pools::context::Context;
-use crate::pools::desired_state::{DesiredState, Template};
+use crate::pools::desired_state::DesiredState;
 use crate::pools::execute::hardware_tests::{describe_test_failure, test_results};
 use crate::pools::hooks::Hook;
 use crate::pools::nodes::ambiguity::find_ambiguity;
-use crate::pools::preflight::region_erases_disks;
+use crate::pools::protection::Protection;
+use crate::pools::protection::checks::region_erases_disks;
+use crate::pools::protection::obstacles::{Obstacle, list_vm_host_ids};
 use crate::pools::readiness::has_readiness_check;
 use crate::pools::rolling_restart::annotation::is_restart_or_test_running;
-use crate::pools::rolling_restart::preflight::{
-    has_power_control, list_vm_host_ids, supports_graceful_shutdown,
-};
+use crate::pools::rolling_restart::preflight::{has_power_control, supports_graceful_shutdown};
 use crate::pools::snapshot::{Retiring, Snapshot};
 use crate::pools::store::annotations::{LEAVING, REMOVED, parse_timestamp};
 use crate::status::repairs::{REPAIR, last_stored_health_check_failure};
@@ -109,7 +109,7 @@ impl<'a> MemberObserver<'a> {
         }
         observed.replace_blocker = observed
             .replace_blocker
-            .or(self.preserved_disk_erasure_blocker(pool).await?);
+            .or(self.release_blocker(machine, pool, true).await?);
         if observed.tests == Tests::Failed {
             observed.health_failure = Some(describe_test_failure(ctx, machine).await?);
         }
@@ -137,17 +137,26 @@ impl<'a> MemberObserver<'a> {
                 .then_some(Blocker::Locked)
                 .or(in_maintenance.then_some(Blocker::InMaintenance)),
             restart_blocker: (!has_power_control(machine)).then_some(Blocker::NoPowerControl),
-            replace_blocker: self.preserved_disk_erasure_blocker(&retiring.pool).await?,
+            replace_blocker: self.release_blocker(machine, &retiring.pool, false).await?,
             incident: read_repair_incident(machine),
             ..repair::Machine::default()
         })
     }
 
-    async fn preserved_disk_erasure_blocker(&self, pool: &str) -> Result<Option<Blocker>, Error> {
-        let template = self.desired.templates.get(pool);
-        let preserved = template.and_then(Template::preserved_disks);
-        let is_conflict = preserved.is_some() && region_erases_disks(self.ctx).await?;
-        Ok(is_conflict.then_some(Blocker::RegionErasesDisks))
+    /// Returns why a release would lose a machine or data that the pool keeps.
+    async fn release_blocker(
+        &self,
+        machine: &Machine,
+        pool: &str,
+        must_return: bool,
+    ) -> Result<Option<Blocker>, Error> {
+        let protection =
+            Protection::read(self.ctx, machine, pool, &self.desired.protection).await?;
+        if protection.forbids_erasing(machine) && region_erases_disks(self.ctx).await? {
+            return Ok(Some(Blocker::RegionErasesDisks));
+        }
+        let obstacle = Obstacle::find(machine, &protection, false, must_return);
+        Ok(obstacle.map(|it| Blocker::NotReleasable(format!("the machine is {}", it.describe()))))
     }
 
     fn to_repair_planner_input(&self, machine: &Machine, policy: &Policy) -> repair::Machine {
@@ -186,11 +195,11 @@ impl<'a> MemberObserver<'a> {
                 _ => Tests::Idle,
             },
             protection: self.find_reason_not_to_repair(machine),
-            restart_blocker: match has_power_control(machine) {
-                true => machine.osystem.is_empty().then_some(Blocker::UnknownSystem),
-                false => Some(Blocker::NoPowerControl),
-            },
-            test_blocker: cluster_blocker.clone(),
+            restart_blocker: (!has_power_control(machine)).then_some(Blocker::NoPowerControl),
+            // MAAS makes a machine without a recorded OS Ready after a failed test.
+            test_blocker: cluster_blocker
+                .clone()
+                .or_else(|| machine.osystem.is_empty().then_some(Blocker::UnknownSystem)),
             replace_blocker: cluster_blocker,
             can_shut_down: supports_graceful_shutdown(machine)
                 || self.ctx.hooks.is_registered(Hook::ShutDown),

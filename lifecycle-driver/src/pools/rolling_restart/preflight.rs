@@ -25,6 +25,7 @@ use crate::pools::hooks::Hook;
 use crate::pools::nodes::ambiguity::find_ambiguity;
 use crate::pools::nodes::drain::{drain_permission_warnings, unmanaged_pods_warning};
 use crate::pools::observe::read_snapshot_with_nodes;
+use crate::pools::protection::obstacles::list_vm_host_ids;
 use crate::pools::snapshot::Snapshot;
 use crate::pools::store::ownership::is_running;
 use crate::problem::problems_to_error;
@@ -138,7 +139,7 @@ pub(super) async fn plan_restarts_or_tests(
         {
             continue;
         }
-        if let Some(reason) = unsafe_to_restart_reason(machine, own.is_some(), &hosts) {
+        if let Some(reason) = unsafe_to_restart_reason(machine, &job, own.is_some(), &hosts) {
             blockers.push(unsafe_to_restart_problem(machine, &reason));
         }
         let is_working = phase == Some(Phase::Working);
@@ -238,16 +239,6 @@ pub(crate) async fn check_repair_tests(
     Ok(())
 }
 
-pub(crate) async fn list_vm_host_ids(ctx: &Context) -> Result<BTreeSet<String>, Error> {
-    let hosts = match ctx.maas.vm_hosts().list().await {
-        // Newer MAAS versions have removed VM hosts.
-        Err(error) if error.kind() == ErrorKind::Gone => return Ok(BTreeSet::new()),
-        hosts => hosts?.complete()?,
-    };
-    let ids = hosts.into_iter().filter_map(|host| host.host?.system_id);
-    Ok(ids.collect())
-}
-
 async fn has_passed_tests_recently(
     ctx: &Context,
     machine: &Machine,
@@ -329,6 +320,7 @@ fn test_script_blockers(tests: &[String], scripts: &[Script]) -> Vec<Problem> {
 /// Returns the reason why servicing could lose the machine, or leave it unable to return to service.
 fn unsafe_to_restart_reason(
     machine: &Machine,
+    job: &JobSpec,
     resumes: bool,
     hosts: &BTreeSet<String>,
 ) -> Option<String> {
@@ -340,8 +332,8 @@ fn unsafe_to_restart_reason(
         "it is deployed in memory, so a restart would destroy its system".to_owned()
     } else if hosts.contains(&machine.system_id) {
         "it is a VM host, and its virtual machines would stop".to_owned()
-    } else if machine.osystem.is_empty() {
-        "MAAS has no record of its OS, and would treat it as free after a failure".to_owned()
+    } else if machine.osystem.is_empty() && !job.tests.is_empty() {
+        "MAAS has no record of its OS, and would treat it as free after a failed test".to_owned()
     } else {
         return None;
     })

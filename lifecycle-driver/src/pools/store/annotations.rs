@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use lifecycle_core::{Millis, Owner};
+use lifecycle_core::{Erase, Millis, Owner};
 use maas_client::Machine;
 
 use crate::pools::rolling_restart::annotation::masked_job_annotation;
@@ -32,6 +32,8 @@ pub(crate) const WORKER: &str = "palette-maas.worker";
 pub(crate) const NEW: &str = "palette-maas.new";
 /// Present if its pool preserved no disks at its allocation, so MAAS lists all of its disks.
 pub(crate) const NOTHING_KEPT: &str = "palette-maas.nothing-kept";
+/// A copy of its list of kept disks, as JSON. Present if its pool has `same_machine`.
+pub(crate) const PROTECTION: &str = "palette-maas.protection";
 /// How to erase its disks if no document describes its pool at its release.
 pub(crate) const ERASE: &str = "palette-maas.erase";
 /// When its drain started.
@@ -65,6 +67,9 @@ pub(crate) const MEMORY: &str = "palette-maas.memory";
 /// The initial comment of a pool's tag. It is never compared.
 pub(crate) const POOL_COMMENT: &str =
     "Reserves these machines for a machine pool. Managed by palette-maas.";
+/// The comment of the tag that finds adopted members.
+pub(crate) const ADOPTION_COMMENT: &str =
+    "Finds the adopted machines of machine pools. Managed by palette-maas.";
 /// How long the pools do not allocate a removed machine again.
 pub(crate) const EXCLUSION_MS: Millis = 7 * 86_400_000;
 /// The annotations that hold the state of machine pools. None of them holds a value from a parameter or from user data.
@@ -138,6 +143,23 @@ pub fn rename_annotations(
 pub(crate) fn removal_reason(annotations: &BTreeMap<String, String>) -> String {
     let reason = annotations.get(BROKEN).cloned();
     reason.unwrap_or_else(|| "an operator has removed it".to_owned())
+}
+
+/// Returns the value of [`ERASE`]. An empty value removes the annotation.
+pub(crate) const fn erase_annotation(erase: Erase) -> &'static str {
+    match erase {
+        Erase::None => "",
+        Erase::Quick => "quick",
+        Erase::Secure => "secure",
+    }
+}
+
+pub(crate) fn annotated_erase(machine: &Machine) -> Erase {
+    match machine.workload_annotations.get(ERASE).map(|it| &**it) {
+        Some("quick") => Erase::Quick,
+        Some("secure") => Erase::Secure,
+        _ => Erase::None,
+    }
 }
 
 pub(crate) fn parse_timestamp(annotations: &BTreeMap<String, String>, key: &str) -> Option<Millis> {

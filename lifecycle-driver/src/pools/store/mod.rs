@@ -1,5 +1,6 @@
 //! The state of machine pools as MAAS stores it: in workload annotations, tags and event comments.
 
+pub(super) mod adopted_members;
 pub(super) mod annotations;
 pub(super) mod lease;
 pub(super) mod ownership;

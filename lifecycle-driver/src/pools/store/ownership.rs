@@ -13,7 +13,7 @@ use maas_client::{Client, Event, Machine, NodeStatus, PowerState};
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
 use super::annotations::{
-    BROKEN, CREATED, LEAVING, NODE_ANNOTATION, REMOVED, RETIRING, STARTED, agent_name, parse_owner,
+    BROKEN, CREATED, LEAVING, NODE_ANNOTATION, REMOVED, RETIRING, agent_name, parse_owner,
     parse_timestamp,
 };
 use crate::Problem;
@@ -25,6 +25,19 @@ pub(crate) const RELEASE_STATUSES: [NodeStatus; 4] = [
     NodeStatus::DiskErasing,
     NodeStatus::FailedReleasing,
     NodeStatus::FailedDiskErasing,
+];
+
+/// The statuses in which a machine can have its installed system and its annotations, apart from those of a release.
+pub(crate) const INSTALLED_STATUSES: [NodeStatus; 9] = [
+    NodeStatus::Deployed,
+    NodeStatus::Broken,
+    NodeStatus::Testing,
+    NodeStatus::FailedTesting,
+    NodeStatus::RescueMode,
+    NodeStatus::EnteringRescueMode,
+    NodeStatus::FailedEnteringRescueMode,
+    NodeStatus::ExitingRescueMode,
+    NodeStatus::FailedExitingRescueMode,
 ];
 
 /// Looks up the MAAS user of an API key. Clones share the cached username.
@@ -166,6 +179,21 @@ pub(crate) fn is_running(machine: &Machine) -> bool {
     machine.status == NodeStatus::Deployed && machine.power_state != PowerState::Off
 }
 
+/// Returns why a power-on would start an installation that no pool has asked for.
+///
+/// A Deployed machine boots from its disk even if MAAS has no record of its OS, which follows `deployed=true`,
+/// `mark_fixed` and a failed release. Only a machine that runs from memory is installed at each boot (`get_boot_purpose`
+/// and `_start` in `models/node.py`).
+pub(crate) fn power_on_obstacle(machine: &Machine) -> Option<&'static str> {
+    if machine.status == NodeStatus::Allocated {
+        Some("powering on an Allocated machine would deploy it")
+    } else if machine.ephemeral_deploy && machine.osystem.is_empty() {
+        Some("powering it on would install an OS in memory, but MAAS has no record of which one")
+    } else {
+        None
+    }
+}
+
 /// Whether MAAS failed to release a departing machine. If it cannot power the machine off, it restores the status
 /// Deployed but not the operating system. A machine that was marked fixed has lost its installation as well.
 pub(crate) fn has_failed_release(machine: &Machine) -> bool {
@@ -247,13 +275,15 @@ pub(crate) fn annotated_owner(name: &str, machine: &Machine) -> Owner {
     })
 }
 
-/// Whether a machine that still has the agent name is free or was retired. Only a release clears the agent name.
+/// Whether a machine is no member, whatever its agent name, tags and annotations say.
+///
+/// A Broken machine may keep all of these. It becomes a member again if MAAS restores the status Deployed when it is
+/// marked fixed.
 pub(crate) fn has_left_pool(machine: &Machine) -> bool {
-    match machine.status {
-        NodeStatus::New | NodeStatus::Ready => true,
-        NodeStatus::Broken => !machine.workload_annotations.contains_key(STARTED),
-        _ => false,
-    }
+    matches!(
+        machine.status,
+        NodeStatus::New | NodeStatus::Ready | NodeStatus::Broken
+    )
 }
 
 pub(crate) fn is_modifiable_and_staying_in_pool(machine: &Machine) -> bool {

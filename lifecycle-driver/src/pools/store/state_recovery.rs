@@ -2,19 +2,22 @@
 
 use std::collections::BTreeMap;
 
+use lifecycle_core::spec::PoolsDocument;
 use lifecycle_core::{ClusterObs, ClusterSpec, Decision, Memory, Millis};
-use maas_client::Machine;
-use sdk_transport::Error;
+use maas_client::{Machine, UpdateTagNodes};
+use sdk_transport::{Error, ErrorKind};
 
 use super::annotations::{
-    BROKEN, COMPLETE, CREATED, DeployComment, EXCLUSION_MS, MEMORY, NODE_ANNOTATION, REVISION,
+    ADOPTED, ADOPTION_COMMENT, BROKEN, COMPLETE, CREATED, DeployComment, ERASE, EXCLUSION_MS,
+    MEMORY, NODE_ANNOTATION, REVISION, adoption_tag, annotated_erase, erase_annotation,
     parse_timestamp,
 };
-use super::ownership::{is_in_use, node_name};
-use super::{annotate_if_owned, last_event_by_current_user};
+use super::ownership::{is_in_use, is_modifiable_and_staying_in_pool, node_name};
+use super::{annotate_if_owned, last_event_by_current_user, update_tag};
 use crate::inventory::events::DEPLOYMENT_EVENT;
 use crate::pools::context::{Context, is_worth_retrying};
 use crate::pools::snapshot::Snapshot;
+use crate::problem::ignore_error_kinds;
 
 /// A cache of the deployment events from which lost annotations are restored.
 #[derive(Default)]
@@ -60,6 +63,37 @@ impl Recovery {
         snapshot.hide_members_without_pool();
         Ok(())
     }
+}
+
+/// Restores the tag that finds adopted members, and brings the stored `erase` setting up to date with the document.
+/// Returns the system IDs of the machines that it changed.
+pub(crate) async fn restore_member_records(
+    ctx: &Context,
+    snapshot: &Snapshot,
+    document: &PoolsDocument,
+) -> Result<Vec<String>, Error> {
+    let tag = adoption_tag(&snapshot.name);
+    let mut changed = Vec::new();
+    for pool in &document.pools {
+        let members = snapshot.pool_members(&pool.name);
+        for machine in members.filter(|it| is_modifiable_and_staying_in_pool(it)) {
+            let is_adopted = machine.workload_annotations.contains_key(ADOPTED);
+            let needs_tag = is_adopted && !machine.tag_names.contains(&tag);
+            let needs_erase = annotated_erase(machine) != pool.erase;
+            if needs_tag {
+                let options = UpdateTagNodes::new().add([machine.system_id.clone()]);
+                let tagged = update_tag(ctx, &tag, ADOPTION_COMMENT, &options).await;
+                // The tag only speeds up the search for the machine.
+                ignore_error_kinds(&[ErrorKind::Forbidden], tagged)?;
+            }
+            if needs_erase {
+                let updates = vec![(ERASE, erase_annotation(pool.erase).to_owned())];
+                annotate_if_owned(ctx, snapshot, machine, updates).await?;
+            }
+            changed.extend((needs_tag || needs_erase).then(|| machine.system_id.clone()));
+        }
+    }
+    Ok(changed)
 }
 
 /// Returns the values of a machine's missing node and revision annotations, as far as they can be determined.

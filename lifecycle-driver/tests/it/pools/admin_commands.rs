@@ -7,6 +7,7 @@ use maas_client::MachineFilter;
 use sdk_transport::ErrorKind;
 
 use crate::support::event_collection::run_with_events;
+use crate::support::member_origin::{create_pools, repeat_with_adopted_members};
 use crate::support::pools_fixture::{
     allocated_hostnames, driver_and_client_with_key, start_region, storage_pool,
 };
@@ -25,7 +26,7 @@ async fn manually_removed_machine_stays_out_of_the_pool_until_readmitted() {
     ] {
         let (testbed, driver, client) = start_region().await;
         let file = document(2, "a: 1");
-        driver.apply(&file).await.unwrap();
+        create_pools(&testbed, &driver, &file).await;
         let before = allocated_hostnames(&client).await;
         let leaves = before.first().unwrap();
         driver.remove("lab", leaves).await.unwrap();
@@ -77,7 +78,7 @@ async fn machine_in_maintenance_is_neither_replaced_nor_allocated() {
         file.document.pools[0].max_parallel = 2;
         file
     };
-    driver.apply(&storage_pool(3, "a: 1")).await.unwrap();
+    create_pools(&testbed, &driver, &storage_pool(3, "a: 1")).await;
     let first = allocated_hostnames(&client).await;
     let machine = first.first().unwrap().clone();
     let set = MachineSet::Machine(machine.clone());
@@ -175,7 +176,7 @@ async fn pools_of_another_user_cannot_be_paused_or_changed() {
 #[tokio::test(flavor = "multi_thread")]
 async fn rollout_skips_a_locked_machine_with_a_warning() {
     let (testbed, driver, client) = start_region().await;
-    driver.apply(&storage_pool(3, "a: 1")).await.unwrap();
+    create_pools(&testbed, &driver, &storage_pool(3, "a: 1")).await;
     let name = allocated_hostnames(&client).await.first().unwrap().clone();
     let id = testbed.region().machine_named(&name).unwrap().system_id;
     let machine = client.machine(&id);
@@ -265,8 +266,8 @@ async fn concurrent_applies_of_one_document_converge() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn conflicting_documents_with_one_name_are_detected() {
-    let (_testbed, driver, client) = start_region().await;
-    driver.apply(&storage_pool(2, "a: 1")).await.unwrap();
+    let (testbed, driver, client) = start_region().await;
+    create_pools(&testbed, &driver, &storage_pool(2, "a: 1")).await;
     let before = allocated_hostnames(&client).await;
     let mut other = storage_pool(1, "a: 1");
     other.document.pools[0].name = "compute".to_owned();
@@ -305,7 +306,7 @@ async fn conflicting_documents_with_one_name_are_detected() {
 #[tokio::test(flavor = "multi_thread")]
 async fn machine_that_failed_deployment_is_not_reallocated_by_the_next_run() {
     let (testbed, driver, client) = start_region().await;
-    driver.apply(&storage_pool(1, "a: 1")).await.unwrap();
+    create_pools(&testbed, &driver, &storage_pool(1, "a: 1")).await;
     for machine in testbed.region().machines() {
         testbed
             .region()
@@ -351,7 +352,7 @@ async fn machine_that_failed_deployment_is_not_reallocated_by_the_next_run() {
 #[tokio::test(flavor = "multi_thread")]
 async fn apply_reports_a_machine_in_rescue_mode_instead_of_waiting_for_it() {
     let (testbed, driver, client) = start_region().await;
-    driver.apply(&storage_pool(2, "a: 1")).await.unwrap();
+    create_pools(&testbed, &driver, &storage_pool(2, "a: 1")).await;
     let machine = driver.status("lab").await.unwrap().nodes[0].clone();
     let handle = client.machine(&machine.uid);
     handle.rescue_mode().await.unwrap();
@@ -371,14 +372,14 @@ async fn apply_reports_a_machine_in_rescue_mode_instead_of_waiting_for_it() {
 /// The size is stored in MAAS, and applies until the size in the document changes.
 #[tokio::test(flavor = "multi_thread")]
 async fn scale_command_overrides_the_pool_size_without_editing_the_document() {
-    let (_testbed, driver, client) = start_region().await;
+    let (testbed, driver, client) = start_region().await;
     let bounded = |size: u32| {
         let mut file = storage_pool(size, "a: 1");
         let pool = &mut file.document.pools[0];
         (pool.min_size, pool.max_size) = (Some(1), Some(4));
         file
     };
-    driver.apply(&storage_pool(2, "a: 1")).await.unwrap();
+    create_pools(&testbed, &driver, &storage_pool(2, "a: 1")).await;
     let error = driver.scale("lab", None, 3).await.unwrap_err();
     assert!(error.hint().unwrap().contains("add both fields"), "{error}");
 
@@ -413,3 +414,12 @@ async fn scale_command_overrides_the_pool_size_without_editing_the_document() {
     driver.scale("lab", Some(&pool), 2).await.unwrap();
     until(2).await;
 }
+
+repeat_with_adopted_members!(
+    manually_removed_machine_stays_out_of_the_pool_until_readmitted,
+    machine_in_maintenance_is_neither_replaced_nor_allocated,
+    rollout_skips_a_locked_machine_with_a_warning,
+    conflicting_documents_with_one_name_are_detected,
+    apply_reports_a_machine_in_rescue_mode_instead_of_waiting_for_it,
+    scale_command_overrides_the_pool_size_without_editing_the_document,
+);

@@ -11,13 +11,14 @@ use sdk_transport::Error;
 use tokio::net::TcpListener;
 
 use crate::support::event_collection::run_with_events;
+use crate::support::member_origin::{create_pools, repeat_with_adopted_members};
 use crate::support::pools_fixture::{allocated_hostnames, start_region, storage_pool};
 
 type SharedHostnames = Arc<Mutex<BTreeSet<String>>>;
 
 #[tokio::test(flavor = "multi_thread")]
 async fn deploy_and_release_hooks_keep_a_load_balancer_in_sync() {
-    let (_testbed, driver, client) = start_region().await;
+    let (testbed, driver, client) = start_region().await;
     let balanced = SharedHostnames::default();
     let refused = SharedHostnames::default();
     let least = Arc::new(AtomicUsize::new(usize::MAX));
@@ -44,7 +45,7 @@ async fn deploy_and_release_hooks_keep_a_load_balancer_in_sync() {
                 may_go.then_some(()).ok_or_else(busy)
             }
         });
-    driver.apply(&storage_pool(3, "a: 1")).await.unwrap();
+    create_pools(&testbed, &driver, &storage_pool(3, "a: 1")).await;
     let first = allocated_hostnames(&client).await;
     assert_eq!(*balanced.lock().unwrap(), first);
 
@@ -116,7 +117,7 @@ async fn machine_is_ready_once_its_port_accepts_connections() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn unready_machine_is_replaced_after_the_configured_delay() {
-    let (_testbed, driver, client) = start_region().await;
+    let (testbed, driver, client) = start_region().await;
     let dead = SharedHostnames::default();
     let known = dead.clone();
     let driver = driver.is_ready(move |machine: NodeSeen| {
@@ -125,7 +126,7 @@ async fn unready_machine_is_replaced_after_the_configured_delay() {
     });
     let mut file = storage_pool(3, "a: 1");
     file.document.pools[0].ready.replace_after_s = Some(1200);
-    driver.apply(&file).await.unwrap();
+    create_pools(&testbed, &driver, &file).await;
     let before = allocated_hostnames(&client).await;
 
     // If all machines fail at once, the cause is elsewhere, so none is replaced.
@@ -149,3 +150,5 @@ async fn unready_machine_is_replaced_after_the_configured_delay() {
     assert!(!after.contains(&broken), "{events:#?}");
     assert_eq!(before.intersection(&after).count(), 2, "{events:#?}");
 }
+
+repeat_with_adopted_members!(unready_machine_is_replaced_after_the_configured_delay,);

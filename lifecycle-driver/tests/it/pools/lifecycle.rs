@@ -7,7 +7,10 @@ use maas_client::{CreateResourcePool, MachineFilter, NodeStatus, StorageLayout, 
 use sdk_transport::ErrorKind;
 
 use crate::support::event_collection::read_events_until;
-use crate::support::pools_fixture::{allocated_hostnames, start_region, storage_pool};
+use crate::support::member_origin::{create_pools, repeat_with_adopted_members};
+use crate::support::pools_fixture::{
+    allocated_hostnames, allocated_machines, start_region, storage_pool,
+};
 use crate::support::request_history::write_summaries;
 
 #[tokio::test(flavor = "multi_thread")]
@@ -17,7 +20,7 @@ async fn pool_is_created_updated_scaled_down_and_deleted() {
     assert!(preview.feasible && preview.releases.is_empty(), "{preview}");
     assert!(allocated_hostnames(&client).await.is_empty());
 
-    driver.apply(&storage_pool(3, "a: 1")).await.unwrap();
+    create_pools(&testbed, &driver, &storage_pool(3, "a: 1")).await;
     let first = allocated_hostnames(&client).await;
     assert_eq!(first.len(), 3);
     let again = driver.preview(&storage_pool(3, "a: 1")).await.unwrap();
@@ -31,10 +34,8 @@ async fn pool_is_created_updated_scaled_down_and_deleted() {
     );
     let mut rollout = driver.apply(&storage_pool(3, "a: 2"));
     while rollout.next().await.is_some() {
-        let deployed = MachineFilter::new()
-            .agent_name(["palette-maas.lab".to_owned()])
-            .status([NodeStatus::Deployed]);
-        let deployed = client.machines().list(&deployed).await.unwrap();
+        let mut deployed = allocated_machines(&client).await;
+        deployed.retain(|it| it.status == NodeStatus::Deployed);
         assert!(deployed.len() >= 2, "one at a time");
     }
     rollout.finish().await.unwrap();
@@ -95,7 +96,7 @@ async fn in_place_update_redeploys_the_same_machines_without_erasing_data_disks(
         pool.keep_disks = vec!["sdb".to_owned()];
         file
     };
-    driver.apply(&document("a: 1", 2)).await.unwrap();
+    create_pools(&testbed, &driver, &document("a: 1", 2)).await;
     let first = allocated_hostnames(&client).await;
     for machine in &first {
         testbed.region().fill_disks(machine).unwrap();
@@ -151,7 +152,7 @@ async fn delete_erases_disks_as_configured() {
     let (testbed, driver, client) = start_region().await;
     let mut file = storage_pool(1, "a: 1");
     file.document.pools[0].erase = lifecycle_core::Erase::Quick;
-    driver.apply(&file).await.unwrap();
+    create_pools(&testbed, &driver, &file).await;
     let machine = allocated_hostnames(&client).await.pop_first().unwrap();
     testbed.region().fill_disks(&machine).unwrap();
     driver.delete("lab").await.unwrap();
@@ -240,7 +241,7 @@ async fn image_for_the_wrong_architecture_releases_no_machine() {
         let mut file = storage_pool(2, "a: 1");
         file.document.pools[0].same_machine = same_machine;
         file.document.pools[0].machines.arch = Some("amd64/generic".to_owned());
-        driver.apply(&file).await.unwrap();
+        create_pools(&testbed, &driver, &file).await;
         let first = allocated_hostnames(&client).await;
         testbed.history().clear();
 
@@ -274,7 +275,7 @@ async fn image_for_the_wrong_architecture_releases_no_machine() {
 #[tokio::test(flavor = "multi_thread")]
 async fn invalid_cloud_config_replaces_no_machine() {
     let (testbed, driver, client) = start_region().await;
-    driver.apply(&storage_pool(2, "a: 1")).await.unwrap();
+    create_pools(&testbed, &driver, &storage_pool(2, "a: 1")).await;
     let before = allocated_hostnames(&client).await;
     let broken = storage_pool(2, "packages:[jq]");
     let preview = driver.preview(&broken).await.unwrap();
@@ -308,10 +309,10 @@ async fn invalid_cloud_config_replaces_no_machine() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn preview_names_the_user_who_allocated_the_existing_machines() {
-    let (_testbed, driver, _) = start_region().await;
+    let (testbed, driver, _) = start_region().await;
     let file = storage_pool(2, "a: 1");
     assert_eq!(driver.preview(&file).await.unwrap().got_by, None);
-    driver.apply(&file).await.unwrap();
+    create_pools(&testbed, &driver, &file).await;
     // Another person uses the same document name.
     let preview = driver.preview(&storage_pool(1, "a: 2")).await.unwrap();
     let got_by = preview.got_by.as_ref().unwrap();
@@ -324,3 +325,11 @@ async fn preview_names_the_user_who_allocated_the_existing_machines() {
         assert!(expected.contains(&**got_by), "{expected}");
     }
 }
+
+repeat_with_adopted_members!(
+    pool_is_created_updated_scaled_down_and_deleted,
+    in_place_update_redeploys_the_same_machines_without_erasing_data_disks,
+    delete_erases_disks_as_configured,
+    image_for_the_wrong_architecture_releases_no_machine,
+    invalid_cloud_config_replaces_no_machine,
+);

@@ -10,6 +10,7 @@ use testbed::{Fault, FaultKind, Testbed};
 
 use crate::support::event_collection::run_with_events;
 use crate::support::fault_injection::inject_fault;
+use crate::support::member_origin::{create_pools, repeat_with_adopted_members};
 use crate::support::pools_fixture::{
     allocated_hostnames, create_store_resource_pool, disk_preserving_pool, start_region,
     storage_pool,
@@ -27,10 +28,7 @@ async fn set_erase_on_release(client: &Client, erase: bool) {
 async fn start_pool_with_data() -> (Testbed, PoolDriver, Client) {
     let (testbed, driver, client) = start_region().await;
     let machines = create_store_resource_pool(&client, 3).await;
-    driver
-        .apply(&disk_preserving_pool(3, "a: 1", "sdb"))
-        .await
-        .unwrap();
+    create_pools(&testbed, &driver, &disk_preserving_pool(3, "a: 1", "sdb")).await;
     for machine in &machines {
         testbed.region().fill_disks(&machine.hostname).unwrap();
     }
@@ -123,8 +121,8 @@ async fn unexpected_disk_erasure_is_aborted() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn delete_does_not_release_a_machine_in_maintenance() {
-    let (_testbed, driver, client) = start_region().await;
-    driver.apply(&storage_pool(2, "a: 1")).await.unwrap();
+    let (testbed, driver, client) = start_region().await;
+    create_pools(&testbed, &driver, &storage_pool(2, "a: 1")).await;
     let machines = allocated_hostnames(&client).await;
     let worked_on = machines.first().unwrap();
     let set = MachineSet::Machine(worked_on.clone());
@@ -174,7 +172,7 @@ fn redeploy_in_place_pool() -> PoolsFile {
 async fn repeated_delete_removes_the_maas_tag_left_by_a_killed_delete() {
     let (testbed, driver, client) = start_region().await;
     for has_document in [false, true] {
-        driver.apply(&redeploy_in_place_pool()).await.unwrap();
+        create_pools(&testbed, &driver, &redeploy_in_place_pool()).await;
         let own = allocated_hostnames(&client).await;
         let has_any = |status: &str| {
             let machines = testbed.region().machines().into_iter();
@@ -249,3 +247,10 @@ async fn persistent_release_failure_is_reported_promptly() {
     driver.delete("lab").await.unwrap();
     assert!(allocated_hostnames(&client).await.is_empty());
 }
+
+repeat_with_adopted_members!(
+    release_is_blocked_while_maas_would_erase_preserved_disks,
+    unexpected_disk_erasure_is_aborted,
+    delete_does_not_release_a_machine_in_maintenance,
+    repeated_delete_removes_the_maas_tag_left_by_a_killed_delete,
+);

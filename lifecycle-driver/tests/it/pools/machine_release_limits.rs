@@ -5,6 +5,7 @@ use lifecycle_driver::pools::PoolsFile;
 use lifecycle_driver::{PLAN_CHANGED, TOO_MANY_LOST};
 
 use crate::support::event_collection::pause_at_event;
+use crate::support::member_origin::{create_pools, repeat_with_adopted_members};
 use crate::support::pools_fixture::{HOUR, PoolsFixture, lab_document};
 
 const CONTRACT_FIRST: &str = "rolling_update: contract_first";
@@ -19,11 +20,12 @@ fn with_max_lost(mut file: PoolsFile, max_lost: u32) -> PoolsFile {
 async fn release_limit_still_applies_when_a_blocked_rollout_resumes() {
     for (max_lost, expected_releases) in [(1, 0), (3, 3)] {
         let fixture = PoolsFixture::start().await;
-        fixture
-            .admin
-            .apply(&lab_document(3, "jammy", ""))
-            .await
-            .unwrap();
+        create_pools(
+            &fixture.testbed,
+            &fixture.admin,
+            &lab_document(3, "jammy", ""),
+        )
+        .await;
         let spares = fixture.allocate_all_spares().await;
         let mut watch = fixture
             .admin
@@ -54,7 +56,7 @@ async fn release_limit_still_applies_when_a_blocked_rollout_resumes() {
 async fn machines_unlocked_one_by_one_count_toward_the_same_release_limit() {
     let fixture = PoolsFixture::start().await;
     let old = lab_document(3, "jammy", CONTRACT_FIRST);
-    fixture.admin.apply(&old).await.unwrap();
+    create_pools(&fixture.testbed, &fixture.admin, &old).await;
     let before = fixture.deployed_by("admin").await;
     let handles = before
         .keys()
@@ -80,7 +82,7 @@ async fn machines_unlocked_one_by_one_count_toward_the_same_release_limit() {
 async fn apply_finishes_the_current_replacement_before_failing_at_the_release_limit() {
     let fixture = PoolsFixture::start().await;
     let old = lab_document(2, "jammy", CONTRACT_FIRST);
-    fixture.admin.apply(&old).await.unwrap();
+    create_pools(&fixture.testbed, &fixture.admin, &old).await;
     let last = fixture.deployed_by("admin").await.pop_last().unwrap().0;
     let locked = fixture.maas.machine(fixture.system_id(&last));
     locked.lock(None).await.unwrap();
@@ -152,11 +154,12 @@ async fn manual_removal_proceeds_while_the_release_limit_blocks_a_rollout() {
     for strategy in ["expand_first", "contract_first"] {
         let fixture = PoolsFixture::start().await;
         let fields = format!("rolling_update: {strategy}");
-        fixture
-            .admin
-            .apply(&lab_document(3, "jammy", &fields))
-            .await
-            .unwrap();
+        create_pools(
+            &fixture.testbed,
+            &fixture.admin,
+            &lab_document(3, "jammy", &fields),
+        )
+        .await;
         let mut before = fixture.deployed_by("admin").await;
         // Locked machines let the document pass the check of its plan.
         let locked: Vec<_> = before
@@ -211,7 +214,7 @@ async fn manual_removal_requested_before_apply_does_not_count_toward_the_release
     for is_watch in [false, true] {
         let fixture = PoolsFixture::start().await;
         let file = with_max_lost(lab_document(2, "jammy", ""), 0);
-        fixture.admin.apply(&file).await.unwrap();
+        create_pools(&fixture.testbed, &fixture.admin, &file).await;
         let (removed, _) = fixture.deployed_by("admin").await.pop_last().unwrap();
         fixture.admin.remove("lab", &removed).await.unwrap();
         assert_eq!(fixture.admin.preview(&file).await.unwrap().warnings, []);
@@ -268,7 +271,7 @@ async fn percentage_release_limit_grows_with_the_pool_during_a_run() {
 async fn deleting_pools_ignores_the_release_limit() {
     let fixture = PoolsFixture::start().await;
     let file = with_max_lost(lab_document(2, "jammy", ""), 0);
-    fixture.admin.apply(&file).await.unwrap();
+    create_pools(&fixture.testbed, &fixture.admin, &file).await;
     assert_eq!(
         fixture.admin.give_back(&file).await.unwrap().machines.len(),
         2
@@ -358,3 +361,11 @@ async fn saved_plan_allows_replacing_a_new_machine_that_never_becomes_ready() {
         (1, 2)
     );
 }
+
+repeat_with_adopted_members!(
+    release_limit_still_applies_when_a_blocked_rollout_resumes,
+    machines_unlocked_one_by_one_count_toward_the_same_release_limit,
+    apply_finishes_the_current_replacement_before_failing_at_the_release_limit,
+    manual_removal_proceeds_while_the_release_limit_blocks_a_rollout,
+    deleting_pools_ignores_the_release_limit,
+);

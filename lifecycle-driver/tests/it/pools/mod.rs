@@ -14,6 +14,7 @@ mod messages;
 mod node_identity;
 mod power_and_ip_recovery;
 mod preserved_disks;
+mod protection;
 mod repair;
 mod restarts_and_hardware_tests;
 mod slow_ready_checks;

@@ -17,7 +17,10 @@ use testbed::{Fault, FaultKind, Testbed};
 
 use crate::support::fake_kubernetes::FakeKubernetes;
 use crate::support::fault_injection::inject_fault;
-use crate::support::pools_fixture::{PoolsFixture, allocated_hostnames, storage_pool};
+use crate::support::member_origin::{create_pools, is_lab_member, repeat_with_adopted_members};
+use crate::support::pools_fixture::{
+    PoolsFixture, allocated_hostnames, allocated_machines, storage_pool,
+};
 use crate::support::request_history::{
     assert_no_power_cuts, power_cut_hostnames, shut_down_hook, write_summaries,
 };
@@ -34,14 +37,6 @@ async fn start_region_with_shut_down_hook() -> (Testbed, PoolDriver, Client) {
     (testbed, driver, client)
 }
 
-async fn allocated_machines(client: &Client) -> Vec<Machine> {
-    let members = MachineFilter::new().agent_name(["palette-maas.lab".to_owned()]);
-    let machines = client.machines().list(&members).await.unwrap();
-    let mut machines: Vec<Machine> = machines.into_iter().collect();
-    machines.sort_by(|a, b| a.hostname.cmp(&b.hostname));
-    machines
-}
-
 /// Runs `service`, and returns its events and the serviced hostnames. Asserts that at most one machine is tested at a
 /// time.
 async fn run_service(
@@ -55,9 +50,7 @@ async fn run_service(
     while let Some(event) = service.next().await {
         log.push_str(&format!("{event}\n"));
         let region = testbed.region().machines();
-        let members = region
-            .iter()
-            .filter(|it| it.agent_name == "palette-maas.lab");
+        let members = region.iter().filter(|it| is_lab_member(it));
         let away = members.filter(|it| it.status == "Testing");
         assert!(away.count() <= 1, "{log}");
     }
@@ -69,7 +62,7 @@ async fn run_service(
 async fn machines_are_restarted_one_at_a_time() {
     let (testbed, driver, client) = start_region_with_shut_down_hook().await;
     let file = storage_pool(3, "a: 1");
-    driver.apply(&file).await.unwrap();
+    create_pools(&testbed, &driver, &file).await;
     let members: Vec<String> = allocated_hostnames(&client).await.into_iter().collect();
     let options = ServiceOptions::new();
     let preview = driver.preview_service(&file, &options).await.unwrap();
@@ -111,7 +104,7 @@ async fn machines_are_restarted_one_at_a_time() {
 async fn run_stopped_by_a_failed_hardware_test_can_be_resumed() {
     let (testbed, driver, client) = start_region_with_shut_down_hook().await;
     let file = storage_pool(6, "a: 1");
-    driver.apply(&file).await.unwrap();
+    create_pools(&testbed, &driver, &file).await;
     let (by_hand, members): (Vec<Machine>, Vec<Machine>) = allocated_machines(&client)
         .await
         .into_iter()
@@ -178,7 +171,7 @@ async fn run_stopped_by_a_failed_hardware_test_can_be_resumed() {
 async fn destructive_or_unknown_tests_are_rejected_before_any_write() {
     let (testbed, driver, client) = start_region_with_shut_down_hook().await;
     let file = storage_pool(2, "a: 1");
-    driver.apply(&file).await.unwrap();
+    create_pools(&testbed, &driver, &file).await;
     testbed.history().clear();
     for (test, expected) in [
         ("badblocks-destructive", "it overwrites disks"),
@@ -500,7 +493,7 @@ async fn new_machines_must_pass_hardware_tests_before_deployment() {
 async fn timeout_error_names_the_machine_that_is_out_of_service() {
     let (testbed, driver, client) = start_region_with_shut_down_hook().await;
     let file = storage_pool(2, "a: 1");
-    driver.apply(&file).await.unwrap();
+    create_pools(&testbed, &driver, &file).await;
     let members: Vec<String> = allocated_hostnames(&client).await.into_iter().collect();
     let hurried = |seconds: u64| {
         let watch = WatchOptions::new().interval(Duration::from_secs(20));
@@ -538,7 +531,7 @@ async fn timeout_error_names_the_machine_that_is_out_of_service() {
 async fn rolling_restart_succeeds_on_maas_without_vm_host_support() {
     let (testbed, driver, _) = start_region_with_shut_down_hook().await;
     let file = storage_pool(1, "a: 1");
-    driver.apply(&file).await.unwrap();
+    create_pools(&testbed, &driver, &file).await;
     let removed = FaultKind::Status {
         status: 410,
         retry_after: None,
@@ -555,7 +548,7 @@ async fn rolling_restart_succeeds_on_maas_without_vm_host_support() {
 async fn hardware_test_selected_by_tag_passes_only_if_all_tagged_scripts_pass() {
     let (testbed, driver, client) = start_region_with_shut_down_hook().await;
     let file = storage_pool(1, "a: 1");
-    driver.apply(&file).await.unwrap();
+    create_pools(&testbed, &driver, &file).await;
     let due = async |test: &str| {
         let mut options = ServiceOptions::new().tests([test]);
         options.older_than_s = Some(30 * 86_400);
@@ -587,7 +580,7 @@ async fn hardware_test_selected_by_tag_passes_only_if_all_tagged_scripts_pass() 
 async fn already_unavailable_machines_count_toward_the_parallel_restart_limit() {
     let (testbed, driver, client) = start_region_with_shut_down_hook().await;
     let file = storage_pool(6, "a: 1");
-    driver.apply(&file).await.unwrap();
+    create_pools(&testbed, &driver, &file).await;
     let mut members = allocated_machines(&client).await;
     members.retain(|it| it.power_type != "manual");
     let [first, second, third, fourth] = &*members else {
@@ -668,7 +661,7 @@ async fn already_unavailable_machines_count_toward_the_parallel_restart_limit() 
 async fn machine_is_shut_down_gracefully_before_hardware_tests() {
     let (testbed, driver, client) = crate::support::pools_fixture::start_region().await;
     let file = storage_pool(2, "a: 1");
-    driver.apply(&file).await.unwrap();
+    create_pools(&testbed, &driver, &file).await;
     // MAAS can request a soft shutdown through IPMI, but not through Redfish.
     let mut names = Vec::new();
     for (machine, kind) in allocated_machines(&client)
@@ -749,9 +742,9 @@ async fn machine_is_shut_down_gracefully_before_hardware_tests() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn machine_that_cannot_be_restarted_is_skipped_by_following_the_hint() {
-    let (_testbed, driver, client) = start_region_with_shut_down_hook().await;
+    let (testbed, driver, client) = start_region_with_shut_down_hook().await;
     let file = storage_pool(2, "a: 1");
-    driver.apply(&file).await.unwrap();
+    create_pools(&testbed, &driver, &file).await;
     let members = allocated_machines(&client).await;
     let rescued = client.machine(&members[0].system_id);
     rescued.rescue_mode().await.unwrap();
@@ -772,3 +765,13 @@ async fn machine_that_cannot_be_restarted_is_skipped_by_following_the_hint() {
     let serviced = driver.service(&file, &options).await.unwrap();
     assert_eq!(serviced.machines, [&*members[1].hostname]);
 }
+
+repeat_with_adopted_members!(
+    machines_are_restarted_one_at_a_time,
+    destructive_or_unknown_tests_are_rejected_before_any_write,
+    timeout_error_names_the_machine_that_is_out_of_service,
+    rolling_restart_succeeds_on_maas_without_vm_host_support,
+    hardware_test_selected_by_tag_passes_only_if_all_tagged_scripts_pass,
+    machine_is_shut_down_gracefully_before_hardware_tests,
+    machine_that_cannot_be_restarted_is_skipped_by_following_the_hint,
+);

@@ -8,7 +8,7 @@ use serde::Deserialize;
 use testbed::Testbed;
 
 use crate::support::event_collection::{format_events, pause_at_event, run_with_events};
-use crate::support::pools_fixture::{PoolsFixture, driver_and_client};
+use crate::support::pools_fixture::{HOUR, PoolsFixture, driver_and_client};
 use crate::support::stored_data::StoredPools;
 
 #[derive(Deserialize)]
@@ -122,6 +122,8 @@ async fn stored_disk_lists_keep_their_disks_through_the_next_deployment() {
         "adopted-with-kept-disks",
         "deployed-with-kept-disks",
         "deleted-with-kept-disks",
+        "settings-added-after-adoption",
+        "settings-added-after-deployment",
     ] {
         let stored = StoredPools::read(name);
         let (lab, mut file) = (stored.load().await, stored.document());
@@ -129,6 +131,38 @@ async fn stored_disk_lists_keep_their_disks_through_the_next_deployment() {
         lab.admin.apply(&file).await.unwrap();
         assert_eq!(member_hostnames(&lab).await, stored.hostnames(), "{name}");
         for hostname in stored.hostnames() {
+            let kept = ["sda", "sdb"].map(|disk| has_data_on(&lab, &hostname, disk));
+            assert_eq!(kept, [false, true], "{name}: {hostname}");
+        }
+    }
+}
+
+/// The earlier build stored nothing that told a command without the document about these settings.
+#[tokio::test]
+async fn stored_members_gain_their_protection_without_a_redeployment() {
+    for name in [
+        "adopted-with-kept-disks",
+        "settings-added-after-adoption",
+        "settings-added-after-deployment",
+    ] {
+        let stored = StoredPools::read(name);
+        let lab = stored.load().await;
+        lab.admin.apply(&stored.document()).await.unwrap();
+        assert_nothing_was_replaced(&lab, name);
+
+        let settings = lab.maas.configuration();
+        let set_erases =
+            |erases: bool| settings.set("enable_disk_erasing_on_release", erases.into());
+        set_erases(true).await.unwrap();
+        let error = lab.admin.delete("lab").await.unwrap_err();
+        assert!(error.message().contains("would erase"), "{name}: {error}");
+        set_erases(false).await.unwrap();
+        lab.admin.delete("lab").await.unwrap();
+        for hostname in stored.hostnames() {
+            let (region, system_id) = (lab.testbed.region(), lab.system_id(&hostname));
+            region.allocate(&system_id, "user1", "").unwrap();
+            region.deploy(&system_id, "jammy").unwrap();
+            lab.testbed.clock().advance(HOUR).await;
             let kept = ["sda", "sdb"].map(|disk| has_data_on(&lab, &hostname, disk));
             assert_eq!(kept, [false, true], "{name}: {hostname}");
         }

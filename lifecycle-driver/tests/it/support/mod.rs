@@ -6,6 +6,7 @@ pub(crate) mod event_collection;
 pub(crate) mod fake_kubernetes;
 pub(crate) mod fake_management_cluster;
 pub(crate) mod fault_injection;
+pub(crate) mod member_origin;
 pub(crate) mod palette_fixture;
 pub(crate) mod pools_fixture;
 pub(crate) mod profiles_fixture;

@@ -202,14 +202,27 @@ pub(crate) fn storage_pool(storage: u32, user_data: &str) -> PoolsFile {
     PoolsFile::parse(&text, "pools.yaml").unwrap()
 }
 
-/// Hostnames of the machines that are allocated to the document `lab`.
-pub(crate) async fn allocated_hostnames(client: &Client) -> BTreeSet<String> {
-    let members = MachineFilter::new().agent_name(["palette-maas.lab".to_owned()]);
-    let machines = client.machines().list(&members).await.unwrap();
+/// The machines that the document `lab` has allocated or adopted, sorted by hostname.
+pub(crate) async fn allocated_machines(client: &Client) -> Vec<Machine> {
+    let allocated = MachineFilter::new().agent_name(["palette-maas.lab".to_owned()]);
+    let mut machines = client
+        .machines()
+        .list(&allocated)
+        .await
+        .unwrap()
+        .into_items();
+    let tagged = client.tags().machines("palette-maas-adopted_lab").await;
+    let tagged = tagged.into_iter().flat_map(sdk_transport::List::into_items);
+    machines.extend(tagged.filter(|it| {
+        it.workload_annotations.contains_key("palette-maas.adopted") && !it.osystem.is_empty()
+    }));
+    machines.sort_by(|a, b| a.hostname.cmp(&b.hostname));
     machines
-        .iter()
-        .map(|machine| machine.hostname.clone())
-        .collect()
+}
+
+pub(crate) async fn allocated_hostnames(client: &Client) -> BTreeSet<String> {
+    let machines = allocated_machines(client).await.into_iter();
+    machines.map(|machine| machine.hostname).collect()
 }
 
 /// A `same_machine` pool in the resource pool `store`, with `text` as its cloud-config, that preserves `disk`.

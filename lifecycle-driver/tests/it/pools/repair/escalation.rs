@@ -8,6 +8,7 @@ use sdk_transport::ErrorKind;
 
 use super::fixture::{MINUTE, RepairFixture, pool_with_repair_policy, restart_then_power_cycle};
 use crate::support::event_collection::run_with_events;
+use crate::support::member_origin::{create_pools, repeat_with_adopted_members};
 use crate::support::pools_fixture::{HOUR, allocated_hostnames, storage_pool};
 use crate::support::request_history::write_summaries;
 
@@ -15,7 +16,7 @@ use crate::support::request_history::write_summaries;
 async fn unreachable_machine_is_restarted_then_power_cycled() {
     let lab = RepairFixture::start().await;
     let file = pool_with_repair_policy(4, restart_then_power_cycle(), None);
-    lab.driver.apply(&file).await.unwrap();
+    create_pools(&lab.testbed, &lab.driver, &file).await;
     let members = lab.hostnames();
     for (starts, expected) in [(1, "restarting"), (2, "forcing power off")] {
         let name = &members[starts as usize];
@@ -44,7 +45,7 @@ async fn unreachable_machine_is_restarted_then_power_cycled() {
 async fn without_a_repair_policy_only_explicitly_requested_machines_are_repaired() {
     let lab = RepairFixture::start().await;
     let file = storage_pool(4, "a: 1");
-    lab.driver.apply(&file).await.unwrap();
+    create_pools(&lab.testbed, &lab.driver, &file).await;
     let members = lab.hostnames();
     lab.make_unreachable(&members[1], 1);
     lab.testbed.history().clear();
@@ -69,7 +70,7 @@ async fn repair_without_a_policy_changes_no_machine() {
     let lab = RepairFixture::start().await;
     let mut file = storage_pool(4, "a: 1");
     file.document.pools[0].ready.replace_after_s = Some(600);
-    lab.driver.apply(&file).await.unwrap();
+    create_pools(&lab.testbed, &lab.driver, &file).await;
     let names = lab.hostnames();
     lab.make_unreachable(&names[0], 100);
     lab.power_off(&names[1]);
@@ -91,7 +92,7 @@ async fn repair_without_a_policy_changes_no_machine() {
 async fn manual_repair_restarts_the_machine_but_never_replaces_it() {
     let lab = RepairFixture::start().await;
     let file = pool_with_repair_policy(4, Repair::new(), Some(100_000));
-    lab.driver.apply(&file).await.unwrap();
+    create_pools(&lab.testbed, &lab.driver, &file).await;
     let names = lab.hostnames();
     let named = RepairOptions::new().machines([&*names[1]]);
     let repaired = lab.driver.repair(&file, &named).await.unwrap();
@@ -117,7 +118,7 @@ async fn manual_repair_restarts_the_machine_but_never_replaces_it() {
 async fn manual_repair_rejects_a_machine_in_maintenance_or_without_power_control() {
     let lab = RepairFixture::start().await;
     let file = storage_pool(4, "a: 1");
-    lab.driver.apply(&file).await.unwrap();
+    create_pools(&lab.testbed, &lab.driver, &file).await;
     let names = lab.hostnames();
     let named = RepairOptions::new().machines([&*names[1]]);
     let maintained = MachineSet::Machine(names[1].clone());
@@ -149,7 +150,7 @@ async fn manual_repair_rejects_a_machine_in_maintenance_or_without_power_control
 #[tokio::test]
 async fn repair_policy_with_a_destructive_hardware_test_is_rejected_before_any_step() {
     let lab = RepairFixture::start().await;
-    lab.driver.apply(&storage_pool(4, "a: 1")).await.unwrap();
+    create_pools(&lab.testbed, &lab.driver, &storage_pool(4, "a: 1")).await;
     lab.make_unreachable(&lab.hostnames()[1], 100);
     let destructive = restart_then_power_cycle()
         .test_after_s(7200)
@@ -322,3 +323,21 @@ async fn idle_watch_names_the_machine_that_it_cannot_repair() {
     };
     assert_eq!(idle.unhealthy, [name]);
 }
+
+repeat_with_adopted_members!(
+    unreachable_machine_is_restarted_then_power_cycled,
+    without_a_repair_policy_only_explicitly_requested_machines_are_repaired,
+    repair_without_a_policy_changes_no_machine,
+    manual_repair_restarts_the_machine_but_never_replaces_it,
+    manual_repair_rejects_a_machine_in_maintenance_or_without_power_control,
+    repair_policy_with_a_destructive_hardware_test_is_rejected_before_any_step,
+    repair_delay_starts_again_when_a_pool_wide_outage_ends,
+    hardware_test_failure_outside_a_repair_does_not_hasten_replacement,
+    machine_that_passes_its_repair_tests_is_powered_on,
+    machine_that_fails_its_repair_tests_stays_off,
+    machine_is_powered_on_if_its_shutdown_finishes_after_the_repair_step_timeout,
+    one_shot_apply_does_not_replace_a_machine_whose_pool_has_a_repair_policy,
+    machine_that_does_not_recover_is_replaced_by_following_the_hint,
+    second_failure_within_a_day_names_the_24_hour_rule,
+    idle_watch_names_the_machine_that_it_cannot_repair,
+);

@@ -13,6 +13,7 @@ use testbed::Testbed;
 use testbed::maas::MachineSummary;
 
 use crate::support::event_collection::{format_events, run_with_events};
+use crate::support::member_origin::{create_pools, is_lab_member};
 use crate::support::pools_fixture::{HOUR, storage_pool};
 use crate::support::request_history::write_requests;
 use crate::support::simulated_time::{maas_client, run_until, testbed_builder, watch_options};
@@ -70,7 +71,7 @@ impl RepairFixture {
     ) -> (Self, PoolsFile, String) {
         let lab = Self::start().await;
         let file = pool_with_repair_policy(4, repair, replace_after_s);
-        lab.driver.apply(&file).await.unwrap();
+        create_pools(&lab.testbed, &lab.driver, &file).await;
         let name = lab.hostnames().remove(1);
         (lab, file, name)
     }
@@ -93,8 +94,7 @@ impl RepairFixture {
     /// Sorted hostnames of the pool's machines that have power control.
     pub(super) fn hostnames(&self) -> Vec<String> {
         let machines = self.testbed.region().machines().into_iter();
-        let members = machines
-            .filter(|it| it.agent_name == "palette-maas.lab" && it.power_state != "unknown");
+        let members = machines.filter(|it| is_lab_member(it) && it.power_state != "unknown");
         let mut names: Vec<String> = members.map(|it| it.hostname).collect();
         names.sort();
         names

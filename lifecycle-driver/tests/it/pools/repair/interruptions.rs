@@ -10,6 +10,7 @@ use testbed::{Fault, FaultKind};
 
 use super::fixture::{MINUTE, RepairFixture, pool_with_repair_policy, restart_then_power_cycle};
 use crate::support::fault_injection::inject_fault;
+use crate::support::member_origin::{create_pools, repeat_with_adopted_members};
 use crate::support::pools_fixture::{HOUR, allocated_hostnames, driver_and_client};
 use crate::support::request_history::write_requests;
 use crate::support::simulated_time::testbed_builder;
@@ -122,7 +123,7 @@ async fn repair_annotations_written_by_an_older_version_are_understood() {
                 .unwrap(),
         );
         let file = pool_with_repair_policy(4, restart_then_power_cycle(), Some(4000));
-        lab.driver.apply(&file).await.unwrap();
+        create_pools(&lab.testbed, &lab.driver, &file).await;
         let name = &lab.hostnames()[1];
         let annotations = stored
             .annotations
@@ -210,7 +211,7 @@ async fn repair_soak_recovers_machines_or_marks_them_broken() {
     let mut file = pool_with_repair_policy(size, repair, Some(5400));
     file.document.pools[0].machines = Default::default();
     file.document.pools[0].max_parallel = 3;
-    lab.driver.apply(&file).await.unwrap();
+    create_pools(&lab.testbed, &lab.driver, &file).await;
     let (region, clock) = (lab.testbed.region(), lab.testbed.clock());
     let before = region.machines();
     let count_free = || {
@@ -323,3 +324,12 @@ async fn watch_continues_a_repair_action_while_it_backs_off_after_errors() {
     assert!(log.contains("retrying automatically"), "{log}");
     assert_eq!(lab.machine(&name).power_state, "on", "{log}");
 }
+
+repeat_with_adopted_members!(
+    replacement_finishes_despite_crashes_between_its_writes,
+    restart_happens_once_despite_a_crash_after_any_write,
+    repair_run_every_five_minutes_escalates_to_machine_replacement,
+    repair_annotations_written_by_an_older_version_are_understood,
+    repair_soak_recovers_machines_or_marks_them_broken,
+    watch_continues_a_repair_action_while_it_backs_off_after_errors,
+);

@@ -9,6 +9,7 @@ use testbed::{Fault, FaultKind};
 
 use super::fixture::{RepairFixture, pool_with_repair_policy, restart_then_power_cycle};
 use crate::support::fault_injection::inject_fault;
+use crate::support::member_origin::{create_pools, repeat_with_adopted_members};
 use crate::support::pools_fixture::{HOUR, create_store_resource_pool};
 
 #[tokio::test]
@@ -59,7 +60,7 @@ async fn unreachable_vm_host_is_neither_restarted_nor_replaced() {
 async fn powered_off_machines_count_as_unhealthy() {
     let lab = RepairFixture::start().await;
     let file = pool_with_repair_policy(4, restart_then_power_cycle(), None);
-    lab.driver.apply(&file).await.unwrap();
+    create_pools(&lab.testbed, &lab.driver, &file).await;
     let names = lab.hostnames();
     names[..3].iter().for_each(|name| lab.power_off(name));
     lab.testbed.history().clear();
@@ -102,7 +103,7 @@ async fn concurrent_repairs_stay_within_the_unavailability_limit() {
         restart_then_power_cycle().max_unhealthy(Pct::Percent(100)),
         None,
     );
-    lab.driver.apply(&file).await.unwrap();
+    create_pools(&lab.testbed, &lab.driver, &file).await;
     let names = lab.hostnames();
     for name in &names[..2] {
         lab.make_unreachable(name, 1);
@@ -147,7 +148,7 @@ async fn replacement_without_a_spare_machine_ends_the_run_and_blocks_no_other_re
     let pool = &mut file.document.pools[0];
     (pool.machines.resource_pool, pool.rolling_update) =
         ("store".to_owned(), Strategy::ExpandFirst);
-    lab.driver.apply(&file).await.unwrap();
+    create_pools(&lab.testbed, &lab.driver, &file).await;
     let names = lab.hostnames();
     lab.make_unreachable(&names[0], 100);
     let error = lab
@@ -160,3 +161,12 @@ async fn replacement_without_a_spare_machine_ends_the_run_and_blocks_no_other_re
     let log = lab.run_for(lab.driver.keep(file), HOUR).await;
     assert_eq!(lab.machine(&names[1]).power_state, "on", "{log}");
 }
+
+repeat_with_adopted_members!(
+    no_machine_is_repaired_if_too_many_are_unhealthy,
+    unreachable_vm_host_is_neither_restarted_nor_replaced,
+    powered_off_machines_count_as_unhealthy,
+    concurrent_repairs_stay_within_the_unavailability_limit,
+    removed_machine_that_cannot_be_drained_yet_does_not_block_a_repair,
+    replacement_without_a_spare_machine_ends_the_run_and_blocks_no_other_repair,
+);

@@ -7,6 +7,7 @@ use maas_client::{AllocateOptions, NodeStatus};
 
 use super::fixture::{MINUTE, RepairFixture, pool_with_repair_policy, restart_then_power_cycle};
 use crate::support::event_collection::run_with_events;
+use crate::support::member_origin::{create_pools, repeat_with_adopted_members};
 use crate::support::pools_fixture::{
     HOUR, allocated_hostnames, create_store_resource_pool, disk_preserving_pool,
 };
@@ -18,7 +19,7 @@ const ERASE_ON_RELEASE: &str = "enable_disk_erasing_on_release";
 async fn unrecoverable_machine_is_marked_broken_and_replaced() {
     let lab = RepairFixture::start().await;
     let file = pool_with_repair_policy(4, restart_then_power_cycle(), Some(10_000));
-    lab.driver.apply(&file).await.unwrap();
+    create_pools(&lab.testbed, &lab.driver, &file).await;
     let members = lab.hostnames();
     lab.make_unreachable(&members[1], 100);
     let repair = lab.driver.repair(&file, &RepairOptions::new());
@@ -42,7 +43,7 @@ async fn disks_are_erased_before_a_machine_is_marked_broken() {
     let lab = RepairFixture::start().await;
     let mut file = pool_with_repair_policy(4, restart_then_power_cycle(), Some(10_000));
     file.document.pools[0].erase = Erase::Quick;
-    lab.driver.apply(&file).await.unwrap();
+    create_pools(&lab.testbed, &lab.driver, &file).await;
     let name = &lab.hostnames()[1];
     lab.make_unreachable(name, 100);
     lab.testbed.history().clear();
@@ -66,7 +67,7 @@ async fn redeploy_in_place_pool_redeploys_an_unreachable_machine_once_before_rep
     let lab = RepairFixture::start().await;
     let mut file = pool_with_repair_policy(4, restart_then_power_cycle(), Some(10_000));
     file.document.pools[0].same_machine = true;
-    lab.driver.apply(&file).await.unwrap();
+    create_pools(&lab.testbed, &lab.driver, &file).await;
     let names = lab.hostnames();
     let name = &names[1];
     // The machine recovers on its third boot, which the redeployment causes.
@@ -102,7 +103,7 @@ async fn machine_still_unreachable_after_redeployment_is_replaced() {
     let lab = RepairFixture::start().await;
     let mut file = pool_with_repair_policy(4, Repair::new(), Some(900));
     file.document.pools[0].same_machine = true;
-    lab.driver.apply(&file).await.unwrap();
+    create_pools(&lab.testbed, &lab.driver, &file).await;
     let name = &lab.hostnames()[1];
     lab.make_unreachable(name, 100);
     let (repaired, events) = run_with_events(lab.driver.repair(&file, &RepairOptions::new())).await;
@@ -146,7 +147,7 @@ async fn replaced_machine_can_be_allocated_again_once_it_is_marked_fixed() {
     create_store_resource_pool(&lab.client, 3).await;
     let mut file = pool_with_repair_policy(2, Repair::new(), Some(60));
     file.document.pools[0].machines.resource_pool = "store".to_owned();
-    lab.driver.apply(&file).await.unwrap();
+    create_pools(&lab.testbed, &lab.driver, &file).await;
     let name = &lab.hostnames()[0];
     lab.make_unreachable(name, 100);
     lab.repair(&file).await;
@@ -216,7 +217,7 @@ async fn other_pools_do_not_allocate_a_machine_that_is_about_to_be_marked_broken
     create_store_resource_pool(&lab.client, 2).await;
     let mut file = pool_with_repair_policy(1, Repair::new(), Some(60));
     file.document.pools[0].machines.resource_pool = "store".to_owned();
-    lab.driver.apply(&file).await.unwrap();
+    create_pools(&lab.testbed, &lab.driver, &file).await;
     let name = &lab.hostnames()[0];
     lab.make_unreachable(name, 100);
     lab.watch_until(&file, || lab.machine(name).status != "Deployed")
@@ -314,10 +315,12 @@ async fn repair_without_a_document_does_not_release_preserved_disks_in_a_region_
     let lab = RepairFixture::start().await;
     let machine = create_store_resource_pool(&lab.client, 1).await.remove(0);
     let (name, disk) = (&machine.hostname, &machine.physicalblockdevice_set[1].name);
-    lab.driver
-        .apply(&disk_preserving_pool(1, "a: 1", disk))
-        .await
-        .unwrap();
+    create_pools(
+        &lab.testbed,
+        &lab.driver,
+        &disk_preserving_pool(1, "a: 1", disk),
+    )
+    .await;
     let settings = lab.client.configuration();
     settings.set(ERASE_ON_RELEASE, true.into()).await.unwrap();
     lab.driver.remove("lab", name).await.unwrap();
@@ -331,3 +334,18 @@ async fn repair_without_a_document_does_not_release_preserved_disks_in_a_region_
     assert_eq!(lab.machine(name).status, "Deployed", "{log}");
     println!("LOG {log}");
 }
+
+repeat_with_adopted_members!(
+    unrecoverable_machine_is_marked_broken_and_replaced,
+    disks_are_erased_before_a_machine_is_marked_broken,
+    redeploy_in_place_pool_redeploys_an_unreachable_machine_once_before_replacing_it,
+    machine_still_unreachable_after_redeployment_is_replaced,
+    replaced_machine_is_erased_if_the_region_erases_on_release,
+    replaced_machine_can_be_allocated_again_once_it_is_marked_fixed,
+    allocation_by_another_client_before_a_machine_is_marked_broken_is_reported,
+    other_pools_do_not_allocate_a_machine_that_is_about_to_be_marked_broken,
+    replacement_is_cancelled_if_the_machine_recovers_before_its_release,
+    machine_with_a_dead_bmc_is_reported_as_stuck_and_blocks_no_other_repair,
+    powered_off_machine_with_a_dead_bmc_is_replaced_without_a_readiness_check,
+    repair_without_a_document_does_not_release_preserved_disks_in_a_region_that_erases_them,
+);

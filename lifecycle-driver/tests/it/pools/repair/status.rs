@@ -4,6 +4,7 @@ use lifecycle_core::repair::State;
 use lifecycle_driver::pools::{RepairOptions, ServiceOptions};
 
 use super::fixture::{MINUTE, RepairFixture, restart_then_power_cycle};
+use crate::support::member_origin::repeat_with_adopted_members;
 use crate::support::pools_fixture::driver_and_client;
 
 async fn repair_states(lab: &RepairFixture) -> Vec<(String, State)> {
@@ -91,3 +92,11 @@ async fn machine_under_repair_is_not_reported_as_tagged_for_maintenance() {
         "{preview}"
     );
 }
+
+repeat_with_adopted_members!(
+    unhealthy_machine_is_not_counted_as_running,
+    failure_resolved_during_apply_does_not_hasten_repair_of_the_next_failure,
+    rolling_restart_closes_the_repair_incident_of_a_recovered_machine,
+    status_with_checks_finds_an_unhealthy_machine_before_any_repair_has_run,
+    machine_under_repair_is_not_reported_as_tagged_for_maintenance,
+);

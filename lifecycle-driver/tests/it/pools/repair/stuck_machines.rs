@@ -5,6 +5,7 @@ use lifecycle_core::spec::Repair;
 use lifecycle_driver::pools::PoolsFile;
 
 use super::fixture::{MINUTE, RepairFixture};
+use crate::support::member_origin::repeat_with_adopted_members;
 
 /// Replaces a machine whose BMC is dead, and returns its hostname.
 async fn start_with_stuck_machine() -> (RepairFixture, PoolsFile, String) {
@@ -90,3 +91,11 @@ async fn failed_marking_is_repeated_by_the_next_run() {
     let (_, log) = lab.repair(&file).await;
     assert_eq!(lab.machine(&name).status, "Broken", "{log}");
 }
+
+repeat_with_adopted_members!(
+    saved_plan_allows_the_release_of_a_stuck_machine,
+    stuck_machine_in_maintenance_is_not_released,
+    deletion_fails_until_a_stuck_machine_is_released,
+    removed_machine_with_a_dead_bmc_is_stuck_until_it_is_released,
+    failed_marking_is_repeated_by_the_next_run,
+);

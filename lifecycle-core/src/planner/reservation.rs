@@ -1,0 +1,123 @@
+//! Reservations for pools that redeploy their own machines.
+//!
+//! Such a pool must not fill a gap with a free machine while one of its own is about to return. So exactly `size`
+//! machines are reserved for it: its own, and as many free machines as it needs to grow.
+use crate::fleet::index::exclusion;
+use crate::fleet::node::pick;
+use crate::fleet::{Fleet, NodeView, Pool, SyntheticSpecs};
+use crate::planner::Draft;
+use crate::planner::allocator::Allocator;
+use crate::prelude::*;
+use crate::{Drain, Machine, MachineStatus, Planner, PoolSpec, World};
+
+/// Restricts a worker pool to its own machines, so that a released machine is deployed again instead of another one.
+///
+/// `own` has the system IDs of the pool's machines, whether they are in use, being released or Ready. Returns those
+/// that stay. The others are the surplus of a scale-down.
+#[doc(hidden)]
+pub fn reserve_own_machines(
+    world: &mut World,
+    pool: &str,
+    own: &BTreeSet<String>,
+) -> BTreeSet<String> {
+    let Some(spec) = find_spec(world, pool) else {
+        return BTreeSet::new();
+    };
+    let is_excluded = |it: &Machine| exclusion(&world.memory, it, world.now_ms).is_some();
+    let machines = world.observed.machines.iter();
+    let machines = machines.filter(|it| own.contains(&it.system_id) && !is_excluded(it));
+    let machines: Vec<&Machine> = machines.collect();
+    let mut staying: BTreeSet<String> = machines.iter().map(|it| it.system_id.clone()).collect();
+    let size = to_usize(spec.size);
+    let mut added = Vec::new();
+    if machines.len() > size {
+        for system_id in choose_surplus(world, pool, &machines, machines.len() - size) {
+            staying.remove(&system_id);
+        }
+    } else if machines.len() < size {
+        if machines.is_empty() {
+            return staying;
+        }
+        added = choose_free_machines(world, pool, &machines, size - machines.len());
+        // With too few free machines, none can displace an own machine. A reservation would only obscure the shortage.
+        let is_short = machines.len() + added.len() < size;
+        if is_short && machines.iter().all(|it| it.fits(spec)) {
+            return staying;
+        }
+    }
+    let reservation = Some(format!("pool \"{pool}\""));
+    let reserved: BTreeSet<&String> = staying.iter().chain(&added).collect();
+    for machine in &mut world.observed.machines {
+        if reserved.contains(&machine.system_id) {
+            machine.reservation.clone_from(&reservation);
+        }
+    }
+    let clusters = world.desired.clusters.iter_mut();
+    for spec in clusters.flat_map(|cluster| &mut cluster.workers) {
+        if spec.id == pool {
+            spec.reservation.clone_from(&reservation);
+        }
+    }
+    staying
+}
+
+fn find_spec<'w>(world: &'w World, pool: &str) -> Option<&'w PoolSpec> {
+    world.desired.clusters.iter().find_map(|it| it.pool(pool))
+}
+
+fn find_pool<'f, 'a>(fleet: &'f Fleet<'a>, pool: &str) -> Option<&'f Pool<'a>> {
+    let mut pools = fleet.clusters.iter().flat_map(|cluster| &cluster.pools);
+    pools.find(|it| it.spec.id == pool)
+}
+
+/// Returns up to `count` free machines, as the allocator would choose them beside the pool's own machines.
+fn choose_free_machines(world: &World, pool: &str, own: &[&Machine], count: usize) -> Vec<String> {
+    let synthetic = SyntheticSpecs::new(world);
+    let fleet = Fleet::new(world, &synthetic, Planner::Engine);
+    let Some(pool) = find_pool(&fleet, pool) else {
+        return Vec::new();
+    };
+    let mut draft = Draft::new(world.now_ms, 0, world.names());
+    draft.memory = world.memory.clone();
+    let chosen = Allocator::new(&fleet, &draft).choose_beside(pool, own, count);
+    chosen.into_iter().map(|it| it.system_id.clone()).collect()
+}
+
+/// Returns the `count` machines that a scale-down removes.
+///
+/// The choice must not change while drains start and end, or the run would remove other machines than its plan named.
+fn choose_surplus(world: &World, pool: &str, own: &[&Machine], count: usize) -> Vec<String> {
+    let mut at_rest = world.clone();
+    let mut draining = BTreeSet::new();
+    for node in &mut at_rest.observed.nodes {
+        if core::mem::take(&mut node.drain) != Drain::default() {
+            node.cordoned = false;
+            draining.extend(node.system_id.clone());
+        }
+    }
+    let synthetic = SyntheticSpecs::new(&at_rest);
+    let fleet = Fleet::new(&at_rest, &synthetic, Planner::Engine);
+    let Some(pool) = find_pool(&fleet, pool) else {
+        return Vec::new();
+    };
+    let mut unfinished = pick(&pool.nodes, |node| node.phase.is_creating());
+    unfinished.sort_by_key(|node| core::cmp::Reverse((node.created_ms, node.id)));
+    let ids = |nodes: Vec<&NodeView<'_>>| -> Vec<String> {
+        let ids = nodes.into_iter().filter_map(NodeView::system_id);
+        ids.map(str::to_owned).collect()
+    };
+    let victims = ids(pool.victims(|_| true)).into_iter();
+    let (draining, idle): (Vec<_>, Vec<_>) = victims.partition(|id| draining.contains(id));
+    let with_status = |matches: fn(MachineStatus) -> bool| {
+        let machines = own.iter().filter(move |it| matches(it.status));
+        machines.map(|it| it.system_id.clone())
+    };
+    let order = draining
+        .into_iter()
+        .chain(with_status(|it| it == MachineStatus::Ready))
+        .chain(with_status(MachineStatus::is_returning))
+        .chain(ids(unfinished))
+        .chain(idle);
+    let own: BTreeSet<&String> = own.iter().map(|it| &it.system_id).collect();
+    order.filter(|id| own.contains(id)).take(count).collect()
+}

@@ -1,0 +1,8 @@
+//! Members and their data are protected in the same way, whatever their history.
+
+mod departures;
+mod first_update;
+mod fixture;
+mod membership;
+mod missing_os;
+mod updates;
