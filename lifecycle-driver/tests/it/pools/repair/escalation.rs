@@ -329,7 +329,6 @@ repeat_with_adopted_members!(
     without_a_repair_policy_only_explicitly_requested_machines_are_repaired,
     repair_without_a_policy_changes_no_machine,
     manual_repair_restarts_the_machine_but_never_replaces_it,
-    manual_repair_rejects_a_machine_in_maintenance_or_without_power_control,
     repair_policy_with_a_destructive_hardware_test_is_rejected_before_any_step,
     repair_delay_starts_again_when_a_pool_wide_outage_ends,
     hardware_test_failure_outside_a_repair_does_not_hasten_replacement,
