@@ -145,7 +145,7 @@ fn unkept_disks_warning(machine: &Machine, selection: &DiskSelection) -> Option<
     Some(machine_warning(DATA_NOT_KEPT, machine, &reason).hint(hint))
 }
 
-/// Warns about data on the devices that every deployment creates anew: RAIDs, logical volumes and the system disk.
+/// Warns about data on the devices that every deployment recreates: RAIDs, logical volumes and the system disk.
 fn unkeepable_data_warning(machine: &Machine) -> Option<Problem> {
     let has_data_path = |it: &BlockDevice| mount_points(it).any(|path| !is_system_path(path));
     let is_component = |it: &Filesystem| {
