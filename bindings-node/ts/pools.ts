@@ -425,8 +425,8 @@ export class PoolDriver {
   /**
    * Pauses the machine pools until you call {@link PoolDriver.resume}.
    *
-   * While they are paused, no {@link PoolDriver.apply} in any process changes them. {@link PoolDriver.delete} still
-   * releases the machines.
+   * While they are paused, no process updates, restarts or repairs them. {@link PoolDriver.delete} still releases the
+   * machines.
    */
   async pause(pools: string | PoolsFields, options?: OperationOptions): Promise<void> {
     await this.#ask('pause', 'null', nameOf(pools), options);

@@ -520,9 +520,9 @@ pub(crate) enum PoolsCommand {
         palette-maas pools maintenance --zone zone-a\n  \
         palette-maas pools maintenance --zone zone-a --end")]
     Maintenance(MaintenanceArguments),
-    /// Stop `apply` from changing machine pools
+    /// Stop updates, restarts and repairs of machine pools
     ///
-    /// Also stops any `apply` that is in progress. `delete` still works.
+    /// A run in progress returns its machines to service, and then stops. `delete` still works.
     #[command(after_help = "\
         Examples:\n  \
         palette-maas pools pause lab")]

@@ -68,6 +68,7 @@ extern crate alloc;
 extern crate self as lifecycle_core;
 
 mod admit;
+mod disruption;
 mod fleet;
 mod json;
 pub mod model;

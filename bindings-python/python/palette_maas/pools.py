@@ -519,7 +519,7 @@ class PoolDriver(_PoolDriver):
         return cast(str, self._native.ask("scale", [_name_of(pools), pool, size]))
 
     def pause(self, pools: str | Pools) -> None:
-        """Pauses the machine pools, so that no `apply()` in any process changes them until you call `resume()`.
+        """Pauses the machine pools, so that no process updates, restarts or repairs them until you call `resume()`.
 
         `delete()` still releases the machines.
         """
@@ -704,7 +704,7 @@ class AsyncPoolDriver(_PoolDriver):
         return cast(str, await self._native.ask("scale", [_name_of(pools), pool, size]))
 
     async def pause(self, pools: str | Pools) -> None:
-        """Pauses the machine pools, so that no `apply()` in any process changes them until you call `resume()`.
+        """Pauses the machine pools, so that no process updates, restarts or repairs them until you call `resume()`.
 
         `delete()` still releases the machines.
         """

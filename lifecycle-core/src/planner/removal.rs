@@ -2,6 +2,7 @@
 use crate::prelude::*;
 use crate::{Action, ConditionCode, UnblockKind, Verb, ms_of};
 
+use crate::disruption::{self, Availability, Budget, Denial, Others, Reserve};
 use crate::fleet::phase::drain_s;
 use crate::fleet::{NodeView, Pool};
 use crate::planner::{Context, Draft, Reason, Rule, actions};
@@ -20,6 +21,31 @@ impl Context<'_, '_> {
         out.waiting.insert(self.pool.number);
         out.poll();
         true
+    }
+
+    /// Applies the disruption rule to a worker. The pool has `drains` draining nodes and `available` available nodes, of
+    /// which `minimum` must remain.
+    pub(crate) fn check_disruption(
+        &self,
+        node: &NodeView<'_>,
+        drains: u32,
+        available: u32,
+        minimum: u32,
+    ) -> Result<(), Denial> {
+        let candidate = match node.avail {
+            true => Availability::Available,
+            false => Availability::Unhealthy,
+        };
+        let others = Others {
+            in_progress: drains,
+            ..Others::default()
+        };
+        let budget = Budget {
+            is_paused: self.cluster.spec.paused,
+            max_parallel: self.pool.parallel(),
+            reserve: Reserve::MinAvailable { available, minimum },
+        };
+        disruption::check(candidate, others, budget)
     }
 
     /// Drains a node. An unhealthy node gets a shorter deadline.

@@ -5,6 +5,7 @@ use super::escalation::{impossibility, next_automatic_step};
 use super::incident::{Attempt, Ending, Phase, Shutdown, Trigger, shorten_reason};
 use super::input::{Label, Machine, Membership, Outcome, Pool, Tests};
 use super::limits::Limits;
+use super::service;
 use super::timing::{
     BOOT_GRACE_MS, BOOT_TIMEOUT_MS, CLAIM_SETTLE_MS, POWER_OFF_TIMEOUT_MS, REDEPLOY_RELEASE_MS,
     RENEW_INTERVAL_MS, TEST_SYSTEM_OFF_MS, is_within,
@@ -26,9 +27,11 @@ enum Transition {
     Enter(Phase),
     /// Remove the attempt. There is no ending to report if nothing was changed.
     End(Option<Ending>),
+    /// Report this failure, and keep the machine out of service until a request resumes the step at this phase.
+    Halt(Phase, String),
 }
 
-use Transition::{End, Enter, Stay};
+use Transition::{End, Enter, Halt, Stay};
 
 fn cancel(reason: &str) -> Transition {
     Enter(Phase::Finishing(Ending::Cancelled(shorten_reason(reason))))
@@ -59,6 +62,7 @@ impl Progress<'_, '_> {
                     break;
                 }
                 End(ending) => return self.end(ending),
+                Halt(phase, reason) => return self.halt(phase, reason),
             }
         }
         let Attempt { step, trigger, .. } = self.attempt;
@@ -79,8 +83,12 @@ impl Progress<'_, '_> {
     }
 
     fn end(self, ending: Option<Ending>) {
+        let is_service = self.is_service();
         let incident = &mut self.decision.incident;
-        if ending == Some(Ending::Recovered) {
+        if is_service {
+            let is_final = matches!(ending, Some(Ending::Recovered | Ending::Failed(_)));
+            self.decision.closes_request = is_final;
+        } else if ending == Some(Ending::Recovered) {
             (incident.recovered_ms, incident.label_restart) = (Some(self.pool.now_ms), None);
         }
         if !incident.is_open() {
@@ -92,6 +100,18 @@ impl Progress<'_, '_> {
         (self.decision.is_pending, self.decision.check_at_ms) = (true, Some(self.pool.now_ms));
     }
 
+    fn halt(self, phase: Phase, reason: String) {
+        let Attempt { step, trigger, .. } = self.attempt;
+        self.decision.ended = Some((step, trigger, Ending::Failed(reason)));
+        self.decision.closes_request = true;
+        self.decision.incident.attempt = Some(Attempt {
+            phase,
+            phase_ms: self.pool.now_ms,
+            holder: String::new(),
+            ..self.attempt
+        });
+    }
+
     /// Takes or renews the lease. Returns whether an observation has confirmed it since it was taken.
     fn renew_lease(&mut self) -> bool {
         let (pool, attempt) = (self.pool, &mut self.attempt);
@@ -101,6 +121,13 @@ impl Progress<'_, '_> {
         if attempt.holder != pool.controller {
             (attempt.holder, attempt.claimed_ms) = (pool.controller.clone(), pool.now_ms);
             attempt.is_reclaimed = false;
+            if attempt.trigger == Trigger::Service
+                && let Some(phase) =
+                    service::phase_after_takeover(attempt, self.machine, pool.now_ms)
+            {
+                attempt.phase = phase;
+                attempt.phase_ms = pool.now_ms;
+            }
         } else if !attempt.has_valid_lease(pool.now_ms) && !attempt.is_reclaimed {
             // Another controller may be taking over at this moment, so the lease is confirmed again. This does not
             // happen twice in a row, because a controller with slow polls would never act otherwise.
@@ -137,7 +164,7 @@ impl Progress<'_, '_> {
         let is_due = trigger.is_request() || due == Ok((step, 0));
         if !is_due
             || self.cancel_reason().is_some()
-            || self.limits.slot_blocker(self.machine).is_some()
+            || self.limits.start_blocker(self.machine).is_some()
         {
             return End(None);
         }
@@ -148,14 +175,13 @@ impl Progress<'_, '_> {
     }
 
     fn drain(&mut self) -> Transition {
-        let (machine, drain) = (self.machine, self.machine.is_healthy());
-        if let Some(reason) = self.cancel_reason() {
+        let (machine, drain) = (self.machine, self.machine.is_serving());
+        if let Some(reason) = self.reason_to_stay_on() {
             return cancel(&reason);
         }
         match self.outcome(Action::TakeOutOfService { drain }) {
             Some(Outcome::Failed(reason)) => self.fail(&reason),
-            // If the node has been uncordoned, it may have new pods.
-            Some(Outcome::Done) if !(drain && machine.is_schedulable) => {
+            Some(Outcome::Done) if !machine.needs_drain() => {
                 self.attempt.boot_id.clone_from(&machine.boot_id);
                 self.decision.incident.shutdown = Some(Shutdown {
                     step: self.attempt.step,
@@ -174,6 +200,7 @@ impl Progress<'_, '_> {
 
     fn power_off(&mut self) -> Transition {
         let machine = self.machine;
+        let is_service_test = self.is_service() && self.attempt.step == Step::Test;
         let outcome = self
             .outcome(Action::ShutDown)
             .or_else(|| self.outcome(Action::CutPower));
@@ -183,18 +210,31 @@ impl Progress<'_, '_> {
                 self.record_power_step();
                 Enter(Phase::ShuttingDown)
             }
-            _ if machine.power == Power::Off || self.has_rebooted() => Enter(Phase::ShuttingDown),
+            _ if machine.power == Power::Off => Enter(Phase::ShuttingDown),
+            _ if self.has_rebooted() && !is_service_test => Enter(Phase::ShuttingDown),
+            // Only the test system can be running.
+            _ if is_service_test && machine.tests == Tests::Failed => Enter(Phase::StartingTests),
             Some(Outcome::Failed(reason)) => self.fail(&reason),
-            _ => match self.cancel_reason() {
-                Some(reason) => cancel(&reason),
-                // The node has recovered or has been uncordoned since the drain, so it may have pods.
-                None if machine.is_healthy() && machine.is_schedulable => Enter(Phase::Draining),
-                None if self.attempt.step == Step::Restart || machine.is_healthy() => {
-                    Stay(Some(Action::ShutDown))
-                }
-                None => Stay(Some(Action::CutPower)),
-            },
+            _ => self.request_power_off(),
         }
+    }
+
+    /// Every shutdown and power cut of a member starts here, whether its step is new or resumed.
+    fn request_power_off(&self) -> Transition {
+        let machine = self.machine;
+        if let Some(reason) = self.reason_to_stay_on() {
+            return cancel(&reason);
+        }
+        // The node may have recovered, rebooted or been uncordoned since the drain.
+        if machine.needs_drain() || self.has_rebooted() {
+            return Enter(Phase::Draining);
+        }
+        let is_graceful =
+            self.is_service() || self.attempt.step == Step::Restart || machine.is_healthy();
+        Stay(Some(match is_graceful {
+            true => Action::ShutDown,
+            false => Action::CutPower,
+        }))
     }
 
     fn wait_until_off(&mut self) -> Transition {
@@ -210,10 +250,14 @@ impl Progress<'_, '_> {
             self.record_power_step();
             return self.begin_boot();
         }
-        match self.has_lasted(POWER_OFF_TIMEOUT_MS) {
+        let timeout_ms = match self.is_service() {
+            true => service::power_off_timeout_ms(self.attempt.step),
+            false => POWER_OFF_TIMEOUT_MS,
+        };
+        match self.has_lasted(timeout_ms) {
             true => self.fail(&timeout_reason(
                 "the machine is still powered on",
-                POWER_OFF_TIMEOUT_MS,
+                timeout_ms,
             )),
             false => Stay(None),
         }
@@ -231,13 +275,27 @@ impl Progress<'_, '_> {
             }
             _ => match self.cancel_reason() {
                 Some(reason) => cancel(&reason),
+                // MAAS cuts the power of a running machine in order to test it.
+                None if self.is_powered_on_before_tests() => Enter(Phase::Draining),
                 None => Stay(Some(Action::StartTests)),
             },
         }
     }
 
+    /// Whether the installed system has been started since the power-off, and must be stopped in an orderly way.
+    fn is_powered_on_before_tests(&self) -> bool {
+        let machine = self.machine;
+        let is_running = machine.power == Power::On && machine.tests == Tests::Idle;
+        is_running && (self.is_service() || machine.needs_drain())
+    }
+
     fn wait_for_tests(&mut self) -> Transition {
         let (machine, now_ms) = (self.machine, self.pool.now_ms);
+        // The controller must learn of the failure before MAAS finds the machine off, and releases its addresses.
+        if self.is_service() && service::has_failed_tests(machine) {
+            self.decision.incident.shutdown = None;
+            return self.fail("the machine did not pass its hardware tests");
+        }
         // The test system must power off first, so that it is not mistaken for the installed system.
         let ended_ms = machine.tests_ended_ms.unwrap_or(self.attempt.phase_ms);
         let is_test_system_on =
@@ -299,15 +357,22 @@ impl Progress<'_, '_> {
         if machine.is_healthy() && has_booted {
             return Enter(Phase::Finishing(Ending::Recovered));
         }
-        if self.has_lasted(BOOT_TIMEOUT_MS) {
+        let timeout_ms = match self.is_service() {
+            true => service::BOOT_TIMEOUT_MS,
+            false => BOOT_TIMEOUT_MS,
+        };
+        if self.has_lasted(timeout_ms) {
             let cause = machine
                 .health_failure
                 .as_deref()
                 .unwrap_or("its boot ID has not changed");
             let reason = format!(
                 "{}: {cause}",
-                timeout_reason("the machine is not ready", BOOT_TIMEOUT_MS)
+                timeout_reason("the machine is not ready", timeout_ms)
             );
+            if self.is_service() {
+                return self.fail(&reason);
+            }
             return Enter(Phase::Finishing(Ending::Failed(shorten_reason(&reason))));
         }
         // A late shutdown, such as that of the test system, can follow the power-on.
@@ -361,7 +426,8 @@ impl Progress<'_, '_> {
         };
         let blocker = machine
             .hands_off_reason(trigger.is_request())
-            .or_else(|| machine.release_blocker());
+            .or_else(|| machine.release_blocker())
+            .or_else(|| self.limits.pause_blocker(machine));
         reason
             .map(str::to_owned)
             .or_else(|| blocker.map(|blocker| blocker.to_string()))
@@ -372,8 +438,16 @@ impl Progress<'_, '_> {
         let action = Action::ReturnToService { remove_label };
         match self.outcome(action) {
             Some(Outcome::Done) => End(Some(ending)),
+            Some(Outcome::Failed(reason)) if self.is_service() => self.fail(&reason),
             _ => Stay(Some(action)),
         }
+    }
+
+    /// Returns the reason why the machine must not be drained or powered off.
+    fn reason_to_stay_on(&self) -> Option<String> {
+        let blocker = || self.limits.shutdown_blocker(self.machine);
+        self.cancel_reason()
+            .or_else(|| Some(blocker()?.to_string()))
     }
 
     /// Returns the reason why the step must not proceed to its next destructive action.
@@ -416,7 +490,15 @@ impl Progress<'_, '_> {
     /// Ends a step that cannot continue. It counts as tried.
     fn fail(&mut self, reason: &str) -> Transition {
         self.record_tried();
-        Enter(Phase::Finishing(Ending::Failed(shorten_reason(reason))))
+        let reason = shorten_reason(reason);
+        match service::phase_after_failure(&self.attempt.phase).filter(|_| self.is_service()) {
+            Some(phase) => Halt(phase, reason),
+            None => Enter(Phase::Finishing(Ending::Failed(reason))),
+        }
+    }
+
+    fn is_service(&self) -> bool {
+        self.attempt.trigger == Trigger::Service
     }
 
     /// Records a restart or power cycle whose power-off is certain. A test counts only once it has started.

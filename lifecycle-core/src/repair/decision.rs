@@ -5,6 +5,7 @@ use core::fmt;
 use serde::{Deserialize, Serialize};
 
 use super::incident::{Ending, Incident, Trigger};
+use crate::disruption::Availability;
 use crate::prelude::*;
 use crate::spec::RepairStep;
 use crate::{Millis, moment_text};
@@ -28,6 +29,8 @@ pub struct MachineDecision {
     pub system_id: String,
     /// The state of the machine.
     pub state: State,
+    /// How the machine counts towards `max_parallel`, before this decision.
+    pub availability: Availability,
     /// The incident to store. It equals the input if no write is needed.
     pub incident: Incident,
     /// The action to execute.
@@ -105,7 +108,7 @@ pub struct NextStep {
 pub enum Action {
     /// Call the `before_service` hook and suspend the cluster's own remediation.
     TakeOutOfService {
-        /// Whether to cordon and drain the node. An unhealthy machine is not drained.
+        /// Whether to cordon and drain the node. A node that is not Ready is not drained.
         drain: bool,
     },
     /// Shut the machine down, gracefully if possible.
@@ -175,6 +178,10 @@ pub enum Blocker {
         /// The pool's `max_parallel`.
         limit: u32,
     },
+    /// Another machine is unhealthy, which delays a rolling restart.
+    OthersUnhealthy,
+    /// The machine's pool is paused.
+    Paused,
     /// Another controller is repairing the machine.
     OtherController,
     /// The restart that a label requested has failed, and is repeated at this time.
@@ -265,6 +272,8 @@ impl fmt::Display for Blocker {
                     "{unavailable} other {verb} unavailable, and `max_parallel` is {limit}"
                 );
             }
+            Self::OthersUnhealthy => "another machine is not ready",
+            Self::Paused => "the machine pools are paused",
             Self::OtherController => "another process is repairing the machine",
             Self::RetryAt(at_ms) => {
                 return write!(

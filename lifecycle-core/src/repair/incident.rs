@@ -100,7 +100,7 @@ pub struct Attempt {
     pub phase: Phase,
     /// When the phase began.
     pub phase_ms: Millis,
-    /// The ID of the controller that holds the lease.
+    /// The ID of the controller that holds the lease. Empty if a failed step keeps the machine out of service.
     pub holder: String,
     /// When that controller took the lease.
     pub claimed_ms: Millis,
@@ -124,6 +124,8 @@ pub enum Trigger {
     Label,
     /// A user who named the machine.
     User,
+    /// A rolling restart or rolling hardware tests.
+    Service,
 }
 
 /// The progress of a step. A step passes through its phases in the order listed.
@@ -192,7 +194,7 @@ impl Attempt {
     }
 
     pub(super) const fn has_valid_lease(&self, now_ms: Millis) -> bool {
-        is_within(self.renewed_ms, LEASE_MS, now_ms)
+        !self.holder.is_empty() && is_within(self.renewed_ms, LEASE_MS, now_ms)
     }
 }
 
@@ -214,6 +216,14 @@ impl Incident {
     #[must_use]
     pub fn is_out_of_service(&self) -> bool {
         self.attempt.is_some() && self.leaving_step().is_none()
+    }
+
+    /// Returns the step of a rolling restart or rolling hardware tests that has the machine out of service.
+    #[must_use]
+    pub fn service_attempt(&self) -> Option<&Attempt> {
+        self.attempt
+            .as_ref()
+            .filter(|it| it.trigger == Trigger::Service)
     }
 
     /// Returns whether the next decision depends on the exact power state. The state that MAAS stores can be five
@@ -242,9 +252,10 @@ impl Incident {
         }
     }
 
-    /// Records a step for the once-a-day rule. A restart that a label requested is exempt from that rule.
+    /// Records a step for the once-a-day rule. Rolling restarts, and restarts that a label requested, are exempt.
     pub(super) fn record_tried(&mut self, step: Step, trigger: Trigger, now_ms: Millis) {
-        if let Some(step) = step.to_policy_step().filter(|_| trigger != Trigger::Label) {
+        let is_exempt = matches!(trigger, Trigger::Label | Trigger::Service);
+        if let Some(step) = step.to_policy_step().filter(|_| !is_exempt) {
             self.tried.insert(step, now_ms);
         }
     }

@@ -1,7 +1,7 @@
 //! The input of the repair state machine: a pool's policy, and the observed state of its machines.
 
-use super::decision::{Action, Blocker};
-use super::incident::Incident;
+use super::decision::{Action, Blocker, Step};
+use super::incident::{Attempt, Incident};
 use crate::prelude::*;
 use crate::spec::Repair;
 use crate::{Millis, Power};
@@ -17,6 +17,10 @@ pub struct Pool {
     pub controller: String,
     /// The IDs of controllers that are known to have stopped. Their leases expire immediately.
     pub stopped_controllers: BTreeSet<String>,
+    /// Whether the pool is paused. No step starts, and a step that has not powered its machine off is cancelled.
+    pub is_paused: bool,
+    /// Whether the cluster is replacing or adding machines that are not in `machines`. A rolling restart waits for that.
+    pub is_cluster_busy: bool,
     /// The repairs that the pool allows.
     pub policy: Policy,
     /// The members of the pool, and its replaced machines that are not marked Broken yet.
@@ -37,6 +41,12 @@ pub struct Policy {
     /// Whether Palette or Cluster API manages the machines. The cluster then releases a replaced machine, and a
     /// replacement cannot be cancelled.
     pub is_managed: bool,
+    /// The desired number of machines. While the pool has fewer, those that are being deployed or released count as
+    /// unavailable.
+    pub size: u32,
+    /// [`Step::Restart`] or [`Step::Test`] if the controller runs a rolling restart or rolling hardware tests. A request
+    /// then runs this step once, and the controller starts no repair.
+    pub service_step: Option<Step>,
 }
 
 /// The observed state of one machine, with its stored incident.
@@ -60,6 +70,8 @@ pub struct Machine {
     pub tests: Tests,
     /// The time at which the machine's latest hardware tests ended. Needed only during a test step.
     pub tests_ended_ms: Option<Millis>,
+    /// Whether those tests failed or were aborted. MAAS no longer shows that once the result is overridden.
+    pub has_failed_latest_tests: bool,
     /// The reason why no repair may touch the machine, even on request.
     pub protection: Option<Blocker>,
     /// The reason why the machine cannot be powered off and on.
@@ -70,10 +82,15 @@ pub struct Machine {
     pub replace_blocker: Option<Blocker>,
     /// Whether the operating system can be shut down without cutting the power.
     pub can_shut_down: bool,
-    /// Whether a user cordoned the machine's node, or put it into Palette's maintenance mode.
+    /// Whether a user cordoned the machine's node, tainted it as out of service, or put it into Palette's maintenance
+    /// mode.
     pub is_cordoned_by_user: bool,
     /// Whether the machine has a Kubernetes node that accepts new pods.
     pub is_schedulable: bool,
+    /// Whether the machine's Kubernetes node is Ready, even if the machine fails another health check.
+    pub is_node_ready: bool,
+    /// Whether the machine's Kubernetes node has pods that a drain must evict. Needed only during a step.
+    pub has_pods_to_evict: bool,
     /// The boot ID that the machine's Kubernetes node reports.
     pub boot_id: Option<String>,
     /// The repair that a label on the machine's node requests.
@@ -173,9 +190,26 @@ pub enum Outcome {
     Failed(String),
 }
 
+impl Pool {
+    /// Whether a controller that may still be running holds the lease on an attempt.
+    pub(super) fn is_leased(&self, attempt: &Attempt) -> bool {
+        attempt.has_valid_lease(self.now_ms) && !self.stopped_controllers.contains(&attempt.holder)
+    }
+}
+
 impl Machine {
     pub(super) const fn is_healthy(&self) -> bool {
         self.health_failure.is_none()
+    }
+
+    /// Whether the machine may be running workloads, and can still stop them in an orderly way.
+    pub(super) fn is_serving(&self) -> bool {
+        self.is_healthy() || self.is_node_ready && self.power != Power::Off
+    }
+
+    /// Whether a power-off would stop pods that a drain must evict first.
+    pub(super) fn needs_drain(&self) -> bool {
+        self.is_serving() && (self.is_schedulable || self.has_pods_to_evict)
     }
 
     /// Returns the outcome of `action`, if it is the last action and started at or after `since_ms`.

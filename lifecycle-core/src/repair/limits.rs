@@ -1,4 +1,4 @@
-//! The limits that apply to a pool as a whole: `max_unhealthy` and `max_parallel`.
+//! The limits that apply to a pool as a whole: `max_unhealthy`, and the counts for the disruption rule.
 
 use super::decision::{Blocker, Step};
 use super::incident::Phase;
@@ -6,71 +6,63 @@ use super::input::{Machine, Membership, Pool};
 use super::retirement::is_draining_in_cluster;
 use super::timing::{AWAITING_DRAIN_MS, is_within};
 use crate::Millis;
+use crate::disruption::{self, Availability, Budget, Denial, Others, Reserve};
 use crate::prelude::*;
 
 /// The machines of a pool that count towards its limits, by system ID.
 pub(super) struct Limits<'a> {
-    max_parallel: u32,
+    pool: &'a Pool,
     /// Empty unless there are more than `max_unhealthy`.
     too_many_unhealthy: Vec<&'a str>,
-    /// Machines that a step, a rollout or a rolling restart has out of service.
-    in_progress: BTreeSet<&'a str>,
     /// Machines whose step is claimed and has not begun, each with the time of its claim.
     claims: BTreeMap<&'a str, Millis>,
-    /// Other machines that are unhealthy, locked, in maintenance or have long been waiting for their drain.
-    idle_unavailable: BTreeSet<&'a str>,
+    /// The machines that are not available. A claim alone does not count, because it may yield to an earlier one.
+    unavailable: BTreeMap<&'a str, Availability>,
+    /// The totals of `unavailable`, and the machines that the pool lacks.
+    totals: Others,
 }
 
 impl<'a> Limits<'a> {
     pub(super) fn new(pool: &'a Pool) -> Self {
         let mut limits = Self {
-            max_parallel: pool.policy.max_parallel.max(1),
+            pool,
             too_many_unhealthy: find_too_many_unhealthy(pool),
-            in_progress: BTreeSet::new(),
             claims: BTreeMap::new(),
-            idle_unavailable: BTreeSet::new(),
+            unavailable: BTreeMap::new(),
+            totals: Others::default(),
         };
+        let (mut present, mut in_transit) = (0, 0);
         for machine in &pool.machines {
-            let (id, attempt) = (&*machine.system_id, machine.incident.attempt.as_ref());
-            let is_serviced = machine.protection == Some(Blocker::BeingServiced);
-            let is_drain_overdue = machine
-                .awaiting_drain_ms
-                .is_some_and(|at_ms| !is_within(at_ms, AWAITING_DRAIN_MS, pool.now_ms));
-            match (&machine.membership, attempt) {
-                (Membership::Retiring(_), _) if is_draining_in_cluster(pool, machine) => {
-                    limits.in_progress.insert(id);
-                }
-                // A locked machine accepts no writes, so its step cannot end.
-                (Membership::InService | Membership::Leaving, _)
-                | (Membership::FailedToJoin, Some(_))
-                    if machine.protection == Some(Blocker::Locked) =>
+            let id = &*machine.system_id;
+            let mut availability = classify(pool, machine);
+            let attempt = machine.incident.attempt.as_ref();
+            let claim = attempt.filter(|it| {
+                it.phase == Phase::Claimed
+                    && machine.membership == Membership::InService
+                    && availability == Availability::InProgress
+            });
+            if let Some(claim) = claim {
+                limits.claims.insert(id, claim.phase_ms);
+                availability = classify_idle_member(machine);
+            }
+            if let Some(count) = limits.totals.count_mut(availability) {
+                *count += 1;
+                limits.unavailable.insert(id, availability);
+            }
+            match machine.membership {
+                Membership::Joining | Membership::Releasing
+                    if availability == Availability::Available =>
                 {
-                    limits.idle_unavailable.insert(id);
+                    in_transit += 1;
                 }
-                (Membership::Releasing | Membership::Joining, _)
-                    if is_being_redeployed(machine) =>
-                {
-                    limits.in_progress.insert(id);
-                }
-                (Membership::Leaving | Membership::FailedToJoin, _) if is_drain_overdue => {
-                    limits.idle_unavailable.insert(id);
-                }
-                (Membership::InService, _) if is_serviced => drop(limits.in_progress.insert(id)),
-                (Membership::InService, Some(attempt)) if attempt.phase == Phase::Claimed => {
-                    limits.claims.insert(id, attempt.phase_ms);
-                }
-                (Membership::InService | Membership::FailedToJoin, Some(_))
-                | (Membership::Leaving, _) => {
-                    limits.in_progress.insert(id);
-                }
-                (Membership::InService, None)
-                    if !machine.is_healthy() || is_in_manual_use(machine) =>
-                {
-                    limits.idle_unavailable.insert(id);
-                }
-                _ => {}
+                Membership::Retiring(_) => {}
+                _ => present += 1,
             }
         }
+        // A Contract First update has taken these machines out of service, and has not replaced them yet.
+        limits.totals.held += pool.policy.size.saturating_sub(present).min(in_transit);
+        limits.totals.unhealthy +=
+            u32::from(pool.is_cluster_busy && pool.policy.service_step.is_some());
         limits
     }
 
@@ -87,29 +79,123 @@ impl<'a> Limits<'a> {
 
     /// Whether work is in progress that frees a slot when it ends.
     pub(super) fn has_work_in_progress(&self) -> bool {
-        !self.in_progress.is_empty() || !self.claims.is_empty()
+        self.totals.in_progress > 0 || !self.claims.is_empty()
     }
 
-    /// Returns a blocker if `max_parallel` leaves no slot for this machine. Of two claims, the earlier one wins.
-    pub(super) fn slot_blocker(&self, machine: &Machine) -> Option<Blocker> {
+    pub(super) fn availability(&self, machine: &Machine) -> Availability {
+        classify(self.pool, machine)
+    }
+
+    /// Returns the reason why a step must not begin on this machine. Of two claims, the earlier one wins.
+    pub(super) fn start_blocker(&self, machine: &Machine) -> Option<Blocker> {
         let id = &*machine.system_id;
         let own_claim = self.claims.get(id).map(|at_ms| (at_ms, id));
         let is_earlier =
             |(other, at_ms): &(&&str, &Millis)| own_claim.is_none_or(|own| (*at_ms, **other) < own);
-        let count_others = |ids: &BTreeSet<&str>| ids.len() - usize::from(ids.contains(id));
-        let mut unavailable =
-            count_others(&self.in_progress) + self.claims.iter().filter(is_earlier).count();
-        // An unhealthy machine is unavailable already, so only work in progress can delay its repair.
-        if machine.is_healthy() {
-            unavailable += count_others(&self.idle_unavailable);
+        let mut others = self.count_others(machine);
+        for (earlier, _) in self.claims.iter().filter(is_earlier) {
+            self.exclude(earlier, &mut others);
+            others.in_progress += 1;
         }
-        let (unavailable, limit) = (to_u32(unavailable), self.max_parallel);
-        (unavailable >= limit).then_some(Blocker::MaxParallel { unavailable, limit })
+        // A rolling restart keeps all of its limits for a machine that it finds unhealthy.
+        let is_working = machine.is_healthy() || self.pool.policy.service_step.is_some();
+        self.check(machine, is_working, others)
+    }
+
+    /// Returns the reason why a step that has begun must not power this machine off. A hook or a drain can take hours.
+    ///
+    /// Claims do not count, because they yield to this step. An unhealthy machine keeps the slot that it has.
+    pub(super) fn shutdown_blocker(&self, machine: &Machine) -> Option<Blocker> {
+        match machine.is_healthy() {
+            true => self.check(machine, true, self.count_others(machine)),
+            false => self.pause_blocker(machine),
+        }
+    }
+
+    /// Applies the disruption rule to a machine that needs no slot.
+    pub(super) fn pause_blocker(&self, machine: &Machine) -> Option<Blocker> {
+        self.check(machine, false, Others::default())
+    }
+
+    fn count_others(&self, machine: &Machine) -> Others {
+        let mut others = self.totals;
+        self.exclude(&machine.system_id, &mut others);
+        others
+    }
+
+    fn exclude(&self, system_id: &str, others: &mut Others) {
+        let availability = self.unavailable.get(system_id);
+        if let Some(count) = availability.and_then(|it| others.count_mut(*it)) {
+            *count = count.saturating_sub(1);
+        }
+    }
+
+    fn check(&self, machine: &Machine, is_working: bool, others: Others) -> Option<Blocker> {
+        let policy = &self.pool.policy;
+        let candidate = match (is_working, machine.is_cordoned_by_user) {
+            (false, _) => Availability::Unhealthy,
+            (true, true) => Availability::Cordoned,
+            (true, false) => Availability::Available,
+        };
+        let budget = Budget {
+            is_paused: self.pool.is_paused,
+            max_parallel: policy.max_parallel,
+            reserve: match policy.service_step {
+                Some(_) => Reserve::AllHealthy,
+                None => Reserve::MaxUnavailable,
+            },
+        };
+        Some(match disruption::check(candidate, others, budget).err()? {
+            Denial::Paused => Blocker::Paused,
+            Denial::MaxParallel { unavailable, limit } => {
+                Blocker::MaxParallel { unavailable, limit }
+            }
+            Denial::OthersUnhealthy | Denial::TooFewAvailable => Blocker::OthersUnhealthy,
+        })
     }
 
     pub(super) fn take_slot(&mut self, machine: &'a Machine, now_ms: Millis) {
-        self.idle_unavailable.remove(&*machine.system_id);
         self.claims.insert(&machine.system_id, now_ms);
+    }
+}
+
+fn classify(pool: &Pool, machine: &Machine) -> Availability {
+    use Membership::{FailedToJoin, InService, Joining, Leaving, Releasing, Retiring};
+    let has_attempt = machine.incident.attempt.is_some();
+    let is_drain_overdue = machine
+        .awaiting_drain_ms
+        .is_some_and(|at_ms| !is_within(at_ms, AWAITING_DRAIN_MS, pool.now_ms));
+    let service = machine.incident.service_attempt();
+    let is_locked = machine.protection == Some(Blocker::Locked);
+    match machine.membership {
+        Retiring(_) if is_draining_in_cluster(pool, machine) => Availability::InProgress,
+        Retiring(_) => Availability::Available,
+        // A locked machine accepts no writes, so its step cannot end.
+        InService | Leaving if is_locked => Availability::Held,
+        FailedToJoin if is_locked && has_attempt => Availability::Held,
+        Releasing | Joining if is_being_redeployed(machine) => Availability::InProgress,
+        Leaving | FailedToJoin if is_drain_overdue => Availability::Held,
+        // Only another rolling restart resumes this step, which may never come.
+        InService if service.is_some_and(|it| !pool.is_leased(it)) => Availability::Held,
+        InService if machine.protection == Some(Blocker::BeingServiced) => Availability::InProgress,
+        InService | FailedToJoin if has_attempt => Availability::InProgress,
+        Leaving => Availability::InProgress,
+        InService => classify_idle_member(machine),
+        // A rolling restart also waits for machines that are being deployed or released.
+        _ if pool.policy.service_step.is_some() && !machine.is_healthy() => Availability::Unhealthy,
+        _ => Availability::Available,
+    }
+}
+
+/// Classifies a member that is in service, regardless of any step.
+fn classify_idle_member(machine: &Machine) -> Availability {
+    match (machine.is_healthy(), machine.is_cordoned_by_user) {
+        _ if is_in_manual_use(machine) => Availability::Held,
+        // A user who has cordoned an unhealthy machine is working on it.
+        (false, true) => Availability::Held,
+        (false, false) => Availability::Unhealthy,
+        (true, true) => Availability::Cordoned,
+        (true, false) => Availability::Available,
     }
 }
 

@@ -28,16 +28,23 @@ pub(super) fn decide<'a>(
             ..MachineDecision::default()
         },
     };
-    member.decide();
+    let is_skipped = member.belongs_to_other_operation();
+    match is_skipped {
+        true => member.block(Blocker::BeingServiced),
+        false => member.decide(),
+    }
     let mut decision = member.decision;
     decision.incident.bind_to(machine.installation);
     let is_unwritable = machine.protection == Some(Blocker::Locked)
+        || is_skipped
         || decision.blocker == Some(Blocker::OtherController);
     if is_unwritable || !needs_write(&machine.incident, &decision.incident, pool.now_ms) {
         decision.incident = machine.incident.clone();
     }
+    let attempt = decision.incident.attempt.as_ref();
+    let is_in_repair = attempt.is_some_and(|it| it.trigger != Trigger::Service);
     decision.state = match machine.membership {
-        _ if decision.incident.attempt.is_some() => State::InRepair,
+        _ if is_in_repair => State::InRepair,
         Membership::InService | Membership::Leaving | Membership::ReleaseFailed
             if !machine.is_healthy() =>
         {
@@ -75,11 +82,38 @@ struct Member<'a, 'b> {
 }
 
 impl Member<'_, '_> {
+    /// Whether this controller must not touch the machine's step. Rolling restarts and repairs never resume each other.
+    fn belongs_to_other_operation(&self) -> bool {
+        let Some(attempt) = &self.machine.incident.attempt else {
+            return false;
+        };
+        match attempt.trigger {
+            Trigger::Service => !self.is_service_requested() && !self.is_abandoned_claim(attempt),
+            _ => self.pool.policy.service_step.is_some(),
+        }
+    }
+
+    fn is_service_requested(&self) -> bool {
+        self.pool.policy.service_step.is_some() && self.machine.requested_ms.is_some()
+    }
+
+    /// Whether a rolling restart stopped before it changed anything, so that any controller may drop its claim.
+    fn is_abandoned_claim(&self, attempt: &Attempt) -> bool {
+        attempt.trigger == Trigger::Service
+            && attempt.phase == Phase::Claimed
+            && attempt.holder != self.pool.controller
+            && !self.pool.is_leased(attempt)
+    }
+
     fn decide(&mut self) {
         let (pool, machine) = (self.pool, self.machine);
         self.decision
             .incident
             .drop_expired(machine.installation, pool.now_ms);
+        let attempt = machine.incident.attempt.as_ref();
+        if attempt.is_some_and(|it| self.is_abandoned_claim(it)) {
+            self.decision.incident.attempt = None;
+        }
         let has_attempt = self.decision.incident.attempt.is_some();
         match machine.membership {
             Membership::Joining | Membership::Releasing => return self.decide_outside_service(),
@@ -120,6 +154,7 @@ impl Member<'_, '_> {
             && policy.repair.is_some()
             && policy.replace_after_s.is_some()
             && !self.limits.has_too_many_unhealthy()
+            && self.limits.pause_blocker(machine).is_none()
             && machine.hands_off_reason(false).is_none()
             && machine.replace_blocker.is_none();
         if must_replace {
@@ -167,8 +202,7 @@ impl Member<'_, '_> {
             .is_some_and(|attempt| {
                 attempt.phase != Phase::Leaving
                     && attempt.holder != pool.controller
-                    && attempt.has_valid_lease(pool.now_ms)
-                    && !pool.stopped_controllers.contains(&attempt.holder)
+                    && pool.is_leased(attempt)
             })
     }
 
@@ -191,6 +225,7 @@ impl Member<'_, '_> {
         let incident = &mut self.decision.incident;
         match &machine.health_failure {
             None => incident.close(),
+            Some(_) if pool.policy.service_step.is_some() => {}
             Some(reason) if pool.policy.repair.is_some() => {
                 incident.count_time(reason, is_paused, pool.now_ms);
             }
@@ -215,7 +250,10 @@ impl Member<'_, '_> {
             .then_some(Blocker::TooManyUnhealthy);
         self.unavailable_reason(false)
             .or(tripped)
-            .or_else(|| limits.slot_blocker(machine).filter(|_| !has_slot))
+            .or_else(|| match has_slot {
+                true => limits.pause_blocker(machine),
+                false => limits.start_blocker(machine),
+            })
     }
 
     /// Returns the reason why the machine itself is not available for a step.
@@ -300,6 +338,12 @@ impl Member<'_, '_> {
 
     fn start_next_step(&mut self) {
         let machine = self.machine;
+        if let Some(step) = self.pool.policy.service_step {
+            if self.is_service_requested() {
+                self.start_request(step, Trigger::Service);
+            }
+            return;
+        }
         if let Some(requested_ms) = machine.requested_ms {
             return self.start_user_request(requested_ms);
         }
@@ -352,11 +396,12 @@ impl Member<'_, '_> {
         if let Some(blocker) = self.unavailable_reason(true).or(impossible) {
             return self.block(blocker);
         }
-        match self.limits.slot_blocker(machine) {
+        match self.limits.start_blocker(machine) {
             None => self.claim(step, trigger, Phase::Claimed),
+            Some(Blocker::Paused) => self.block(Blocker::Paused),
             blocker => {
                 let is_pending = self.decision.is_pending
-                    || trigger == Trigger::User
+                    || machine.requested_ms.is_some()
                     || self.limits.has_work_in_progress();
                 self.set_next(step, trigger, None);
                 self.decision.is_pending = is_pending;
@@ -394,7 +439,9 @@ impl Member<'_, '_> {
         let (pool, incident) = (self.pool, &mut self.decision.incident);
         let attempt = Attempt::new(step, trigger, &pool.controller, pool.now_ms);
         incident.attempt = Some(Attempt { phase, ..attempt });
-        if let Some(reason) = &self.machine.health_failure {
+        if let Some(reason) = &self.machine.health_failure
+            && trigger != Trigger::Service
+        {
             incident.reason = shorten_reason(reason);
         }
         self.limits.take_slot(self.machine, pool.now_ms);

@@ -1,4 +1,5 @@
-//! The repair state machine: decides how to restart, test, redeploy or replace unhealthy machines.
+//! The repair state machine: decides how to restart, test, redeploy or replace unhealthy machines. A rolling restart
+//! runs on it too, as a series of requests under a [`Policy::service_step`].
 //!
 //! [`decide`] is the only place where repair decisions are made. Previews, runs, status and metrics all use its
 //! result. A *controller* repeats these steps:
@@ -33,6 +34,7 @@ mod input;
 mod limits;
 mod member;
 mod retirement;
+mod service;
 mod timing;
 
 pub use self::decision::{Action, Blocker, Decision, MachineDecision, NextStep, State, Step};
@@ -42,8 +44,10 @@ pub use self::input::{
     ActionReport, Label, Machine, Membership, Outcome, Policy, Pool, Retirement, Tests,
 };
 pub use self::timing::{
-    BOOT_TIMEOUT_MS, CLAIM_SETTLE_MS, LEASE_MS, MAX_CHECK_GAP_MS, POWER_OFF_TIMEOUT_MS,
+    BOOT_GRACE_MS, BOOT_TIMEOUT_MS, CLAIM_SETTLE_MS, LEASE_MS, MAX_CHECK_GAP_MS,
+    POWER_OFF_TIMEOUT_MS,
 };
+pub use crate::disruption::Availability;
 
 use self::limits::Limits;
 use crate::prelude::*;
@@ -62,10 +66,12 @@ pub fn decide(pool: &Pool) -> Decision {
     });
     let mut machines = vec![MachineDecision::default(); order.len()];
     for (index, machine) in order {
+        let availability = limits.availability(machine);
         machines[index] = match machine.membership {
             Membership::Retiring(stage) => retirement::decide(pool, machine, stage),
             _ => member::decide(pool, machine, &mut limits),
         };
+        machines[index].availability = availability;
     }
     Decision {
         machines,

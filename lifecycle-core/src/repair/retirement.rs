@@ -3,7 +3,7 @@
 //! Only a release applies the region's disk erasing, and only a machine that was released becomes Ready when it is
 //! marked fixed.
 
-use super::decision::{Action, MachineDecision, NextStep, State, Step};
+use super::decision::{Action, Blocker, MachineDecision, NextStep, State, Step};
 use super::incident::Trigger;
 use super::input::{Machine, Membership, Outcome, Pool, Retirement};
 use super::timing::{CLUSTER_RELEASE_MS, RETRY_INTERVAL_MS, is_within};
@@ -25,6 +25,7 @@ pub(super) fn decide(pool: &Pool, machine: &Machine, stage: Retirement) -> Machi
     let is_cluster_informed = machine.incident.leaving_step().is_none()
         || machine.outcome_since(Action::RemoveFromPool, Millis::MIN) == Some(&Outcome::Done);
     let action = match stage {
+        _ if pool.policy.service_step.is_some() => None,
         Retirement::NotReleased if !pool.policy.is_managed => Some(Action::Release),
         Retirement::NotReleased if !is_cluster_informed => Some(Action::RemoveFromPool),
         Retirement::NotReleased | Retirement::Releasing => None,
@@ -49,7 +50,8 @@ pub(super) fn decide(pool: &Pool, machine: &Machine, stage: Retirement) -> Machi
         Some(Action::Release) => machine
             .protection
             .clone()
-            .or_else(|| machine.release_blocker()),
+            .or_else(|| machine.release_blocker())
+            .or_else(|| pool.is_paused.then_some(Blocker::Paused)),
         _ => machine.protection.clone(),
     };
     let is_due = due_ms == pool.now_ms && blocker.is_none() && !machine.has_running_action();

@@ -14,13 +14,13 @@ pub const CLAIM_SETTLE_MS: Millis = 15_000;
 pub const POWER_OFF_TIMEOUT_MS: Millis = 10 * MINUTE_MS;
 /// Maximum time for a machine to become ready after a power-on. Firmware alone can take ten minutes.
 pub const BOOT_TIMEOUT_MS: Millis = 30 * MINUTE_MS;
+/// Time that a machine without a readiness check is given to boot.
+pub const BOOT_GRACE_MS: Millis = 10 * MINUTE_MS;
 
 /// How often a lease and the counted time are stored.
 pub(super) const RENEW_INTERVAL_MS: Millis = MINUTE_MS;
 /// How often a health check is stored while the time does not count.
 pub(super) const PAUSED_RENEW_INTERVAL_MS: Millis = 5 * MINUTE_MS;
-/// Time that a machine without a readiness check is given to boot.
-pub(super) const BOOT_GRACE_MS: Millis = 10 * MINUTE_MS;
 /// Maximum time for the test system to power off. A machine that stays on has booted its installed system.
 pub(super) const TEST_SYSTEM_OFF_MS: Millis = 5 * MINUTE_MS;
 /// Time before a failed power-on, release or marking is repeated.

@@ -52,7 +52,12 @@ fn cause() -> impl Strategy<Value = (Step, Trigger)> {
     ];
     (
         one_of(&steps),
-        one_of(&[Trigger::Policy, Trigger::Label, Trigger::User]),
+        one_of(&[
+            Trigger::Policy,
+            Trigger::Label,
+            Trigger::User,
+            Trigger::Service,
+        ]),
     )
 }
 
@@ -295,6 +300,10 @@ fn policy() -> impl Strategy<Value = Policy> {
         limits,
         any::<[bool; 2]>(),
         prop::bool::weighted(0.8),
+        (
+            one_of(&[0, 3, u32::MAX]),
+            weighted(0.2, one_of(&[Step::Restart, Step::Test])),
+        ),
     );
     parts.prop_map(
         |(
@@ -303,6 +312,7 @@ fn policy() -> impl Strategy<Value = Policy> {
             (max_unhealthy, max_parallel),
             [redeploys_first, is_managed],
             has_repair,
+            (size, service_step),
         )| {
             let mut repair = Repair::new();
             (
@@ -317,14 +327,21 @@ fn policy() -> impl Strategy<Value = Policy> {
                 redeploys_first,
                 max_parallel,
                 is_managed,
+                size,
+                service_step,
             }
         },
     )
 }
 
 fn pool() -> impl Strategy<Value = Pool> {
-    (weighted(0.3, time()), policy(), vec(machine(), 1..5)).prop_map(
-        |(now_ms, policy, mut machines)| {
+    (
+        weighted(0.3, time()),
+        prop::bool::weighted(0.1),
+        policy(),
+        vec(machine(), 1..5),
+    )
+        .prop_map(|(now_ms, is_paused, policy, mut machines)| {
             for (index, machine) in machines.iter_mut().enumerate() {
                 machine.system_id = format!("m{index}");
             }
@@ -333,12 +350,12 @@ fn pool() -> impl Strategy<Value = Pool> {
                 now_ms,
                 observed_ms: now_ms,
                 controller: "a".into(),
+                is_paused,
                 policy,
                 machines,
                 ..Pool::default()
             }
-        },
-    )
+        })
 }
 
 proptest! {

@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 
 use lifecycle_core::Millis;
 use lifecycle_core::repair::{
-    ActionReport, Incident, MachineDecision, Membership, Pool, Retirement, Step, decide,
+    ActionReport, Incident, MachineDecision, Membership, Policy, Pool, Retirement, Step, decide,
 };
 
 use crate::history::Evidence;
@@ -16,6 +16,8 @@ use crate::world::World;
 pub(crate) struct Controller {
     /// A number that changes with every restart of the controller.
     pub(crate) id: u32,
+    /// The step of the rolling restart that the controller runs. Absent if it runs repairs.
+    pub(crate) service_step: Option<Step>,
     pub(crate) is_suspended: bool,
     /// Whether the controller has yet to decide in the current round.
     pub(crate) must_decide: bool,
@@ -30,6 +32,10 @@ pub(crate) struct Controller {
 #[derive(Clone, Debug)]
 pub(crate) struct Task {
     pub(crate) machine: usize,
+    /// Whether the controller counts the time for which the machine is unhealthy.
+    pub(crate) checks_health: bool,
+    /// Whether the controller runs a rolling restart that has reached the machine.
+    pub(crate) is_requested_service: bool,
     /// The remaining requests, in order.
     pub(crate) requests: VecDeque<Request>,
     /// The incident on which the decision is based.
@@ -104,7 +110,16 @@ fn observe(world: &World<'_>, controller: &Controller) -> (Pool, Vec<usize>) {
         observed_ms: world.now_ms,
         controller: controller.id.to_string(),
         stopped_controllers: world.known_stopped.iter().map(u32::to_string).collect(),
-        policy: world.scope.policy.clone(),
+        is_paused: world.is_paused,
+        is_cluster_busy: false,
+        policy: match controller.service_step {
+            None => world.scope.policy.clone(),
+            service_step => Policy {
+                service_step,
+                max_parallel: world.scope.policy.max_parallel,
+                ..Policy::default()
+            },
+        },
         machines: machines.collect(),
     };
     (pool, indices)
@@ -115,6 +130,8 @@ pub(crate) fn plan_tasks(world: &World<'_>, index: usize) -> Result<Vec<Task>, V
     let (pool, indices) = observe(world, &world.controllers[index]);
     let decision = decide(&pool);
     invariants::check_pool(world, &pool, &decision)?;
+    let runs_rollouts =
+        !pool.policy.is_managed && pool.policy.service_step.is_none() && !pool.is_paused;
     let mut tasks = Vec::with_capacity(3);
     for ((machine, input), decision) in indices
         .into_iter()
@@ -137,7 +154,7 @@ pub(crate) fn plan_tasks(world: &World<'_>, index: usize) -> Result<Vec<Task>, V
         if let Some(step) = decision
             .incident
             .leaving_step()
-            .filter(|_| may_release && !pool.policy.is_managed)
+            .filter(|_| may_release && runs_rollouts)
         {
             requests.extend((step == Step::Replace).then_some(Request::MarkRetiring));
             requests.push_back(Request::Release);
@@ -145,6 +162,9 @@ pub(crate) fn plan_tasks(world: &World<'_>, index: usize) -> Result<Vec<Task>, V
         let evidence = invariants::evidence_after_check(world, machine);
         let task = Task {
             machine,
+            checks_health: pool.policy.service_step.is_none(),
+            is_requested_service: pool.policy.service_step.is_some()
+                && input.requested_ms.is_some(),
             requests,
             observed: input.incident,
             decision,
@@ -166,9 +186,9 @@ pub(crate) fn accept_tasks(world: &mut World<'_>, index: usize, tasks: Vec<Task>
         .filter_map(|task| task.decision.check_at_ms)
         .min();
     for task in tasks {
-        if task.decision.closes_request {
-            world.controllers[index].requested_ms[task.machine] = None;
-            world.has_progressed = true;
+        // A rolling restart moves on only after the end of its step is stored.
+        if !(task.is_requested_service && task.requests.front() == Some(&Request::Compare)) {
+            close_request(world, index, &task);
         }
         if task.requests.front() != Some(&Request::Compare) {
             invariants::record_decision(world, &task);
@@ -176,6 +196,13 @@ pub(crate) fn accept_tasks(world: &mut World<'_>, index: usize, tasks: Vec<Task>
         if !task.requests.is_empty() {
             world.controllers[index].tasks.push_back(task);
         }
+    }
+}
+
+fn close_request(world: &mut World<'_>, index: usize, task: &Task) {
+    if task.decision.closes_request {
+        world.controllers[index].requested_ms[task.machine] = None;
+        world.has_progressed = true;
     }
 }
 
@@ -202,6 +229,9 @@ pub(crate) fn send_request(world: &mut World<'_>, index: usize) {
             world.has_progressed |= task.changes_incident();
             world.stored[machine].clone_from(&task.decision.incident);
             invariants::record_decision(world, &task);
+            if task.is_requested_service {
+                close_request(world, index, &task);
+            }
             if scope.policy.is_managed && task.decision.incident.leaving_step().is_some() {
                 // The same write stores the intent to mark the machine Broken.
                 world.servers[machine].stage = Stage::Retiring(Retirement::NotReleased);

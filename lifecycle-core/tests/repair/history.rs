@@ -59,7 +59,7 @@ pub(crate) struct History {
     pub(crate) power_on_count: u8,
     /// For each of [`STEPS`], whether one of its actions was executed or has failed.
     pub(crate) attempted: [bool; 5],
-    /// For each of [`STEPS`], when it last powered off, tested or released the machine. Label restarts are exempt.
+    /// For each of [`STEPS`], when it last powered off, tested or released the machine. Labels and rolling restarts are exempt.
     pub(crate) took_effect_ms: [Option<Millis>; 5],
 }
 
@@ -110,6 +110,13 @@ impl History {
         }
     }
 
+    /// Records that a node reports an earlier boot only now, which cannot be told from the effect of the current step.
+    pub(crate) fn record_late_boot_report(&mut self) {
+        if let Some((step, _)) = self.current_step.filter(|(step, _)| *step < Step::Test) {
+            self.attempted[step as usize] = true;
+        }
+    }
+
     /// Records that a user starts tests on a machine in this state.
     pub(crate) fn record_user_test(&mut self, server: &Server) {
         self.was_tested_by_user = true;
@@ -130,11 +137,12 @@ impl History {
             && before.system != System::TestsEnded
             && let Some((step, trigger)) = self.powered_off_by
             && step != Step::Test
-            && trigger != Trigger::Label
+            && !matches!(trigger, Trigger::Label | Trigger::Service)
         {
             self.took_effect_ms[step as usize] = Some(now_ms);
         }
-        if has_entered(System::Testing) {
+        if has_entered(System::Testing) && self.current_step != Some((Step::Test, Trigger::Service))
+        {
             self.took_effect_ms[Step::Test as usize] = Some(now_ms);
         }
         if has_entered(System::Booting) && after.stage == Stage::Deployed {

@@ -4,7 +4,8 @@
 
 use lifecycle_core::Millis;
 use lifecycle_core::repair::{
-    Action, BOOT_TIMEOUT_MS, Blocker, Decision, Pool, Retirement, State, Step, Trigger, decide,
+    Action, BOOT_TIMEOUT_MS, Blocker, Decision, LEASE_MS, Pool, Retirement, State, Step, Trigger,
+    decide,
 };
 
 use crate::controller::{Request, Task};
@@ -29,8 +30,18 @@ fn count_unexplained_failures(world: &World<'_>) -> usize {
             && !server.has_any(&[Condition::Cordon, Condition::UserTest])
             && !server.is_labelled()
             && !world.histories[*index].has_requested_step
+            && world.stored[*index].service_attempt().is_none()
     };
     (0..3).filter(is_unexplained).count()
+}
+
+/// Whether a rolling restart has failed on the machine, or its controller has stopped renewing the lease.
+fn is_service_stopped(world: &World<'_>, machine: usize) -> bool {
+    world.stored[machine].service_attempt().is_some_and(|it| {
+        let holder = it.holder.parse().ok();
+        holder.is_none_or(|id| world.known_stopped.contains(&id))
+            || world.now_ms - it.renewed_ms >= LEASE_MS
+    })
 }
 
 /// Returns the number of other machines in the pool that a step has out of service. A locked machine's step is frozen.
@@ -43,6 +54,7 @@ fn count_other_steps(world: &World<'_>, machine: usize) -> u32 {
                 Stage::Deployed | Stage::Releasing | Stage::Joining
             )
             && !server.has(Condition::Lock)
+            && !is_service_stopped(world, *index)
     };
     (0..3)
         .filter(|index| *index != machine)
@@ -55,8 +67,10 @@ pub(crate) fn count_other_unavailable(world: &World<'_>, machine: usize) -> u32 
     let is_unavailable = |index: &usize| {
         let server = &world.servers[*index];
         let is_in_step = world.histories[*index].current_step.is_some();
+        let is_cordoned =
+            server.has(Condition::Cordon) && !world.servers[machine].has(Condition::Cordon);
         server.stage == Stage::Deployed
-            && (!server.is_healthy() || server.is_protected() || is_in_step)
+            && (!server.is_healthy() || server.is_protected() || is_in_step || is_cordoned)
     };
     (0..3)
         .filter(|index| *index != machine)
@@ -71,7 +85,8 @@ pub(crate) fn evidence_after_check(world: &World<'_>, machine: usize) -> Evidenc
         return Evidence::default();
     }
     let is_between_steps = history.current_step.is_none();
-    let is_paused = server.has_any(&[Condition::Cordon, Condition::Maintenance])
+    let is_paused = world.is_paused
+        || server.has_any(&[Condition::Cordon, Condition::Maintenance])
         || count_unexplained_failures(world) > world.scope.max_unhealthy()
         || is_between_steps && count_other_steps(world, machine) >= world.scope.policy.max_parallel;
     history.evidence.after_failed_check(is_paused, world.now_ms)
@@ -95,6 +110,16 @@ fn starting_step(world: &World<'_>, task: &Task) -> Option<(Step, Trigger)> {
         .map(|next| (next.step, next.trigger))
 }
 
+/// Whether the machine's step belongs to another controller or another kind of operation.
+fn is_left_to_other_controller(task: &Task) -> bool {
+    let attempt = task.decision.incident.attempt.as_ref();
+    let is_other_kind = attempt.is_some_and(|it| match it.trigger {
+        Trigger::Service => !task.is_requested_service,
+        _ => !task.checks_health,
+    });
+    is_other_kind || task.decision.blocker == Some(Blocker::OtherController)
+}
+
 /// Adds a decision to the history once its incident is stored. A health check counts only if it may be stored.
 pub(crate) fn record_decision(world: &mut World<'_>, task: &Task) {
     let start = starting_step(world, task);
@@ -102,10 +127,12 @@ pub(crate) fn record_decision(world: &mut World<'_>, task: &Task) {
         &world.servers[task.machine],
         &mut world.histories[task.machine],
     );
-    if !server.accepts_writes() || task.decision.blocker == Some(Blocker::OtherController) {
+    if !server.accepts_writes() || is_left_to_other_controller(task) {
         return;
     }
-    history.evidence = task.evidence;
+    if task.checks_health || task.evidence.checked_ms.is_none() {
+        history.evidence = task.evidence;
+    }
     if task.evidence.checked_ms.is_none() {
         history.powered_on_ms = None;
     }
@@ -189,6 +216,10 @@ pub(crate) fn check_task(
         !releases || !server.has(Condition::DiskErasing),
         "R-7: release would erase kept disks",
     )?;
+    require(
+        !releases || !world.is_paused,
+        "R-13: a machine is released during a pause",
+    )?;
     match server.stage {
         Stage::Retiring(stage) => check_retirement(world, task, stage),
         Stage::ReleaseFailed => Ok(()),
@@ -201,8 +232,7 @@ pub(crate) fn check_task(
 
 fn check_status(world: &World<'_>, task: &Task) -> Result<(), Violation> {
     let (server, decision) = (&world.servers[task.machine], &task.decision);
-    let is_writable =
-        !server.has(Condition::Lock) && decision.blocker != Some(Blocker::OtherController);
+    let is_writable = !server.has(Condition::Lock) && !is_left_to_other_controller(task);
     match server.stage {
         Stage::Deployed if server.is_healthy() => {
             require(
@@ -279,6 +309,7 @@ fn check_step(world: &World<'_>, controller: usize, task: &Task) -> Result<(), V
     let is_requested = match (next.trigger, next.step) {
         (Trigger::Policy, _) | (Trigger::User, Step::Replace) => false,
         (Trigger::User, _) => world.controllers[controller].requested_ms[task.machine].is_some(),
+        (Trigger::Service, _) => task.is_requested_service,
         (Trigger::Label, Step::Replace) => server.has(Condition::ReplaceLabel),
         (Trigger::Label, _) => server.has(Condition::RestartLabel),
     };
@@ -307,6 +338,7 @@ fn check_step(world: &World<'_>, controller: usize, task: &Task) -> Result<(), V
             "max_parallel: a step starts without a free slot",
         )?;
     }
+    check_disruption(world, controller, task, action)?;
     if next.trigger == Trigger::Policy {
         return check_automatic_step(world, task, next.step, is_start);
     }
@@ -314,16 +346,48 @@ fn check_step(world: &World<'_>, controller: usize, task: &Task) -> Result<(), V
         is_requested,
         "R-4: a step continues after its request was withdrawn",
     )?;
-    let is_feasible = next.step == Step::Replace || world.scope.can_restart(server, next.trigger);
-    require(is_feasible, "R-5: an impossible restart is begun")?;
-    let is_power_off = matches!(action, Action::ShutDown | Action::CutPower);
-    let has_pods = world.scope.equipment.has_node
-        && server.is_healthy()
-        && !server.is_drained
-        && !server.has(Condition::Cordon);
+    let is_feasible = matches!(next.step, Step::Replace | Step::Test)
+        || world.scope.can_restart(server, next.trigger);
+    require(is_feasible, "R-5: an impossible restart is begun")
+}
+
+/// Checks the rules that hold directly before a hook, a drain or a power-off, whatever has caused the step.
+fn check_disruption(
+    world: &World<'_>,
+    controller: usize,
+    task: &Task,
+    action: Action,
+) -> Result<(), Violation> {
+    let server = &world.servers[task.machine];
+    let is_power_off = match action {
+        Action::ShutDown | Action::CutPower => true,
+        // MAAS cuts the power in order to start tests.
+        Action::StartTests
+            if server.system == System::Running && !server.has(Condition::DeadBmc) =>
+        {
+            true
+        }
+        Action::TakeOutOfService { .. } => false,
+        _ => return Ok(()),
+    };
+    let claim = task.observed.attempt.as_ref();
     require(
-        !is_power_off || !has_pods,
-        "R-5: a healthy node is powered off without a drain",
+        claim.is_some_and(|it| it.holder == world.controllers[controller].id.to_string()),
+        "R-11: a hook or a power-off precedes the stored claim",
+    )?;
+    require(
+        !world.is_paused,
+        "R-13: a machine is disrupted during a pause",
+    )?;
+    require(
+        !server.is_healthy()
+            || count_other_unavailable(world, task.machine) < world.scope.policy.max_parallel,
+        "R-12: a healthy machine is disrupted although too many others are unavailable",
+    )?;
+    let is_drained = server.is_cordoned() && !server.has_pods;
+    require(
+        !is_power_off || !world.scope.equipment.has_node || !server.is_node_ready() || is_drained,
+        "R-5: a Ready node is powered off without a drain",
     )
 }
 

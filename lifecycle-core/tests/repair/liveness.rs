@@ -41,6 +41,11 @@ fn check_machine(world: &World<'_>, machine: usize) -> Result<(), Violation> {
     match server.stage {
         _ if server.is_protected() => Ok(()),
         Stage::Forgotten => Ok(()),
+        Stage::Retiring(Retirement::NotReleased) | Stage::FailedToJoin | Stage::ReleaseFailed
+            if world.is_paused =>
+        {
+            Ok(())
+        }
         Stage::Deployed => check_member(world, machine),
         Stage::Retiring(Retirement::NotReleased | Retirement::Reserved)
             if server.has_any(&[Condition::DeadBmc, Condition::DiskErasing]) =>
@@ -77,6 +82,28 @@ fn check_member(world: &World<'_>, machine: usize) -> Result<(), Violation> {
         &world.servers[machine],
         &world.histories[machine],
     );
+    let running = world.controllers.iter().filter(|it| !it.is_suspended);
+    let mut requests = running.filter(|it| it.requested_ms[machine].is_some());
+    let request = requests.next();
+    let is_service_requested = request.is_some_and(|it| it.service_step.is_some());
+    let attempt = world.stored[machine].attempt.as_ref();
+    if let Some(attempt) = attempt {
+        // Only a controller of the same kind resumes a step.
+        let is_service = attempt.trigger == Trigger::Service;
+        let mut running = world.controllers.iter().filter(|it| !it.is_suspended);
+        if !running.any(|it| match it.service_step {
+            Some(_) => is_service && it.requested_ms[machine].is_some(),
+            None => !is_service,
+        }) {
+            let mut controllers = world.controllers.iter();
+            return require(
+                attempt.holder.is_empty()
+                    || controllers.any(|it| it.is_suspended)
+                    || server.has(Condition::Lock),
+                "liveness: a rolling restart abandons a step that has not failed",
+            );
+        }
+    }
     require(
         history.current_step.is_none() && !server.is_drained,
         "R-4: a repair never undoes its own cordon",
@@ -93,15 +120,33 @@ fn check_member(world: &World<'_>, machine: usize) -> Result<(), Violation> {
     )?;
 
     let is_frozen = |it: &&Server| it.stage == Stage::FailedToJoin && it.has(Condition::Lock);
+    // An interrupted rolling restart holds its machine until it is repeated, even if only the last write is missing.
+    let is_held = |other: &usize| {
+        *other != machine
+            && world.stored[*other].attempt.is_some()
+            && world.histories[*other].current_step.is_none()
+    };
     let unavailable = count_other_unavailable(world, machine)
+        + (0..3).filter(is_held).count() as u32
         + world.servers.iter().filter(is_frozen).count() as u32;
-    let waits_for_slot = server.is_healthy() && unavailable >= scope.policy.max_parallel;
-    let controller = &world.controllers[0];
-    let is_requested = controller.requested_ms[machine].is_some() && !controller.is_suspended;
+    let waits_for_slot = match is_service_requested {
+        true => {
+            unavailable > 0
+                || world
+                    .servers
+                    .iter()
+                    .any(|it| it.stage == Stage::FailedToJoin)
+        }
+        false => server.is_healthy() && unavailable >= scope.policy.max_parallel,
+    };
     require(
-        !is_requested || waits_for_slot,
+        request.is_none() || waits_for_slot && !world.is_paused,
         "liveness: a user's request is never closed",
     )?;
+    let mut running = world.controllers.iter().filter(|it| !it.is_suspended);
+    if world.is_paused || running.all(|it| it.service_step.is_some()) {
+        return Ok(());
+    }
     if server.has(Condition::ReplaceLabel) {
         return require(
             waits_for_slot || server.has(Condition::DiskErasing),

@@ -23,6 +23,8 @@ pub(crate) struct Scope {
     pub(crate) policy: Policy,
     pub(crate) equipment: Equipment,
     pub(crate) schedule: Schedule,
+    /// For each controller, the step of the rolling restart that it runs in place of repairs.
+    pub(crate) service_steps: [Option<Step>; 2],
     /// The faults that have occurred before the first round. They do not count towards the budget.
     pub(crate) initial_faults: Vec<Fault>,
     /// The faults that may occur at any time, in any order and repeatedly.
@@ -99,7 +101,7 @@ impl Scope {
                 replace_after_s: after(Step::Replace, 40),
                 redeploys_first: steps.contains(&Step::Redeploy),
                 max_parallel: 1,
-                is_managed: false,
+                ..Policy::default()
             },
             equipment: Equipment {
                 has_node: true,
@@ -107,6 +109,7 @@ impl Scope {
                 can_shut_down: true,
             },
             schedule: Schedule::OneController,
+            service_steps: [None; 2],
             initial_faults: initial_faults.to_vec(),
             faults: faults.concat(),
         }
@@ -371,6 +374,116 @@ fn two_controllers_respect_max_parallel() {
     }
 }
 
+const fn service(controller: usize, machine: usize) -> Fault {
+    Service {
+        controller,
+        machine,
+    }
+}
+
+#[test]
+fn ready_node_is_drained_although_its_machine_is_unhealthy() {
+    let faults = [
+        Begin(0, SlowDrain),
+        Begin(0, SlowHook),
+        Uncordon(0),
+        Begin(0, Outage),
+    ];
+    let steps = [Step::Restart, Step::PowerCycle, Step::Test];
+    Scope::new(&steps, &[Begin(0, FailedCheck)], &[&faults, CRASH]).verify(1, 3);
+}
+
+#[test]
+fn pause_stops_new_steps_and_no_power_on() {
+    let faults = [
+        Pause,
+        Begin(0, SlowHook),
+        Begin(0, SlowShutdown),
+        Begin(0, SlowDrain),
+    ];
+    for initial in [
+        Begin(0, RestartLabel),
+        Begin(0, ReplaceLabel),
+        Request(0),
+        Break(0, BadHardware),
+    ] {
+        let steps = [Step::Restart, Step::Test, Step::Redeploy, Step::Replace];
+        let mut scope = Scope::new(&steps, &[initial], &[&faults, CRASH]);
+        scope.verify(1, 2);
+        if initial == Begin(0, RestartLabel) {
+            scope.schedule = Schedule::TwoControllers;
+            scope.verify(1, 2);
+        }
+    }
+}
+
+#[test]
+fn failed_or_interrupted_service_is_resumed_safely() {
+    let faults = on_first_machine(&[
+        SlowHook,
+        FailingHook,
+        SlowDrain,
+        DelayedShutdown,
+        SlowBoot,
+        DeadBmc,
+        Cordon,
+        Maintenance,
+    ]);
+    let others = [
+        service(0, 0),
+        Uncordon(0),
+        ReturnByHand(0),
+        Pause,
+        Begin(1, Outage),
+        Break(0, BadHardware),
+        Gap { minutes: 25 * 60 },
+    ];
+    for step in [Step::Restart, Step::Test] {
+        let mut scope = Scope::new(&[], &[service(0, 0)], &[&faults, &others, CRASH]);
+        scope.service_steps = [Some(step), None];
+        scope.verify(2, 3);
+    }
+}
+
+#[test]
+fn two_service_runs_respect_max_parallel_despite_slow_hooks_and_pauses() {
+    let faults = [
+        Begin(0, SlowHook),
+        Begin(1, SlowHook),
+        Pause,
+        Begin(2, Outage),
+        service(1, 0),
+    ];
+    for max_parallel in [1, 2] {
+        let initial = [service(0, 0), service(1, 1)];
+        let mut scope = Scope::new(&[], &initial, &[&faults, CRASH, SECOND_CONTROLLER]);
+        scope.schedule = Schedule::TwoControllers;
+        scope.service_steps = [Some(Step::Restart); 2];
+        scope.policy.max_parallel = max_parallel;
+        scope.verify(2, 3);
+    }
+}
+
+#[test]
+fn service_and_repair_share_the_disruption_rule() {
+    let faults = [
+        Begin(0, SlowHook),
+        Pause,
+        Begin(0, RestartLabel),
+        Begin(1, RestartLabel),
+        Break(1, Hung),
+        Begin(0, SlowBoot),
+    ];
+    let mut scope = Scope::new(
+        &[Step::Restart],
+        &[service(1, 0)],
+        &[&faults, CRASH, SECOND_CONTROLLER],
+    );
+    scope.schedule = Schedule::TwoControllers;
+    scope.service_steps = [None, Some(Step::Restart)];
+    scope.verify(2, 3);
+}
+
 #[test]
 fn one_shot_runs_from_a_timer_escalate() {
     let defects = [Hung, Frozen, CorruptSystem, BadHardware].map(|defect| Break(0, defect));
@@ -396,6 +509,7 @@ fn all_kinds_of_faults_can_be_combined() {
         RedeployByCluster(0),
         AllocateByOtherClient(0),
         Begin(1, RestartLabel),
+        Pause,
     ];
     let faults = on_first_machine(&Condition::ALL);
     Scope::new(

@@ -18,6 +18,8 @@ pub(crate) struct Equipment {
 pub(crate) enum Condition {
     /// The machine is unreachable, and no repair helps.
     Outage,
+    /// The machine fails its readiness check, and its node stays Ready.
+    FailedCheck,
     Cordon,
     Maintenance,
     Lock,
@@ -43,8 +45,9 @@ pub(crate) enum Condition {
 }
 
 impl Condition {
-    pub(crate) const ALL: [Self; 16] = [
+    pub(crate) const ALL: [Self; 17] = [
         Self::Outage,
+        Self::FailedCheck,
         Self::Cordon,
         Self::Maintenance,
         Self::Lock,
@@ -107,11 +110,13 @@ pub(crate) struct Server {
     pub(crate) system: System,
     pub(crate) defect: Option<Defect>,
     /// One bit for each active [`Condition`].
-    pub(crate) conditions: u16,
+    pub(crate) conditions: u32,
     pub(crate) has_failed_tests: bool,
     pub(crate) tests_ended_ms: Option<Millis>,
     /// Whether a repair has cordoned the node, or has asked the cluster to remove it.
     pub(crate) is_drained: bool,
+    /// Whether the node has pods that a drain would evict.
+    pub(crate) has_pods: bool,
     pub(crate) installation: i64,
     pub(crate) boot_count: u32,
     /// The value of `boot_count` when the machine was last healthy and not shutting down.
@@ -127,13 +132,14 @@ impl Server {
         has_failed_tests: false,
         tests_ended_ms: None,
         is_drained: false,
+        has_pods: true,
         installation: 1,
         boot_count: 0,
         reported_boot_count: 0,
     };
 
     pub(crate) const fn has(&self, condition: Condition) -> bool {
-        self.conditions & (1 << condition as u16) != 0
+        self.conditions & (1 << condition as u32) != 0
     }
 
     pub(crate) fn has_any(&self, conditions: &[Condition]) -> bool {
@@ -141,12 +147,27 @@ impl Server {
     }
 
     pub(crate) fn set(&mut self, condition: Condition, is_active: bool) {
-        self.conditions &= !(1 << condition as u16);
-        self.conditions |= u16::from(is_active) << condition as u16;
+        self.conditions &= !(1 << condition as u32);
+        self.conditions |= u32::from(is_active) << condition as u32;
+        self.has_pods |= !self.is_cordoned();
         self.report_boot();
     }
 
+    pub(crate) const fn is_cordoned(&self) -> bool {
+        self.is_drained || self.has(Condition::Cordon)
+    }
+
+    /// Removes the cordon of a step. Pods return at once, unless a user has cordoned the node too.
+    pub(crate) const fn uncordon(&mut self) {
+        self.is_drained = false;
+        self.has_pods |= !self.is_cordoned();
+    }
+
     pub(crate) fn is_healthy(&self) -> bool {
+        self.is_node_ready() && !self.has(Condition::FailedCheck)
+    }
+
+    pub(crate) fn is_node_ready(&self) -> bool {
         let is_up = self.system == System::Running
             || self.system == System::ShuttingDown && self.has(Condition::DelayedShutdown);
         is_up
@@ -215,7 +236,9 @@ impl Server {
                 .then_some(Blocker::RegionErasesDisks),
             can_shut_down: equipment.can_shut_down,
             is_cordoned_by_user: self.has(Condition::Cordon),
-            is_schedulable: equipment.has_node && !self.is_drained && !self.has(Condition::Cordon),
+            is_schedulable: equipment.has_node && !self.is_cordoned(),
+            is_node_ready: equipment.has_node && self.is_node_ready(),
+            has_pods_to_evict: equipment.has_node && self.has_pods,
             boot_id: equipment
                 .has_node
                 .then(|| self.reported_boot_count.to_string()),
@@ -244,14 +267,15 @@ impl Server {
             Action::TakeOutOfService { .. } if self.has(Condition::FailingHook) => {
                 return Outcome::Failed("hook".into());
             }
+            Action::TakeOutOfService { .. } if self.has(Condition::SlowHook) => {
+                return Outcome::Running;
+            }
             Action::TakeOutOfService { drain } => {
                 self.is_drained |= drain;
-                if self.has(Condition::SlowHook) {
-                    return Outcome::Running;
-                }
                 if drain && self.has(Condition::SlowDrain) {
                     return Outcome::Incomplete;
                 }
+                self.has_pods &= !drain;
             }
             ShutDown if !equipment.can_shut_down => self.power_off(),
             ShutDown if self.defect == Some(Defect::Frozen) || self.system == System::Off => {}
@@ -266,7 +290,7 @@ impl Server {
             }
             PowerOn => {}
             Action::ReturnToService { remove_label } => {
-                self.is_drained = false;
+                self.uncordon();
                 if remove_label {
                     self.set(Condition::RestartLabel, false);
                 }
@@ -312,9 +336,10 @@ impl Server {
 
     /// Removes the installation and its node.
     pub(crate) fn erase(&mut self, stage: Stage) {
-        let lasting = 1 << Condition::Outage as u16
-            | 1 << Condition::DeadBmc as u16
-            | 1 << Condition::SlowHook as u16;
+        let lasting = 1 << Condition::Outage as u32
+            | 1 << Condition::FailedCheck as u32
+            | 1 << Condition::DeadBmc as u32
+            | 1 << Condition::SlowHook as u32;
         *self = Self {
             stage,
             system: System::Off,
@@ -323,6 +348,7 @@ impl Server {
             has_failed_tests: false,
             tests_ended_ms: None,
             is_drained: false,
+            has_pods: true,
             ..*self
         };
     }
@@ -344,7 +370,7 @@ impl Server {
     }
 
     fn report_boot(&mut self) {
-        if self.is_healthy() && self.system == System::Running {
+        if self.is_node_ready() && self.system == System::Running {
             self.reported_boot_count = self.boot_count;
         }
     }

@@ -24,7 +24,7 @@ pub(crate) fn state_key(world: &World<'_>) -> u64 {
         world,
         bytes: Vec::with_capacity(256),
     };
-    key.add_flags(&[world.has_progressed]);
+    key.add_flags(&[world.has_progressed, world.is_paused]);
     for machine in 0..3 {
         key.add_server(&world.servers[machine]);
         key.add_history(&world.histories[machine]);
@@ -117,6 +117,7 @@ impl Key<'_> {
         self.add_flags(&[
             server.has_failed_tests,
             server.is_drained,
+            server.has_pods,
             has_tested,
             server.boot_count == server.reported_boot_count,
         ]);
@@ -208,6 +209,7 @@ impl Key<'_> {
         self.add_step(Some((attempt.step, attempt.trigger)));
         self.add(&discriminant(&attempt.phase));
         let timeout_minutes = match attempt.phase {
+            Phase::ShuttingDown | Phase::Booting if attempt.trigger == Trigger::Service => Some(60),
             Phase::ShuttingDown => Some(10),
             Phase::Booting => Some(30),
             Phase::Leaving if world.scope.policy.is_managed => Some(60),
@@ -219,7 +221,8 @@ impl Key<'_> {
             timeout_minutes.unwrap_or(0),
         );
         self.add_boot_id(machine, attempt.boot_id.as_deref());
-        let holder: u32 = attempt.holder.parse().unwrap();
+        // A failed step of a rolling restart has no holder.
+        let holder = attempt.holder.parse().unwrap_or(u32::MAX);
         let is_earlier_claim = |other: &Incident| {
             let other = other.attempt.as_ref();
             other.is_some_and(|it| it.phase == Phase::Claimed && it.phase_ms < attempt.phase_ms)
@@ -237,6 +240,9 @@ impl Key<'_> {
             world.known_stopped.contains(&holder),
             world.servers[machine].tests_ended_ms >= Some(attempt.phase_ms),
             attempt.is_reclaimed,
+            attempt.holder.is_empty(),
+            matches!(attempt.phase, Phase::Finishing(Ending::Failed(_)))
+                && attempt.trigger == Trigger::Service,
             self.is_within(Some(attempt.claimed_ms), CLAIM_SETTLE_MS),
             self.is_within(Some(attempt.renewed_ms), MINUTE_MS),
             self.is_within(Some(attempt.renewed_ms), LEASE_MS),

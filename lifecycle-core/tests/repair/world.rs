@@ -30,6 +30,16 @@ pub(crate) enum Fault {
     CordonAndPowerOff(usize),
     /// A user asks the first controller to repair the machine.
     Request(usize),
+    /// A user starts the rolling restart of a machine, or repeats it.
+    Service {
+        controller: usize,
+        machine: usize,
+    },
+    /// A user removes the cordon that a step has set.
+    Uncordon(usize),
+    /// A user powers on a machine that a step has powered off, and removes its cordon.
+    ReturnByHand(usize),
+    Pause,
     /// The cluster redeploys the machine between two rounds, and the stored incident survives.
     RedeployByCluster(usize),
     AllocateByOtherClient(usize),
@@ -58,6 +68,7 @@ pub(crate) enum Event {
     Inject(Fault),
     End(usize, Condition),
     WithdrawRequest(usize),
+    EndPause,
     Resume {
         controller: usize,
     },
@@ -67,6 +78,7 @@ pub(crate) enum Event {
 pub(crate) struct World<'a> {
     pub(crate) scope: &'a Scope,
     pub(crate) now_ms: Millis,
+    pub(crate) is_paused: bool,
     pub(crate) servers: [Server; 3],
     pub(crate) stored: [Incident; 3],
     pub(crate) histories: [History; 3],
@@ -87,12 +99,14 @@ impl<'a> World<'a> {
         let mut world = Self {
             scope,
             now_ms: 100 * DAY_MS,
+            is_paused: false,
             servers: [Server::HEALTHY; 3],
             stored: Default::default(),
             histories: Default::default(),
             controllers: (0..count)
                 .map(|id| Controller {
                     id,
+                    service_step: scope.service_steps[id as usize],
                     ..Controller::default()
                 })
                 .collect(),
@@ -126,12 +140,15 @@ impl<'a> World<'a> {
         }
         let suspended = controllers.filter(|(_, it)| it.is_suspended);
         events.extend(suspended.map(|(controller, _)| Event::Resume { controller }));
+        events.extend(self.is_paused.then_some(Event::EndPause));
+        // A rolling restart keeps its requests until they are closed.
+        let first = &self.controllers[0];
+        let may_withdraw = first.service_step.is_none();
         for (index, server) in self.servers.iter().enumerate() {
             let active = Condition::ALL.iter().filter(|it| server.has(**it));
             events.extend(active.map(|condition| Event::End(index, *condition)));
-            events.extend(
-                self.controllers[0].requested_ms[index].map(|_| Event::WithdrawRequest(index)),
-            );
+            let request = first.requested_ms[index].filter(|_| may_withdraw);
+            events.extend(request.map(|_| Event::WithdrawRequest(index)));
         }
         events
     }
@@ -182,6 +199,19 @@ impl<'a> World<'a> {
             Fault::Request(index) => {
                 is_deployed(index) && self.controllers[0].requested_ms[index].is_none()
             }
+            Fault::Service {
+                controller,
+                machine,
+            } => {
+                is_deployed(machine) && self.controllers[controller].requested_ms[machine].is_none()
+            }
+            Fault::Uncordon(index) => is_deployed(index) && self.servers[index].is_drained,
+            Fault::ReturnByHand(index) => {
+                is_deployed(index)
+                    && self.servers[index].system == System::Off
+                    && self.stored[index].attempt.is_some()
+            }
+            Fault::Pause => !self.is_paused,
             Fault::RedeployByCluster(index) => is_deployed(index) && is_between_requests,
             Fault::Suspend { .. } => {
                 is_between_requests && !self.controllers.iter().any(|it| it.is_suspended)
@@ -230,6 +260,7 @@ impl<'a> World<'a> {
             Event::Inject(fault) => self.inject(fault),
             Event::End(index, condition) => self.end_condition(index, condition),
             Event::WithdrawRequest(index) => self.controllers[0].requested_ms[index] = None,
+            Event::EndPause => self.is_paused = false,
             Event::Resume { controller } => self.controllers[controller].is_suspended = false,
         }
         self.has_progressed |= !matches!(event, Event::Run { .. } | Event::AdvanceClock);
@@ -237,7 +268,11 @@ impl<'a> World<'a> {
     }
 
     fn end_condition(&mut self, index: usize, condition: Condition) {
+        let reported = self.servers[index].reported_boot_count;
         self.servers[index].set(condition, false);
+        if self.servers[index].reported_boot_count != reported {
+            self.histories[index].record_late_boot_report();
+        }
         let reports = self
             .controllers
             .iter_mut()
@@ -245,7 +280,7 @@ impl<'a> World<'a> {
         for report in
             reports.filter(|it| it.outcome == Outcome::Running && condition == Condition::SlowHook)
         {
-            report.outcome = Outcome::Done;
+            report.outcome = Outcome::Incomplete;
         }
     }
 
@@ -277,6 +312,20 @@ impl<'a> World<'a> {
                 self.histories[index].powered_on_ms = None;
             }
             Fault::Request(index) => self.controllers[0].requested_ms[index] = Some(self.now_ms),
+            Fault::Service {
+                controller,
+                machine,
+            } => {
+                self.controllers[controller].requested_ms[machine] = Some(self.now_ms);
+            }
+            Fault::Uncordon(index) => self.servers[index].uncordon(),
+            Fault::ReturnByHand(index) => {
+                let server = &mut self.servers[index];
+                server.uncordon();
+                (server.system, server.has_failed_tests) = (System::Booting, false);
+                self.histories[index].powered_off_by = None;
+            }
+            Fault::Pause => self.is_paused = true,
             Fault::RedeployByCluster(index) => {
                 let server = &mut self.servers[index];
                 server.erase(Stage::Deployed);
@@ -312,11 +361,18 @@ impl<'a> World<'a> {
     }
 
     fn restart_controller(&mut self, index: usize, is_noticed: bool) {
-        let old_id = self.controllers[index].id;
+        let old = &self.controllers[index];
+        let (old_id, service_step) = (old.id, old.service_step);
+        // A user repeats an interrupted rolling restart.
+        let requested_ms = old
+            .requested_ms
+            .map(|it| it.and(service_step).map(|_| self.now_ms));
         self.known_stopped.extend(is_noticed.then_some(old_id));
         // The IDs of the two controllers differ in parity.
         self.controllers[index] = Controller {
             id: old_id + 2,
+            service_step,
+            requested_ms,
             ..Controller::default()
         };
     }

@@ -6,8 +6,8 @@ use http::Method;
 use jiff::Timestamp;
 use lifecycle_core::Tri;
 use sdk_transport::{Error, ErrorKind};
-use serde::Deserialize;
 use serde::de::DeserializeOwned;
+use serde::{Deserialize, Deserializer, Serialize};
 use serde_json::{Value, json};
 
 use super::{ApiServer, DISRUPTION_BUDGET};
@@ -22,11 +22,46 @@ pub(crate) struct Metadata {
     pub(crate) name: String,
     pub(crate) namespace: String,
     pub(crate) uid: String,
+    pub(crate) resource_version: String,
     pub(crate) labels: BTreeMap<String, String>,
     pub(crate) annotations: BTreeMap<String, String>,
     pub(crate) owner_references: Vec<OwnerReference>,
     /// The end of the grace period.
     pub(crate) deletion_timestamp: Option<Timestamp>,
+    pub(crate) managed_fields: Vec<ManagedFields>,
+}
+
+/// The fields that one client has written last.
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+pub(crate) struct ManagedFields {
+    manager: String,
+    fields_v1: FieldSet,
+}
+
+/// The parts of a field set that show who has set a label, an annotation or a cordon.
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
+struct FieldSet {
+    #[serde(rename = "f:metadata")]
+    metadata: Value,
+    #[serde(rename = "f:spec")]
+    spec: SpecFieldSet,
+}
+
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
+struct SpecFieldSet {
+    #[serde(rename = "f:unschedulable")]
+    unschedulable: Option<Value>,
+}
+
+/// A field whose writer is of interest.
+#[derive(Clone, Copy)]
+pub(crate) enum Field<'a> {
+    Label(&'a str),
+    Annotation(&'a str),
+    Unschedulable,
 }
 
 #[derive(Clone, Debug, Default, Deserialize)]
@@ -50,6 +85,19 @@ pub(crate) struct NodeSpec {
     #[serde(rename = "providerID")]
     pub(crate) provider_id: String,
     pub(crate) unschedulable: bool,
+    #[serde(deserialize_with = "null_as_empty")]
+    pub(crate) taints: Vec<Taint>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+pub(crate) struct Taint {
+    pub(crate) key: String,
+    #[serde(skip_serializing_if = "String::is_empty")]
+    pub(crate) value: String,
+    pub(crate) effect: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) time_added: Option<String>,
 }
 
 #[derive(Clone, Debug, Default, Deserialize)]
@@ -152,14 +200,41 @@ pub(crate) struct PodStatus {
     pub(crate) phase: String,
 }
 
+fn null_as_empty<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<Taint>, D::Error> {
+    Ok(Option::deserialize(deserializer)?.unwrap_or_default())
+}
+
 impl Metadata {
     /// `namespace/name`.
     pub(crate) fn full_name(&self) -> String {
         format!("{}/{}", self.namespace, self.name)
     }
+
+    /// Returns the clients to which the API server attributes a field, such as `kubelet` or `kubectl`.
+    pub(crate) fn managers_of(&self, field: Field<'_>) -> Vec<&str> {
+        let is_owner = |it: &&ManagedFields| {
+            let FieldSet { metadata, spec } = &it.fields_v1;
+            let has = |map: &str, key: &str| metadata[map].get(format!("f:{key}")).is_some();
+            match field {
+                Field::Label(key) => has("f:labels", key),
+                Field::Annotation(key) => has("f:annotations", key),
+                Field::Unschedulable => spec.unschedulable.is_some(),
+            }
+        };
+        let owners = self.managed_fields.iter().filter(is_owner);
+        owners.map(|it| &*it.manager).collect()
+    }
 }
 
 impl Node {
+    /// Makes a patch fail with a conflict if the Node has changed since it was read.
+    pub(crate) fn unless_modified(&self, mut patch: Value) -> Value {
+        if !self.metadata.resource_version.is_empty() {
+            patch["metadata"]["resourceVersion"] = self.metadata.resource_version.as_str().into();
+        }
+        patch
+    }
+
     pub(crate) fn ready_condition(&self) -> Option<&Condition> {
         let mut conditions = self.status.conditions.iter();
         conditions.find(|condition| condition.kind == "Ready")

@@ -11,7 +11,7 @@ use sdk_transport::{Error, ErrorKind};
 use super::context::Context;
 use super::guarded_requests::Guard;
 use super::machine_names::{find_machine, find_machines};
-use super::observe::read_members_and_log_other_owners;
+use super::observe::{read_members_and_log_other_owners, read_snapshot};
 use super::size_overrides::write_size_override;
 use super::status_queries::check_pools_exist;
 use super::store::annotations::{
@@ -193,7 +193,11 @@ pub(super) async fn pause_pools(ctx: &Context, name: &str) -> Result<(), Error> 
     let comment = "Marks machine pools as paused. Managed by palette-maas.";
     let tag = CreateTag::new().comment(comment);
     let created = ctx.maas.tags().create(&pause_tag_name(name), &tag).await;
-    ignore_error_kinds(&[ErrorKind::AlreadyExists], created).map(drop)
+    ignore_error_kinds(&[ErrorKind::AlreadyExists], created)?;
+    // A controller may have allocated a machine in the meantime, and then no longer reads the tag.
+    let snapshot = read_snapshot(ctx, name, None).await?;
+    let targets = Vec::from_iter(snapshot.modifiable_member_machines());
+    annotate_machines(ctx, &targets, &updates).await.map(drop)
 }
 
 pub(super) async fn resume_pools(ctx: &Context, name: &str) -> Result<(), Error> {

@@ -55,6 +55,7 @@ pub(super) async fn run_apply(
     let file = &*resolve_images_and_sizes(ctx, file).await?;
     check_user_data_size(file)?;
     let mut desired = DesiredState::from_file(file)?;
+    desired.is_deletion = purpose == Purpose::Delete;
     if purpose == Purpose::Apply {
         desired.protection.replace_stored();
     }
@@ -113,7 +114,7 @@ async fn preflight_and_preview(
     };
     let attempt = || -> BoxFuture<'_, _> {
         Box::pin(async {
-            let snapshot = check_preconditions(ctx, file).await?;
+            let snapshot = check_preconditions(ctx, file, purpose).await?;
             let preview = preview_with_options(ctx, file, purpose, false, &[]);
             Ok((preview.await?, snapshot))
         })

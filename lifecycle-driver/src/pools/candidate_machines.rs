@@ -28,13 +28,15 @@ const CLEARED_BY_RELEASE: [&str; 4] = ["status", "owner", "locked", "addresses"]
 /// Codes of deployment problems that concern the filesystems.
 const LAYOUT_PROBLEMS: [&str; 2] = ["root_filesystem", "storage"];
 
+/// The hostnames of unusable machines, by reason.
+pub(super) type UnusableMachines = BTreeMap<String, BTreeSet<String>>;
+
 /// The data about free and outdated machines that is kept between ticks.
 #[derive(Default)]
 pub(super) struct Candidates {
     /// Images and free addresses, with the time when they were read.
     facts: Option<(Millis, DeployFacts)>,
-    /// The hostnames of unusable machines, by reason.
-    unusable: BTreeMap<String, BTreeSet<String>>,
+    unusable: UnusableMachines,
     /// The number of refused deployments, by system ID.
     deploy_errors: BTreeMap<String, u32>,
 }
@@ -101,13 +103,17 @@ impl Candidates {
         Ok(())
     }
 
+    pub(super) fn set_unusable(&mut self, unusable: UnusableMachines) {
+        self.unusable = unusable;
+    }
+
     pub(super) fn hide_unusable_machines(
-        &mut self,
+        &self,
         document: &PoolsDocument,
         snapshot: &Snapshot,
         protections: &Protections,
         world: &mut World,
-    ) {
+    ) -> UnusableMachines {
         let mut requirements: Vec<PoolRequirements<'_>> = Vec::new();
         for pool in &document.pools {
             let (tag, deployment) = (pool_tag(&document.name, &pool.name), deploy_options(pool));
@@ -132,7 +138,7 @@ impl Candidates {
             (&*machine.system_id, candidate)
         });
         let machines = machines.collect();
-        self.unusable = exclude_unusable_machines(&requirements, machines, world);
+        exclude_unusable_machines(&requirements, machines, world)
     }
 }
 
@@ -269,8 +275,8 @@ fn exclude_unusable_machines(
     requirements: &[PoolRequirements<'_>],
     mut machines: BTreeMap<&str, Candidate<'_>>,
     world: &mut World,
-) -> BTreeMap<String, BTreeSet<String>> {
-    let mut reasons: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
+) -> UnusableMachines {
+    let mut reasons = UnusableMachines::new();
     let mut unusable: BTreeMap<&str, BTreeMap<String, String>> = BTreeMap::new();
     // A repair hides some pools from the engine, so pools are matched by name.
     let spec_of = |name: &str| world.desired.clusters.iter().find_map(|it| it.pool(name));

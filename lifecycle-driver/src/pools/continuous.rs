@@ -6,21 +6,21 @@ use std::time::Duration;
 
 use lifecycle_core::spec::MachinePool;
 use maas_client::user_data_problems;
-use sdk_transport::{Clock, Error};
+use sdk_transport::{Clock, Error, ErrorKind};
 
 use super::context::{Context, Mode};
 use super::desired_state::{DesiredState, PoolsFile};
 use super::nodes::check_cluster_access;
+use super::observation::{Observation, observe_and_sync};
 use super::observe::FULL_POLL_INTERVAL;
+use super::pause::paused_error;
+use super::plan::{TickPlan, plan_tick};
 use super::preflight::{
     check_preconditions, missing_images, resolve_images_and_sizes, undeclared_pools_error,
 };
 use super::preview::{preview_apply, skipped_machine_warnings};
 use super::reconcile_state::ReconcileState;
-use super::reconciler::{
-    TickPlan, cancel_vetoed_drains, execute_plan, persist_state, plan_next_actions,
-    sleep_until_next_poll, sync_annotations,
-};
+use super::reconciler::{cancel_vetoed_drains, execute_plan, persist_state, sleep_until_next_poll};
 use super::release_limit::plan_without_repairs;
 use super::repair::state::Repairs;
 use super::snapshot::Snapshot;
@@ -28,7 +28,7 @@ use super::user_data::check_user_data_size;
 use crate::plan::render::format_count;
 use crate::problem::problems_to_error;
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile, without_timeout};
-use crate::{Problem, WatchOptions};
+use crate::{Problem, Purpose, WatchOptions};
 
 const IDLE_INTERVAL: Duration = Duration::from_secs(30);
 /// The number of event polls between full reads, if a pool can be repaired or scaled. MAAS has no events for
@@ -107,6 +107,7 @@ pub(super) async fn run_continuously(
         within_limit: None,
         has_pool_size_changed: false,
         failures: 0,
+        has_reported_failure: false,
         last: None,
     };
     let options = without_timeout(&ctx.watch);
@@ -127,6 +128,7 @@ struct ContinuousReconciler<'a> {
     /// Whether the last plan was discarded because a pool had been scaled.
     has_pool_size_changed: bool,
     failures: u32,
+    has_reported_failure: bool,
     last: Option<Box<TickPlan>>,
 }
 
@@ -154,7 +156,7 @@ impl ContinuousReconciler<'_> {
             .await?
             .into_owned();
         check_user_data_size(file)?;
-        let mut snapshot = check_preconditions(ctx, file).await?;
+        let mut snapshot = check_preconditions(ctx, file, Purpose::Apply).await?;
         let mut problems = missing_images(ctx, file).await?;
         problems.extend(undeclared_pools_error(file, &snapshot));
         problems.extend(check_cluster_access(file, &mut snapshot).await?);
@@ -248,7 +250,20 @@ impl ContinuousReconciler<'_> {
     }
 
     fn warn_and_reset_after_failure(&mut self, error: &Error, report: &Reporter) {
-        self.warn_once(error, "retrying automatically", report);
+        // A conflict means that another process was faster, unless the next tick has it again.
+        let is_conflict = matches!(
+            error.kind(),
+            ErrorKind::StateConflict | ErrorKind::NoMatchingMachine
+        );
+        if is_conflict && error.status().is_some() && self.failures == 0 {
+            report.report_minor_step(format!(
+                "planning again after a conflict: {}",
+                error.message()
+            ));
+        } else {
+            self.warn_once(error, "retrying automatically", report);
+            self.has_reported_failure = true;
+        }
         // Load the referenced files again, because they may have been corrected.
         self.desired = None;
         self.last = None;
@@ -264,7 +279,7 @@ impl ContinuousReconciler<'_> {
     /// Reports why the pools are waiting. If they are up to date, reports that.
     fn report_idle_status(&mut self, plan: &TickPlan, report: &Reporter) {
         if !plan.is_done {
-            for reason in self.state.waiting_reasons(&plan.decision) {
+            for reason in self.state.waiting_reasons(&plan.decision, &plan.snapshot) {
                 if self.reported.insert(reason.clone()) {
                     report.report_step(format!("waiting: {reason}"));
                 }
@@ -286,7 +301,7 @@ impl ContinuousReconciler<'_> {
 
 impl Reconciler for ContinuousReconciler<'_> {
     /// `None` if an earlier phase of the tick has failed.
-    type Observation = Option<Box<Snapshot>>;
+    type Observation = Option<Box<Observation>>;
     type Step = Box<TickPlan>;
 
     async fn before_observe(&mut self, report: &Reporter) -> Result<(), Error> {
@@ -302,28 +317,16 @@ impl Reconciler for ContinuousReconciler<'_> {
         let Some(desired) = &self.desired else {
             return Ok(None);
         };
-        let result = Box::pin(self.state.observer.read_snapshot(self.ctx, desired)).await;
-        Ok(self.report_if_error(result, report).map(Box::new))
+        let result = Box::pin(observe_and_sync(self.ctx, desired, &mut self.state, report)).await;
+        Ok(self.report_if_error(result, report))
     }
 
-    async fn sync(
-        &mut self,
-        snapshot: Self::Observation,
-        report: &Reporter,
-    ) -> Result<Self::Observation, Error> {
-        let (Some(mut snapshot), Some(desired)) = (snapshot, &self.desired) else {
-            return Ok(None);
-        };
-        let syncing = sync_annotations(self.ctx, desired, &mut snapshot, &mut self.state, report);
-        let result = Box::pin(syncing).await;
-        Ok(self.report_if_error(result, report).map(|()| snapshot))
-    }
-
-    fn plan(&mut self, snapshot: Self::Observation) -> Result<Next<Self::Step>, Error> {
-        let (Some(snapshot), Some(desired)) = (snapshot, &self.desired) else {
+    fn plan(&mut self, observation: Self::Observation) -> Result<Next<Self::Step>, Error> {
+        let (Some(observation), Some(desired)) = (observation, &self.desired) else {
             return Ok(Next::Wait);
         };
-        let plan = plan_next_actions(self.ctx, desired, *snapshot, &mut self.state);
+        let (plan, changes) = plan_tick(self.ctx, desired, *observation, &self.state);
+        changes.apply(&plan, &mut self.state);
         Ok(Next::Execute(plan))
     }
 
@@ -355,13 +358,20 @@ impl Reconciler for ContinuousReconciler<'_> {
                 return Ok(Requeue::AfterInterval);
             }
         }
+        if plan.is_paused {
+            match plan.is_progressing {
+                true => self.last = Some(plan),
+                false => self.warn_and_reset_after_failure(&paused_error(&plan.snapshot), report),
+            }
+            return Ok(Requeue::AfterInterval);
+        }
         if let Some(error) = plan.take_blocking_error(&mut self.state) {
             let problem = Problem::from_error(&error);
             self.state.reported.warn(problem, report);
         }
-        if self.failures > 0 {
+        if std::mem::take(&mut self.failures) > 0 && std::mem::take(&mut self.has_reported_failure)
+        {
             report.report_step("recovered from the error, resuming");
-            self.failures = 0;
             self.reported.clear();
         }
         if plan.is_progressing && !plan.is_done {

@@ -13,7 +13,7 @@ use super::desired_state::{DesiredState, PoolsFile};
 use super::error_codes::STUCK;
 use super::guarded_requests::{SavedPlanDrift, add_members_to_saved_plan};
 use super::observe::read_snapshot;
-use super::planning_input::{build_planning_input, restrict_machines};
+use super::planning_input::build_planning_input;
 use super::preview::preview_with_options;
 use super::protection::checks::{erase_conflict_error, region_erases_disks};
 use super::protection::settings::Settings;
@@ -139,8 +139,8 @@ async fn protection_blockers(
         let error = erase_conflict_error(&annotated_pool(machine));
         return Ok(vec![Problem::from_error(&error)]);
     }
-    let mut world = build_planning_input(snapshot, ctx, spec, &state);
-    restrict_machines(None, snapshot, &mut state, &mut world);
+    let input = build_planning_input(ctx, None, spec, snapshot, &state);
+    input.restrictions.apply(&mut state);
     let held = state.protections.held();
     if held.len() == snapshot.owners.len() {
         return Ok(held.to_vec());
@@ -190,6 +190,7 @@ pub(super) async fn release_all_machines(
     let desired = DesiredState {
         fingerprint: DELETION_FINGERPRINT.to_owned(),
         protection: settings.clone(),
+        is_deletion: true,
         ..DesiredState::from_cluster_spec(spec)
     };
     let mut reconciler = PoolsReconciler::new(ctx, &desired, state);

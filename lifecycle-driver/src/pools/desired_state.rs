@@ -186,6 +186,7 @@ pub(super) struct DesiredState {
     pub(super) kubernetes: Option<ApiServer>,
     /// Present if Palette or Cluster API manages the machines.
     pub(super) manager: Option<Arc<dyn ClusterManager>>,
+    pub(super) is_deletion: bool,
 }
 
 impl DesiredState {
@@ -204,6 +205,7 @@ impl DesiredState {
             templates: BTreeMap::new(),
             kubernetes: None,
             manager: None,
+            is_deletion: false,
         }
     }
 
@@ -229,6 +231,7 @@ impl DesiredState {
             document_sizes: file.document_sizes.clone(),
             kubernetes: load_kubernetes_client(file)?,
             manager: None,
+            is_deletion: false,
             fingerprint: file.document.fingerprint(&texts),
             revisions: file.document.revisions(&texts),
             spec,

@@ -250,7 +250,7 @@ pub(super) fn add_allocations_to_saved_plan(mut agreement: Agreement, plan: &Pla
     agreement
 }
 
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(super) struct SavedPlanDrift {
     /// According to the initial preview.
     initial: Vec<String>,

@@ -18,8 +18,12 @@ mod hooks;
 mod machine_lists;
 mod machine_names;
 mod nodes;
+mod observation;
 mod observe;
+mod pause;
+mod plan;
 mod planning_input;
+mod power;
 mod preflight;
 mod preview;
 mod protection;
@@ -29,6 +33,7 @@ mod reconciler;
 mod release_limit;
 mod repair;
 mod rolling_restart;
+mod service_targets;
 mod size_overrides;
 mod snapshot;
 mod status_queries;
@@ -47,7 +52,7 @@ pub use self::hooks::{HookReplies, HookRequest, HookedOperation, OperationItem};
 pub use self::preview::PoolsPreview;
 pub use self::repair::options::{RepairOptions, RepairPreview, RepairedServers, SilentServer};
 pub use self::rolling_restart::options::{ServiceOptions, ServicePreview, ServicedPools};
-pub use self::rolling_restart::targets::ServiceTargets;
+pub use self::service_targets::ServiceTargets;
 pub use self::store::annotations::{rename_annotations, snapshot_annotations};
 pub use self::store::ownership::{agent_name_of, owner_of};
 
@@ -82,7 +87,7 @@ use self::hooks::{Hook, Hooks, hook_setters};
 use self::preview::{check_document, preview_apply};
 use self::protection::settings::Settings;
 use self::repair::state::Repairs;
-use self::rolling_restart::targets::find_pools_or_cluster_of_machine;
+use self::service_targets::find_pools_or_cluster_of_machine;
 use self::status_queries::{
     check_pools_exist, export_document, follow_status, list_pools, read_existing_status,
     read_status,
@@ -470,8 +475,10 @@ impl PoolDriver {
         Box::pin(end_maintenance(&self.context, machines))
     }
 
-    /// Stops every [`apply`](Self::apply) of the named pools until they are resumed. [`delete`](Self::delete) still
-    /// works. Pausing pools without machines requires an administrator's API key.
+    /// Stops all updates, restarts and repairs of the named pools until they are resumed.
+    ///
+    /// A run in progress returns its machines to service, and then fails. [`delete`](Self::delete) still works. Pausing
+    /// pools without machines requires an administrator's API key.
     ///
     /// # Errors
     /// [`Forbidden`](sdk_transport::ErrorKind::Forbidden) if all machines are locked or belong to another MAAS user.

@@ -7,18 +7,19 @@ use lifecycle_core::{
 };
 use maas_client::{Machine, NodeStatus};
 
+use super::candidate_machines::UnusableMachines;
 use super::context::Context;
-use super::desired_state::DesiredState;
 use super::nodes::ambiguity::find_ambiguity;
 use super::nodes::workers::Workers;
+use super::protection::state::Holds;
 use super::reconcile_state::ReconcileState;
-use super::rolling_restart::annotation::is_restart_or_test_running;
 use super::snapshot::{Snapshot, Unready};
 use super::store::annotations::{
     COMPLETE, CREATED, EXCLUSION_MS, JOINED, LEAVING, REMOVED, RESUMED, REVISION, STARTED,
     parse_timestamp, removal_reason,
 };
 use super::store::ownership::{RELEASE_STATUSES, is_running, power_on_obstacle};
+use super::store::service_annotation::is_restart_or_test_running;
 use crate::inventory::to_engine_machine;
 use crate::status::count;
 use crate::status::repairs::repair_incident;
@@ -27,10 +28,61 @@ fn unready_reason(unready: &Unready) -> String {
     format!("it is not ready: {}", unready.reason)
 }
 
+pub(super) struct PlanningInput {
+    pub(super) world: World,
+    pub(super) restrictions: Restrictions,
+}
+
+/// The machines that the engine's input withholds, with the reasons.
+pub(super) struct Restrictions {
+    unusable: UnusableMachines,
+    pub(super) holds: Holds,
+}
+
+impl Restrictions {
+    pub(super) fn apply(self, state: &mut ReconcileState) {
+        state.candidates.set_unusable(self.unusable);
+        state.protections.set_holds(self.holds);
+    }
+}
+
+/// Builds the engine's input, restricted to the machines that each pool can use, must use and must not release.
+/// Previews and runs share it.
 pub(super) fn build_planning_input(
+    ctx: &Context,
+    document: Option<&PoolsDocument>,
+    mut spec: ClusterSpec,
     snapshot: &Snapshot,
+    state: &ReconcileState,
+) -> PlanningInput {
+    if state.repairs.is_repair_only() {
+        extend_to_current_size(&mut spec, snapshot);
+    }
+    let mut world = to_world(ctx, spec, snapshot, state);
+    state.repairs.hide_out_of_scope_pools(&mut world);
+    let mut unusable = UnusableMachines::new();
+    if let Some(document) = document {
+        world.policy.max_concurrent_deploys = document.max_concurrent_deploys;
+        unusable = state.candidates.hide_unusable_machines(
+            document,
+            snapshot,
+            &state.protections,
+            &mut world,
+        );
+    }
+    let holds = state
+        .protections
+        .apply_to_planning_input(snapshot, &mut world);
+    PlanningInput {
+        world,
+        restrictions: Restrictions { unusable, holds },
+    }
+}
+
+fn to_world(
     ctx: &Context,
     spec: ClusterSpec,
+    snapshot: &Snapshot,
     state: &ReconcileState,
 ) -> World {
     let mut world = World::new(snapshot.at_ms);
@@ -73,21 +125,6 @@ pub(super) fn build_planning_input(
         ..Desired::default()
     };
     world
-}
-
-/// Restricts the engine to the machines that each pool can use, must use and must not release.
-pub(super) fn restrict_machines(
-    document: Option<&PoolsDocument>,
-    snapshot: &Snapshot,
-    state: &mut ReconcileState,
-    world: &mut World,
-) {
-    if let Some(document) = document {
-        world.policy.max_concurrent_deploys = document.max_concurrent_deploys;
-        let candidates = &mut state.candidates;
-        candidates.hide_unusable_machines(document, snapshot, &state.protections, world);
-    }
-    state.protections.apply_to_planning_input(snapshot, world);
 }
 
 /// Returns why the pools must not allocate a departing machine again, and until when.
@@ -195,8 +232,7 @@ fn to_engine_node(
 }
 
 /// Extends each pool to its current size and zones, so that the engine only replaces missing machines.
-pub(super) fn spec_at_current_size(desired: &DesiredState, snapshot: &Snapshot) -> ClusterSpec {
-    let mut spec = desired.spec.clone();
+fn extend_to_current_size(spec: &mut ClusterSpec, snapshot: &Snapshot) {
     for pool in &mut spec.workers {
         let machines = snapshot.members().filter(|(machine, owner)| {
             owner.pool.as_ref() == Some(&pool.id)
@@ -212,5 +248,4 @@ pub(super) fn spec_at_current_size(desired: &DesiredState, snapshot: &Snapshot) 
             pool.azs.dedup();
         }
     }
-    spec
 }

@@ -12,14 +12,14 @@ use super::desired_state::PoolsFile;
 use super::error_codes::{NOT_MENTIONED, NOT_SERVICED};
 use super::execute::hardware_tests::{list_test_scripts, unknown_test_error, unknown_test_names};
 use super::observe::read_snapshot;
+use super::pause::{check_may_start, observe_pause_tag};
 use super::protection::checks::{erase_conflict_error, region_erases_disks};
 use super::rolling_restart::preflight::check_repair_tests;
 use super::size_overrides::load_size_overrides;
-use super::snapshot::{Snapshot, paused_error};
-use super::store::annotations::pause_tag_name;
+use super::snapshot::Snapshot;
 use crate::deletion::ERASE_ON_RELEASE_SETTING;
 use crate::inventory::list_images;
-use crate::{Problem, inventory};
+use crate::{Problem, Purpose, inventory};
 
 /// The settings that `erase: secure` requires if the region erases every released machine.
 const SECURE_ERASE_SETTINGS: [(&str, bool); 2] = [
@@ -27,17 +27,19 @@ const SECURE_ERASE_SETTINGS: [(&str, bool); 2] = [
     ("disk_erase_with_quick_erase", false),
 ];
 
-/// Checks that the region supports the document and that the pools are not paused. Returns the members.
+/// Checks that the region supports the document and that the pools are not paused, unless they are being
+/// deleted. Returns the members.
 pub(super) async fn check_preconditions(
     ctx: &Context,
     file: &PoolsFile,
+    purpose: Purpose,
 ) -> Result<Snapshot, Error> {
     let name = &file.document.name;
     check_maas_support(ctx, &file.document).await?;
-    let snapshot = read_snapshot(ctx, name, None).await?;
-    snapshot.check_not_paused()?;
-    if snapshot.owners.is_empty() {
-        check_not_paused_by_tag(ctx, name).await?;
+    let mut snapshot = read_snapshot(ctx, name, None).await?;
+    if purpose != Purpose::Delete {
+        observe_pause_tag(ctx, &mut snapshot).await?;
+        check_may_start(&snapshot)?;
     }
     Ok(snapshot)
 }
@@ -204,14 +206,6 @@ async fn check_test_scripts(ctx: &Context, document: &PoolsDocument) -> Result<(
         }
     }
     Ok(())
-}
-
-pub(super) async fn check_not_paused_by_tag(ctx: &Context, name: &str) -> Result<(), Error> {
-    match ctx.maas.tags().get(&pause_tag_name(name)).await {
-        Err(error) if error.kind() == ErrorKind::NotFound => Ok(()),
-        Err(error) => Err(error),
-        Ok(_) => Err(paused_error(name)),
-    }
 }
 
 /// Reports pools with members that the document lacks. They may belong to another document with the same name.

@@ -20,9 +20,10 @@ use super::guarded_requests::{
 };
 use super::nodes::ambiguity::{allow_partial_plan, ambiguity_warnings};
 use super::nodes::check_cluster_access;
-use super::nodes::drain::{drain_permission_warnings, unmanaged_pods_warning};
+use super::nodes::drain_warnings::{drain_permission_warnings, unmanaged_pods_warning};
+use super::observation::restore_members;
 use super::observe::{add_just_allocated_members, read_snapshot};
-use super::planning_input::{build_planning_input, restrict_machines};
+use super::planning_input::{PlanningInput, build_planning_input};
 use super::preflight::{
     missing_images, resolve_images_and_sizes, undeclared_pools_error,
     unsupported_maas_feature_error,
@@ -287,11 +288,8 @@ pub(super) fn preview_with_options<'a>(
         let unsupported = unsupported_maas_feature_error(ctx, &file.document).await?;
         let before = snapshot.to_status(None);
         let mut state = ReconcileState::default();
-        let recovery = &mut state.recovery;
-        let restoring = recovery.restore_annotations(ctx, &mut snapshot, &spec, false);
-        restoring.await?;
-        snapshot.unify_equivalent_revisions(&file.document.revisions(&texts));
-        snapshot.mark_machines_with_wrong_image_outdated(&file.document);
+        let target = (&file.document, &spec, &file.document.revisions(&texts));
+        restore_members(ctx, target, &mut snapshot, &mut state, false).await?;
         state.memory.load(&snapshot);
         let (document, candidates) = (&file.document, &mut state.candidates);
         candidates
@@ -305,8 +303,11 @@ pub(super) fn preview_with_options<'a>(
         protections
             .observe(ctx, &settings, &spec, &snapshot)
             .await?;
-        let mut world = build_planning_input(&snapshot, ctx, spec, &state);
-        restrict_machines(Some(document), &snapshot, &mut state, &mut world);
+        let PlanningInput {
+            world,
+            restrictions,
+        } = build_planning_input(ctx, Some(document), spec, &snapshot, &state);
+        restrictions.apply(&mut state);
         let (world, mut plan) = simulate(world, alternatives).await?;
         allow_partial_plan(&snapshot, &mut plan);
         count_machines_in_other_resource_pools(ctx, &snapshot, &mut plan).await?;

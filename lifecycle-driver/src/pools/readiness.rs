@@ -6,12 +6,13 @@ use std::time::Duration;
 use futures_util::future::{join_all, select_ok};
 use lifecycle_core::{Millis, Owner};
 use maas_client::Machine;
+use sdk_transport::Error;
 use tokio::net::TcpStream;
 
 use super::context::Context;
 use super::desired_state::DesiredState;
 use super::hooks::{Hook, HookRuns};
-use super::observe::Tick;
+use super::observe::{Tick, read_snapshot_with_nodes};
 use super::snapshot::{Snapshot, TimeoutAction, Unready};
 use super::store::annotations::JOINED;
 use super::store::ownership::is_running;
@@ -20,6 +21,8 @@ use crate::NodeSeen;
 use crate::status::machine_label;
 
 const PORT_TIMEOUT: Duration = Duration::from_secs(5);
+/// MAAS and Kubernetes are read again if the ready checks take longer than this.
+pub(super) const STALE_SNAPSHOT_MS: Millis = 60_000;
 
 #[derive(Default)]
 pub(super) struct Readiness {
@@ -120,6 +123,26 @@ pub(super) async fn run_hook_if_due(
     runs.start_hook_unless_succeeded(hook, &ctx.hooks, &node, report)
 }
 
+/// Calls a hook with the machine's current status, unless the machine now has another owner.
+pub(super) async fn call_hook_if_machine_owned(
+    ctx: &Context,
+    desired: &DesiredState,
+    system_id: &str,
+    hook: Hook,
+) -> Result<(), Error> {
+    if !ctx.hooks.is_registered(hook) {
+        return Ok(());
+    }
+    let snapshot = read_snapshot_with_nodes(ctx, desired).await?;
+    match snapshot.member(system_id) {
+        Some((machine, owner)) if ctx.identity.owns(machine).await? => {
+            let node = snapshot.to_node_status(machine, owner);
+            ctx.hooks.call(hook, &node).await.map(drop)
+        }
+        _ => Ok(()),
+    }
+}
+
 /// Runs the port check and the `is_ready` hook. Returns the reason if either fails.
 async fn run_ready_checks(ctx: &Context, machine: &NodeSeen, port: Option<u32>) -> Option<String> {
     if let Some(port) = port
@@ -147,7 +170,7 @@ async fn is_port_open(machine: &NodeSeen, port: u32) -> bool {
 }
 
 /// Checks the machine's status, power state, ready checks and Node. Returns the reason if it is not ready.
-pub(super) async fn machine_unready_reason(
+async fn machine_unready_reason(
     ctx: &Context,
     desired: &DesiredState,
     snapshot: &Snapshot,
@@ -189,6 +212,38 @@ pub(super) async fn run_ready_checks_once(
         .flatten()
         .collect();
     snapshot.has_ready_results = true;
+}
+
+/// Runs the ready checks for a decision. If they are slow, replaces the snapshot with a fresh one that has their results.
+pub(super) async fn run_ready_checks_and_refresh(
+    ctx: &Context,
+    desired: &DesiredState,
+    snapshot: &mut Snapshot,
+) -> Result<(), Error> {
+    let started_ms = ctx.now_ms();
+    run_ready_checks_once(ctx, desired, snapshot).await;
+    if ctx.now_ms() - started_ms <= STALE_SNAPSHOT_MS || snapshot.shows_foreign {
+        return Ok(());
+    }
+    let fresh = Box::pin(read_snapshot_with_nodes(ctx, desired)).await?;
+    let stale = std::mem::replace(snapshot, fresh);
+    let checked = stale.running_ids();
+    snapshot.unready = stale.unready;
+    snapshot.has_ready_results = true;
+    for id in snapshot.running_ids() {
+        let reason = match checked.contains(&id) {
+            true => snapshot
+                .workers
+                .as_ref()
+                .and_then(|it| it.not_ready_reason(&id)),
+            false => Some("ready checks have not run yet".to_owned()),
+        };
+        if let Some(reason) = reason {
+            let unready = Unready::without_timeout(reason, snapshot.at_ms);
+            snapshot.unready.entry(id).or_insert(unready);
+        }
+    }
+    Ok(())
 }
 
 pub(super) fn has_readiness_check(

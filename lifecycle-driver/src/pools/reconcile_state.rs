@@ -12,7 +12,9 @@ use super::observe::Observer;
 use super::protection::state::Protections;
 use super::readiness::Readiness;
 use super::release_limit::ReleaseLimiter;
+use super::repair::plan::RepairPlan;
 use super::repair::state::Repairs;
+use super::snapshot::Snapshot;
 use super::store::lease::Lease;
 use super::store::state_recovery::{EngineMemory, Recovery};
 
@@ -44,16 +46,21 @@ impl ReconcileState {
     }
 
     /// Whether the operation is waiting for something that ends without intervention.
-    pub(super) fn has_pending_work(&self, ctx: &Context, now: Millis) -> bool {
+    pub(super) fn has_pending_work(
+        &self,
+        ctx: &Context,
+        repairs: &RepairPlan,
+        now: Millis,
+    ) -> bool {
         self.readiness.is_waiting_for_any_machine(now)
             || self.lease.may_other_controller_be_allocating(now)
             || self.hooks.has_pending_hooks(now)
             || self.releases.has_pending_retry(now)
-            || self.repairs.is_step_in_progress()
-            || !ctx.is_continuous() && self.repairs.is_pending()
+            || repairs.is_step_in_progress()
+            || !ctx.is_continuous() && repairs.is_pending()
     }
 
-    pub(super) fn waiting_reasons(&self, decision: &Decision) -> Vec<String> {
+    pub(super) fn waiting_reasons(&self, decision: &Decision, snapshot: &Snapshot) -> Vec<String> {
         let waits = decision.explain.iter();
         let waits = waits.filter(|entry| entry.verdict != Verdict::Did);
         let waits = waits.map(|entry| match entry.subject.split('/').nth(1) {
@@ -61,10 +68,13 @@ impl ReconcileState {
             None => entry.message.clone(),
         });
         let waits = self.releases.failure_messages().chain(waits);
-        let waits = self.repairs.waiting_reasons().chain(waits);
+        let waits = self.repairs.latest.waiting_reasons().chain(waits);
+        let waits = self.drains.waiting_reasons(snapshot).chain(waits);
         let unusable = self.candidates.unusable_reasons();
-        waits
-            .chain(unusable.map(|it| format!("cannot use {it}")))
-            .collect()
+        let mut reasons =
+            Vec::from_iter(waits.chain(unusable.map(|it| format!("cannot use {it}"))));
+        // Two rules can wait for the same reason.
+        reasons.dedup();
+        reasons
     }
 }

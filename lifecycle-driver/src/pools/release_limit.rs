@@ -87,6 +87,18 @@ impl ReleaseLimiter {
         self.ignores_document_limit = true;
     }
 
+    /// Returns a copy for the next plan, which finds its own error.
+    pub(super) fn for_next_plan(&self) -> Self {
+        Self {
+            ignores_document_limit: self.ignores_document_limit,
+            change: self.change.clone(),
+            baseline: self.baseline.clone(),
+            admitted: self.admitted.clone(),
+            were_unhealthy: self.were_unhealthy.clone(),
+            error: None,
+        }
+    }
+
     pub(super) fn take_blocking_error(&mut self) -> Option<Error> {
         self.error.take()
     }

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::repair::{Membership, Retirement};
 use lifecycle_core::spec::PoolsDocument;
-use lifecycle_core::{Action, ClusterSpec, Code, Millis, Owner, PoolSpec, Rev, Verb, moment_text};
+use lifecycle_core::{Action, ClusterSpec, Millis, Owner, PoolSpec, Rev, Verb};
 use maas_client::{Machine, NodeStatus};
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
@@ -12,7 +12,6 @@ use super::auto_ips;
 use super::context::Context;
 use super::error_codes::UNCLEAR_MACHINE;
 use super::nodes::workers::Workers;
-use super::rolling_restart::annotation::is_restart_or_test_running;
 use super::store::annotations::{
     CREATED, DISOWNED, JOINED, LEAVING, NODE_ANNOTATION, PAUSED, READMITTED, REMOVED, REVISION,
     disowned_by, parse_owner, parse_timestamp, removal_reason,
@@ -22,6 +21,7 @@ use super::store::ownership::{
     has_failed_release, has_left_pool, is_in_use, is_modifiable_and_staying_in_pool, is_retiring,
     is_running, runs_other_image,
 };
+use super::store::service_annotation::is_restart_or_test_running;
 use crate::cluster_worker_access::ManagedWorkers;
 use crate::inventory::convert_machine_status;
 use crate::status::machine_label;
@@ -59,6 +59,8 @@ pub(super) struct Snapshot {
     pub(super) foreign: ForeignMachines,
     /// Whether the foreign machines are shown as members: see [`Snapshot::or_other_users_pools`].
     pub(super) shows_foreign: bool,
+    /// Whether a tag records a pause. It is read only if no member could hold the annotation.
+    pub(super) has_pause_tag: bool,
     maintenance_tag: String,
 }
 
@@ -349,8 +351,7 @@ impl Snapshot {
     }
 
     pub(super) fn to_status_with_pause(&self) -> Look {
-        let is_paused = self.check_not_paused().is_err();
-        self.to_status(is_paused.then(|| "Paused".to_owned()))
+        self.to_status(self.is_paused().then(|| "Paused".to_owned()))
     }
 
     pub(super) fn to_status(&self, state: Option<String>) -> Look {
@@ -384,6 +385,18 @@ impl Snapshot {
             status.repairs.extend(repair);
         }
         status
+    }
+
+    /// Whether a user has cordoned a member's node, tainted it as out of service, or put it into Palette's maintenance
+    /// mode.
+    pub(super) fn is_cordoned_by_user(&self, system_id: &str) -> bool {
+        self.cluster
+            .find_worker(system_id)
+            .is_some_and(|it| it.is_cordoned)
+            || self
+                .workers
+                .as_ref()
+                .is_some_and(|it| it.is_cordoned_by_user(system_id))
     }
 
     pub(super) fn is_in_maintenance(&self, machine: &Machine) -> bool {
@@ -493,11 +506,8 @@ impl Snapshot {
         inventory::reject_machines_in_maintenance(hostnames, "cannot delete the machine pools")
     }
 
-    pub(super) fn check_not_paused(&self) -> Result<(), Error> {
-        let Some(since) = self.annotation_timestamps(PAUSED).next() else {
-            return Ok(());
-        };
-        Err(paused_error(&self.name).with_evidence("since", moment_text(since)))
+    pub(super) fn is_paused(&self) -> bool {
+        self.has_pause_tag || self.annotation_timestamps(PAUSED).next().is_some()
     }
 
     /// Returns the members and replaced machines that may change without a MAAS event, or that are about to change.
@@ -563,15 +573,6 @@ impl Retiring {
             _ => Retirement::NotReleased,
         }
     }
-}
-
-pub(super) fn paused_error(name: &str) -> Error {
-    let message = format!("machine pools \"{name}\" are paused");
-    let hint = message![
-        "resume them with ",
-        Suggestion::ResumePools(name.to_owned())
-    ];
-    Error::refused(Code::Paused.as_str(), message).with_hint(hint)
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]

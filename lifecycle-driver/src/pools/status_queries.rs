@@ -15,7 +15,7 @@ use super::context::{Context, ReportOnce};
 use super::desired_state::{DesiredState, PoolsFile, pool_fields_from_machine};
 use super::nodes::read_worker_nodes;
 use super::observe::{FULL_POLL_INTERVAL, read_members_and_log_other_owners, read_snapshot};
-use super::preflight::check_not_paused_by_tag;
+use super::pause::has_pause_tag;
 use super::protection::Protection;
 use super::protection::disk_list::DiskLists;
 use super::protection::settings::Settings;
@@ -92,8 +92,8 @@ pub(super) async fn check_pools_exist(ctx: &Context, name: &str) -> Result<(), E
     {
         return Ok(());
     }
-    let (names, is_paused) = tokio::join!(list_pools(ctx), check_not_paused_by_tag(ctx, name));
-    if is_paused.is_err_and(|error| error.kind() == ErrorKind::Refused) {
+    let (names, is_paused) = tokio::join!(list_pools(ctx), has_pause_tag(ctx, name));
+    if is_paused.is_ok_and(|is_paused| is_paused) {
         return Ok(());
     }
     let names: Vec<String> = names?.into_keys().collect();

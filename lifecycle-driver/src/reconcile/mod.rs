@@ -49,7 +49,9 @@ pub(crate) trait Reconciler: Send {
         ready(Ok(()))
     }
 
-    /// Reads the current state and reports changes. Makes no writes. Transient errors are retried until the timeout.
+    /// Reads the current state and reports changes. Transient errors are retried until the timeout.
+    ///
+    /// It makes no writes, unless it includes the `sync` phase because the completed observation has its own type.
     fn observe(
         &mut self,
         report: &Reporter,

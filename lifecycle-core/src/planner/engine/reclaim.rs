@@ -216,12 +216,7 @@ fn candidates<'f, 'a>(
         return;
     }
     let class = class_of(cluster, pool);
-    // A paused cluster would cancel the drain.
-    let surplus = !pool.is_cp
-        && !cluster.spec.paused
-        && !starts_drain
-        && pool.live > pool.size
-        && pool.draining < pool.parallel();
+    let surplus = !pool.is_cp && !starts_drain && pool.live > pool.size;
     let goes = |node: &NodeView<'_>| !suspension::protects(out, pool, node);
     let victim = surplus.then(|| pool.first_victim(goes).map(|v| v.id));
     let before = list.len();
@@ -232,7 +227,10 @@ fn candidates<'f, 'a>(
     {
         let unborn = matches!(node.phase, Phase::Allocated | Phase::Deploying)
             || (node.phase == Phase::Joining && !pool.is_cp);
-        let spare = victim.flatten() == Some(node.id) && (!node.avail || pool.avail > pool.size);
+        let spare = victim.flatten() == Some(node.id)
+            && at
+                .check_disruption(node, pool.draining, pool.avail, pool.size)
+                .is_ok();
         if unborn || spare {
             list.push(Candidate {
                 at,

@@ -3,6 +3,7 @@
 use crate::prelude::*;
 use crate::{ConditionCode, Power, Strategy, UnblockKind, Verb, ms_of};
 
+use crate::disruption::Denial;
 use crate::fleet::capacity::free_fits;
 use crate::fleet::etcd::View;
 use crate::fleet::node::{count, pick};
@@ -200,12 +201,16 @@ fn give_back(at: &Context<'_, '_>, out: &mut Draft<'_>) -> u32 {
     }
     let (mut avail, mut waits, mut is_passed_over) = (pool.avail, false, false);
     for node in pool.victims(|node| !suspension::protects(out, pool, node)) {
-        if staying <= keep || drains >= pool.parallel() {
+        if staying <= keep {
             break;
         }
-        if node.avail && avail <= pool.size {
-            is_passed_over = true;
-            continue;
+        match at.check_disruption(node, drains, avail, pool.size) {
+            Ok(()) => {}
+            Err(Denial::TooFewAvailable) => {
+                is_passed_over = true;
+                continue;
+            }
+            Err(_) => break,
         }
         // A node that must be removed first cannot be removed yet, so the next decision would cancel this drain.
         if is_passed_over && !at.has_reason(node, true, out) {
@@ -255,7 +260,8 @@ fn replace_unhealthy_node(at: &Context<'_, '_>, drains: u32, out: &mut Draft<'_>
         return drains;
     }
     let is_busy = |node: &NodeView<'_>| node.unhealthy && node.phase.is_draining();
-    if pool.nodes.iter().any(is_busy) || drains >= pool.parallel() {
+    if pool.nodes.iter().any(is_busy) || at.check_disruption(first, drains, pool.avail, 0).is_err()
+    {
         return drains;
     }
     at.drain(first, Reason::Unhealthy, out);
@@ -292,16 +298,12 @@ fn create_missing_nodes(at: &Context<'_, '_>, out: &mut Draft<'_>) {
 
 /// M-1: drains nodes for a requested maintenance.
 fn empty_for_maintenance(at: &Context<'_, '_>, mut drains: u32, out: &mut Draft<'_>) -> u32 {
-    if at.cluster.spec.paused {
-        return drains;
-    }
     let mut avail = at.available(out);
     for node in at.pool.victims(|node| node.is_called_for) {
-        if drains >= at.pool.parallel() {
-            break;
-        }
-        if node.avail && avail <= at.least() {
-            at.say_floor(node, at.least(), out);
+        if let Err(denial) = at.check_disruption(node, drains, avail, at.least()) {
+            if denial == Denial::TooFewAvailable {
+                at.say_floor(node, at.least(), out);
+            }
             break;
         }
         avail -= u32::from(node.avail);
@@ -449,14 +451,13 @@ fn drain_outdated_nodes(
     let short = pool.avail < pool.floor && pool.nodes.iter().any(|node| node.phase.is_creating());
     let floor = pool.size.saturating_sub(unavailable.max(pool.absent));
     for (node, comes_back) in victims.into_iter().zip(replaced) {
-        if drains >= pool.parallel() {
-            break;
-        }
         if short && node.ready().is_true() {
             continue;
         }
-        if node.avail && avail.saturating_sub(1) < floor {
-            at.say_floor(node, floor, out);
+        if let Err(denial) = at.check_disruption(node, drains, avail, floor) {
+            if denial == Denial::TooFewAvailable {
+                at.say_floor(node, floor, out);
+            }
             break;
         }
         if staying <= pool.size {

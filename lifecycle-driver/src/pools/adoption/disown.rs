@@ -16,7 +16,6 @@ use crate::pools::error_codes::LEFT_ALONE;
 use crate::pools::machine_names::find_machines;
 use crate::pools::observe::read_snapshot;
 use crate::pools::protection::store::forget_disowned_machine;
-use crate::pools::rolling_restart::annotation::{JobProgress, is_restart_or_test_running};
 use crate::pools::snapshot::Snapshot;
 use crate::pools::store::annotations::{
     ADDRESSES, BY, DISOWNED, LEAVING, MEMORY, NODE_ANNOTATION, PREFIX, RENEWED, RESERVED_ADDRESSES,
@@ -24,6 +23,7 @@ use crate::pools::store::annotations::{
 };
 use crate::pools::store::lease::{ControllerId, LEASE_MS};
 use crate::pools::store::ownership::{Caller, check_unlocked, has_failed_release};
+use crate::pools::store::service_annotation::{JobProgress, is_restart_or_test_running};
 use crate::pools::store::{annotate_if_owned, reload_if_owned, remove_from_tag};
 use crate::problem::problems_to_error;
 use crate::status::repairs::repair_incident;
@@ -205,7 +205,9 @@ fn has_active_controller(machine: &Machine, now_ms: Millis) -> bool {
         step.map(|it| (it.holder, it.renewed_ms)),
     ];
     leases.into_iter().flatten().any(|(holder, renewed_ms)| {
-        let has_ended = ControllerId::parse(&holder).is_some_and(|it| it.has_ended_locally());
+        // A step that has failed has no holder.
+        let has_ended = holder.is_empty()
+            || ControllerId::parse(&holder).is_some_and(|it| it.has_ended_locally());
         now_ms.saturating_sub(renewed_ms) < LEASE_MS && !has_ended
     })
 }

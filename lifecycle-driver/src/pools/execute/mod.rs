@@ -3,7 +3,9 @@
 pub(super) mod hardware_tests;
 pub(super) mod release;
 
-use lifecycle_core::{Action, Decision, Erase, Millis, RecordField, Verb, World, guard_holds};
+use std::collections::BTreeSet;
+
+use lifecycle_core::{Action, Erase, Millis, RecordField, Verb};
 use maas_client::{AllocateOptions, Machine, MachineFilter, NodeStatus, PowerState};
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
@@ -25,23 +27,34 @@ use super::protection::state::Protections;
 use super::readiness::run_hook_if_due;
 use super::reconcile_state::ReconcileState;
 use super::store::annotations::{
-    BROKEN, COMPLETE, CREATED, DeployComment, ERASE, JOINED, NEW, NODE_ANNOTATION, NOTHING_KEPT,
-    REVISION, SAVED_PLAN_ID, STARTED, TESTED, WORKER, agent_name, erase_annotation,
+    BROKEN, BY, COMPLETE, CREATED, DeployComment, ERASE, JOINED, LEAVING, NEW, NODE_ANNOTATION,
+    NOTHING_KEPT, REVISION, SAVED_PLAN_ID, STARTED, TESTED, WORKER, agent_name, erase_annotation,
 };
 use super::store::lease::is_leased_by_other;
 use super::store::ownership::node_name;
-use super::store::{annotate_if_owned, reload_if_owned, remove_annotations};
+use super::store::{annotate_if_owned, is_lost_race, reload_if_owned, remove_annotations};
 use crate::Problem;
+use crate::problem::ignore_error_kinds;
 use crate::status::machine_label;
 
 pub(super) struct Executor<'a> {
     tick: Tick<'a>,
     state: &'a mut ReconcileState,
+    /// The system IDs of the machines whose drain this tick has recorded in MAAS.
+    started_drains: BTreeSet<String>,
 }
 
 impl<'a> Executor<'a> {
     pub(super) fn new(tick: Tick<'a>, state: &'a mut ReconcileState) -> Self {
-        Self { tick, state }
+        Self {
+            tick,
+            state,
+            started_drains: BTreeSet::new(),
+        }
+    }
+
+    pub(super) fn into_started_drains(self) -> BTreeSet<String> {
+        self.started_drains
     }
 
     fn warn(&mut self, problem: Problem) {
@@ -105,20 +118,11 @@ impl<'a> Executor<'a> {
     }
 
     /// Executes the engine's actions. Returns whether any of them was more than bookkeeping.
-    pub(super) async fn execute_actions(
-        &mut self,
-        decision: &Decision,
-        world: &World,
-    ) -> Result<bool, Error> {
+    pub(super) async fn execute_actions(&mut self, actions: &[Action]) -> Result<bool, Error> {
         let (snapshot, report) = (self.tick.snapshot, self.tick.report);
         let mut acted = false;
-        for action in &decision.actions {
+        for action in actions {
             let target = snapshot.machine_for_action(action);
-            let has_changed =
-                target.is_some_and(|it| self.state.repairs.is_repair_step_changing(&it.system_id));
-            if has_changed || guard_holds(world, action).is_err() {
-                continue;
-            }
             if !Box::pin(self.confirm_target(action, target)).await? {
                 // The next tick plans again with current data.
                 acted = true;
@@ -135,7 +139,17 @@ impl<'a> Executor<'a> {
                 let is_replaced =
                     target.is_some_and(|it| it.workload_annotations.contains_key(BROKEN));
                 let is_due = is_replaced || self.state.releases.is_attempt_due(system_id, ctx, now);
-                if !is_due || !self.run_before_release_hook(system_id).await {
+                if !is_due {
+                    continue;
+                }
+                if let Some(machine) = target.filter(|it| self.needs_lease_for_hook(it)) {
+                    let result =
+                        acquire_drain_lease(self.tick, &mut self.state.lease, machine).await;
+                    ignore_error_kinds(&[ErrorKind::StateConflict], result)?;
+                    acted = true;
+                    continue;
+                }
+                if !self.run_before_release_hook(system_id).await {
                     continue;
                 }
             }
@@ -172,6 +186,16 @@ impl<'a> Executor<'a> {
         }
     }
 
+    /// Whether the `before_release` hook must wait until a snapshot shows this controller's lease on the machine.
+    fn needs_lease_for_hook(&mut self, machine: &Machine) -> bool {
+        let annotations = &machine.workload_annotations;
+        let own = self.state.lease.controller_id(self.tick.report).to_string();
+        let is_leased = annotations.contains_key(LEAVING) && annotations.get(BY) == Some(&own);
+        self.tick.ctx.hooks.is_registered(Hook::BeforeRelease)
+            && annotations.contains_key(JOINED)
+            && !is_leased
+    }
+
     /// Starts the `before_release` hook if necessary, and returns whether the machine may be released.
     pub(super) async fn run_before_release_hook(&mut self, system_id: &str) -> bool {
         let snapshot = self.tick.snapshot;
@@ -188,6 +212,16 @@ impl<'a> Executor<'a> {
     pub(super) async fn execute_action(&mut self, action: &Action) -> Result<(), Error> {
         // Without boxing, the future would contain every action's future and overflow the stack in unoptimised builds.
         let result = Box::pin(self.dispatch_action(action)).await;
+        if let Err(error) = &result
+            && let Some(machine) = self.tick.snapshot.machine_for_action(action)
+            && Box::pin(is_lost_race(self.tick.ctx, machine, error)).await
+        {
+            let label = machine_label(&machine.hostname, action.pool().unwrap_or_default());
+            self.tick.report.report_minor_step(format!(
+                "{label}: skipped: another process has changed the machine"
+            ));
+            return Ok(());
+        }
         match result {
             Err(error) if is_worth_retrying(&error) || is_deploy_rejected(&action.verb, &error) => {
                 if let Verb::Release { system_id, .. } = &action.verb
@@ -231,7 +265,10 @@ impl<'a> Executor<'a> {
                 _,
             ) => self.save_timestamp(field, node.as_deref(), *value).await,
             (Verb::Drain { .. }, Some(machine)) => {
-                acquire_drain_lease(tick, lease, machine).await.map(drop)
+                if acquire_drain_lease(tick, lease, machine).await? {
+                    self.started_drains.insert(machine.system_id.clone());
+                }
+                Ok(())
             }
             (Verb::CancelDrain { .. }, Some(machine)) => {
                 cancel_drain(tick, lease, hooks, machine).await

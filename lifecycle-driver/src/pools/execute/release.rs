@@ -12,19 +12,21 @@ use crate::pools::context::Context;
 use crate::pools::desired_state::DesiredState;
 use crate::pools::guarded_requests::Guard;
 use crate::pools::hooks::{Hook, HookRuns};
-use crate::pools::observe::{Tick, read_snapshot};
+use crate::pools::nodes::cordon::Cordon;
+use crate::pools::nodes::user_settings::UserSettings;
+use crate::pools::observe::{Tick, read_snapshot, read_snapshot_with_nodes};
 use crate::pools::protection::checks::{erase_conflict_error, prepare_release};
 use crate::pools::repair::annotation::encode_repair_history_comment;
 use crate::pools::repair::replaced_machines::Intent;
 use crate::pools::store::annotations::{
-    BROKEN, BY, JOINED, LEAVING, NODE_ANNOTATION, RENEWED, RETIRING, adoption_tag, annotated_erase,
-    annotated_pool, disowned_by, encode_event_comment, parse_timestamp,
+    BROKEN, BY, JOINED, LEAVING, NODE_ANNOTATION, RENEWED, RETIRING, WORKER, adoption_tag,
+    annotated_erase, annotated_pool, disowned_by, encode_event_comment, parse_timestamp,
 };
+use crate::pools::store::incident::read_incident;
 use crate::pools::store::lease::{Lease, RENEW_INTERVAL_MS, other_lease_holder};
 use crate::pools::store::ownership::is_same_allocation;
 use crate::pools::store::{reload_if_owned, remove_from_tag};
 use crate::reconcile::Reporter;
-use crate::status::repairs::repair_incident;
 
 /// The delay after the first failure. It doubles with each further failure.
 const INITIAL_BACKOFF_MS: Millis = 30_000;
@@ -147,7 +149,7 @@ pub(super) async fn acquire_drain_lease(
     let own = lease.controller_id(report).clone();
     let now_ms = report.now_ms();
     // Another controller may have started or cancelled a repair step since the snapshot.
-    let step = |it: &Machine| repair_incident(it).attempt.map(|it| (it.step, it.phase));
+    let step = |it: &Machine| read_incident(it).attempt.map(|it| (it.step, it.phase));
     if is_releasing(&now)
         || step(&now) != step(machine)
         || other_lease_holder(&now, &own, now_ms).is_some()
@@ -243,12 +245,35 @@ pub(super) async fn release_machine(
         }
         Err(error) => return Err(error),
     }
-    let comment = lease.holder_annotations(report).to_vec();
+    let mut comment = lease.holder_annotations(report).to_vec();
+    comment.extend(node_settings_to_keep(tick, machine, departure).map(|it| it.to_comment_entry()));
     if send_release_request(ctx, tick.desired, machine, departure, comment, report).await? {
         releases.mark_released(&machine.system_id);
         releases.record_attempt(machine, None, report.now_ms());
     }
     Ok(())
+}
+
+/// Returns the labels and taints for the next installation of a worker. `None` keeps those of an earlier release.
+fn node_settings_to_keep(
+    tick: Tick<'_>,
+    machine: &Machine,
+    departure: Departure,
+) -> Option<UserSettings> {
+    if !departure.must_return {
+        return machine
+            .workload_annotations
+            .contains_key(WORKER)
+            .then(UserSettings::default);
+    }
+    let template = tick.desired.templates.get(&annotated_pool(machine));
+    let policy = template
+        .and_then(|it| it.repair.clone())
+        .unwrap_or_default();
+    tick.snapshot
+        .workers
+        .as_ref()?
+        .user_settings(&machine.system_id, &policy)
 }
 
 pub(crate) async fn repeat_release_of_replaced_machine(
@@ -322,8 +347,10 @@ async fn send_release_request(
     Ok(true)
 }
 
-pub(crate) async fn drop_drain_lease(
+/// Cancels this controller's drain of a machine whose `before_release` hook has failed.
+pub(crate) async fn cancel_vetoed_drain(
     ctx: &Context,
+    desired: &DesiredState,
     system_id: &str,
     lease: &mut Lease,
     report: &Reporter,
@@ -332,6 +359,15 @@ pub(crate) async fn drop_drain_lease(
     let now = ctx.maas.machine(system_id).get().await?;
     if now.workload_annotations.get(BY) != Some(&own) {
         return Ok(());
+    }
+    // The annotation shows whose cordon it is, so the cordon is removed first.
+    if desired.kubernetes.is_some() {
+        let snapshot = read_snapshot_with_nodes(ctx, desired).await?;
+        if let Some(workers) = &snapshot.workers {
+            workers
+                .uncordon(&now, Cordon::ForRelease, snapshot.at_ms)
+                .await?;
+        }
     }
     let updates = vec![(LEAVING, String::new()), (RENEWED, String::new())];
     ctx.annotate_machine(system_id, updates).await

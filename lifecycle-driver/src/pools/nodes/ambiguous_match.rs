@@ -47,7 +47,7 @@ impl Ambiguity {
         )
     }
 
-    pub(super) fn to_error(&self) -> Error {
+    pub(crate) fn to_error(&self) -> Error {
         let message = format!("cannot drain {}: {}", self.hostname, self.reason());
         Error::refused(NOT_SERVICED, message).with_hint(self.hint())
     }

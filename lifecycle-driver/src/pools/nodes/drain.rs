@@ -1,34 +1,120 @@
-//! Cordons and drains the Nodes of machines that are released or serviced, and warns about the effects in previews.
+//! Cordons and drains the Nodes of machines that leave their pools, and keeps the other Nodes in service.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use futures_util::future::try_join_all;
-use lifecycle_core::{Decision, Millis, Verb, ms_of};
+use lifecycle_core::{Action, Millis, Owner, Verb, ms_of};
+use maas_client::Machine;
 use sdk_transport::{Error, ErrorKind};
+use serde_json::json;
 
-use super::workers::{DrainBlocker, Worker, Workers, cordon_patch, is_cordoned_by_driver};
-use super::{GRANT_HINT, forces_drain_after_timeout, read_worker_nodes};
-use crate::Problem;
-use crate::inventory::convert_machine_status;
-use crate::kubernetes::core_v1::Pod;
-use crate::kubernetes::drain::{self, PodAction, PodRules};
-use crate::plan::render::{format_count, join_names_truncated};
+use super::cordon::Cordon;
+use super::user_settings::UserSettings;
+use super::workers::{DrainBlocker, Worker, Workers};
+use super::{forces_drain_after_timeout, read_worker_nodes};
+use crate::kubernetes::drain;
 use crate::pools::context::ReportOnce;
 use crate::pools::desired_state::DesiredState;
-use crate::pools::error_codes::PODS_END;
 use crate::pools::observe::Tick;
 use crate::pools::snapshot::Snapshot;
-use crate::pools::store::annotations::{LEAVING, REMOVED, parse_timestamp};
+use crate::pools::store::annotations::{
+    JOINED, LEAVING, NEW, NODE_ANNOTATION, REMOVED, parse_timestamp,
+};
+use crate::pools::store::ownership::is_released;
+use crate::problem::ignore_error_kinds;
 
-const MAX_LISTED_PODS: usize = 10;
-/// The resources that show attached volumes and blocking disruption budgets.
-const DRAIN_RESOURCES: [&str; 3] = [
-    "volumeattachments.storage.k8s.io",
-    "persistentvolumes",
-    "poddisruptionbudgets.policy",
-];
-/// Drain rules select pods by namespace labels.
-const NAMESPACES: &str = "namespaces";
+/// What happens to the members' Nodes in one tick, by system ID. The Nodes of released machines are in neither set.
+#[derive(Default)]
+pub(crate) struct NodePlan {
+    /// The Nodes whose drain continues.
+    draining: BTreeSet<String>,
+    /// The Nodes that must not have the cordon of a release.
+    staying: BTreeSet<String>,
+}
+
+impl NodePlan {
+    /// Derives the plan from the engine's actions, and holds back each release whose Node is Ready and not drained.
+    ///
+    /// The engine drains only nodes that have joined their pool. The Node of a machine that fails a readiness check, or
+    /// whose release has failed, can have pods too.
+    pub(crate) fn new(
+        desired: &DesiredState,
+        snapshot: &Snapshot,
+        actions: &mut Vec<Action>,
+        is_paused: bool,
+    ) -> Self {
+        let mut plan = Self::default();
+        let Some(workers) = snapshot
+            .workers
+            .as_ref()
+            .filter(|_| desired.document.is_some())
+        else {
+            return plan;
+        };
+        for (machine, owner) in snapshot.members().filter(|(it, _)| !is_released(it)) {
+            let id = &machine.system_id;
+            let (Some(worker), Some(node)) = (workers.by_machine.get(id), &owner.node) else {
+                continue;
+            };
+            let position = |actions: &[Action], is_wanted: fn(&Verb) -> bool| {
+                let mut actions = actions.iter();
+                actions.position(|it| it.node() == Some(node) && is_wanted(&it.verb))
+            };
+            let is_leaving = machine.workload_annotations.contains_key(LEAVING);
+            if let Some(index) = position(actions, |it| matches!(it, Verb::Release { .. })) {
+                let deadline = Deadline::new(desired, machine, owner, snapshot.at_ms);
+                let is_drained =
+                    worker.is_leaving && worker.cordon.is_some() && worker.pods.is_empty();
+                if is_drained || deadline.is_forced || !worker.node.is_ready().is_true() {
+                    continue;
+                }
+                if is_leaving {
+                    actions.remove(index);
+                } else {
+                    actions[index].verb = Verb::Drain {
+                        node: node.clone(),
+                        deadline_ms: deadline.at_ms,
+                    };
+                }
+            }
+            let is_cancelled =
+                position(actions, |it| matches!(it, Verb::CancelDrain { .. })).is_some();
+            if is_leaving && !is_cancelled && !is_paused {
+                plan.draining.insert(id.clone());
+            } else {
+                plan.staying.insert(id.clone());
+            }
+        }
+        plan
+    }
+
+    /// Adds the machines whose drain has just been recorded in MAAS. A Node is never cordoned before that.
+    pub(crate) fn add_started_drains(&mut self, system_ids: BTreeSet<String>) {
+        self.draining.extend(system_ids);
+    }
+}
+
+/// The deadline of a departing machine's drain.
+struct Deadline {
+    at_ms: Millis,
+    has_passed: bool,
+    /// Whether it has passed, and the pool has `on_drain_deadline: force`.
+    is_forced: bool,
+}
+
+impl Deadline {
+    fn new(desired: &DesiredState, machine: &Machine, owner: &Owner, now_ms: Millis) -> Self {
+        let since_ms = parse_timestamp(&machine.workload_annotations, LEAVING);
+        let pool = owner.pool.as_deref().and_then(|it| desired.spec.pool(it));
+        let duration_ms = pool.map_or(0, |pool| ms_of(pool.drain_deadline_s));
+        let at_ms = since_ms.unwrap_or(now_ms).saturating_add(duration_ms);
+        let has_passed = since_ms.is_some() && now_ms >= at_ms;
+        Self {
+            at_ms,
+            has_passed,
+            is_forced: has_passed && forces_drain_after_timeout(desired.document.as_ref(), owner),
+        }
+    }
+}
 
 #[derive(Default)]
 pub(crate) struct Drains {
@@ -40,6 +126,23 @@ pub(crate) struct Drains {
 impl Drains {
     pub(crate) fn drain_blocker_for_machine(&self, system_id: &str) -> Option<&DrainBlocker> {
         self.blocked.get(system_id)
+    }
+
+    /// Describes the blocked drains of machines that have not joined their pool, which the engine does not explain.
+    pub(crate) fn waiting_reasons<'a>(
+        &'a self,
+        snapshot: &'a Snapshot,
+    ) -> impl Iterator<Item = String> {
+        self.blocked.iter().filter_map(|(id, blocker)| {
+            let machine = snapshot
+                .machine(id)
+                .filter(|it| !it.workload_annotations.contains_key(JOINED))?;
+            Some(format!(
+                "cannot drain {}: {}",
+                machine.hostname,
+                blocker.describe()
+            ))
+        })
     }
 
     pub(crate) fn has_unreachable_node(&self) -> bool {
@@ -79,58 +182,69 @@ impl Drains {
         Ok(Some(workers))
     }
 
-    /// Cordons and drains departing Nodes, and uncordons the others. Returns whether a drain is worth waiting for.
-    pub(crate) async fn drain_workers(
+    /// Annotates the members' Nodes, and uncordons those that stay. Runs before a cancelled drain is cleared in MAAS,
+    /// because that record shows whose cordon it is.
+    pub(crate) async fn keep_nodes_in_service(
         &mut self,
         tick: Tick<'_>,
-        decision: &Decision,
-        reported: &mut ReportOnce,
-    ) -> Result<bool, Error> {
-        let (desired, snapshot, report) = (tick.desired, tick.snapshot, tick.report);
-        let Some((workers, document)) = snapshot.workers.as_ref().zip(desired.document.as_ref())
-        else {
-            return Ok(false);
+        plan: &NodePlan,
+    ) -> Result<(), Error> {
+        let (snapshot, report) = (tick.snapshot, tick.report);
+        let Some(workers) = &snapshot.workers else {
+            return Ok(());
         };
-        let mut is_progressing = false;
-        for (machine, owner) in snapshot.members() {
-            let (id, label) = (&machine.system_id, snapshot.label(machine));
-            let (Some(worker), Some(pool), Some(node)) =
-                (workers.by_machine.get(id), &owner.pool, &owner.node)
+        self.blocked.retain(|id, _| !plan.staying.contains(id));
+        for id in plan.staying.iter().chain(&plan.draining) {
+            let (Some((machine, owner)), Some(worker)) =
+                (snapshot.member(id), workers.by_machine.get(id))
             else {
                 continue;
             };
-            let decided = |is_wanted: fn(&Verb) -> bool| {
-                let mut actions = decision.actions.iter();
-                actions.any(|action| action.node() == Some(node) && is_wanted(&action.verb))
+            annotate_node(tick, workers, worker, machine, owner).await?;
+            if plan.staying.contains(id) && worker.cordon == Some(Cordon::ForRelease) {
+                let label = snapshot.label(machine);
+                report.announce_step(format!("{label}: uncordoning")).await;
+                workers
+                    .uncordon(machine, Cordon::ForRelease, snapshot.at_ms)
+                    .await?;
+            } else {
+                // The next tick reads the changed Node.
+                ignore_error_kinds(
+                    &[ErrorKind::StateConflict],
+                    workers.remove_stale_markers(id).await,
+                )?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Cordons and drains the Nodes of departing machines. Returns whether a drain is worth waiting for.
+    pub(crate) async fn drain_workers(
+        &mut self,
+        tick: Tick<'_>,
+        plan: &NodePlan,
+        reported: &mut ReportOnce,
+    ) -> Result<bool, Error> {
+        let (desired, snapshot, report) = (tick.desired, tick.snapshot, tick.report);
+        let Some(workers) = &snapshot.workers else {
+            return Ok(false);
+        };
+        let mut is_progressing = false;
+        for id in &plan.draining {
+            let (Some((machine, owner)), Some(worker)) =
+                (snapshot.member(id), workers.by_machine.get(id))
+            else {
+                continue;
             };
-            let is_released = decided(|verb| matches!(verb, Verb::Release { .. }));
-            if convert_machine_status(machine.status).is_returning() || is_released {
-                continue;
+            let label = snapshot.label(machine);
+            if worker.cordon.is_none() {
+                report.announce_step(format!("{label}: draining")).await;
+                let cordon = Cordon::ForRelease.to_patch(snapshot.at_ms);
+                workers.api.patch_node(&worker.node, &cordon).await?;
             }
-            let since = parse_timestamp(&machine.workload_annotations, LEAVING);
-            let is_leaving = (since.is_some()
-                || decided(|verb| matches!(verb, Verb::Drain { .. })))
-                && !decided(|verb| matches!(verb, Verb::CancelDrain { .. }));
-            let owner_path = format!("{}/{pool}/{node}", owner.cluster);
-            if let Some(change) =
-                cordon_patch(&worker.node, &owner_path, is_leaving, snapshot.at_ms)
-            {
-                if is_leaving {
-                    report.announce_step(format!("{label}: draining")).await;
-                } else if is_cordoned_by_driver(&worker.node) {
-                    report.announce_step(format!("{label}: uncordoning")).await;
-                }
-                workers.api.patch_node(&worker.node, &change).await?;
-            }
-            if !is_leaving {
-                self.blocked.remove(id);
-                continue;
-            }
-            let spec = desired.spec.pool(pool);
-            let deadline_ms = spec.map_or(0, |spec| ms_of(spec.drain_deadline_s));
-            let is_late = since.is_some_and(|since| snapshot.at_ms - since >= deadline_ms);
-            let is_forced = is_late && forces_drain_after_timeout(Some(document), owner);
-            is_progressing |= !is_late || is_forced || tick.ctx.is_continuous();
+            let deadline = Deadline::new(desired, machine, owner, snapshot.at_ms);
+            let is_forced = deadline.is_forced;
+            is_progressing |= !deadline.has_passed || is_forced || tick.ctx.is_continuous();
             if worker.pods.is_empty() && worker.volumes > 0 {
                 let waiting = drain::describe_attached_volumes(worker.volumes);
                 if reported.insert_if_new(format!("{label}: {waiting}")) {
@@ -154,158 +268,41 @@ impl Drains {
     }
 }
 
-pub(crate) struct DrainWait {
-    pub(crate) reason: String,
-    pub(crate) is_late: bool,
-}
-
-async fn load_drain_rules(
-    snapshot: &Snapshot,
+/// Writes the owner annotation. The same patch restores the labels and taints of a redeployed machine, so that they are
+/// restored exactly once.
+async fn annotate_node(
+    tick: Tick<'_>,
     workers: &Workers,
-    system_id: &str,
-) -> Result<PodRules, Error> {
-    let worker = snapshot.cluster.find_worker(system_id);
-    PodRules::load(&workers.api, worker.map_or(&[], |it| &it.drain_rules)).await
-}
-
-/// Evicts pods from a machine whose service began at `since_ms`. Returns `None` when it is drained.
-///
-/// `initial_pods` has the UIDs of the pods at the first call. Pods that arrive after the cordon are ignored.
-pub(crate) async fn drain_before_restart(
-    snapshot: &Snapshot,
-    desired: &DesiredState,
-    system_id: &str,
-    since_ms: Millis,
-    initial_pods: &mut Option<BTreeSet<String>>,
-) -> Result<Option<DrainWait>, Error> {
-    let Some(workers) = &snapshot.workers else {
-        return Ok(None);
+    worker: &Worker,
+    machine: &Machine,
+    owner: &Owner,
+) -> Result<(), Error> {
+    let (Some(pool), Some(name)) = (&owner.pool, &owner.node) else {
+        return Ok(());
     };
-    workers.check_unambiguous(system_id)?;
-    let (Some(worker), Some(owner)) = (
-        workers.by_machine.get(system_id),
-        snapshot.owners.get(system_id),
-    ) else {
-        return Ok(None);
-    };
-    let is_forced = forces_drain_after_timeout(desired.document.as_ref(), owner);
-    let pods = workers.api.list_pods_on_node(&worker.node).await?;
-    let rules = load_drain_rules(snapshot, workers, system_id).await?;
-    let uids = || pods.iter().map(|pod| pod.metadata.uid.clone()).collect();
-    let initial_pods = initial_pods.get_or_insert_with(uids);
-    let is_leaving = |pod: &Pod| {
-        rules.blocks_drain(pod, !is_forced, snapshot.at_ms)
-            && initial_pods.contains(&pod.metadata.uid)
-    };
-    let (pods, staying): (Vec<Pod>, Vec<Pod>) = pods.into_iter().partition(is_leaving);
-    let pool = owner.pool.as_deref().and_then(|it| desired.spec.pool(it));
-    let deadline_ms = pool.map_or(0, |pool| ms_of(pool.drain_deadline_s));
-    let is_overdue = snapshot.at_ms.saturating_sub(since_ms) >= deadline_ms;
-    let count = pods.len();
-    if count == 0 {
-        // A volume that stays attached does not cancel the service.
-        let volumes = match is_overdue {
-            true => 0,
-            false => drain::count_volumes_to_detach(&workers.api, &worker.node, &staying).await?,
-        };
-        return Ok((volumes > 0).then(|| DrainWait {
-            reason: drain::describe_attached_volumes(volumes),
-            is_late: false,
-        }));
+    let path = format!("{}/{pool}/{name}", owner.cluster);
+    let annotated = worker.node.metadata.annotations.get(NODE_ANNOTATION);
+    if annotated == Some(&path) {
+        return Ok(());
     }
-    let worker = Worker {
-        id: worker.id.clone(),
-        node: worker.node.clone(),
-        is_leaving: true,
-        pods,
-        rules,
-        volumes: 0,
-    };
-    let blocker = workers.evict_pods(&worker, is_overdue && is_forced).await?;
-    Ok(Some(DrainWait {
-        reason: match blocker {
-            Some(blocker) => blocker.describe(),
-            None => format!("waiting for {} to terminate", format_count(count, "pod")),
-        },
-        is_late: is_overdue && !is_forced,
-    }))
-}
-
-/// Warns about pods without a controller on these machines. Nothing recreates them after the drain.
-pub(crate) async fn unmanaged_pods_warning(
-    snapshot: &Snapshot,
-    hostnames: &[String],
-) -> Result<Option<Problem>, Error> {
-    let Some(workers) = &snapshot.workers else {
-        return Ok(None);
-    };
-    let departing = snapshot.members().filter_map(|(machine, _)| {
-        let (system_id, worker) = workers.by_machine.get_key_value(&machine.system_id)?;
-        let is_departing = hostnames.contains(&machine.hostname);
-        is_departing.then_some((system_id, worker))
-    });
-    let departing = departing.map(|(system_id, worker)| async move {
-        let mut pods = workers.api.list_pods_on_node(&worker.node).await?;
-        let rules = load_drain_rules(snapshot, workers, system_id).await?;
-        pods.retain(|pod| {
-            let mut owners = pod.metadata.owner_references.iter();
-            rules.blocks_drain(pod, true, snapshot.at_ms)
-                && matches!(rules.action_for_pod(pod), PodAction::Evict(_))
-                && !owners.any(|owner| owner.controller)
-        });
-        Ok::<_, Error>(pods)
-    });
-    let pods = try_join_all(departing).await?.into_iter().flatten();
-    let mut names: Vec<String> = pods.map(|pod| describe_pod(&pod)).collect();
-    if names.is_empty() {
-        return Ok(None);
+    let has = |key| machine.workload_annotations.contains_key(key);
+    let is_same_machine = tick
+        .desired
+        .pool_template(owner)
+        .is_some_and(|it| it.same_machine);
+    let mut restored = None;
+    if is_same_machine && annotated.is_none() && !has(JOINED) && !has(NEW) {
+        restored = UserSettings::read(tick.ctx, &machine.system_id)
+            .await?
+            .into_patch(&worker.node);
     }
-    names.sort();
-    let message = "the drain will permanently delete pods that have no controller";
-    let warning = Problem::warning(PODS_END, message)
-        .with_evidence("pods", join_names_truncated(&names, MAX_LISTED_PODS))
-        .hint("save any data that you need from these pods first");
-    Ok(Some(warning.arg("pods", names)))
-}
-
-fn describe_pod(pod: &Pod) -> String {
-    let has_data = pod.spec.volumes.iter().any(|it| it.empty_dir.is_some());
-    let data = has_data.then_some(" (has `emptyDir` data)");
-    pod.metadata.full_name() + data.unwrap_or_default()
-}
-
-/// Warns about resources that the Kubernetes user cannot list. Drains then run without that information.
-pub(crate) async fn drain_permission_warnings(
-    snapshot: &Snapshot,
-    hostnames: &[String],
-) -> Result<Vec<Problem>, Error> {
-    let Some(workers) = snapshot.workers.as_ref().filter(|_| !hostnames.is_empty()) else {
-        return Ok(Vec::new());
-    };
-    let mut warnings = Vec::new();
-    if let Some(reason) = &snapshot.cluster.drain_rules_error {
-        let hint = "grant the kubeconfig's user `list` on machinedrainrules.cluster.x-k8s.io";
-        warnings.push(missing_permission_warning(reason.clone(), hint));
+    if restored.is_some() {
+        let label = tick.snapshot.label(machine);
+        tick.report
+            .announce_step(format!("{label}: restoring node labels and taints"))
+            .await;
     }
-    let mut managed = snapshot.cluster.workers.iter();
-    let has_rules = managed.any(|it| !it.is_stranded && !it.drain_rules.is_empty());
-    let namespaces = has_rules.then_some(NAMESPACES);
-    let wanted: Vec<&str> = DRAIN_RESOURCES.into_iter().chain(namespaces).collect();
-    let checks = wanted.iter().map(|it| workers.api.is_allowed("list", it));
-    let results = try_join_all(checks).await?;
-    let results = wanted.into_iter().zip(results);
-    let missing = Vec::from_iter(results.filter_map(|(kind, allowed)| (!allowed).then_some(kind)));
-    if !missing.is_empty() {
-        let message = "some drain checks will be skipped, because the Kubernetes user cannot list their resources";
-        let warning = missing_permission_warning(message.to_owned(), GRANT_HINT)
-            .with_evidence("kubeconfig", &workers.api.file)
-            .with_evidence("cannot list", missing.join(", "));
-        warnings.push(warning);
-    }
-    Ok(warnings)
-}
-
-fn missing_permission_warning(message: String, hint: &str) -> Problem {
-    let error = Error::new(ErrorKind::Forbidden, message).with_hint(hint);
-    Problem::from_error(&error).into_warning()
+    let mut patch = restored.unwrap_or_else(|| json!({}));
+    patch["metadata"]["annotations"] = json!({NODE_ANNOTATION: path});
+    workers.api.patch_node(&worker.node, &patch).await
 }

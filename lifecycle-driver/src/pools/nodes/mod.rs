@@ -5,8 +5,12 @@
 
 pub(super) mod ambiguity;
 pub(super) mod ambiguous_match;
+pub(super) mod cordon;
 pub(super) mod drain;
+pub(super) mod drain_warnings;
 mod matching;
+pub(super) mod restart_drain;
+pub(super) mod user_settings;
 pub(super) mod workers;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -18,6 +22,7 @@ use maas_client::Machine;
 use sdk_transport::{Error, ErrorKind};
 
 use self::ambiguous_match::Ambiguity;
+use self::cordon::Cordon;
 use self::matching::{Match, describe_identity, is_named_after, match_nodes};
 use self::workers::{Worker, Workers};
 use super::desired_state::{PoolsFile, load_kubernetes_client};
@@ -26,14 +31,13 @@ use super::snapshot::Snapshot;
 use super::store::annotations::{
     JOINED, LEAVING, NODE_ANNOTATION, REMOVED, parse_owner, parse_timestamp,
 };
-use super::store::ownership::is_running;
+use super::store::ownership::{is_released, is_running};
 use crate::Problem;
-use crate::inventory::convert_machine_status;
 use crate::kubernetes::ApiServer;
 use crate::kubernetes::core_v1::{Node, Pod};
 use crate::kubernetes::drain::{PodRules, count_volumes_to_detach};
 
-/// Verbs and resources. The last entry is needed only for `on_drain_deadline: force`.
+/// Verbs and resources. Only a release deletes Nodes, and only `on_drain_deadline: force` deletes pods.
 const REQUIRED_PERMISSIONS: [(&str, &str); 6] = [
     ("list", "nodes"),
     ("patch", "nodes"),
@@ -98,8 +102,7 @@ pub(super) async fn read_worker_nodes(
         .into_iter()
         .map(|(machine, owner, node)| async move {
             let since = parse_timestamp(&machine.workload_annotations, LEAVING);
-            let is_leaving =
-                since.is_some() && !convert_machine_status(machine.status).is_returning();
+            let is_leaving = since.is_some() && !is_released(machine);
             let pods = match is_leaving {
                 true => api.list_pods_on_node(&node).await?,
                 false => Vec::new(),
@@ -121,6 +124,7 @@ pub(super) async fn read_worker_nodes(
                 } else {
                     count_volumes_to_detach(api, &node, &staying).await?
                 },
+                cordon: Cordon::find(&node, machine, snapshot.at_ms),
                 node,
                 is_leaving,
                 pods,
@@ -167,33 +171,50 @@ pub(super) async fn check_cluster_access(
         return Ok(None);
     };
     let document = &file.document;
-    let mut pools = document.pools.iter();
-    let deletes = pools.any(|pool| pool.on_drain_deadline == OnDrainDeadline::Force);
-    let required = &REQUIRED_PERMISSIONS[..REQUIRED_PERMISSIONS.len() - usize::from(!deletes)];
-    let checks = required.iter();
-    let checks = checks.map(|(verb, resource)| api.is_allowed(verb, resource));
-    let results = required.iter().zip(try_join_all(checks).await?);
-    let missing = results.filter(|(_, allowed)| !allowed);
-    let missing = Vec::from_iter(missing.map(|((verb, resource), _)| format!("{verb} {resource}")));
-    let error = if missing.is_empty() {
-        match read_worker_nodes(&api, snapshot, Some(document)).await {
+    let error = match find_missing_permissions(&api, Some(document), true).await? {
+        Some(error) => error,
+        None => match read_worker_nodes(&api, snapshot, Some(document)).await {
             Err(error) if error.kind() == ErrorKind::Refused => error,
             workers => {
                 snapshot.workers = Some(workers?);
                 return Ok(None);
             }
-        }
-    } else {
-        Error::new(
-            ErrorKind::Forbidden,
-            "the Kubernetes user lacks required permissions",
-        )
-        .with_evidence("kubeconfig", &api.file)
-        .with_evidence("missing", missing.join(", "))
-        .with_hint(GRANT_HINT)
+        },
     };
     let problem = Problem::from_error(&error).with_path("/kubernetes/kubeconfig");
     Ok(Some(problem.with_position(&file.positions)))
+}
+
+/// Returns an error that lists the permissions for a drain which the Kubernetes user lacks.
+pub(super) async fn find_missing_permissions(
+    api: &ApiServer,
+    document: Option<&PoolsDocument>,
+    deletes_nodes: bool,
+) -> Result<Option<Error>, Error> {
+    let mut pools = document.into_iter().flat_map(|it| &it.pools);
+    let deletes_pods = pools.any(|pool| pool.on_drain_deadline == OnDrainDeadline::Force);
+    let required = REQUIRED_PERMISSIONS.into_iter().filter(|it| match *it {
+        ("delete", "nodes") => deletes_nodes,
+        ("delete", "pods") => deletes_pods,
+        _ => true,
+    });
+    let checks = required.map(async |(verb, resource)| {
+        let is_allowed = api.is_allowed(verb, resource).await?;
+        Ok::<_, Error>((!is_allowed).then(|| format!("{verb} {resource}")))
+    });
+    let missing = Vec::from_iter(
+        try_join_all(checks.collect::<Vec<_>>())
+            .await?
+            .into_iter()
+            .flatten(),
+    );
+    let message = "the Kubernetes user lacks required permissions";
+    Ok((!missing.is_empty()).then(|| {
+        Error::new(ErrorKind::Forbidden, message)
+            .with_evidence("kubeconfig", &api.file)
+            .with_evidence("missing", missing.join(", "))
+            .with_hint(GRANT_HINT)
+    }))
 }
 
 /// The Nodes of a cluster, sorted by what is known about their machines.

@@ -5,16 +5,19 @@ use std::collections::{BTreeMap, BTreeSet};
 use futures_util::future::join_all;
 use http::Method;
 use jiff::Timestamp;
+use lifecycle_core::spec::Repair;
 use lifecycle_core::{Drain, DrainBy, DrainState, Millis, Node, Tri};
+use maas_client::Machine;
 use sdk_transport::{Error, ErrorKind};
 use serde_json::{Map, Value, json};
 
 use super::ambiguous_match::Ambiguity;
+use super::cordon::{Cordon, has_out_of_service_taint, stale_marker_patch};
+use super::user_settings::UserSettings;
 use crate::kubernetes::core_v1::{Metadata, Pod};
 use crate::kubernetes::drain::{PodAction, PodRules};
 use crate::kubernetes::{ApiServer, core_v1};
-use crate::pools::rolling_restart::annotation::SERVICE;
-use crate::pools::store::annotations::{LEAVING, NODE_ANNOTATION};
+use crate::pools::store::annotations::NODE_ANNOTATION;
 use crate::problem::ignore_error_kinds;
 
 /// If `true`, the cluster autoscaler does not remove the Node.
@@ -34,6 +37,10 @@ pub(crate) struct DrainBlocker {
 }
 
 impl DrainBlocker {
+    pub(super) fn is_disruption_budget(&self) -> bool {
+        self.cause.starts_with("pdb ")
+    }
+
     pub(super) fn describe(&self) -> String {
         let pods = self.pods.join(", ");
         match self.cause.strip_prefix("pdb ") {
@@ -59,7 +66,7 @@ impl Workers {
         initial_pods: &mut BTreeMap<String, BTreeSet<String>>,
     ) {
         for (system_id, worker) in &mut self.by_machine {
-            if !(is_cordoned_by_driver(&worker.node) && worker.is_leaving) {
+            if !(worker.cordon == Some(Cordon::ForRelease) && worker.is_leaving) {
                 initial_pods.remove(system_id);
                 continue;
             }
@@ -71,7 +78,7 @@ impl Workers {
     }
 
     /// Fails if it is uncertain which Node to drain for a machine.
-    pub(super) fn check_unambiguous(&self, system_id: &str) -> Result<(), Error> {
+    pub(crate) fn check_unambiguous(&self, system_id: &str) -> Result<(), Error> {
         let ambiguity = self.ambiguous.get(system_id);
         ambiguity.map_or(Ok(()), |it| Err(it.to_error()))
     }
@@ -127,13 +134,24 @@ impl Workers {
         self.by_machine.contains_key(system_id)
     }
 
+    pub(crate) fn is_node_ready(&self, system_id: &str) -> bool {
+        let worker = self.by_machine.get(system_id);
+        worker.is_some_and(|it| it.node.is_ready().is_true())
+    }
+
+    /// Whether a user has cordoned the Node, or has tainted it as out of service.
     pub(crate) fn is_cordoned_by_user(&self, system_id: &str) -> bool {
         let worker = self.by_machine.get(system_id);
-        worker.is_some_and(|Worker { node, .. }| {
-            node.spec.unschedulable
-                && !is_cordoned_by_driver(node)
-                && !node.metadata.annotations.contains_key(SERVICE)
+        worker.is_some_and(|it| {
+            it.cordon == Some(Cordon::ByUser) || has_out_of_service_taint(&it.node)
         })
+    }
+
+    /// Returns the labels and taints that users gave a member's Node, unless the driver has yet to restore them.
+    pub(crate) fn user_settings(&self, system_id: &str, policy: &Repair) -> Option<UserSettings> {
+        let node = &self.by_machine.get(system_id)?.node;
+        let is_annotated = node.metadata.annotations.contains_key(NODE_ANNOTATION);
+        is_annotated.then(|| UserSettings::from_node(node, policy))
     }
 
     pub(crate) fn is_schedulable(&self, system_id: &str) -> bool {
@@ -243,35 +261,64 @@ impl Workers {
         Some(boot_id.clone()).filter(|it| !it.is_empty())
     }
 
-    /// Cordons a Node and marks it with the annotation `key`, or reverts that. A cordon set by a user is never removed.
-    pub(crate) async fn set_restart_cordon(
+    /// Cordons a Node for a restart or test, and stops the cluster autoscaler from removing it.
+    pub(crate) async fn cordon_for_restart(
         &self,
         system_id: &str,
-        key: &str,
-        is_cordoned: bool,
+        now_ms: Millis,
     ) -> Result<(), Error> {
-        for node in self.nodes_for_restart(system_id, is_cordoned)? {
-            let is_marked = node.metadata.annotations.contains_key(key);
-            let is_unchanged = match is_cordoned {
-                true => node.spec.unschedulable,
-                false => !is_marked,
-            };
-            if is_unchanged {
-                continue;
+        self.set_scale_down_disabled(system_id, true).await?;
+        match self.by_machine.get(system_id) {
+            Some(Worker {
+                node, cordon: None, ..
+            }) => {
+                self.api
+                    .patch_node(node, &Cordon::ForRestart.to_patch(now_ms))
+                    .await
             }
-            let value = |value: Value| if is_cordoned { value } else { Value::Null };
-            let annotations = Map::from_iter([(key.to_owned(), value("".into()))]);
-            let change = json!({
-                "metadata": {"annotations": annotations},
-                "spec": {"unschedulable": value(true.into())},
-            });
-            self.api.patch_node(node, &change).await?;
+            _ => Ok(()),
+        }
+    }
+
+    /// Reverts [`Self::cordon_for_restart`].
+    pub(crate) async fn uncordon_after_restart(
+        &self,
+        machine: &Machine,
+        now_ms: Millis,
+    ) -> Result<(), Error> {
+        self.set_scale_down_disabled(&machine.system_id, false)
+            .await?;
+        self.uncordon(machine, Cordon::ForRestart, now_ms).await
+    }
+
+    /// Removes the driver's cordon for this cause. A cordon that a user has set is never removed.
+    pub(crate) async fn uncordon(
+        &self,
+        machine: &Machine,
+        cause: Cordon,
+        now_ms: Millis,
+    ) -> Result<(), Error> {
+        for node in self.nodes_for_restart(&machine.system_id, false)? {
+            if let Some(patch) = cause.removal_patch(node, Cordon::find(node, machine, now_ms)) {
+                self.api.patch_node(node, &patch).await?;
+            }
         }
         Ok(())
     }
 
+    /// Removes the markers of cordons that no longer exist from a member's Node.
+    pub(crate) async fn remove_stale_markers(&self, system_id: &str) -> Result<(), Error> {
+        let Some(Worker { node, cordon, .. }) = self.by_machine.get(system_id) else {
+            return Ok(());
+        };
+        match stale_marker_patch(node, *cordon) {
+            Some(patch) => self.api.patch_node(node, &patch).await,
+            None => Ok(()),
+        }
+    }
+
     /// Stops the cluster autoscaler from removing a drained Node during service, or restores the previous setting.
-    pub(crate) async fn set_scale_down_disabled(
+    async fn set_scale_down_disabled(
         &self,
         system_id: &str,
         is_disabled: bool,
@@ -347,6 +394,7 @@ pub(super) struct Worker {
     /// The engine's name for the node.
     pub(super) id: String,
     pub(super) node: core_v1::Node,
+    pub(super) cordon: Option<Cordon>,
     /// Whether the machine is being drained. Pods are read only then.
     pub(super) is_leaving: bool,
     /// The pods that must leave before the release.
@@ -354,35 +402,6 @@ pub(super) struct Worker {
     pub(super) rules: PodRules,
     /// The number of volumes that must then be detached.
     pub(super) volumes: usize,
-}
-
-pub(super) fn is_cordoned_by_driver(node: &core_v1::Node) -> bool {
-    node.spec.unschedulable && node.metadata.annotations.contains_key(LEAVING)
-}
-
-/// Returns the patch that updates a Node's owner annotation and cordon, or `None` if both are correct.
-pub(super) fn cordon_patch(
-    node: &core_v1::Node,
-    owner: &str,
-    is_leaving: bool,
-    now: Millis,
-) -> Option<Value> {
-    let (mut annotations, mut spec) = (Map::new(), Map::new());
-    let annotated = node.metadata.annotations.get(NODE_ANNOTATION);
-    if annotated.is_none_or(|annotated| annotated != owner) {
-        annotations.insert(NODE_ANNOTATION.to_owned(), owner.into());
-    }
-    if is_leaving && !node.spec.unschedulable {
-        annotations.insert(LEAVING.to_owned(), now.to_string().into());
-        spec.insert("unschedulable".to_owned(), true.into());
-    } else if !is_leaving && is_cordoned_by_driver(node) {
-        annotations.insert(LEAVING.to_owned(), Value::Null);
-        spec.insert("unschedulable".to_owned(), Value::Null);
-    }
-    if annotations.is_empty() {
-        return None;
-    }
-    Some(json!({"metadata": {"annotations": annotations}, "spec": spec}))
 }
 
 fn autoscaler_annotations(metadata: &Metadata, is_disabled: bool) -> Option<Value> {

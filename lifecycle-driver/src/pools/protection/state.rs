@@ -35,10 +35,23 @@ pub(crate) struct Protections {
     tagged_pools: BTreeSet<String>,
     /// System IDs of the VM hosts, with the time when they were read.
     vm_hosts: Option<(Millis, BTreeSet<String>)>,
-    /// System IDs of the machines that return to their pool after a release, according to the last plan.
+    /// According to the last plan.
+    holds: Holds,
+}
+
+/// The effect of the protection on one plan.
+#[derive(Default)]
+pub(crate) struct Holds {
+    /// System IDs of the machines that return to their pool after a release.
     staying: BTreeSet<String>,
-    /// Why members that the last plan needs to release must stay.
+    /// Why members that the plan needs to release must stay.
     held: Vec<Problem>,
+}
+
+impl Holds {
+    pub(crate) const fn blocks_a_release(&self) -> bool {
+        !self.held.is_empty()
+    }
 }
 
 impl Protections {
@@ -153,7 +166,7 @@ impl Protections {
 
     /// Whether a member returns to its pool after its release.
     pub(crate) fn will_be_redeployed(&self, machine: &Machine) -> bool {
-        self.staying.contains(&machine.system_id)
+        self.holds.staying.contains(&machine.system_id)
             && self.of(machine, &annotated_pool(machine)).stays
     }
 
@@ -164,18 +177,21 @@ impl Protections {
 
     /// Returns why the desired state cannot be reached: members that must leave, but cannot be released.
     pub(crate) fn held(&self) -> &[Problem] {
-        &self.held
+        &self.holds.held
+    }
+
+    pub(crate) fn set_holds(&mut self, holds: Holds) {
+        self.holds = holds;
     }
 
     /// Tells the engine which members it must not release, and which machines each `same_machine` pool may deploy.
     /// Performs no I/O.
-    pub(crate) fn apply_to_planning_input(&mut self, snapshot: &Snapshot, world: &mut World) {
-        self.held.clear();
-        self.staying.clear();
+    pub(crate) fn apply_to_planning_input(&self, snapshot: &Snapshot, world: &mut World) -> Holds {
+        let mut holds = Holds::default();
         let clusters = world.desired.clusters.iter();
         let pools: Vec<PoolSpec> = clusters.flat_map(|it| it.workers.clone()).collect();
         for pool in &pools {
-            self.hold_members(pool, snapshot, world);
+            holds.held.extend(self.hold_members(pool, snapshot, world));
             if pool.size > 0
                 && self
                     .lists
@@ -183,13 +199,21 @@ impl Protections {
             {
                 let own = self.own_machines(&pool.id, snapshot, world);
                 let mut staying = reserve_own_machines(world, &pool.id, &own);
-                self.staying.append(&mut staying);
+                holds.staying.append(&mut staying);
             }
         }
+        holds
     }
 
-    /// Makes the engine skip the members that have an [`Obstacle`], as it skips locked members.
-    fn hold_members(&mut self, pool: &PoolSpec, snapshot: &Snapshot, world: &mut World) {
+    /// Makes the engine skip the members that have an [`Obstacle`], as it skips locked members. Returns the problems of
+    /// those that must leave.
+    fn hold_members(
+        &self,
+        pool: &PoolSpec,
+        snapshot: &Snapshot,
+        world: &mut World,
+    ) -> Vec<Problem> {
+        let mut held = Vec::new();
         let members = snapshot.pool_members(&pool.id);
         let members = members.filter(|it| !RELEASE_STATUSES.contains(&it.status));
         let members: BTreeMap<&str, &Machine> = members.map(|it| (&*it.system_id, it)).collect();
@@ -231,14 +255,15 @@ impl Protections {
             }
             node.must_stay = Some(obstacle.describe().to_owned());
             match is_due {
-                true => self.held.push(obstacle.to_problem(machine)),
+                true => held.push(obstacle.to_problem(machine)),
                 false => optional.push(obstacle.to_problem(machine)),
             }
         }
         // A scale-down removes other members instead, as long as there are any.
         if skipped + optional.len() > pool.size as usize {
-            self.held.append(&mut optional);
+            held.append(&mut optional);
         }
+        held
     }
 
     /// Returns the machines that fill the pool now, or will return to it.

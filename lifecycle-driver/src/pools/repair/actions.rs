@@ -1,173 +1,72 @@
-//! The requests and hooks behind each repair action. Slow actions continue in the background.
+//! The requests and hooks behind each action of the repair state machine.
 
-use std::collections::{BTreeMap, BTreeSet};
-use std::time::Duration;
+use std::sync::Arc;
 
-use futures_util::future::BoxFuture;
-use futures_util::stream::{FuturesUnordered, StreamExt};
 use lifecycle_core::Millis;
-use lifecycle_core::repair::{self, Action, ActionReport, Attempt, Outcome, Retirement, Step};
+use lifecycle_core::repair::{self, Action, Attempt, Outcome, Retirement, Step, Trigger};
 use lifecycle_core::spec::{Repair, label_of};
 use maas_client::{AllocateOptions, Machine, NodeStatus, PowerOffOptions, PowerState, TestOptions};
-use sdk_transport::{Error, ErrorKind};
+use sdk_transport::Error;
 
-use super::machine_plan::MachinePlan;
+use super::options::ServiceSettings;
+use super::plan::MachinePlan;
 use super::replaced_machines::{Intent, move_into_quarantine, move_out_of_quarantine};
 use crate::Problem;
 use crate::pools::auto_ips;
-use crate::pools::context::{Context, is_worth_retrying};
+use crate::pools::context::Context;
 use crate::pools::desired_state::DesiredState;
-use crate::pools::error_codes::{LEFT_ALONE, NOT_SERVICED, STUCK};
+use crate::pools::error_codes::{LEFT_ALONE, NOT_SERVICED};
 use crate::pools::execute::release::repeat_release_of_replaced_machine;
 use crate::pools::guarded_requests::Guard;
 use crate::pools::hooks::Hook;
-use crate::pools::nodes::drain::drain_before_restart;
-use crate::pools::observe::{Tick, read_snapshot_with_nodes};
+use crate::pools::nodes::read_worker_nodes;
+use crate::pools::nodes::restart_drain::{DrainWait, InitialPods, RestartDrain};
+use crate::pools::observe::{Tick, read_snapshot, read_snapshot_with_nodes};
+use crate::pools::power::request_shutdown;
 use crate::pools::protection::hiding::finish_release;
-use crate::pools::rolling_restart::job::{
-    call_hook_if_machine_owned, request_shutdown, set_node_cordon_for_restart,
-};
-use crate::pools::store::annotations::encode_event_comment;
-use crate::reconcile::{Reporter, is_transient};
+use crate::pools::readiness::call_hook_if_machine_owned;
+use crate::pools::snapshot::Snapshot;
+use crate::pools::store::annotations::{LEAVING, encode_event_comment, parse_timestamp};
+use crate::pools::store::is_lost_race;
+use crate::pools::store::ownership::annotated_owner;
+use crate::reconcile::Reporter;
 use crate::status::machine_label;
 
 /// The agent name under which a replaced machine is allocated until it is marked Broken.
 const RETIREMENT_AGENT: &str = "palette-maas-repair";
-/// Real time for which a tick waits for its actions. A slow hook or an unreachable BMC then delays no other machine.
-const FOREGROUND_TIME: Duration = Duration::from_secs(1);
-/// An action is repeated after this many transient errors before its step fails, because MAAS responds in the same way
-/// to an unreachable BMC and to a restart of the region.
-const MAX_TRANSIENT_ERRORS: u32 = 2;
 
 /// The state that one action of an attempt passes to the next.
 #[derive(Default)]
-struct ActionMemory {
-    transient_errors: u32,
+pub(super) struct ActionMemory {
+    pub(super) transient_errors: u32,
+    /// The error that has made the step fail.
+    pub(super) error: Option<Error>,
+    /// Whether the action has just run the `before_service` hook, so that the next decision is due.
+    pub(super) has_run_hook: bool,
+    has_hook_failed: bool,
     is_out_of_service: bool,
-    /// The UIDs of the pods that the node had when it was cordoned.
-    initial_pods: Option<BTreeSet<String>>,
+    /// The end of the `before_service` hook. Its time does not count towards the drain deadline.
+    hook_ended_ms: Option<Millis>,
+    pub(super) initial_pods: Option<InitialPods>,
     last_message: String,
-}
-
-type FinishedAction = (Box<ActionTarget>, Result<Outcome, Error>);
-
-/// The running actions of one operation, and the last action of each machine.
-#[derive(Default)]
-pub(super) struct Actions {
-    running: FuturesUnordered<BoxFuture<'static, FinishedAction>>,
-    last: BTreeMap<String, (ActionReport, ActionMemory)>,
-    has_started: bool,
-    has_new_outcome: bool,
-    /// An error that no later decision resolves.
-    fatal_error: Option<Error>,
-}
-
-impl Actions {
-    pub(super) fn last_action_result(&self, system_id: &str) -> Option<ActionReport> {
-        self.last.get(system_id).map(|(report, _)| report.clone())
-    }
-
-    pub(super) fn take_action_finished_flag(&mut self) -> bool {
-        std::mem::take(&mut self.has_new_outcome)
-    }
-
-    pub(super) fn start(
-        &mut self,
-        mut target: Box<ActionTarget>,
-        action: Action,
-        started_ms: Millis,
-    ) {
-        let id = target.machine.system_id.clone();
-        let report = ActionReport {
-            action,
-            started_ms,
-            outcome: Outcome::Running,
-        };
-        let previous = self.last.insert(id, (report, ActionMemory::default()));
-        let attempt = target.attempt.as_ref();
-        let claimed_ms = attempt.map_or(started_ms, |attempt| attempt.claimed_ms);
-        if let Some((_, memory)) = previous.filter(|(report, _)| report.started_ms >= claimed_ms) {
-            target.memory = memory;
-        }
-        self.has_started = true;
-        self.running.push(Box::pin(async move {
-            let result = Box::pin(target.execute(action)).await;
-            (target, result)
-        }));
-    }
-
-    pub(super) async fn wait_briefly_for_completion(&mut self) -> Result<(), Error> {
-        if std::mem::take(&mut self.has_started) {
-            let deadline = tokio::time::Instant::now() + FOREGROUND_TIME;
-            while let Ok(Some(finished)) =
-                tokio::time::timeout_at(deadline, self.running.next()).await
-            {
-                self.store_action_result(finished);
-            }
-        }
-        self.fatal_error.take().map_or(Ok(()), Err)
-    }
-
-    /// Runs the actions until `sleep` completes or an action finishes. Returns whether `sleep` has completed.
-    pub(super) async fn run_actions_during_sleep(
-        &mut self,
-        sleep: impl Future<Output = ()>,
-    ) -> bool {
-        tokio::select! {
-            biased;
-            Some(finished) = self.running.next() => self.store_action_result(finished),
-            () = sleep => return true,
-        }
-        false
-    }
-
-    fn store_action_result(&mut self, (mut target, result): FinishedAction) {
-        let Some((report, memory)) = self.last.get_mut(&target.machine.system_id) else {
-            return;
-        };
-        let errors = &mut target.memory.transient_errors;
-        let has_transient_error = result.as_ref().is_err_and(is_transient);
-        *errors = if has_transient_error { *errors + 1 } else { 0 };
-        let is_repeated = target.attempt.is_some() && (1..=MAX_TRANSIENT_ERRORS).contains(errors);
-        let is_cleanup = matches!(
-            report.action,
-            Action::ReturnToService { .. } | Action::RemoveFromPool
-        );
-        report.outcome = result.unwrap_or_else(|error| {
-            if error.kind() == ErrorKind::Unauthorized || is_cleanup && !is_worth_retrying(&error) {
-                self.fatal_error = Some(error);
-            } else if is_repeated || is_cleanup {
-                target.report.report_poll_failure(&error);
-            } else {
-                if target.attempt.is_none() {
-                    let (name, reason) = (target.name(), error.message());
-                    let message = format!("cannot finish the repair of {name}: {reason}");
-                    let warning = Problem::warning(STUCK, message).hint("check the machine's BMC");
-                    target.report.warn(warning.arg("machine", name));
-                }
-                return Outcome::Failed(error.message().to_owned());
-            }
-            Outcome::Incomplete
-        });
-        self.has_new_outcome |= report.outcome != Outcome::Incomplete;
-        *memory = target.memory;
-    }
 }
 
 /// A machine, with all that an action needs in order to outlive the tick.
 pub(super) struct ActionTarget {
     ctx: Context,
     desired: DesiredState,
-    report: Reporter,
-    machine: Machine,
+    pub(super) report: Reporter,
+    pub(super) machine: Machine,
     /// The pool of the machine and, once it is retiring, the reason.
     pub(super) intent: Intent,
     stage: Option<Retirement>,
     policy: Repair,
     controller: String,
-    attempt: Option<Attempt>,
+    pub(super) attempt: Option<Attempt>,
+    /// Present if the action belongs to the step of a rolling restart.
+    service: Option<Arc<ServiceSettings>>,
     is_healthy: bool,
-    memory: ActionMemory,
+    pub(super) memory: ActionMemory,
 }
 
 impl ActionTarget {
@@ -176,6 +75,7 @@ impl ActionTarget {
         machine: &Machine,
         plan: &MachinePlan,
         input: &repair::Pool,
+        service: Option<Arc<ServiceSettings>>,
     ) -> Box<Self> {
         let retiring = tick.snapshot.retiring.get(&machine.system_id);
         let reason = retiring.map_or_else(|| plan.reason(), |it| it.reason.clone());
@@ -194,17 +94,34 @@ impl ActionTarget {
             policy: input.policy.repair.clone().unwrap_or_default(),
             controller: input.controller.clone(),
             attempt: attempt.clone().filter(|_| retiring.is_none()),
+            service: service.filter(|_| {
+                attempt
+                    .as_ref()
+                    .is_some_and(|it| it.trigger == Trigger::Service)
+            }),
             is_healthy: plan.input.health_failure.is_none(),
             memory: ActionMemory::default(),
         })
     }
 
-    fn name(&self) -> &str {
+    pub(super) fn name(&self) -> &str {
         &self.machine.hostname
     }
 
     fn label(&self) -> String {
         machine_label(self.name(), &self.intent.pool)
+    }
+
+    pub(super) async fn run(&mut self, action: Action) -> Result<Outcome, Error> {
+        let result = Box::pin(self.execute(action)).await;
+        // No lease covers the actions outside a step, so another controller may have been faster.
+        if let Err(error) = &result
+            && self.attempt.is_none()
+            && is_lost_race(&self.ctx, &self.machine, error).await
+        {
+            return Ok(Outcome::Incomplete);
+        }
+        result
     }
 
     async fn execute(&mut self, action: Action) -> Result<Outcome, Error> {
@@ -216,11 +133,23 @@ impl ActionTarget {
                 return Box::pin(self.take_out_of_service(drain)).await;
             }
             Action::ShutDown => {
-                if is_first_try {
+                let is_test = self
+                    .attempt
+                    .as_ref()
+                    .is_some_and(|it| it.step == Step::Test);
+                if is_first_try && !is_test {
                     report.announce_step(format!("{label}: restarting")).await;
                 }
-                let snapshot = read_snapshot_with_nodes(ctx, desired);
-                Box::pin(request_shutdown(ctx, snapshot, id, &label, true, report)).await?;
+                let may_cut_power = self.service.as_ref().is_none_or(|it| it.allows_power_cut);
+                Box::pin(request_shutdown(
+                    ctx,
+                    desired,
+                    id,
+                    &label,
+                    may_cut_power,
+                    report,
+                ))
+                .await?;
             }
             Action::CutPower => {
                 if is_first_try {
@@ -239,13 +168,10 @@ impl ActionTarget {
                 guard.power_on_if_off(machine).await?;
             }
             Action::ReturnToService { remove_label } => {
-                Box::pin(self.return_to_service(remove_label)).await?;
+                return Box::pin(self.return_to_service(remove_label)).await;
             }
             Action::RemoveFromPool => Box::pin(self.remove_from_pool()).await?,
-            Action::Release => {
-                let release = repeat_release_of_replaced_machine(ctx, desired, machine, report);
-                Box::pin(release).await?;
-            }
+            Action::Release => return Box::pin(self.release_replaced_machine()).await,
             Action::Reserve => {
                 // The machine is not Ready again until an operator marks it fixed.
                 Box::pin(finish_release(
@@ -282,34 +208,54 @@ impl ActionTarget {
     }
 
     async fn take_out_of_service(&mut self, drain: bool) -> Result<Outcome, Error> {
-        let (ctx, desired, report) = (&self.ctx, &self.desired, &self.report);
-        let (id, label) = (&self.machine.system_id, self.label());
         if !self.memory.is_out_of_service {
-            report
-                .announce_minor_step(format!("{label}: taking out of service"))
-                .await;
-            self.call_hook(Hook::BeforeService).await?;
+            let message = format!("{}: taking out of service", self.label());
+            self.report.announce_minor_step(message).await;
+            let result = self.call_hook(Hook::BeforeService).await;
+            self.memory.has_hook_failed = result.is_err();
+            result?;
             self.set_remediation_pause(true).await?;
             self.memory.is_out_of_service = true;
+            // The hook may have taken hours, so the drain needs a new decision.
+            if self.ctx.hooks.is_registered(Hook::BeforeService) {
+                self.memory.hook_ended_ms = Some(self.ctx.now_ms());
+                self.memory.has_run_hook = true;
+                return Ok(Outcome::Incomplete);
+            }
         }
-        if !drain || desired.kubernetes.is_none() {
+        if !drain || self.desired.kubernetes.is_none() {
             return Ok(Outcome::Done);
         }
-        let snapshot = read_snapshot_with_nodes(ctx, desired).await?;
-        let workers = snapshot.workers.as_ref();
-        if workers.is_some_and(|workers| workers.is_schedulable(id)) {
+        let snapshot = read_snapshot_with_nodes(&self.ctx, &self.desired).await?;
+        let phase_ms = self.attempt.as_ref().map(|attempt| attempt.phase_ms);
+        let since_ms = phase_ms
+            .max(self.memory.hook_ended_ms)
+            .unwrap_or(snapshot.at_ms);
+        self.drain(&snapshot, since_ms).await
+    }
+
+    /// Cordons the machine's Node, and evicts its next pods.
+    async fn drain(&mut self, snapshot: &Snapshot, since_ms: Millis) -> Result<Outcome, Error> {
+        let id = &self.machine.system_id;
+        let Some(workers) = &snapshot.workers else {
+            return Ok(Outcome::Done);
+        };
+        if workers.is_schedulable(id) {
             self.memory.initial_pods = None;
         }
-        set_node_cordon_for_restart(&snapshot, id, true).await?;
-        let attempt = self.attempt.as_ref();
-        let since_ms = attempt.map_or(snapshot.at_ms, |attempt| attempt.phase_ms);
-        let initial_pods = &mut self.memory.initial_pods;
-        match drain_before_restart(&snapshot, desired, id, since_ms, initial_pods).await? {
+        workers.cordon_for_restart(id, snapshot.at_ms).await?;
+        let drain =
+            RestartDrain::read(snapshot, &self.desired, id, &mut self.memory.initial_pods).await?;
+        let Some(drain) = drain else {
+            return Ok(Outcome::Done);
+        };
+        match drain.advance(since_ms).await? {
             None => Ok(Outcome::Done),
-            Some(wait) if wait.is_late => Err(Error::refused(NOT_SERVICED, wait.reason)),
+            Some(wait) if wait.is_late => Err(self.drain_timeout_error(wait)),
             Some(wait) => {
                 if self.memory.last_message != wait.reason {
-                    report.report_step(format!("{label}: draining: {}", wait.reason));
+                    self.report
+                        .report_step(format!("{}: draining: {}", self.label(), wait.reason));
                     self.memory.last_message = wait.reason;
                 }
                 Ok(Outcome::Incomplete)
@@ -317,43 +263,112 @@ impl ActionTarget {
         }
     }
 
-    async fn start_tests(&self) -> Result<(), Error> {
-        let (guard, tests) = (Guard::new(&self.ctx), &self.policy.tests);
-        self.report
-            .announce_step(format!("{}: testing ({})", self.label(), tests.join(", ")))
-            .await;
-        // Otherwise MAAS would make the machine Ready once its tests pass.
-        self.override_failed_tests().await?;
-        auto_ips::annotate_auto_ips(&self.ctx, &self.machine).await?;
-        let options = TestOptions::new().testing_scripts(tests.clone());
-        guard.run_tests(&self.machine, &options).await.map(drop)
+    fn drain_timeout_error(&self, wait: DrainWait) -> Error {
+        // A repair reports the message alone, as the reason why its step has failed.
+        if self.service.is_none() {
+            return Error::refused(NOT_SERVICED, wait.reason);
+        }
+        let name = self.name();
+        // A cluster document does not always control the deadline.
+        let hint = match self.desired.manager {
+            Some(_) => wait.hint.to_owned(),
+            None => format!(
+                "{}; to wait longer, raise the pool's `drain_deadline_s`",
+                wait.hint
+            ),
+        };
+        Error::refused(NOT_SERVICED, format!("timed out draining {name}"))
+            .with_evidence("cause", wait.reason)
+            .with_evidence("state", format!("{name} is back in service"))
+            .with_hint(hint)
     }
 
-    async fn return_to_service(&self, remove_label: bool) -> Result<(), Error> {
+    /// Repeats a release that has failed. The machine may have kept running, and its Node may have pods again.
+    async fn release_replaced_machine(&mut self) -> Result<Outcome, Error> {
+        if let Some(api) = &self.desired.kubernetes {
+            let (id, name) = (&self.machine.system_id, &self.intent.document);
+            let mut snapshot = read_snapshot(&self.ctx, name, None).await?;
+            snapshot.retiring.remove(id);
+            snapshot.add_machine(
+                self.machine.clone(),
+                Some(annotated_owner(name, &self.machine)),
+            );
+            let workers = read_worker_nodes(api, &snapshot, self.desired.document.as_ref()).await?;
+            if workers.is_node_ready(id) {
+                snapshot.workers = Some(workers);
+                let since_ms = parse_timestamp(&self.machine.workload_annotations, LEAVING);
+                let outcome = self
+                    .drain(&snapshot, since_ms.unwrap_or(snapshot.at_ms))
+                    .await?;
+                if outcome != Outcome::Done {
+                    return Ok(outcome);
+                }
+            }
+        }
+        repeat_release_of_replaced_machine(&self.ctx, &self.desired, &self.machine, &self.report)
+            .await?;
+        Ok(Outcome::Done)
+    }
+
+    async fn start_tests(&self) -> Result<(), Error> {
+        let ctx = &self.ctx;
+        let tests = self
+            .service
+            .as_ref()
+            .map_or(&self.policy.tests, |it| &it.job.tests);
+        let message = format!("{}: testing ({})", self.label(), tests.join(", "));
+        self.report.announce_step(message).await;
+        // Otherwise MAAS would make the machine Ready once its tests pass.
+        self.override_failed_tests().await?;
+        let mut options = TestOptions::new().testing_scripts(tests.clone());
+        if let Some(service) = &self.service {
+            auto_ips::reserve_unassigned_ips(ctx, &self.machine, &self.report).await?;
+            options.parameters.extend(service.test_parameters.clone());
+        }
+        auto_ips::annotate_auto_ips(ctx, &self.machine).await?;
+        Guard::new(ctx)
+            .run_tests(&self.machine, &options)
+            .await
+            .map(drop)
+    }
+
+    async fn return_to_service(&mut self, remove_label: bool) -> Result<Outcome, Error> {
         let (ctx, desired, machine) = (&self.ctx, &self.desired, &self.machine);
-        let id = &machine.system_id;
         let step = self.attempt.as_ref().map(|attempt| attempt.step);
         if matches!(step, Some(Step::Redeploy | Step::Replace)) {
-            return Ok(());
+            return Ok(Outcome::Done);
         }
         if let Err(error) = auto_ips::reserve_unassigned_ips(ctx, machine, &self.report).await {
             self.report.warn(Problem::from_error(&error));
         }
         if desired.kubernetes.is_some() {
             let snapshot = read_snapshot_with_nodes(ctx, desired).await?;
-            set_node_cordon_for_restart(&snapshot, id, false).await?;
-            let label = label_of(&self.policy.restart_label).filter(|_| remove_label);
-            if let Some(((key, _), workers)) = label.zip(snapshot.workers) {
-                workers.remove_label(id, key).await?;
+            if let Some(workers) = &snapshot.workers {
+                workers
+                    .uncordon_after_restart(machine, snapshot.at_ms)
+                    .await?;
+                if let Some((key, _)) =
+                    label_of(&self.policy.restart_label).filter(|_| remove_label)
+                {
+                    workers.remove_label(&machine.system_id, key).await?;
+                }
             }
         }
         self.set_remediation_pause(false).await?;
-        if self.is_healthy
-            && let Err(error) = self.call_hook(Hook::AfterService).await
-        {
-            self.report.warn(Problem::from_error(&error));
+        let is_service = self.service.is_some();
+        if !self.is_healthy || is_service && self.memory.has_hook_failed {
+            return Ok(Outcome::Done);
         }
-        Ok(())
+        match self.call_hook(Hook::AfterService).await {
+            Ok(()) => {}
+            Err(error) if is_service => {
+                let reason = error.message().to_owned();
+                self.memory.error.get_or_insert(error);
+                return Ok(Outcome::Failed(reason));
+            }
+            Err(error) => self.report.warn(Problem::from_error(&error)),
+        }
+        Ok(Outcome::Done)
     }
 
     async fn remove_from_pool(&self) -> Result<(), Error> {
@@ -368,11 +383,7 @@ impl ActionTarget {
     }
 
     async fn call_hook(&self, hook: Hook) -> Result<(), Error> {
-        if !self.ctx.hooks.is_registered(hook) {
-            return Ok(());
-        }
-        let snapshot = read_snapshot_with_nodes(&self.ctx, &self.desired).await?;
-        call_hook_if_machine_owned(&self.ctx, &snapshot, &self.machine.system_id, hook).await
+        call_hook_if_machine_owned(&self.ctx, &self.desired, &self.machine.system_id, hook).await
     }
 
     async fn override_failed_tests(&self) -> Result<(), Error> {

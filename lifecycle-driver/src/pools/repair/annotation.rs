@@ -1,79 +1,37 @@
 //! Storage of incidents: in a workload annotation, and in release comments, which outlive the annotations.
 
 use lifecycle_core::Millis;
-use lifecycle_core::repair::{Attempt, Ending, Incident, Phase, Shutdown, Step, Trigger};
+use lifecycle_core::repair::{Attempt, Ending, Incident, Phase, Step};
 use maas_client::Machine;
 use sdk_transport::{Error, ErrorKind};
 
+use super::plan::MachinePlan;
 use crate::pools::context::Context;
 use crate::pools::observe::Tick;
-use crate::pools::rolling_restart::annotation::{self as service, JobProgress, SERVICE};
 use crate::pools::store::annotations::{BROKEN, REMOVED, RETIRING, parse_event_comment};
+use crate::pools::store::incident::{
+    has_old_format_repair_annotation, read_incident, to_job_progress, to_repair_annotation,
+};
+use crate::pools::store::service_annotation::{JobSpec, SERVICE};
 use crate::pools::store::{RELEASE_EVENTS, last_event_by_current_user, reload_if_owned};
 use crate::problem::{ignore_error_kinds, none_if_not_found};
 use crate::status::repairs::{REPAIR, repair_incident};
 
-/// Returns the stored incident. Earlier releases recorded a step in progress in the service annotation.
-pub(crate) fn read_repair_incident(machine: &Machine) -> Incident {
-    let mut incident = repair_incident(machine);
-    let job = JobProgress::parse(&machine.workload_annotations);
-    let Some((step, job)) = job.and_then(|job| Some((job.job.repair?, job))) else {
-        return incident;
-    };
-    if job.phase != service::Phase::Done {
-        // The step was recorded as tried before it began, which is no evidence that it ran.
-        incident.tried.remove(&step);
-    }
-    let (step, at_ms) = (Step::from(step), job.since_ms);
-    let label_restart = incident.label_restart.as_ref();
-    let trigger = label_restart.map_or(Trigger::Policy, |_| Trigger::Label);
-    let phase = match job.phase {
-        service::Phase::Draining => Phase::Draining,
-        service::Phase::Working if step == Step::Test => Phase::StartingTests,
-        service::Phase::Working => Phase::PoweringOff,
-        service::Phase::Done => Phase::Finishing(Ending::Recovered),
-    };
-    let (boot_id, renewed_ms) = (job.boot_id, job.renewed_ms);
-    let shutdown = Shutdown {
-        step,
-        trigger,
-        at_ms,
-        boot_id: boot_id.clone(),
-        is_accepted: false,
-        is_complete: false,
-        has_tried_power_on: false,
-    };
-    incident.shutdown = (job.phase == service::Phase::Working).then_some(shutdown);
-    let attempt = Attempt::new(step, trigger, &job.holder, at_ms);
-    incident.attempt = Some(Attempt {
-        phase,
-        renewed_ms,
-        boot_id,
-        ..attempt
-    });
-    incident
-}
-
-pub(super) fn has_old_format_repair_annotation(machine: &Machine) -> bool {
-    JobProgress::parse(&machine.workload_annotations).is_some_and(|it| it.job.repair.is_some())
-}
-
-/// An empty incident has an empty value, which removes the annotation.
-fn to_annotation(incident: &Incident) -> (&'static str, String) {
-    let text = serde_json::to_string(incident).ok();
-    let text = text.filter(|_| *incident != Incident::default());
-    (REPAIR, text.unwrap_or_default())
-}
+/// The reason for a replacement must fit into the text that MAAS stores.
+const MAX_REASON_CHARS: usize = 200;
 
 /// Stores an incident unless the machine's annotations have changed since the snapshot. Returns whether it did.
 ///
-/// The annotations that have the machine replaced are set and removed in the same request.
+/// The annotations that have the machine replaced are set and removed in the same request. `job` is that of a
+/// rolling restart.
 pub(super) async fn store_incident(
     tick: Tick<'_>,
-    (machine, pool): (&Machine, &str),
-    incident: &Incident,
-    reason: &str,
+    machine: &Machine,
+    plan: &MachinePlan,
+    job: Option<&JobSpec>,
 ) -> Result<bool, Error> {
+    let incident = &plan.decision.incident;
+    let reason: String = plan.reason().chars().take(MAX_REASON_CHARS).collect();
     let (ctx, is_managed) = (tick.ctx, tick.desired.manager.is_some());
     // The workers of a cluster have no owner annotation, so their ownership is not checked.
     let current = match is_managed {
@@ -86,18 +44,31 @@ pub(super) async fn store_incident(
         return Ok(false);
     }
     let timestamped = timestamp_new_repair_claim(incident, machine, ctx.now_ms());
-    let mut updates = vec![to_annotation(&timestamped)];
-    updates.extend(has_old_format_repair_annotation(machine).then(|| (SERVICE, String::new())));
+    let mut updates = vec![to_repair_annotation(&timestamped)];
+    let has_recovered = matches!(plan.decision.ended, Some((_, _, Ending::Recovered)));
+    updates.extend(
+        match (
+            job,
+            timestamped.service_attempt(),
+            plan.input.incident.service_attempt(),
+        ) {
+            (Some(job), Some(attempt), _) => Some(to_job_progress(job, attempt).to_annotation()),
+            (Some(job), None, Some(ended)) if has_recovered => Some(
+                to_job_progress(job, ended)
+                    .into_done(ctx.now_ms())
+                    .to_annotation(),
+            ),
+            (_, None, Some(_)) => Some((SERVICE, String::new())),
+            _ => has_old_format_repair_annotation(machine).then(|| (SERVICE, String::new())),
+        },
+    );
     let is_replaced = |incident: &Incident| incident.leaving_step() == Some(Step::Replace);
     let was_replaced = is_replaced(&repair_incident(machine));
     match (was_replaced, is_replaced(incident)) {
         (false, true) if is_managed => {
-            updates.extend([(BROKEN, reason.to_owned()), (RETIRING, pool.to_owned())]);
+            updates.extend([(BROKEN, reason), (RETIRING, plan.pool.clone())]);
         }
-        (false, true) => updates.extend([
-            (BROKEN, reason.to_owned()),
-            (REMOVED, ctx.now_ms().to_string()),
-        ]),
+        (false, true) => updates.extend([(BROKEN, reason), (REMOVED, ctx.now_ms().to_string())]),
         (true, false) => updates.extend([(BROKEN, String::new()), (REMOVED, String::new())]),
         _ => {}
     }
@@ -108,12 +79,13 @@ pub(super) async fn store_incident(
 
 /// Dates a new claim at its write, so that its settling time is not shortened by the requests since the decision.
 fn timestamp_new_repair_claim(incident: &Incident, machine: &Machine, now_ms: Millis) -> Incident {
-    let (mut incident, stored) = (incident.clone(), read_repair_incident(machine).attempt);
+    let (mut incident, stored) = (incident.clone(), read_incident(machine).attempt);
     let stored_claim_ms = stored.as_ref().map(|stored| stored.claimed_ms);
     let is_new = |it: &&mut Attempt| stored_claim_ms != Some(it.claimed_ms);
     if let Some(attempt) = incident.attempt.as_mut().filter(is_new) {
         attempt.claimed_ms = now_ms;
-        if attempt.phase == Phase::Claimed && stored.is_none() {
+        let is_same_claim = stored.is_some_and(|it| it.phase_ms == attempt.phase_ms);
+        if attempt.phase == Phase::Claimed && !is_same_claim {
             attempt.phase_ms = now_ms;
         }
     }
@@ -126,7 +98,7 @@ pub(crate) fn encode_repair_history_comment(
     now_ms: Millis,
 ) -> Option<(&'static str, String)> {
     let history = repair_incident(machine).history_after_release(now_ms);
-    (history != Incident::default()).then(|| to_annotation(&history))
+    (history != Incident::default()).then(|| to_repair_annotation(&history))
 }
 
 pub(super) async fn read_repair_history_from_release_event(

@@ -3,63 +3,112 @@
 use std::mem::discriminant;
 
 use lifecycle_core::Power;
-use lifecycle_core::repair::{Action, Blocker, Ending, Label, Phase, State, Step, Trigger};
-use sdk_transport::Error;
+use lifecycle_core::repair::{
+    Action, Attempt, Blocker, Ending, Label, Phase, State, Step, Trigger,
+};
+use sdk_transport::{Error, ErrorKind};
 
 use super::actions::ActionTarget;
 use super::annotation::store_incident;
-use super::machine_plan::MachinePlan;
+use super::options::ServiceSettings;
+use super::plan::MachinePlan;
 use super::preview::too_many_unhealthy_warnings;
 use super::state::{Progress, Repairs};
 use crate::Problem;
 use crate::pools::context::ReportOnce;
 use crate::pools::error_codes::{NOT_SERVICED, STUCK};
 use crate::pools::observe::Tick;
+use crate::problem::ignore_error_kinds;
 use crate::status::machine_label;
-
-/// The reason for a replacement must fit into the text that MAAS stores.
-const MAX_REASON_CHARS: usize = 200;
 
 pub(crate) async fn execute_repairs(
     tick: Tick<'_>,
     repairs: &mut Repairs,
     reported: &mut ReportOnce,
 ) -> Result<(), Error> {
-    for warning in too_many_unhealthy_warnings(repairs) {
+    for warning in too_many_unhealthy_warnings(&repairs.latest) {
         reported.warn(warning, tick.report);
     }
-    for plan in &repairs.plans {
-        let (id, decision) = (&plan.input.system_id, &plan.decision);
-        let Some(machine) = tick.snapshot.member_or_replaced(id) else {
-            continue;
-        };
-        let reason: String = plan.reason().chars().take(MAX_REASON_CHARS).collect();
-        if plan.has_incident_changed()
-            && !store_incident(tick, (machine, &plan.pool), &decision.incident, &reason).await?
-        {
+    for index in 0..repairs.latest.machines.len() {
+        let plan = &repairs.latest.machines[index];
+        if !store_decision(tick, plan, repairs.service.as_deref()).await? {
             continue;
         }
         let has_policy = repairs.policies.contains_key(&plan.pool);
         let progress = &mut repairs.progress;
         progress.report_changes(tick, plan, has_policy).await?;
         progress.report_blocker(tick, plan).await?;
-        if decision.closes_request {
+        if plan.decision.closes_request {
             repairs.requests.remove(&plan.hostname);
         }
-        if let Some((action, input)) = decision.action.zip(repairs.inputs.get(&plan.pool)) {
-            let target = ActionTarget::new(tick, machine, plan, input);
-            match action {
-                // A cluster's worker leaves the snapshot at once, before its annotations have been observed.
-                Action::RemoveFromPool if input.policy.is_managed => {
-                    repairs.retirements.track_machine(id, target.intent.clone());
-                }
-                Action::Forget => repairs.retirements.untrack_machine(id),
-                _ => {}
-            }
-            repairs.actions.start(target, action, input.now_ms);
+        start_action(tick, repairs, index);
+    }
+    repairs.wait_briefly_for_actions().await
+}
+
+/// Executes the decisions of a rolling restart. Adds those that are stored to `stored`, for the caller to report.
+pub(crate) async fn execute_service_steps(
+    tick: Tick<'_>,
+    repairs: &mut Repairs,
+    stored: &mut Vec<MachinePlan>,
+) -> Result<(), Error> {
+    for index in 0..repairs.latest.machines.len() {
+        let plan = &repairs.latest.machines[index];
+        if store_decision(tick, plan, repairs.service.as_deref()).await? {
+            stored.push(plan.clone());
+            start_action(tick, repairs, index);
         }
     }
-    repairs.actions.wait_briefly_for_completion().await
+    Ok(())
+}
+
+/// Stores a decision's incident. Returns false if another controller was faster, so that the decision is void.
+async fn store_decision(
+    tick: Tick<'_>,
+    plan: &MachinePlan,
+    service: Option<&ServiceSettings>,
+) -> Result<bool, Error> {
+    let id = &plan.input.system_id;
+    let Some(machine) = tick.snapshot.member_or_replaced(id) else {
+        return Ok(false);
+    };
+    if !plan.has_incident_changed() {
+        return Ok(true);
+    }
+    let is_claimed =
+        |attempt: &Option<Attempt>| attempt.as_ref().map(|it| it.phase == Phase::Claimed);
+    let begins_step = is_claimed(&plan.input.incident.attempt) == Some(true)
+        && is_claimed(&plan.decision.incident.attempt) == Some(false);
+    // Once the step has begun, an old marker would make a user's cordon look like the step's own.
+    if let Some(workers) = tick.snapshot.workers.as_ref().filter(|_| begins_step) {
+        let removed = workers.remove_stale_markers(id).await;
+        if ignore_error_kinds(&[ErrorKind::StateConflict], removed)?.is_none() {
+            return Ok(false);
+        }
+    }
+    store_incident(tick, machine, plan, service.map(|it| &it.job)).await
+}
+
+fn start_action(tick: Tick<'_>, repairs: &mut Repairs, index: usize) {
+    let plan = &repairs.latest.machines[index];
+    let id = &plan.input.system_id;
+    let (Some(action), Some(machine), Some(input)) = (
+        plan.decision.action,
+        tick.snapshot.member_or_replaced(id),
+        repairs.latest.inputs.get(&plan.scope),
+    ) else {
+        return;
+    };
+    let target = ActionTarget::new(tick, machine, plan, input, repairs.service.clone());
+    match action {
+        // A cluster's worker leaves the snapshot at once, before its annotations have been observed.
+        Action::RemoveFromPool if input.policy.is_managed => {
+            repairs.retirements.track_machine(id, target.intent.clone());
+        }
+        Action::Forget => repairs.retirements.untrack_machine(id),
+        _ => {}
+    }
+    repairs.actions.start(target, action, input.now_ms);
 }
 
 impl Progress {
@@ -157,7 +206,7 @@ impl Progress {
         let label = machine_label(name, &plan.pool);
         let is_labelled = matches!(plan.input.label, Label::Restart | Label::Replace);
         match blocker {
-            Blocker::TooManyUnhealthy | Blocker::NotInService => {}
+            Blocker::TooManyUnhealthy | Blocker::NotInService | Blocker::Paused => {}
             Blocker::OtherController | Blocker::RetryAt(_) => {
                 report.report_step(format!("{label}: repair delayed: {blocker}"));
             }

@@ -5,24 +5,23 @@
 mod actions;
 pub(super) mod annotation;
 pub(super) mod execute;
-mod machine_plan;
 pub(super) mod observation;
 pub(super) mod options;
+pub(super) mod plan;
 mod preview;
 pub(super) mod replaced_machines;
+mod running_actions;
 pub(super) mod state;
 
 use std::convert::Infallible;
 
 use lifecycle_core::Severity;
-use lifecycle_core::repair::{Incident, Membership, State};
-use maas_client::Machine;
+use lifecycle_core::repair::{Membership, State, Trigger};
 use sdk_transport::{Clock, Error, ErrorKind, Suggestion, Suggestion::Retry, message};
 
-use self::annotation::{read_repair_incident, store_incident};
 use self::execute::execute_repairs;
-use self::machine_plan::MachinePlan;
 use self::options::{RepairOptions, RepairPreview, RepairedServers};
+use self::plan::MachinePlan;
 use self::preview::{plan_next_repair_steps, to_preview, too_many_unhealthy_warnings};
 use self::state::{Repairs, observe_and_plan};
 use super::context::{Context, ReportOnce};
@@ -30,11 +29,12 @@ use super::continuous::run_continuously;
 use super::desired_state::{DesiredState, PoolsFile};
 use super::error_codes::STUCK;
 use super::observe::{Tick, read_snapshot_with_nodes};
+use super::pause::{is_paused, paused_error};
 use super::reconcile_state::ReconcileState;
 use super::reconciler::PoolsReconciler;
-use super::rolling_restart::annotation::is_restart_or_test_running;
-use super::rolling_restart::resume_hint;
 use super::snapshot::Snapshot;
+use super::store::incident::read_incident;
+use super::store::service_annotation::is_restart_or_test_running;
 use crate::WatchOptions;
 use crate::problem::problems_to_error;
 use crate::reconcile::{
@@ -81,8 +81,9 @@ pub(super) async fn run_repair(
         report.report_step(machine.to_string());
     }
     let is_leaving = |plan: &MachinePlan| plan.input.membership != Membership::InService;
-    let has_work =
-        repairs.is_pending() || preview.allocations > 0 || repairs.plans.iter().any(is_leaving);
+    let has_work = repairs.latest.is_pending()
+        || preview.allocations > 0
+        || repairs.latest.machines.iter().any(is_leaving);
     report.set_resume_hint(resume_hint(desired));
     if desired.document.is_some() && has_work {
         let state = ReconcileState {
@@ -129,13 +130,17 @@ fn summarize_repairs_or_fail(
         return Err(Error::new(ErrorKind::FailedState, message).with_hint(hint));
     }
     if desired.manager.is_none()
-        && let Some(mut problem) = too_many_unhealthy_warnings(repairs).pop()
+        && let Some(mut problem) = too_many_unhealthy_warnings(&repairs.latest).pop()
     {
         (problem.code, problem.severity) = (STUCK.to_owned(), Severity::Error);
         return Err(problems_to_error(&[problem]));
     }
     let hostnames_in = |state: State| {
-        let plans = repairs.plans.iter().filter(|it| it.decision.state == state);
+        let plans = repairs
+            .latest
+            .machines
+            .iter()
+            .filter(|it| it.decision.state == state);
         let mut hostnames: Vec<String> = plans.map(|plan| plan.hostname.clone()).collect();
         hostnames.sort();
         hostnames
@@ -150,29 +155,9 @@ fn summarize_repairs_or_fail(
     })
 }
 
-/// Ends the open incidents of machines that are healthy now, for an operation that starts no repair.
-pub(super) async fn end_incidents_of_healthy_machines(
-    ctx: &Context,
-    desired: &DesiredState,
-    snapshot: &mut Snapshot,
-    report: &Reporter,
-) -> Result<(), Error> {
-    let has_open_incident = |machine: &Machine| read_repair_incident(machine).is_open();
-    if !snapshot.member_machines().any(has_open_incident) {
-        return Ok(());
-    }
-    let mut repairs = Repairs::default();
-    observe_and_plan(ctx, desired, snapshot, &mut repairs).await?;
-    let tick = Tick::new(ctx, desired, snapshot, report);
-    let is_idle = |incident: &Incident| !incident.is_open() && incident.attempt.is_none();
-    for plan in repairs.plans.iter().filter(|it| it.has_incident_changed()) {
-        if is_idle(&plan.decision.incident)
-            && let Some(machine) = snapshot.machine(&plan.input.system_id)
-        {
-            store_incident(tick, (machine, &plan.pool), &plan.decision.incident, "").await?;
-        }
-    }
-    Ok(())
+pub(super) fn resume_hint(desired: &DesiredState) -> String {
+    let name = &desired.spec.id;
+    format!("machines of \"{name}\" may still be out of service: repeat {Retry} to resume")
 }
 
 /// Repairs without the rollout engine: the workers of a cluster, or machine pools that need no machine deployed.
@@ -207,12 +192,14 @@ impl Reconciler for RepairReconciler<'_> {
         Ok(snapshot)
     }
 
-    fn plan(&mut self, _: Box<Snapshot>) -> Result<Next<Infallible>, Error> {
-        Ok(if self.is_continuous || self.repairs.is_pending() {
-            Next::Wait
-        } else {
-            Next::Done
-        })
+    fn plan(&mut self, snapshot: Box<Snapshot>) -> Result<Next<Infallible>, Error> {
+        if self.is_continuous || self.repairs.latest.is_pending() {
+            return Ok(Next::Wait);
+        }
+        match is_paused(self.desired, &snapshot) {
+            true => Err(paused_error(&snapshot)),
+            false => Ok(Next::Done),
+        }
     }
 
     async fn execute(&mut self, step: Infallible, _: &Reporter) -> Result<Requeue, Error> {
@@ -243,7 +230,8 @@ async fn resume_remediation_of_deleted_workers(tick: Tick<'_>) -> Result<(), Err
     let workers = &tick.snapshot.cluster.workers;
     for worker in workers.iter().filter(|it| it.is_stranded) {
         let machine = tick.ctx.maas.machine(&worker.system_id).get().await?;
-        if read_repair_incident(&machine).attempt.is_some()
+        let attempt = read_incident(&machine).attempt;
+        if attempt.is_some_and(|it| it.trigger != Trigger::Service)
             || !is_restart_or_test_running(&machine.workload_annotations)
         {
             manager

@@ -9,33 +9,44 @@ use lifecycle_core::spec::{Repair, label_of};
 use maas_client::{Machine, NodeStatus, PowerState};
 use sdk_transport::Error;
 
-use super::annotation::{
-    has_old_format_repair_annotation, read_repair_history_from_release_event, read_repair_incident,
-};
+use super::annotation::read_repair_history_from_release_event;
 use crate::inventory::to_engine_machine;
 use crate::pools::context::Context;
 use crate::pools::desired_state::DesiredState;
-use crate::pools::execute::hardware_tests::{describe_test_failure, test_results};
+use crate::pools::execute::hardware_tests::{
+    describe_test_failure, is_test_passed_or_skipped, test_results,
+};
 use crate::pools::hooks::Hook;
 use crate::pools::nodes::ambiguity::find_ambiguity;
+use crate::pools::nodes::restart_drain::{InitialPods, RestartDrain};
+use crate::pools::power::{has_power_control, supports_graceful_shutdown};
 use crate::pools::protection::Protection;
 use crate::pools::protection::checks::region_erases_disks;
 use crate::pools::protection::obstacles::{Obstacle, list_vm_host_ids};
 use crate::pools::readiness::has_readiness_check;
-use crate::pools::rolling_restart::annotation::is_restart_or_test_running;
-use crate::pools::rolling_restart::preflight::{has_power_control, supports_graceful_shutdown};
 use crate::pools::snapshot::{Retiring, Snapshot};
 use crate::pools::store::annotations::{LEAVING, REMOVED, parse_timestamp};
+use crate::pools::store::incident::{has_unreadable_service_annotation, read_incident};
 use crate::status::repairs::{REPAIR, last_stored_health_check_failure};
 
 /// An unreachable BMC must not delay the health checks of other machines for longer than this.
 const BMC_QUERY_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// Queries the BMCs of machines in repair, because the power state that MAAS stores can be five minutes old.
-pub(crate) async fn refresh_power_states(ctx: &Context, snapshot: &mut Snapshot) {
-    let machines = snapshot.machines.iter_mut();
-    let in_repair = machines.filter(|it| read_repair_incident(it).needs_power_query());
-    let queries = in_repair.map(async |machine| {
+/// Queries the BMCs of the machines in a step, because the power state that MAAS stores can be five minutes old.
+pub(crate) async fn refresh_power_states(
+    ctx: &Context,
+    snapshot: &mut Snapshot,
+    runs_service: bool,
+) {
+    let machines = snapshot.machines.iter_mut().filter(|machine| {
+        let incident = read_incident(machine);
+        match incident.service_attempt() {
+            // MAAS releases a machine's addresses if a query finds it off after failed tests.
+            Some(_) => runs_service && machine.status == NodeStatus::Deployed,
+            None => incident.needs_power_query(),
+        }
+    });
+    let queries = machines.map(async |machine| {
         let handle = ctx.maas.machine(&machine.system_id);
         if let Ok(Ok(state)) =
             tokio::time::timeout(BMC_QUERY_TIMEOUT, handle.query_power_state()).await
@@ -54,6 +65,22 @@ pub(super) fn pool_policy(desired: &DesiredState, pool: &str, repair: Option<Rep
         redeploys_first: template.is_some_and(|it| it.pool_tag.is_some()),
         max_parallel: desired.spec.pool(pool).map_or(1, |it| it.max_parallel),
         is_managed: desired.manager.is_some(),
+        size: desired.spec.pool(pool).map_or(0, |it| it.size),
+        service_step: None,
+    }
+}
+
+/// Returns the reason why neither a repair nor a rolling restart can restart a member.
+pub(crate) fn machine_skip_reason(snapshot: &Snapshot, machine: &Machine) -> Option<String> {
+    let worker = snapshot.cluster.find_worker(&machine.system_id);
+    if let Some(reason) = worker.and_then(|it| it.skip_reason.as_ref()) {
+        Some(reason.clone())
+    } else if let Some(ambiguity) = find_ambiguity(snapshot, &machine.system_id) {
+        Some(ambiguity.reason())
+    } else if !has_power_control(machine) {
+        Some("MAAS has no power control for this machine".to_owned())
+    } else {
+        None
     }
 }
 
@@ -79,47 +106,83 @@ impl<'a> MemberObserver<'a> {
         }
     }
 
-    pub(super) async fn observe_member(
+    /// Reads the facts that matter only if a member needs a step. `initial_pods` are those of this controller's drain.
+    pub(super) async fn add_details(
         &mut self,
-        (machine, pool): (&Machine, &str),
+        observed: &mut repair::Machine,
         policy: &Policy,
-        is_requested: bool,
-    ) -> Result<repair::Machine, Error> {
-        let (ctx, mut observed) = (self.ctx, self.to_repair_planner_input(machine, policy));
+        mut initial_pods: Option<InitialPods>,
+    ) -> Result<(), Error> {
+        let Self {
+            ctx,
+            desired,
+            snapshot,
+            ..
+        } = *self;
+        let Some((machine, owner)) = snapshot.member(&observed.system_id) else {
+            return Ok(());
+        };
+        let id = &machine.system_id;
         let is_labelled = matches!(observed.label, Label::Restart | Label::Replace);
         let is_unhealthy =
             observed.health_failure.is_some() && observed.membership != Membership::Joining;
         let is_due_for_repair = is_unhealthy && policy.repair.is_some();
+        let is_in_service_step = observed.incident.service_attempt().is_some();
         if is_due_for_repair
             && !policy.is_managed
+            && !is_in_service_step
             && !machine.workload_annotations.contains_key(REPAIR)
         {
             observed.incident = read_repair_history_from_release_event(ctx, machine).await?;
         }
-        let step = observed.incident.attempt.as_ref().map(|it| it.step);
-        if !(is_due_for_repair || is_requested || is_labelled || step.is_some()) {
-            return Ok(observed);
+        let attempt = observed.incident.attempt.as_ref();
+        let is_own_kind = is_in_service_step == policy.service_step.is_some();
+        let step = attempt
+            .filter(|_| is_own_kind)
+            .map(|it| (it.step, it.phase.clone()));
+        if !(is_due_for_repair || observed.requested_ms.is_some() || is_labelled || step.is_some())
+        {
+            return Ok(());
         }
-        if self.vm_hosts.is_none() {
-            self.vm_hosts = Some(list_vm_host_ids(ctx).await?);
+        // A rolling restart checks once, before it starts, and releases nothing.
+        if policy.service_step.is_none() {
+            if self.vm_hosts.is_none() {
+                self.vm_hosts = Some(list_vm_host_ids(ctx).await?);
+            }
+            if self
+                .vm_hosts
+                .as_ref()
+                .is_some_and(|hosts| hosts.contains(id))
+            {
+                observed.protection.get_or_insert(Blocker::VmHost);
+            }
+            let pool = owner.pool.as_deref().unwrap_or_default();
+            let blocker = self.release_blocker(machine, pool, true).await?;
+            observed.replace_blocker = observed.replace_blocker.take().or(blocker);
+            if observed.tests == Tests::Failed {
+                observed.health_failure = Some(describe_test_failure(ctx, machine).await?);
+            }
         }
-        let vm_hosts = self.vm_hosts.as_ref();
-        if vm_hosts.is_some_and(|hosts| hosts.contains(&machine.system_id)) {
-            observed.protection.get_or_insert(Blocker::VmHost);
+        let Some((step, phase)) = step else {
+            return Ok(());
+        };
+        if step == Step::Test {
+            let results = test_results(ctx, id).await?.into_iter();
+            let ended = results.filter_map(|set| Some((set.ended?.as_millisecond(), set.status)));
+            let latest = ended.max_by_key(|(ended_ms, _)| *ended_ms);
+            observed.tests_ended_ms = latest.map(|(ended_ms, _)| ended_ms);
+            observed.has_failed_latest_tests = observed.tests == Tests::Failed
+                || latest.is_some_and(|(_, status)| !is_test_passed_or_skipped(status));
         }
-        observed.replace_blocker = observed
-            .replace_blocker
-            .or(self.release_blocker(machine, pool, true).await?);
-        if observed.tests == Tests::Failed {
-            observed.health_failure = Some(describe_test_failure(ctx, machine).await?);
+        let precedes_power_off = matches!(
+            phase,
+            Phase::Draining | Phase::PoweringOff | Phase::StartingTests
+        );
+        if precedes_power_off && observed.is_node_ready && !observed.is_schedulable {
+            let drain = RestartDrain::read(snapshot, desired, id, &mut initial_pods).await?;
+            observed.has_pods_to_evict = drain.is_some_and(|it| it.has_pods_to_evict());
         }
-        if step == Some(Step::Test) {
-            let results = test_results(ctx, &machine.system_id).await?.into_iter();
-            observed.tests_ended_ms = results
-                .filter_map(|set| Some(set.ended?.as_millisecond()))
-                .max();
-        }
-        Ok(observed)
+        Ok(())
     }
 
     pub(super) async fn observe_replaced_machine(
@@ -138,7 +201,7 @@ impl<'a> MemberObserver<'a> {
                 .or(in_maintenance.then_some(Blocker::InMaintenance)),
             restart_blocker: (!has_power_control(machine)).then_some(Blocker::NoPowerControl),
             replace_blocker: self.release_blocker(machine, &retiring.pool, false).await?,
-            incident: read_repair_incident(machine),
+            incident: read_incident(machine),
             ..repair::Machine::default()
         })
     }
@@ -159,7 +222,7 @@ impl<'a> MemberObserver<'a> {
         Ok(obstacle.map(|it| Blocker::NotReleasable(format!("the machine is {}", it.describe()))))
     }
 
-    fn to_repair_planner_input(&self, machine: &Machine, policy: &Policy) -> repair::Machine {
+    pub(super) fn to_input(&self, machine: &Machine, policy: &Policy) -> repair::Machine {
         let (snapshot, id) = (self.snapshot, &*machine.system_id);
         let node = snapshot.workers.as_ref().filter(|it| it.has_node(id));
         let has_label = |label: &str| {
@@ -167,11 +230,9 @@ impl<'a> MemberObserver<'a> {
             found.is_some_and(|((key, value), node)| node.node_label(id, key) == Some(value))
         };
         let cluster = &snapshot.cluster;
-        let in_palette_maintenance = cluster.find_worker(id).is_some_and(|it| it.is_cordoned);
         let unsupported_reason = cluster.tests_unsupported_reason.clone();
         let cluster_blocker = unsupported_reason.map(Blocker::Cluster);
-        let (annotations, incident) =
-            (&machine.workload_annotations, read_repair_incident(machine));
+        let (annotations, incident) = (&machine.workload_annotations, read_incident(machine));
         let attempt = incident.attempt.as_ref();
         let leaving = attempt.filter(|it| it.phase == Phase::Leaving);
         let marked_ms = parse_timestamp(annotations, REMOVED).or(leaving.map(|it| it.phase_ms));
@@ -203,9 +264,9 @@ impl<'a> MemberObserver<'a> {
             replace_blocker: cluster_blocker,
             can_shut_down: supports_graceful_shutdown(machine)
                 || self.ctx.hooks.is_registered(Hook::ShutDown),
-            is_cordoned_by_user: in_palette_maintenance
-                || node.is_some_and(|it| it.is_cordoned_by_user(id)),
+            is_cordoned_by_user: snapshot.is_cordoned_by_user(id),
             is_schedulable: node.is_some_and(|it| it.is_schedulable(id)),
+            is_node_ready: node.is_some_and(|it| it.is_node_ready(id)),
             boot_id: node.and_then(|it| it.boot_id(id)),
             label: match policy.repair.as_ref().filter(|_| node.is_some()) {
                 Some(repair) if has_label(&repair.replace_label) => Label::Replace,
@@ -227,9 +288,7 @@ impl<'a> MemberObserver<'a> {
             Blocker::Locked
         } else if snapshot.tagged_for_maintenance.contains(id) {
             Blocker::InMaintenance
-        } else if is_restart_or_test_running(&machine.workload_annotations)
-            && !has_old_format_repair_annotation(machine)
-        {
+        } else if has_unreadable_service_annotation(machine) {
             Blocker::BeingServiced
         } else if is_in_service && !matches!(machine.status, Deployed | Testing | FailedTesting) {
             Blocker::Status(machine.status_name.clone())

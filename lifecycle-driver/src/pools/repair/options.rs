@@ -1,5 +1,6 @@
 //! Options, preview and result of a repair.
 
+use std::collections::BTreeMap;
 use std::fmt;
 
 use call_definitions::{Setters, data};
@@ -10,6 +11,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::Problem;
 use crate::plan::render::{LineKind, PlanView, display_as_plan, format_count};
+use crate::pools::store::service_annotation::JobSpec;
 
 /// Options for repairing unhealthy machines.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, Setters)]
@@ -24,6 +26,16 @@ pub struct RepairOptions {
     pub allowed: Option<Repair>,
     /// Whether to keep repairing until the operation is stopped.
     pub watch: bool,
+}
+
+/// The settings with which a rolling restart runs the state machine.
+pub(crate) struct ServiceSettings {
+    /// The job as annotations record it, with secrets masked.
+    pub(crate) job: JobSpec,
+    /// The values of script parameters, by the names that MAAS expects.
+    pub(crate) test_parameters: BTreeMap<String, String>,
+    pub(crate) max_parallel: u32,
+    pub(crate) allows_power_cut: bool,
 }
 
 /// A machine that is unhealthy or in repair, or whose repair was requested.

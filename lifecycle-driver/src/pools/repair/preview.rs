@@ -4,16 +4,17 @@ use lifecycle_core::duration_text;
 use lifecycle_core::repair::{Blocker, Label, State, first_preempted_step};
 use sdk_transport::{Error, ErrorKind};
 
-use super::machine_plan::MachinePlan;
+use super::observation::machine_skip_reason;
 use super::options::{RepairOptions, RepairPreview, SilentServer};
+use super::plan::{MachinePlan, RepairPlan};
 use super::state::{Repairs, count_missing_machines, observe_and_plan};
 use crate::Problem;
 use crate::plan::render::format_names;
 use crate::pools::context::Context;
 use crate::pools::desired_state::DesiredState;
 use crate::pools::error_codes::{LEFT_ALONE, REPLACED};
+use crate::pools::pause::check_may_start;
 use crate::pools::preflight::check_maas_support;
-use crate::pools::rolling_restart::preflight::machine_skip_reason;
 use crate::pools::snapshot::Snapshot;
 use crate::pools::store::annotations::WORKER;
 
@@ -24,7 +25,7 @@ pub(super) async fn plan_next_repair_steps(
     snapshot: &mut Snapshot,
     options: &RepairOptions,
 ) -> Result<Repairs, Error> {
-    snapshot.check_not_paused()?;
+    check_may_start(snapshot)?;
     if let Some(document) = &desired.document {
         check_maas_support(ctx, document).await?;
     }
@@ -56,7 +57,8 @@ pub(super) fn to_preview(
     let mut warnings = snapshot.other_user_warnings();
     warnings.extend(snapshot.other_owner_error());
     let covered = repairs
-        .plans
+        .latest
+        .machines
         .iter()
         .filter(|it| repairs.has_policy_for(&it.pool) || it.input.requested_ms.is_some());
     for machine in covered.filter_map(|plan| snapshot.machine(&plan.input.system_id)) {
@@ -69,9 +71,9 @@ pub(super) fn to_preview(
                 .arg("reason", reason)
         }));
     }
-    warnings.extend(too_many_unhealthy_warnings(repairs));
+    warnings.extend(too_many_unhealthy_warnings(&repairs.latest));
     warnings.extend(early_auto_remediation_warning(snapshot, repairs));
-    let plans = repairs.plans.iter();
+    let plans = repairs.latest.machines.iter();
     RepairPreview {
         name: snapshot.name.clone(),
         machines: plans.filter_map(|it| describe_plan(it, snapshot)).collect(),
@@ -98,9 +100,9 @@ fn describe_plan(plan: &MachinePlan, snapshot: &Snapshot) -> Option<SilentServer
     })
 }
 
-pub(super) fn too_many_unhealthy_warnings(repairs: &Repairs) -> Vec<Problem> {
+pub(super) fn too_many_unhealthy_warnings(repairs: &RepairPlan) -> Vec<Problem> {
     let warnings = repairs.too_many_unhealthy.iter().map(|(pool, ids)| {
-        let members = || repairs.plans.iter().filter(|plan| plan.pool == *pool);
+        let members = || repairs.machines.iter().filter(|plan| plan.pool == *pool);
         let unhealthy = members().filter(|plan| ids.contains(&plan.input.system_id));
         let mut names: Vec<String> = unhealthy.map(|plan| plan.hostname.clone()).collect();
         names.sort_unstable();
@@ -119,7 +121,7 @@ pub(super) fn too_many_unhealthy_warnings(repairs: &Repairs) -> Vec<Problem> {
 fn early_auto_remediation_warning(snapshot: &Snapshot, repairs: &Repairs) -> Option<Problem> {
     let timeout_s = snapshot.cluster.remediation_timeout_s?;
     let can_suspend = snapshot.cluster.can_suspend_remediation;
-    let step = repairs.inputs.values().find_map(|input| {
+    let step = repairs.latest.inputs.values().find_map(|input| {
         let mut machines = input.machines.iter();
         let has_request =
             machines.any(|it| it.requested_ms.is_some() || it.label == Label::Restart);

@@ -3,21 +3,23 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem::Discriminant;
 use std::pin::pin;
+use std::sync::Arc;
 use std::time::Duration;
 
-use lifecycle_core::repair::{self, Blocker, Incident, Membership, Phase};
+use lifecycle_core::repair::{self, Blocker, Incident, Membership, Policy};
 use lifecycle_core::spec::Repair;
 use lifecycle_core::{Millis, Owner, World};
 use sdk_transport::{Clock, Error};
 
-use super::actions::Actions;
-use super::machine_plan::MachinePlan;
 use super::observation::{MemberObserver, pool_policy, refresh_power_states};
-use super::options::RepairOptions;
+use super::options::{RepairOptions, ServiceSettings};
+use super::plan::{MachinePlan, RepairInputs, RepairPlan};
 use super::replaced_machines::Retirements;
+use super::running_actions::Actions;
 use crate::pools::context::Context;
 use crate::pools::desired_state::DesiredState;
-use crate::pools::readiness::run_ready_checks_once;
+use crate::pools::pause::is_paused;
+use crate::pools::readiness::run_ready_checks_and_refresh;
 use crate::pools::snapshot::Snapshot;
 use crate::pools::store::annotations::REMOVED;
 use crate::pools::store::lease::{ActiveController, ControllerId};
@@ -52,11 +54,11 @@ pub(crate) struct Repairs {
     /// Open requests by hostname, each with its time and the installation that it concerns, once observed.
     pub(super) requests: BTreeMap<String, Option<(Millis, Option<i64>)>>,
     controller: Option<ActiveController>,
-    /// The input of the next decision, by pool.
-    pub(super) inputs: BTreeMap<String, repair::Pool>,
-    pub(super) plans: Vec<MachinePlan>,
-    /// The system IDs of the unhealthy machines in each pool that exceeds `max_unhealthy`.
-    pub(super) too_many_unhealthy: BTreeMap<String, Vec<String>>,
+    /// Present if the operation is a rolling restart.
+    pub(super) service: Option<Arc<ServiceSettings>>,
+    /// The system IDs of the machines whose turn in that rolling restart has come.
+    service_requests: BTreeSet<String>,
+    pub(crate) latest: RepairPlan,
     pub(super) actions: Actions,
     pub(crate) retirements: Retirements,
     pub(super) progress: Progress,
@@ -99,60 +101,128 @@ impl Repairs {
         self.policies = policies.collect();
     }
 
+    pub(crate) fn for_service(settings: ServiceSettings) -> Self {
+        Self {
+            service: Some(Arc::new(settings)),
+            ..Self::default()
+        }
+    }
+
+    pub(crate) fn request_service(&mut self, system_ids: BTreeSet<String>) {
+        self.service_requests = system_ids;
+    }
+
     /// Reads the input of the state machine. `snapshot` must have the results of the ready checks.
     pub(crate) async fn observe(
         &mut self,
         ctx: &Context,
         desired: &DesiredState,
         snapshot: &mut Snapshot,
-    ) -> Result<(), Error> {
-        self.retirements
-            .observe(ctx, snapshot, desired.manager.is_some())
-            .await?;
+    ) -> Result<RepairInputs, Error> {
+        if self.service.is_none() {
+            self.retirements
+                .observe(ctx, snapshot, desired.manager.is_some())
+                .await?;
+        }
         self.fail_repair_requests_of_replaced_machines(snapshot);
-        let register = || ActiveController::register(snapshot.at_ms);
-        let controller = self.controller.get_or_insert_with(register).id.to_string();
-        let new_input = |pool: &str| repair::Pool {
-            observed_ms: snapshot.at_ms,
-            controller: controller.clone(),
-            policy: pool_policy(desired, pool, self.policies.get(pool).cloned()),
-            ..repair::Pool::default()
-        };
-        let retiring = snapshot.retiring.values().map(|it| &it.pool);
-        let member_pools = snapshot.owners.values().flat_map(|it| &it.pool);
-        let pools: BTreeSet<&String> = member_pools.chain(retiring).collect();
-        let inputs = pools.into_iter().map(|it| (it.clone(), new_input(it)));
-        self.inputs = inputs.collect();
+        self.controller
+            .get_or_insert_with(|| ActiveController::register(snapshot.at_ms));
+        let mut inputs = self.to_inputs(ctx, desired, snapshot);
         let mut observer = MemberObserver::new(ctx, desired, snapshot);
-        for (pool, input) in &mut self.inputs {
-            for machine in snapshot.pool_members(pool) {
-                let request = self.requests.get(&machine.hostname);
-                let requested_ms = request.and_then(|it| Some(it.as_ref()?.0));
-                let observed =
-                    observer.observe_member((machine, pool), &input.policy, requested_ms.is_some());
-                input.machines.push(repair::Machine {
-                    requested_ms,
-                    ..observed.await?
-                });
+        for (scope, input) in &mut inputs {
+            for machine in &mut input.machines {
+                self.actions
+                    .forget_finished_step(machine, &input.controller);
+                let initial_pods = self.actions.initial_pods(&machine.system_id);
+                observer
+                    .add_details(machine, &input.policy, initial_pods)
+                    .await?;
             }
-            for retiring in snapshot.retiring.values().filter(|it| it.pool == *pool) {
-                let observed = observer.observe_replaced_machine(retiring).await?;
-                input.machines.push(observed);
+            for retiring in snapshot.retiring.values().filter(|it| it.pool == *scope) {
+                input
+                    .machines
+                    .push(observer.observe_replaced_machine(retiring).await?);
             }
             for machine in &mut input.machines {
                 machine.last_action = self.actions.last_action_result(&machine.system_id);
-                let attempt = machine.incident.attempt.as_ref();
-                let holder = attempt.map(|attempt| attempt.holder.clone());
-                let has_stopped =
-                    |id: &String| ControllerId::parse(id).is_none_or(|id| id.has_ended_locally());
-                input.stopped_controllers.extend(holder.filter(has_stopped));
             }
         }
         let now_ms = ctx.now_ms().max(snapshot.at_ms);
-        self.inputs
-            .values_mut()
-            .for_each(|input| input.now_ms = now_ms);
-        Ok(())
+        inputs.values_mut().for_each(|input| input.now_ms = now_ms);
+        Ok(inputs)
+    }
+
+    /// Returns the decisions of a rolling restart as far as the snapshot shows them. Performs no I/O.
+    pub(crate) fn preview_service(
+        &self,
+        ctx: &Context,
+        desired: &DesiredState,
+        snapshot: &Snapshot,
+    ) -> RepairPlan {
+        self.plan(desired, snapshot, self.to_inputs(ctx, desired, snapshot))
+    }
+
+    /// Returns the part of the input that needs no further request.
+    fn to_inputs(
+        &self,
+        ctx: &Context,
+        desired: &DesiredState,
+        snapshot: &Snapshot,
+    ) -> RepairInputs {
+        let controller = self.controller.as_ref().map(|it| it.id.to_string());
+        let new_input = |pool: &str| repair::Pool {
+            now_ms: snapshot.at_ms,
+            observed_ms: snapshot.at_ms,
+            controller: controller.clone().unwrap_or_default(),
+            is_paused: is_paused(desired, snapshot),
+            is_cluster_busy: snapshot.cluster.busy_reason.is_some(),
+            policy: match &self.service {
+                Some(service) => Policy {
+                    service_step: Some(service.job.step()),
+                    max_parallel: service.max_parallel,
+                    is_managed: desired.manager.is_some(),
+                    ..Policy::default()
+                },
+                None => pool_policy(desired, pool, self.policies.get(pool).cloned()),
+            },
+            ..repair::Pool::default()
+        };
+        let mut inputs = RepairInputs::new();
+        for retiring in snapshot
+            .retiring
+            .values()
+            .filter(|_| self.service.is_none())
+        {
+            inputs.insert(retiring.pool.clone(), new_input(&retiring.pool));
+        }
+        let observer = MemberObserver::new(ctx, desired, snapshot);
+        for (machine, owner) in snapshot.members() {
+            let scope = match (&self.service, &owner.pool) {
+                // The limit of a rolling restart applies to all pools together.
+                (Some(_), _) => "",
+                (None, Some(pool)) => pool,
+                (None, None) => continue,
+            };
+            let input = inputs
+                .entry(scope.to_owned())
+                .or_insert_with(|| new_input(scope));
+            let mut observed = observer.to_input(machine, &input.policy);
+            let request = self.requests.get(&machine.hostname);
+            observed.requested_ms = match self.service_requests.contains(&machine.system_id) {
+                true => Some(snapshot.at_ms),
+                false => request.and_then(|it| Some(it.as_ref()?.0)),
+            };
+            let holder = observed
+                .incident
+                .attempt
+                .as_ref()
+                .map(|it| it.holder.clone());
+            let has_stopped =
+                |id: &String| ControllerId::parse(id).is_none_or(|id| id.has_ended_locally());
+            input.stopped_controllers.extend(holder.filter(has_stopped));
+            input.machines.push(observed);
+        }
+        inputs
     }
 
     /// A request concerns one installation, so it fails if the machine leaves its pool or is redeployed.
@@ -174,19 +244,26 @@ impl Repairs {
     }
 
     /// Runs the state machine. Performs no I/O.
-    pub(crate) fn plan(&mut self, desired: &DesiredState, snapshot: &Snapshot) {
+    pub(crate) fn plan(
+        &self,
+        desired: &DesiredState,
+        snapshot: &Snapshot,
+        inputs: RepairInputs,
+    ) -> RepairPlan {
         let has_health_checks = desired.document.is_some() || desired.manager.is_some();
-        (self.plans, self.too_many_unhealthy) = Default::default();
-        for (pool, input) in &self.inputs {
+        let mut plan = RepairPlan::default();
+        for (scope, input) in &inputs {
             let repair::Decision {
                 machines,
                 too_many_unhealthy,
             } = repair::decide(input);
             if !too_many_unhealthy.is_empty() {
-                self.too_many_unhealthy
-                    .insert(pool.clone(), too_many_unhealthy);
+                plan.too_many_unhealthy
+                    .insert(scope.clone(), too_many_unhealthy);
             }
             for (machine, mut decision) in input.machines.iter().zip(machines) {
+                let owner = snapshot.owners.get(&machine.system_id);
+                let pool = owner.and_then(|it| it.pool.as_ref()).unwrap_or(scope);
                 let is_retiring = matches!(machine.membership, Membership::Retiring(_));
                 let is_in_scope =
                     self.is_pool_in_scope(Some(pool)) || machine.incident != Incident::default();
@@ -198,15 +275,16 @@ impl Repairs {
                     (decision.is_pending, decision.next, decision.ended) = (false, None, None);
                 }
                 let found = snapshot.member_or_replaced(&machine.system_id);
-                let hostname = found.map(|it| it.hostname.clone()).unwrap_or_default();
-                self.plans.push(MachinePlan {
-                    hostname,
+                plan.machines.push(MachinePlan {
+                    hostname: found.map(|it| it.hostname.clone()).unwrap_or_default(),
                     pool: pool.clone(),
+                    scope: scope.clone(),
                     input: machine.clone(),
                     decision,
                 });
             }
         }
+        RepairPlan { inputs, ..plan }
     }
 
     pub(crate) fn has_policy_for(&self, pool: &str) -> bool {
@@ -243,52 +321,13 @@ impl Repairs {
         self.is_repair_only
     }
 
-    /// Whether a step begins, ends or changes its phase in this tick, so that the engine's view is out of date.
-    pub(crate) fn is_repair_step_changing(&self, system_id: &str) -> bool {
-        let phase = |incident: &Incident| incident.attempt.clone().map(|it| (it.step, it.phase));
-        let plan = self.plans.iter().find(|it| it.input.system_id == system_id);
-        plan.is_some_and(|plan| phase(&plan.input.incident) != phase(&plan.decision.incident))
+    pub(crate) async fn wait_briefly_for_actions(&mut self) -> Result<(), Error> {
+        self.actions.wait_briefly_for_completion().await
     }
 
-    /// Returns the system IDs of the machines whose repair annotation changes in this tick or soon.
-    pub(crate) fn changing_machines(&self) -> impl Iterator<Item = &String> {
-        let plans = self
-            .plans
-            .iter()
-            .filter(|it| it.has_incident_changed() || it.decision.is_pending);
-        plans.map(|it| &it.input.system_id)
-    }
-
-    /// Whether a one-shot run must continue.
-    pub(crate) fn is_pending(&self) -> bool {
-        self.plans.iter().any(|plan| plan.decision.is_pending)
-    }
-
-    /// Whether a step is in progress, as opposed to being due later.
-    pub(crate) fn is_step_in_progress(&self) -> bool {
-        self.plans.iter().any(|MachinePlan { decision, .. }| {
-            let attempt = decision.incident.attempt.as_ref();
-            let has_attempt = attempt.is_some_and(|it| it.phase != Phase::Leaving);
-            decision.is_pending
-                && (has_attempt || decision.action.is_some() || decision.next.is_none())
-        })
-    }
-
-    /// Describes the machines that cannot progress without intervention.
-    pub(crate) fn waiting_reasons(&self) -> impl Iterator<Item = String> {
-        self.plans
-            .iter()
-            .filter_map(|plan| match &plan.decision.blocker {
-                _ if plan.decision.state == repair::State::Stuck => Some(format!(
-                    "{} was replaced but is not yet released and marked Broken",
-                    plan.hostname
-                )),
-                None
-                | Some(
-                    Blocker::NoPolicy | Blocker::OtherController | Blocker::MaxParallel { .. },
-                ) => None,
-                Some(blocker) => Some(format!("cannot repair {}: {blocker}", plan.hostname)),
-            })
+    /// Returns the error that has made a machine's step fail.
+    pub(crate) fn take_action_error(&mut self, system_id: &str) -> Option<Error> {
+        self.actions.take_error(system_id)
     }
 
     /// Runs the actions until `sleep` completes, however many of them finish.
@@ -300,13 +339,13 @@ impl Repairs {
     /// Sleeps while actions run, for `interval` or until the next decision is due.
     pub(crate) async fn sleep(&mut self, clock: &Clock, interval: Duration) {
         let now_ms = clock.now().as_millisecond();
-        let plans = self.plans.iter();
+        let plans = self.latest.machines.iter();
         let due_ms = plans.filter_map(|plan| plan.decision.check_at_ms).min();
         let wait_ms = match self.actions.take_action_finished_flag() {
             true => Some(0),
             false => due_ms
                 .map(|at_ms| at_ms - now_ms)
-                .or(self.is_pending().then_some(MAX_POLL_INTERVAL_MS)),
+                .or(self.latest.is_pending().then_some(MAX_POLL_INTERVAL_MS)),
         };
         let limit = wait_ms.map(|ms| {
             ms.clamp(MIN_POLL_INTERVAL_MS, MAX_POLL_INTERVAL_MS)
@@ -326,10 +365,10 @@ pub(super) async fn observe_and_plan(
     snapshot: &mut Snapshot,
     repairs: &mut Repairs,
 ) -> Result<(), Error> {
-    refresh_power_states(ctx, snapshot).await;
-    run_ready_checks_once(ctx, desired, snapshot).await;
-    repairs.observe(ctx, desired, snapshot).await?;
-    repairs.plan(desired, snapshot);
+    refresh_power_states(ctx, snapshot, false).await;
+    run_ready_checks_and_refresh(ctx, desired, snapshot).await?;
+    let inputs = repairs.observe(ctx, desired, snapshot).await?;
+    repairs.latest = repairs.plan(desired, snapshot, inputs);
     Ok(())
 }
 

@@ -1,81 +1,113 @@
 //! Rolling restarts and rolling hardware tests.
 //!
-//! An annotation on each machine records its progress, so repeating an interrupted call resumes it.
+//! Each machine is a request to the repair state machine, which stores its progress in an annotation. Repeating an
+//! interrupted call therefore resumes it.
 
-pub(super) mod annotation;
-pub(super) mod job;
+mod failures;
 pub(super) mod options;
 pub(super) mod preflight;
-mod scheduler;
-pub(super) mod targets;
+mod run;
+mod skip_reasons;
 
-use std::collections::BTreeSet;
 use std::ops::ControlFlow;
-use std::sync::{Mutex, MutexGuard, PoisonError};
 
-use sdk_transport::{Error, Suggestion::Retry};
+use sdk_transport::Error;
 
-use self::annotation::{JobSpec, SERVICE};
-use self::options::ServiceOptions;
+use self::options::{ServiceOptions, ServicedPools};
+use self::preflight::plan_restarts_or_tests;
+use self::run::ServiceRun;
 use super::context::Context;
 use super::desired_state::DesiredState;
 use super::observe::read_snapshot_with_nodes;
-use super::snapshot::Snapshot;
+use super::repair::resume_hint;
+use super::store::service_annotation::{JobProgress, JobSpec, Phase, SERVICE};
+use crate::WatchOptions;
+use crate::plan::saved_plan::plan_changed_error;
+use crate::problem::problems_to_error;
 use crate::reconcile::{Reporter, poll_until, without_timeout};
 
-struct ServiceRun<'a> {
-    ctx: &'a Context,
-    desired: &'a DesiredState,
-    options: &'a ServiceOptions,
-    job: JobSpec,
-    report: &'a Reporter,
-    /// The controller ID that this run writes into annotations.
-    holder: String,
-    /// Hostnames of the machines that this call, or an earlier identical call, has taken out of service.
-    out_of_service: Mutex<BTreeSet<String>>,
+pub(super) async fn run_restarts_or_tests(
+    ctx: &Context,
+    desired: &DesiredState,
+    options: &ServiceOptions,
+    report: &Reporter,
+) -> Result<ServicedPools, Error> {
+    let name = desired.spec.id.clone();
+    report.report_step(format!("{name}: checking machines"));
+    let mut plan = plan_restarts_or_tests(ctx, desired, options).await?;
+    let Some(needed) = plan.preview.agreement.take() else {
+        return Err(problems_to_error(&plan.preview.blockers));
+    };
+    ctx.limits.check(&needed, 0, None)?;
+    let approved = ctx.limits.agreement.as_ref();
+    let excess = approved.map_or_else(Vec::new, |approved| {
+        approved.describe_unplanned_changes(&needed)
+    });
+    if !excess.is_empty() {
+        // The plan exceeds the approved plan, so only finish the machines that are already out of service.
+        plan.pending.retain(|pending| pending.is_resumed);
+    }
+    for problem in &plan.preview.warnings {
+        report.warn(problem.clone());
+    }
+    if let Some(manager) = &desired.manager {
+        for system_id in &plan.stranded {
+            manager
+                .set_remediation_pause(&name, system_id, None)
+                .await?;
+        }
+    }
+    report.set_resume_hint(resume_hint(desired));
+    let mut machines = [&*plan.preview.done, &*plan.preview.machines].concat();
+    let job = plan.job.clone();
+    let watch = with_planned_timeout(&ctx.watch, plan.preview.most_s);
+    let run = ServiceRun::new(ctx, desired, options, plan, report);
+    let skipped = Box::pin(run.finish(&watch)).await?;
+    machines.retain(|hostname| !skipped.contains(hostname));
+    if !excess.is_empty() {
+        let outcome = "no further machine was restarted or tested";
+        return Err(plan_changed_error(&name, &excess, outcome));
+    }
+    clear_finished_jobs(ctx, desired, &job, &machines, report).await?;
+    Ok(ServicedPools {
+        name,
+        machines,
+        duration_s: report.duration_s(),
+    })
 }
 
-impl ServiceRun<'_> {
-    /// Polls until `poll` breaks. Only the timeout of the whole call limits the wait.
-    async fn poll_until<T: Send, F>(&self, poll: impl FnMut() -> F + Send) -> Result<T, Error>
-    where
-        F: Future<Output = Result<ControlFlow<T, String>, Error>> + Send,
-    {
-        let options = without_timeout(&self.ctx.watch);
-        poll_until(&self.ctx.clock, &options, self.report, poll).await
+/// Extends the default timeout to at least twice the planned duration.
+fn with_planned_timeout(watch: &WatchOptions, planned_s: u32) -> WatchOptions {
+    let mut watch = watch.clone();
+    if watch.timeout_ms == WatchOptions::default().timeout_ms {
+        watch.timeout_ms = watch.timeout_ms.max(u64::from(planned_s) * 2000);
     }
-
-    /// Reads a snapshot, retrying after transient errors.
-    async fn read_snapshot(&self) -> Result<Snapshot, Error> {
-        let poll = async || {
-            let snapshot = read_snapshot_with_nodes(self.ctx, self.desired).await?;
-            Ok(ControlFlow::Break(snapshot))
-        };
-        self.poll_until(poll).await
-    }
-
-    fn out_of_service_hostnames(&self) -> MutexGuard<'_, BTreeSet<String>> {
-        let lock = self.out_of_service.lock();
-        lock.unwrap_or_else(PoisonError::into_inner)
-    }
-
-    fn set_out_of_service(&self, hostname: &str, is_out: bool) {
-        match is_out {
-            true => self.out_of_service_hostnames().insert(hostname.to_owned()),
-            false => self.out_of_service_hostnames().remove(hostname),
-        };
-    }
+    watch
 }
 
-pub(super) fn resume_hint(desired: &DesiredState) -> String {
-    let name = &desired.spec.id;
-    format!("machines of \"{name}\" may still be out of service: repeat {Retry} to resume")
-}
-
-/// Maximum time for a machine to power off, and again to become ready, in a rolling restart.
-const RESTART_TIMEOUT_S: u32 = 3600;
-
-async fn clear_job_annotation(ctx: &Context, system_id: &str) -> Result<(), Error> {
-    let annotations = vec![(SERVICE, String::new())];
-    ctx.annotate_machine(system_id, annotations).await
+/// Removes the annotations of finished machines, so that the next identical call starts from the beginning.
+async fn clear_finished_jobs(
+    ctx: &Context,
+    desired: &DesiredState,
+    job: &JobSpec,
+    hostnames: &[String],
+    report: &Reporter,
+) -> Result<(), Error> {
+    let read = async || {
+        Ok(ControlFlow::Break(
+            read_snapshot_with_nodes(ctx, desired).await?,
+        ))
+    };
+    let snapshot = poll_until(&ctx.clock, &without_timeout(&ctx.watch), report, read).await?;
+    for machine in snapshot.member_machines().filter(|it| !it.locked) {
+        let record = JobProgress::parse(&machine.workload_annotations);
+        // Another controller may have started on the machine again.
+        let is_finished =
+            record.is_some_and(|it| it.phase == Phase::Done && it.job.is_same_as(job));
+        if is_finished && hostnames.contains(&machine.hostname) {
+            ctx.annotate_machine(&machine.system_id, vec![(SERVICE, String::new())])
+                .await?;
+        }
+    }
+    Ok(())
 }

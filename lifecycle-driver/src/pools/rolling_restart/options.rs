@@ -9,6 +9,8 @@ use sdk_transport::write_escaped;
 use serde::{Deserialize, Serialize};
 
 use crate::plan::render::{LineKind, PlanView, display_as_plan, format_count};
+use crate::pools::repair::options::ServiceSettings;
+use crate::pools::store::service_annotation::JobSpec;
 use crate::{Agreement, Problem};
 
 /// Options for a rolling restart or rolling hardware tests.
@@ -23,8 +25,8 @@ pub struct ServiceOptions {
     pub parameters: BTreeMap<String, BTreeMap<String, String>>,
     /// Names of the pools to service. Default: all pools.
     pub pools: Vec<String>,
-    /// Maximum number of unavailable machines, including machines that are locked, in maintenance, or out of service
-    /// for another call. Default: 1.
+    /// Maximum number of unavailable machines, including machines that are locked, cordoned, in maintenance, or out of
+    /// service for another operation. Default: 1.
     pub max_parallel: Option<u32>,
     /// Seconds to wait after each machine.
     pub between_s: u32,
@@ -38,6 +40,20 @@ pub struct ServiceOptions {
 impl ServiceOptions {
     pub(super) fn parallelism(&self) -> usize {
         self.max_parallel.unwrap_or(1).max(1) as usize
+    }
+
+    pub(super) fn to_settings(&self, job: &JobSpec) -> ServiceSettings {
+        let parameters = self.parameters.iter().flat_map(|(script, values)| {
+            values
+                .iter()
+                .map(move |(name, value)| (format!("{script}_{name}"), value.clone()))
+        });
+        ServiceSettings {
+            job: job.clone(),
+            test_parameters: parameters.collect(),
+            max_parallel: self.max_parallel.unwrap_or(1),
+            allows_power_cut: self.allow_power_cut,
+        }
     }
 
     pub(super) fn selects_pool(&self, owner: &Owner) -> bool {

@@ -3,33 +3,37 @@
 use std::collections::BTreeSet;
 
 use jiff::Timestamp;
+use lifecycle_core::ms_of;
+use lifecycle_core::repair::Blocker;
 use lifecycle_core::spec::{PoolsDocument, fingerprint};
-use lifecycle_core::{Owner, ms_of};
 use maas_client::{Machine, NodeStatus, Script, ScriptResult, ScriptSet};
 use sdk_transport::{Error, ErrorKind, Message, Suggestion, message};
 
-use super::annotation::{
-    JobProgress, JobSpec, Phase, is_restart_or_test_running, mask_parameters, secret_parameters,
-};
 use super::options::{ServiceOptions, ServicePreview};
+use super::skip_reasons::{describe_unavailable_machines, find_skip_reason};
 use crate::plan::render::{format_count, join_names_truncated};
 use crate::pools::context::Context;
 use crate::pools::desired_state::DesiredState;
-use crate::pools::error_codes::{LEFT_ALONE, NOT_SERVICED, POWER_CUT, REPLACED};
+use crate::pools::error_codes::{LEFT_ALONE, NOT_SERVICED, REPLACED};
 use crate::pools::execute::hardware_tests::{
     is_test_passed_or_skipped, list_test_scripts, test_results, unknown_test_error,
     unknown_test_names,
 };
 use crate::pools::guarded_requests::add_members_to_saved_plan;
 use crate::pools::hooks::Hook;
-use crate::pools::nodes::ambiguity::find_ambiguity;
-use crate::pools::nodes::drain::{drain_permission_warnings, unmanaged_pods_warning};
+use crate::pools::nodes::drain_warnings::{drain_permission_warnings, unmanaged_pods_warning};
+use crate::pools::nodes::find_missing_permissions;
 use crate::pools::observe::read_snapshot_with_nodes;
+use crate::pools::pause::check_may_start;
+use crate::pools::power::{hard_power_off_error, hard_power_off_warning, needs_hard_power_off};
 use crate::pools::protection::obstacles::list_vm_host_ids;
+use crate::pools::repair::plan::RepairPlan;
+use crate::pools::repair::state::Repairs;
 use crate::pools::snapshot::Snapshot;
-use crate::pools::store::ownership::is_running;
+use crate::pools::store::service_annotation::{
+    JobProgress, JobSpec, Phase, mask_parameters, secret_parameters,
+};
 use crate::problem::problems_to_error;
-use crate::status::repairs::repair_incident;
 use crate::{Agreement, Problem, Purpose};
 
 const MAX_LISTED_NAMES: usize = 5;
@@ -38,10 +42,10 @@ const RESTART_ESTIMATE_S: u32 = 1800;
 /// Assumed duration of a script that has no timeout in MAAS. Most scripts finish sooner.
 const DEFAULT_SCRIPT_S: u32 = 3600;
 
-pub(super) struct ServicePlan {
+pub(crate) struct ServicePlan {
     /// The job as annotations record it, with secrets masked.
     pub(super) job: JobSpec,
-    pub(super) preview: ServicePreview,
+    pub(crate) preview: ServicePreview,
     pub(super) pending: Vec<PendingJob>,
     /// System IDs of machines that are being released but still have an earlier run's remediation hold.
     pub(super) stranded: Vec<String>,
@@ -52,11 +56,11 @@ pub(super) struct PendingJob {
     pub(super) hostname: String,
     /// The hostname and the pool, for progress lines.
     pub(super) label: String,
-    /// The record of an interrupted run to resume.
-    pub(super) previous: Option<JobProgress>,
+    /// Whether an earlier identical call has left the machine out of service.
+    pub(super) is_resumed: bool,
 }
 
-pub(super) async fn plan_restarts_or_tests(
+pub(crate) async fn plan_restarts_or_tests(
     ctx: &Context,
     desired: &DesiredState,
     options: &ServiceOptions,
@@ -66,13 +70,15 @@ pub(super) async fn plan_restarts_or_tests(
         .await?
         .or_other_users_pools();
     snapshot.member_hostnames_or_error()?;
-    snapshot.check_not_paused()?;
+    check_may_start(&snapshot)?;
     let mut blockers = unknown_pool_blockers(desired, options);
     blockers.extend(snapshot.other_owner_error());
-    let mut job = JobSpec::from_options(options);
-    let scripts = list_test_scripts(ctx, &job.tests).await?;
+    let scripts = list_test_scripts(ctx, &options.tests).await?;
     secret_parameters(&options.parameters, &scripts).for_each(|secret| ctx.maas.mask(secret));
-    job.parameters = mask_parameters(&options.parameters, &scripts);
+    let job = JobSpec::new(
+        &options.tests,
+        mask_parameters(&options.parameters, &scripts),
+    );
     blockers.extend(test_script_blockers(&job.tests, &scripts));
     if job.tests.is_empty() && options.older_than_s.is_some() {
         let message = "cannot select machines by the age of their test results, because no tests are specified";
@@ -109,27 +115,18 @@ pub(super) async fn plan_restarts_or_tests(
         (!is_started, pool, machine.hostname.clone())
     });
     let (mut pending, mut done) = (Vec::new(), Vec::new());
-    let (mut warnings, mut unavailable) = (snapshot.other_user_warnings(), Vec::new());
+    let mut warnings = snapshot.other_user_warnings();
     let mut power_cuts = Vec::new();
     for (machine, owner) in members {
-        let unavailable_for = machine_unavailable_reason(&snapshot, machine, owner, options);
-        if let Some(reason) = &unavailable_for {
-            unavailable.push(format_unavailable_machine(machine, reason));
-        }
         if !options.selects_pool(owner) {
             continue;
         }
-        if let Some(reason) = unavailable_for.or_else(|| machine_skip_reason(&snapshot, machine)) {
+        if let Some(reason) = find_skip_reason(&snapshot, machine, &job) {
             warnings.push(skipped_machine_warning(machine, &reason));
             continue;
         }
         let record = JobProgress::parse(&machine.workload_annotations);
-        // An earlier release may have stored secrets, which must not be written again.
         let own = record.filter(|record| record.job.is_same_as(&job));
-        let own = own.map(|record| JobProgress {
-            job: job.clone(),
-            ..record
-        });
         let phase = own.as_ref().map(|record| record.phase);
         if phase == Some(Phase::Done) {
             done.push(machine.hostname.clone());
@@ -151,7 +148,7 @@ pub(super) async fn plan_restarts_or_tests(
             system_id: machine.system_id.clone(),
             hostname: machine.hostname.clone(),
             label: snapshot.label(machine),
-            previous: own,
+            is_resumed: own.is_some(),
         });
     }
     if !power_cuts.is_empty() {
@@ -181,12 +178,20 @@ pub(super) async fn plan_restarts_or_tests(
     let leaving: Vec<String> = pending.iter().map(|it| it.hostname.clone()).collect();
     warnings.extend(unmanaged_pods_warning(&snapshot, &leaving).await?);
     warnings.extend(drain_permission_warnings(&snapshot, &leaving).await?);
-    let parallelism = options.parallelism();
-    // Resuming an interrupted machine needs no free slot.
-    if pending.first().is_some_and(|next| next.previous.is_none()) {
-        blockers.extend(max_parallel_blocker(&unavailable, parallelism));
+    if let Some(api) = desired.kubernetes.as_ref().filter(|_| !pending.is_empty()) {
+        let error = find_missing_permissions(api, desired.document.as_ref(), false).await?;
+        blockers.extend(error.as_ref().map(Problem::from_error));
     }
-    let slots = parallelism.saturating_sub(unavailable.len()).max(1);
+    let decisions = preview_decisions(ctx, desired, &snapshot, options, &job, &pending);
+    let unavailable = describe_unavailable_machines(&snapshot, &decisions);
+    let resumed = pending.iter().filter(|it| it.is_resumed).count();
+    // Resuming an interrupted machine needs no free slot.
+    if resumed == 0 {
+        blockers.extend(max_parallel_blocker(&decisions, &unavailable));
+    }
+    let slots = (options.parallelism() + resumed)
+        .saturating_sub(unavailable.len())
+        .max(1);
     let rounds = pending.len().div_ceil(slots);
     let tests_s: u32 = scripts.iter().map(script_timeout_s).sum();
     let drains = desired.spec.pools().map(|pool| pool.drain_deadline_s);
@@ -351,14 +356,32 @@ fn unsafe_to_restart_problem(machine: &Machine, reason: &str) -> Problem {
     problem.arg("machine", &*machine.hostname)
 }
 
-fn max_parallel_blocker(unavailable: &[String], parallelism: usize) -> Option<Problem> {
-    if unavailable.len() < parallelism {
-        return None;
-    }
-    let (unavailable, needed) = (unavailable.join(", "), unavailable.len() + 1);
+/// Runs the state machine for the machine that the disruption rule treats most strictly. Runs no ready checks.
+fn preview_decisions(
+    ctx: &Context,
+    desired: &DesiredState,
+    snapshot: &Snapshot,
+    options: &ServiceOptions,
+    job: &JobSpec,
+    pending: &[PendingJob],
+) -> RepairPlan {
+    let is_cordoned = |it: &&PendingJob| snapshot.is_cordoned_by_user(&it.system_id);
+    let strictest = pending.iter().min_by_key(is_cordoned);
+    let mut repairs = Repairs::for_service(options.to_settings(job));
+    repairs.request_service(strictest.iter().map(|it| it.system_id.clone()).collect());
+    repairs.preview_service(ctx, desired, snapshot)
+}
+
+fn max_parallel_blocker(decisions: &RepairPlan, unavailable: &[String]) -> Option<Problem> {
+    let mut plans = decisions.machines.iter();
+    let (needed, limit) = plans.find_map(|plan| match plan.decision.blocker {
+        Some(Blocker::MaxParallel { unavailable, limit }) => Some((unavailable + 1, limit)),
+        _ => None,
+    })?;
+    let unavailable = unavailable.join(", ");
     let message = format!(
         "cannot take a machine out of service: the limit of {} is reached",
-        format_count(parallelism, "unavailable machine")
+        format_count(limit as usize, "unavailable machine")
     );
     let hint = message![
         "return these machines to service, or raise ",
@@ -368,20 +391,7 @@ fn max_parallel_blocker(unavailable: &[String], parallelism: usize) -> Option<Pr
     Some(restart_blocked_error(message, hint).with_evidence("unavailable", unavailable))
 }
 
-pub(crate) fn machine_skip_reason(snapshot: &Snapshot, machine: &Machine) -> Option<String> {
-    let worker = snapshot.cluster.find_worker(&machine.system_id);
-    if let Some(reason) = worker.and_then(|it| it.skip_reason.as_ref()) {
-        Some(reason.clone())
-    } else if let Some(ambiguity) = find_ambiguity(snapshot, &machine.system_id) {
-        Some(ambiguity.reason())
-    } else if !has_power_control(machine) {
-        Some("MAAS has no power control for this machine".to_owned())
-    } else {
-        None
-    }
-}
-
-pub(crate) fn skipped_machine_warning(machine: &Machine, reason: &str) -> Problem {
+fn skipped_machine_warning(machine: &Machine, reason: &str) -> Problem {
     let name = &*machine.hostname;
     let warning = skip_or_delay_warning(format!("skipping {name}: {reason}"));
     warning.arg("machine", name).arg("reason", reason)
@@ -406,83 +416,6 @@ fn script_timeout_s(script: &Script) -> u32 {
         0 => DEFAULT_SCRIPT_S,
         limit => limit,
     }
-}
-
-pub(super) fn format_unavailable_machine(machine: &Machine, reason: &str) -> String {
-    format!("{} ({reason})", machine.hostname)
-}
-
-/// Returns the reason why a machine is unavailable, unless a call with these options would resume it.
-pub(super) fn machine_unavailable_reason(
-    snapshot: &Snapshot,
-    machine: &Machine,
-    owner: &Owner,
-    options: &ServiceOptions,
-) -> Option<String> {
-    let annotations = &machine.workload_annotations;
-    let record = JobProgress::parse(annotations);
-    let job = JobSpec::from_options(options);
-    let is_same_job = record.as_ref().is_some_and(|it| it.job.is_same_as(&job));
-    if machine.locked {
-        Some("locked in MAAS".to_owned())
-    } else if repair_incident(machine).attempt.is_some() {
-        Some("under repair".to_owned())
-    } else if !is_restart_or_test_running(annotations) {
-        let in_maintenance = snapshot.is_in_maintenance(machine);
-        in_maintenance.then(|| "in maintenance".to_owned())
-    } else if options.selects_pool(owner) && is_same_job {
-        None
-    } else {
-        let tests = record.map(|record| record.job.tests.join(", "));
-        Some(match tests.as_deref() {
-            None => "taken out of service by a newer version of palette-maas".to_owned(),
-            Some("") => "out of service for another rolling restart".to_owned(),
-            Some(tests) => format!("out of service for another test run: {tests}"),
-        })
-    }
-}
-
-const POWER_CUT_REASON: &str = "MAAS supports graceful shutdown only for the power type ipmi";
-
-pub(crate) fn has_power_control(machine: &Machine) -> bool {
-    !["", "manual"].contains(&&*machine.power_type)
-}
-
-/// IPMI is the only power type with a graceful shutdown in MAAS 3.7.3 (`_power_control_node` in `models/node.py`).
-pub(crate) fn supports_graceful_shutdown(machine: &Machine) -> bool {
-    machine.power_type == "ipmi"
-}
-
-/// Whether the machine is running and MAAS can only stop it by cutting its power.
-pub(super) fn needs_hard_power_off(machine: &Machine) -> bool {
-    is_running(machine) && !supports_graceful_shutdown(machine)
-}
-
-fn shutdown_hook_hint() -> Message {
-    message![
-        "use ",
-        Suggestion::Option("shut_down"),
-        " to run a shutdown command such as `ssh … poweroff`"
-    ]
-}
-
-pub(super) fn hard_power_off_error(names: &str) -> Error {
-    let allow = Suggestion::Option("allow_power_cut");
-    Error::refused(NOT_SERVICED, format!("cannot shut down {names} gracefully"))
-        .with_evidence("cause", POWER_CUT_REASON)
-        .with_hint(message![
-            shutdown_hook_hint(),
-            ", or ",
-            allow,
-            " to force the power off"
-        ])
-}
-
-fn hard_power_off_warning(names: &str) -> Problem {
-    let message = format!("{names} will be powered off without a graceful shutdown");
-    Problem::warning(POWER_CUT, message)
-        .with_evidence("cause", POWER_CUT_REASON)
-        .hint(shutdown_hook_hint())
 }
 
 #[cfg(test)]

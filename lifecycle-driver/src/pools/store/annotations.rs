@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use lifecycle_core::{Erase, Millis, Owner};
 use maas_client::Machine;
 
-use crate::pools::rolling_restart::annotation::masked_job_annotation;
+use crate::pools::store::service_annotation::masked_job_annotation;
 use crate::status::created_resources::Holder;
 
 pub(crate) use crate::status::created_resources::NODE_ANNOTATION;

@@ -2,8 +2,10 @@
 
 pub(super) mod adopted_members;
 pub(super) mod annotations;
+pub(super) mod incident;
 pub(super) mod lease;
 pub(super) mod ownership;
+pub(super) mod service_annotation;
 pub(super) mod state_recovery;
 
 use maas_client::{CreateTag, Event, Machine, MachineFilter, UpdateTagNodes};
@@ -42,6 +44,16 @@ pub(super) async fn reload_if_owned(
         .agent_name([agent_name(&snapshot.name)]);
     let mut found = ctx.list_machines(&filter).await?.into_iter();
     Ok(found.find(|it| it.owner == now.owner))
+}
+
+/// Whether a request failed because another process had changed the machine since the snapshot.
+pub(super) async fn is_lost_race(ctx: &Context, machine: &Machine, error: &Error) -> bool {
+    use ErrorKind::{NoMatchingMachine, NotFound, StateConflict};
+    if !matches!(error.kind(), NoMatchingMachine | NotFound | StateConflict) {
+        return false;
+    }
+    let now = ctx.maas.machine(&machine.system_id).get().await;
+    now.is_ok_and(|now| now.status != machine.status || !is_same_allocation(machine, &now))
 }
 
 /// Annotates a machine unless it is locked, or has been reallocated since the snapshot.

@@ -179,6 +179,14 @@ pub(crate) fn is_running(machine: &Machine) -> bool {
     machine.status == NodeStatus::Deployed && machine.power_state != PowerState::Off
 }
 
+/// Whether MAAS is releasing the machine or has released it. After a failed release, the machine may still be running.
+pub(crate) fn is_released(machine: &Machine) -> bool {
+    matches!(
+        machine.status,
+        NodeStatus::Releasing | NodeStatus::DiskErasing | NodeStatus::Ready
+    )
+}
+
 /// Returns why a power-on would start an installation that no pool has asked for.
 ///
 /// A Deployed machine boots from its disk even if MAAS has no record of its OS, which follows `deployed=true`,

@@ -4,6 +4,7 @@ mod admin_commands;
 mod adoption;
 mod continuous_reconcile;
 mod controller_conflicts;
+mod disruption;
 mod hooks;
 mod kubernetes_nodes;
 mod lifecycle;

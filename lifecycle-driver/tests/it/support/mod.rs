@@ -17,3 +17,4 @@ pub(crate) mod sample_documents;
 pub(crate) mod simulated_time;
 pub(crate) mod status_summary;
 pub(crate) mod stored_data;
+pub(crate) mod workers_fixture;

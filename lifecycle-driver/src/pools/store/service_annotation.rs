@@ -7,13 +7,12 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use lifecycle_core::Millis;
+use lifecycle_core::repair::{self, Step};
 use lifecycle_core::spec::RepairStep;
 use maas_client::Script;
 use sdk_transport::redact::{MASK, names_secret};
 use serde::{Deserialize, Serialize};
 use url::Url;
-
-use super::options::ServiceOptions;
 
 pub(crate) const SERVICE: &str = "palette-maas.service";
 
@@ -21,27 +20,34 @@ pub(crate) const SERVICE: &str = "palette-maas.service";
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct JobSpec {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub(super) tests: Vec<String>,
+    pub(crate) tests: Vec<String>,
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
-    pub(super) parameters: Parameters,
+    pub(crate) parameters: Parameters,
     /// The repair step of a job that an earlier release started.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) repair: Option<RepairStep>,
 }
 
 impl JobSpec {
-    pub(super) fn from_options(options: &ServiceOptions) -> Self {
-        let mut tests = options.tests.clone();
+    pub(crate) fn new(tests: &[String], parameters: Parameters) -> Self {
+        let mut tests = tests.to_vec();
         tests.sort();
         Self {
             tests,
-            parameters: options.parameters.clone(),
+            parameters,
             repair: None,
         }
     }
 
+    pub(crate) const fn step(&self) -> Step {
+        match self.tests.is_empty() {
+            true => Step::Restart,
+            false => Step::Test,
+        }
+    }
+
     /// Returns whether both describe the same call. Masked parameters match any value.
-    pub(super) fn is_same_as(&self, other: &Self) -> bool {
+    pub(crate) fn is_same_as(&self, other: &Self) -> bool {
         (&self.tests, self.repair) == (&other.tests, other.repair)
             && parameters_match(&self.parameters, &other.parameters)
     }
@@ -70,6 +76,13 @@ pub(crate) struct JobProgress {
     /// The node's boot ID before the restart.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) boot_id: Option<String>,
+    /// The phase in the repair state machine. Earlier releases write only `phase`, and drop the following fields.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) step_phase: Option<repair::Phase>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) claimed_ms: Option<Millis>,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) is_reclaimed: bool,
 }
 
 impl JobProgress {
@@ -78,7 +91,21 @@ impl JobProgress {
         serde_json::from_str(annotations.get(SERVICE)?).ok()
     }
 
-    pub(super) fn to_annotation(&self) -> (&'static str, String) {
+    /// Returns the record of a machine that is back in service since `at_ms`.
+    pub(crate) fn into_done(self, at_ms: Millis) -> Self {
+        Self {
+            phase: Phase::Done,
+            since_ms: at_ms,
+            renewed_ms: at_ms,
+            boot_id: None,
+            step_phase: None,
+            claimed_ms: None,
+            is_reclaimed: false,
+            ..self
+        }
+    }
+
+    pub(crate) fn to_annotation(&self) -> (&'static str, String) {
         (SERVICE, serde_json::to_string(self).unwrap_or_default())
     }
 }
@@ -106,10 +133,10 @@ pub(crate) fn masked_job_annotation(
 }
 
 /// Values by script name and parameter name.
-pub(super) type Parameters = BTreeMap<String, BTreeMap<String, String>>;
+pub(crate) type Parameters = BTreeMap<String, BTreeMap<String, String>>;
 
 /// Masks passwords, and the credentials and query strings of URLs.
-pub(super) fn mask_parameters(parameters: &Parameters, scripts: &[Script]) -> Parameters {
+pub(crate) fn mask_parameters(parameters: &Parameters, scripts: &[Script]) -> Parameters {
     let mut masked = parameters.clone();
     for (name, value) in masked.values_mut().flatten() {
         *value = match is_secret_parameter(name, scripts) {
@@ -120,7 +147,7 @@ pub(super) fn mask_parameters(parameters: &Parameters, scripts: &[Script]) -> Pa
     masked
 }
 
-pub(super) fn secret_parameters<'a>(
+pub(crate) fn secret_parameters<'a>(
     parameters: &'a Parameters,
     scripts: &'a [Script],
 ) -> impl Iterator<Item = &'a str> {

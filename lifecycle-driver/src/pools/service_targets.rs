@@ -8,9 +8,9 @@ use maas_client::Client;
 use sdk_transport::{Error, ErrorKind};
 use tokio::sync::mpsc::UnboundedReceiver;
 
-use super::options::{ServiceOptions, ServicePreview, ServicedPools};
-use super::preflight::plan_restarts_or_tests;
-use super::scheduler::run_restarts_or_tests;
+use super::rolling_restart::options::{ServiceOptions, ServicePreview, ServicedPools};
+use super::rolling_restart::preflight::plan_restarts_or_tests;
+use super::rolling_restart::run_restarts_or_tests;
 use crate::cluster_worker_access::ClusterManager;
 use crate::kubernetes::ApiServer;
 use crate::plan::safety_limits::OperationLimits;
@@ -126,7 +126,8 @@ impl ServiceTargets {
     /// out of service. Repeat the call to resume after an interruption, or after you have fixed the failed machine.
     ///
     /// # Errors
-    /// - [`Refused`](ErrorKind::Refused): the plan has blockers, a drain timed out, or the cluster replaced a machine.
+    /// - [`Refused`](ErrorKind::Refused): the plan has blockers, the pools are paused, a drain timed out, or the cluster
+    ///   replaced a machine.
     /// - [`FailedState`](ErrorKind::FailedState): a machine failed its tests. The error includes their last output.
     /// - [`Timeout`](ErrorKind::Timeout): the driver's timeout expired. The error lists the machines out of service.
     /// - The error of a failed request.

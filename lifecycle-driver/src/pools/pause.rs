@@ -1,0 +1,61 @@
+//! Whether machine pools are paused, and what an operation may still do then.
+//!
+//! A pause stops new disruptions through the disruption rule. It never stops a power-on or the removal of a cordon, so
+//! an operation finishes that work before it fails.
+
+use lifecycle_core::{Code, moment_text};
+use maas_client::Machine;
+use sdk_transport::{Error, Suggestion, message};
+
+use super::context::Context;
+use super::desired_state::DesiredState;
+use super::snapshot::Snapshot;
+use super::store::annotations::{LEAVING, PAUSED, pause_tag_name};
+use super::store::incident::read_incident;
+use super::store::ownership::RELEASE_STATUSES;
+use super::store::read_tag_comment;
+
+/// Whether a pause applies to this operation. A deletion ignores it.
+pub(super) fn is_paused(desired: &DesiredState, snapshot: &Snapshot) -> bool {
+    !desired.is_deletion && snapshot.is_paused()
+}
+
+/// Fails if the pools are paused, unless a machine may have to be returned to service first.
+pub(super) fn check_may_start(snapshot: &Snapshot) -> Result<(), Error> {
+    let is_disrupted = |machine: &Machine| {
+        let incident = read_incident(machine);
+        let is_draining = machine.workload_annotations.contains_key(LEAVING)
+            && !RELEASE_STATUSES.contains(&machine.status);
+        is_draining || incident.attempt.is_some() || incident.shutdown.is_some()
+    };
+    match snapshot.is_paused() && !snapshot.member_machines().any(is_disrupted) {
+        true => Err(paused_error(snapshot)),
+        false => Ok(()),
+    }
+}
+
+/// Reads the tag that records a pause, unless the pools have a member that could hold the annotation.
+pub(super) async fn observe_pause_tag(ctx: &Context, snapshot: &mut Snapshot) -> Result<(), Error> {
+    let is_released = |it: &Machine| RELEASE_STATUSES.contains(&it.status);
+    if snapshot.member_machines().all(is_released) {
+        snapshot.has_pause_tag = has_pause_tag(ctx, &snapshot.name).await?;
+    }
+    Ok(())
+}
+
+pub(super) async fn has_pause_tag(ctx: &Context, name: &str) -> Result<bool, Error> {
+    Ok(read_tag_comment(ctx, &pause_tag_name(name))
+        .await?
+        .is_some())
+}
+
+pub(super) fn paused_error(snapshot: &Snapshot) -> Error {
+    let message = format!("machine pools \"{}\" are paused", snapshot.name);
+    let resume = Suggestion::ResumePools(snapshot.name.clone());
+    let error = Error::refused(Code::Paused.as_str(), message)
+        .with_hint(message!["resume them with ", resume]);
+    match snapshot.annotation_timestamps(PAUSED).next() {
+        Some(since_ms) => error.with_evidence("since", moment_text(since_ms)),
+        None => error,
+    }
+}

@@ -1,0 +1,225 @@
+//! The `plan` phase: runs the repair state machine and the engine, and selects the actions to execute.
+//!
+//! It performs no I/O and changes no state. Its changes to the state are part of its result.
+
+use lifecycle_core::repair::Membership;
+use lifecycle_core::{Action, Decision, State, Verb, World, decide, guard_holds};
+use maas_client::NodeStatus;
+use sdk_transport::Error;
+
+use super::context::Context;
+use super::desired_state::DesiredState;
+use super::guarded_requests::{Guard, SavedPlanDrift, ids_to_release};
+use super::nodes::drain::NodePlan;
+use super::observation::Observation;
+use super::pause::{is_paused, paused_error};
+use super::planning_input::{PlanningInput, Restrictions, build_planning_input};
+use super::reconcile_state::ReconcileState;
+use super::release_limit::ReleaseLimiter;
+use super::repair::plan::RepairPlan;
+use super::repair::state::count_missing_machines;
+use super::size_overrides::apply_size_overrides;
+use super::snapshot::Snapshot;
+use super::user_data::skip_bad_user_data_actions;
+use crate::Look;
+use crate::inventory::convert_machine_status;
+use crate::problem::problems_to_error;
+use crate::status::count;
+
+pub(super) struct TickPlan {
+    pub(super) snapshot: Snapshot,
+    /// The engine's decision, with the reasons for waiting.
+    pub(super) decision: Decision,
+    /// The actions of that decision which this tick executes.
+    pub(super) actions: Vec<Action>,
+    pub(super) nodes: NodePlan,
+    pub(super) status: Look,
+    pub(super) is_done: bool,
+    /// If set, the tick only returns machines to service.
+    pub(super) is_paused: bool,
+    pub(super) is_progressing: bool,
+    /// Whether pods are leaving a node. MAAS has no events for that.
+    pub(super) is_draining: bool,
+    /// The reason why a repair could not replace a machine in this tick.
+    pub(super) user_data_error: Option<Error>,
+}
+
+impl TickPlan {
+    pub(super) fn is_waiting_for_maas(&self) -> bool {
+        self.is_progressing && !self.is_draining && self.actions.is_empty()
+    }
+
+    pub(super) fn has_pool_size_changed(&self, desired: &DesiredState) -> bool {
+        desired.document.clone().is_some_and(|mut document| {
+            apply_size_overrides(&self.snapshot, &mut document, &desired.document_sizes)
+        })
+    }
+
+    pub(super) fn take_blocking_error(&mut self, state: &mut ReconcileState) -> Option<Error> {
+        if self.is_paused {
+            return Some(paused_error(&self.snapshot));
+        }
+        let held = state.protections.held();
+        let held = (!held.is_empty()).then(|| problems_to_error(held));
+        let error = state.limiter.take_blocking_error();
+        error.or(self.user_data_error.take()).or(held)
+    }
+}
+
+/// The parts of the state that a plan replaces.
+#[must_use]
+pub(super) struct StateChanges {
+    repairs: RepairPlan,
+    restrictions: Restrictions,
+    limiter: ReleaseLimiter,
+    drift: SavedPlanDrift,
+    /// The number of machines that are ready and up to date.
+    up_to_date: u32,
+    awaits_redeploy: bool,
+}
+
+impl StateChanges {
+    pub(super) fn apply(self, plan: &TickPlan, state: &mut ReconcileState) {
+        state.repairs.latest = self.repairs;
+        self.restrictions.apply(state);
+        state.limiter = self.limiter;
+        state.drift = self.drift;
+        state
+            .observer
+            .set_plan_summary(self.up_to_date, self.awaits_redeploy);
+        state.memory.update(&plan.decision, &plan.snapshot);
+    }
+}
+
+pub(super) fn plan_tick(
+    ctx: &Context,
+    desired: &DesiredState,
+    observation: Observation,
+    state: &ReconcileState,
+) -> (Box<TickPlan>, StateChanges) {
+    let (snapshot, repair_inputs) = observation.into_parts();
+    let repairs = state.repairs.plan(desired, &snapshot, repair_inputs);
+    let is_paused = is_paused(desired, &snapshot);
+    let is_repair_only = state.repairs.is_repair_only();
+    let mut spec = desired.spec.clone();
+    spec.paused = is_paused;
+    let PlanningInput {
+        mut world,
+        restrictions,
+    } = build_planning_input(ctx, desired.document.as_ref(), spec, &snapshot, state);
+    let up_to_date = count_up_to_date_machines(desired, &world);
+    let mut limiter = state.limiter.for_next_plan();
+    let decision = match is_repair_only || is_paused {
+        true => decide(&world),
+        false => limiter.plan_within_limit(&ctx.limits, desired, &snapshot, &mut world),
+    };
+
+    let cluster = decision.status.clusters.get(&desired.spec.id);
+    let status = snapshot.to_status(cluster.map(|cluster| cluster.state.to_string()));
+    let is_converged = || are_pools_converged(&snapshot, state) && !repairs.is_pending();
+    let is_reached = match &desired.document {
+        Some(_) if is_repair_only => {
+            count_missing_machines(desired, &snapshot, &state.repairs) == 0 && is_converged()
+        }
+        Some(_) => cluster.is_some_and(|it| it.state == State::Running) && is_converged(),
+        None => status.machines.is_empty() && snapshot.retiring.is_empty(),
+    };
+    let is_done = is_reached
+        && !is_paused
+        && !limiter.is_exceeded()
+        && !restrictions.holds.blocks_a_release();
+    let is_busy = || {
+        let mut machines = snapshot.member_machines();
+        state.has_pending_work(ctx, &repairs, snapshot.at_ms)
+            || machines.any(|it| is_transitional_status(it.status))
+    };
+    let has_changed = !status.changes(state.observer.last_status()).is_empty();
+    let is_progressing = match is_paused {
+        true => repairs.is_step_in_progress(),
+        false => has_changed || !is_done && is_busy(),
+    };
+
+    let mut actions = decision.actions.clone();
+    let mut drift = state.drift.clone();
+    actions.retain(|it| !is_paused || matches!(it.verb, Verb::CancelDrain { .. }));
+    drift.drop_unapproved_actions(&mut actions, Guard::new(ctx), &snapshot, &desired.spec);
+    let user_data_error = is_repair_only.then(|| skip_bad_user_data_actions(desired, &mut actions));
+    actions.retain(|action| {
+        let target = snapshot.machine_for_action(action);
+        let is_outdated = target.is_some_and(|it| repairs.is_step_changing(&it.system_id));
+        !is_done && !is_outdated && guard_holds(&world, action).is_ok()
+    });
+    let nodes = NodePlan::new(desired, &snapshot, &mut actions, is_paused);
+
+    let changes = StateChanges {
+        awaits_redeploy: is_protected_member_being_released(&snapshot, &decision, state),
+        repairs,
+        restrictions,
+        limiter,
+        drift,
+        up_to_date,
+    };
+    let plan = TickPlan {
+        snapshot,
+        decision,
+        actions,
+        nodes,
+        status,
+        is_done,
+        is_paused,
+        is_progressing,
+        is_draining: false,
+        user_data_error: user_data_error.flatten(),
+    };
+    (Box::new(plan), changes)
+}
+
+fn count_up_to_date_machines(desired: &DesiredState, world: &World) -> u32 {
+    count(world.observed.nodes.iter().filter(|node| {
+        let pool = desired.spec.pool(&node.pool);
+        node.ready.is_true() && pool.is_some_and(|it| node.revision.as_ref() == Some(&it.revision))
+    }))
+}
+
+/// Whether a machine is about to become Ready that its pool must allocate, or whose disks it must hide, at once.
+fn is_protected_member_being_released(
+    snapshot: &Snapshot,
+    decision: &Decision,
+    state: &ReconcileState,
+) -> bool {
+    let released = ids_to_release(&decision.actions);
+    snapshot.members().any(|(machine, owner)| {
+        let is_returning = convert_machine_status(machine.status).is_returning()
+            || released.contains(&*machine.system_id);
+        let is_protected = |pool: &String| state.protections.of(machine, pool).same_machine;
+        is_returning && owner.pool.as_ref().is_some_and(is_protected)
+    })
+}
+
+/// Whether all members are ready, and no hook or Node deletion is outstanding.
+fn are_pools_converged(snapshot: &Snapshot, state: &ReconcileState) -> bool {
+    let is_ready = snapshot.members().all(|(machine, owner)| {
+        let is_settled = match state.repairs.is_repair_only() {
+            // The repair state machine decides whether an unhealthy machine is worth waiting for.
+            true => snapshot.pool_membership_state(machine) == Membership::InService,
+            false => snapshot.to_node_status(machine, owner).ready,
+        };
+        is_settled
+            || snapshot.is_in_maintenance(machine)
+            || !state.repairs.is_pool_in_scope(owner.pool.as_ref())
+    });
+    is_ready && !state.hooks.has_pending_hooks(snapshot.at_ms) && !snapshot.has_orphaned_nodes()
+}
+
+fn is_transitional_status(status: NodeStatus) -> bool {
+    matches!(
+        status,
+        NodeStatus::Commissioning
+            | NodeStatus::Deploying
+            | NodeStatus::Releasing
+            | NodeStatus::DiskErasing
+            | NodeStatus::EnteringRescueMode
+            | NodeStatus::ExitingRescueMode
+            | NodeStatus::Testing
+    )
+}

@@ -1,0 +1,103 @@
+//! What MAAS can do with a machine's power, and the request for a graceful shutdown.
+
+use maas_client::{Machine, PowerOffOptions, PowerState};
+use sdk_transport::{Error, ErrorKind, Message, Suggestion, message};
+
+use super::context::Context;
+use super::desired_state::DesiredState;
+use super::error_codes::{NOT_SERVICED, POWER_CUT};
+use super::guarded_requests::Guard;
+use super::hooks::Hook;
+use super::readiness::call_hook_if_machine_owned;
+use super::store::ownership::is_running;
+use crate::Problem;
+use crate::reconcile::Reporter;
+
+const POWER_CUT_REASON: &str = "MAAS supports graceful shutdown only for the power type ipmi";
+
+pub(super) fn has_power_control(machine: &Machine) -> bool {
+    !["", "manual"].contains(&&*machine.power_type)
+}
+
+/// IPMI is the only power type with a graceful shutdown in MAAS 3.7.3 (`_power_control_node` in `models/node.py`).
+pub(super) fn supports_graceful_shutdown(machine: &Machine) -> bool {
+    machine.power_type == "ipmi"
+}
+
+/// Whether the machine is running and MAAS can only stop it by cutting its power.
+pub(super) fn needs_hard_power_off(machine: &Machine) -> bool {
+    is_running(machine) && !supports_graceful_shutdown(machine)
+}
+
+/// Requests a shutdown through MAAS, or through the `shut_down` hook if MAAS could only cut the power.
+pub(super) async fn request_shutdown(
+    ctx: &Context,
+    desired: &DesiredState,
+    system_id: &str,
+    label: &str,
+    may_cut_power: bool,
+    report: &Reporter,
+) -> Result<(), Error> {
+    // The power state that MAAS stores can be five minutes old.
+    let handle = ctx.maas.machine(system_id);
+    handle.query_power_state().await?;
+    let machine = handle.get().await?;
+    if machine.power_state == PowerState::Off {
+        return Ok(());
+    }
+    let has_hook = ctx.hooks.is_registered(Hook::ShutDown);
+    if needs_hard_power_off(&machine) && !has_hook && !may_cut_power {
+        return Err(hard_power_off_error(&machine.hostname));
+    }
+    report
+        .announce_step(format!("{label}: shutting down"))
+        .await;
+    if needs_hard_power_off(&machine) && has_hook {
+        return call_hook_if_machine_owned(ctx, desired, system_id, Hook::ShutDown).await;
+    }
+    // The response is unreliable: only the power state shows whether the shutdown worked.
+    let soft = PowerOffOptions::new().stop_mode("soft");
+    match Guard::new(ctx).power_off(&machine, &soft).await {
+        Err(error) if may_power_off_despite_error(&error) => Ok(()),
+        result => result.map(drop),
+    }
+}
+
+/// Whether a power-off may still be in progress. MAAS responds once the machine is off, or fails after some minutes.
+fn may_power_off_despite_error(error: &Error) -> bool {
+    matches!(
+        error.kind(),
+        ErrorKind::OutcomeUnknown
+            | ErrorKind::ServerError
+            | ErrorKind::Timeout
+            | ErrorKind::Transport
+            | ErrorKind::Unavailable
+    )
+}
+
+fn shutdown_hook_hint() -> Message {
+    message![
+        "use ",
+        Suggestion::Option("shut_down"),
+        " to run a shutdown command such as `ssh … poweroff`"
+    ]
+}
+
+pub(super) fn hard_power_off_error(names: &str) -> Error {
+    let allow = Suggestion::Option("allow_power_cut");
+    Error::refused(NOT_SERVICED, format!("cannot shut down {names} gracefully"))
+        .with_evidence("cause", POWER_CUT_REASON)
+        .with_hint(message![
+            shutdown_hook_hint(),
+            ", or ",
+            allow,
+            " to force the power off"
+        ])
+}
+
+pub(super) fn hard_power_off_warning(names: &str) -> Problem {
+    let message = format!("{names} will be powered off without a graceful shutdown");
+    Problem::warning(POWER_CUT, message)
+        .with_evidence("cause", POWER_CUT_REASON)
+        .hint(shutdown_hook_hint())
+}

@@ -1,0 +1,114 @@
+//! Maps the repair state machine's incident to the two annotations that store it.
+//!
+//! The step of a rolling restart is in the service annotation, and everything else is in the repair annotation.
+//! Earlier releases rely on that division, and can run beside this one.
+
+use lifecycle_core::repair::{Attempt, Ending, Incident, Phase, Shutdown, Step, Trigger};
+use maas_client::Machine;
+
+use super::service_annotation::{self as service, JobProgress, JobSpec, SERVICE};
+use crate::status::repairs::{REPAIR, repair_incident};
+
+/// Returns the stored incident, including the step of a rolling restart.
+pub(crate) fn read_incident(machine: &Machine) -> Incident {
+    let mut incident = repair_incident(machine);
+    let Some(record) = JobProgress::parse(&machine.workload_annotations) else {
+        return incident;
+    };
+    if let Some(step) = record.job.repair {
+        // Earlier releases recorded a repair step in the service annotation.
+        if record.phase != service::Phase::Done {
+            // The step was recorded as tried before it began, which is no evidence that it ran.
+            incident.tried.remove(&step);
+        }
+        let label_restart = incident.label_restart.as_ref();
+        let trigger = label_restart.map_or(Trigger::Policy, |_| Trigger::Label);
+        let attempt = to_attempt(&record, step.into(), trigger);
+        incident.shutdown = (record.phase == service::Phase::Working).then_some(Shutdown {
+            step: attempt.step,
+            trigger,
+            at_ms: record.since_ms,
+            boot_id: record.boot_id,
+            is_accepted: false,
+            is_complete: false,
+            has_tried_power_on: false,
+        });
+        incident.attempt = Some(attempt);
+    } else if record.phase != service::Phase::Done && incident.attempt.is_none() {
+        incident.attempt = Some(to_attempt(&record, record.job.step(), Trigger::Service));
+        let current = machine.current_installation_result_id;
+        incident.installation = incident.installation.or(current);
+    }
+    incident
+}
+
+fn to_attempt(record: &JobProgress, step: Step, trigger: Trigger) -> Attempt {
+    let phase = record.step_phase.clone().unwrap_or(match record.phase {
+        service::Phase::Draining => Phase::Draining,
+        service::Phase::Working if step == Step::Test => Phase::StartingTests,
+        service::Phase::Working => Phase::PoweringOff,
+        service::Phase::Done => Phase::Finishing(Ending::Recovered),
+    });
+    Attempt {
+        phase,
+        claimed_ms: record.claimed_ms.unwrap_or(record.since_ms),
+        renewed_ms: record.renewed_ms,
+        is_reclaimed: record.is_reclaimed,
+        boot_id: record.boot_id.clone(),
+        ..Attempt::new(step, trigger, &record.holder, record.since_ms)
+    }
+}
+
+/// Returns the service annotation for a step of this job.
+pub(crate) fn to_job_progress(job: &JobSpec, attempt: &Attempt) -> JobProgress {
+    JobProgress {
+        job: job.clone(),
+        phase: match attempt.phase {
+            Phase::Claimed
+            | Phase::Draining
+            | Phase::Finishing(Ending::Failed(_) | Ending::Cancelled(_)) => {
+                service::Phase::Draining
+            }
+            _ => service::Phase::Working,
+        },
+        since_ms: attempt.phase_ms,
+        holder: attempt.holder.clone(),
+        renewed_ms: attempt.renewed_ms,
+        boot_id: attempt.boot_id.clone(),
+        step_phase: Some(attempt.phase.clone()),
+        claimed_ms: Some(attempt.claimed_ms),
+        is_reclaimed: attempt.is_reclaimed,
+    }
+}
+
+/// Returns the repair annotation. An empty incident has an empty value, which removes the annotation.
+pub(crate) fn to_repair_annotation(incident: &Incident) -> (&'static str, String) {
+    let mut incident = incident.clone();
+    // Earlier releases discard an incident whose trigger they do not know.
+    if let Some(shutdown) = incident
+        .shutdown
+        .as_mut()
+        .filter(|it| it.trigger == Trigger::Service)
+    {
+        shutdown.trigger = Trigger::User;
+    }
+    if incident.service_attempt().is_some() {
+        incident.attempt = None;
+        if !incident.is_open() && incident.shutdown.is_none() {
+            incident.installation = None;
+        }
+    }
+    let text = serde_json::to_string(&incident).ok();
+    let text = text.filter(|_| incident != Incident::default());
+    (REPAIR, text.unwrap_or_default())
+}
+
+pub(crate) fn has_old_format_repair_annotation(machine: &Machine) -> bool {
+    JobProgress::parse(&machine.workload_annotations).is_some_and(|it| it.job.repair.is_some())
+}
+
+/// Whether the service annotation cannot be read. A newer release may have the machine out of service then.
+pub(crate) fn has_unreadable_service_annotation(machine: &Machine) -> bool {
+    let annotations = &machine.workload_annotations;
+    annotations.contains_key(SERVICE) && JobProgress::parse(annotations).is_none()
+}

@@ -1,0 +1,9 @@
+//! The rules that every operation follows when it takes a machine out of service.
+
+mod cordons;
+mod drains;
+mod earlier_releases;
+mod limits;
+mod node_settings;
+mod pauses;
+mod races;
