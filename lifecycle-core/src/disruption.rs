@@ -77,7 +77,7 @@ pub(crate) fn check(candidate: Availability, others: Others, budget: Budget) -> 
     if budget.is_paused {
         return Err(Denial::Paused);
     }
-    // An unhealthy machine is unavailable already. Only work in progress delays it, or two of them would block each other.
+    // An unhealthy machine is unavailable already. If idle machines counted, two dead ones would block each other.
     let is_working = candidate != Availability::Unhealthy;
     // The same holds for two cordoned machines, because monitoring tools cordon a node before they request its restart.
     let cordoned = match candidate {
@@ -101,92 +101,5 @@ pub(crate) fn check(candidate: Availability, others: Others, budget: Budget) -> 
         }
         Reserve::AllHealthy if others.unhealthy > 0 => Err(Denial::OthersUnhealthy),
         _ => Ok(()),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::Availability::{Available, Cordoned, Held, InProgress, Unhealthy};
-    use super::*;
-
-    const ROLLOUT: Reserve = Reserve::MinAvailable {
-        available: 3,
-        minimum: 2,
-    };
-    const RESERVES: [Reserve; 3] = [ROLLOUT, Reserve::MaxUnavailable, Reserve::AllHealthy];
-
-    fn check_beside(
-        candidate: Availability,
-        other: Availability,
-        max_parallel: u32,
-        reserve: Reserve,
-    ) -> Result<(), Denial> {
-        let mut others = Others::default();
-        if let Some(count) = others.count_mut(other) {
-            *count += 1;
-        }
-        let budget = Budget {
-            is_paused: false,
-            max_parallel,
-            reserve,
-        };
-        check(candidate, others, budget)
-    }
-
-    #[test]
-    fn pause_stops_every_operation() {
-        for reserve in RESERVES {
-            for candidate in [Available, Cordoned, Unhealthy] {
-                let budget = Budget {
-                    is_paused: true,
-                    max_parallel: 9,
-                    reserve,
-                };
-                let denial = check(candidate, Others::default(), budget);
-                assert_eq!(denial, Err(Denial::Paused));
-            }
-        }
-    }
-
-    #[test]
-    fn only_work_in_progress_delays_an_unhealthy_machine() {
-        for reserve in RESERVES {
-            for other in [Held, Cordoned, Unhealthy] {
-                assert_eq!(check_beside(Unhealthy, other, 1, reserve), Ok(()));
-            }
-            assert!(check_beside(Unhealthy, InProgress, 1, reserve).is_err());
-        }
-    }
-
-    #[test]
-    fn every_unavailable_machine_delays_the_restart_of_a_healthy_machine() {
-        for other in [InProgress, Held, Cordoned, Unhealthy] {
-            assert!(check_beside(Available, other, 1, Reserve::AllHealthy).is_err());
-            assert!(check_beside(Available, other, 1, Reserve::MaxUnavailable).is_err());
-            assert!(check_beside(Available, other, 2, Reserve::MaxUnavailable).is_ok());
-        }
-    }
-
-    #[test]
-    fn cordoned_machines_do_not_block_each_other() {
-        assert!(check_beside(Cordoned, Cordoned, 1, Reserve::MaxUnavailable).is_ok());
-        assert!(check_beside(Cordoned, Unhealthy, 1, Reserve::MaxUnavailable).is_err());
-    }
-
-    #[test]
-    fn rolling_restart_waits_for_an_unhealthy_machine_despite_a_free_slot() {
-        let denial = check_beside(Available, Unhealthy, 5, Reserve::AllHealthy);
-        assert_eq!(denial, Err(Denial::OthersUnhealthy));
-    }
-
-    #[test]
-    fn rollout_keeps_its_minimum_of_available_machines() {
-        assert_eq!(check_beside(Available, Held, 1, ROLLOUT), Ok(()));
-        let reserve = Reserve::MinAvailable {
-            available: 2,
-            minimum: 2,
-        };
-        let denial = check_beside(Available, Available, 1, reserve);
-        assert_eq!(denial, Err(Denial::TooFewAvailable));
     }
 }

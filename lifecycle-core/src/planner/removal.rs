@@ -23,8 +23,8 @@ impl Context<'_, '_> {
         true
     }
 
-    /// Applies the disruption rule to a worker. The pool has `drains` draining nodes and `available` available nodes, of
-    /// which `minimum` must remain.
+    /// Applies the disruption rule to a worker. The pool has `drains` draining nodes and `available` available nodes,
+    /// of which `minimum` must remain.
     pub(crate) fn check_disruption(
         &self,
         node: &NodeView<'_>,

@@ -19,7 +19,7 @@ pub struct Pool {
     pub stopped_controllers: BTreeSet<String>,
     /// Whether the pool is paused. No step starts, and a step that has not powered its machine off is cancelled.
     pub is_paused: bool,
-    /// Whether the cluster is replacing or adding machines that are not in `machines`. A rolling restart waits for that.
+    /// Whether the cluster is replacing or adding machines that are not in `machines`. A rolling restart waits then.
     pub is_cluster_busy: bool,
     /// The repairs that the pool allows.
     pub policy: Policy,
@@ -44,8 +44,8 @@ pub struct Policy {
     /// The desired number of machines. While the pool has fewer, those that are being deployed or released count as
     /// unavailable.
     pub size: u32,
-    /// [`Step::Restart`] or [`Step::Test`] if the controller runs a rolling restart or rolling hardware tests. A request
-    /// then runs this step once, and the controller starts no repair.
+    /// [`Step::Restart`] or [`Step::Test`] if the controller runs a rolling restart or rolling hardware tests. A
+    /// request then runs this step once, and the controller starts no repair.
     pub service_step: Option<Step>,
 }
 

@@ -59,7 +59,8 @@ pub(crate) struct History {
     pub(crate) power_on_count: u8,
     /// For each of [`STEPS`], whether one of its actions was executed or has failed.
     pub(crate) attempted: [bool; 5],
-    /// For each of [`STEPS`], when it last powered off, tested or released the machine. Labels and rolling restarts are exempt.
+    /// For each of [`STEPS`], when it last powered off, tested or released the machine. Labels and rolling restarts
+    /// are exempt.
     pub(crate) took_effect_ms: [Option<Millis>; 5],
 }
 

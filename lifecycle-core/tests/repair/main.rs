@@ -6,6 +6,7 @@
 
 mod arbitrary_input;
 mod controller;
+mod disruption_rule;
 mod history;
 mod invariants;
 mod liveness;

@@ -214,7 +214,7 @@ pub(super) async fn run_ready_checks_once(
     snapshot.has_ready_results = true;
 }
 
-/// Runs the ready checks for a decision. If they are slow, replaces the snapshot with a fresh one that has their results.
+/// Runs the ready checks for a decision. If they are slow, reads the snapshot again and adds their results.
 pub(super) async fn run_ready_checks_and_refresh(
     ctx: &Context,
     desired: &DesiredState,

@@ -126,8 +126,8 @@ impl ServiceTargets {
     /// out of service. Repeat the call to resume after an interruption, or after you have fixed the failed machine.
     ///
     /// # Errors
-    /// - [`Refused`](ErrorKind::Refused): the plan has blockers, the pools are paused, a drain timed out, or the cluster
-    ///   replaced a machine.
+    /// - [`Refused`](ErrorKind::Refused): the plan has blockers, the pools are paused, a drain timed out, or the
+    ///   cluster replaced a machine.
     /// - [`FailedState`](ErrorKind::FailedState): a machine failed its tests. The error includes their last output.
     /// - [`Timeout`](ErrorKind::Timeout): the driver's timeout expired. The error lists the machines out of service.
     /// - The error of a failed request.

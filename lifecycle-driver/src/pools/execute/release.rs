@@ -270,10 +270,7 @@ fn node_settings_to_keep(
     let policy = template
         .and_then(|it| it.repair.clone())
         .unwrap_or_default();
-    tick.snapshot
-        .workers
-        .as_ref()?
-        .user_settings(&machine.system_id, &policy)
+    UserSettings::of_member(tick.snapshot.workers.as_ref()?, &machine.system_id, &policy)
 }
 
 pub(crate) async fn repeat_release_of_replaced_machine(

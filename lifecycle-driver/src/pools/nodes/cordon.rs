@@ -85,7 +85,7 @@ impl Cordon {
         json!({"metadata": {"annotations": Map::from_iter(marker)}, "spec": {"unschedulable": true}})
     }
 
-    /// Returns the patch that removes this cause's marker from a Node, and the cordon if the `actual` cause is this one.
+    /// Returns the patch that removes this cause's marker, and the cordon if its `actual` cause is this one.
     pub(super) fn removal_patch(self, node: &Node, actual: Option<Self>) -> Option<Value> {
         let marker = self
             .marker()

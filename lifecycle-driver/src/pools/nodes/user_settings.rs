@@ -9,11 +9,12 @@ use sdk_transport::Error;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
+use super::workers::Workers;
 use crate::inventory::events::list_machine_events;
 use crate::kubernetes::core_v1::{Field, Node, Taint};
 use crate::pools::context::Context;
 use crate::pools::store::RELEASE_EVENTS;
-use crate::pools::store::annotations::parse_event_comment;
+use crate::pools::store::annotations::{NODE_ANNOTATION, parse_event_comment};
 
 /// The key in the comment of a release.
 const NODE_SETTINGS: &str = "palette-maas.node-settings";
@@ -51,8 +52,15 @@ pub(crate) struct UserSettings {
 }
 
 impl UserSettings {
+    /// Returns the settings of a member's Node, unless the driver has yet to restore them.
+    pub(crate) fn of_member(workers: &Workers, system_id: &str, policy: &Repair) -> Option<Self> {
+        let node = &workers.by_machine.get(system_id)?.node;
+        let is_annotated = node.metadata.annotations.contains_key(NODE_ANNOTATION);
+        is_annotated.then(|| Self::from_node(node, policy))
+    }
+
     /// Returns the settings of a Node, without the labels that request a repair under `policy`.
-    pub(super) fn from_node(node: &Node, policy: &Repair) -> Self {
+    fn from_node(node: &Node, policy: &Repair) -> Self {
         let requests = [&policy.restart_label, &policy.replace_label];
         let is_request = |key: &str| {
             let mut requests = requests.iter().filter_map(|it| label_of(it));
@@ -73,7 +81,7 @@ impl UserSettings {
         )
     }
 
-    /// Reads the settings from the caller's latest release that has any. The release after a failed deployment has none.
+    /// Reads the settings from the caller's latest release that has any. That of a failed deployment has none.
     pub(super) async fn read(ctx: &Context, system_id: &str) -> Result<Self, Error> {
         for event in list_machine_events(&ctx.maas, system_id).await? {
             if RELEASE_EVENTS.contains(&&*event.kind)

@@ -5,7 +5,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use futures_util::future::join_all;
 use http::Method;
 use jiff::Timestamp;
-use lifecycle_core::spec::Repair;
 use lifecycle_core::{Drain, DrainBy, DrainState, Millis, Node, Tri};
 use maas_client::Machine;
 use sdk_transport::{Error, ErrorKind};
@@ -13,11 +12,9 @@ use serde_json::{Map, Value, json};
 
 use super::ambiguous_match::Ambiguity;
 use super::cordon::{Cordon, has_out_of_service_taint, stale_marker_patch};
-use super::user_settings::UserSettings;
 use crate::kubernetes::core_v1::{Metadata, Pod};
 use crate::kubernetes::drain::{PodAction, PodRules};
 use crate::kubernetes::{ApiServer, core_v1};
-use crate::pools::store::annotations::NODE_ANNOTATION;
 use crate::problem::ignore_error_kinds;
 
 /// If `true`, the cluster autoscaler does not remove the Node.
@@ -145,13 +142,6 @@ impl Workers {
         worker.is_some_and(|it| {
             it.cordon == Some(Cordon::ByUser) || has_out_of_service_taint(&it.node)
         })
-    }
-
-    /// Returns the labels and taints that users gave a member's Node, unless the driver has yet to restore them.
-    pub(crate) fn user_settings(&self, system_id: &str, policy: &Repair) -> Option<UserSettings> {
-        let node = &self.by_machine.get(system_id)?.node;
-        let is_annotated = node.metadata.annotations.contains_key(NODE_ANNOTATION);
-        is_annotated.then(|| UserSettings::from_node(node, policy))
     }
 
     pub(crate) fn is_schedulable(&self, system_id: &str) -> bool {

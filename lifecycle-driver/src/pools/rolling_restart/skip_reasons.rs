@@ -18,7 +18,8 @@ pub(super) fn find_skip_reason(
     let annotations = &machine.workload_annotations;
     let is_resumed = is_restart_or_test_running(annotations)
         && JobProgress::parse(annotations).is_some_and(|it| it.job.is_same_as(job));
-    if is_resumed && !machine.locked {
+    let is_tagged = snapshot.tagged_for_maintenance.contains(&machine.system_id);
+    if is_resumed && !machine.locked && !is_tagged {
         return machine_skip_reason(snapshot, machine);
     }
     let reason =
@@ -43,6 +44,8 @@ fn describe_hold(snapshot: &Snapshot, machine: &Machine) -> Option<String> {
     let annotations = &machine.workload_annotations;
     Some(if machine.locked {
         "locked in MAAS".to_owned()
+    } else if snapshot.tagged_for_maintenance.contains(&machine.system_id) {
+        "in maintenance".to_owned()
     } else if repair_incident(machine).attempt.is_some() {
         "under repair".to_owned()
     } else if is_restart_or_test_running(annotations) {
@@ -52,8 +55,6 @@ fn describe_hold(snapshot: &Snapshot, machine: &Machine) -> Option<String> {
             Some("") => "out of service for another rolling restart".to_owned(),
             Some(tests) => format!("out of service for another test run: {tests}"),
         }
-    } else if snapshot.is_in_maintenance(machine) {
-        "in maintenance".to_owned()
     } else {
         return None;
     })

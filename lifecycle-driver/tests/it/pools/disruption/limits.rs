@@ -89,6 +89,24 @@ async fn machine_that_enters_maintenance_during_the_hook_is_skipped() {
 }
 
 #[tokio::test]
+async fn failed_machine_in_maintenance_is_not_resumed() {
+    let lab = WorkersFixture::start(2, "").await;
+    let (driver, name) = (lab.driver(), &lab.names[0]);
+    lab.testbed
+        .region()
+        .fail_test(name, "memtester", "bad bit", None);
+    let tests = ServiceOptions::new().tests(["memtester"]);
+    driver.service(&lab.file, &tests).await.unwrap_err();
+    driver
+        .begin_maintenance(&MachineSet::Machine(name.clone()))
+        .await
+        .unwrap();
+    let serviced = driver.service(&lab.file, &tests.max_parallel(2_u32)).await;
+    assert_eq!(serviced.unwrap().machines, lab.names[1..]);
+    assert!(lab.is_cordoned(name) && lab.is_off(name));
+}
+
+#[tokio::test]
 async fn second_run_counts_a_machine_whose_hook_is_running() {
     let lab = WorkersFixture::start(2, "").await;
     let driver = lab.driver().before_service(lab.slow_hook(HOUR / 6, |_| {}));
