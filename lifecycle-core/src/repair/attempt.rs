@@ -200,7 +200,7 @@ impl Progress<'_, '_> {
 
     fn power_off(&mut self) -> Transition {
         let machine = self.machine;
-        let is_service_test = self.is_service() && self.attempt.step == Step::Test;
+        let is_test = self.attempt.step == Step::Test;
         let outcome = self
             .outcome(Action::ShutDown)
             .or_else(|| self.outcome(Action::CutPower));
@@ -211,9 +211,12 @@ impl Progress<'_, '_> {
                 Enter(Phase::ShuttingDown)
             }
             _ if machine.power == Power::Off => Enter(Phase::ShuttingDown),
-            _ if self.has_rebooted() && !is_service_test => Enter(Phase::ShuttingDown),
+            // A test needs the machine off, even if it has rebooted.
+            _ if self.has_rebooted() && !is_test => Enter(Phase::ShuttingDown),
             // Only the test system can be running.
-            _ if is_service_test && machine.tests == Tests::Failed => Enter(Phase::StartingTests),
+            _ if is_test && self.is_service() && machine.tests == Tests::Failed => {
+                Enter(Phase::StartingTests)
+            }
             Some(Outcome::Failed(reason)) => self.fail(&reason),
             _ => self.request_power_off(),
         }
