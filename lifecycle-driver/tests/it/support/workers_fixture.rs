@@ -15,6 +15,7 @@ use testbed::Testbed;
 use testbed::maas::MachineSummary;
 
 use super::fake_kubernetes::FakeKubernetes;
+use super::member_origin::create_pools;
 use super::pools_fixture::{HOUR, lab_document};
 use super::request_history::shut_down_hook;
 use super::simulated_time::{maas_client, run_until, testbed_builder, watch_options};
@@ -61,7 +62,7 @@ impl WorkersFixture {
             kubernetes,
             _folder: folder,
         };
-        fixture.driver().apply(&fixture.file).await.unwrap();
+        create_pools(&fixture.testbed, &fixture.driver(), &fixture.file).await;
         fixture.names = fixture.kubernetes.state().nodes.keys().cloned().collect();
         fixture.testbed.history().clear();
         fixture

@@ -4,6 +4,7 @@ use lifecycle_driver::pools::{RepairOptions, ServiceOptions};
 use serde_json::json;
 
 use crate::support::event_collection::pause_at_event;
+use crate::support::member_origin::repeat_with_adopted_members;
 use crate::support::pools_fixture::HOUR;
 use crate::support::workers_fixture::WorkersFixture;
 
@@ -142,3 +143,12 @@ async fn cordoned_nodes_with_restart_labels_do_not_block_each_other() {
     assert_eq!(repaired.machines, lab.names[..2]);
     assert_eq!(lab.cordoned_nodes(), lab.names[..2]);
 }
+
+repeat_with_adopted_members!(
+    abandoned_drain_does_not_claim_a_later_cordon,
+    marker_that_an_earlier_release_left_does_not_claim_a_cordon,
+    interrupted_drain_is_uncordoned_days_later,
+    cordoned_or_tainted_node_counts_as_unavailable_in_a_rolling_restart,
+    machine_that_a_user_has_tainted_and_powered_off_stays_off,
+    cordoned_nodes_with_restart_labels_do_not_block_each_other,
+);

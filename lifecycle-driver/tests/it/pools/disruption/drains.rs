@@ -4,6 +4,7 @@ use lifecycle_driver::pools::{RepairOptions, ServiceOptions};
 use sdk_transport::ErrorKind;
 
 use crate::support::event_collection::pause_at_event;
+use crate::support::member_origin::repeat_with_adopted_members;
 use crate::support::pools_fixture::HOUR;
 use crate::support::request_history::write_summaries;
 use crate::support::workers_fixture::WorkersFixture;
@@ -171,3 +172,12 @@ async fn slow_hook_does_not_use_up_the_drain_deadline() {
     assert_eq!(serviced.machines, lab.names);
     lab.assert_no_lost_pod();
 }
+
+repeat_with_adopted_members!(
+    repair_drains_a_ready_node_whose_machine_fails_its_ready_check,
+    resumed_run_drains_again_before_it_shuts_down,
+    repeated_release_of_a_replaced_machine_drains_its_node_again,
+    rolling_restart_without_the_eviction_permission_changes_nothing,
+    blocked_drain_names_its_real_cause,
+    slow_hook_does_not_use_up_the_drain_deadline,
+);

@@ -7,6 +7,7 @@ use lifecycle_driver::pools::{RepairOptions, ServiceOptions};
 use sdk_transport::{Error, ErrorKind};
 
 use crate::support::event_collection::pause_at_event;
+use crate::support::member_origin::repeat_with_adopted_members;
 use crate::support::pools_fixture::HOUR;
 use crate::support::workers_fixture::WorkersFixture;
 
@@ -271,3 +272,17 @@ async fn requested_restart_waits_while_an_update_has_the_pool_below_its_size() {
         "{preview}"
     );
 }
+
+repeat_with_adopted_members!(
+    claim_is_stored_before_the_hook_runs,
+    last_healthy_machine_stays_on_if_the_other_fails_during_the_hook,
+    machine_that_enters_maintenance_during_the_hook_is_skipped,
+    failed_machine_in_maintenance_is_not_resumed,
+    second_run_counts_a_machine_whose_hook_is_running,
+    hook_that_blocks_for_longer_than_the_lease_runs_once,
+    max_parallel_machines_are_restarted_together,
+    rolling_restart_neither_obeys_nor_uses_up_the_daily_limit_of_repairs,
+    machine_that_a_failed_run_holds_does_not_block_the_repair_of_a_dead_machine,
+    failed_hook_stops_the_run_and_is_repeated_without_another_restart,
+    requested_restart_waits_while_an_update_has_the_pool_below_its_size,
+);

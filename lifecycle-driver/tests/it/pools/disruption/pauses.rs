@@ -3,6 +3,7 @@
 use lifecycle_driver::pools::{RepairOptions, ServiceOptions};
 
 use crate::support::event_collection::pause_at_event;
+use crate::support::member_origin::repeat_with_adopted_members;
 use crate::support::pools_fixture::{HOUR, PoolsFixture, lab_document};
 use crate::support::workers_fixture::{RESTART_LABEL, WorkersFixture};
 
@@ -146,3 +147,10 @@ async fn pause_during_the_release_of_the_only_member_lasts_until_resume() {
     lab.admin.resume("lab").await.unwrap();
     lab.admin.apply(&updated).await.unwrap();
 }
+
+repeat_with_adopted_members!(
+    watch_powers_a_machine_on_during_a_pause_and_starts_the_next_only_afterwards,
+    run_that_starts_during_a_pause_finishes_the_interrupted_restart_and_fails,
+    pause_during_a_hook_or_a_drain_returns_the_machine_to_service,
+    paused_workers_are_drained_and_deleted,
+);
