@@ -48,8 +48,8 @@ impl Simulation {
             return;
         }
         let spec = self.cluster(cluster);
-        let cp = spec.and_then(|c| c.control_plane.as_ref());
-        let is_cp = cp.is_none_or(|p| p.id == n.pool);
+        // A gateway has only a control plane, and machine pools have none.
+        let is_cp = spec.is_none_or(|c| c.control_plane.as_ref().is_some_and(|p| p.id == n.pool));
         let seen = self.world.observed.clusters.get(cluster);
         let mode = match (is_cp, seen.is_some_and(|c| c.initialized)) {
             (false, _) => DeployMode::JoinWorker,
