@@ -38,10 +38,10 @@ pub fn reserve_own_machines(
         if machines.is_empty() {
             return staying;
         }
-        added = choose_free_machines(world, pool, &machines, size - machines.len());
+        let missing;
+        (added, missing) = choose_free_machines(world, pool, &machines);
         // With too few free machines, none can displace an own machine. A reservation would only obscure the shortage.
-        let is_short = machines.len() + added.len() < size;
-        if is_short && machines.iter().all(|it| it.fits(spec)) {
+        if added.len() < missing && machines.iter().all(|it| it.fits(spec)) {
             return staying;
         }
     }
@@ -70,17 +70,27 @@ fn find_pool<'f, 'a>(fleet: &'f Fleet<'a>, pool: &str) -> Option<&'f Pool<'a>> {
     pools.find(|it| it.spec.id == pool)
 }
 
-/// Returns up to `count` free machines, as the allocator would choose them beside the pool's own machines.
-fn choose_free_machines(world: &World, pool: &str, own: &[&Machine], count: usize) -> Vec<String> {
+/// Returns the free machines that the allocator would choose beside the pool's own, and how many the pool needs.
+fn choose_free_machines(world: &World, pool: &str, own: &[&Machine]) -> (Vec<String>, usize) {
     let synthetic = SyntheticSpecs::new(world);
     let fleet = Fleet::new(world, &synthetic, Planner::Engine);
     let Some(pool) = find_pool(&fleet, pool) else {
-        return Vec::new();
+        return (Vec::new(), 0);
     };
+    // A member that must leave but is skipped keeps its place, so its replacement would displace an own machine.
+    let skipped = pick(&pool.nodes, |node| {
+        node.left_alone.is_some()
+            && node.phase.is_staying()
+            && own.iter().all(|it| node.system_id() != Some(&it.system_id))
+    });
+    let count = to_usize(pool.size).saturating_sub(own.len() + skipped.len());
     let mut draft = Draft::new(world.now_ms, 0, world.names());
     draft.memory = world.memory.clone();
     let chosen = Allocator::new(&fleet, &draft).choose_beside(pool, own, count);
-    chosen.into_iter().map(|it| it.system_id.clone()).collect()
+    (
+        chosen.into_iter().map(|it| it.system_id.clone()).collect(),
+        count,
+    )
 }
 
 /// Returns the `count` machines that a scale-down removes.
