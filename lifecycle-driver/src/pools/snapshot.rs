@@ -309,6 +309,13 @@ impl Snapshot {
             {
                 Membership::Leaving
             }
+            // Its workloads return only when `after_deploy` has run again.
+            _ if is_rejoining(machine)
+                && self.health_failure(machine).is_none()
+                && !repair_incident(machine).is_open() =>
+            {
+                Membership::Joining
+            }
             _ => Membership::InService,
         }
     }
