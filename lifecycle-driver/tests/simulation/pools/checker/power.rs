@@ -125,6 +125,7 @@ impl Checker {
     pub(super) fn check_machines_are_back_on(&self, run: &Run) -> Option<Finding> {
         let mut stopped = run
             .changed(Kind::PowerOff)
+            .chain(run.changed(Kind::Test))
             .map(|it| self.hosts.get(it.id()))
             .peekable();
         stopped.peek()?;
@@ -139,12 +140,17 @@ impl Checker {
             return None;
         }
         let is_taken_over = |host: &Host| {
-            self.runs
-                .values()
-                .any(|it| it.changed(Kind::PowerOff).any(|it| it.id() == host.id()))
+            self.runs.values().any(|it| {
+                it.changed(Kind::PowerOff)
+                    .chain(it.changed(Kind::Test))
+                    .any(|it| it.id() == host.id())
+            })
         };
         let host = stopped.find(|it| {
-            it.is_member() && it.has_status(&["Deployed"]) && !it.is_powered() && !is_taken_over(it)
+            // MAAS leaves a machine off after its tests.
+            let is_off =
+                it.has_status(&["Testing"]) || it.has_status(&["Deployed"]) && !it.is_powered();
+            it.is_in_use() && is_off && !is_taken_over(it)
         })?;
         Some((
             "a machine that we powered off comes back",
