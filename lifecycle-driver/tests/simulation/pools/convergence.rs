@@ -54,9 +54,17 @@ fn describe(error: &Error) -> String {
     format!("{}: {error}", error.code())
 }
 
-/// Finishes a rolling restart that has stopped, as the manual says, and applies the document.
+/// Applies the document. As the manual says, it deletes the stale Nodes that an error names, and finishes a rolling
+/// restart that has stopped.
 async fn converge(lab: &Lab, users: &mut Users) -> Result<(), Error> {
     let mut result = users.run(Command::Apply).await.unwrap();
+    if result.as_ref().is_err_and(|error| {
+        lab.checker()
+            .hosts
+            .delete_stale_nodes_named_in(&error.to_string())
+    }) {
+        result = users.run(Command::Apply).await.unwrap();
+    }
     let unfinished = lab.checker().unfinished_services();
     if !unfinished.is_empty() {
         for service in unfinished {

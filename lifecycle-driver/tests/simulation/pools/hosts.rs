@@ -317,6 +317,15 @@ impl Hosts {
         }
     }
 
+    /// Deletes the Nodes of retired machines that a text names. Returns whether there were any.
+    pub(super) fn delete_stale_nodes_named_in(&mut self, text: &str) -> bool {
+        let count = self.cluster.nodes.len();
+        self.cluster
+            .nodes
+            .retain(|name, _| !(name.starts_with("retired-") && text.contains(&**name)));
+        self.cluster.nodes.len() < count
+    }
+
     /// Adds an unreachable Node without a machine, unless the name is taken. Returns whether it did.
     pub(super) fn add_stale_node(&mut self, name: &str, ip_addresses: &[String]) -> bool {
         if !self.has_kubernetes() || self.cluster.nodes.contains_key(name) {

@@ -110,7 +110,11 @@ impl Checker {
                 attempt.pools().map(Pool::max_parallel).max().unwrap_or(1),
             ),
         };
-        let down = Vec::from_iter(down.into_iter().filter(|it| it.is_in_use()).filter(is_down));
+        let down = Vec::from_iter(
+            down.into_iter()
+                .filter(|it| it.is_in_use() && !self.shutdowns.is_replaced(it))
+                .filter(is_down),
+        );
         (down.len() as u64 >= limit).then(|| {
             (
                 "max_parallel holds",

@@ -108,6 +108,10 @@ fn is_allowed(reason: Reason, attempt: &Attempt<'_>, shutdowns: &Shutdowns) -> b
         (Reason::Maintenance, Command::BeginMaintenance(_) | Command::EndMaintenance(_)) => {
             run.names(host) && !host.is_member()
         }
+        // A member that is marked Broken leaves its pool, and its description then lists its kept disks.
+        (Reason::Unmanaged, _) if change.kind == Kind::Other && host.has_status(&["Broken"]) => {
+            !host.pools.is_empty() && !host.has_annotation("disowned")
+        }
         // We always undo our own work.
         (Reason::Locked | Reason::Maintenance, _) if change.kind == Kind::PowerOn => {
             shutdowns.is_ours(host)

@@ -25,6 +25,8 @@ pub(super) struct Shutdowns {
     ours: BTreeSet<String>,
     /// The installations that have failed at some time, by system ID.
     unhealthy: BTreeMap<String, u32>,
+    /// The installations that a repair has tried to release for good, by system ID.
+    replaced: BTreeMap<String, u32>,
     /// The rolling restarts that have not succeeded.
     unfinished: Vec<Service>,
 }
@@ -36,6 +38,11 @@ impl Shutdowns {
 
     pub(super) fn has_been_unhealthy(&self, host: &Host) -> bool {
         self.unhealthy.get(host.id()) == Some(&host.installation)
+    }
+
+    /// Whether the machine has left its pool, although MAAS may have failed to release it.
+    pub(super) fn is_replaced(&self, host: &Host) -> bool {
+        self.replaced.get(host.id()) == Some(&host.installation)
     }
 
     pub(super) fn update(&mut self, hosts: &Hosts) {
@@ -53,6 +60,10 @@ impl Shutdowns {
     }
 
     pub(super) fn record_change(&mut self, change: &Change, before: &Host, run: &Run) {
+        if change.kind == Kind::Release && before.has_annotation("broken") {
+            self.replaced
+                .insert(before.id().to_owned(), before.installation);
+        }
         if matches!(change.kind, Kind::PowerOff | Kind::Test) {
             self.ours.insert(before.id().to_owned());
             if before.is_serving()
