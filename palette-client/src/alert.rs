@@ -8,7 +8,7 @@ use sdk_transport::{
 };
 use serde_json::{Map, Value};
 
-use crate::{Project, Projects, feature::whole_list};
+use crate::{Project, Projects, feature::always_send_list};
 
 /// The delivery method of an alert channel. Mirrors `v1Channel.type`.
 #[open_enum]
@@ -23,7 +23,7 @@ pub enum AlertChannelType {
 }
 
 /// An alert channel: the recipients of an alert and the delivery method. Mirrors `v1Channel`.
-#[options(new = false, finish = active)]
+#[options(new = false, finish = default_to_active)]
 pub struct AlertChannelOptions {
     /// The delivery method: email, console notification or webhook.
     #[wire("type")]
@@ -57,12 +57,12 @@ impl AlertChannelOptions {
     }
 }
 
-fn active(_: &Map<String, Value>, body: &mut Map<String, Value>) -> Result<(), Problem> {
+fn default_to_active(_: &Map<String, Value>, body: &mut Map<String, Value>) -> Result<(), Problem> {
     body.entry("isActive").or_insert(Value::Bool(true));
     Ok(())
 }
 
-whole_list!(channels);
+always_send_list!(channels);
 
 /// The notification channels of an alert. Mirrors `v1AlertEntity`.
 #[options(finish = channels)]

@@ -9,7 +9,7 @@ use sdk_transport::{
 use crate::{
     ApplyAction, ApplyStatus, ClusterHandle, ClusterProfile, ClusterProfileTemplate, Clusters,
     ManifestOptions, Metadata, NotificationFilter, PackOptions, PackType, ProfilesOptions,
-    Reference, cluster_options::at_least_one,
+    Reference, cluster_options::require_profile,
 };
 
 /// A cluster profile that is attached to a cluster, with that cluster's pack values. Mirrors `v1SpectroClusterProfile`.
@@ -93,7 +93,7 @@ pub struct PackUpdatesOptions {
 }
 
 /// A cluster definition to download: cluster profiles with custom pack values. Mirrors `v1ClusterDefinitionEntity`.
-#[options(finish = at_least_one)]
+#[options(finish = require_profile)]
 pub struct ClusterDefinitionOptions {
     /// The name of the cluster definition.
     #[wire("metadata/name")]
@@ -208,17 +208,17 @@ impl ClusterHandle {
         if updates.is_empty() {
             return Ok(0);
         }
-        let notices = self
+        let notifications = self
             .notifications(&NotificationFilter::open())
             .collect_all()
             .await?;
         let mut options = PackUpdatesOptions::new()
             .profiles(updates.iter().map(ClusterProfileTemplate::to_update));
-        options.notification_uid = notices
+        options.notification_uid = notifications
             .complete()?
             .into_iter()
             .next()
-            .map(|notice| notice.metadata.uid);
+            .map(|notification| notification.metadata.uid);
         self.update_packs(&options).await?;
         Ok(u32::try_from(updates.len()).unwrap_or(u32::MAX))
     }

@@ -9,7 +9,7 @@ use sdk_transport::{
 use crate::{
     Actor, BackupPolicy, Cluster, ClusterHandle, ClusterResourceMode, Metadata, Reference,
     Schedule,
-    feature::{is_none, observe, optional},
+    feature::{is_palette_not_found, observe, optional},
 };
 
 /// The backup schedule and backup history of a cluster. Mirrors `v1ClusterBackup`.
@@ -270,7 +270,9 @@ impl ClusterHandle {
     /// Sets the schedule and content of the cluster's backups.
     pub async fn set_backup_policy(&self, policy: &BackupPolicy) -> Result<(), Error> {
         match self.update_backup_policy(policy).await {
-            Err(error) if is_none(&error) => self.create_backup_policy(policy).await.map(drop),
+            Err(error) if is_palette_not_found(&error) => {
+                self.create_backup_policy(policy).await.map(drop)
+            }
             updated => updated,
         }
     }

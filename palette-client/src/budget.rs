@@ -1,7 +1,7 @@
-//! Staying under the server's rate limits without being told.
+//! Client-side rate limiting.
 //!
-//! Palette counts requests per source address and resource prefix. Each prefix has a bucket here; a request waits
-//! until its bucket lets it go, so that waiting for a hundred clusters does not run into refusals.
+//! Palette counts requests per source address and resource prefix. Each prefix has a token bucket here. Requests wait
+//! for a token, so that polling a hundred clusters does not cause HTTP 429 responses.
 
 use std::{
     collections::BTreeMap,
@@ -20,7 +20,7 @@ pub(crate) struct RateLimit {
 }
 
 impl RateLimit {
-    /// A limit of so many requests per second, and so many at once after a pause. Zero counts as one.
+    /// Creates a limit from a sustained rate and a burst size. Zero is treated as one.
     pub(crate) const fn new(per_second: u32, burst: u32) -> Self {
         Self {
             per_second: if per_second == 0 { 1 } else { per_second },
@@ -28,72 +28,72 @@ impl RateLimit {
         }
     }
 
-    fn interval(self) -> i128 {
+    fn interval_nanos(self) -> i128 {
         1_000_000_000 / i128::from(self.per_second)
     }
 }
 
-/// The bucket of a path and how much it holds, after the published limits.
+/// Returns the bucket name and rate limit for a path, based on Palette's published limits.
 ///
-/// The path is taken without the server's own prefix. Prefixes that are not published get the smaller limit.
-fn limit_of(path: &str) -> (String, RateLimit) {
-    // A tenth of the published bursts is left for requests that overtake each other on the way.
-    const LARGE: RateLimit = RateLimit::new(50, 225);
-    const SMALL: RateLimit = RateLimit::new(10, 45);
+/// `path` excludes the base URL's path. Prefixes without a published limit get `LOW_LIMIT`.
+fn limit_for_path(path: &str) -> (String, RateLimit) {
+    // Bursts are 10% below the published values, because requests can be reordered in transit.
+    const HIGH_LIMIT: RateLimit = RateLimit::new(50, 225);
+    const LOW_LIMIT: RateLimit = RateLimit::new(10, 45);
     let segments: Vec<&str> = path.trim_start_matches('/').split('/').skip(1).collect();
     match segments.as_slice() {
         ["spectroclusters", "features", "logFetcher", ..] => {
-            ("spectroclusters/features/logFetcher".to_owned(), SMALL)
+            ("spectroclusters/features/logFetcher".to_owned(), LOW_LIMIT)
         }
         ["spectroclusters", _, part @ ("assets" | "download"), ..] => {
-            (format!("spectroclusters/{part}"), SMALL)
+            (format!("spectroclusters/{part}"), LOW_LIMIT)
         }
         [
             prefix @ ("spectroclusters" | "cloudconfigs" | "clusterprofiles"),
             ..,
-        ] => ((*prefix).to_owned(), LARGE),
-        ["events", "components", ..] => ("events/components".to_owned(), LARGE),
+        ] => ((*prefix).to_owned(), HIGH_LIMIT),
+        ["events", "components", ..] => ("events/components".to_owned(), HIGH_LIMIT),
         ["auth", "user", "password", "reset", ..] => {
             ("auth/user/password/reset".to_owned(), RateLimit::new(2, 9))
         }
-        [prefix, ..] => ((*prefix).to_owned(), SMALL),
-        [] => (String::new(), SMALL),
+        [prefix, ..] => ((*prefix).to_owned(), LOW_LIMIT),
+        [] => (String::new(), LOW_LIMIT),
     }
 }
 
-/// One bucket: when the next request would be due at the steady rate.
+/// A token bucket, stored as the time at which the next request is due at the sustained rate.
 ///
-/// Times are nanoseconds on the wall clock. A clock that goes backwards takes the bucket with it.
+/// Times are wall-clock nanoseconds. If the clock jumps backwards, the due time moves back by the same amount.
 #[derive(Clone, Copy, Debug, Default)]
 struct Bucket {
-    due: i128,
-    seen: i128,
+    next_due_at: i128,
+    last_reserved_at: i128,
 }
 
 impl Bucket {
     /// Reserves one request and returns how long it has to wait.
     fn reserve(&mut self, limit: RateLimit, now: i128) -> i128 {
-        if now < self.seen {
-            self.due -= self.seen - now;
+        if now < self.last_reserved_at {
+            self.next_due_at -= self.last_reserved_at - now;
         }
-        self.seen = now;
-        self.due = self.due.max(now);
-        let tolerance = limit.interval() * i128::from(limit.burst - 1);
-        let wait = (self.due - tolerance - now).max(0);
-        self.due += limit.interval();
+        self.last_reserved_at = now;
+        self.next_due_at = self.next_due_at.max(now);
+        let tolerance = limit.interval_nanos() * i128::from(limit.burst - 1);
+        let wait = (self.next_due_at - tolerance - now).max(0);
+        self.next_due_at += limit.interval_nanos();
         wait
     }
 }
 
 /// The buckets of one client, shared by its clones.
 #[derive(Debug, Default)]
-pub(crate) struct Budget {
+pub(crate) struct RateLimiter {
     buckets: Mutex<BTreeMap<String, Bucket>>,
 }
 
-impl Budget {
+impl RateLimiter {
     /// Waits until the rate limit for the prefix of `path` allows a request.
-    pub(crate) async fn take(&self, clock: &Clock, path: &str) {
+    pub(crate) async fn acquire(&self, clock: &Clock, path: &str) {
         let wait = self.reserve(clock.now(), path);
         if !wait.is_zero() {
             tracing::debug!(path, ?wait, "waiting for the rate limit");
@@ -102,7 +102,7 @@ impl Budget {
     }
 
     fn reserve(&self, now: Timestamp, path: &str) -> Duration {
-        let (prefix, limit) = limit_of(path);
+        let (prefix, limit) = limit_for_path(path);
         let mut buckets = self.buckets.lock().unwrap_or_else(PoisonError::into_inner);
         let wait = buckets
             .entry(prefix)
@@ -119,7 +119,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn paths_fall_into_the_published_buckets() {
+    fn paths_map_to_published_rate_limits() {
         for (path, prefix, limit) in [
             ("/v1/spectroclusters/u/status", "spectroclusters", (50, 225)),
             (
@@ -151,7 +151,7 @@ mod tests {
             ("/", "", (10, 45)),
         ] {
             assert_eq!(
-                limit_of(path),
+                limit_for_path(path),
                 (prefix.to_owned(), RateLimit::new(limit.0, limit.1)),
                 "{path}"
             );
@@ -159,18 +159,18 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn two_hundred_looks_at_a_slow_prefix_take_the_time_that_the_server_asks() {
+    async fn requests_beyond_the_burst_are_throttled_to_the_sustained_rate() {
         let start = Timestamp::from_second(1_770_000_000).unwrap();
         let clock = Clock::manual(start);
-        let budget = Budget::default();
+        let limiter = RateLimiter::default();
         for _ in 0..200 {
-            budget.take(&clock, "/v1/dashboard/x").await;
+            limiter.acquire(&clock, "/v1/dashboard/x").await;
         }
         assert_eq!(clock.since(start), Duration::from_millis(15_500));
     }
 
     proptest! {
-        /// In any stretch of time no more requests leave than the burst and the steady rate allow.
+        /// No time window contains more requests than the burst and the sustained rate allow.
         #[test]
         fn no_window_exceeds_the_limit(
             pauses in prop::collection::vec(0_i128..400_000_000, 1..300),
@@ -180,29 +180,29 @@ mod tests {
             let limit = RateLimit::new(per_second, burst);
             let mut bucket = Bucket::default();
             let mut now = 1_770_000_000_000_000_000;
-            let mut departures = Vec::new();
+            let mut send_times = Vec::new();
             for pause in pauses {
                 now += pause;
-                departures.push(now + bucket.reserve(limit, now));
+                send_times.push(now + bucket.reserve(limit, now));
             }
-            for (first, start) in departures.iter().enumerate() {
-                for (last, end) in departures.iter().enumerate().skip(first) {
-                    let allowed = i128::from(burst) + (end - start) / limit.interval();
+            for (first, start) in send_times.iter().enumerate() {
+                for (last, end) in send_times.iter().enumerate().skip(first) {
+                    let allowed = i128::from(burst) + (end - start) / limit.interval_nanos();
                     prop_assert!((last - first + 1) as i128 <= allowed);
                 }
             }
         }
 
-        /// After a pause long enough, nobody waits; and a clock that goes backwards does not block for long.
+        /// A full bucket allows a burst without waiting. A backwards clock jump delays a request by at most one interval.
         #[test]
-        fn a_rested_bucket_never_blocks(back in 0_i128..1_000_000_000_000, calls in 1_u32..50) {
+        fn full_bucket_allows_a_burst_and_tolerates_backwards_clock_jumps(clock_jump in 0_i128..1_000_000_000_000, calls in 1_u32..50) {
             let limit = RateLimit::new(10, 50);
             let mut bucket = Bucket::default();
             let now = 1_770_000_000_000_000_000;
             for _ in 0..calls {
                 prop_assert_eq!(bucket.reserve(limit, now), 0);
             }
-            prop_assert!(bucket.reserve(limit, now - back) <= limit.interval());
+            prop_assert!(bucket.reserve(limit, now - clock_jump) <= limit.interval_nanos());
         }
     }
 }

@@ -21,7 +21,7 @@ use tokio::sync::OnceCell;
 use url::Url;
 
 use crate::{
-    budget::Budget,
+    budget::RateLimiter,
     cursor::Cursor,
     failure, reading,
     request::{self, Anonymous},
@@ -30,7 +30,7 @@ use crate::{
 
 pub(crate) const PROJECT_HEADER: HeaderName = HeaderName::from_static("projectuid");
 pub(crate) const KEY_HEADER: HeaderName = HeaderName::from_static("apikey");
-/// The API's largest page, which is also its default.
+/// The API's maximum page size, which is also its default.
 const PAGE_SIZE: &str = "50";
 
 /// An async client for the Palette API.
@@ -61,7 +61,7 @@ pub struct Client {
     base: Arc<Url>,
     scope: Scope,
     pub(crate) credentials: Arc<Credentials>,
-    remembered: NameCache,
+    name_cache: NameCache,
 }
 
 /// The project or tenant that a client's calls apply to.
@@ -76,14 +76,14 @@ struct ProjectScope {
     uid: OnceCell<String>,
 }
 
-/// Palette's uids are 24 hexadecimal digits.
+/// Palette UIDs are 24 hexadecimal digits.
 fn is_uid(text: &str) -> bool {
     text.len() == 24 && text.bytes().all(|byte| byte.is_ascii_hexdigit())
 }
 
 impl ProjectScope {
     fn new(name_or_uid: String) -> Self {
-        // Anything else is a name, looked up at the first call.
+        // A value that is not a UID is a project name, which is resolved on first use.
         let uid = OnceCell::new_with(is_uid(&name_or_uid).then(|| name_or_uid.clone()));
         Self { name_or_uid, uid }
     }
@@ -172,7 +172,7 @@ impl Client {
     #[must_use]
     pub fn for_handle(&self) -> Self {
         Self {
-            remembered: NameCache::of_handle(),
+            name_cache: NameCache::of_handle(),
             ..self.clone()
         }
     }
@@ -197,7 +197,7 @@ impl Client {
                 .map(|request| Call::new(name.clone(), path.to_owned(), request))
                 .map_err(|error| error.with_operation(name.clone()))
         };
-        let response = self.scoped(&self.http, false, build).await?;
+        let response = self.send_scoped(&self.http, false, build).await?;
         if response.body().is_empty() {
             return Ok(Value::Null);
         }
@@ -214,7 +214,7 @@ impl Client {
         self.http.clock()
     }
 
-    /// A waiter that cuts out what this client knows of secrets.
+    /// Returns a waiter that redacts the secrets known to this client.
     pub(crate) fn waiter<'a>(&'a self, options: &'a WaitOptions, subject: String) -> Waiter<'a> {
         self.http.waiter(options, subject)
     }
@@ -223,7 +223,7 @@ impl Client {
     async fn send_resolving_names(
         &self,
         definition: &'static Definition,
-        given: CallArgs,
+        args: CallArgs,
     ) -> Result<Option<Response<Bytes>>, Error> {
         let Some(operation) = &definition.operation else {
             return Err(Error::new(
@@ -231,23 +231,23 @@ impl Client {
                 "the call has no HTTP request defined",
             ));
         };
-        let mut asked = NameResolver::new(self, definition, given).await?;
+        let mut resolver = NameResolver::new(self, definition, args).await?;
         loop {
-            let answer = self.send_once(definition, operation, asked.take()).await;
-            if asked.is_named(self, &answer).await? {
+            let response = self.send_once(definition, operation, resolver.take()).await;
+            if resolver.is_named(self, &response).await? {
                 continue;
             }
-            return match answer {
+            return match response {
                 Err(error) => {
-                    let error = asked.explained(self, error).await;
+                    let error = resolver.explained(self, error).await;
                     Err(
                         match error.kind() == ErrorKind::NotFound && !operation.tenant {
-                            true => self.explain_other_scope(&asked, error).await,
+                            true => self.explain_other_scope(&resolver, error).await,
                             false => error,
                         },
                     )
                 }
-                answer => answer,
+                response => response,
             };
         }
     }
@@ -256,9 +256,9 @@ impl Client {
         &self,
         definition: &'static Definition,
         operation: &'static Operation,
-        given: CallArgs,
+        args: CallArgs,
     ) -> Result<Option<Response<Bytes>>, Error> {
-        let Some(mut request) = definition.request(operation, given)? else {
+        let Some(mut request) = definition.request(operation, args)? else {
             return Ok(None);
         };
         for secret in request.secrets.drain(..) {
@@ -267,20 +267,20 @@ impl Client {
         let build = |project: Option<&str>| {
             request::call(&self.base, definition, operation, request.clone(), project)
         };
-        self.scoped(&self.http, operation.tenant, build)
+        self.send_scoped(&self.http, operation.tenant, build)
             .await
             .map(Some)
             .map_err(|error| error.with_operation(definition.name))
     }
 
-    /// Sends a call within the handle's scope.
-    async fn scoped(
+    /// Sends a call in the client's scope. If the session token is rejected, renews it and retries once.
+    async fn send_scoped(
         &self,
         http: &HttpClient,
         tenant: bool,
         build: impl Fn(Option<&str>) -> Result<Call, Error>,
     ) -> Result<Response<Bytes>, Error> {
-        // The request is checked before a project's name is looked up.
+        // Validate the request before resolving the project name.
         let call = build(None)?;
         let call = match &self.scope {
             Scope::Project(_) if !tenant => build(self.project_uid().await?.as_deref())?,
@@ -289,14 +289,14 @@ impl Client {
         if call.request.extensions().get::<Anonymous>().is_some() {
             return http.execute(&call).await;
         }
-        // Boxed because a renewal is itself a call.
-        let token = Box::pin(self.renew(None)).await?;
+        // Boxed because a renewal calls this function recursively.
+        let token = Box::pin(self.ensure_fresh_token(None)).await?;
         match http.execute(&call).await {
             Err(error) if token.is_some() && error.kind() == ErrorKind::Unauthorized => {
-                Box::pin(self.renew(token.as_ref())).await?;
+                Box::pin(self.ensure_fresh_token(token.as_ref())).await?;
                 http.execute(&call).await
             }
-            answer => answer,
+            response => response,
         }
     }
 
@@ -306,23 +306,24 @@ impl Client {
         self.http.learn_secret(secret);
     }
 
-    /// The time by which tokens end.
+    /// Returns the configured response size limits.
     pub(crate) fn limits(&self) -> &Limits {
         self.http.limits()
     }
 
+    /// Returns the wall-clock time, which is used to check token expiry.
     pub(crate) fn now(&self) -> Timestamp {
         self.http.wall_clock().now()
     }
 
-    /// The uid of the project that the client works in.
+    /// Returns the UID of the client's project, or `None` in the tenant scope.
     pub(crate) async fn project_uid(&self) -> Result<Option<String>, Error> {
         let Scope::Project(project) = &self.scope else {
             return Ok(None);
         };
         let lookup = async {
             let projects = self.tenant().projects();
-            // Boxed because the look-up is itself a call.
+            // Boxed because the lookup calls this function recursively.
             let found = Box::pin(projects.find(&project.name_or_uid)).await;
             let found = found.map_err(|error| match (error.kind(), error.status()) {
                 (ErrorKind::NotFound, None) => Error::new(ErrorKind::Scope, error.message())
@@ -338,19 +339,19 @@ impl Client {
         Ok(Some(uid.clone()))
     }
 
-    /// Decodes the relevant part of a response. A response that is known to be empty is a list.
+    /// Decodes the relevant part of a response. `None` is decoded as an empty list.
     fn read<T>(
         &self,
         definition: &'static Definition,
-        answer: Option<&Response<Bytes>>,
+        response: Option<&Response<Bytes>>,
         read: impl FnOnce(&[u8]) -> Result<T, Error>,
     ) -> Result<T, Error> {
-        let body = answer.map_or(&b"[]"[..], |answer| answer.body());
-        let meant = definition
+        let body = response.map_or(&b"[]"[..], |response| response.body());
+        let json_path = definition
             .operation
             .as_ref()
             .and_then(|operation| operation.answer);
-        meant
+        json_path
             .map_or(Ok(Some(body)), |path| part(body, path))
             .and_then(|part| read(part.unwrap_or(b"null")))
             .map_err(|error| self.http.unreadable(definition.name, &error))
@@ -359,58 +360,63 @@ impl Client {
     pub(crate) async fn json<T: Readable>(
         &self,
         definition: &'static Definition,
-        given: CallArgs,
+        args: CallArgs,
     ) -> Result<T, Error> {
-        let answer = self.send_resolving_names(definition, given).await?;
+        let response = self.send_resolving_names(definition, args).await?;
         let mut value = T::blank();
         let read = |text: &[u8]| read_answer(text, value.slot());
-        self.read(definition, answer.as_ref(), read)?;
+        self.read(definition, response.as_ref(), read)?;
         Ok(value)
     }
 
-    /// For responses without content.
+    /// Sends a call and discards the response body.
     pub(crate) async fn done(
         &self,
         definition: &'static Definition,
-        given: CallArgs,
+        args: CallArgs,
     ) -> Result<(), Error> {
-        self.send_resolving_names(definition, given).await.map(drop)
+        self.send_resolving_names(definition, args).await.map(drop)
     }
 
-    /// For responses that are not JSON.
+    /// Sends a call and returns the raw response body.
     pub(crate) async fn bytes(
         &self,
         definition: &'static Definition,
-        given: CallArgs,
+        args: CallArgs,
     ) -> Result<Bytes, Error> {
-        let answer = self.send_resolving_names(definition, given).await?;
-        Ok(answer.map(Response::into_body).unwrap_or_default())
+        let response = self.send_resolving_names(definition, args).await?;
+        Ok(response.map(Response::into_body).unwrap_or_default())
     }
 
     async fn page<T>(
         &self,
         definition: &'static Definition,
-        given: CallArgs,
+        args: CallArgs,
         token: Option<String>,
         mut read: impl FnMut(usize, &[u8]) -> Result<T, Error>,
         size_of: fn(&T) -> usize,
     ) -> Result<Page<T>, Error> {
         let mut cursor = Cursor::parse(token);
-        let answer = self
-            .ask_page(definition, given, cursor.token.clone())
+        let response = self
+            .request_page(definition, args, cursor.token.clone())
             .await?;
-        let Some(answer) = answer else {
+        let Some(response) = response else {
             return Ok(Page {
                 items: Vec::new(),
                 next: None,
             });
         };
         let unreadable = |error| self.http.unreadable(definition.name, &error);
-        let page = reading::page(answer.body()).map_err(unreadable)?;
+        let page = reading::page(response.body()).map_err(unreadable)?;
         let limits = self.http.limits();
         let size = &mut cursor.size;
-        size.add_page(answer.body(), page.items.len(), page.next.is_some(), limits)
-            .map_err(unreadable)?;
+        size.add_page(
+            response.body(),
+            page.items.len(),
+            page.next.is_some(),
+            limits,
+        )
+        .map_err(unreadable)?;
         let mut items = Vec::with_capacity(page.items.len());
         for (index, item) in page.items.iter().enumerate() {
             let item = read(index, item.get().as_bytes()).map_err(unreadable);
@@ -425,52 +431,51 @@ impl Client {
         })
     }
 
-    /// The same request again with the token of the next page, until there is none.
-    async fn ask_page(
+    /// Requests one page of a list. `token` is Palette's `continue` token, or `None` for the first page.
+    async fn request_page(
         &self,
         definition: &'static Definition,
-        mut given: CallArgs,
+        mut args: CallArgs,
         token: Option<String>,
     ) -> Result<Option<Response<Bytes>>, Error> {
         if matches!(definition.answer, Type::Pages(_)) {
-            given.query.push(("limit".to_owned(), PAGE_SIZE.to_owned()));
-            given
-                .query
+            args.query.push(("limit".to_owned(), PAGE_SIZE.to_owned()));
+            args.query
                 .extend(token.map(|token| ("continue".to_owned(), token)));
         }
-        self.send_resolving_names(definition, given).await
+        self.send_resolving_names(definition, args).await
     }
 
     pub(crate) async fn elements<T: Readable>(
         &self,
         definition: &'static Definition,
-        given: CallArgs,
+        args: CallArgs,
     ) -> Result<List<T>, Error> {
         let page = self
-            .page(definition, given, None, element, size_of_val)
+            .page(definition, args, None, decode_item, size_of_val)
             .await?;
         Ok(page.items.into_iter().collect())
     }
 
-    /// A list that pages by itself.
+    /// Returns a pager that fetches pages on demand.
     pub(crate) fn pages<T: Readable + Send + 'static>(
         &self,
         definition: &'static Definition,
-        given: CallArgs,
+        args: CallArgs,
     ) -> Pager<T> {
         let client = self.clone();
         Pager::new(move |token| {
-            let (client, given) = (client.clone(), given.clone());
+            let (client, args) = (client.clone(), args.clone());
             async move {
                 client
-                    .page(definition, given, token, element, size_of_val)
+                    .page(definition, args, token, decode_item, size_of_val)
                     .await
             }
         })
     }
 }
 
-fn element<T: Readable>(index: usize, text: &[u8]) -> Result<T, Error> {
+fn decode_item<T: Readable>(index: usize, text: &[u8]) -> Result<T, Error> {
     read_element("items", index, text)
 }
 
@@ -485,36 +490,36 @@ impl Api for Client {
     const RESOLVED_BEFORE_REQUEST: &'static [&'static str] = &["Project"];
 
     fn remembered(&self) -> &NameCache {
-        &self.remembered
+        &self.name_cache
     }
 
     fn look_up<'a>(&'a self, record: &'static Record, names: &'a [String]) -> Option<LookUp<'a>> {
         match record.name {
-            "Cluster" => Some(Box::pin(self.clusters_called(names))),
-            "ClusterProfile" => Some(Box::pin(self.profiles_called(names))),
+            "Cluster" => Some(Box::pin(self.resolve_cluster_names(names))),
+            "ClusterProfile" => Some(Box::pin(self.resolve_profile_names(names))),
             _ => None,
         }
     }
 
-    async fn send(&self, call: &'static Definition, mut given: CallArgs) -> Result<Answer, Error> {
+    async fn send(&self, call: &'static Definition, mut args: CallArgs) -> Result<Answer, Error> {
         match call.answer {
             Type::Nothing => {
-                self.done(call, given).await?;
+                self.done(call, args).await?;
                 Answer::of(&())
             }
             Type::Elements(kind) | Type::Pages(kind) => {
-                let token = given.page.take();
+                let token = args.page.take();
                 let read = |index, text: &[u8]| normal_element(kind, "items", index, text);
                 let page = self
-                    .page(call, given, token, read, |json| json.len())
+                    .page(call, args, token, read, |json| json.len())
                     .await?;
                 let next = page.next;
                 Ok(Answer::elements(page.items.into_iter().collect(), next))
             }
-            Type::Bytes => self.bytes(call, given).await?.answer(),
+            Type::Bytes => self.bytes(call, args).await?.answer(),
             _ => {
-                let answer = self.send_resolving_names(call, given).await?;
-                self.read(call, answer.as_ref(), |body| normal(&call.answer, body))
+                let response = self.send_resolving_names(call, args).await?;
+                self.read(call, response.as_ref(), |body| normal(&call.answer, body))
                     .map(Answer::Value)
             }
         }
@@ -588,8 +593,8 @@ impl ClientBuilder {
             })
         };
         let url = var("PALETTE_URL").or_else(host);
-        let second = || var("SPECTROCLOUD_APIKEY").filter(|_| is_absent("PALETTE_API_KEY"));
-        let key = var("PALETTE_API_KEY").or_else(second);
+        let fallback_key = || var("SPECTROCLOUD_APIKEY").filter(|_| is_absent("PALETTE_API_KEY"));
+        let key = var("PALETTE_API_KEY").or_else(fallback_key);
         match (url, key) {
             (Some(url), Some(key)) => {
                 // A malformed address is reported when the client is built.
@@ -663,13 +668,13 @@ impl ClientBuilder {
             }
         }
         let mut base = parse_base(&self.url)?;
-        // The paths of the API bring the version along.
+        // API paths already start with `/v1`, so remove it from the base URL.
         if let Some(prefix) = base.path().strip_suffix("v1/") {
             let prefix = prefix.to_owned();
             base.set_path(&prefix);
         }
         let credentials = match &self.api_key {
-            Some(key) => Credentials::of_key(key_header(key)?),
+            Some(key) => Credentials::from_api_key(key_header(key)?),
             None => Credentials::default(),
         };
         let credentials = Arc::new(credentials);
@@ -682,8 +687,8 @@ impl ClientBuilder {
         }
         let service = PaletteService {
             credentials: Arc::clone(&credentials),
-            prefix: base.path().trim_end_matches('/').len(),
-            budget: self.rate_limits.then(Budget::default),
+            base_path_len: base.path().trim_end_matches('/').len(),
+            rate_limiter: self.rate_limits.then(RateLimiter::default),
             clock: self.options.wall_clock.clone(),
         };
         let http = HttpClient::new(Arc::new(service), &base, redactor, self.options)?;
@@ -691,7 +696,7 @@ impl ClientBuilder {
             http,
             base: Arc::new(base),
             credentials,
-            remembered: NameCache::default(),
+            name_cache: NameCache::default(),
             scope: match self.project {
                 Some(project) => Scope::Project(Arc::new(ProjectScope::new(project))),
                 None => Scope::Tenant,
@@ -732,17 +737,21 @@ fn key_header(key: &Secret) -> Result<HeaderValue, Error> {
 struct PaletteService {
     credentials: Arc<Credentials>,
     /// Length of the path before `/v1`.
-    prefix: usize,
-    budget: Option<Budget>,
+    base_path_len: usize,
+    rate_limiter: Option<RateLimiter>,
     clock: Clock,
 }
 
 #[async_trait]
 impl Service for PaletteService {
     async fn authorize(&self, request: &mut HttpRequest<Bytes>) -> Result<(), Error> {
-        if let Some(budget) = &self.budget {
-            let path = request.uri().path().get(self.prefix..).unwrap_or_default();
-            budget.take(&self.clock, path).await;
+        if let Some(limiter) = &self.rate_limiter {
+            let path = request
+                .uri()
+                .path()
+                .get(self.base_path_len..)
+                .unwrap_or_default();
+            limiter.acquire(&self.clock, path).await;
         }
         if request.extensions().get::<Anonymous>().is_none() {
             let (name, value) = self.credentials.header()?;

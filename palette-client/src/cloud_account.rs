@@ -9,7 +9,7 @@ use sdk_transport::{
 };
 use serde_json::{Value, json};
 
-use crate::reading::named;
+use crate::reading::require_found;
 use crate::{GATEWAY_ANNOTATION, Gateway, Metadata};
 
 /// A MAAS cloud account: the endpoint and API key that Palette uses to reach a MAAS region. Mirrors `v1MaasAccount`.
@@ -152,7 +152,7 @@ impl CloudAccounts {
             .await?;
         let mut found = all.into_iter();
         let found = found.find(|account| account.metadata.name == name);
-        named(found, "cloud_account", name)
+        require_found(found, "cloud_account", name)
     }
 
     /// Creates a cloud account and returns its UID. An account created in tenant scope (with the client's `tenant()`)

@@ -148,8 +148,8 @@ impl CloudConfigHandle {
     /// # Errors
     /// The same errors as [`CloudConfigHandle::get`] and [`CloudConfigHandle::update`].
     pub async fn set_ssh_keys(&self, keys: &[String]) -> Result<(), Error> {
-        let now = self.get().await?.spec.cluster_config;
-        self.update(&now.to_options().ssh_keys(keys)).await
+        let current = self.get().await?.spec.cluster_config;
+        self.update(&current.to_options().ssh_keys(keys)).await
     }
 
     /// Replaces the cluster's NTP servers. An empty list restores those in the OS image. This repaves all nodes, one at
@@ -158,8 +158,9 @@ impl CloudConfigHandle {
     /// # Errors
     /// The same errors as [`CloudConfigHandle::get`] and [`CloudConfigHandle::update`].
     pub async fn set_ntp_servers(&self, servers: &[String]) -> Result<(), Error> {
-        let now = self.get().await?.spec.cluster_config;
-        self.update(&now.to_options().ntp_servers(servers)).await
+        let current = self.get().await?.spec.cluster_config;
+        self.update(&current.to_options().ntp_servers(servers))
+            .await
     }
 
     /// Adds a node pool and returns its UID.

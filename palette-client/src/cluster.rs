@@ -7,7 +7,7 @@ use sdk_transport::{
     definition::{calls, model, open_enum},
 };
 
-use crate::reading::named;
+use crate::reading::require_found;
 use crate::{
     ClusterConfig, ClusterFilter, ClusterFips, ClusterImport, ClusterLocation, ClusterOptions,
     ClusterOverview, ClusterProblem, ClusterProfileTemplate, ClusterRate, ClusterRateOptions,
@@ -339,7 +339,11 @@ impl Clusters {
     /// [`InvalidInput`](crate::ErrorKind::InvalidInput) if several clusters have the name, for example in different
     /// projects.
     pub async fn find(&self, name: &str) -> Result<ClusterSummary, Error> {
-        named(self.client.cluster_called(name).await?, "cluster", name)
+        require_found(
+            self.client.find_cluster_by_name(name).await?,
+            "cluster",
+            name,
+        )
     }
 
     /// Checks whether a name is available for a new cluster.

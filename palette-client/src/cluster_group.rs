@@ -11,7 +11,7 @@ use serde_json::{Map, Value, json};
 use crate::{
     Cluster, ClusterProfileTemplate, HostClusterEndpointConfig, HostEndpointType, Metadata,
     MetadataOptions, ProfileOptions, ProfileSummary, Reference, WorkspaceCluster,
-    feature::whole_list, reading::named,
+    feature::always_send_list, reading::require_found,
 };
 
 /// The Kubernetes distribution that virtual clusters run. Mirrors `v1ClusterKubernetesDistroType`.
@@ -152,7 +152,7 @@ pub struct ClusterGroupStatus {
 }
 
 /// Settings for a new cluster group. Mirrors `v1ClusterGroupEntity`.
-#[options(finish = new_group)]
+#[options(finish = add_type_and_cluster_refs)]
 pub struct ClusterGroupOptions {
     /// The annotations of the cluster group. The `description` annotation holds its description.
     #[wire("metadata/annotations")]
@@ -193,7 +193,7 @@ pub struct ClusterGroupOptions {
 }
 
 /// The host clusters and virtual cluster settings of a cluster group. Mirrors `v1ClusterGroupHostClusterEntity`.
-#[options(finish = name_hosts)]
+#[options(finish = add_cluster_refs)]
 pub struct UpdateClusterGroup {
     /// The host clusters in the group.
     #[wire("clustersConfig/hostClustersConfig")]
@@ -245,16 +245,19 @@ pub struct ClusterGroupHostOptions {
     pub source_ranges: Vec<String>,
 }
 
-fn new_group(given: &Map<String, Value>, body: &mut Map<String, Value>) -> Result<(), Problem> {
+fn add_type_and_cluster_refs(
+    args: &Map<String, Value>,
+    body: &mut Map<String, Value>,
+) -> Result<(), Problem> {
     put(body, "spec/type", "hostCluster".into());
     match body.get_mut("spec") {
-        Some(Value::Object(spec)) => name_hosts(given, spec),
+        Some(Value::Object(spec)) => add_cluster_refs(args, spec),
         _ => Ok(()),
     }
 }
 
-/// The server takes the host clusters twice: how they are reached, and which they are.
-fn name_hosts(_: &Map<String, Value>, body: &mut Map<String, Value>) -> Result<(), Problem> {
+/// Adds `clusterRefs`. Palette expects the host clusters there as well as in `hostClustersConfig`.
+fn add_cluster_refs(_: &Map<String, Value>, body: &mut Map<String, Value>) -> Result<(), Problem> {
     let hosts = body.get("clustersConfig");
     let hosts = hosts.and_then(|config| config["hostClustersConfig"].as_array());
     let clusters = hosts.into_iter().flatten();
@@ -264,7 +267,7 @@ fn name_hosts(_: &Map<String, Value>, body: &mut Map<String, Value>) -> Result<(
     Ok(())
 }
 
-whole_list!(profiles);
+always_send_list!(profiles);
 
 /// The profiles to apply to the virtual clusters in a cluster group. Mirrors `v1SpectroClusterProfiles`.
 #[options(finish = profiles)]
@@ -295,7 +298,8 @@ impl ClusterGroups {
     pub async fn find(&self, name: &str) -> Result<ClusterGroup, Error> {
         let found = self.names().await?.complete()?;
         let found = found.iter().find(|group| group.name == name);
-        self.get(&named(found, "cluster_group", name)?.uid).await
+        self.get(&require_found(found, "cluster_group", name)?.uid)
+            .await
     }
 
     /// Gets a cluster group.

@@ -306,7 +306,7 @@ pub struct SubjectOptions {
 }
 
 /// A change to the profiles attached to a cluster. Mirrors `v1SpectroClusterProfiles`.
-#[options(new = false, finish = at_least_one)]
+#[options(new = false, finish = require_profile)]
 pub struct ProfilesOptions {
     /// The profiles to attach or update. Required.
     pub profiles: Vec<ProfileOptions>,
@@ -318,7 +318,7 @@ pub struct ProfilesOptions {
     pub resolve_notification: Option<bool>,
 }
 
-pub(crate) fn at_least_one(
+pub(crate) fn require_profile(
     given: &Map<String, Value>,
     _: &mut Map<String, Value>,
 ) -> Result<(), Problem> {
@@ -340,7 +340,7 @@ impl ProfilesOptions {
 }
 
 /// A filter for listing clusters. A cluster must match every field that you set. Mirrors `v1SearchFilterSummarySpec`.
-#[options(filter, finish = search)]
+#[options(filter, finish = build_search_filter)]
 pub struct ClusterFilter {
     /// Only clusters with exactly this name.
     #[wire("filter/name")]
@@ -359,21 +359,24 @@ pub struct ClusterFilter {
     pub nested: Option<bool>,
 }
 
-/// Replaces the plain fields by the search's own language.
-fn search(given: &Map<String, Value>, body: &mut Map<String, Value>) -> Result<(), Problem> {
+/// Converts the filter's fields to Palette's search filter syntax.
+fn build_search_filter(
+    given: &Map<String, Value>,
+    body: &mut Map<String, Value>,
+) -> Result<(), Problem> {
     let given = |name: &str| given.get(name).filter(|value| !value.is_null());
-    let is = |property: &str, operator: &str, value: &Value, negation: bool| {
+    let string_condition = |property: &str, operator: &str, value: &Value, negation: bool| {
         json!({"property": property, "type": "string", "condition": {"string": {
             "operator": operator, "negation": negation, "match": {"conjunction": "or", "values": [value]}}}})
     };
     let text = |property: &str, operator: &str, name: &str| {
-        given(name).map(|value| is(property, operator, value, false))
+        given(name).map(|value| string_condition(property, operator, value, false))
     };
     let filters: Vec<Value> = [
         text("clusterName", "eq", "name"),
         text("clusterName", "contains", "name_contains"),
         text("environment", "eq", "cloud"),
-        given("nested").map(|nested| is("environment", "eq", &"nested".into(), *nested == false)),
+        given("nested").map(|nested| string_condition("environment", "eq", &"nested".into(), *nested == false)),
         given("deleted").map(|deleted| {
             json!({"property": "isDeleted", "type": "bool", "condition": {"bool": {"value": deleted}}})
         }),

@@ -10,7 +10,7 @@ use sdk_transport::{
 };
 use serde_json::{Map, Value};
 
-use crate::reading::named;
+use crate::reading::require_found;
 use crate::{
     AttachedPack, ClusterFips, Metadata, Pack, PackOptions, PackType, PackUpdateOptions, Reference,
     VariableOptions,
@@ -236,9 +236,9 @@ pub struct ClusterProfileOptions {
 }
 
 /// Warns about a version that is not semantic, which Palette 4.10 and later reject.
-fn check_version(given: &Map<String, Value>, _: &mut Map<String, Value>) -> Result<(), Problem> {
-    let version = given.get("version").and_then(Value::as_str);
-    if let Some(version) = version.filter(|version| !is_semantic(version)) {
+fn check_version(args: &Map<String, Value>, _: &mut Map<String, Value>) -> Result<(), Problem> {
+    let version = args.get("version").and_then(Value::as_str);
+    if let Some(version) = version.filter(|version| !is_semantic_version(version)) {
         warn(&format!(
             "Palette 4.10 and later reject the version {version:?}; use a semantic version such as 1.2.0 or 1.2.0-rc.1"
         ));
@@ -246,7 +246,7 @@ fn check_version(given: &Map<String, Value>, _: &mut Map<String, Value>) -> Resu
     Ok(())
 }
 
-fn is_semantic(version: &str) -> bool {
+fn is_semantic_version(version: &str) -> bool {
     let numbers = version.split(['-', '+']).next().unwrap_or_default();
     let is_number = |part: &str| {
         !part.is_empty()
@@ -506,8 +506,9 @@ impl ClusterProfiles {
                 Some(version) => profile.uid_of(version),
                 None => Some(profile.metadata.uid.as_str()),
             });
-        let whole = version.map_or_else(|| name.to_owned(), |version| format!("{name} {version}"));
-        let uid = named(uid, "cluster_profile", &whole)?;
+        let display_name =
+            version.map_or_else(|| name.to_owned(), |version| format!("{name} {version}"));
+        let uid = require_found(uid, "cluster_profile", &display_name)?;
         self.client.cluster_profile(uid).get().await
     }
 }
@@ -519,7 +520,7 @@ impl ClusterProfileSummary {
         versions.find_map(|(uid, other)| (other == version).then_some(uid))
     }
 
-    /// The uid and the version of each version.
+    /// Returns the UID and version string of each version of the profile.
     pub(crate) fn versions(&self) -> impl Iterator<Item = (&str, &str)> {
         let own = (&*self.metadata.uid, &*self.spec.version);
         let others = self.spec.versions.iter();
@@ -628,16 +629,16 @@ impl ClusterProfileHandle {
 
 #[cfg(test)]
 mod tests {
-    use super::is_semantic;
+    use super::is_semantic_version;
 
     #[test]
-    fn versions_that_palette_takes_have_three_numbers() {
+    fn semantic_version_requires_three_numeric_parts() {
         for version in ["1.0.0", "2.12.3-rc.1", "1.0.0+build.7"] {
-            assert!(is_semantic(version), "{version}");
+            assert!(is_semantic_version(version), "{version}");
         }
-        // The second is refused in the vendor's release notes of 4.10.0.
+        // The Palette 4.10.0 release notes list `2.2.2.develop` as invalid.
         for version in ["1.0", "2.2.2.develop", "v1.0.0", "1.02.0", ""] {
-            assert!(!is_semantic(version), "{version}");
+            assert!(!is_semantic_version(version), "{version}");
         }
     }
 }

@@ -411,12 +411,12 @@ impl ClusterHandle {
 
     /// Returns the metadata that an update must send again.
     pub(crate) async fn metadata(&self) -> Result<ClusterMetadataOptions, Error> {
-        let now = self.get().await?.metadata;
-        let mut annotations = now.annotations;
+        let current = self.get().await?.metadata;
+        let mut annotations = current.annotations;
         annotations.retain(|name, _| !COMPUTED_ANNOTATIONS.contains(&name.as_str()));
         Ok(ClusterMetadataOptions {
-            name: now.name,
-            labels: Some(now.labels),
+            name: current.name,
+            labels: Some(current.labels),
             annotations: Some(annotations).filter(|it| !it.is_empty()),
             ..ClusterMetadataOptions::default()
         })

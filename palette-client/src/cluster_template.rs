@@ -8,7 +8,9 @@ use sdk_transport::{
     definition::{calls, model, open_enum, options},
 };
 
-use crate::{Cluster, ClusterProfile, MaintenancePolicy, Metadata, Reference, feature::whole_list};
+use crate::{
+    Cluster, ClusterProfile, MaintenancePolicy, Metadata, Reference, feature::always_send_list,
+};
 
 /// A cloud type that Palette supports. Mirrors `v1CloudType`.
 #[open_enum]
@@ -306,9 +308,9 @@ pub struct TemplatePoliciesOptions {
     pub policies: Vec<TemplatePolicyOptions>,
 }
 
-whole_list!(policies);
+always_send_list!(policies);
 
-whole_list!(profiles);
+always_send_list!(profiles);
 
 /// The profiles of a template. Mirrors `v1ClusterTemplateProfilesUpdateEntity`.
 #[options(finish = profiles)]
@@ -317,7 +319,7 @@ pub struct TemplateProfilesOptions {
     pub profiles: Vec<TemplateProfileOptions>,
 }
 
-whole_list!(variables);
+always_send_list!(variables);
 
 /// The per-cluster values for the variables of one profile. Mirrors `v1ClusterTemplateProfileVariablesGroup`.
 #[options(finish = variables)]
@@ -329,7 +331,7 @@ pub struct ProfileClusterValues {
     pub variables: Vec<VariableClusterValues>,
 }
 
-whole_list!(clusters);
+always_send_list!(clusters);
 
 /// The per-cluster values for one variable. Mirrors `v1ClusterTemplateVariableClusterMapping`.
 #[options(finish = clusters)]

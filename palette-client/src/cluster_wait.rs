@@ -6,7 +6,7 @@ use sdk_transport::{
 
 use crate::{
     Cluster, ClusterHandle, ClusterOverview, ClusterState, Condition, Health, RepaveState,
-    feature::is_none,
+    feature::is_palette_not_found,
 };
 
 #[calls(noun = "cluster")]
@@ -59,30 +59,30 @@ impl ClusterHandle {
 impl ClusterHandle {
     async fn poll_running(&self) -> Result<Observation<ClusterOverview>, Error> {
         let cluster = self.get().await?;
-        if let Some(observation) = not_running(&cluster) {
+        if let Some(observation) = observe_not_running(&cluster) {
             return Ok(observation);
         }
-        // Only the overview has the health, and it has the smaller rate limit.
+        // Only the overview reports health. It has a lower rate limit, so fetch it only once the cluster is running.
         let overview = self.overview().await?;
         if overview.is_running_and_healthy() {
             return Ok(Observation::Reached(overview));
         }
         Ok(Observation::Pending {
-            state: unhealthy(overview.status.health.as_ref()),
+            state: describe_health(overview.status.health.as_ref()),
         })
     }
 
     async fn poll_deleted(&self) -> Result<Observation<()>, Error> {
         match self.get().await {
-            Ok(cluster) => Ok(deleted(&cluster)),
-            Err(error) if is_none(&error) => Ok(Observation::Reached(())),
+            Ok(cluster) => Ok(observe_deletion(&cluster)),
+            Err(error) if is_palette_not_found(&error) => Ok(Observation::Reached(())),
             Err(error) => Err(error),
         }
     }
 }
 
 /// Returns why the cluster is not running, or `None` if it is.
-fn not_running<T>(cluster: &Cluster) -> Option<Observation<T>> {
+fn observe_not_running<T>(cluster: &Cluster) -> Option<Observation<T>> {
     let Some((status, state)) = cluster
         .status
         .as_ref()
@@ -100,7 +100,7 @@ fn not_running<T>(cluster: &Cluster) -> Option<Observation<T>> {
         ClusterState::Error | ClusterState::Deleting | ClusterState::Deleted => {
             Observation::Failed {
                 state: state.to_string(),
-                reason: reason(&status.conditions),
+                reason: failure_reason(&status.conditions),
             }
         }
         _ if repave == Some(&RepaveState::Pending) => Observation::Failed {
@@ -113,22 +113,22 @@ fn not_running<T>(cluster: &Cluster) -> Option<Observation<T>> {
         },
         ClusterState::Running => return None,
         _ => Observation::Pending {
-            state: describe(state, &status.conditions),
+            state: describe_state(state, &status.conditions),
         },
     })
 }
 
-fn deleted(cluster: &Cluster) -> Observation<()> {
+fn observe_deletion(cluster: &Cluster) -> Observation<()> {
     let state = cluster.state();
-    let asked = cluster.metadata.deletion_timestamp.is_some();
+    let deletion_requested = cluster.metadata.deletion_timestamp.is_some();
     match state {
         Some(ClusterState::Deleted) => Observation::Reached(()),
-        Some(state @ ClusterState::Error) if !asked => Observation::Failed {
+        Some(state @ ClusterState::Error) if !deletion_requested => Observation::Failed {
             state: state.to_string(),
-            reason: reason(cluster.conditions()),
+            reason: failure_reason(cluster.conditions()),
         },
         Some(state) => Observation::Pending {
-            state: describe(state, cluster.conditions()),
+            state: describe_state(state, cluster.conditions()),
         },
         None => Observation::Pending {
             state: "no state".to_owned(),
@@ -136,7 +136,7 @@ fn deleted(cluster: &Cluster) -> Observation<()> {
     }
 }
 
-fn open(conditions: &[Condition]) -> impl Iterator<Item = String> + '_ {
+fn unmet_conditions(conditions: &[Condition]) -> impl Iterator<Item = String> + '_ {
     conditions
         .iter()
         .filter(|condition| !condition.is_true())
@@ -146,16 +146,16 @@ fn open(conditions: &[Condition]) -> impl Iterator<Item = String> + '_ {
         })
 }
 
-/// The state, and the first step that is not yet done.
-fn describe(state: &ClusterState, conditions: &[Condition]) -> String {
-    match open(conditions).next() {
+/// Formats the state with the first unmet condition.
+fn describe_state(state: &ClusterState, conditions: &[Condition]) -> String {
+    match unmet_conditions(conditions).next() {
         Some(step) => format!("{state} ({step})"),
         None => state.to_string(),
     }
 }
 
-fn reason(conditions: &[Condition]) -> String {
-    let steps: Vec<_> = open(conditions).collect();
+fn failure_reason(conditions: &[Condition]) -> String {
+    let steps: Vec<_> = unmet_conditions(conditions).collect();
     if steps.is_empty() {
         "Palette reported no reason".to_owned()
     } else {
@@ -163,7 +163,7 @@ fn reason(conditions: &[Condition]) -> String {
     }
 }
 
-fn unhealthy(health: Option<&Health>) -> String {
+fn describe_health(health: Option<&Health>) -> String {
     match health {
         None => "Running, health not reported yet".to_owned(),
         Some(health) => {

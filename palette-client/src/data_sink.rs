@@ -69,7 +69,7 @@ pub struct CloudWatchOptions {
 }
 
 /// The desired configuration of the audit log's data sink. Mirrors `v1DataSinkConfig`.
-#[options(finish = as_list)]
+#[options(finish = wrap_in_sink_list)]
 pub struct DataSinkOptions {
     /// The name of the data sink.
     #[wire("metadata/name")]
@@ -79,8 +79,8 @@ pub struct DataSinkOptions {
     pub cloud_watch: CloudWatchOptions,
 }
 
-/// The server takes a list of sinks, of which there is one kind.
-fn as_list(_: &Map<String, Value>, body: &mut Map<String, Value>) -> Result<(), Problem> {
+/// Wraps the CloudWatch settings in a list of sinks, as Palette expects. CloudWatch is the only sink type.
+fn wrap_in_sink_list(_: &Map<String, Value>, body: &mut Map<String, Value>) -> Result<(), Problem> {
     if let Some(log) = body.remove("cloudWatch") {
         let sinks = json!([{"type": "cloudwatch", "cloudWatch": log}]);
         put(body, "spec/auditDataSinks", sinks);

@@ -12,16 +12,16 @@ use serde::{Deserialize, Serialize};
 use crate::{Metadata, Reference, cluster::ClusterHandle};
 
 /// The polling interval.
-const PACE: Duration = Duration::from_secs(5);
-/// After so many polls without an event the caller gets an empty page, so that it can stop.
-const PATIENCE: u64 = 6;
-/// The API's largest page.
-const PAGE: u32 = 50;
+const POLL_INTERVAL: Duration = Duration::from_secs(5);
+/// Maximum number of polls without an event. The caller then gets an empty page, so that it can stop.
+const MAX_EMPTY_POLLS: u64 = 6;
+/// The API's maximum page size.
+const PAGE_SIZE: u32 = 50;
 const NEWEST_FIRST: &str = "metadata.creationTimestamp=-1";
 /// Maximum delay between an event's timestamp and its arrival, in milliseconds.
-const OVERLAP: i64 = 60_000;
-/// More events than that in such a time are not compared.
-const SEEN: usize = 500;
+const OVERLAP_MS: i64 = 60_000;
+/// Maximum number of event UIDs that are kept for deduplication.
+const MAX_SEEN_UIDS: usize = 500;
 
 /// An event in a cluster's event log. Mirrors `v1Event`.
 #[model]
@@ -107,82 +107,82 @@ impl ClusterHandle {
 
 /// The state of an event stream between polls.
 #[derive(Default, Deserialize, Serialize)]
-struct Followed {
+struct EventCursor {
     // Callers may have stored tokens with this field name.
     #[serde(rename = "looks")]
     polls: u64,
     /// The time of the newest event, in milliseconds.
     newest: i64,
-    /// The uids of the events that are hardly older: others of that time may still arrive.
+    /// UIDs of recently reported events. Events can arrive late, so timestamps alone cannot detect duplicates.
     seen: Vec<String>,
 }
 
-impl Followed {
-    /// Returns false if the event has already been reported.
-    fn is_news(&self, event: &Event) -> bool {
-        time(event) + OVERLAP >= self.newest && !self.seen.contains(&event.metadata.uid)
+impl EventCursor {
+    /// Returns false if the event was already reported or is older than the overlap window.
+    fn is_new(&self, event: &Event) -> bool {
+        created_at_ms(event) + OVERLAP_MS >= self.newest && !self.seen.contains(&event.metadata.uid)
     }
 
-    fn remember(&mut self, events: &[Event]) {
-        let newest = events.iter().map(time).max().unwrap_or_default();
+    fn mark_reported(&mut self, events: &[Event]) {
+        let newest = events.iter().map(created_at_ms).max().unwrap_or_default();
         if newest > self.newest {
             self.newest = newest;
         }
         let recent = events
             .iter()
-            .filter(|event| time(event) + OVERLAP >= self.newest);
+            .filter(|event| created_at_ms(event) + OVERLAP_MS >= self.newest);
         self.seen
             .extend(recent.map(|event| event.metadata.uid.clone()));
-        let superfluous = self.seen.len().saturating_sub(SEEN);
-        self.seen.drain(..superfluous);
+        let excess = self.seen.len().saturating_sub(MAX_SEEN_UIDS);
+        self.seen.drain(..excess);
     }
 }
 
-fn time(event: &Event) -> i64 {
+fn created_at_ms(event: &Event) -> i64 {
     let created = event.metadata.creation_timestamp;
     created.map_or(0, jiff::Timestamp::as_millisecond)
 }
 
 impl ClusterHandle {
     async fn newer_events(&self, page: Option<String>) -> Result<Page<Event>, Error> {
-        let mut followed: Followed = page
+        let mut cursor: EventCursor = page
             .and_then(|page| serde_json::from_str(&page).ok())
             .unwrap_or_default();
-        let mut news = Vec::new();
-        for poll in 0..PATIENCE {
-            if followed.polls + poll > 0 {
-                self.client.clock().sleep(PACE).await;
+        let mut new_events = Vec::new();
+        for poll in 0..MAX_EMPTY_POLLS {
+            if cursor.polls + poll > 0 {
+                self.client.clock().sleep(POLL_INTERVAL).await;
             }
-            news = self.since(&followed).await?;
-            if !news.is_empty() {
+            new_events = self.events_since(&cursor).await?;
+            if !new_events.is_empty() {
                 break;
             }
         }
-        followed.remember(&news);
-        // The token of each page is another one, also if nothing happened.
-        followed.polls += 1;
+        cursor.mark_reported(&new_events);
+        // The counter makes each page token unique, even if there were no new events.
+        cursor.polls += 1;
         Ok(Page {
-            next: serde_json::to_string(&followed).ok(),
-            items: news.into_iter().rev().map(Ok).collect(),
+            next: serde_json::to_string(&cursor).ok(),
+            items: new_events.into_iter().rev().map(Ok).collect(),
         })
     }
 
-    /// The events that were not reported yet, the newest first.
-    async fn since(&self, followed: &Followed) -> Result<Vec<Event>, Error> {
-        let mut news: Vec<Event> = Vec::new();
+    /// Fetches the events that have not been reported yet, newest first.
+    async fn events_since(&self, cursor: &EventCursor) -> Result<Vec<Event>, Error> {
+        let mut new_events: Vec<Event> = Vec::new();
         let (mut size, limits) = (ListSize::default(), self.client.limits());
         loop {
-            let offset = u32::try_from(news.len()).unwrap_or(u32::MAX);
-            let page = self.newest(NEWEST_FIRST, PAGE, offset).await?;
-            let asked = page.len() + page.unreadable().len();
-            let before = news.len();
-            let fresh = page.into_iter().filter(|event| followed.is_news(event));
-            news.extend(fresh);
-            if asked < PAGE as usize || news.len() - before < asked {
-                return Ok(news);
+            let offset = u32::try_from(new_events.len()).unwrap_or(u32::MAX);
+            let page = self.newest(NEWEST_FIRST, PAGE_SIZE, offset).await?;
+            let received = page.len() + page.unreadable().len();
+            let before = new_events.len();
+            let fresh = page.into_iter().filter(|event| cursor.is_new(event));
+            new_events.extend(fresh);
+            if received < PAGE_SIZE as usize || new_events.len() - before < received {
+                return Ok(new_events);
             }
-            let body = serde_json::to_vec(&news[before..]).unwrap_or_default();
-            size.add_page(&body, asked, true, limits)?;
+            let body = serde_json::to_vec(&new_events[before..]).unwrap_or_default();
+            size.add_page(&body, received, true, limits)?;
         }
     }
 }

@@ -10,17 +10,17 @@ use crate::client::PROJECT_HEADER;
 /// The header with the id of the server's audit entry.
 const AUDIT_HEADER: &str = "auditUid";
 
-/// Both shapes of an error: the API's, whose code is a string, and the router's, whose code is a number.
+/// An error response body. The code is a string in API errors and a number in router errors.
 #[derive(Debug, Default, Deserialize)]
 #[serde(default)]
-struct Body {
+struct ErrorBody {
     code: Value,
     message: Value,
     #[serde(rename = "ref")]
     reference: Value,
 }
 
-fn text(value: &Value) -> Option<String> {
+fn scalar_to_string(value: &Value) -> Option<String> {
     match value {
         Value::String(text) if !text.is_empty() => Some(text.clone()),
         Value::Number(number) => Some(number.to_string()),
@@ -32,43 +32,48 @@ fn text(value: &Value) -> Option<String> {
 pub(crate) fn classify<B: AsRef<[u8]>>(call: &Call, response: &Response<B>) -> Failure {
     let status = response.status();
     let bytes = response.body().as_ref();
-    let body = serde_json::from_slice::<Body>(bytes).ok();
-    let code = body.as_ref().and_then(|body| text(&body.code));
-    let message = body.as_ref().and_then(|body| text(&body.message));
+    let body = serde_json::from_slice::<ErrorBody>(bytes).ok();
+    let code = body.as_ref().and_then(|body| scalar_to_string(&body.code));
+    let message = body
+        .as_ref()
+        .and_then(|body| scalar_to_string(&body.message));
     // An error from the router, before any operation runs, has the HTTP status as its code.
-    let named = body
+    let api_code = body
         .as_ref()
         .is_some_and(|body| body.code.is_string())
         .then(|| code.clone())
         .flatten();
     let is_outage = matches!(status.as_u16(), 502..=504);
-    let (kind, retry) = match &named {
-        // Whatever a proxy calls it, reading does no harm a second time.
+    let (kind, retry) = match &api_code {
+        // An idempotent call is safe to retry after HTTP 502 to 504, regardless of the code that a proxy reports.
         Some(code) if !(is_outage && call.idempotent) => {
-            by_code(code, message.as_deref().unwrap_or_default(), status)
+            classify_by_code(code, message.as_deref().unwrap_or_default(), status)
         }
-        _ => by_status(status),
+        _ => classify_by_status(status),
     };
-    let mut failure = Failure::new(kind, message.unwrap_or_else(|| describe(status, bytes)));
+    let mut failure = Failure::new(
+        kind,
+        message.unwrap_or_else(|| describe_unknown_response(status, bytes)),
+    );
     failure.retry = retry;
     failure.server_code = code;
     failure.reference = body
         .as_ref()
-        .and_then(|body| text(&body.reference))
+        .and_then(|body| scalar_to_string(&body.reference))
         .or_else(|| {
             let audit = response.headers().get(AUDIT_HEADER)?;
             Some(audit.to_str().ok()?.to_owned())
         });
     let in_project = call.request.headers().contains_key(PROJECT_HEADER);
-    refine_scope(&mut failure, named.as_deref(), in_project);
+    refine_scope(&mut failure, api_code.as_deref(), in_project);
     if failure.hint.is_none() {
-        failure.hint =
-            hint(&failure, named.is_some(), status, is_html(response)).map(str::to_owned);
+        failure.hint = default_hint(&failure, api_code.is_some(), status, is_html(response))
+            .map(str::to_owned);
     }
     failure
 }
 
-fn by_code(code: &str, message: &str, status: StatusCode) -> (ErrorKind, Retryability) {
+fn classify_by_code(code: &str, message: &str, status: StatusCode) -> (ErrorKind, Retryability) {
     let lower = message.to_ascii_lowercase();
     let has = |parts: &[&str]| parts.iter().any(|part| lower.contains(part));
     let kind = match code {
@@ -94,7 +99,7 @@ fn by_code(code: &str, message: &str, status: StatusCode) -> (ErrorKind, Retryab
         }
         // Gateways are reached through a message bus. Without a subscriber, the request had no effect.
         _ if lower.contains("no subscriber found") => ErrorKind::Unavailable,
-        "InternalServerError" | "InternalError" | "ServerError" => by_status(status).0,
+        "InternalServerError" | "InternalError" | "ServerError" => classify_by_status(status).0,
         code if code.contains("Conflict")
             || code.contains("InvalidState")
             || code.ends_with("NotAllowed")
@@ -118,7 +123,7 @@ fn by_code(code: &str, message: &str, status: StatusCode) -> (ErrorKind, Retryab
         }
         // A 500 with a specific code is a rejection, not a crash.
         _ if status == StatusCode::INTERNAL_SERVER_ERROR => ErrorKind::BadRequest,
-        _ => by_status(status).0,
+        _ => classify_by_status(status).0,
     };
     let retry = match kind {
         ErrorKind::RateLimited => Retryability::NotCarriedOut,
@@ -131,7 +136,7 @@ fn by_code(code: &str, message: &str, status: StatusCode) -> (ErrorKind, Retryab
     (kind, retry)
 }
 
-fn by_status(status: StatusCode) -> (ErrorKind, Retryability) {
+fn classify_by_status(status: StatusCode) -> (ErrorKind, Retryability) {
     match status.as_u16() {
         401 => (ErrorKind::Unauthorized, Retryability::Never),
         403 => (ErrorKind::Forbidden, Retryability::Never),
@@ -178,7 +183,12 @@ fn refine_scope(failure: &mut Failure, code: Option<&str>, in_project: bool) {
     failure.hint = Some(hint.to_owned());
 }
 
-fn hint(failure: &Failure, named: bool, status: StatusCode, html: bool) -> Option<&'static str> {
+fn default_hint(
+    failure: &Failure,
+    has_api_code: bool,
+    status: StatusCode,
+    html: bool,
+) -> Option<&'static str> {
     match failure.kind {
         ErrorKind::Unauthorized => {
             Some("check that the API key or password is correct, active, and for this tenant")
@@ -186,7 +196,7 @@ fn hint(failure: &Failure, named: bool, status: StatusCode, html: bool) -> Optio
         _ if html => Some(
             "check the Palette URL and any proxy, because the response was a web page instead of JSON",
         ),
-        _ if named => None,
+        _ if has_api_code => None,
         _ if matches!(status.as_u16(), 404 | 405) => {
             Some("check the Palette URL, and that your Palette version supports this operation")
         }
@@ -203,7 +213,7 @@ fn is_html<B: AsRef<[u8]>>(response: &Response<B>) -> bool {
 }
 
 /// Describes a response that does not come from Palette.
-fn describe(status: StatusCode, body: &[u8]) -> String {
+fn describe_unknown_response(status: StatusCode, body: &[u8]) -> String {
     let reason = status.canonical_reason().unwrap_or("an unknown status");
     match web_page::title(&String::from_utf8_lossy(body)) {
         Some(title) => format!("the server responded with {reason}: {title}"),
@@ -232,14 +242,14 @@ mod tests {
         classify(&Call::new("x", "/v1/x", request), &response)
     }
 
-    fn coded(status: u16, code: &str, message: &str) -> Failure {
+    fn failure_with_code(status: u16, code: &str, message: &str) -> Failure {
         let body =
             serde_json::json!({"code": code, "message": message, "ref": "ref-1", "details": null});
         failure(status, &body.to_string(), true)
     }
 
     #[test]
-    fn codes_decide_before_the_status() {
+    fn error_code_takes_precedence_over_http_status() {
         for (status, code, message, kind, retry) in [
             (
                 404,
@@ -375,7 +385,7 @@ mod tests {
                 Retryability::Never,
             ),
         ] {
-            let failure = coded(status, code, message);
+            let failure = failure_with_code(status, code, message);
             assert_eq!(
                 (failure.kind, failure.retry),
                 (kind, retry),
@@ -387,8 +397,8 @@ mod tests {
     }
 
     #[test]
-    fn reading_is_repeated_whatever_a_proxy_says() {
-        let said = coded(
+    fn read_is_retryable_after_503_regardless_of_body() {
+        let with_code = failure_with_code(
             503,
             "Unavailable",
             "no server is ready, try again in a while ",
@@ -397,7 +407,7 @@ mod tests {
         for failure in others
             .map(|body| failure(503, body, true))
             .into_iter()
-            .chain([said])
+            .chain([with_code])
         {
             assert_eq!(failure.kind, ErrorKind::Unavailable, "{}", failure.message);
             assert_eq!(failure.retry, Retryability::Unknown, "{}", failure.message);
@@ -405,7 +415,7 @@ mod tests {
     }
 
     #[test]
-    fn a_forbidden_operation_without_a_project_is_a_matter_of_scope() {
+    fn forbidden_operation_without_project_is_a_scope_error() {
         let body =
             r#"{"code":"OperationForbidden","message":"Operation 'cluster.get' is forbidden"}"#;
         let without = failure(403, body, false);
@@ -415,7 +425,7 @@ mod tests {
     }
 
     #[test]
-    fn the_routers_numbers_and_web_pages_are_understood() {
+    fn router_errors_and_html_pages_are_classified_by_status() {
         let router = failure(
             405,
             r#"{"code":405,"message":"method PUT is not allowed, but [PATCH] are"}"#,
@@ -441,9 +451,9 @@ mod tests {
     }
 
     proptest::proptest! {
-        /// Whatever comes, it is understood somehow, and only a refusal for too many requests proves that nothing was done.
+        /// Every response gets a message. Only rate limiting or a missing subscriber proves that a request had no effect.
         #[test]
-        fn nothing_makes_it_panic(status in 400_u16..600, body in ".{0,200}", code in "[A-Za-z]{0,20}") {
+        fn arbitrary_response_is_classified_without_panic(status in 400_u16..600, body in ".{0,200}", code in "[A-Za-z]{0,20}") {
             for body in [body.clone(), serde_json::json!({"code": code, "message": body}).to_string()] {
                 let failure = failure(status, &body, true);
                 proptest::prop_assert!(!failure.message.is_empty());

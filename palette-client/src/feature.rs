@@ -37,7 +37,7 @@ pub(crate) fn observe<T>(state: &str, reason: String, reached: T) -> Observation
 }
 
 /// Defines a function that sends a list even if it is empty, because it replaces the stored list.
-macro_rules! whole_list {
+macro_rules! always_send_list {
     ($name:ident) => {
         fn $name(
             _: &serde_json::Map<String, serde_json::Value>,
@@ -50,19 +50,19 @@ macro_rules! whole_list {
     };
 }
 
-pub(crate) use whole_list;
+pub(crate) use always_send_list;
 
 /// Converts a not-found error to `None`.
-pub(crate) fn optional<T>(answer: Result<T, Error>) -> Result<Option<T>, Error> {
-    match answer {
+pub(crate) fn optional<T>(result: Result<T, Error>) -> Result<Option<T>, Error> {
+    match result {
         Ok(found) => Ok(Some(found)),
-        Err(error) if is_none(&error) => Ok(None),
+        Err(error) if is_palette_not_found(&error) => Ok(None),
         Err(error) => Err(error),
     }
 }
 
 /// Whether Palette itself reported that the object does not exist, as opposed to a 404 from a proxy or router.
-pub(crate) fn is_none(error: &Error) -> bool {
+pub(crate) fn is_palette_not_found(error: &Error) -> bool {
     match error.server_code() {
         Some("BackupNotConfigured") => true,
         Some(code) => error.kind() == ErrorKind::NotFound && code.parse::<u16>().is_err(),

@@ -6,14 +6,14 @@ use sdk_transport::{
     message,
 };
 
-use crate::reading::named;
+use crate::reading::require_found;
 use crate::{
     ClusterFilter, ClusterProfile, ClusterProfileTemplate, ClusterSettings, ClusterState,
     ClusterSummary, Health, IpPool, MaasCredentials, Metadata, NodePoolNetworkOptions,
     ProfileOptions,
 };
 
-/// The state of a gateway that works; no other value is published.
+/// The state of a running gateway. Palette documents no other state.
 const RUNNING: &str = "Running";
 
 /// A Private Cloud Gateway (PCG), which connects Palette to a MAAS region. Mirrors `v1Overlord`.
@@ -38,17 +38,17 @@ impl Gateway {
             || (self.status.state == RUNNING && self.status.is_active && self.status.is_ready)
     }
 
-    fn in_words(&self) -> String {
+    fn describe_status(&self) -> String {
         let status = &self.status;
-        let mut words = vec![match status.state.as_str() {
+        let mut parts = vec![match status.state.as_str() {
             "" => "no state yet",
             state => state,
         }];
-        words.extend((!status.is_active).then_some("not connected"));
-        words.extend((!status.is_ready).then_some("not ready"));
+        parts.extend((!status.is_active).then_some("not connected"));
+        parts.extend((!status.is_ready).then_some("not ready"));
         let problems = status.health.iter().flat_map(|health| &health.conditions);
-        words.extend(problems.map(|problem| problem.message.as_str()));
-        words.join(", ")
+        parts.extend(problems.map(|problem| problem.message.as_str()));
+        parts.join(", ")
     }
 }
 
@@ -197,7 +197,7 @@ impl Gateways {
         let found = self.called(name).await?.complete()?;
         let mut found = found.into_iter();
         let found = found.find(|gateway| gateway.metadata.name == name);
-        named(found, "gateway", name)
+        require_found(found, "gateway", name)
     }
 
     #[get("/v1/overlords", tenant, called = "find")]
@@ -437,7 +437,7 @@ impl GatewayHandle {
                 Observation::Reached(gateway)
             } else {
                 Observation::Pending {
-                    state: gateway.in_words(),
+                    state: gateway.describe_status(),
                 }
             })
         };

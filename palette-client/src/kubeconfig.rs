@@ -27,8 +27,8 @@ impl Kubeconfig {
         self.0.expose()
     }
 
-    /// Servers send it as it is or in base64.
-    fn read(body: &[u8]) -> Result<Self, Error> {
+    /// Parses a response body, which is either plain text or base64.
+    fn from_response(body: &[u8]) -> Result<Self, Error> {
         let text = std::str::from_utf8(body).map_err(|error| {
             Error::decode("the kubeconfig is not valid UTF-8").with_source(error)
         })?;
@@ -77,7 +77,7 @@ impl ClusterHandle {
     /// # Errors
     /// [`NotFound`](crate::ErrorKind::NotFound) until the overview's `has_kube_config` is true.
     pub async fn admin_kubeconfig(&self) -> Result<Kubeconfig, Error> {
-        Kubeconfig::read(&self.admin_file().await?)
+        Kubeconfig::from_response(&self.admin_file().await?)
     }
 
     #[get("/v1/spectroclusters/{uid}/assets/adminKubeconfig", called = "admin")]
@@ -90,7 +90,7 @@ impl ClusterHandle {
     /// # Errors
     /// [`NotFound`](crate::ErrorKind::NotFound) until the overview's `has_kube_config_client` is true.
     pub async fn client_kubeconfig(&self) -> Result<Kubeconfig, Error> {
-        Kubeconfig::read(&self.client_file().await?)
+        Kubeconfig::from_response(&self.client_file().await?)
     }
 
     #[get("/v1/spectroclusters/{uid}/assets/kubeconfigclient", called = "client")]
@@ -103,7 +103,7 @@ impl ClusterHandle {
     /// # Errors
     /// [`NotFound`](crate::ErrorKind::NotFound) until the overview's `has_kube_config` is true.
     pub async fn kubeconfig(&self) -> Result<Kubeconfig, Error> {
-        Kubeconfig::read(&self.file().await?)
+        Kubeconfig::from_response(&self.file().await?)
     }
 
     #[get("/v1/spectroclusters/{uid}/assets/kubeconfig", called = "get")]
@@ -116,7 +116,7 @@ impl ClusterHandle {
     /// # Errors
     /// [`NotFound`](crate::ErrorKind::NotFound) until the overview's `has_kube_config` is true.
     pub async fn token_kubeconfig(&self) -> Result<Kubeconfig, Error> {
-        Kubeconfig::read(&self.token_file().await?)
+        Kubeconfig::from_response(&self.token_file().await?)
     }
 
     #[get(
@@ -131,17 +131,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn plain_and_base64_are_the_same_and_neither_prints() {
+    fn plain_and_base64_kubeconfigs_are_decoded_and_redacted() {
         let plain = "apiVersion: v1\nkind: Config\n";
         for body in [
             plain.to_owned(),
             STANDARD.encode(plain),
             format!("\"{}\"", STANDARD.encode(plain)),
         ] {
-            let config = Kubeconfig::read(body.as_bytes()).unwrap();
+            let config = Kubeconfig::from_response(body.as_bytes()).unwrap();
             assert_eq!(config.expose().trim(), plain.trim());
             assert_eq!(format!("{config:?} {config}"), "*** ***");
         }
-        assert!(Kubeconfig::read(b" ").is_err());
+        assert!(Kubeconfig::from_response(b" ").is_err());
     }
 }

@@ -132,7 +132,7 @@ mod workspace;
 mod workspace_backup;
 mod workspace_role;
 
-// `ClientBuilder::transport` takes it, for tests without sockets.
+// Pass this transport to `ClientBuilder::transport` to test without sockets.
 pub use sdk_transport::RecordedTransport;
 
 pub use alert::{AlertChannelOptions, AlertChannelType, AlertOptions};

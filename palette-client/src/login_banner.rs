@@ -21,7 +21,7 @@ pub struct LoginBanner {
 }
 
 /// A banner that users must accept before they log in. Mirrors `v1LoginBannerSettings`.
-#[options(finish = shown)]
+#[options(finish = default_to_enabled_if_message_set)]
 pub struct LoginBannerOptions {
     /// Whether the login banner is shown. Default: true if `message` is set.
     #[wire("isEnabled")]
@@ -33,7 +33,10 @@ pub struct LoginBannerOptions {
     pub message: Option<String>,
 }
 
-fn shown(_: &Map<String, Value>, body: &mut Map<String, Value>) -> Result<(), Problem> {
+fn default_to_enabled_if_message_set(
+    _: &Map<String, Value>,
+    body: &mut Map<String, Value>,
+) -> Result<(), Problem> {
     let has_text = body.contains_key("Message");
     body.entry("isEnabled").or_insert(has_text.into());
     Ok(())

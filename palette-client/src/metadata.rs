@@ -154,7 +154,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn tags_and_labels_are_one_thing() {
+    fn tags_round_trip_through_labels() {
         let tags = ["env:prod", "gpu", "url:http://x"];
         let metadata = Metadata {
             labels: labels_from_tags(tags),

@@ -1,4 +1,4 @@
-//! Clusters and profiles by their names, and names that exist only in another scope.
+//! Looks up clusters and profiles by name, and explains names that exist only in another scope.
 
 use std::pin::Pin;
 
@@ -16,23 +16,26 @@ impl Client {
     /// projects can share a name. The future is boxed because listing the projects is itself a call.
     pub(crate) fn explain_other_scope<'a>(
         &'a self,
-        asked: &'a NameResolver,
+        resolver: &'a NameResolver,
         error: Error,
     ) -> Pin<Box<dyn Future<Output = Error> + Send + 'a>> {
         Box::pin(async move {
-            let Some(name) = asked.unknown_name_to_delete() else {
+            let Some(name) = resolver.unknown_name_to_delete() else {
                 return error;
             };
             let all = self.tenant().projects().list().await.unwrap_or_default();
             let mut projects = Vec::new();
             for project in all {
-                if asked.is_found_by(&self.project(project.metadata.uid)).await {
+                if resolver
+                    .is_found_by(&self.project(project.metadata.uid))
+                    .await
+                {
                     projects.push(project.metadata.name);
                 }
             }
             let is_in_project = self.project_name_or_uid().is_some();
             let (kind, place, hint) = match &*projects {
-                [] if is_in_project && asked.is_found_by(&self.tenant()).await => (
+                [] if is_in_project && resolver.is_found_by(&self.tenant()).await => (
                     ErrorKind::Scope,
                     "the tenant scope".to_owned(),
                     "unset PALETTE_PROJECT, or use a client without a project",
@@ -57,8 +60,8 @@ impl Client {
         })
     }
 
-    /// The clusters of exactly this name that are not deleted, without those inside of others.
-    async fn clusters_of_name(&self, name: &str) -> Result<Vec<ClusterSummary>, Error> {
+    /// Lists the clusters with exactly this name, excluding deleted and virtual clusters.
+    async fn list_clusters_by_name(&self, name: &str) -> Result<Vec<ClusterSummary>, Error> {
         let filter = ClusterFilter::default()
             .name(name)
             .deleted(false)
@@ -71,9 +74,12 @@ impl Client {
         Ok(found)
     }
 
-    /// The one cluster of this name, if there is one.
-    pub(crate) async fn cluster_called(&self, name: &str) -> Result<Option<ClusterSummary>, Error> {
-        let mut found = self.clusters_of_name(name).await?;
+    /// Returns the cluster with this name, if any. Fails if the name is ambiguous.
+    pub(crate) async fn find_cluster_by_name(
+        &self,
+        name: &str,
+    ) -> Result<Option<ClusterSummary>, Error> {
+        let mut found = self.list_clusters_by_name(name).await?;
         if found.len() > 1 {
             let uids = found.iter().map(|cluster| &*cluster.metadata.uid);
             return Err(ambiguous("Cluster", name, uids).with_operation("cluster.find"));
@@ -82,10 +88,13 @@ impl Client {
     }
 
     /// Implements [`Api::look_up`](sdk_transport::definition::Api::look_up) for clusters.
-    pub(crate) async fn clusters_called(&self, names: &[String]) -> Result<Vec<Named>, Error> {
+    pub(crate) async fn resolve_cluster_names(
+        &self,
+        names: &[String],
+    ) -> Result<Vec<Named>, Error> {
         let mut named = Vec::new();
         for name in names {
-            let found = self.clusters_of_name(name).await?;
+            let found = self.list_clusters_by_name(name).await?;
             named.extend(found.into_iter().map(|cluster| Named {
                 name: name.clone(),
                 key: cluster.metadata.uid.as_str().into(),
@@ -95,13 +104,16 @@ impl Client {
         Ok(named)
     }
 
-    /// The same of profiles, which are unique with their version: `infra@1.0.0`.
-    pub(crate) async fn profiles_called(&self, names: &[String]) -> Result<Vec<Named>, Error> {
+    /// Resolves profile names to UIDs. A name is unique only with its version, as in `infra@1.0.0`.
+    pub(crate) async fn resolve_profile_names(
+        &self,
+        names: &[String],
+    ) -> Result<Vec<Named>, Error> {
         let mut named = Vec::new();
-        for given in names {
-            let (name, wanted) = match given.rsplit_once('@') {
+        for input in names {
+            let (name, wanted) = match input.rsplit_once('@') {
                 Some((name, version)) => (name, Some(version)),
-                None => (given.as_str(), None),
+                None => (input.as_str(), None),
             };
             let filter = ClusterProfileFilter::default().name(name);
             let found = self.cluster_profiles().list(&filter).collect_all().await?;
@@ -112,7 +124,7 @@ impl Client {
                 for (uid, version) in profile.versions() {
                     if wanted.is_none_or(|wanted| wanted == version) {
                         named.push(Named {
-                            name: given.clone(),
+                            name: input.clone(),
                             key: uid.into(),
                             exact: format!("{name}@{version}"),
                         });

@@ -6,7 +6,7 @@ use sdk_transport::{
 };
 
 use crate::{
-    ClusterHandle, Metadata, NamespaceOptions, Reference, ResourceStatus, feature::whole_list,
+    ClusterHandle, Metadata, NamespaceOptions, Reference, ResourceStatus, feature::always_send_list,
 };
 
 /// The resource quota for a namespace, or for all namespaces that match a pattern. Mirrors
@@ -71,7 +71,7 @@ pub struct NamespacesOptions {
     pub namespaces: Vec<NamespaceOptions>,
 }
 
-whole_list!(namespaces);
+always_send_list!(namespaces);
 
 #[calls(noun = "namespace")]
 impl ClusterHandle {

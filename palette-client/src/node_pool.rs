@@ -200,7 +200,7 @@ pub struct NetworkAddresses {
 ///     .zones(["az1", "az2"])
 ///     .update_strategy(UpdateStrategyType::ContractFirst);
 /// ```
-#[options(finish = complete)]
+#[options(finish = require_size_and_add_defaults)]
 pub struct NodePoolOptions {
     /// The name of the node pool. Unique within the cluster.
     #[wire("poolConfig/name")]
@@ -234,7 +234,7 @@ pub struct NodePoolOptions {
     pub min_disk_gib: Option<u32>,
     /// The MAAS resource pool to allocate machines from. An empty string means any resource pool.
     #[wire("cloudConfig/resourcePool")]
-    #[written(any_or_named)]
+    #[written(encode_resource_pool)]
     pub resource_pool: String,
     /// The MAAS availability zones to allocate machines from.
     #[wire("cloudConfig/azs")]
@@ -290,20 +290,23 @@ pub struct NodePoolOptions {
     pub health_check_configuration: Option<String>,
 }
 
-/// The empty text is sent: Palette takes it for any resource pool.
-fn any_or_named(pool: &Value) -> Result<String, String> {
+/// Accepts any string, including the empty string, which Palette treats as "any resource pool".
+fn encode_resource_pool(pool: &Value) -> Result<String, String> {
     let name = pool.as_str().ok_or("expected text")?;
     Ok(name.to_owned())
 }
 
-fn complete(given: &Map<String, Value>, body: &mut Map<String, Value>) -> Result<(), Problem> {
-    let is_missing = |name: &str| given.get(name).is_none_or(Value::is_null);
+fn require_size_and_add_defaults(
+    args: &Map<String, Value>,
+    body: &mut Map<String, Value>,
+) -> Result<(), Problem> {
+    let is_missing = |name: &str| args.get(name).is_none_or(Value::is_null);
     if is_missing("size") {
         return Err(Problem::new("size", "is required"));
     }
-    let labels = given.get("labels").and_then(Value::as_array);
+    let labels = args.get("labels").and_then(Value::as_array);
     if labels.is_none_or(Vec::is_empty) {
-        let label = match given.get("control_plane") {
+        let label = match args.get("control_plane") {
             Some(Value::Bool(true)) => "control-plane",
             _ => "worker",
         };
@@ -423,7 +426,7 @@ impl NodePool {
             for (key, value) in extra.into_iter().flatten() {
                 options
                     .extra
-                    .insert(format!("{half}/{}", escape(key)), value.clone());
+                    .insert(format!("{half}/{}", escape_segment(key)), value.clone());
             }
         }
         options
@@ -432,12 +435,12 @@ impl NodePool {
 
 impl NodePoolNetwork {
     fn to_options(&self) -> NodePoolNetworkOptions {
-        // The addresses themselves are the server's; only the reference to their pool is written.
+        // Palette manages the addresses, so send only the reference to their IP pool.
         NodePoolNetworkOptions {
             name: self.network_name.clone(),
             ip_pool_uid: self.parent_pool_ref.as_ref().map(|pool| pool.uid.clone()),
             static_ip: self.static_ip,
-            extra: resent(&self.extra),
+            extra: escape_keys(&self.extra),
         }
     }
 }
@@ -449,20 +452,20 @@ impl Taint {
             value: Some(self.value.clone()).filter(|value| !value.is_empty()),
             effect: self.effect.clone(),
             time_added: self.time_added,
-            extra: resent(&self.extra),
+            extra: escape_keys(&self.extra),
         }
     }
 }
 
-/// One segment of a place in a request, escaped as in a JSON pointer.
-fn escape(key: &str) -> String {
+/// Escapes one segment of a request field path, as in a JSON pointer.
+fn escape_segment(key: &str) -> String {
     key.replace('~', "~0").replace('/', "~1")
 }
 
-fn resent(extra: &Map<String, Value>) -> BTreeMap<String, Value> {
+fn escape_keys(extra: &Map<String, Value>) -> BTreeMap<String, Value> {
     extra
         .iter()
-        .map(|(key, value)| (escape(key), value.clone()))
+        .map(|(key, value)| (escape_segment(key), value.clone()))
         .collect()
 }
 

@@ -46,7 +46,7 @@ pub struct PasswordPolicy {
 
 /// The desired password policy. Set either a regular expression or the length and character rules. Mirrors
 /// `v1TenantPasswordPolicyEntity`.
-#[options(finish = regex_or_numbers)]
+#[options(finish = set_is_regex)]
 pub struct PasswordPolicyOptions {
     /// The number of days after which a password expires.
     #[wire("expiryDurationInDays")]
@@ -77,7 +77,7 @@ pub struct PasswordPolicyOptions {
 }
 
 /// Palette requires a flag that selects between the regular expression and the numeric rules.
-fn regex_or_numbers(_: &Map<String, Value>, body: &mut Map<String, Value>) -> Result<(), Problem> {
+fn set_is_regex(_: &Map<String, Value>, body: &mut Map<String, Value>) -> Result<(), Problem> {
     let is_regex = body.contains_key("regex");
     body.insert("isRegex".to_owned(), is_regex.into());
     Ok(())

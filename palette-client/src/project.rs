@@ -8,7 +8,7 @@ use sdk_transport::{
     definition::{calls, model, options},
 };
 
-use crate::reading::named;
+use crate::reading::require_found;
 use crate::{Metadata, ProjectClusterSettings, Reference, RemediationOptions, Team, UserAccount};
 
 /// A project's name and UID. Mirrors `v1ProjectMetadata`.
@@ -215,7 +215,7 @@ impl Projects {
         let found = self.called(name).await?.complete()?;
         let mut found = found.into_iter();
         let found = found.find(|project| project.metadata.name == name);
-        named(found, "project", name)
+        require_found(found, "project", name)
     }
 
     #[get("/v1/dashboard/projects/metadata", tenant, called = "find")]

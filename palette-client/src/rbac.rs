@@ -7,7 +7,7 @@ use sdk_transport::{
 
 use crate::{
     BindingType, ClusterHandle, Metadata, RbacOptions, Reference, RoleKind, SubjectType,
-    feature::whole_list,
+    feature::always_send_list,
 };
 
 /// A set of Kubernetes role bindings that Palette manages on a cluster. Mirrors `v1ClusterRbac`.
@@ -93,7 +93,7 @@ pub struct RbacsOptions {
     pub rbacs: Vec<RbacOptions>,
 }
 
-whole_list!(rbacs);
+always_send_list!(rbacs);
 
 #[calls(noun = "rbac")]
 impl ClusterHandle {

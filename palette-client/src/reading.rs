@@ -1,11 +1,11 @@
-//! Reading lists: an object with `items`, of which each is read by itself, and the token of the next page.
+//! Parses list responses into their `items`, which are decoded individually, and the next page token.
 
 use sdk_transport::{Error, ErrorKind, lenient};
 use serde::{Deserialize, de::IgnoredAny};
 use serde_json::value::RawValue;
 
 /// Returns the result of a lookup by name, or a not-found error.
-pub(crate) fn named<T>(found: Option<T>, noun: &str, name: &str) -> Result<T, Error> {
+pub(crate) fn require_found<T>(found: Option<T>, noun: &str, name: &str) -> Result<T, Error> {
     found.ok_or_else(|| {
         let message = format!("{} \"{name}\" not found", noun.replace('_', " "));
         Error::new(ErrorKind::NotFound, message)
@@ -15,15 +15,15 @@ pub(crate) fn named<T>(found: Option<T>, noun: &str, name: &str) -> Result<T, Er
 }
 
 #[derive(Deserialize)]
-struct Items<'a> {
+struct ListResponse<'a> {
     #[serde(borrow, default)]
     items: Option<Vec<&'a RawValue>>,
     #[serde(default)]
     listmeta: Option<ListMeta>,
 }
 
-impl<'a> Items<'a> {
-    fn of(body: &'a [u8]) -> Result<Self, Error> {
+impl<'a> ListResponse<'a> {
+    fn parse(body: &'a [u8]) -> Result<Self, Error> {
         let text = str::from_utf8(body.trim_ascii_start()).unwrap_or_default();
         if text.starts_with('{')
             && let Ok(list) = serde_json::from_str(text)
@@ -52,7 +52,7 @@ pub(crate) struct RawPage<'a> {
 
 /// Splits a list response into its elements and the token of the next page.
 pub(crate) fn page(body: &[u8]) -> Result<RawPage<'_>, Error> {
-    let list = Items::of(body)?;
+    let list = ListResponse::parse(body)?;
     Ok(RawPage {
         items: list.items.unwrap_or_default(),
         next: list
@@ -81,7 +81,7 @@ mod tests {
     }
 
     #[test]
-    fn one_unreadable_element_spoils_only_itself() {
+    fn invalid_item_does_not_affect_other_items() {
         let page =
             read(br#"{"items":[{"uid":"a"},{"uid":[]}],"listmeta":{"continue":"t"}}"#).unwrap();
         assert_eq!(page.next.as_deref(), Some("t"));
@@ -91,7 +91,7 @@ mod tests {
     }
 
     #[test]
-    fn no_items_are_an_empty_list() {
+    fn missing_or_null_items_decode_as_empty_list() {
         for body in [
             r#"{"items":null}"#,
             "{}",

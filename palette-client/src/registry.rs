@@ -1,6 +1,6 @@
 //! Types and calls that are common to pack, Helm and OCI registries.
 
-use crate::reading::named;
+use crate::reading::require_found;
 use jiff::Timestamp;
 use sdk_transport::{
     Error, List, Observation, Secret,
@@ -153,6 +153,6 @@ impl Registries {
     pub async fn find(&self, name: &str) -> Result<Registry, Error> {
         let all = self.list().await?.complete()?;
         let found = all.into_iter().find(|registry| registry.name == name);
-        named(found, "registry", name)
+        require_found(found, "registry", name)
     }
 }

@@ -1,4 +1,4 @@
-//! Requests as plain values: what is sent is decided here, without a connection.
+//! Builds HTTP requests without any I/O.
 
 use bytes::Bytes;
 use http::{HeaderValue, Method, header};
@@ -23,7 +23,7 @@ pub(crate) fn json(value: &Value) -> Body {
     ("application/json".to_owned(), value.to_string().into())
 }
 
-/// The call that sends a described request to the server at `base`, for this project.
+/// Builds the call for a defined operation, addressed to `base` and scoped to `project`.
 pub(crate) fn call(
     base: &Url,
     definition: &Definition,
@@ -38,26 +38,28 @@ pub(crate) fn call(
             Some((content_type, bytes.into()))
         }
         // A call that has only path arguments sends no body.
-        (None, Some(body)) if body.is_empty() && is_in_path(definition, operation) => None,
+        (None, Some(body)) if body.is_empty() && has_only_path_arguments(definition, operation) => {
+            None
+        }
         // A list body is stored under the empty name.
         (None, body) => body.map(|mut body| json(&body.remove("").unwrap_or(Value::Object(body)))),
     };
-    let mut sent = build(base, method, &request.path, &request.query, body, project)
+    let mut http_request = build(base, method, &request.path, &request.query, body, project)
         .map_err(|error| error.with_operation(definition.name))?;
     if matches!(definition.answer, Type::Bytes) {
         // If JSON is also accepted, Palette describes the download instead of sending it.
         let bytes = HeaderValue::from_static("application/octet-stream");
-        sent.headers_mut().insert(header::ACCEPT, bytes);
+        http_request.headers_mut().insert(header::ACCEPT, bytes);
     }
     if operation.right == Right::Anybody {
-        sent.extensions_mut().insert(Anonymous);
+        http_request.extensions_mut().insert(Anonymous);
     }
-    Ok(Call::new(definition.name, operation.path, sent)
+    Ok(Call::new(definition.name, operation.path, http_request)
         .idempotent(operation.idempotent)
         .reads(operation.reads))
 }
 
-fn is_in_path(definition: &Definition, operation: &Operation) -> bool {
+fn has_only_path_arguments(definition: &Definition, operation: &Operation) -> bool {
     let mut arguments = definition.arguments.iter();
     arguments.all(|argument| operation.path.contains(&format!("{{{}}}", argument.name)))
 }
@@ -78,9 +80,9 @@ pub(crate) fn build(
     }
     let mut url = base.clone();
     let prefix = base.path().trim_end_matches('/').to_owned();
-    let (path, more) = path.split_once('?').unwrap_or((path, ""));
+    let (path, inline_query) = path.split_once('?').unwrap_or((path, ""));
     url.set_path(&format!("{prefix}{path}"));
-    url.set_query((!more.is_empty()).then_some(more));
+    url.set_query((!inline_query.is_empty()).then_some(inline_query));
     if !query.is_empty() {
         url.query_pairs_mut().extend_pairs(query);
     }

@@ -7,7 +7,7 @@ use sdk_transport::{
     definition::{calls, model, open_enum, options},
 };
 
-use crate::{Metadata, Project, Reference, Scope, feature::whole_list};
+use crate::{Metadata, Project, Reference, Scope, feature::always_send_list};
 
 /// A group of related Palette permissions. Mirrors `v1Permission`.
 #[model(key = "name")]
@@ -113,7 +113,7 @@ pub struct RolesInProject {
     pub roles: Vec<String>,
 }
 
-whole_list!(projects);
+always_send_list!(projects);
 
 /// An assignment of resource roles, which apply only to resources that match tag filters. Mirrors
 /// `v1ResourceRolesEntity`.

@@ -12,7 +12,7 @@ use serde_json::{Map, Value};
 use crate::{
     ClusterHandle, KubeBenchReport, KubeHunterReport, Metadata, ScanPolicy, ScanReports, Schedule,
     SonobuoyReport, SyftReport,
-    feature::{is_none, optional},
+    feature::{is_palette_not_found, optional},
 };
 
 /// The scheduled compliance scans of a cluster. Mirrors `v1ClusterComplianceScan`.
@@ -77,7 +77,7 @@ pub enum ScanScope {
 }
 
 /// The compliance scans to run on demand. Mirrors `v1ClusterComplianceOnDemandConfig`.
-#[options(finish = scans)]
+#[options(finish = require_scan_type)]
 pub struct ScanOptions {
     /// Whether to run kube-bench, the CIS configuration security scan.
     #[wire("kubeBench/runScan")]
@@ -114,11 +114,11 @@ pub struct ScanOptions {
     pub syft: bool,
 }
 
-fn scans(given: &Map<String, Value>, _: &mut Map<String, Value>) -> Result<(), Problem> {
+fn require_scan_type(args: &Map<String, Value>, _: &mut Map<String, Value>) -> Result<(), Problem> {
     let kinds = ["kube_bench", "kube_hunter", "sonobuoy", "syft"];
     if kinds
         .iter()
-        .all(|kind| given.get(*kind) != Some(&Value::Bool(true)))
+        .all(|kind| args.get(*kind) != Some(&Value::Bool(true)))
     {
         return Err(Problem::new(
             "kube_bench",
@@ -144,7 +144,9 @@ impl ClusterHandle {
     /// Sets the schedules of the cluster's compliance scans.
     pub async fn set_scan_policy(&self, policy: &ScanPolicy) -> Result<(), Error> {
         match self.update_scan_policy(policy).await {
-            Err(error) if is_none(&error) => self.create_scan_policy(policy).await.map(drop),
+            Err(error) if is_palette_not_found(&error) => {
+                self.create_scan_policy(policy).await.map(drop)
+            }
             updated => updated,
         }
     }

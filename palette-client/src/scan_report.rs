@@ -61,11 +61,11 @@ impl ScanReports {
             .chain(sonobuoy)
             .chain(syft)
             .collect();
-        let open = all
+        let incomplete = all
             .iter()
             .map(|(state, message)| observe(state, (*message).clone(), ()))
-            .find(|look| !matches!(look, Observation::Reached(())));
-        match open {
+            .find(|observation| !matches!(observation, Observation::Reached(())));
+        match incomplete {
             _ if all.is_empty() => Observation::Pending {
                 state: "no report yet".to_owned(),
             },

@@ -16,7 +16,7 @@ use tokio::sync::Mutex;
 use crate::{Client, client::KEY_HEADER};
 
 /// The session lifetime if the token has no expiry.
-const LIFETIME: SignedDuration = SignedDuration::from_mins(15);
+const DEFAULT_LIFETIME: SignedDuration = SignedDuration::from_mins(15);
 
 /// The session token that a login returns. Mirrors `v1UserToken`.
 #[model]
@@ -48,7 +48,7 @@ struct LogIn {
 struct Token {
     secret: Secret,
     header: HeaderValue,
-    /// A third of its life is left: enough for a renewal.
+    /// The time at which two thirds of the token's lifetime have passed, which leaves enough time to renew it.
     renew_at: Timestamp,
 }
 
@@ -57,24 +57,25 @@ impl Token {
         let mut header = HeaderValue::try_from(secret.expose())
             .map_err(|_| Error::decode("the session token is not a valid HTTP header value"))?;
         header.set_sensitive(true);
-        let life = end(secret.expose()).map_or(LIFETIME, |end| end.duration_since(now));
+        let lifetime = jwt_expiry(secret.expose())
+            .map_or(DEFAULT_LIFETIME, |expiry| expiry.duration_since(now));
         Ok(Self {
             secret,
             header,
-            renew_at: now.saturating_add(life * 2 / 3).unwrap_or(now),
+            renew_at: now.saturating_add(lifetime * 2 / 3).unwrap_or(now),
         })
     }
 }
 
 /// Returns the expiry time of a JSON Web Token.
-fn end(token: &str) -> Option<Timestamp> {
+fn jwt_expiry(token: &str) -> Option<Timestamp> {
     let claims = URL_SAFE_NO_PAD.decode(token.split('.').nth(1)?).ok()?;
     let claims: Value = serde_json::from_slice(&claims).ok()?;
     Timestamp::from_second(claims["exp"].as_i64()?).ok()
 }
 
 impl Credentials {
-    pub(crate) fn of_key(key: HeaderValue) -> Self {
+    pub(crate) fn from_api_key(key: HeaderValue) -> Self {
         Self {
             key: Some(key),
             ..Self::default()
@@ -86,11 +87,11 @@ impl Credentials {
         token.clone()
     }
 
-    fn keep(&self, token: Token) {
+    fn set_token(&self, token: Token) {
         *self.token.write().unwrap_or_else(PoisonError::into_inner) = Some(token);
     }
 
-    /// The header that signs a request.
+    /// Returns the authentication header: the session token if logged in, otherwise the API key.
     pub(crate) fn header(&self) -> Result<(HeaderName, HeaderValue), Error> {
         if let Some(token) = self.token() {
             return Ok((header::AUTHORIZATION, token.header));
@@ -127,9 +128,10 @@ impl Client {
             password: password.clone(),
             organization: organization.map(str::to_owned),
         };
-        let mut kept = self.credentials.log_in.lock().await;
-        self.credentials.keep(self.begin_session(&log_in).await?);
-        *kept = Some(log_in);
+        let mut stored_login = self.credentials.log_in.lock().await;
+        self.credentials
+            .set_token(self.begin_session(&log_in).await?);
+        *stored_login = Some(log_in);
         Ok(())
     }
 
@@ -148,21 +150,21 @@ impl Client {
 impl Client {
     async fn begin_session(&self, log_in: &LogIn) -> Result<Token, Error> {
         let organization = log_in.organization.as_deref();
-        let answer = self
+        let response = self
             .authenticate(&log_in.email, &log_in.password, organization)
             .await?;
-        self.accept(answer)
+        self.token_from_response(response)
     }
 
-    fn accept(&self, answer: SessionToken) -> Result<Token, Error> {
-        if answer.is_mfa {
+    fn token_from_response(&self, response: SessionToken) -> Result<Token, Error> {
+        if response.is_mfa {
             return Err(Error::new(
                 ErrorKind::Unauthorized,
                 "cannot log in with a password: the account requires multi-factor authentication",
             )
             .with_hint("use an API key"));
         }
-        let secret = answer
+        let secret = response
             .token
             .filter(|token| !token.expose().is_empty())
             .ok_or_else(|| Error::decode("the login response contains no token"))?;
@@ -171,13 +173,13 @@ impl Client {
     }
 
     /// Returns the token to send, and renews it first if it is about to expire or was rejected.
-    pub(crate) async fn renew(
+    pub(crate) async fn ensure_fresh_token(
         &self,
-        refused: Option<&HeaderValue>,
+        rejected_token: Option<&HeaderValue>,
     ) -> Result<Option<HeaderValue>, Error> {
         let fresh = || {
             let token = self.credentials.token()?;
-            let is_fresh = Some(&token.header) != refused && self.now() < token.renew_at;
+            let is_fresh = Some(&token.header) != rejected_token && self.now() < token.renew_at;
             is_fresh.then_some(token.header)
         };
         let Some(old) = self.credentials.token() else {
@@ -191,11 +193,11 @@ impl Client {
         if let Some(token) = fresh() {
             return Ok(Some(token));
         }
-        let refreshed = match refused {
+        let refreshed = match rejected_token {
             None => self
                 .refresh(old.secret.expose())
                 .await
-                .and_then(|answer| self.accept(answer))
+                .and_then(|response| self.token_from_response(response))
                 .ok(),
             Some(_) => None,
         };
@@ -205,7 +207,7 @@ impl Client {
             (None, None) => old,
         };
         let header = token.header.clone();
-        self.credentials.keep(token);
+        self.credentials.set_token(token);
         Ok(Some(header))
     }
 }
@@ -215,7 +217,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_token_says_when_it_ends() {
+    fn token_is_due_for_renewal_after_two_thirds_of_its_lifetime() {
         let now = Timestamp::from_second(1_800_000_000).unwrap();
         let claims = URL_SAFE_NO_PAD.encode(r#"{"exp":1800000300}"#);
         for (token, renewed_after) in [(format!("x.{claims}.y"), 200), ("opaque".to_owned(), 600)] {

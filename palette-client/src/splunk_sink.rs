@@ -79,7 +79,7 @@ pub enum DeliveryStatus {
 }
 
 /// The connection settings for a Splunk HTTP Event Collector (HEC). Mirrors `v1SplunkSinkSpec`.
-#[options(finish = with_tls)]
+#[options(finish = enable_tls_config)]
 pub struct SplunkOptions {
     /// The URL of the HTTP Event Collector, such as `https://stack.splunkcloud.com:8088`.
     #[wire("hecUrl")]
@@ -98,8 +98,8 @@ pub struct SplunkOptions {
     pub insecure_skip_verify: Option<bool>,
 }
 
-/// Settings of the connection hold only if they are switched on.
-fn with_tls(_: &Map<String, Value>, body: &mut Map<String, Value>) -> Result<(), Problem> {
+/// Sets `tlsConfig/enabled` if there are TLS settings, because Palette otherwise ignores them.
+fn enable_tls_config(_: &Map<String, Value>, body: &mut Map<String, Value>) -> Result<(), Problem> {
     if body.contains_key("tlsConfig") {
         put(body, "tlsConfig/enabled", true.into());
     }

@@ -10,7 +10,7 @@ use serde_json::{Map, Value, json};
 
 use crate::{
     Cluster, GpuLimit, Metadata, MetadataOptions, NamespaceResources, Rbac, RbacOptions, Reference,
-    WorkspaceBackupConfig, WorkspaceBackupPolicy, reading::named,
+    WorkspaceBackupConfig, WorkspaceBackupPolicy, reading::require_found,
 };
 
 /// A summary of a workspace, as returned by list calls. Mirrors `v1DashboardWorkspace`.
@@ -306,7 +306,7 @@ pub struct WorkspaceClusterLimits {
 }
 
 /// The desired clusters, namespaces and quotas of a workspace. Mirrors `v1WorkspaceClusterNamespacesEntity`.
-#[options(finish = whole_lists)]
+#[options(finish = always_send_lists)]
 pub struct UpdateWorkspace {
     /// The complete list of clusters. An empty list removes all clusters from the workspace.
     #[wire("clusterRefs")]
@@ -326,7 +326,7 @@ pub struct UpdateWorkspace {
 }
 
 /// Empty lists are sent too, because they replace the stored lists.
-fn whole_lists(_: &Map<String, Value>, body: &mut Map<String, Value>) -> Result<(), Problem> {
+fn always_send_lists(_: &Map<String, Value>, body: &mut Map<String, Value>) -> Result<(), Problem> {
     for list in ["clusterRefs", "clusterNamespaces"] {
         body.entry(list).or_insert_with(|| json!([]));
     }
@@ -350,7 +350,8 @@ impl Workspaces {
         let found = self.list().await?.complete()?;
         let mut found = found.iter().map(|workspace| &workspace.metadata);
         let found = found.find(|metadata| metadata.name == name);
-        self.get(&named(found, "workspace", name)?.uid).await
+        self.get(&require_found(found, "workspace", name)?.uid)
+            .await
     }
 
     /// Gets a workspace.

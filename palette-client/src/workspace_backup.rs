@@ -10,7 +10,7 @@ use serde_json::{Map, Value};
 use crate::{
     Actor, Backup, BackupConfig, BackupPolicy, Cluster, ClusterResourceMode, Metadata, Workspace,
     Workspaces,
-    feature::{is_none, optional},
+    feature::{is_palette_not_found, optional},
 };
 
 /// The backup schedule and backup history of a workspace. Mirrors `v1WorkspaceBackup`.
@@ -132,7 +132,7 @@ pub struct WorkspaceBackupContent {
 }
 
 /// The schedule, content and clusters of a workspace's backups. Mirrors `v1WorkspaceBackupConfigEntity`.
-#[options(finish = all_unless_named)]
+#[options(finish = default_to_all_clusters)]
 pub struct WorkspaceBackupPolicy {
     /// The schedule and content of the backups.
     #[wire("backupConfig")]
@@ -146,9 +146,13 @@ pub struct WorkspaceBackupPolicy {
     pub all_clusters: Option<bool>,
 }
 
-fn all_unless_named(_: &Map<String, Value>, body: &mut Map<String, Value>) -> Result<(), Problem> {
-    let are_all = !body.contains_key("clusterUids");
-    body.entry("includeAllClusters").or_insert(are_all.into());
+fn default_to_all_clusters(
+    _: &Map<String, Value>,
+    body: &mut Map<String, Value>,
+) -> Result<(), Problem> {
+    let include_all = !body.contains_key("clusterUids");
+    body.entry("includeAllClusters")
+        .or_insert(include_all.into());
     Ok(())
 }
 
@@ -172,7 +176,9 @@ impl Workspaces {
         policy: &WorkspaceBackupPolicy,
     ) -> Result<(), Error> {
         match self.update_backup_policy(uid, policy).await {
-            Err(error) if is_none(&error) => self.create_backup_policy(uid, policy).await.map(drop),
+            Err(error) if is_palette_not_found(&error) => {
+                self.create_backup_policy(uid, policy).await.map(drop)
+            }
             updated => updated,
         }
     }

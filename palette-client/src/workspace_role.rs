@@ -5,7 +5,7 @@ use sdk_transport::{
     definition::{calls, model, options},
 };
 
-use crate::{Reference, Team, Teams, UserAccount, Users, Workspace, feature::whole_list};
+use crate::{Reference, Team, Teams, UserAccount, Users, Workspace, feature::always_send_list};
 
 /// The workspace roles of a user or team in one project. Mirrors `v1ProjectsWorkspaces`.
 #[model(key = "uid", names(crate::Project))]
@@ -31,7 +31,7 @@ pub struct WorkspaceRoles {
     pub uid: String,
 }
 
-whole_list!(workspaces);
+always_send_list!(workspaces);
 
 /// The desired workspace roles of a user or team. Mirrors `v1WorkspacesRolesPatch`.
 #[options(finish = workspaces)]
