@@ -1,4 +1,4 @@
-//! The client against a simulated Palette that works on a simulated MAAS region.
+//! Tests the client against simulated Palette and MAAS APIs.
 
 #![allow(clippy::unwrap_used)]
 
@@ -55,25 +55,31 @@ fn client(testbed: &Testbed, key: &str) -> Client {
         .unwrap()
 }
 
-fn maas(testbed: &Testbed) -> MaasCredentials {
+fn maas_credentials(testbed: &Testbed) -> MaasCredentials {
     MaasCredentials::new(testbed.maas_url(), testbed.maas_api_key())
 }
 
-async fn account(testbed: &Testbed, client: &Client) -> String {
-    let options = CloudAccountOptions::new("lab", testbed.palette().gateway_uid(), maas(testbed));
+async fn create_account(testbed: &Testbed, client: &Client) -> String {
+    let options = CloudAccountOptions::new(
+        "lab",
+        testbed.palette().gateway_uid(),
+        maas_credentials(testbed),
+    );
     client.cloud_accounts().create(&options).await.unwrap()
 }
 
-async fn profile(testbed: &Testbed, client: &Client, version: &str) -> String {
+async fn profile_uid(testbed: &Testbed, client: &Client, version: &str) -> String {
     let name = testbed.palette().profile_name();
     let found = client.cluster_profiles().find(name, Some(version)).await;
     found.unwrap().metadata.uid
 }
 
-async fn options(testbed: &Testbed, client: &Client, account: &str) -> ClusterOptions {
+async fn cluster_options(testbed: &Testbed, client: &Client, account: &str) -> ClusterOptions {
     ClusterOptions::new("c1", account, "maas")
         .tags(["env:test", "gpu"])
-        .profiles([ProfileOptions::new(profile(testbed, client, "1.0.0").await)])
+        .profiles([ProfileOptions::new(
+            profile_uid(testbed, client, "1.0.0").await,
+        )])
         .scan_policy(ScanPolicy::new().kube_bench("0 1 * * *"))
         .os_patch_policy(OsPatchPolicy::new().on_boot(true).schedule("0 2 * * 0"))
         .node_pools([
@@ -86,21 +92,24 @@ async fn options(testbed: &Testbed, client: &Client, account: &str) -> ClusterOp
         ])
 }
 
-async fn running(testbed: &Testbed, client: &Client) -> ClusterHandle {
-    let account = account(testbed, client).await;
-    let options = options(testbed, client, &account).await;
+async fn create_running_cluster(testbed: &Testbed, client: &Client) -> ClusterHandle {
+    let account = create_account(testbed, client).await;
+    let options = cluster_options(testbed, client, &account).await;
     let uid = client.clusters().create(&options).await.unwrap();
     let cluster = client.cluster(uid);
-    cluster.wait_running_and_healthy(&wait()).await.unwrap();
+    cluster
+        .wait_running_and_healthy(&wait_options())
+        .await
+        .unwrap();
     cluster
 }
 
-fn wait() -> WaitOptions {
+fn wait_options() -> WaitOptions {
     WaitOptions::new().timeout(Duration::from_secs(4 * 3600))
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_cluster_lives_from_the_account_to_the_deletion() {
+async fn cluster_lifecycle_from_account_creation_to_deletion() {
     let (testbed, palette) = testbed().await;
     assert!(!palette.whoami().await.unwrap().tenant_uid.is_empty());
     let projects = palette.projects().list().await.unwrap();
@@ -111,8 +120,11 @@ async fn a_cluster_lives_from_the_account_to_the_deletion() {
     assert!(gateway.is_running());
     let handle = palette.gateway(&gateway.metadata.uid);
     assert!(handle.get().await.unwrap().is_running());
-    handle.validate_account(&maas(&testbed)).await.unwrap();
-    let account = account(&testbed, &palette).await;
+    handle
+        .validate_account(&maas_credentials(&testbed))
+        .await
+        .unwrap();
+    let account = create_account(&testbed, &palette).await;
     let stored = palette.cloud_account(&account).get().await.unwrap();
     assert_eq!(stored.gateway_uid(), Some(gateway.metadata.uid.as_str()));
     let by_name = palette.cloud_accounts().find("lab").await.unwrap();
@@ -120,7 +132,7 @@ async fn a_cluster_lives_from_the_account_to_the_deletion() {
     let listed = palette.cloud_accounts().list(&CloudAccountFilter::new());
     assert_eq!(listed.collect_all().await.unwrap().len(), 1);
 
-    let options = options(&testbed, &palette, &account).await;
+    let options = cluster_options(&testbed, &palette, &account).await;
     palette.clusters().validate_name("c1").await.unwrap();
     let checked = palette.clusters().validate(&options).await.unwrap();
     assert_eq!(checked, []);
@@ -132,8 +144,9 @@ async fn a_cluster_lives_from_the_account_to_the_deletion() {
     assert_eq!(early.kind(), ErrorKind::NotFound);
 
     let seen = Arc::new(Mutex::new(Vec::new()));
-    let told = seen.clone();
-    let waiting = wait().on_progress(move |look| told.lock().unwrap().push(look.state.clone()));
+    let recorded = seen.clone();
+    let waiting = wait_options()
+        .on_progress(move |progress| recorded.lock().unwrap().push(progress.state.clone()));
     let overview = cluster.wait_running_and_healthy(&waiting).await.unwrap();
     let pools = &overview.spec.cloud_config.as_ref().unwrap().node_pools;
     assert_eq!(pools.iter().map(|pool| pool.healthy).sum::<u32>(), 3);
@@ -186,14 +199,14 @@ async fn a_cluster_lives_from_the_account_to_the_deletion() {
         .collect();
     assert!(times.len() > 5 && times.iter().rev().is_sorted());
 
-    // 15 minutes of simulated time pass quickly.
+    // Pause the fast simulated clock, so that the 15-minute delay before a force delete cannot expire.
     testbed.clock().pause();
     cluster.delete().await.unwrap();
     let early = cluster.force_delete().await.unwrap_err();
     testbed.clock().resume();
     assert_eq!(early.kind(), ErrorKind::StateConflict);
     assert!(early.message().contains("15 minutes"), "{early}");
-    cluster.wait_deleted(&wait()).await.unwrap();
+    cluster.wait_deleted(&wait_options()).await.unwrap();
     let error = palette.clusters().find("c1").await.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::NotFound, "{error}");
     palette.cloud_account(&account).delete().await.unwrap();
@@ -201,9 +214,9 @@ async fn a_cluster_lives_from_the_account_to_the_deletion() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_change_that_replaces_nodes_waits_for_approval() {
+async fn repave_waits_for_approval() {
     let (testbed, palette) = testbed().await;
-    let cluster = running(&testbed, &palette).await;
+    let cluster = create_running_cluster(&testbed, &palette).await;
     let old = cluster.profiles().await.unwrap();
     let kubernetes = old[0]
         .spec
@@ -212,7 +225,7 @@ async fn a_change_that_replaces_nodes_waits_for_approval() {
         .find(|pack| pack.spec.layer == Some(PackLayer::Kubernetes));
     assert!(!kubernetes.unwrap().spec.values.is_empty());
 
-    let change = ProfileOptions::new(profile(&testbed, &palette, "1.1.0").await)
+    let change = ProfileOptions::new(profile_uid(&testbed, &palette, "1.1.0").await)
         .replaces(&old[0].metadata.uid);
     let check = RepaveCheck::new().profiles([change.clone()]);
     let predicted = cluster.validate_repave(&check).await.unwrap();
@@ -222,7 +235,10 @@ async fn a_change_that_replaces_nodes_waits_for_approval() {
         .await
         .unwrap();
 
-    let stopped = cluster.wait_running_and_healthy(&wait()).await.unwrap_err();
+    let stopped = cluster
+        .wait_running_and_healthy(&wait_options())
+        .await
+        .unwrap_err();
     assert_eq!(stopped.kind(), ErrorKind::FailedState);
     assert!(stopped.message().contains("approve_repave"), "{stopped}");
     let repave = cluster.repave().await.unwrap();
@@ -230,7 +246,10 @@ async fn a_change_that_replaces_nodes_waits_for_approval() {
     let pack = repave.spec.reasons[0].pack.as_ref().unwrap();
     assert_ne!(pack.current, pack.target);
     cluster.approve_repave().await.unwrap();
-    cluster.wait_running_and_healthy(&wait()).await.unwrap();
+    cluster
+        .wait_running_and_healthy(&wait_options())
+        .await
+        .unwrap();
     assert!(cluster.approve_repave().await.is_err());
     let now = cluster.profiles().await.unwrap();
     assert_eq!(now.len(), 1);
@@ -238,10 +257,10 @@ async fn a_change_that_replaces_nodes_waits_for_approval() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn pack_values_of_a_cluster_stand_beside_the_profiles_own() {
+async fn cluster_pack_values_override_profile_values() {
     let (testbed, palette) = testbed().await;
-    let account = account(&testbed, &palette).await;
-    let uid = profile(&testbed, &palette, "1.0.0").await;
+    let account = create_account(&testbed, &palette).await;
+    let uid = profile_uid(&testbed, &palette, "1.0.0").await;
     let template = palette.cluster_profile(&uid).get().await.unwrap();
     let packs = template.spec.published.unwrap().packs;
     let pack = packs
@@ -249,11 +268,11 @@ async fn pack_values_of_a_cluster_stand_beside_the_profiles_own() {
         .find(|pack| pack.layer == Some(PackLayer::Kubernetes))
         .unwrap();
     let values = format!("{}\n# of this cluster\n", pack.values);
-    let options =
-        options(&testbed, &palette, &account)
-            .await
-            .profiles([ProfileOptions::new(&uid)
-                .packs([PackOptions::new(&pack.name, &values).tag(&pack.tag)])]);
+    let options = cluster_options(&testbed, &palette, &account)
+        .await
+        .profiles([
+            ProfileOptions::new(&uid).packs([PackOptions::new(&pack.name, &values).tag(&pack.tag)])
+        ]);
     let cluster = palette.clusters().create(&options).await.unwrap();
     let attached = palette.cluster(cluster).profiles().await.unwrap();
     let kept = attached[0]
@@ -265,7 +284,7 @@ async fn pack_values_of_a_cluster_stand_beside_the_profiles_own() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn what_is_refused_says_why() {
+async fn rejected_requests_report_error_kind_and_cause() {
     let (testbed, palette) = testbed().await;
     let expect = |result: Result<(), Error>, kind: ErrorKind, part: &str| {
         let error = result.unwrap_err();
@@ -299,7 +318,7 @@ async fn what_is_refused_says_why() {
         .map(drop);
     expect(foreign, ErrorKind::Scope, "tenant");
 
-    let cluster = running(&testbed, &palette).await;
+    let cluster = create_running_cluster(&testbed, &palette).await;
     let tenant = palette
         .tenant()
         .cluster(cluster.uid())
@@ -308,7 +327,7 @@ async fn what_is_refused_says_why() {
         .map(drop);
     expect(tenant, ErrorKind::Scope, "PALETTE_PROJECT");
     let account = palette.cloud_accounts().find("lab").await.unwrap();
-    let again = options(&testbed, &palette, &account.metadata.uid).await;
+    let again = cluster_options(&testbed, &palette, &account.metadata.uid).await;
     let again = palette.clusters().create(&again).await.map(drop);
     expect(again, ErrorKind::AlreadyExists, "c1");
     let used = palette.cloud_account(&account.metadata.uid).delete().await;
@@ -318,45 +337,49 @@ async fn what_is_refused_says_why() {
     let bad = MaasCredentials::new(testbed.maas_url(), "not:a:key");
     assert!(gateway.validate_account(&bad).await.is_err());
     testbed.palette().set_gateway_state(GatewayState::Stopped);
-    let stopped = gateway.validate_account(&maas(&testbed)).await;
+    let stopped = gateway.validate_account(&maas_credentials(&testbed)).await;
     expect(stopped, ErrorKind::Unavailable, "4 attempts");
     assert!(!gateway.get().await.unwrap().is_running());
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_lost_answer_neither_creates_twice_nor_fails_a_deletion() {
+async fn lost_response_does_not_duplicate_create_or_fail_delete() {
     let (testbed, palette) = testbed().await;
-    let account = account(&testbed, &palette).await;
-    let options = options(&testbed, &palette, &account).await;
-    let lose = |method: &str, path: &str| {
+    let account = create_account(&testbed, &palette).await;
+    let options = cluster_options(&testbed, &palette, &account).await;
+    let drop_response = |method: &str, path: &str| {
         testbed.faults().order(
             Fault::new(method, path, FaultKind::ResetAfterHeaders)
                 .deed_done()
                 .times(1),
         );
     };
-    lose("POST", "/v1/spectroclusters/maas");
+    drop_response("POST", "/v1/spectroclusters/maas");
     let lost = palette.clusters().create(&options).await.unwrap_err();
     assert_eq!(lost.kind(), ErrorKind::OutcomeUnknown);
     let all = palette.clusters().list(&ClusterFilter::new());
     assert_eq!(all.collect_all().await.unwrap().len(), 1);
 
-    lose("DELETE", "/v1/cloudaccounts/maas/*");
-    let spare = CloudAccountOptions::new("spare", testbed.palette().gateway_uid(), maas(&testbed));
+    drop_response("DELETE", "/v1/cloudaccounts/maas/*");
+    let spare = CloudAccountOptions::new(
+        "spare",
+        testbed.palette().gateway_uid(),
+        maas_credentials(&testbed),
+    );
     let spare = palette.cloud_accounts().create(&spare).await.unwrap();
     palette.cloud_account(&spare).delete().await.unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn many_looks_at_once_stay_under_the_rate_limits() {
+async fn concurrent_requests_stay_under_rate_limits() {
     let (testbed, _) = testbed().await;
     testbed.palette().set_rate_limits(true);
-    let looks = |client: &Client| {
-        let looks: Vec<_> = (0..100).map(|_| client.clone()).collect();
-        let looks = looks
+    let send_burst = |client: &Client| {
+        let requests: Vec<_> = (0..100).map(|_| client.clone()).collect();
+        let requests = requests
             .into_iter()
             .map(|client| async move { client.whoami().await.map(drop) });
-        futures_util::future::join_all(looks)
+        futures_util::future::join_all(requests)
     };
     let builder = || {
         Client::builder(testbed.palette_url())
@@ -364,8 +387,8 @@ async fn many_looks_at_once_stay_under_the_rate_limits() {
             .max_in_flight(30)
             .retry(RetryPolicy::never())
     };
-    let hasty_looks = looks(&builder().no_rate_limits().build().unwrap()).await;
-    let refused = hasty_looks.into_iter().filter_map(Result::err);
+    let unthrottled = send_burst(&builder().no_rate_limits().build().unwrap()).await;
+    let refused = unthrottled.into_iter().filter_map(Result::err);
     assert!(
         refused
             .into_iter()
@@ -374,31 +397,31 @@ async fn many_looks_at_once_stay_under_the_rate_limits() {
 
     testbed.reset();
     testbed.palette().set_rate_limits(true);
-    for look in looks(&builder().build().unwrap()).await {
-        look.unwrap();
+    for result in send_burst(&builder().build().unwrap()).await {
+        result.unwrap();
     }
 }
 
 #[test]
-fn futures_can_move_between_threads() {
-    fn send<T: Send>(_: T) {}
+fn futures_are_send() {
+    fn assert_send<T: Send>(_: T) {}
     let client = Client::builder("http://127.0.0.1:1")
         .api_key("key1")
         .build()
         .unwrap();
     let options = ClusterOptions::new("c1", "a", "maas");
-    send(client.clusters().create(&options));
-    send(client.clusters().find("c1"));
-    send(
+    assert_send(client.clusters().create(&options));
+    assert_send(client.clusters().find("c1"));
+    assert_send(
         client
             .cluster("u1")
             .wait_running_and_healthy(&WaitOptions::new()),
     );
-    send(client.clusters().list(&ClusterFilter::new()).collect_all());
+    assert_send(client.clusters().list(&ClusterFilter::new()).collect_all());
 }
 
 #[tokio::test]
-async fn a_web_page_instead_of_an_answer_names_the_url_to_check() {
+async fn html_response_fails_with_url_hint() {
     let (testbed, palette) = testbed().await;
     let page = FaultKind::Status {
         status: 200,

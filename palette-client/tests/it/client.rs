@@ -1,4 +1,4 @@
-//! What callers get wrong, and how waiting ends.
+//! Client configuration, input validation and waiters.
 
 #![allow(clippy::unwrap_used)]
 
@@ -10,8 +10,8 @@ use palette_client::{
 use sdk_transport::RecordedTransport;
 use serde_json::{Value, json};
 
-const CLUSTER: &str = "/v1/spectroclusters/u1";
-const OVERVIEW: &str = "/v1/dashboard/spectroclusters/u1/overview";
+const CLUSTER_PATH: &str = "/v1/spectroclusters/u1";
+const OVERVIEW_PATH: &str = "/v1/dashboard/spectroclusters/u1/overview";
 
 fn from_vars(vars: &[(&str, &str)]) -> Result<Client, Error> {
     ClientBuilder::from_vars(|name| {
@@ -23,7 +23,7 @@ fn from_vars(vars: &[(&str, &str)]) -> Result<Client, Error> {
 }
 
 #[test]
-fn the_environment_has_first_and_second_names() {
+fn palette_variables_fall_back_to_spectrocloud_aliases() {
     for vars in [
         &[
             ("PALETTE_URL", "https://palette.example.com"),
@@ -57,7 +57,7 @@ fn the_environment_has_first_and_second_names() {
 }
 
 #[test]
-fn bad_options_say_what_is_wrong() {
+fn invalid_builder_options_are_rejected_with_a_reason() {
     let build = |url: &str, key: &str| Client::builder(url).api_key(key).build();
     for (result, part) in [
         (build("", "key1"), "URL is empty"),
@@ -121,10 +121,12 @@ async fn inputs_are_checked_before_anything_is_sent() {
     assert!(unknown.unwrap_err().to_string().contains("`sise`"));
 }
 
-fn cluster(state: &str, more: Value) -> String {
+fn cluster_json(state: &str, extra_status: Value) -> String {
     let mut body = json!({"metadata": {"uid": "u1"}, "status": {"state": state}});
-    if let (Some(status), Value::Object(more)) = (body["status"].as_object_mut(), more) {
-        status.extend(more);
+    if let (Some(status), Value::Object(extra_status)) =
+        (body["status"].as_object_mut(), extra_status)
+    {
+        status.extend(extra_status);
     }
     body.to_string()
 }
@@ -140,19 +142,24 @@ async fn waiting_ends_when_the_cluster_is_running_and_healthy() {
     let transport = RecordedTransport::new()
         .on(
             "GET",
-            CLUSTER,
+            CLUSTER_PATH,
             200,
             r#"{"metadata":{"uid":"u1"},"status":null}"#,
         )
-        .on("GET", CLUSTER, 200, cluster("Provisioning", step))
-        .on("GET", CLUSTER, 200, cluster("Running", json!({})))
-        .on("GET", OVERVIEW, 200, r#"{"status":{"state":"Running"}}"#)
-        .on("GET", OVERVIEW, 200, health("UnHealthy"))
-        .on("GET", OVERVIEW, 200, health("healthy"));
+        .on("GET", CLUSTER_PATH, 200, cluster_json("Provisioning", step))
+        .on("GET", CLUSTER_PATH, 200, cluster_json("Running", json!({})))
+        .on(
+            "GET",
+            OVERVIEW_PATH,
+            200,
+            r#"{"status":{"state":"Running"}}"#,
+        )
+        .on("GET", OVERVIEW_PATH, 200, health("UnHealthy"))
+        .on("GET", OVERVIEW_PATH, 200, health("healthy"));
     let seen = Arc::new(Mutex::new(Vec::new()));
-    let told = seen.clone();
-    let options =
-        WaitOptions::new().on_progress(move |look| told.lock().unwrap().push(look.state.clone()));
+    let recorded = seen.clone();
+    let options = WaitOptions::new()
+        .on_progress(move |progress| recorded.lock().unwrap().push(progress.state.clone()));
     let overview = client(transport)
         .cluster("u1")
         .wait_running_and_healthy(&options)
@@ -171,15 +178,20 @@ async fn waiting_ends_when_the_cluster_is_running_and_healthy() {
 }
 
 #[tokio::test]
-async fn errors_and_approvals_end_the_wait_with_their_reason() {
+async fn wait_fails_with_reason_on_error_pending_repave_or_deletion() {
     let failed = json!({"conditions": [{"type": "ImageResolutionDone", "status": "False", "message": "no image"}]});
     let repave = json!({"repave": {"state": "Pending"}});
-    for (state, more, part) in [
+    for (state, extra_status, part) in [
         ("Error", failed, "no image"),
         ("Running", repave, "approve_repave"),
         ("Deleting", json!({}), "Deleting"),
     ] {
-        let transport = RecordedTransport::new().on("GET", CLUSTER, 200, cluster(state, more));
+        let transport = RecordedTransport::new().on(
+            "GET",
+            CLUSTER_PATH,
+            200,
+            cluster_json(state, extra_status),
+        );
         let error = client(transport)
             .cluster("u1")
             .wait_running_and_healthy(&WaitOptions::new())
@@ -196,13 +208,19 @@ async fn wait_deleted(transport: RecordedTransport) -> Result<(), Error> {
 }
 
 #[tokio::test]
-async fn gone_is_what_palette_says_and_not_what_a_router_says() {
-    let deleting =
-        || RecordedTransport::new().on("GET", CLUSTER, 200, cluster("Deleting", json!({})));
+async fn wait_deleted_accepts_palette_404_but_not_router_404() {
+    let deleting = || {
+        RecordedTransport::new().on(
+            "GET",
+            CLUSTER_PATH,
+            200,
+            cluster_json("Deleting", json!({})),
+        )
+    };
     let gone = r#"{"code":"ResourceNotFound","message":"no such cluster"}"#;
     let ends = [
-        deleting().on("GET", CLUSTER, 404, gone),
-        deleting().on("GET", CLUSTER, 200, cluster("Deleted", json!({}))),
+        deleting().on("GET", CLUSTER_PATH, 404, gone),
+        deleting().on("GET", CLUSTER_PATH, 200, cluster_json("Deleted", json!({}))),
     ];
     for transport in ends {
         wait_deleted(transport).await.unwrap();
@@ -211,19 +229,19 @@ async fn gone_is_what_palette_says_and_not_what_a_router_says() {
         r#"{"code":404,"message":"path was not found"}"#,
         "<html></html>",
     ] {
-        let transport = deleting().on("GET", CLUSTER, 404, body);
+        let transport = deleting().on("GET", CLUSTER_PATH, 404, body);
         let error = wait_deleted(transport).await.unwrap_err();
         assert_eq!(error.kind(), ErrorKind::NotFound);
     }
 }
 
 #[tokio::test]
-async fn any_path_can_be_called() {
+async fn raw_call_accepts_only_absolute_paths() {
     let transport =
         RecordedTransport::new().on("GET", "/v1/audits?limit=1", 200, r#"{"items":[]}"#);
     let client = client(transport);
-    let answer = client.call(http::Method::GET, "/v1/audits", &[("limit", "1")], None);
-    assert_eq!(answer.await.unwrap(), json!({"items": []}));
+    let response = client.call(http::Method::GET, "/v1/audits", &[("limit", "1")], None);
+    assert_eq!(response.await.unwrap(), json!({"items": []}));
     let error = client
         .call(http::Method::GET, "v1/audits", &[], None)
         .await

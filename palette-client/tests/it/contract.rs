@@ -1,5 +1,5 @@
-//! Every request that the Palette client can send is held against Palette's published specification, and every
-//! answer that the specification allows must be read without loss.
+//! Contract tests against Palette's published specification. Every request that the client sends must be valid, and
+//! every response that the specification allows must be decoded without data loss.
 #![allow(clippy::unwrap_used)]
 
 mod answers;
@@ -11,7 +11,7 @@ use std::{
     sync::{Arc, Mutex},
 };
 
-use answers::{Comparison, Variant, answer};
+use answers::{Comparison, ResponseVariant, generate_response};
 use bytes::Bytes;
 use operations::{Exercise, exercises};
 use palette_client::{
@@ -20,15 +20,15 @@ use palette_client::{
 };
 use sdk_transport::{BodyStream, Transport, TransportError};
 use serde_json::{Value, json};
-use spec::{Judge, Sent, spec};
+use spec::{RecordedRequest, RequestContract, spec};
 
 const PROJECT: &str = "6650d1cb0e5a3e2f4b7f0a11";
 const RANDOM_RUNS: u64 = 48;
 
-/// Keeps what is sent and always gives the same answer.
+/// A transport that records requests and returns a fixed response.
 #[derive(Debug)]
 struct Recorder {
-    sent: Mutex<Vec<Sent>>,
+    sent: Mutex<Vec<RecordedRequest>>,
     status: u16,
     answer: Bytes,
 }
@@ -45,7 +45,7 @@ impl Transport for Recorder {
             let value = value.to_str().unwrap_or_default();
             (name.to_string(), value.to_owned())
         });
-        self.sent.lock().unwrap().push(Sent {
+        self.sent.lock().unwrap().push(RecordedRequest {
             method: request.method().to_string(),
             path: uri.path().to_owned(),
             query: query.into_owned().collect(),
@@ -61,17 +61,17 @@ impl Transport for Recorder {
     }
 }
 
-/// Calls one operation and returns what it read and what it sent.
-async fn run(
+/// Calls one operation. Returns the decoded result, the generated response and the recorded requests.
+async fn run_operation(
     exercise: &Exercise,
     given: Value,
-    variant: Variant,
-) -> (Result<Value, Error>, Value, Vec<Sent>) {
-    let (method, template) = exercise.described();
-    let (status, schema) = spec().answer_schema(method, template).unwrap();
+    variant: ResponseVariant,
+) -> (Result<Value, Error>, Value, Vec<RecordedRequest>) {
+    let (method, template) = exercise.method_and_template();
+    let (status, schema) = spec().response_schema(method, template).unwrap();
     let answer = match schema {
         Value::Null => Value::Null,
-        schema => answer(spec(), schema, variant),
+        schema => generate_response(spec(), schema, variant),
     };
     let bytes = match &answer {
         Value::Null if schema.is_null() => Bytes::new(),
@@ -97,10 +97,11 @@ async fn run(
     let result = client
         .send(exercise.call, given.into())
         .await
-        .and_then(read);
+        .and_then(answer_to_json);
     let mut sent = recorder.sent.lock().unwrap().clone();
     // The generated values are not UIDs, so the client first looks for a project with that name.
-    let is_lookup = |it: &Sent| it.method == "GET" && it.path == "/v1/dashboard/projects/metadata";
+    let is_lookup =
+        |it: &RecordedRequest| it.method == "GET" && it.path == "/v1/dashboard/projects/metadata";
     if sent
         .first()
         .is_some_and(|it| is_lookup(it) && it.path != template)
@@ -110,7 +111,7 @@ async fn run(
     (result, answer, sent)
 }
 
-fn read(answer: Answer) -> Result<Value, Error> {
+fn answer_to_json(answer: Answer) -> Result<Value, Error> {
     match answer {
         Answer::Value(text) => Ok(serde_json::from_str(&text).unwrap()),
         Answer::Elements {
@@ -126,37 +127,38 @@ fn read(answer: Answer) -> Result<Value, Error> {
 }
 
 impl Exercise {
-    /// The operation's method and path, with the specification's names of its arguments.
-    fn described(&self) -> (&'static str, &'static str) {
+    /// Returns the operation's method and its path template as written in the specification.
+    fn method_and_template(&self) -> (&'static str, &'static str) {
         let path = self.operation.path.split('?').next().unwrap();
         (self.operation.method, spec().template(path))
     }
 }
 
 #[tokio::test]
-async fn every_request_is_what_the_specification_describes() {
+async fn every_request_matches_the_specification() {
     let mut problems = BTreeMap::new();
     for exercise in exercises() {
-        let (method, template) = exercise.described();
+        let (method, template) = exercise.method_and_template();
         let name = exercise.call.name;
-        let judge = Judge::new(method, template);
-        let mut different = BTreeSet::new();
+        let contract = RequestContract::new(method, template);
+        let mut distinct_requests = BTreeSet::new();
         let mut random = fastrand::Rng::with_seed(0x5eed);
         let varied: Vec<_> = (0..RANDOM_RUNS)
             .map(|_| {
                 let mut given = exercise.everything.clone();
-                vary(&mut given, &mut random);
+                randomize(&mut given, &mut random);
                 given
             })
             .collect();
         let fixed = [exercise.least.clone(), exercise.everything.clone()];
         for (run_number, given) in fixed.into_iter().chain(varied).enumerate() {
-            let (result, _, sent) = run(&exercise, given.clone(), Variant::Least).await;
+            let (result, _, sent) =
+                run_operation(&exercise, given.clone(), ResponseVariant::Least).await;
             match result {
-                // A condition that nothing can meet needs no server.
+                // An empty list filter matches nothing, so the client sends no request.
                 Ok(_) if sent.is_empty() && has_empty_list(&given) => continue,
                 Ok(_) => {}
-                // What lacks a required value is refused before it is sent.
+                // Randomized input may lack a required value. The client must reject it without sending a request.
                 Err(error) if run_number > 1 && error.kind() == ErrorKind::InvalidInput => {
                     assert!(sent.is_empty(), "{name}: {error}");
                     continue;
@@ -169,19 +171,19 @@ async fn every_request_is_what_the_specification_describes() {
             let [sent] = sent.as_slice() else {
                 panic!("{name} sent {} requests", sent.len());
             };
-            let wrong = spec().judge(&judge, sent);
-            if !wrong.is_empty() {
-                problems.insert(name, wrong);
+            let violations = spec().validate_request(&contract, sent);
+            if !violations.is_empty() {
+                problems.insert(name, violations);
             }
-            different.insert(format!("{} {:?} {:?}", sent.path, sent.query, sent.body));
+            distinct_requests.insert(format!("{} {:?} {:?}", sent.path, sent.query, sent.body));
         }
-        // Only texts are varied without end.
-        let alone = !exercise.everything.to_string().contains("text")
-            || spec().takes_nothing(method, template);
+        // Only free-text arguments are certain to produce distinct requests.
+        let may_be_constant = !exercise.everything.to_string().contains("text")
+            || spec().has_no_parameters(method, template);
         assert!(
-            alone || problems.contains_key(name) || different.len() >= 2,
+            may_be_constant || problems.contains_key(name) || distinct_requests.len() >= 2,
             "{name} was sent in {} ways only",
-            different.len()
+            distinct_requests.len()
         );
     }
     assert!(problems.is_empty(), "{problems:#?}");
@@ -195,10 +197,10 @@ fn has_empty_list(given: &Value) -> bool {
     lists.filter_map(Value::as_array).any(Vec::is_empty)
 }
 
-/// Leaves things out, repeats elements of lists and changes free texts.
-fn vary(value: &mut Value, random: &mut fastrand::Rng) {
+/// Randomly omits fields, resizes lists and changes scalar values.
+fn randomize(value: &mut Value, random: &mut fastrand::Rng) {
     match value {
-        // A change that is sent as it is.
+        // A JSON Patch operation is sent verbatim, so it must stay valid.
         Value::Object(object) if object.contains_key("op") => {}
         Value::Object(object) => {
             let names: Vec<_> = object.keys().cloned().collect();
@@ -207,21 +209,23 @@ fn vary(value: &mut Value, random: &mut fastrand::Rng) {
                     object.remove(&name);
                 }
             }
-            object.values_mut().for_each(|value| vary(value, random));
+            object
+                .values_mut()
+                .for_each(|value| randomize(value, random));
         }
         Value::Array(items) => {
             let template = items[0].clone();
-            // A value of an enum may stand in a list once.
-            let most = match template.as_str() {
+            // An enum value may appear only once in a list.
+            let max_len = match template.as_str() {
                 Some(text) if !text.starts_with("text") => 1,
                 _ => 3,
             };
-            *items = (0..=random.usize(..=most))
+            *items = (0..=random.usize(..=max_len))
                 .skip(1)
                 .map(|_| template.clone())
                 .collect();
-            items.iter_mut().for_each(|value| vary(value, random));
-            // Some lists have no element twice.
+            items.iter_mut().for_each(|value| randomize(value, random));
+            // Some lists require unique items.
             for index in (1..items.len()).rev() {
                 if items[..index].contains(&items[index]) {
                     items.remove(index);
@@ -243,23 +247,24 @@ fn random_text(random: &mut fastrand::Rng) -> String {
     let text: String = (0..random.usize(1..12))
         .map(|_| LETTERS[random.usize(..LETTERS.len())])
         .collect();
-    // Dots alone are no name.
+    // The suffix avoids `.` and `..`, which are not valid names.
     format!("{text}x")
 }
 
 #[tokio::test]
-async fn every_answer_is_read_without_loss() {
+async fn every_response_is_decoded_without_data_loss() {
     let mut problems = BTreeMap::new();
-    let mut compared = Comparison::default();
+    let mut comparison = Comparison::default();
     for exercise in exercises() {
         let call = exercise.call;
-        for variant in Variant::ALL {
-            let (result, answer, _) = run(&exercise, exercise.least.clone(), variant).await;
+        for variant in ResponseVariant::ALL {
+            let (result, answer, _) =
+                run_operation(&exercise, exercise.least.clone(), variant).await;
             match result {
                 Ok(Value::Null) => {}
                 Ok(_) if matches!(call.answer, Type::Bytes) => {}
-                Ok(kept) => {
-                    let meant = match call.answer {
+                Ok(decoded) => {
+                    let pointer = match call.answer {
                         Type::Elements(_) | Type::Pages(_) => "/items".to_owned(),
                         _ => exercise
                             .operation
@@ -267,26 +272,32 @@ async fn every_answer_is_read_without_loss() {
                             .map(|part| format!("/{part}"))
                             .unwrap_or_default(),
                     };
-                    let sent = answer.pointer(&meant).unwrap_or(&Value::Null);
-                    compared.compare(&call.answer, sent, &kept, "");
+                    let sent = answer.pointer(&pointer).unwrap_or(&Value::Null);
+                    comparison.compare(&call.answer, sent, &decoded, "");
                 }
-                Err(error) => compared.lost.push(error.to_string()),
+                Err(error) => comparison.lost.push(error.to_string()),
             }
-            if !compared.lost.is_empty() {
-                let lost = std::mem::take(&mut compared.lost);
+            if !comparison.lost.is_empty() {
+                let lost = std::mem::take(&mut comparison.lost);
                 problems.insert(format!("{} {variant:?}", call.name), lost);
             }
         }
     }
     assert!(problems.is_empty(), "{problems:#?}");
-    // What no server sends is a misspelled field: its value would lie unread in `extra`.
-    let misspelled: Vec<_> = compared.known.difference(&compared.sent).collect();
+    // A model field that appears in no response is misspelled: its real value would end up in `extra`.
+    let misspelled: Vec<_> = comparison
+        .model_fields
+        .difference(&comparison.received_fields)
+        .collect();
     assert!(misspelled.is_empty(), "{misspelled:?}");
     let known = spec().hardening.unnamed.iter();
     let known: BTreeSet<_> = known
         .flat_map(|unnamed| unnamed.fields.iter().cloned())
         .collect();
-    let differences: Vec<_> = compared.unnamed.symmetric_difference(&known).collect();
+    let differences: Vec<_> = comparison
+        .unmodeled_fields
+        .symmetric_difference(&known)
+        .collect();
     assert!(
         differences.is_empty(),
         "published and without a field: {differences:#?}"
@@ -294,23 +305,28 @@ async fn every_answer_is_read_without_loss() {
 }
 
 #[tokio::test]
-async fn what_the_client_never_writes_is_known() {
+async fn unsent_request_fields_match_the_allowlist() {
     let spec = spec();
     let mut bodies = Vec::new();
     let mut written = BTreeSet::new();
     for exercise in exercises() {
-        let (method, template) = exercise.described();
+        let (method, template) = exercise.method_and_template();
         let Some(schema) = spec.body_schema(method, template) else {
             continue;
         };
-        let (_, _, sent) = run(&exercise, exercise.everything.clone(), Variant::Least).await;
+        let (_, _, sent) = run_operation(
+            &exercise,
+            exercise.everything.clone(),
+            ResponseVariant::Least,
+        )
+        .await;
         let body = serde_json::from_slice(&sent[0].body).unwrap();
         bodies.push((schema, exercise.call.name));
-        note_written(schema, exercise.call.name, &body, &mut written);
+        collect_written_fields(schema, exercise.call.name, &body, &mut written);
     }
     let mut unsent = BTreeSet::new();
     for (schema, owner) in bodies {
-        note_unsent(schema, owner, &written, &mut unsent);
+        collect_unsent_fields(schema, owner, &written, &mut unsent);
     }
     let known: BTreeSet<_> = spec
         .hardening
@@ -324,23 +340,28 @@ async fn what_the_client_never_writes_is_known() {
     assert!(outdated.is_empty(), "known as not written: {outdated:#?}");
 }
 
-/// The fields of the schema that this body has, as `definition.field`.
-fn note_written(schema: &Value, owner: &str, body: &Value, written: &mut BTreeSet<String>) {
+/// Collects the schema fields that are present in `body`, as `definition.field`.
+fn collect_written_fields(
+    schema: &Value,
+    owner: &str,
+    body: &Value,
+    written: &mut BTreeSet<String>,
+) {
     let (owner, schema) = spec().resolve(owner, schema);
     for item in body.as_array().into_iter().flatten() {
-        note_written(&schema["items"], owner, item, written);
+        collect_written_fields(&schema["items"], owner, item, written);
     }
     for (name, schema) in schema["properties"].as_object().into_iter().flatten() {
         if let Some(part) = body.get(name) {
             let field = format!("{owner}.{name}");
-            note_written(schema, &field, part, written);
+            collect_written_fields(schema, &field, part, written);
             written.insert(field);
         }
     }
 }
 
-/// The fields of the schema that are not written; below such a field nothing more is named.
-fn note_unsent(
+/// Collects the schema fields that the client never sends, without their nested fields.
+fn collect_unsent_fields(
     schema: &Value,
     owner: &str,
     written: &BTreeSet<String>,
@@ -348,12 +369,12 @@ fn note_unsent(
 ) {
     let (owner, schema) = spec().resolve(owner, schema);
     if let Some(items) = schema.get("items") {
-        note_unsent(items, owner, written, unsent);
+        collect_unsent_fields(items, owner, written, unsent);
     }
     for (name, schema) in schema["properties"].as_object().into_iter().flatten() {
         let field = format!("{owner}.{name}");
         if written.contains(&field) {
-            note_unsent(schema, &field, written, unsent);
+            collect_unsent_fields(schema, &field, written, unsent);
         } else {
             unsent.insert(field);
         }
@@ -361,17 +382,18 @@ fn note_unsent(
 }
 
 #[tokio::test]
-async fn a_wrong_request_is_caught() {
+async fn validator_rejects_malformed_requests() {
     let table = exercises();
     let create = table
         .iter()
         .find(|exercise| exercise.call.name == "cluster.create")
         .unwrap();
-    let target = create.described();
-    let judge = Judge::new(target.0, target.1);
-    let (_, _, sent) = run(create, create.everything.clone(), Variant::Least).await;
+    let target = create.method_and_template();
+    let contract = RequestContract::new(target.0, target.1);
+    let (_, _, sent) =
+        run_operation(create, create.everything.clone(), ResponseVariant::Least).await;
     let good = &sent[0];
-    assert_eq!(spec().judge(&judge, good), [""; 0]);
+    assert_eq!(spec().validate_request(&contract, good), [""; 0]);
 
     let body = |change: &dyn Fn(&mut Value)| {
         let mut body: Value = serde_json::from_slice(&good.body).unwrap();
@@ -380,13 +402,13 @@ async fn a_wrong_request_is_caught() {
         bad.body = body.to_string().into_bytes();
         bad
     };
-    let with = |change: &dyn Fn(&mut Sent)| {
+    let with = |change: &dyn Fn(&mut RecordedRequest)| {
         let mut bad = good.clone();
         change(&mut bad);
         bad
     };
     let pool = "/spec/machinepoolconfig/0/poolConfig";
-    let bad: Vec<(&str, Sent)> = vec![
+    let bad: Vec<(&str, RecordedRequest)> = vec![
         (
             "an unknown field",
             body(&|body| body["spec"]["cloudtype"] = json!("maas")),
@@ -466,7 +488,7 @@ async fn a_wrong_request_is_caught() {
     ];
     for (what, bad) in bad {
         assert!(
-            !spec().judge(&judge, &bad).is_empty(),
+            !spec().validate_request(&contract, &bad).is_empty(),
             "{what} went unnoticed"
         );
     }

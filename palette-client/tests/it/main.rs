@@ -1,4 +1,4 @@
-//! The tests of the Palette client, as one program.
+//! Integration tests for the Palette client, built as one binary.
 
 #![allow(clippy::unwrap_used, clippy::expect_used)]
 

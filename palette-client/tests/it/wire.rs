@@ -1,4 +1,4 @@
-//! What goes over the wire when things go wrong: retries, lost calls, redirects, secrets.
+//! HTTP-level tests: retries, lost responses, redirects, paging and secret redaction.
 
 #![allow(clippy::unwrap_used)]
 
@@ -28,13 +28,13 @@ fn client(server: &MockServer) -> Client {
         .unwrap()
 }
 
-fn cluster() -> ClusterOptions {
+fn cluster_options() -> ClusterOptions {
     ClusterOptions::new("c1", "account", "maas")
         .node_pools([NodePoolOptions::control_plane_pool("cp", 1, "default")])
 }
 
 #[tokio::test]
-async fn a_refusal_for_too_many_requests_is_repeated_even_for_a_creation() {
+async fn create_is_retried_after_429() {
     let server = MockServer::start().await;
     let create = || Mock::given(method("POST")).and(path("/v1/spectroclusters/maas"));
     create()
@@ -55,12 +55,15 @@ async fn a_refusal_for_too_many_requests_is_repeated_even_for_a_creation() {
         .await;
     let log = ResponseLog::default();
     let client = client(&server).with_response_log(log.clone());
-    assert_eq!(client.clusters().create(&cluster()).await.unwrap(), "u1");
+    assert_eq!(
+        client.clusters().create(&cluster_options()).await.unwrap(),
+        "u1"
+    );
     assert_eq!(log.last().unwrap().attempts, 2);
 }
 
 #[tokio::test]
-async fn a_500_with_a_code_is_an_answer_and_no_crash() {
+async fn http_500_with_error_code_is_classified_by_code_and_not_retried() {
     let server = MockServer::start().await;
     Mock::given(method("GET"))
         .respond_with(ResponseTemplate::new(500).set_body_json(
@@ -79,7 +82,7 @@ async fn a_500_with_a_code_is_an_answer_and_no_crash() {
 }
 
 #[tokio::test]
-async fn a_proxys_page_is_repeated_for_a_look_and_named() {
+async fn get_is_retried_after_proxy_502_and_reports_page_title() {
     let server = MockServer::start().await;
     Mock::given(method("GET"))
         .respond_with(
@@ -97,7 +100,7 @@ async fn a_proxys_page_is_repeated_for_a_look_and_named() {
 }
 
 #[tokio::test]
-async fn a_creation_that_is_lost_on_the_way_is_never_sent_twice() {
+async fn timed_out_create_is_not_retried() {
     let server = MockServer::start().await;
     Mock::given(method("POST"))
         .respond_with(
@@ -110,7 +113,7 @@ async fn a_creation_that_is_lost_on_the_way_is_never_sent_twice() {
         .await;
     let error = client(&server)
         .clusters()
-        .create(&cluster())
+        .create(&cluster_options())
         .await
         .unwrap_err();
     assert_eq!(error.kind(), ErrorKind::OutcomeUnknown);
@@ -118,7 +121,7 @@ async fn a_creation_that_is_lost_on_the_way_is_never_sent_twice() {
 }
 
 #[tokio::test]
-async fn a_search_is_a_post_that_may_be_repeated() {
+async fn search_post_is_retried_after_503() {
     let server = MockServer::start().await;
     let search = || Mock::given(method("POST")).and(path("/v1/dashboard/spectroclusters/search"));
     search()
@@ -132,25 +135,25 @@ async fn a_search_is_a_post_that_may_be_repeated() {
         .await;
     let error = client(&server).clusters().find("c1").await.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::NotFound, "{error}");
-    // The vendor's clients leave the same clusters out.
+    // Spectro Cloud's own clients also exclude virtual and deleted clusters.
     let requests = server.received_requests().await.unwrap();
     let body: Value = serde_json::from_slice(&requests[0].body).unwrap();
-    let is = |property: &str, value: &str, negation: bool| {
+    let string_condition = |property: &str, value: &str, negation: bool| {
         json!({"property": property, "type": "string", "condition": {"string": {
             "operator": "eq", "negation": negation, "match": {"conjunction": "or", "values": [value]}}}})
     };
     let is_deleted =
         json!({"property": "isDeleted", "type": "bool", "condition": {"bool": {"value": false}}});
     let filters = json!([
-        is("clusterName", "c1", false),
-        is("environment", "nested", true),
+        string_condition("clusterName", "c1", false),
+        string_condition("environment", "nested", true),
         is_deleted
     ]);
     assert_eq!(body["filter"]["filterGroups"][0]["filters"], filters);
 }
 
 #[tokio::test]
-async fn a_deletion_whose_answer_was_lost_is_done_when_nothing_is_found() {
+async fn retried_delete_treats_404_as_success() {
     let server = MockServer::start().await;
     let delete = || Mock::given(method("DELETE")).and(path("/v1/spectroclusters/u1"));
     delete()
@@ -171,7 +174,7 @@ async fn a_deletion_whose_answer_was_lost_is_done_when_nothing_is_found() {
 }
 
 #[tokio::test]
-async fn redirects_are_refused_and_name_the_target() {
+async fn redirect_fails_and_reports_the_target() {
     let server = MockServer::start().await;
     Mock::given(method("POST"))
         .respond_with(
@@ -182,7 +185,7 @@ async fn redirects_are_refused_and_name_the_target() {
         .await;
     let error = client(&server)
         .clusters()
-        .create(&cluster())
+        .create(&cluster_options())
         .await
         .unwrap_err();
     assert_eq!(error.kind(), ErrorKind::Redirected);
@@ -190,7 +193,7 @@ async fn redirects_are_refused_and_name_the_target() {
 }
 
 #[tokio::test]
-async fn no_error_repeats_a_secret() {
+async fn errors_redact_secrets() {
     let server = MockServer::start().await;
     let echo = json!({"code": "InvalidAccount", "message": format!("bad {MAAS_KEY} for {KEY}"),
                       "details": {"apiKey": MAAS_KEY, "key": KEY}});
@@ -225,7 +228,7 @@ async fn no_error_repeats_a_secret() {
 }
 
 #[tokio::test]
-async fn an_unreadable_answer_is_named_and_repeats_no_secret() {
+async fn decode_error_names_the_field_and_redacts_secrets() {
     let server = MockServer::start().await;
     Mock::given(method("GET"))
         .respond_with(
@@ -247,7 +250,7 @@ async fn an_unreadable_answer_is_named_and_repeats_no_secret() {
 }
 
 #[tokio::test]
-async fn lists_follow_the_token_to_the_end_and_keep_what_they_can_read() {
+async fn list_fetches_all_pages_and_reports_invalid_items_separately() {
     let server = MockServer::start().await;
     let list = || {
         Mock::given(method("GET"))
@@ -284,7 +287,7 @@ async fn lists_follow_the_token_to_the_end_and_keep_what_they_can_read() {
 }
 
 #[tokio::test]
-async fn a_project_is_looked_up_by_name_once_and_tenant_resources_go_without() {
+async fn project_name_is_resolved_once_and_omitted_from_tenant_requests() {
     let server = MockServer::start().await;
     Mock::given(path("/v1/dashboard/projects/metadata"))
         .and(query_param("name", "lab"))
@@ -309,8 +312,11 @@ async fn a_project_is_looked_up_by_name_once_and_tenant_resources_go_without() {
     lab.cluster("u1").get().await.unwrap();
     lab.gateway("g1").get().await.unwrap();
     for request in server.received_requests().await.unwrap() {
-        let carries = request.headers.contains_key("projectuid");
-        assert_eq!(carries, request.url.path() == "/v1/spectroclusters/u1");
+        let has_project_header = request.headers.contains_key("projectuid");
+        assert_eq!(
+            has_project_header,
+            request.url.path() == "/v1/spectroclusters/u1"
+        );
     }
     server.reset().await;
     Mock::given(path("/v1/dashboard/projects/metadata"))
@@ -328,7 +334,7 @@ async fn a_project_is_looked_up_by_name_once_and_tenant_resources_go_without() {
 }
 
 #[tokio::test]
-async fn a_changed_pool_keeps_what_this_version_does_not_know() {
+async fn node_pool_resize_preserves_unknown_fields() {
     let server = MockServer::start().await;
     Mock::given(method("GET"))
         .and(path("/v1/cloudconfigs/maas/cc1"))

@@ -1,4 +1,4 @@
-//! Edits of a cluster that runs.
+//! Updates to a running cluster.
 
 use std::time::Duration;
 
@@ -7,12 +7,12 @@ use palette_client::{
     NodePoolOptions, OsPatchPolicy, RbacOptions, RbacsOptions, RoleBindingOptions, SubjectOptions,
 };
 
-use super::{running, testbed, wait};
+use super::{create_running_cluster, testbed, wait_options};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn everything_that_can_be_set_later_is_kept() {
+async fn cluster_setting_updates_are_persisted() {
     let (testbed, palette) = testbed().await;
-    let cluster = running(&testbed, &palette).await;
+    let cluster = create_running_cluster(&testbed, &palette).await;
     cluster.set_description("made so").await.unwrap();
     cluster
         .set_tags(&["env:prod".to_owned(), "gpu".to_owned()])
@@ -55,16 +55,16 @@ async fn everything_that_can_be_set_later_is_kept() {
         .await
         .unwrap();
 
-    let now = cluster.get().await.unwrap();
-    assert_eq!(now.metadata.tags(), ["env:prod", "gpu"]);
-    assert_eq!(now.metadata.annotations["description"], "made so");
-    let settings = &now.spec.cluster_config;
+    let updated = cluster.get().await.unwrap();
+    assert_eq!(updated.metadata.tags(), ["env:prod", "gpu"]);
+    assert_eq!(updated.metadata.annotations["description"], "made so");
+    let settings = &updated.spec.cluster_config;
     assert_eq!(
         (settings.timezone.as_str(), settings.meta_attribute.as_str()),
         ("Europe/Berlin", "row 7")
     );
     assert_eq!(settings.os_patch_config().unwrap().schedule, "0 3 * * 0");
-    assert_eq!(now.status.unwrap().location.unwrap().country_code, "DE");
+    assert_eq!(updated.status.unwrap().location.unwrap().country_code, "DE");
     let bindings = cluster.rbacs().await.unwrap();
     assert_eq!(
         bindings[0].spec.bindings[0].role.as_ref().unwrap().name,
@@ -83,9 +83,9 @@ async fn everything_that_can_be_set_later_is_kept() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn pools_and_machines_come_and_go() {
+async fn node_pool_create_delete_cordon_and_ntp_update_succeed() {
     let (testbed, palette) = testbed().await;
-    let cluster = running(&testbed, &palette).await;
+    let cluster = create_running_cluster(&testbed, &palette).await;
     let uid = cluster
         .get()
         .await
@@ -107,10 +107,16 @@ async fn pools_and_machines_come_and_go() {
         .unwrap();
     let machine = machines[0].metadata.uid.clone();
     workers.cordon_machine(&machine).await.unwrap();
-    let drained = workers.wait_maintenance(&machine, &wait()).await.unwrap();
+    let drained = workers
+        .wait_maintenance(&machine, &wait_options())
+        .await
+        .unwrap();
     assert_eq!(drained.status.maintenance_status.unwrap().action, "cordon");
     workers.uncordon_machine(&machine).await.unwrap();
-    workers.wait_maintenance(&machine, &wait()).await.unwrap();
+    workers
+        .wait_maintenance(&machine, &wait_options())
+        .await
+        .unwrap();
     assert!(
         config.machine_uids().await.unwrap()["workers"]
             .uids
@@ -121,9 +127,9 @@ async fn pools_and_machines_come_and_go() {
         .set_ntp_servers(&["10.0.0.1".to_owned()])
         .await
         .unwrap();
-    let now = config.get().await.unwrap().spec.cluster_config;
+    let updated = config.get().await.unwrap().spec.cluster_config;
     assert_eq!(
-        (now.domain.as_str(), now.ntp_servers),
+        (updated.domain.as_str(), updated.ntp_servers),
         ("maas", vec!["10.0.0.1".to_owned()])
     );
     pool.delete().await.unwrap();

@@ -1,13 +1,13 @@
-//! Gateways from the pairing code to the deletion, and accounts.
+//! The gateway lifecycle, from pairing to deletion, and cloud account key rotation.
 
 use palette_client::{
     ErrorKind, GatewayAccountOptions, GatewayConfigOptions, IpPoolOptions, MaasCredentials, Secret,
 };
 
-use super::{account, maas, running, testbed, wait};
+use super::{create_account, create_running_cluster, maas_credentials, testbed, wait_options};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_gateway_is_made_renamed_updated_and_deleted() {
+async fn gateway_can_be_created_renamed_updated_and_deleted() {
     let (testbed, palette) = testbed().await;
     let gateways = palette.gateways();
     let code = gateways.pairing_code().await.unwrap();
@@ -25,7 +25,7 @@ async fn a_gateway_is_made_renamed_updated_and_deleted() {
     let gateway = palette.gateway(&new.metadata.uid);
     let options = GatewayAccountOptions::new()
         .name("edge")
-        .credentials(maas(&testbed));
+        .credentials(maas_credentials(&testbed));
     gateway.create_account(&options).await.unwrap();
     let profile = gateway.cluster_profile().await.unwrap();
     assert!(!profile.spec.published.unwrap().packs.is_empty());
@@ -35,7 +35,12 @@ async fn a_gateway_is_made_renamed_updated_and_deleted() {
         .size(1);
     gateway.create_config(&config).await.unwrap();
     assert_eq!(
-        gateway.wait_running(&wait()).await.unwrap().metadata.name,
+        gateway
+            .wait_running(&wait_options())
+            .await
+            .unwrap()
+            .metadata
+            .name,
         "edge"
     );
     gateway.rename("edge-1").await.unwrap();
@@ -46,7 +51,7 @@ async fn a_gateway_is_made_renamed_updated_and_deleted() {
     let updates = gateway.updates().await.unwrap();
     assert!(!updates[0].packs.is_empty(), "{updates:?}");
     assert_eq!(gateway.apply_updates().await.unwrap(), 1);
-    gateway.wait_running(&wait()).await.unwrap();
+    gateway.wait_running(&wait_options()).await.unwrap();
 
     let pools = palette.ip_pools(&new.metadata.uid);
     let range = IpPoolOptions::new()
@@ -73,7 +78,7 @@ async fn a_gateway_is_made_renamed_updated_and_deleted() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_gateway_in_use_can_be_deleted_after_migrating_its_clusters() {
     let (testbed, palette) = testbed().await;
-    running(&testbed, &palette).await;
+    create_running_cluster(&testbed, &palette).await;
     let old = testbed.palette().gateway_uid();
     let error = palette.gateway(&old).delete().await.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::StateConflict);
@@ -97,23 +102,23 @@ async fn a_gateway_in_use_can_be_deleted_after_migrating_its_clusters() {
     let gateway = palette.gateway(new);
     let account = GatewayAccountOptions::new()
         .name("edge")
-        .credentials(maas(&testbed));
+        .credentials(maas_credentials(&testbed));
     gateway.create_account(&account).await.unwrap();
     let config = GatewayConfigOptions::new()
         .domain("maas")
         .resource_pool("default")
         .size(1);
     gateway.create_config(&config).await.unwrap();
-    gateway.wait_running(&wait()).await.unwrap();
+    gateway.wait_running(&wait_options()).await.unwrap();
     gateways.migrate(&old, new).await.unwrap();
     palette.gateway(&old).delete().await.unwrap();
     testbed.stop().await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn an_account_keeps_its_key_until_the_new_one_works() {
+async fn replace_key_keeps_old_key_if_new_key_is_invalid() {
     let (testbed, palette) = testbed().await;
-    let handle = palette.cloud_account(account(&testbed, &palette).await);
+    let handle = palette.cloud_account(create_account(&testbed, &palette).await);
     let error = handle.replace_key(&Secret::new("a:b:c")).await.unwrap_err();
     assert!(!error.to_string().contains("a:b:c"), "{error}");
     assert!(
@@ -124,9 +129,9 @@ async fn an_account_keeps_its_key_until_the_new_one_works() {
         .replace_key(&Secret::new(testbed.maas_user_api_key()))
         .await
         .unwrap();
-    let now = handle.get().await.unwrap();
+    let updated = handle.get().await.unwrap();
     assert_eq!(
-        now.gateway_uid(),
+        updated.gateway_uid(),
         Some(testbed.palette().gateway_uid().as_str())
     );
     for found in [

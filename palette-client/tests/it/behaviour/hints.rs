@@ -5,12 +5,12 @@ use std::time::Duration;
 use palette_client::{Client, ClusterUpdate, ErrorKind, WaitOptions};
 use testbed::palette::GatewayState;
 
-use super::{running, testbed, wait};
+use super::{create_running_cluster, testbed, wait_options};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn force_delete_ends_a_deletion_that_timed_out() {
     let (testbed, palette) = testbed().await;
-    let cluster = running(&testbed, &palette).await;
+    let cluster = create_running_cluster(&testbed, &palette).await;
     // Palette cannot release the machines while the gateway is down.
     testbed.palette().set_gateway_state(GatewayState::Stopped);
     cluster.delete().await.unwrap();
@@ -25,14 +25,14 @@ async fn force_delete_ends_a_deletion_that_timed_out() {
     );
 
     cluster.force_delete().await.unwrap();
-    cluster.wait_deleted(&wait()).await.unwrap();
+    cluster.wait_deleted(&wait_options()).await.unwrap();
     testbed.stop().await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn correcting_the_arguments_as_hinted_resolves_the_error() {
     let (testbed, palette) = testbed().await;
-    let cluster = running(&testbed, &palette).await;
+    let cluster = create_running_cluster(&testbed, &palette).await;
 
     let tags = ClusterUpdate::new().tags(["env:prod"]);
     let both = tags.clone().labels([("env", "prod")]);

@@ -1,13 +1,16 @@
-//! Names where Palette wants uids.
+//! Resolution of names in arguments where Palette expects UIDs.
 
 use palette_client::{ClusterUpdate, ErrorKind};
 
-use super::{profile, running, testbed};
+use super::{create_running_cluster, profile_uid, testbed};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn clusters_accounts_and_profiles_are_named_by_their_names() {
+async fn clusters_and_accounts_are_resolved_by_name() {
     let (testbed, palette) = testbed().await;
-    let uid = running(&testbed, &palette).await.uid().to_owned();
+    let uid = create_running_cluster(&testbed, &palette)
+        .await
+        .uid()
+        .to_owned();
 
     let cluster = palette.cluster("c1");
     assert_eq!(cluster.get().await.unwrap().metadata.uid, uid);
@@ -25,10 +28,10 @@ async fn clusters_accounts_and_profiles_are_named_by_their_names() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_profile_is_unique_with_its_version() {
+async fn ambiguous_profile_name_requires_a_version() {
     let (testbed, palette) = testbed().await;
     let name = testbed.palette().profile_name();
-    let first = profile(&testbed, &palette, "1.0.0").await;
+    let first = profile_uid(&testbed, &palette, "1.0.0").await;
 
     let several = palette.cluster_profile(name).get().await.unwrap_err();
     assert_eq!(several.kind(), ErrorKind::InvalidInput);

@@ -9,7 +9,7 @@ use palette_client::{
 use super::testbed;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_profile_is_made_of_packs_copied_exported_and_imported() {
+async fn profile_can_be_created_copied_exported_and_imported() {
     let (testbed, palette) = testbed().await;
     let registry = palette.registries().list().await.unwrap()[0].clone();
     assert!(palette.registries().find(&registry.name).await.is_ok());
@@ -41,8 +41,8 @@ async fn a_profile_is_made_of_packs_copied_exported_and_imported() {
         .cloud_type("all")
         .packs([pack]);
     let uid = profiles.create(&options).await.unwrap();
-    let taken = profiles.create(&options).await.unwrap_err();
-    assert_eq!(taken.kind(), ErrorKind::AlreadyExists);
+    let duplicate = profiles.create(&options).await.unwrap_err();
+    assert_eq!(duplicate.kind(), ErrorKind::AlreadyExists);
     let web = palette.cluster_profile(&uid);
     web.publish().await.unwrap();
     assert!(web.get().await.unwrap().status.is_published);
@@ -60,13 +60,13 @@ async fn a_profile_is_made_of_packs_copied_exported_and_imported() {
     assert!(names.iter().any(|profile| profile.metadata.uid == copy));
     let file = web.export(Some(FileFormat::Json)).await.unwrap();
     web.delete().await.unwrap();
-    let again = profiles
+    let imported = profiles
         .import_file(file, Some(FileFormat::Json), Some(true))
         .await
         .unwrap();
-    let summary = palette.cluster_profile(&again).summary().await.unwrap();
+    let summary = palette.cluster_profile(&imported).summary().await.unwrap();
     assert_eq!(summary.metadata.name, "web");
-    let gone = profiles.delete_many(&[copy, again]).await.unwrap();
+    let gone = profiles.delete_many(&[copy, imported]).await.unwrap();
     assert!(gone.is_succeeded, "{gone:?}");
     let left = profiles
         .list(&ClusterProfileFilter::new().name("web"))
@@ -77,7 +77,7 @@ async fn a_profile_is_made_of_packs_copied_exported_and_imported() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_registry_is_read_and_waited_for() {
+async fn pack_registry_sync_completes() {
     let (testbed, palette) = testbed().await;
     let registries = palette.tenant().pack_registries();
     let all = registries
@@ -87,7 +87,7 @@ async fn a_registry_is_read_and_waited_for() {
         .unwrap();
     registries.sync(&all[0].metadata.uid).await.unwrap();
     registries
-        .wait_synced(&all[0].metadata.uid, &super::wait())
+        .wait_synced(&all[0].metadata.uid, &super::wait_options())
         .await
         .unwrap();
     testbed.stop().await;

@@ -1,4 +1,4 @@
-//! The second day: backups, restores, scans, logs, events.
+//! Day-2 operations: backups, restores, scans, logs and events.
 
 use std::time::Duration;
 
@@ -7,19 +7,22 @@ use palette_client::{
     BackupPolicy, ErrorKind, LogOptions, RestoreOptions, ScanOptions, ScanPolicy,
 };
 
-use super::{running, testbed, wait};
+use super::{create_running_cluster, testbed, wait_options};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_cluster_is_backed_up_restored_scanned_and_read() {
+async fn backup_restore_scan_and_log_download_succeed() {
     let (testbed, palette) = testbed().await;
-    let cluster = running(&testbed, &palette).await;
+    let cluster = create_running_cluster(&testbed, &palette).await;
     assert_eq!(cluster.backups().await.unwrap(), None);
     let policy = BackupPolicy::new()
         .prefix("now")
         .location_uid(testbed.palette().backup_location_uid())
         .keep_hours(24);
     let request = cluster.back_up(&policy).await.unwrap();
-    let made = cluster.wait_backup(&request, &wait()).await.unwrap();
+    let completed = cluster
+        .wait_backup(&request, &wait_options())
+        .await
+        .unwrap();
     cluster
         .set_backup_policy(&policy.clone().schedule("0 1 * * *"))
         .await
@@ -29,11 +32,14 @@ async fn a_cluster_is_backed_up_restored_scanned_and_read() {
         .await
         .unwrap();
     let options = RestoreOptions::new()
-        .backup_name(&made.backups[0].name)
+        .backup_name(&completed.backups[0].name)
         .backup_request_uid(&request)
         .cluster_uid(cluster.uid());
     let restore = cluster.restore(&options).await.unwrap();
-    let restored = cluster.wait_restore(&restore, &wait()).await.unwrap();
+    let restored = cluster
+        .wait_restore(&restore, &wait_options())
+        .await
+        .unwrap();
     assert!(restored.result.unwrap().is_succeeded);
 
     let nothing = cluster.scan(&ScanOptions::new()).await.unwrap_err();
@@ -42,7 +48,7 @@ async fn a_cluster_is_backed_up_restored_scanned_and_read() {
         .scan(&ScanOptions::new().kube_bench(true).syft(true))
         .await
         .unwrap();
-    let reports = cluster.wait_scan(&request, &wait()).await.unwrap();
+    let reports = cluster.wait_scan(&request, &wait_options()).await.unwrap();
     assert_eq!(
         (
             reports.kube_bench.len(),
@@ -64,7 +70,7 @@ async fn a_cluster_is_backed_up_restored_scanned_and_read() {
     assert_eq!(sonobuoy.schedule.as_ref().unwrap().cron, "0 4 * * *");
 
     let logs = cluster
-        .logs(&LogOptions::new().duration(10), &wait())
+        .logs(&LogOptions::new().duration(10), &wait_options())
         .await
         .unwrap();
     assert!(!logs.is_empty());
@@ -72,9 +78,9 @@ async fn a_cluster_is_backed_up_restored_scanned_and_read() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn events_are_followed_and_come_once() {
+async fn follow_events_yields_events_in_order_without_duplicates() {
     let (testbed, palette) = testbed().await;
-    let cluster = running(&testbed, &palette).await;
+    let cluster = create_running_cluster(&testbed, &palette).await;
     let mut events = cluster.follow_events();
     let mut seen = Vec::new();
     let mut deleted = false;

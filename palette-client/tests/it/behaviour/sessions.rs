@@ -1,4 +1,4 @@
-//! Log-in with a password.
+//! Password login and session renewal.
 
 use std::{
     sync::{
@@ -12,26 +12,26 @@ use jiff::{SignedDuration, Timestamp};
 use palette_client::{Client, Clock, ErrorKind, Secret};
 use testbed::Testbed;
 
-/// The simulated user's address and password.
-fn user(testbed: &Testbed) -> (String, Secret) {
+/// Returns the simulated user's email address and password.
+fn user_credentials(testbed: &Testbed) -> (String, Secret) {
     let user = testbed.describe()["palette"]["users"][0].clone();
     let text = |name: &str| user[name].as_str().unwrap().to_owned();
     (text("email"), Secret::new(text("password")))
 }
 
-fn log_ins(testbed: &Testbed) -> usize {
+fn auth_request_count(testbed: &Testbed) -> usize {
     let seen = testbed.history().requests();
-    let log_ins = seen
+    let auth_requests = seen
         .iter()
         .filter(|request| request.path.contains("/v1/auth/"));
-    log_ins.count()
+    auth_requests.count()
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_session_renews_itself_once_for_all_calls() {
+async fn concurrent_calls_share_one_session_renewal() {
     let testbed = Testbed::builder().start().await.unwrap();
-    let ahead = Arc::new(AtomicI64::new(0));
-    let seconds = Arc::clone(&ahead);
+    let clock_offset = Arc::new(AtomicI64::new(0));
+    let seconds = Arc::clone(&clock_offset);
     let clock = Clock::new(
         move || Timestamp::now() + SignedDuration::from_secs(seconds.load(Ordering::Relaxed)),
         tokio::time::sleep,
@@ -44,7 +44,7 @@ async fn a_session_renews_itself_once_for_all_calls() {
     assert_eq!(without.kind(), ErrorKind::Unauthorized);
     assert!(without.hint().unwrap().contains("log_in"), "{without}");
 
-    let (email, password) = user(&testbed);
+    let (email, password) = user_credentials(&testbed);
     let wrong = palette
         .log_in(&email, &Secret::new("guessed"), None)
         .await
@@ -54,16 +54,16 @@ async fn a_session_renews_itself_once_for_all_calls() {
         .palette()
         .set_session_lifetime(Some(Duration::from_secs(600)));
     palette.log_in(&email, &password, None).await.unwrap();
-    let begun = log_ins(&testbed);
+    let count_after_login = auth_request_count(&testbed);
     assert_eq!(palette.whoami().await.unwrap().org_name, "testbed");
 
-    // Two thirds of its life are over.
-    ahead.store(450, Ordering::Relaxed);
+    // Advance past two thirds of the token's lifetime, so that it is due for renewal.
+    clock_offset.store(450, Ordering::Relaxed);
     let calls = (0..20).map(|_| palette.whoami());
     let answers = futures_util::future::join_all(calls).await;
-    ahead.store(0, Ordering::Relaxed);
+    clock_offset.store(0, Ordering::Relaxed);
     assert!(answers.iter().all(Result::is_ok), "{answers:?}");
-    assert_eq!(log_ins(&testbed) - begun, 1);
+    assert_eq!(auth_request_count(&testbed) - count_after_login, 1);
 
     testbed.palette().end_sessions();
     palette

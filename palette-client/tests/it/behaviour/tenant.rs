@@ -1,4 +1,4 @@
-//! Settings of the tenant, its audit log, and the alerts of a project.
+//! Tenant settings, audit log sinks and project alerts.
 
 use palette_client::{
     AlertChannelOptions, AlertChannelType, AlertOptions, AutomaticRoleBinding, AwsCredentials,
@@ -11,7 +11,7 @@ use palette_client::{
 use super::{client, testbed};
 
 #[tokio::test]
-async fn settings_of_the_tenant_are_kept() {
+async fn tenant_settings_are_persisted() {
     let (testbed, palette) = testbed().await;
     let tenant = palette.whoami().await.unwrap().tenant_uid;
     let settings = palette.tenant_settings(&tenant);
@@ -93,7 +93,7 @@ async fn settings_of_the_tenant_are_kept() {
 }
 
 #[tokio::test]
-async fn an_empty_list_in_the_place_of_what_there_is_takes_all_away() {
+async fn replacing_with_empty_list_removes_all_items() {
     let (testbed, palette) = testbed().await;
     let tenant = palette.whoami().await.unwrap().tenant_uid;
     let macros = palette.tenant_macros(&tenant);
@@ -102,7 +102,7 @@ async fn an_empty_list_in_the_place_of_what_there_is_takes_all_away() {
     assert_eq!(macros.list().await.unwrap().len(), 1);
     macros.replace(&[]).await.unwrap();
     assert_eq!(macros.list().await.unwrap(), []);
-    // To add or remove nothing is a mistake.
+    // Unlike `replace`, `delete` rejects an empty list.
     let error = macros.delete(&[]).await.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::InvalidInput);
 
@@ -121,7 +121,7 @@ async fn an_empty_list_in_the_place_of_what_there_is_takes_all_away() {
 }
 
 #[tokio::test]
-async fn the_audit_log_goes_to_cloudwatch_and_splunk() {
+async fn cloudwatch_and_splunk_sinks_can_be_created_updated_and_deleted() {
     let (testbed, palette) = testbed().await;
     let tenant = palette.whoami().await.unwrap().tenant_uid;
     let credentials = AwsCredentials::new().access_key("key").secret_key("secret");
@@ -181,7 +181,7 @@ async fn the_audit_log_goes_to_cloudwatch_and_splunk() {
 }
 
 #[tokio::test]
-async fn a_project_tells_of_alerts() {
+async fn project_alerts_can_be_set_and_cleared() {
     let (testbed, palette) = testbed().await;
     let (projects, project) = (palette.projects(), testbed.palette().project_uid());
     let channels = [

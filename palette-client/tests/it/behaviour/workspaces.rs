@@ -1,4 +1,4 @@
-//! Workspaces and cluster groups: what several clusters share.
+//! Workspaces and cluster groups.
 
 use std::collections::BTreeMap;
 
@@ -13,13 +13,13 @@ use palette_client::{
 
 use super::testbed;
 
-/// A cluster that Palette did not make: it needs no machines.
-async fn imported(palette: &Client, name: &str) -> String {
+/// Imports a generic cluster, which needs no machines, and returns its UID.
+async fn import_cluster(palette: &Client, name: &str) -> String {
     let options = ImportOptions::new().name(name);
     palette.clusters().import_generic(&options).await.unwrap()
 }
 
-fn viewers(group: &str) -> RbacOptions {
+fn viewer_rbac(group: &str) -> RbacOptions {
     RbacOptions::new().bindings([RoleBindingOptions::new()
         .kind(BindingType::ClusterRoleBinding)
         .role_kind(palette_client::RoleKind::ClusterRole)
@@ -28,12 +28,12 @@ fn viewers(group: &str) -> RbacOptions {
 }
 
 #[tokio::test]
-async fn a_workspace_spans_clusters() {
+async fn multi_cluster_workspace_can_be_created_updated_and_deleted() {
     let (testbed, palette) = testbed().await;
     let workspaces = palette.workspaces();
     let clusters = [
-        imported(&palette, "east").await,
-        imported(&palette, "west").await,
+        import_cluster(&palette, "east").await,
+        import_cluster(&palette, "west").await,
     ];
     let clusters = clusters.map(|uid| WorkspaceClusterOptions::new().uid(uid));
     let namespace = WorkspaceNamespaceOptions::new()
@@ -45,18 +45,18 @@ async fn a_workspace_spans_clusters() {
         .labels([("team", "web")])
         .clusters(clusters.clone())
         .namespaces([namespace.clone()])
-        .rbacs([viewers("ops")])
+        .rbacs([viewer_rbac("ops")])
         .cpu_cores(16.0);
     let uid = workspaces.create(&options).await.unwrap();
-    let taken = workspaces.create(&options).await.unwrap_err();
-    assert_eq!(taken.kind(), ErrorKind::AlreadyExists);
+    let duplicate = workspaces.create(&options).await.unwrap_err();
+    assert_eq!(duplicate.kind(), ErrorKind::AlreadyExists);
 
-    let made = workspaces.find("shop").await.unwrap();
+    let created = workspaces.find("shop").await.unwrap();
     assert_eq!(
-        (&made.metadata.uid, made.metadata.tags()),
+        (&created.metadata.uid, created.metadata.tags()),
         (&uid, vec!["team:web".to_owned()])
     );
-    let spec = made.spec;
+    let spec = created.spec;
     let names = spec.clusters.iter().map(|cluster| cluster.name.as_str());
     assert_eq!(names.collect::<Vec<_>>(), ["east", "west"]);
     let images = spec.namespaces[0].image.as_ref().unwrap();
@@ -70,10 +70,13 @@ async fn a_workspace_spans_clusters() {
 
     let rbac = spec.rbacs[0].metadata.uid.clone();
     workspaces
-        .update_rbac(&uid, &rbac, &viewers("sre"))
+        .update_rbac(&uid, &rbac, &viewer_rbac("sre"))
         .await
         .unwrap();
-    let more = workspaces.create_rbac(&uid, &viewers("dev")).await.unwrap();
+    let more = workspaces
+        .create_rbac(&uid, &viewer_rbac("dev"))
+        .await
+        .unwrap();
     workspaces.delete_rbac(&uid, &more).await.unwrap();
     let rbacs = workspaces.get(&uid).await.unwrap().spec.rbacs;
     assert_eq!((rbacs.len(), &rbacs[0].metadata.uid), (1, &rbac));
@@ -96,9 +99,12 @@ async fn a_workspace_spans_clusters() {
     workspaces.update(&uid, &fewer).await.unwrap();
     let metadata = MetadataOptions::new().name("store");
     workspaces.update_metadata(&uid, &metadata).await.unwrap();
-    let now = workspaces.find("store").await.unwrap();
-    assert_eq!((now.spec.clusters.len(), now.spec.namespaces.len()), (1, 0));
-    assert_eq!(now.metadata.labels, BTreeMap::new());
+    let updated = workspaces.find("store").await.unwrap();
+    assert_eq!(
+        (updated.spec.clusters.len(), updated.spec.namespaces.len()),
+        (1, 0)
+    );
+    assert_eq!(updated.metadata.labels, BTreeMap::new());
 
     workspaces.delete(&uid).await.unwrap();
     let gone = workspaces.get(&uid).await.unwrap_err();
@@ -107,7 +113,7 @@ async fn a_workspace_spans_clusters() {
 }
 
 #[tokio::test]
-async fn users_and_teams_have_roles_in_workspaces() {
+async fn workspace_roles_can_be_assigned_to_users_and_teams() {
     let (testbed, palette) = testbed().await;
     let options = WorkspaceOptions::new().name("shop");
     let workspace = palette.workspaces().create(&options).await.unwrap();
@@ -145,11 +151,11 @@ async fn users_and_teams_have_roles_in_workspaces() {
 }
 
 #[tokio::test]
-async fn a_cluster_group_hosts_virtual_clusters() {
+async fn cluster_group_can_be_created_updated_and_deleted() {
     let (testbed, palette) = testbed().await;
     let groups = palette.cluster_groups();
     let host = ClusterGroupHostOptions::new()
-        .uid(imported(&palette, "host").await)
+        .uid(import_cluster(&palette, "host").await)
         .ingress_host("*.dev.example.com");
     let options = ClusterGroupOptions::new()
         .name("dev")
@@ -158,15 +164,15 @@ async fn a_cluster_group_hosts_virtual_clusters() {
         .cpu_milli_core(6000)
         .memory_mib(8192);
     let uid = groups.create(&options).await.unwrap();
-    let made = groups.find("dev").await.unwrap();
-    assert!(made.status.is_active);
-    assert_eq!(made.spec.clusters.len(), 1);
-    let config = made.spec.config.unwrap();
+    let created = groups.find("dev").await.unwrap();
+    assert!(created.status.is_active);
+    assert_eq!(created.spec.clusters.len(), 1);
+    let config = created.spec.config.unwrap();
     assert_eq!(config.limits.unwrap().cpu_milli_core, 6000);
     let endpoint = config.hosts[0].endpoint.clone().unwrap();
     assert_eq!(endpoint.ingress.unwrap().host, "*.dev.example.com");
 
-    let profile = super::profile(&testbed, &palette, "1.0.0").await;
+    let profile = super::profile_uid(&testbed, &palette, "1.0.0").await;
     let profile = palette_client::ProfileOptions::new(profile);
     let profile = ClusterGroupProfilesOptions::new().profiles([profile]);
     groups.replace_profiles(&uid, &profile).await.unwrap();

@@ -1,4 +1,4 @@
-//! Answers made from the published specification, without chance: what a server may send for one schema.
+//! Generates deterministic responses from the published schemas, and compares them with the decoded values.
 
 use std::collections::BTreeSet;
 
@@ -7,22 +7,22 @@ use serde_json::{Map, Value, json};
 
 use super::spec::Spec;
 
-/// Five ways in which a server may answer.
+/// The kinds of response to generate for a schema.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) enum Variant {
-    /// Only what is required.
+pub(crate) enum ResponseVariant {
+    /// Required fields only.
     Least,
-    /// Everything, with different values everywhere.
+    /// All fields, with varying values.
     Everything,
-    /// Everything, and every array is `null`, as Go writes an empty one.
+    /// All fields, with every array set to `null`, which is how Go encodes a nil slice.
     NullArrays,
-    /// What is required, and everything else is `null`.
+    /// Required fields have values, and optional fields are `null`.
     NullOptionals,
-    /// Everything, and every enum has a value that the specification does not know.
+    /// All fields, with every enum set to a value that is not in the specification.
     UnknownEnums,
 }
 
-impl Variant {
+impl ResponseVariant {
     pub(crate) const ALL: [Self; 5] = [
         Self::Least,
         Self::Everything,
@@ -32,41 +32,41 @@ impl Variant {
     ];
 }
 
-struct Maker<'a> {
+struct ResponseGenerator<'a> {
     spec: &'a Spec,
-    variant: Variant,
+    variant: ResponseVariant,
     count: u64,
-    within: Vec<String>,
+    ref_stack: Vec<String>,
 }
 
-/// An answer of this schema.
-pub(crate) fn answer(spec: &Spec, schema: &Value, variant: Variant) -> Value {
-    let mut maker = Maker {
+/// Generates a response for `schema`.
+pub(crate) fn generate_response(spec: &Spec, schema: &Value, variant: ResponseVariant) -> Value {
+    let mut generator = ResponseGenerator {
         spec,
         variant,
         count: 0,
-        within: Vec::new(),
+        ref_stack: Vec::new(),
     };
-    maker.value(schema)
+    generator.value(schema)
 }
 
-impl Maker<'_> {
+impl ResponseGenerator<'_> {
     fn value(&mut self, schema: &Value) -> Value {
         if let Some(reference) = schema["$ref"].as_str() {
-            // A schema that holds itself ends here.
-            if self.within.iter().any(|outer| outer == reference) {
+            // Stop at a recursive schema reference.
+            if self.ref_stack.iter().any(|outer| outer == reference) {
                 return Value::Null;
             }
             let name = reference.trim_start_matches("#/definitions/");
             let definition = &self.spec.published["definitions"][name];
-            self.within.push(reference.to_owned());
+            self.ref_stack.push(reference.to_owned());
             let value = self.value(definition);
-            self.within.pop();
+            self.ref_stack.pop();
             return value;
         }
         self.count += 1;
         match schema["type"].as_str() {
-            Some("array") if self.variant == Variant::NullArrays => Value::Null,
+            Some("array") if self.variant == ResponseVariant::NullArrays => Value::Null,
             Some("array") => json!([self.value(&schema["items"]), self.value(&schema["items"])]),
             Some("string") => self.string(schema),
             Some("integer") => json!(self.count % 100 + 1),
@@ -79,7 +79,7 @@ impl Maker<'_> {
     fn string(&self, schema: &Value) -> Value {
         if let Some(values) = schema["enum"].as_array() {
             return match self.variant {
-                Variant::UnknownEnums => json!("SomethingNew"),
+                ResponseVariant::UnknownEnums => json!("SomethingNew"),
                 _ => values[self.count as usize % values.len()].clone(),
             };
         }
@@ -95,7 +95,7 @@ impl Maker<'_> {
     fn object(&mut self, schema: &Value) -> Value {
         let Some(properties) = schema["properties"].as_object() else {
             return match schema.get("additionalProperties") {
-                Some(values @ Value::Object(_)) if !self.is_least() => {
+                Some(values @ Value::Object(_)) if !self.is_required_only() => {
                     json!({"some/key": self.value(values)})
                 }
                 _ => json!({}),
@@ -108,11 +108,11 @@ impl Maker<'_> {
         let mut object = Map::new();
         for (name, schema) in properties {
             let value = if name == "continue" {
-                // The end of the list.
+                // An empty token marks the last page.
                 json!("")
-            } else if required(name) || !self.is_least() {
+            } else if required(name) || !self.is_required_only() {
                 self.value(schema)
-            } else if self.variant == Variant::NullOptionals {
+            } else if self.variant == ResponseVariant::NullOptionals {
                 Value::Null
             } else {
                 continue;
@@ -122,22 +122,25 @@ impl Maker<'_> {
         Value::Object(object)
     }
 
-    fn is_least(&self) -> bool {
-        matches!(self.variant, Variant::Least | Variant::NullOptionals)
+    fn is_required_only(&self) -> bool {
+        matches!(
+            self.variant,
+            ResponseVariant::Least | ResponseVariant::NullOptionals
+        )
     }
 }
 
-/// What a comparison of answers with what was read of them found.
+/// The accumulated result of comparing responses with their decoded values.
 #[derive(Default)]
 pub(crate) struct Comparison {
-    /// What was sent and is not there, by its path.
+    /// Values that were lost or changed during decoding, with their paths.
     pub(crate) lost: Vec<String>,
-    /// The fields that a server has sent, as `Record.field`.
-    pub(crate) sent: BTreeSet<String>,
-    /// The fields that the client has.
-    pub(crate) known: BTreeSet<String>,
-    /// What a server has sent and the client has no field for, as `Record.name`.
-    pub(crate) unnamed: BTreeSet<String>,
+    /// Model fields that appeared in a response, as `Record.field`.
+    pub(crate) received_fields: BTreeSet<String>,
+    /// All fields of the compared models.
+    pub(crate) model_fields: BTreeSet<String>,
+    /// Response fields that have no model field, as `Record.name`.
+    pub(crate) unmodeled_fields: BTreeSet<String>,
 }
 
 impl Comparison {
@@ -148,17 +151,18 @@ impl Comparison {
             (Type::Record(record), Value::Object(sent), Value::Object(kept)) => {
                 let record = record();
                 let name = |field: &Field| format!("{}.{}", record.name, field.name);
-                self.known.extend(record.fields.iter().map(name));
+                self.model_fields.extend(record.fields.iter().map(name));
                 for (wire, value) in sent {
                     let at = format!("{at}/{wire}");
                     match record.place(wire) {
                         Some(index) => {
                             let field = &record.fields[index];
-                            self.sent.insert(name(field));
+                            self.received_fields.insert(name(field));
                             self.compare(&field.kind, value, &kept[field.name], &at);
                         }
                         None => {
-                            self.unnamed.insert(format!("{}.{wire}", record.name));
+                            self.unmodeled_fields
+                                .insert(format!("{}.{wire}", record.name));
                             self.compare(&Type::Json, value, &kept[wire], &at);
                         }
                     }
@@ -180,7 +184,7 @@ impl Comparison {
                     self.compare(inner, value, &kept[name], &format!("{at}/{name}"));
                 }
             }
-            // A secret that was read is not shown again.
+            // Decoded secrets are redacted.
             (Type::Secret, Value::String(_), Value::String(mask)) if mask == "***" => {}
             (_, Value::Number(sent), Value::Number(kept)) if sent.as_f64() == kept.as_f64() => {}
             (_, sent, kept) if sent == kept => {}

@@ -1,4 +1,4 @@
-//! Every operation of the client with what it can be given, made from its definition.
+//! Generates sample arguments for every client operation from its definition.
 
 use palette_client::{
     CALLS,
@@ -6,9 +6,9 @@ use palette_client::{
 };
 use serde_json::{Map, Value, json};
 
-/// One operation: the least and the most that it can be given, in the names of the caller.
+/// One operation with its minimal and its complete arguments, keyed by the client's argument names.
 ///
-/// Texts that begin with `text` may be anything.
+/// Strings that start with `text` are free text, which tests may replace with any value.
 pub(crate) struct Exercise {
     pub(crate) call: &'static Definition,
     pub(crate) operation: &'static Operation,
@@ -27,11 +27,13 @@ pub(crate) fn exercises() -> Vec<Exercise> {
                 continue;
             };
             let fields = || keys.iter().copied().chain(call.fields());
-            let everything: Map<_, _> = fields().map(|field| given(field, everything)).collect();
+            let everything: Map<_, _> = fields()
+                .map(|field| sample_field(field, complete_value))
+                .collect();
             exercises.push(Exercise {
                 call,
                 operation,
-                least: least_accepted(call, operation, fields(), &everything),
+                least: minimal_arguments(call, operation, fields(), &everything),
                 everything: everything.into(),
             });
         }
@@ -39,7 +41,7 @@ pub(crate) fn exercises() -> Vec<Exercise> {
     exercises
 }
 
-fn given(field: &Field, value: fn(&Type) -> Value) -> (String, Value) {
+fn sample_field(field: &Field, value: fn(&Type) -> Value) -> (String, Value) {
     let value = match field.name {
         // The content of an exported file.
         "profile" if matches!(field.kind, Type::Json) => json!({"metadata": {"name": "text"}}),
@@ -55,8 +57,8 @@ fn is_required(field: &&Field) -> bool {
     )
 }
 
-/// What cannot be left out. Some of it only the call itself knows, and names when it refuses.
-fn least_accepted<'a>(
+/// Returns the minimal accepted arguments. Some required fields are found only through the call's validation errors.
+fn minimal_arguments<'a>(
     call: &Definition,
     operation: &Operation,
     fields: impl Iterator<Item = &'a Field>,
@@ -67,25 +69,25 @@ fn least_accepted<'a>(
             .iter()
             .any(|argument| argument.name == field.name)
     };
-    let mut given: Map<_, _> = fields
+    let mut args: Map<_, _> = fields
         .filter(|field| {
             is_required(field) && (is_argument(field) || !matches!(field.kind, Type::List(_)))
                 || matches!(field.kind, Type::Boolean) && is_argument(field)
         })
-        .map(|field| self::given(field, least))
+        .map(|field| sample_field(field, minimal_value))
         .collect();
-    while let Err(error) = call.request(operation, given.clone().into()) {
+    while let Err(error) = call.request(operation, args.clone().into()) {
         let missing = error.message().split('`').nth(1).unwrap_or_default();
         let value = everything.get(missing).unwrap_or_else(|| panic!("{error}"));
         assert!(
-            given.insert(missing.to_owned(), value.clone()).is_none(),
+            args.insert(missing.to_owned(), value.clone()).is_none(),
             "{error}"
         );
     }
-    given.into()
+    args.into()
 }
 
-fn plain(kind: &Type) -> Value {
+fn sample_scalar(kind: &Type) -> Value {
     match kind {
         Type::Boolean => json!(true),
         Type::Integer | Type::Count => json!(15),
@@ -93,32 +95,36 @@ fn plain(kind: &Type) -> Value {
         Type::Time => json!("2026-01-02T03:04:05Z"),
         Type::Choice(choices) => json!(choices().values.iter().take(2).next_back().unwrap().label),
         Type::Secret => json!("text secret"),
-        // What is sent as it is: a change of an account.
+        // Raw JSON is sent verbatim. This sample is a JSON Patch operation for a cloud account.
         Type::Json => json!({"op": "add", "path": "text", "value": {}}),
         _ => json!("text"),
     }
 }
 
-fn least(kind: &Type) -> Value {
+fn minimal_value(kind: &Type) -> Value {
     match kind.required().0 {
         Type::Record(record) => {
             let fields = record().fields.iter().filter(is_required);
             let fields = fields.filter(|field| !matches!(field.kind, Type::List(_)));
-            fields.map(|field| given(field, least)).collect()
+            fields
+                .map(|field| sample_field(field, minimal_value))
+                .collect()
         }
-        Type::List(inner) => json!([least(inner)]),
-        other => plain(other),
+        Type::List(inner) => json!([minimal_value(inner)]),
+        other => sample_scalar(other),
     }
 }
 
-fn everything(kind: &Type) -> Value {
+fn complete_value(kind: &Type) -> Value {
     match kind.required().0 {
         Type::Record(record) => {
             let fields = record().fields.iter();
-            fields.map(|field| given(field, everything)).collect()
+            fields
+                .map(|field| sample_field(field, complete_value))
+                .collect()
         }
-        Type::List(inner) => json!([everything(inner)]),
-        Type::Map(inner) => json!({"text/key": everything(inner)}),
-        other => plain(other),
+        Type::List(inner) => json!([complete_value(inner)]),
+        Type::Map(inner) => json!({"text/key": complete_value(inner)}),
+        other => sample_scalar(other),
     }
 }

@@ -1,4 +1,4 @@
-//! The published specification, hardened, and the judge that holds requests to it.
+//! Loads Palette's published specification, makes it stricter, and validates requests against it.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -11,19 +11,19 @@ use serde::Deserialize;
 use serde_json::{Map, Value, json};
 use testbed::palette::Palette;
 
-/// What is demanded beyond the specification, corrected in it, and left out on purpose.
+/// The contents of `hardening.json`: rules beyond the specification, and fields that the client deliberately omits.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Hardening {
-    /// Fields without which an object means nothing.
+    /// Fields to treat as required, in addition to those in the specification.
     required: Vec<Required>,
-    /// Paths whose resources belong to the tenant: they never carry a project.
+    /// Tenant-scoped paths, whose requests must not have a `ProjectUid` header.
     pub(crate) tenant: Vec<Prefix>,
-    /// Paths that are asked without credentials.
+    /// Paths that are requested without credentials.
     pub(crate) anonymous: Vec<Prefix>,
     /// Fields that the client never writes.
     pub(crate) unsent: Vec<Fields>,
-    /// Fields of answers that no model has.
+    /// Response fields that no model has.
     pub(crate) unnamed: Vec<Fields>,
 }
 
@@ -40,7 +40,7 @@ struct Required {
 #[serde(deny_unknown_fields)]
 pub(crate) struct Prefix {
     pub(crate) path: String,
-    /// Paths below it that are different.
+    /// Prefixes under `path` that are excluded from the rule.
     #[serde(default)]
     but: Vec<String>,
     #[allow(dead_code)]
@@ -64,9 +64,9 @@ pub(crate) struct Fields {
 }
 
 pub(crate) struct Spec {
-    /// As published.
+    /// The unmodified specification.
     pub(crate) published: Value,
-    /// As demanded here.
+    /// The specification with the stricter rules applied.
     hardened: Value,
     pub(crate) hardening: Hardening,
 }
@@ -99,14 +99,14 @@ pub(crate) fn spec() -> &'static Spec {
             .unwrap()
             .values_mut()
         {
-            close(definition);
+            forbid_unknown_fields(definition);
         }
         for path in hardened["paths"].as_object_mut().unwrap().values_mut() {
             for operation in path.as_object_mut().unwrap().values_mut() {
                 let parameters = operation["parameters"].as_array_mut();
                 for parameter in parameters.into_iter().flatten() {
                     if let Some(schema) = parameter.get_mut("schema") {
-                        close(schema);
+                        forbid_unknown_fields(schema);
                     }
                 }
             }
@@ -119,29 +119,29 @@ pub(crate) fn spec() -> &'static Spec {
     })
 }
 
-/// Makes objects refuse unknown fields. Maps and free-form objects stay open.
-fn close(schema: &mut Value) {
+/// Makes object schemas reject unknown fields, except for maps and free-form objects.
+fn forbid_unknown_fields(schema: &mut Value) {
     let Value::Object(object) = schema else {
         return;
     };
     if let Some(Value::Object(properties)) = object.get_mut("properties") {
-        properties.values_mut().for_each(close);
+        properties.values_mut().for_each(forbid_unknown_fields);
         object
             .entry("additionalProperties")
             .or_insert(Value::Bool(false));
         object.insert("type".to_owned(), json!("object"));
     }
     if let Some(items) = object.get_mut("items") {
-        close(items);
+        forbid_unknown_fields(items);
     }
     if let Some(values) = object.get_mut("additionalProperties") {
-        close(values);
+        forbid_unknown_fields(values);
     }
 }
 
-/// One request as it went out.
+/// A request that the client sent.
 #[derive(Clone, Debug)]
-pub(crate) struct Sent {
+pub(crate) struct RecordedRequest {
     pub(crate) method: String,
     pub(crate) path: String,
     pub(crate) query: Vec<(String, String)>,
@@ -149,20 +149,22 @@ pub(crate) struct Sent {
     pub(crate) body: Vec<u8>,
 }
 
-/// An operation of the specification with the parameters of its path.
-pub(crate) struct Described<'a> {
+/// The parameters of an operation in the specification.
+pub(crate) struct OperationSpec<'a> {
     parameters: Vec<&'a Value>,
 }
 
 impl Spec {
-    /// The specification's own path for one whose arguments have other names.
+    /// Returns the specification's template for a client path, whose placeholders may have different names.
     pub(crate) fn template(&'static self, path: &'static str) -> &'static str {
-        static FOUND: Mutex<BTreeMap<&str, &str>> = Mutex::new(BTreeMap::new());
-        let mut found = FOUND.lock().unwrap();
-        found.entry(path).or_insert_with(|| self.search(path))
+        static TEMPLATE_CACHE: Mutex<BTreeMap<&str, &str>> = Mutex::new(BTreeMap::new());
+        let mut found = TEMPLATE_CACHE.lock().unwrap();
+        found
+            .entry(path)
+            .or_insert_with(|| self.find_template(path))
     }
 
-    fn search(&self, path: &str) -> &str {
+    fn find_template(&self, path: &str) -> &str {
         let shape = |path: &str| {
             let parts = path
                 .split('/')
@@ -171,39 +173,39 @@ impl Spec {
         };
         let paths = self.published["paths"].as_object().unwrap();
         let found = paths.keys().find(|known| shape(known) == shape(path));
-        // A constant may stand where the specification has an argument.
-        let fits = |known: &&String| arguments(known, path).is_some();
+        // The client may use a fixed segment where the specification has a placeholder.
+        let fits = |known: &&String| match_path(known, path).is_some();
         found
             .or_else(|| paths.keys().find(fits))
             .unwrap_or_else(|| panic!("{path} is not published"))
     }
 
     /// The operation with this method and path template.
-    pub(crate) fn describe(&self, method: &str, template: &str) -> Option<Described<'_>> {
+    pub(crate) fn find_operation(&self, method: &str, template: &str) -> Option<OperationSpec<'_>> {
         let path = self.hardened["paths"].get(template)?;
         let operation = path.get(method.to_ascii_lowercase())?;
         let parameters = operation["parameters"].as_array()?.iter().collect();
-        Some(Described { parameters })
+        Some(OperationSpec { parameters })
     }
 
-    /// Whether every request of this operation is the same.
-    pub(crate) fn takes_nothing(&self, method: &str, template: &str) -> bool {
-        self.describe(method, template)
-            .is_some_and(|described| described.parameters.is_empty())
+    /// Returns whether the operation has no parameters.
+    pub(crate) fn has_no_parameters(&self, method: &str, template: &str) -> bool {
+        self.find_operation(method, template)
+            .is_some_and(|operation_spec| operation_spec.parameters.is_empty())
     }
 
     /// The schema of the body, if the operation describes one.
     pub(crate) fn body_schema(&self, method: &str, template: &str) -> Option<&Value> {
-        let described = self.describe(method, template)?;
-        let body = described
+        let operation_spec = self.find_operation(method, template)?;
+        let body = operation_spec
             .parameters
             .iter()
             .find(|parameter| parameter["in"] == "body")?;
         Some(&body["schema"])
     }
 
-    /// The schema of the successful answer: nothing for one without a body.
-    pub(crate) fn answer_schema(&self, method: &str, template: &str) -> Option<(u16, &Value)> {
+    /// Returns the status and schema of the success response. The schema is `null` if there is no body.
+    pub(crate) fn response_schema(&self, method: &str, template: &str) -> Option<(u16, &Value)> {
         let path = self.published["paths"].get(template)?;
         let responses = path.get(method.to_ascii_lowercase())?["responses"].as_object()?;
         let (status, response) = responses
@@ -212,7 +214,7 @@ impl Spec {
         Some((status.parse().unwrap(), &response["schema"]))
     }
 
-    /// The schema behind a reference, with its name; any other schema belongs to `owner`.
+    /// Resolves a `$ref` to its definition name and schema. An inline schema is returned with the name `owner`.
     pub(crate) fn resolve<'a>(&'a self, owner: &'a str, schema: &'a Value) -> (&'a str, &'a Value) {
         match schema["$ref"].as_str() {
             Some(reference) => {
@@ -225,7 +227,7 @@ impl Spec {
 
     fn validator(&self, schema: &Value) -> Validator {
         let mut definitions = Map::new();
-        self.gather(schema, &mut definitions);
+        self.collect_definitions(schema, &mut definitions);
         let root = json!({"definitions": definitions, "allOf": [schema]});
         jsonschema::draft4::options()
             .should_validate_formats(true)
@@ -233,8 +235,8 @@ impl Spec {
             .unwrap()
     }
 
-    /// The definitions that a schema needs.
-    fn gather(&self, schema: &Value, definitions: &mut Map<String, Value>) {
+    /// Collects the definitions that a schema references, recursively.
+    fn collect_definitions(&self, schema: &Value, definitions: &mut Map<String, Value>) {
         match schema {
             Value::Object(parts) => {
                 if let Some(reference) = parts.get("$ref").and_then(Value::as_str) {
@@ -242,37 +244,43 @@ impl Spec {
                     if !definitions.contains_key(name) {
                         let definition = &self.hardened["definitions"][name];
                         definitions.insert(name.to_owned(), definition.clone());
-                        self.gather(definition, definitions);
+                        self.collect_definitions(definition, definitions);
                     }
                 }
                 parts
                     .values()
-                    .for_each(|part| self.gather(part, definitions));
+                    .for_each(|part| self.collect_definitions(part, definitions));
             }
-            Value::Array(parts) => parts.iter().for_each(|part| self.gather(part, definitions)),
+            Value::Array(parts) => parts
+                .iter()
+                .for_each(|part| self.collect_definitions(part, definitions)),
             _ => {}
         }
     }
 
-    /// Everything that is wrong with a request that is to be this operation.
-    pub(crate) fn judge(&self, judge: &Judge, sent: &Sent) -> Vec<String> {
-        let mut wrong = Vec::new();
-        let Some(described) = self.describe(judge.method, judge.template) else {
+    /// Validates a request against an operation's contract and returns all violations.
+    pub(crate) fn validate_request(
+        &self,
+        contract: &RequestContract,
+        sent: &RecordedRequest,
+    ) -> Vec<String> {
+        let mut violations = Vec::new();
+        let Some(operation_spec) = self.find_operation(contract.method, contract.template) else {
             return vec![format!(
                 "the specification has no {} {}",
-                judge.method, judge.template
+                contract.method, contract.template
             )];
         };
-        if sent.method != judge.method {
-            wrong.push(format!("the method is {}", sent.method));
+        if sent.method != contract.method {
+            violations.push(format!("the method is {}", sent.method));
         }
-        match arguments(judge.template, &sent.path) {
-            None => wrong.push(format!("the path is {}", sent.path)),
+        match match_path(contract.template, &sent.path) {
+            None => violations.push(format!("the path is {}", sent.path)),
             Some(arguments) => {
                 for (name, value) in arguments {
-                    match described.parameter("path", name) {
-                        None => wrong.push(format!("there is no path parameter {name}")),
-                        Some(parameter) => wrong.extend(parameter_problem(parameter, &value)),
+                    match operation_spec.parameter("path", name) {
+                        None => violations.push(format!("there is no path parameter {name}")),
+                        Some(parameter) => violations.extend(parameter_problem(parameter, &value)),
                     }
                 }
             }
@@ -280,22 +288,22 @@ impl Spec {
         let mut seen = BTreeSet::new();
         for (name, value) in &sent.query {
             if !seen.insert(name) {
-                wrong.push(format!("the query has {name} twice"));
+                violations.push(format!("the query has {name} twice"));
             }
-            match described.parameter("query", name) {
-                None => wrong.push(format!("there is no query parameter {name}")),
-                Some(parameter) => wrong.extend(parameter_problem(parameter, value)),
+            match operation_spec.parameter("query", name) {
+                None => violations.push(format!("there is no query parameter {name}")),
+                Some(parameter) => violations.extend(parameter_problem(parameter, value)),
             }
         }
-        for parameter in &described.parameters {
+        for parameter in &operation_spec.parameters {
             let name = parameter["name"].as_str().unwrap().to_owned();
             if parameter["in"] == "query" && parameter["required"] == true && !seen.contains(&name)
             {
-                wrong.push(format!("the query lacks {name}"));
+                violations.push(format!("the query lacks {name}"));
             }
         }
-        self.judge_headers(judge, sent, &mut wrong);
-        let files = described
+        self.validate_headers(contract, sent, &mut violations);
+        let files = operation_spec
             .parameters
             .iter()
             .filter(|parameter| parameter["in"] == "formData");
@@ -304,73 +312,80 @@ impl Spec {
             .peekable();
         let is_form = files.peek().is_some();
         let form = String::from_utf8_lossy(&sent.body);
-        wrong.extend(
+        violations.extend(
             files
                 .filter(|file| !form.contains(file))
                 .map(|file| format!("no file has {file}")),
         );
-        match (&judge.body, sent.body.is_empty()) {
+        match (&contract.body, sent.body.is_empty()) {
             _ if is_form => {}
             (None, true) => {}
-            (None, false) => wrong.push("there is a body, and none is described".to_owned()),
-            (Some(_), true) => wrong.push("the body is missing".to_owned()),
+            (None, false) => violations.push("there is a body, and none is described".to_owned()),
+            (Some(_), true) => violations.push("the body is missing".to_owned()),
             (Some(validator), false) => match serde_json::from_slice::<Value>(&sent.body) {
-                Err(error) => wrong.push(format!("the body is no JSON: {error}")),
-                Ok(body) => wrong.extend(
+                Err(error) => violations.push(format!("the body is no JSON: {error}")),
+                Ok(body) => violations.extend(
                     validator
                         .iter_errors(&body)
                         .map(|error| format!("body {}: {error}", error.instance_path())),
                 ),
             },
         }
-        wrong
+        violations
     }
 
-    fn judge_headers(&self, judge: &Judge, sent: &Sent, wrong: &mut Vec<String>) {
-        let is_anonymous = Prefix::any(&self.hardening.anonymous, judge.template);
+    fn validate_headers(
+        &self,
+        contract: &RequestContract,
+        sent: &RecordedRequest,
+        violations: &mut Vec<String>,
+    ) {
+        let is_anonymous = Prefix::any(&self.hardening.anonymous, contract.template);
         match (sent.headers.get("apikey"), is_anonymous) {
             (Some(_), true) => {
-                wrong.push("there is a header ApiKey, and none is needed".to_owned());
+                violations.push("there is a header ApiKey, and none is needed".to_owned());
             }
-            (None, false) => wrong.push("the header ApiKey is missing".to_owned()),
+            (None, false) => violations.push("the header ApiKey is missing".to_owned()),
             _ => {}
         }
         if sent.headers.contains_key("authorization") {
-            wrong.push(
+            violations.push(
                 "there is a header Authorization, and the key does not belong there".to_owned(),
             );
         }
         let declared = sent.headers.get("content-type").map_or("", String::as_str);
-        let expected = if judge.body.is_some() {
+        let expected = if contract.body.is_some() {
             "application/json"
         } else {
             "multipart/form-data"
         };
         if !sent.body.is_empty() && !declared.starts_with(expected) {
-            wrong.push(format!("the body is declared as {declared:?}"));
+            violations.push(format!("the body is declared as {declared:?}"));
         }
-        let tenant = Prefix::any(&self.hardening.tenant, judge.template);
+        let tenant = Prefix::any(&self.hardening.tenant, contract.template);
         match (sent.headers.get("projectuid"), tenant) {
-            (Some(_), true) => wrong.push("a resource of the tenant carries a project".to_owned()),
+            (Some(_), true) => {
+                violations.push("a resource of the tenant carries a project".to_owned())
+            }
             (Some(uid), false)
                 if uid.len() != 24 || !uid.bytes().all(|byte| byte.is_ascii_hexdigit()) =>
             {
-                wrong.push(format!("ProjectUid is {uid}, which is no uid"));
+                violations.push(format!("ProjectUid is {uid}, which is no uid"));
             }
-            (None, false) => wrong.push("the header ProjectUid is missing".to_owned()),
+            (None, false) => violations.push("the header ProjectUid is missing".to_owned()),
             _ => {}
         }
     }
 }
 
-/// What requests of one operation are held to.
-pub(crate) struct Judge {
+/// The method, path template and body schema that an operation's requests must match.
+pub(crate) struct RequestContract {
     pub(crate) method: &'static str,
     pub(crate) template: &'static str,
     body: Option<Validator>,
 }
 
-impl Judge {
+impl RequestContract {
     pub(crate) fn new(method: &'static str, template: &'static str) -> Self {
         let spec = spec();
         Self {
@@ -383,7 +398,7 @@ impl Judge {
     }
 }
 
-impl<'a> Described<'a> {
+impl<'a> OperationSpec<'a> {
     fn parameter(&self, place: &str, name: &str) -> Option<&'a Value> {
         self.parameters
             .iter()
@@ -392,8 +407,8 @@ impl<'a> Described<'a> {
     }
 }
 
-/// The values of a template's placeholders; `None` if the path is another one.
-fn arguments<'t>(template: &'t str, path: &str) -> Option<Vec<(&'t str, String)>> {
+/// Returns the values of the template's placeholders, or `None` if the path does not match.
+fn match_path<'t>(template: &'t str, path: &str) -> Option<Vec<(&'t str, String)>> {
     let (expected, found): (Vec<_>, Vec<_>) =
         (template.split('/').collect(), path.split('/').collect());
     if expected.len() != found.len() {
@@ -427,10 +442,10 @@ fn parameter_problem(parameter: &Value, value: &str) -> Option<String> {
         }
         _ => None,
     };
-    let outside = || {
+    let enum_violation = || {
         let values = parameter["enum"].as_array()?;
         (!values.contains(&json!(value)))
             .then(|| format!("{name} is {value}, which is none of {values:?}"))
     };
-    problem.or_else(outside)
+    problem.or_else(enum_violation)
 }
