@@ -1,4 +1,4 @@
-//! Blocks of calls.
+//! The `#[calls]` attribute, which generates client methods and their metadata from an `impl` block.
 
 use proc_macro2::{Delimiter, Group, Span, TokenStream, TokenTree};
 use quote::{ToTokens, quote};
@@ -12,16 +12,16 @@ use syn::{
 
 use crate::{document, example::Example, fields};
 
-/// One key of an object with calls of its own.
+/// A key field of a handle, such as a machine's `system_id`.
 struct Key {
-    marks: fields::Marked,
+    marks: fields::FieldAttributes,
     name: Ident,
     kind: Type,
 }
 
 impl Parse for Key {
     fn parse(input: ParseStream<'_>) -> syn::Result<Self> {
-        let marks = fields::Marked::take(&mut input.call(Attribute::parse_outer)?)?;
+        let marks = fields::FieldAttributes::take(&mut input.call(Attribute::parse_outer)?)?;
         let name = input.parse()?;
         let kind = if input.parse::<Option<Token![:]>>()?.is_some() {
             input.parse()?
@@ -32,16 +32,16 @@ impl Parse for Key {
     }
 }
 
-/// What stands behind `#[calls(…)]`.
-struct Marks {
+/// The arguments of `#[calls(…)]`.
+struct CallsArgs {
     accessor: Option<Ident>,
     keys: Vec<Key>,
     noun: LitStr,
-    /// Tells blocks of one struct and noun apart.
+    /// Distinguishes blocks that have the same struct and noun.
     part: Option<LitStr>,
 }
 
-impl Parse for Marks {
+impl Parse for CallsArgs {
     fn parse(input: ParseStream<'_>) -> syn::Result<Self> {
         let mut accessor = None;
         let mut keys = Vec::new();
@@ -89,15 +89,16 @@ struct Function {
     body: Result<Group, Span>,
 }
 
-/// What the function is called that has the body of a public one.
-fn by_hand_name(name: &Ident) -> Ident {
+/// Returns the name of the private function that holds a public call's custom body.
+fn body_fn_name(name: &Ident) -> Ident {
     Ident::new(&format!("{name}_by_hand"), name.span())
 }
 
 impl Function {
-    /// Takes the body out into a function of its own, which this one calls with values that the future owns.
-    fn by_hand(&mut self, arguments: &[Argument]) -> Self {
-        let name = by_hand_name(&self.signature.ident);
+    /// Moves the body to a new private function, and returns that function. The original function becomes a wrapper
+    /// whose future owns all arguments.
+    fn extract_body(&mut self, arguments: &[Argument]) -> Self {
+        let name = body_fn_name(&self.signature.ident);
         let own = arguments.iter().map(|argument| {
             let (name, owned, own) = (&argument.name, &argument.owned, &argument.own);
             quote! { let #name: #owned = #own; }
@@ -162,7 +163,7 @@ impl Parse for Block {
     }
 }
 
-/// What a request's attribute says.
+/// A parsed request attribute, such as `#[get("…")]`.
 struct Request {
     method: String,
     path: LitStr,
@@ -246,8 +247,8 @@ impl Request {
             .map(Some)
     }
 
-    /// What the marks add to the first paragraph of the documentation.
-    fn said(&self) -> Vec<String> {
+    /// Returns doc sentences about the required permission and the supported server versions.
+    fn requirement_docs(&self) -> Vec<String> {
         let right = match self.right {
             "Administrator" => Some("Requires an administrator."),
             "Owner" => Some("Requires the owner or an administrator."),
@@ -319,7 +320,7 @@ impl Request {
     }
 }
 
-/// The collection whose calls are made on what a call lists, and the key of the handle that it takes.
+/// The arguments of `#[parts(…)]`: the collection type for the listed objects, and the handle key to create it with.
 struct Parts {
     class: Ident,
     key: Ident,
@@ -338,8 +339,8 @@ impl Parts {
             .transpose()
     }
 
-    /// Has the function answer the collection beside the list. Other languages get the list alone.
-    fn complete(&self, function: &mut Function, answer: &Type) {
+    /// Makes the function return the collection together with the list. The language bindings return only the list.
+    fn wrap_result(&self, function: &mut Function, answer: &Type) {
         let Self { class, key } = self;
         let name = &function.signature.ident;
         let calls = format!(
@@ -357,7 +358,7 @@ impl Parts {
 }
 
 /// Adds sentences to the first paragraph of a function's documentation.
-fn add_to_summary(attributes: &mut Vec<Attribute>, said: &[String]) {
+fn add_to_summary(attributes: &mut Vec<Attribute>, sentences: &[String]) {
     let is_doc = |attribute: &&Attribute| attribute.path().is_ident("doc");
     let lines: Vec<usize> = (0..attributes.len())
         .filter(|&at| is_doc(&&attributes[at]))
@@ -368,37 +369,37 @@ fn add_to_summary(attributes: &mut Vec<Attribute>, said: &[String]) {
         .find(|&at| document::text(&attributes[at..=at]).is_empty())
         .or_else(|| lines.last().map(|at| at + 1))
         .unwrap_or(0);
-    for (offset, sentence) in said.iter().enumerate() {
+    for (offset, sentence) in sentences.iter().enumerate() {
         let line = format!(" {sentence}");
         attributes.insert(end + offset, syn::parse_quote!(#[doc = #line]));
     }
 }
 
-/// What every call of its kind may fail with, where nothing more is said.
+/// Adds a default `# Errors` section, unless the documentation already has one.
 fn add_errors(attributes: &mut Vec<Attribute>, request: &Request, noun: &str) {
     if document::text(attributes).contains("# Errors") {
         return;
     }
-    let said = if request.path.value().contains('{') {
+    let sentences = if request.path.value().contains('{') {
         format!(" [`NotFound`](crate::ErrorKind::NotFound) if there is no such {noun}.")
     } else {
         " The errors that any API call can return.".to_owned()
     };
     attributes.push(syn::parse_quote!(#[doc = ""]));
     attributes.push(syn::parse_quote!(#[doc = " # Errors"]));
-    attributes.push(syn::parse_quote!(#[doc = #said]));
+    attributes.push(syn::parse_quote!(#[doc = #sentences]));
 }
 
-/// An argument: its name, the type that owns its value, and how the function takes that.
+/// A call argument, with its owned type and the conversions to and from that type.
 struct Argument {
     name: Ident,
     owned: TokenStream,
     passed: TokenStream,
-    /// How a value of the caller's choice is turned into the owned one.
+    /// The conversion method for an `impl Into` or `impl IntoMany` argument.
     into: Option<TokenStream>,
-    /// How the function's argument becomes the owned value.
+    /// The expression that converts the argument to its owned type.
     own: TokenStream,
-    marks: fields::Marked,
+    marks: fields::FieldAttributes,
 }
 
 impl Argument {
@@ -413,7 +414,7 @@ impl Argument {
             ));
         };
         let name = pattern.ident.clone();
-        let marks = fields::Marked::take(&mut argument.attrs)?;
+        let marks = fields::FieldAttributes::take(&mut argument.attrs)?;
         let mut into = None;
         let (owned, passed, own) = match &*argument.ty {
             Type::Reference(reference) => match &*reference.elem {
@@ -479,20 +480,20 @@ impl Argument {
     }
 }
 
-/// What a call answers, without `Result`; in place of a type of the caller's choice stands any value.
+/// Returns the call's result type without `Result`. Type parameters are replaced with a JSON `Value`.
 fn answer(signature: &Signature) -> syn::Result<Type> {
     match &signature.output {
         ReturnType::Type(_, kind) => {
             let kind = fields::inner(kind, "Result").unwrap_or(kind.as_ref());
-            let chosen: Vec<_> = signature
+            let type_params: Vec<_> = signature
                 .generics
                 .type_params()
                 .map(|parameter| parameter.ident.to_string())
                 .collect();
-            if chosen.is_empty() {
+            if type_params.is_empty() {
                 return Ok(kind.clone());
             }
-            syn::parse2(any_value(kind.to_token_stream(), &chosen))
+            syn::parse2(erase_type_params(kind.to_token_stream(), &type_params))
         }
         ReturnType::Default => Err(syn::Error::new_spanned(
             signature,
@@ -501,11 +502,11 @@ fn answer(signature: &Signature) -> syn::Result<Type> {
     }
 }
 
-fn any_value(tokens: TokenStream, chosen: &[String]) -> TokenStream {
+fn erase_type_params(tokens: TokenStream, type_params: &[String]) -> TokenStream {
     tokens
         .into_iter()
         .flat_map(|token| match token {
-            TokenTree::Ident(name) if chosen.contains(&name.to_string()) => {
+            TokenTree::Ident(name) if type_params.contains(&name.to_string()) => {
                 quote! { ::sdk_transport::definition::Value }
             }
             other => other.into(),
@@ -513,8 +514,8 @@ fn any_value(tokens: TokenStream, chosen: &[String]) -> TokenStream {
         .collect()
 }
 
-/// The body of a function that says only what is sent.
-fn sending(
+/// Generates the body of a function that is declared with only a request attribute.
+fn request_fn_body(
     at: Span,
     is_client: bool,
     arguments: &[Argument],
@@ -552,12 +553,12 @@ fn sending(
             })
         }
     };
-    let is_nothing = matches!(answer, Type::Tuple(tuple) if tuple.elems.is_empty());
+    let is_unit = matches!(answer, Type::Tuple(tuple) if tuple.elems.is_empty());
     let is_bytes = answer.to_token_stream().to_string() == "Bytes";
     let send = if !signature.generics.params.is_empty() {
-        // A type of the caller's choice may not live long enough for a `Call`.
+        // `Call` requires `'static`, which a type parameter may not satisfy.
         quote! { #client.elements_as(call, given).await }
-    } else if is_nothing {
+    } else if is_unit {
         owned("done")
     } else if is_bytes {
         owned("bytes")
@@ -578,13 +579,13 @@ fn sending(
             #send
         },
     );
-    // The place of the function is then its own, not the attribute's.
+    // Makes the function's source location point to its declaration instead of the attribute.
     body.set_span(at);
     body
 }
 
 pub(crate) fn calls(arguments: TokenStream, item: TokenStream) -> syn::Result<TokenStream> {
-    let marks: Marks = syn::parse2(arguments)?;
+    let marks: CallsArgs = syn::parse2(arguments)?;
     let Block {
         attributes,
         class,
@@ -603,9 +604,9 @@ pub(crate) fn calls(arguments: TokenStream, item: TokenStream) -> syn::Result<To
             class.span(),
         )
     };
-    let mut written = Vec::new();
+    let mut emitted = Vec::new();
     let mut entries = Vec::new();
-    let mut mistakes = Vec::new();
+    let mut errors = Vec::new();
     let mut examples = Vec::new();
     for mut function in functions {
         let rust_only = document::take(&mut function.attributes, "rust_only").is_some();
@@ -615,8 +616,8 @@ pub(crate) fn calls(arguments: TokenStream, item: TokenStream) -> syn::Result<To
         let parts = Parts::take(&mut function.attributes)?;
         let request = match Request::take(&mut function.attributes) {
             Ok(request) => request,
-            Err(mistake) => {
-                mistakes.push(mistake);
+            Err(error) => {
+                errors.push(error);
                 None
             }
         };
@@ -630,7 +631,7 @@ pub(crate) fn calls(arguments: TokenStream, item: TokenStream) -> syn::Result<To
                 let known = METHODS
                     .map(|method| format!("`#[{method}(\"…\")]`"))
                     .join(", ");
-                mistakes.push(syn::Error::new(
+                errors.push(syn::Error::new(
                     name.span(),
                     format!(
                         "`{name}` has no body, and nothing says what is sent: there are {known}"
@@ -640,30 +641,30 @@ pub(crate) fn calls(arguments: TokenStream, item: TokenStream) -> syn::Result<To
                 body.set_span(at);
                 function.body = Ok(body);
             }
-            written.push(function);
+            emitted.push(function);
             continue;
         }
-        let mut taken = Vec::new();
+        let mut parsed_arguments = Vec::new();
         for argument in &mut function.signature.inputs {
             match Argument::of(argument) {
-                Ok(argument) => taken.extend(argument),
-                Err(mistake) => mistakes.push(mistake),
+                Ok(argument) => parsed_arguments.extend(argument),
+                Err(error) => errors.push(error),
             }
         }
         if let Some(request) = &request {
-            add_to_summary(&mut function.attributes, &request.said());
+            add_to_summary(&mut function.attributes, &request.requirement_docs());
             add_errors(
                 &mut function.attributes,
                 request,
                 &noun.value().replace('_', " "),
             );
-            let mut known: Vec<_> = taken
+            let mut known: Vec<_> = parsed_arguments
                 .iter()
                 .map(|argument| argument.name.to_string())
                 .collect();
             known.extend(marks.keys.iter().map(|key| key.name.to_string()));
             if marks.accessor.is_some() || is_client {
-                mistakes.extend(request.check(&known).err());
+                errors.extend(request.check(&known).err());
             }
         }
         let answer = answer(&function.signature)?;
@@ -679,18 +680,18 @@ pub(crate) fn calls(arguments: TokenStream, item: TokenStream) -> syn::Result<To
         let is_future = signature.generics.params.is_empty()
             && signature.asyncness.is_some()
             && (is_declared || is_public);
-        // Other languages have a future of their own for it.
+        // The language bindings box their own future, so they bypass the `Call` wrapper.
         let direct = match is_future {
-            true => by_hand_name(&name),
+            true => body_fn_name(&name),
             false => name.clone(),
         };
         let by_hand = if function.body.is_ok() {
-            let take = taken.iter().map(|argument| {
+            let take = parsed_arguments.iter().map(|argument| {
                 let (name, text, owned) =
                     (&argument.name, argument.name.to_string(), &argument.owned);
                 quote! { let #name = <#owned as ::sdk_transport::definition::FromArg>::take(&mut given, #text)?; }
             });
-            let passed = taken.iter().map(|argument| &argument.passed);
+            let passed = parsed_arguments.iter().map(|argument| &argument.passed);
             let this = if is_client {
                 quote! { client }
             } else {
@@ -712,10 +713,10 @@ pub(crate) fn calls(arguments: TokenStream, item: TokenStream) -> syn::Result<To
             quote! { None }
         };
         if let Err(at) = function.body {
-            function.body = Ok(sending(
+            function.body = Ok(request_fn_body(
                 at,
                 is_client,
-                &taken,
+                &parsed_arguments,
                 &answer,
                 &function.signature,
                 &constant,
@@ -728,7 +729,7 @@ pub(crate) fn calls(arguments: TokenStream, item: TokenStream) -> syn::Result<To
             .map_or_else(|| name.to_string(), LitStr::value);
         let operation = format!("{}.{called}", noun.value());
         let doc = document::text(&function.attributes);
-        let fields = taken.iter().map(Argument::field);
+        let fields = parsed_arguments.iter().map(Argument::field);
         let request = request
             .as_ref()
             .map_or_else(|| quote! { None }, Request::value);
@@ -749,9 +750,9 @@ pub(crate) fn calls(arguments: TokenStream, item: TokenStream) -> syn::Result<To
         });
         if is_future {
             if !is_declared {
-                written.push(function.by_hand(&taken));
+                emitted.push(function.extract_body(&parsed_arguments));
             }
-            // All that it needs is in the future: it can be spawned, joined and raced.
+            // The future owns all its data, so callers can spawn, join or race it.
             function.signature.asyncness = None;
             function.signature.output = syn::parse_quote!(-> ::sdk_transport::call::Call<#answer>);
             function.attributes.extend([
@@ -760,12 +761,12 @@ pub(crate) fn calls(arguments: TokenStream, item: TokenStream) -> syn::Result<To
             ]);
         }
         if let Some(parts) = parts {
-            parts.complete(&mut function, &answer);
+            parts.wrap_result(&mut function, &answer);
         }
-        written.push(function);
+        emitted.push(function);
     }
     let doc = document::text(&attributes);
-    let functions = written.iter().map(|function| {
+    let functions = emitted.iter().map(|function| {
         let Function {
             attributes,
             visibility,
@@ -785,13 +786,13 @@ pub(crate) fn calls(arguments: TokenStream, item: TokenStream) -> syn::Result<To
         .map(|key| key.marks.field(&key.name.to_string(), "", &key.kind));
     let class_name = class.to_string();
     let example = examples.iter().min_by_key(|example| example.rank());
-    let made = made(&marks, &attributes, &class, example);
-    let mistakes = mistakes.iter().map(syn::Error::to_compile_error);
+    let struct_tokens = struct_and_accessor(&marks, &attributes, &class, example);
+    let errors = errors.iter().map(syn::Error::to_compile_error);
     Ok(quote! {
-        #made
+        #struct_tokens
 
         impl #class {
-            /// The calls of this block as values.
+            /// The metadata for the calls in this block.
             pub(crate) const #constant: &'static ::sdk_transport::definition::Block<crate::Client> =
                 &::sdk_transport::definition::Block {
                     class: #class_name,
@@ -806,13 +807,13 @@ pub(crate) fn calls(arguments: TokenStream, item: TokenStream) -> syn::Result<To
             #(#functions)*
         }
 
-        #(#mistakes)*
+        #(#errors)*
     })
 }
 
-/// The struct behind a block, and the way to it.
-fn made(
-    marks: &Marks,
+/// Generates the block's struct and the `Client` method that returns it.
+fn struct_and_accessor(
+    marks: &CallsArgs,
     attributes: &[Attribute],
     class: &Ident,
     example: Option<&Example>,
@@ -840,8 +841,8 @@ fn made(
         .iter()
         .filter(|attribute| attribute.path().is_ident("doc"))
         .collect();
-    let is_shown = document::text(attributes).contains("```");
-    let example = example.filter(|_| !is_shown).map(|example| {
+    let has_example = document::text(attributes).contains("```");
+    let example = example.filter(|_| !has_example).map(|example| {
         let keys: Vec<_> = names.iter().copied().zip(kinds.iter().copied()).collect();
         let text = example.text(accessor, &keys, &marks.noun.value());
         quote! { #[doc = #text] }
@@ -865,13 +866,13 @@ fn made(
         impl #class {
             #(#getters)*
 
-            /// Says which object a request is about.
+            /// Adds the handle's keys to the call arguments.
             #[allow(dead_code, unused_variables, clippy::unused_self, reason = "a collection has no key")]
             pub(crate) fn give_keys(&self, given: &mut ::sdk_transport::definition::CallArgs) {
                 #(given.put(#texts, &self.#names);)*
             }
 
-            /// The calls on the object that the arguments name.
+            /// Creates the handle from the keys in the call arguments.
             #[allow(dead_code, unused_variables, clippy::unnecessary_wraps, reason = "a collection has no key")]
             pub(crate) fn of_keys(
                 client: crate::Client,

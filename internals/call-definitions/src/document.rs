@@ -1,8 +1,8 @@
-//! Documentation and other attributes.
+//! Helpers that read doc comments and remove attributes.
 
 use syn::{Attribute, Expr, Lit, LitStr, Meta};
 
-/// The text of the documentation, lines joined.
+/// Returns the doc comment as one string.
 pub(crate) fn text(attributes: &[Attribute]) -> String {
     let lines: Vec<String> = attributes
         .iter()
@@ -23,7 +23,7 @@ pub(crate) fn text(attributes: &[Attribute]) -> String {
     lines.join("\n").trim().to_owned()
 }
 
-/// Takes the attribute of this name out.
+/// Removes and returns the first attribute with this name.
 pub(crate) fn take(attributes: &mut Vec<Attribute>, name: &str) -> Option<Attribute> {
     let at = attributes
         .iter()
@@ -31,7 +31,7 @@ pub(crate) fn take(attributes: &mut Vec<Attribute>, name: &str) -> Option<Attrib
     Some(attributes.remove(at))
 }
 
-/// Takes `#[name("text")]` out.
+/// Removes `#[name("text")]` and returns its text.
 pub(crate) fn take_text(
     attributes: &mut Vec<Attribute>,
     name: &str,

@@ -1,21 +1,21 @@
-//! An example for each struct of calls whose author has written none.
+//! Generates a doc example for each `#[calls]` struct that has none.
 
 use quote::ToTokens;
 use syn::{FnArg, Ident, Signature, Type};
 
 use crate::fields;
 
-/// A call that an example can make, since it needs nothing but options.
+/// A call that is suitable for an example because all its arguments have defaults.
 pub(crate) struct Example {
     name: String,
-    /// What is passed, and the options that are imported for it.
+    /// The argument expressions. `options` lists the types that they need imported.
     arguments: Vec<String>,
     options: Vec<String>,
     answer: Type,
 }
 
 impl Example {
-    /// None if the call needs a value that only a program can know.
+    /// Returns `None` if the call is generic or has a required argument.
     pub(crate) fn of(signature: &Signature, answer: &Type) -> Option<Self> {
         let mut example = Self {
             name: signature.ident.to_string(),
@@ -51,14 +51,14 @@ impl Example {
         Some(example)
     }
 
-    /// The call with the lowest one shows best what the struct is for.
+    /// Ranks the call as an example. The lowest rank is preferred: `list`, then `get`, then any other call.
     pub(crate) fn rank(&self) -> usize {
         let best = ["list", "get"];
         let rank = best.iter().position(|name| *name == self.name);
         rank.unwrap_or(best.len())
     }
 
-    /// The example as documentation. The keys of the struct are variables of their names.
+    /// Renders the example as a doctest, with one variable for each key of the struct.
     pub(crate) fn text(&self, accessor: &Ident, keys: &[(&Ident, &Type)], noun: &str) -> String {
         let library = std::env::var("CARGO_CRATE_NAME").unwrap_or_default();
         let client = library.trim_end_matches("_client");

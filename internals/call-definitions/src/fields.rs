@@ -1,4 +1,4 @@
-//! Structs: what servers send, and what calls take.
+//! The `#[model]` and `#[options]` attributes, for response structs and call options.
 
 use proc_macro2::TokenStream;
 use quote::{ToTokens, quote};
@@ -11,8 +11,8 @@ use syn::{
 
 use crate::document;
 
-/// What attributes say of a field or an argument.
-pub(crate) struct Marked {
+/// The parsed attributes of a field or argument.
+pub(crate) struct FieldAttributes {
     wire: Option<LitStr>,
     of: Vec<Path>,
     spelt: Option<Path>,
@@ -21,7 +21,7 @@ pub(crate) struct Marked {
     until: Option<LitStr>,
 }
 
-/// A text that may be missing, as a value.
+/// Generates an `Option<&str>` expression.
 pub(crate) fn optional(text: &Option<LitStr>) -> TokenStream {
     match text {
         Some(text) => quote! { Some(#text) },
@@ -29,18 +29,18 @@ pub(crate) fn optional(text: &Option<LitStr>) -> TokenStream {
     }
 }
 
-/// Types with commas between them.
+/// Parses a comma-separated list of type paths.
 fn paths(input: ParseStream<'_>) -> syn::Result<Vec<Path>> {
     let paths = Punctuated::<Path, Token![,]>::parse_terminated(input)?;
     Ok(paths.into_iter().collect())
 }
 
-/// The descriptions of these models, as a value.
+/// Generates a slice of the models' `record` functions.
 fn records(models: &[Path]) -> TokenStream {
     quote! { &[#(<#models as ::sdk_transport::definition::Recorded>::record),*] }
 }
 
-/// What is said of the versions that know something.
+/// Returns a doc sentence about the supported server versions, if they are limited.
 pub(crate) fn versions(since: Option<&LitStr>, until: Option<&LitStr>) -> Option<String> {
     match (since.map(LitStr::value), until.map(LitStr::value)) {
         (Some(since), Some(until)) => Some(format!("Supported in versions {since} to {until}.")),
@@ -50,7 +50,7 @@ pub(crate) fn versions(since: Option<&LitStr>, until: Option<&LitStr>) -> Option
     }
 }
 
-impl Marked {
+impl FieldAttributes {
     pub(crate) fn take(attributes: &mut Vec<Attribute>) -> syn::Result<Self> {
         let mut path = |name| {
             document::take(attributes, name)
@@ -70,7 +70,7 @@ impl Marked {
         })
     }
 
-    /// The field as a value.
+    /// Generates the field's `Field` metadata.
     pub(crate) fn field(&self, name: &str, doc: &str, kind: &impl ToTokens) -> TokenStream {
         let plain = quote! { ::sdk_transport::definition::Field::new::<#kind>(#name, #doc) };
         let mut more = Vec::new();
@@ -100,14 +100,14 @@ impl Marked {
     }
 }
 
-/// A field and what is said of it.
+/// A struct field with its parsed attributes.
 struct Described {
     field: Field,
     name: String,
-    marks: Marked,
+    marks: FieldAttributes,
 }
 
-fn described(item: &mut ItemStruct) -> syn::Result<Vec<Described>> {
+fn parse_fields(item: &mut ItemStruct) -> syn::Result<Vec<Described>> {
     let Fields::Named(fields) = &mut item.fields else {
         return Err(syn::Error::new(
             item.ident.span(),
@@ -118,7 +118,7 @@ fn described(item: &mut ItemStruct) -> syn::Result<Vec<Described>> {
         .named
         .iter_mut()
         .map(|field| {
-            let marks = Marked::take(&mut field.attrs)?;
+            let marks = FieldAttributes::take(&mut field.attrs)?;
             if let Some(versions) = versions(marks.since.as_ref(), marks.until.as_ref()) {
                 let line = format!(" {versions}");
                 field.attrs.push(syn::parse_quote!(#[doc = #line]));
@@ -136,7 +136,7 @@ fn described(item: &mut ItemStruct) -> syn::Result<Vec<Described>> {
         .collect()
 }
 
-/// The record that a struct is as a value.
+/// Generates the struct's `Record` metadata.
 fn record(item: &ItemStruct, fields: &[Described], more: &TokenStream) -> TokenStream {
     let name = item.ident.to_string();
     let doc = document::text(&item.attrs);
@@ -210,8 +210,8 @@ pub(crate) fn model(arguments: TokenStream, item: TokenStream) -> syn::Result<To
     });
     parser.parse2(arguments)?;
     let mut item: ItemStruct = syn::parse2(item)?;
-    let fields = described(&mut item)?;
-    // What was seen of an object is kept in so many bits.
+    let fields = parse_fields(&mut item)?;
+    // The normalizer tracks which fields are present in a `u128` bit mask.
     if fields.len() > 128 {
         return Err(syn::Error::new(
             item.ident.span(),
@@ -225,7 +225,7 @@ pub(crate) fn model(arguments: TokenStream, item: TokenStream) -> syn::Result<To
         &quote! { key: #key, names: #names, names_any: #names_any, tag: #tag, text: #text, also: &[#(#also),*], input: None, },
     );
     let (attributes, visibility, ident) = (&item.attrs, &item.vis, &item.ident);
-    let named = named(ident, key_name.as_deref(), &fields);
+    let named = key_conversions(ident, key_name.as_deref(), &fields);
     let declared = fields.iter().map(|described| &described.field);
     let idents: Vec<_> = fields
         .iter()
@@ -299,15 +299,15 @@ pub(crate) fn model(arguments: TokenStream, item: TokenStream) -> syn::Result<To
     })
 }
 
-/// Lets the object stand where its name or its number is wanted.
-fn named(ident: &syn::Ident, key: Option<&str>, fields: &[Described]) -> TokenStream {
+/// Generates `From` impls so that callers can pass the object instead of its name or ID.
+fn key_conversions(ident: &syn::Ident, key: Option<&str>, fields: &[Described]) -> TokenStream {
     let find = |name: &str, kind: &str| {
-        let is_it = |described: &&Described| {
+        let is_match = |described: &&Described| {
             described.name == name && described.field.ty.to_token_stream().to_string() == kind
         };
         fields
             .iter()
-            .find(is_it)
+            .find(is_match)
             .map(|described| &described.field.ident)
     };
     let name = key.and_then(|key| find(key, "String")).map(|field| {
@@ -331,14 +331,14 @@ fn named(ident: &syn::Ident, key: Option<&str>, fields: &[Described]) -> TokenSt
     quote! { #name #number }
 }
 
-/// What stands behind `#[options(…)]`.
-struct Marks {
+/// The arguments of `#[options(…)]`.
+struct OptionsArgs {
     filter: bool,
     finish: Option<Path>,
     new: bool,
 }
 
-impl Parse for Marks {
+impl Parse for OptionsArgs {
     fn parse(input: ParseStream<'_>) -> syn::Result<Self> {
         let mut marks = Self {
             filter: false,
@@ -363,9 +363,9 @@ impl Parse for Marks {
 }
 
 pub(crate) fn options(arguments: TokenStream, item: TokenStream) -> syn::Result<TokenStream> {
-    let marks: Marks = syn::parse2(arguments)?;
+    let marks: OptionsArgs = syn::parse2(arguments)?;
     let mut item: ItemStruct = syn::parse2(item)?;
-    let fields = described(&mut item)?;
+    let fields = parse_fields(&mut item)?;
     let filter = marks.filter;
     let finish = match &marks.finish {
         Some(function) => quote! { Some(#function) },
@@ -393,7 +393,7 @@ pub(crate) fn options(arguments: TokenStream, item: TokenStream) -> syn::Result<
     let names: Vec<_> = fields.iter().map(|described| &described.name).collect();
     let setters = fields
         .iter()
-        .map(|described| setter(&described.field, Values::Converted));
+        .map(|described| setter(&described.field, SetterInput::Converted));
     let new = marks.new.then(|| {
         quote! {
             /// The defaults: nothing is set.
@@ -472,13 +472,13 @@ pub(crate) fn options(arguments: TokenStream, item: TokenStream) -> syn::Result<
     })
 }
 
-/// `new`, and what sets the public fields of a struct that has defaults.
+/// Generates `new` and a setter for each public field. The struct must implement `Default`.
 pub(crate) fn setters(item: TokenStream) -> syn::Result<TokenStream> {
     let item: ItemStruct = syn::parse2(item)?;
     let ident = &item.ident;
     let public = |field: &&Field| matches!(field.vis, Visibility::Public(_));
     let public = item.fields.iter().filter(public);
-    let setters = public.map(|field| setter(field, Values::Converted));
+    let setters = public.map(|field| setter(field, SetterInput::Converted));
     Ok(quote! {
         impl #ident {
             /// The defaults.
@@ -492,7 +492,7 @@ pub(crate) fn setters(item: TokenStream) -> syn::Result<TokenStream> {
     })
 }
 
-/// A type's only argument, if it is `name<…>`.
+/// Returns the first type argument if the type is `name<…>`.
 pub(crate) fn inner<'a>(kind: &'a Type, name: &str) -> Option<&'a Type> {
     let Type::Path(path) = kind else { return None };
     let last = path.path.segments.last()?;
@@ -505,22 +505,22 @@ pub(crate) fn inner<'a>(kind: &'a Type, name: &str) -> Option<&'a Type> {
     }
 }
 
-fn is_plain(kind: &Type) -> bool {
+fn is_primitive(kind: &Type) -> bool {
     let text = kind.to_token_stream().to_string();
     ["bool", "u32", "i32", "u64", "i64", "f64"].contains(&text.as_str())
 }
 
-/// What setters take for values other than texts, numbers and switches.
+/// The parameter type of setters for fields other than strings, numbers and booleans.
 #[derive(Clone, Copy, PartialEq)]
-pub(crate) enum Values {
-    /// Whatever converts into the field's type.
+pub(crate) enum SetterInput {
+    /// Any type that converts into the field's type.
     Converted,
-    /// The field's type itself: the compiler then knows what `"1.33.4".parse()?` is to be.
+    /// Exactly the field's type, so that the compiler can infer the type of `"1.33.4".parse()?`.
     Parsed,
 }
 
-/// The setter of one field: a list is added to, everything else is set.
-pub(crate) fn setter(field: &Field, values: Values) -> TokenStream {
+/// Generates a field's setter. The setter appends to an optional list, and replaces any other value.
+pub(crate) fn setter(field: &Field, values: SetterInput) -> TokenStream {
     let (ident, kind): (&Option<Ident>, &Type) = (&field.ident, &field.ty);
     let docs: Vec<&Attribute> = field
         .attrs
@@ -529,10 +529,11 @@ pub(crate) fn setter(field: &Field, values: Values) -> TokenStream {
         .collect();
     let optional = inner(kind, "Option");
     let value = optional.unwrap_or(kind);
-    let is_itself =
-        |kind: &Type| values == Values::Parsed && kind.to_token_stream().to_string() != "String";
+    let takes_exact_type = |kind: &Type| {
+        values == SetterInput::Parsed && kind.to_token_stream().to_string() != "String"
+    };
     if let Some(element) = inner(value, "Vec") {
-        // A condition grows with each value that is accepted; what something is to have is said at once.
+        // Optional lists are used for filters, which accumulate values. A plain list is replaced as a whole.
         if optional.is_some() {
             return quote! {
                 #(#docs)*
@@ -545,7 +546,7 @@ pub(crate) fn setter(field: &Field, values: Values) -> TokenStream {
                 }
             };
         }
-        let (item, converted) = if is_itself(element) {
+        let (item, converted) = if takes_exact_type(element) {
             (quote! { #element }, None)
         } else {
             (
@@ -562,8 +563,8 @@ pub(crate) fn setter(field: &Field, values: Values) -> TokenStream {
             }
         };
     }
-    let is_of_texts = value.to_token_stream().to_string().ends_with(", String >");
-    if inner(value, "BTreeMap").is_some() && is_of_texts {
+    let has_string_values = value.to_token_stream().to_string().ends_with(", String >");
+    if inner(value, "BTreeMap").is_some() && has_string_values {
         let collected = quote! { pairs.map(|(name, value)| (name.into(), value.into())).collect() };
         let collected = if optional.is_some() {
             quote! { Some(#collected) }
@@ -583,7 +584,7 @@ pub(crate) fn setter(field: &Field, values: Values) -> TokenStream {
             }
         };
     }
-    let (taken, given) = if is_plain(value) || is_itself(value) {
+    let (parameter_type, given) = if is_primitive(value) || takes_exact_type(value) {
         (quote! { #value }, quote! { value })
     } else {
         (quote! { impl Into<#value> }, quote! { value.into() })
@@ -596,7 +597,7 @@ pub(crate) fn setter(field: &Field, values: Values) -> TokenStream {
     quote! {
         #(#docs)*
         #[must_use]
-        pub fn #ident(mut self, value: #taken) -> Self {
+        pub fn #ident(mut self, value: #parameter_type) -> Self {
             self.#ident = #stored;
             self
         }

@@ -1,4 +1,4 @@
-//! Values with names.
+//! The `#[open_enum]` attribute, for enums that also accept unknown values.
 
 use proc_macro2::TokenStream;
 use quote::quote;
@@ -6,7 +6,7 @@ use syn::{Expr, ExprLit, ExprTuple, Ident, ItemEnum, Lit, LitStr, meta, parse::P
 
 use crate::document;
 
-/// A known value: its number on the wire if it has one, its name there, and what people see.
+/// A known variant, with its optional wire number, its wire name and its display label.
 struct Value {
     ident: Ident,
     number: Option<Expr>,

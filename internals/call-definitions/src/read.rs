@@ -1,46 +1,46 @@
-//! How a document's types are read and made, taken from what serde is told of them.
+//! The `Read` and `New` derives, which generate document parsers and constructors from serde attributes.
 
 use proc_macro2::TokenStream;
 use quote::{format_ident, quote};
 use syn::{Attribute, Data, DeriveInput, Error, Expr, Fields, LitStr, Path, Token};
 
-use crate::fields::{Values, inner, setter};
+use crate::fields::{SetterInput, inner, setter};
 
-/// What stands in the attributes of a field or a type.
+/// The parsed `#[read]` and `#[serde]` attributes of a field or type.
 #[derive(Default)]
-struct Marks {
-    /// The function that gives the default; none for the type's own.
+struct ReadAttributes {
+    /// The function that returns the default value. `Some(None)` means `Default::default`.
     default: Option<Option<Path>>,
-    /// Reads the value in place of its type.
+    /// A custom parser that replaces the type's `Read` impl.
     with: Option<Path>,
-    /// Looks at all fields of the group.
+    /// A function that validates the struct's fields together.
     check: Option<Path>,
-    /// What new documents have, though it must be written.
+    /// The value that `new` assigns. A parsed document must still specify the field.
     new: Option<Expr>,
 }
 
-impl Marks {
+impl ReadAttributes {
     fn of(attributes: &[Attribute]) -> syn::Result<Self> {
         let mut marks = Self::default();
         for attribute in attributes {
-            let is_ours = attribute.path().is_ident("read");
-            if !is_ours && !attribute.path().is_ident("serde") {
+            let is_read_attribute = attribute.path().is_ident("read");
+            if !is_read_attribute && !attribute.path().is_ident("serde") {
                 continue;
             }
             attribute.parse_nested_meta(|meta| {
-                let is_given = meta.input.peek(Token![=]);
-                if is_ours && meta.path.is_ident("with") {
+                let has_value = meta.input.peek(Token![=]);
+                if is_read_attribute && meta.path.is_ident("with") {
                     marks.with = Some(meta.value()?.parse()?);
-                } else if is_ours && meta.path.is_ident("check") {
+                } else if is_read_attribute && meta.path.is_ident("check") {
                     marks.check = Some(meta.value()?.parse()?);
-                } else if is_ours && meta.path.is_ident("new") {
+                } else if is_read_attribute && meta.path.is_ident("new") {
                     marks.new = Some(meta.value()?.parse()?);
-                } else if is_ours {
+                } else if is_read_attribute {
                     return Err(meta.error("known are `with`, `check` and `new`"));
                 } else if meta.path.is_ident("default") {
-                    let path = is_given.then(|| meta.value()?.parse::<LitStr>()?.parse());
+                    let path = has_value.then(|| meta.value()?.parse::<LitStr>()?.parse());
                     marks.default = Some(path.transpose()?);
-                } else if is_given {
+                } else if has_value {
                     meta.value()?.parse::<Expr>()?;
                 }
                 Ok(())
@@ -54,7 +54,7 @@ pub(crate) fn read(item: TokenStream) -> syn::Result<TokenStream> {
     let item: DeriveInput = syn::parse2(item)?;
     let name = &item.ident;
     let body = match &item.data {
-        Data::Struct(data) => group(&item, &data.fields)?,
+        Data::Struct(data) => struct_reader(&item, &data.fields)?,
         Data::Enum(data) => {
             let variants = data.variants.iter().map(|variant| {
                 let ident = &variant.ident;
@@ -78,12 +78,12 @@ pub(crate) fn read(item: TokenStream) -> syn::Result<TokenStream> {
     })
 }
 
-fn group(item: &DeriveInput, fields: &Fields) -> syn::Result<TokenStream> {
-    let check = Marks::of(&item.attrs)?.check;
+fn struct_reader(item: &DeriveInput, fields: &Fields) -> syn::Result<TokenStream> {
+    let check = ReadAttributes::of(&item.attrs)?.check;
     let check = check.map(|check| quote! { #check(&mut fields); });
-    let (mut taken, mut given) = (Vec::new(), Vec::new());
+    let (mut taken, mut initializers) = (Vec::new(), Vec::new());
     for field in fields {
-        let marks = Marks::of(&field.attrs)?;
+        let marks = ReadAttributes::of(&field.attrs)?;
         let (ident, kind) = (field.ident.as_ref(), &field.ty);
         let name = ident.map(ToString::to_string).unwrap_or_default();
         let local = format_ident!("read_{name}");
@@ -106,7 +106,7 @@ fn group(item: &DeriveInput, fields: &Fields) -> syn::Result<TokenStream> {
             None => found,
         };
         taken.push(quote! { let #local = #found; });
-        given.push(if is_required {
+        initializers.push(if is_required {
             quote! { #ident: #local? }
         } else {
             quote! { #ident: #local }
@@ -117,25 +117,25 @@ fn group(item: &DeriveInput, fields: &Fields) -> syn::Result<TokenStream> {
         #(#taken)*
         #check
         fields.finish();
-        Some(Self { #(#given),* })
+        Some(Self { #(#initializers),* })
     })
 }
 
-/// A constructor that takes what must be there, and a setter of each field that a user writes.
+/// Generates a constructor that takes the required fields, and a setter for each field without `#[read(new = …)]`.
 pub(crate) fn new(item: TokenStream) -> syn::Result<TokenStream> {
     let item: DeriveInput = syn::parse2(item)?;
     let name = &item.ident;
     let Data::Struct(data) = &item.data else {
         return Err(Error::new_spanned(name, "only a struct has fields"));
     };
-    let (mut taken, mut given, mut setters) = (Vec::new(), Vec::new(), Vec::new());
+    let (mut taken, mut initializers, mut setters) = (Vec::new(), Vec::new(), Vec::new());
     for field in &data.fields {
-        let marks = Marks::of(&field.attrs)?;
+        let marks = ReadAttributes::of(&field.attrs)?;
         let (ident, kind) = (&field.ident, &field.ty);
         if marks.new.is_none() {
-            setters.push(setter(field, Values::Parsed));
+            setters.push(setter(field, SetterInput::Parsed));
         }
-        given.push(match (marks.new, marks.default) {
+        initializers.push(match (marks.new, marks.default) {
             (Some(value), _) => quote! { #ident: #value },
             (None, Some(Some(path))) => quote! { #ident: #path() },
             (None, Some(None)) => quote! { #ident: Default::default() },
@@ -155,7 +155,7 @@ pub(crate) fn new(item: TokenStream) -> syn::Result<TokenStream> {
             /// Creates a value from the required fields. All other fields get their defaults.
             #[must_use]
             pub fn new(#(#taken),*) -> Self {
-                Self { #(#given),* }
+                Self { #(#initializers),* }
             }
 
             #(#setters)*

@@ -1,4 +1,4 @@
-//! A world and a request as text, parted by the first zero byte.
+//! Fuzzes the engine's JSON input: a `World` and a `Request`, separated by the first zero byte.
 #![no_main]
 
 #[path = "../../../lifecycle-core/tests/it/json_entry.rs"]
