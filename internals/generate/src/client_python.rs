@@ -1,4 +1,4 @@
-//! The clients as Python source: a file per noun, with real signatures, types and documentation.
+//! Generates the Python clients: one module per resource, with signatures, type annotations and docstrings.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,7 +9,7 @@ use sdk_transport::{
 
 use crate::{
     Output,
-    clients::{self, Class, Client, takes_names},
+    clients::{self, Class, Client, has_distinct_api_names},
     prose::docstring,
 };
 
@@ -17,14 +17,14 @@ const HEAD: &str = "# Written by `make generate` from the definitions of the cal
 const WIDTH: usize = 120;
 const ROOT: &str = "bindings-python/python/palette_maas";
 
-/// What only a package says of itself.
-struct About {
+/// The documentation and settings that are specific to one Python package.
+struct PackageInfo {
     /// The overview and example in the docstring of the blocking client.
     overview: &'static str,
     title: &'static str,
     client: &'static str,
     from_env: &'static str,
-    /// Settings of this client alone: name, type, default, documentation.
+    /// Client-specific settings, each as name, type, default and documentation.
     settings: &'static [[&'static str; 4]],
 }
 
@@ -35,7 +35,7 @@ const CLOCK: [&str; 4] = [
     "The clock that waits and timeouts use. Pass the simulator's clock in tests.",
 ];
 
-const MAAS: About = About {
+const MAAS: PackageInfo = PackageInfo {
     overview: r#"Collections such as `client.machines` list and create objects. Handles such as `client.machine("node02")` act on one
 object. `call()` sends a raw request to any endpoint. Use `AsyncClient` for asyncio.
 
@@ -52,7 +52,7 @@ with maas.Client.from_env() as client:  # Reads MAAS_URL and MAAS_API_KEY.
     settings: &[CLOCK],
 };
 
-const PALETTE: About = About {
+const PALETTE: PackageInfo = PackageInfo {
     overview: r#"Collections such as `client.clusters` list and create objects. Handles such as `client.cluster("edge-lab")` act on
 one object. Calls apply to a project or to the tenant; `project()` and `tenant()` change the scope. `call()` sends a
 raw request to any endpoint. Use `AsyncClient` for asyncio.
@@ -78,21 +78,21 @@ with palette.Client.from_env() as client:  # Reads PALETTE_URL, PALETTE_API_KEY 
     ],
 };
 
-/// What generated classes have beside their fields, by hand: `_by_hand.py` of the package.
-const BY_HAND: &[(&str, &str)] = &[
+/// The models that inherit extra members from a class in the package's `_by_hand.py`.
+const EXTENDED_MODELS: &[(&str, &str)] = &[
     ("maas", "Event"),
     ("maas", "EventPage"),
     ("palette", "NodePool"),
 ];
 
-/// Arguments that had another name in a release: class, present name, former name. That goes on working as a keyword.
+/// Arguments renamed since a release, each as class, current name and former name. The former keyword still works.
 const RENAMED: &[[&str; 3]] = &[["ResourcePools", "pool", "id"]];
 
-/// Classes with a constant for each value of a type, for people who compare a state: type, class.
+/// Enums that also get a class of constants for comparisons, each as enum name and class name.
 const CONSTANTS: &[[&str; 2]] = &[["NodeStatus", "MachineStatus"]];
 
-/// What every model has beside its fields.
-const OF_MODELS: &[&str] = &[
+/// The members that every model inherits. Fields must not use these names.
+const MODEL_MEMBERS: &[&str] = &[
     "extra",
     "from_dict",
     "from_json",
@@ -106,15 +106,15 @@ const OF_MODELS: &[&str] = &[
 pub(crate) fn files() -> Result<Vec<Output>, String> {
     let mut files = vec![Output::new(format!("{ROOT}/errors.py"), errors())];
     for client in clients::all() {
-        let mistakes = clients::mistakes(&client);
-        if !mistakes.is_empty() {
-            return Err(mistakes.join("\n"));
+        let conflicts = clients::name_conflicts(&client);
+        if !conflicts.is_empty() {
+            return Err(conflicts.join("\n"));
         }
-        let about = match client.module {
+        let info = match client.module {
             "maas" => &MAAS,
             _ => &PALETTE,
         };
-        let package = Package::new(&client, about);
+        let package = Package::new(&client, info);
         for (file, text) in package.modules()? {
             files.push(Output::new(
                 format!("{ROOT}/{}/{file}.py", client.module),
@@ -131,7 +131,7 @@ fn error_class(kind: ErrorKind) -> String {
     name + ending
 }
 
-/// One class per kind of error.
+/// Generates `errors.py`, with one exception class per error kind.
 fn errors() -> String {
     let mut text = format!(
         "{HEAD}\"\"\"One exception class for each kind of error. All are subclasses of `Error`.\"\"\"\n\nimport builtins\n\nfrom ._error import Error\n\n__all__ = [\n"
@@ -147,7 +147,7 @@ fn errors() -> String {
     }
     text += "]\n";
     for &kind in ErrorKind::ALL {
-        // So that code which knows nothing of this package can catch it.
+        // Also inherit from the matching built-in exception, so that generic handlers catch the error.
         let also = match kind {
             ErrorKind::Timeout => ", builtins.TimeoutError",
             ErrorKind::Connect => ", builtins.ConnectionError",
@@ -164,13 +164,13 @@ fn errors() -> String {
     text
 }
 
-/// One API's package.
+/// The Python package for one API.
 struct Package<'a> {
     client: &'a Client,
-    about: &'a About,
-    /// Options that stand within others, which are dicts.
+    info: &'a PackageInfo,
+    /// The nested option types, which become `TypedDict` classes.
     dicts: BTreeSet<&'static str>,
-    /// The file of each name that the package has.
+    /// Maps each exported name to the file that defines it.
     files: BTreeMap<String, &'static str>,
 }
 
@@ -182,7 +182,7 @@ struct Parameter {
     doc: String,
 }
 
-/// The text of a module, with the types that it names.
+/// The source of a Python module, and the types that its annotations use.
 struct Module {
     file: &'static str,
     body: String,
@@ -198,7 +198,7 @@ impl Module {
         }
     }
 
-    fn names(&self, name: &str) -> bool {
+    fn uses_type(&self, name: &str) -> bool {
         self.types
             .split(|letter: char| !letter.is_alphanumeric() && letter != '_')
             .any(|word| word == name)
@@ -206,7 +206,7 @@ impl Module {
 }
 
 impl<'a> Package<'a> {
-    fn new(client: &'a Client, about: &'a About) -> Self {
+    fn new(client: &'a Client, info: &'a PackageInfo) -> Self {
         let mut dicts = BTreeSet::new();
         let calls = client.classes.values().flat_map(|class| &class.calls);
         let mut open: Vec<Type> = calls
@@ -235,7 +235,7 @@ impl<'a> Package<'a> {
             if let Some([_, constants]) = CONSTANTS.iter().find(|[of, _]| *of == choices.name) {
                 files.insert((*constants).to_owned(), file);
             }
-            if takes_names(choices) {
+            if has_distinct_api_names(choices) {
                 files.insert(format!("{}Name", choices.name), file);
             }
         }
@@ -245,19 +245,19 @@ impl<'a> Package<'a> {
             }
         }
         for (name, class) in &client.classes {
-            for awaited in [false, true] {
-                files.insert(class_name(name, awaited), file_of(class));
+            for is_async in [false, true] {
+                files.insert(class_name(name, is_async), file_of(class));
             }
         }
         Self {
             client,
-            about,
+            info,
             dicts,
             files,
         }
     }
 
-    /// The files of the package.
+    /// Returns the source of each module, by file name.
     fn modules(&self) -> Result<BTreeMap<String, String>, String> {
         let mut modules: BTreeMap<&str, Module> = BTreeMap::new();
         for choices in self.client.choices.values() {
@@ -277,12 +277,12 @@ impl<'a> Package<'a> {
         for (name, class) in &self.client.classes {
             let file = file_of(class);
             let module = modules.entry(file).or_insert_with(|| Module::new(file));
-            for awaited in [false, true] {
-                let name = class_name(name, awaited);
+            for is_async in [false, true] {
+                let name = class_name(name, is_async);
                 if class.accessor.is_some() {
-                    self.class(&name, class, awaited, module)?;
+                    self.class(&name, class, is_async, module)?;
                 } else {
-                    self.client(&name, class, awaited, module)?;
+                    self.client(&name, class, is_async, module)?;
                 }
             }
         }
@@ -321,19 +321,19 @@ impl<'a> Package<'a> {
         text
     }
 
-    /// The module with its imports.
+    /// Returns the module's complete source, including its header and imports.
     fn head(&self, module: &Module) -> String {
         let mut text = format!("{HEAD}\nfrom __future__ import annotations\n\n");
         let has = |name: &str| module.body.contains(name);
-        if module.names("builtins") {
+        if module.uses_type("builtins") {
             text += "import builtins\n";
         }
-        // Annotations are read while programs run, too: what they name is there.
+        // Annotations can be evaluated at run time, so their types are imported unconditionally.
         let mut import = |from: &str, names: &[(&str, bool)]| {
             let names: Vec<_> = names
                 .iter()
                 .filter(|(name, used)| {
-                    *used || module.names(name.rsplit(' ').next().unwrap_or(name))
+                    *used || module.uses_type(name.rsplit(' ').next().unwrap_or(name))
                 })
                 .map(|(name, _)| *name)
                 .collect();
@@ -405,7 +405,7 @@ impl<'a> Package<'a> {
         let mut text = format!(
             "{HEAD}\"\"\"{}\n\n`Client` has blocking methods. `AsyncClient` has the same methods as coroutines.\n\"\"\"\n\nfrom typing import TYPE_CHECKING\n\n\
              from .. import errors\nfrom .._lazy import lazy\nfrom ..errors import *  # noqa: F403\n\nif TYPE_CHECKING:\n",
-            self.about.title
+            self.info.title
         );
         let mut files: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
         for (name, file) in &self.files {
@@ -416,7 +416,7 @@ impl<'a> Package<'a> {
             text += &if line.len() <= WIDTH {
                 line
             } else {
-                enclosed(
+                bracketed_list(
                     &format!("    from .{file} import "),
                     ["(", ")"],
                     names,
@@ -432,7 +432,7 @@ impl<'a> Package<'a> {
         for (file, names) in &files {
             let names: Vec<_> = names.iter().map(|name| format!("\"{name}\"")).collect();
             let names: Vec<_> = names.iter().map(String::as_str).collect();
-            let line = enclosed(
+            let line = bracketed_list(
                 &format!("            \"{file}\": "),
                 ["[", "]"],
                 &names,
@@ -443,18 +443,22 @@ impl<'a> Package<'a> {
         text + "        },\n    )\n"
     }
 
-    /// Types with named values: what answers hold, and, if it is more, what calls take.
+    /// Writes an enum's `Literal` type for responses, and a second type for arguments if they accept more names.
     fn choices(&self, choices: &Choices, module: &mut Module) -> Result<(), String> {
         let labels: Vec<_> = choices.values.iter().map(|value| value.label).collect();
-        let mut doc = self.told(choices.doc)?.text;
+        let mut doc = self.translate_doc(choices.doc)?.text;
         doc += "\n\nA newer server may return other values.\n";
         for value in choices.values {
-            doc += &format!("\n* `{}`: {}", value.label, self.told(value.doc)?.text);
+            doc += &format!(
+                "\n* `{}`: {}",
+                value.label,
+                self.translate_doc(value.doc)?.text
+            );
         }
         module.body += "\n\n";
         module.body += &literal(choices.name, &labels);
         module.body += &format!("{}\n", docstring(&doc, ""));
-        if takes_names(choices) {
+        if has_distinct_api_names(choices) {
             let name = format!("{}Name", choices.name);
             let all: BTreeSet<_> = choices
                 .values
@@ -484,8 +488,8 @@ impl<'a> Package<'a> {
     }
 
     fn model(&self, record: &Record, module: &mut Module) -> Result<(), String> {
-        let by_hand = BY_HAND.contains(&(self.client.module, record.name));
-        let base = if by_hand {
+        let is_extended = EXTENDED_MODELS.contains(&(self.client.module, record.name));
+        let base = if is_extended {
             format!("_by_hand.{}", record.name)
         } else {
             "Model".to_owned()
@@ -493,24 +497,24 @@ impl<'a> Package<'a> {
         module.body += &format!(
             "\n\nclass {}({base}):\n    {}\n\n    __slots__ = ()\n",
             record.name,
-            docstring(&self.told(record.doc)?.text, "    ")
+            docstring(&self.translate_doc(record.doc)?.text, "    ")
         );
         let members: BTreeSet<_> = record.fields.iter().map(|field| field.name).collect();
         for field in record.fields {
             check_name(record.name, field.name)?;
-            if OF_MODELS.contains(&field.name) {
+            if MODEL_MEMBERS.contains(&field.name) {
                 return Err(format!("{}: every model has `{}`", record.name, field.name));
             }
-            let kind = &self.answered(&field.kind, false, true);
+            let kind = &self.result_type(&field.kind, false, true);
             let kind = self.annotation(kind, &members, module);
             module.body += &format!(
                 "\n    @property\n    def {0}(self) -> {kind}:\n        {1}\n        return self._get(\"{0}\")\n",
                 field.name,
-                docstring(&self.told(field.doc)?.text, "        ")
+                docstring(&self.translate_doc(field.doc)?.text, "        ")
             );
         }
         for (name, place, field) in clients::other_names(record) {
-            let kind = &self.answered(&field.kind, false, true);
+            let kind = &self.result_type(&field.kind, false, true);
             let kind = self.annotation(kind, &members, module);
             module.body += &format!(
                 "\n    @other_name\n    def {name}(self) -> {kind}:\n        \"\"\"The same as `{place}`.\"\"\"\n        return self.{place}\n"
@@ -519,16 +523,16 @@ impl<'a> Package<'a> {
         Ok(())
     }
 
-    /// Options within options.
+    /// Writes the `TypedDict` for a nested option type.
     fn dict(&self, record: &Record, module: &mut Module) -> Result<(), String> {
         module.body += &format!(
             "\n\nclass {}(TypedDict):\n    {}\n\n",
             record.name,
-            docstring(&self.told(record.doc)?.text, "    ")
+            docstring(&self.translate_doc(record.doc)?.text, "    ")
         );
         for field in record.fields {
             check_name(record.name, field.name)?;
-            let mut kind = self.taken(field);
+            let mut kind = self.argument_type(field);
             if !is_required(&field.kind) {
                 kind = format!("NotRequired[{kind}]");
             }
@@ -536,7 +540,7 @@ impl<'a> Package<'a> {
             module.body += &format!(
                 "    {}: {kind}\n    {}\n",
                 field.name,
-                docstring(&self.told(field.doc)?.text, "    ")
+                docstring(&self.translate_doc(field.doc)?.text, "    ")
             );
         }
         module.body += "    extra: NotRequired[Mapping[str, Any]]\n    \"\"\"Additional request values that this version has no field for, keyed by their path in the request.\"\"\"\n";
@@ -548,7 +552,7 @@ impl<'a> Package<'a> {
         &self,
         name: &str,
         class: &Class,
-        awaited: bool,
+        is_async: bool,
         module: &mut Module,
     ) -> Result<(), String> {
         let base = if class.keys.is_empty() {
@@ -558,7 +562,7 @@ impl<'a> Package<'a> {
         };
         module.body += &format!(
             "\n\nclass {name}({base}):\n    {}\n\n    __slots__ = ()\n",
-            docstring(&self.told(class.doc)?.text, "    ")
+            docstring(&self.translate_doc(class.doc)?.text, "    ")
         );
         if !class.keys.is_empty() {
             let definition = name.trim_start_matches("Async");
@@ -571,11 +575,11 @@ impl<'a> Package<'a> {
                 docstring(&self.key_doc(key)?, "        ")
             );
         }
-        self.calls(name, class, awaited, module)
+        self.calls(name, class, is_async, module)
     }
 
     fn key_doc(&self, key: &Field) -> Result<String, String> {
-        let text = self.told(key.doc)?.text;
+        let text = self.translate_doc(key.doc)?.text;
         Ok(match key.of {
             _ if !text.is_empty() => text,
             [record, ..] => format!("The identifier of the `{}`.", record().name),
@@ -587,13 +591,13 @@ impl<'a> Package<'a> {
         &self,
         name: &str,
         class: &Class,
-        awaited: bool,
+        is_async: bool,
         module: &mut Module,
     ) -> Result<(), String> {
         let members = class.calls.iter().map(|call| call.function).collect();
         for call in &class.calls {
             check_name(name, call.function)?;
-            self.method(name, class, call, awaited, &members, module)?;
+            self.method(name, class, call, is_async, &members, module)?;
         }
         Ok(())
     }
@@ -603,7 +607,7 @@ impl<'a> Package<'a> {
         class_name: &str,
         class: &Class,
         call: &'static Definition,
-        awaited: bool,
+        is_async: bool,
         members: &BTreeSet<&str>,
         module: &mut Module,
     ) -> Result<(), String> {
@@ -625,10 +629,10 @@ impl<'a> Package<'a> {
                     });
                 }
                 Type::Wait => waits = true,
-                // The names of any fields are arguments themselves.
+                // Free-form fields become `**fields` keyword arguments.
                 Type::Json | Type::Map(_) if argument.name == "fields" => fields = true,
                 _ => {
-                    let mut kind = self.taken(argument);
+                    let mut kind = self.argument_type(argument);
                     let optional = argument.kind.required().1;
                     if optional {
                         kind += " | None";
@@ -637,7 +641,7 @@ impl<'a> Package<'a> {
                         name: argument.name,
                         kind,
                         default: optional.then_some("None"),
-                        doc: self.told(argument.doc)?.text,
+                        doc: self.translate_doc(argument.doc)?.text,
                     });
                 }
             }
@@ -671,7 +675,7 @@ impl<'a> Package<'a> {
             time(
                 "on_progress",
                 "Callable[[WaitProgress], object] | None",
-                if awaited {
+                if is_async {
                     "Function or coroutine function to call after each poll. If it raises an exception, the wait ends."
                 } else {
                     "Function to call after each poll. If it raises an exception, the wait ends."
@@ -701,12 +705,12 @@ impl<'a> Package<'a> {
             .chain(fields.then(|| "\"fields\": fields".to_owned()))
             .collect();
 
-        // A required one may stand behind others: it has a name.
+        // List required parameters first. Reordering is safe because they are keyword-only.
         named.sort_by_key(|parameter| parameter.default.is_some());
 
         let pages = matches!(call.answer, Type::Pages(_));
-        let coroutine = awaited && !pages;
-        let answer = self.answered(&call.answer, awaited, false);
+        let coroutine = is_async && !pages;
+        let answer = self.result_type(&call.answer, is_async, false);
         let mut parameters = vec!["self".to_owned()];
         for (group, separator) in [(&positional, None), (&named, Some("*"))] {
             parameters.extend(separator.map(str::to_owned));
@@ -734,7 +738,7 @@ impl<'a> Package<'a> {
         let parameters: Vec<_> = parameters.iter().map(String::as_str).collect();
         let asynchronous = if coroutine { "async " } else { "" };
         let head = |parameters: &[&str]| {
-            enclosed(
+            bracketed_list(
                 &format!("    {asynchronous}def {}", call.function),
                 ["(", &format!(") -> {answer}:")],
                 parameters,
@@ -749,7 +753,7 @@ impl<'a> Package<'a> {
             call.function
         );
         let returned = match (pages, coroutine, answer.as_str()) {
-            (true, ..) if awaited => "return AsyncPages(self._client, ",
+            (true, ..) if is_async => "return AsyncPages(self._client, ",
             (true, ..) => "return Pages(self._client, ",
             (_, true, "None") => "await self._client.invoke(",
             (_, true, _) => "return await self._client.invoke(",
@@ -776,7 +780,7 @@ impl<'a> Package<'a> {
         };
         module.body += &format!("{decorator}\n{definition}        {doc}\n");
         let arguments: Vec<_> = arguments.iter().map(String::as_str).collect();
-        module.body += &enclosed(
+        module.body += &bracketed_list(
             &format!("        {returned}\"{wire}\", "),
             ["{", &format!("}}{end})")],
             &arguments,
@@ -785,10 +789,10 @@ impl<'a> Package<'a> {
         Ok(())
     }
 
-    /// An option of a call as a keyword argument.
+    /// Converts a call option to a keyword parameter.
     fn option(&self, field: &'static Field, filter: bool) -> Result<Parameter, String> {
-        let mut kind = self.taken(field);
-        let mut doc = self.told(field.doc)?.text;
+        let mut kind = self.argument_type(field);
+        let mut doc = self.translate_doc(field.doc)?.text;
         let default = match field.kind {
             Type::Patch(_) => {
                 doc += " `None` clears it.";
@@ -818,45 +822,46 @@ impl<'a> Package<'a> {
         named: &[Parameter],
         fields: bool,
     ) -> Result<String, String> {
-        let told = self.told(call.doc)?;
-        let mut doc = flowing(&told.text);
+        let translated = self.translate_doc(call.doc)?;
+        let mut doc = rewrap(&translated.text);
         let mut arguments = String::new();
         for parameter in positional.iter().chain(named) {
             if !parameter.doc.is_empty() {
-                arguments += &wrapped(&format!("{}: {}", parameter.name, parameter.doc));
+                arguments += &section_entry(&format!("{}: {}", parameter.name, parameter.doc));
             }
         }
         if fields {
-            arguments += &wrapped("fields: The operation's parameters, as keyword arguments.");
+            arguments +=
+                &section_entry("fields: The operation's parameters, as keyword arguments.");
         }
         if !arguments.is_empty() {
             doc += &format!("\n\nArgs:\n{}", arguments.trim_end());
         }
         let any = "The errors that any API call can return.";
-        if let Some(errors) = told.errors.filter(|errors| errors != any) {
-            doc += &format!("\n\nRaises:\n{}", wrapped(&errors).trim_end());
+        if let Some(errors) = translated.errors.filter(|errors| errors != any) {
+            doc += &format!("\n\nRaises:\n{}", section_entry(&errors).trim_end());
         }
-        Ok(indented(&doc, "        "))
+        Ok(indented_docstring(&doc, "        "))
     }
 
-    /// The class of the client itself.
+    /// Writes the `Client` or `AsyncClient` class.
     fn client(
         &self,
         name: &str,
         class: &Class,
-        awaited: bool,
+        is_async: bool,
         module: &mut Module,
     ) -> Result<(), String> {
-        let base = if awaited { "Awaited" } else { "Blocking" };
-        let ways = if awaited {
+        let base = if is_async { "Awaited" } else { "Blocking" };
+        let ways = if is_async {
             "Its methods are coroutines."
         } else {
             "Its methods are blocking."
         };
-        let summary = format!("A client for {}. {ways}", self.about.client);
-        let doc = match awaited {
+        let summary = format!("A client for {}. {ways}", self.info.client);
+        let doc = match is_async {
             true => docstring(&summary, "    "),
-            false => indented(&format!("{summary}\n\n{}", self.about.overview), "    "),
+            false => indented_docstring(&format!("{summary}\n\n{}", self.info.overview), "    "),
         };
         module.body += &format!("\n\nclass {name}(_by_hand.{base}):\n    {doc}\n");
         let mut settings = Vec::new();
@@ -871,7 +876,7 @@ impl<'a> Package<'a> {
             .iter()
             .map(|setting| format!("\"{0}\": {0}", setting.name))
             .collect();
-        for &[name, kind, default, doc] in self.about.settings {
+        for &[name, kind, default, doc] in self.info.settings {
             settings.push(Parameter {
                 name,
                 kind: kind.to_owned(),
@@ -880,7 +885,7 @@ impl<'a> Package<'a> {
             });
         }
         let own: Vec<_> = self
-            .about
+            .info
             .settings
             .iter()
             .rev()
@@ -898,14 +903,14 @@ impl<'a> Package<'a> {
             } = setting;
             let kind = self.annotation(kind, &BTreeSet::new(), module);
             parameters.push(format!("{name}: {kind} = {}", default.unwrap_or("None")));
-            doc += &wrapped(&format!("{name}: {}", setting.doc));
+            doc += &section_entry(&format!("{name}: {}", setting.doc));
         }
         let parameters: Vec<_> = parameters.iter().map(String::as_str).collect();
         let shared: Vec<_> = shared.iter().map(String::as_str).collect();
-        let flag = if awaited { "True" } else { "False" };
+        let flag = if is_async { "True" } else { "False" };
         let native = |server: &str, before: &str, end: &str| {
             let own = own.concat();
-            enclosed(
+            bracketed_list(
                 &format!(
                     "        {before}_native.Client.{}({server}, ",
                     self.client.module
@@ -916,22 +921,22 @@ impl<'a> Package<'a> {
             )
         };
         let with = |first: &[&'static str]| [first, &parameters].concat();
-        // A user can log in with a password.
+        // The API key is optional because a user can log in with a password.
         let key = "api_key: str | Secret[str] | None = None";
-        let project = match self.about.settings.iter().any(|it| it[0] == "project") {
+        let project = match self.info.settings.iter().any(|it| it[0] == "project") {
             true => (", \"project\"", "@decisive(\"project\")"),
             false => ("", "@checked"),
         };
         module.body += &format!(
             "\n    @decisive(\"url\", \"api_key\"{}, unless=\"url\")\n{}        {}\n{}",
             project.0,
-            enclosed(
+            bracketed_list(
                 "    def __init__",
                 ["(", ") -> None:"],
                 &with(&["self", "url: str | None = None", key, "*"]),
                 "    "
             ),
-            indented(
+            indented_docstring(
                 &format!(
                     "Creates a client without sending a request. If you omit the URL and the key, this is the same as `from_env`.\n\nArgs:\n{doc}\nRaises:\n    `InvalidInputError` if an argument is malformed."
                 ),
@@ -946,29 +951,29 @@ impl<'a> Package<'a> {
         module.body += &format!(
             "\n    @classmethod\n    {}\n{}        {}\n{}",
             project.1,
-            enclosed(
+            bracketed_list(
                 "    def from_env",
                 ["(", ") -> Self:"],
                 &with(&["cls", "*"]),
                 "    "
             ),
-            indented(
+            indented_docstring(
                 &format!(
                     "{} The keyword arguments are the same as the constructor's.",
-                    self.about.from_env
+                    self.info.from_env
                 ),
                 "        "
             ),
             native("None", "return cls._of(", ")"),
         );
         module.types += "Self ";
-        self.calls(name, class, awaited, module)?;
+        self.calls(name, class, is_async, module)?;
         for (noun, class) in &self.client.classes {
             let Some(accessor) = class.accessor else {
                 continue;
             };
-            let noun = self.annotation(&class_name(noun, awaited), &BTreeSet::new(), module);
-            let doc = docstring(&self.told(class.doc)?.text, "        ");
+            let noun = self.annotation(&class_name(noun, is_async), &BTreeSet::new(), module);
+            let doc = docstring(&self.translate_doc(class.doc)?.text, "        ");
             if class.keys.is_empty() {
                 module.body += &format!(
                     "\n    @property\n    def {accessor}(self) -> {noun}:\n        {doc}\n        return {noun}(self._client)\n"
@@ -977,7 +982,7 @@ impl<'a> Package<'a> {
             }
             let mut parameters = vec!["self".to_owned()];
             for key in class.keys {
-                let kind = self.annotation(&self.taken(key), &BTreeSet::new(), module);
+                let kind = self.annotation(&self.argument_type(key), &BTreeSet::new(), module);
                 parameters.push(format!("{}: {kind}", key.name));
             }
             let parameters: Vec<_> = parameters.iter().map(String::as_str).collect();
@@ -993,8 +998,8 @@ impl<'a> Package<'a> {
             let calls: Vec<&str> = calls.iter().map(String::as_str).collect();
             module.body += &format!(
                 "\n{}{}        {doc}\n        return {noun}(self._client, {})\n",
-                enclosed("    @keyed", ["(", ")"], &calls, "    "),
-                enclosed(
+                bracketed_list("    @keyed", ["(", ")"], &calls, "    "),
+                bracketed_list(
                     &format!("    def {accessor}"),
                     ["(", &format!(") -> {noun}:")],
                     &parameters,
@@ -1006,9 +1011,9 @@ impl<'a> Package<'a> {
         Ok(())
     }
 
-    /// The type of what comes out of a call; within a model, secrets are masked.
-    fn answered(&self, kind: &Type, awaited: bool, within: bool) -> String {
-        let inner = |kind: &Type| self.answered(kind, awaited, within);
+    /// Returns the Python type of a result. Inside a model (`within`), secrets are masked strings.
+    fn result_type(&self, kind: &Type, is_async: bool, within: bool) -> String {
+        let inner = |kind: &Type| self.result_type(kind, is_async, within);
         match kind {
             Type::Nothing => "None".to_owned(),
             Type::Boolean => "bool".to_owned(),
@@ -1025,7 +1030,7 @@ impl<'a> Package<'a> {
             Type::Optional(kind) | Type::Patch(kind) => format!("{} | None", inner(kind)),
             Type::List(kind) => format!("list[{}]", inner(kind)),
             Type::Elements(kind) => format!("List[{}]", inner(kind)),
-            Type::Pages(kind) if awaited => format!("AsyncPages[{}]", inner(kind)),
+            Type::Pages(kind) if is_async => format!("AsyncPages[{}]", inner(kind)),
             Type::Pages(kind) => format!("Pages[{}]", inner(kind)),
             Type::Map(kind) => format!("dict[str, {}]", inner(kind)),
             Type::Record(record) => record().name.to_owned(),
@@ -1045,13 +1050,13 @@ impl<'a> Package<'a> {
     }
 
     /// The type of an argument, without `None`.
-    fn taken(&self, field: &Field) -> String {
+    fn argument_type(&self, field: &Field) -> String {
         let (kind, list) = match field.kind.required().0 {
             Type::List(kind) => (kind.required().0, true),
             kind => (kind, false),
         };
-        let mut one = self.taken_one(kind);
-        for name in self.objects(field) {
+        let mut one = self.input_type(kind);
+        for name in self.accepted_models(field) {
             one += &format!(" | {name}");
         }
         match (list, kind) {
@@ -1061,19 +1066,19 @@ impl<'a> Package<'a> {
         }
     }
 
-    /// The models that can be given in the place of a key: a cluster, its overview, its summary. Mere references, which can stand for
-    /// anything, and parts of objects are taken as well, but not announced.
-    fn objects(&self, field: &Field) -> Vec<&'static str> {
+    /// Returns the models that callers can pass instead of a key, such as a cluster or its summary. Generic references
+    /// and nested objects also work at run time, but are omitted from the annotation.
+    fn accepted_models(&self, field: &Field) -> Vec<&'static str> {
         let models = self.client.records.values().filter(|model| {
             model.input.is_none()
                 && !model.names_any
                 && (model.key.is_some() || !model.names.is_empty())
         });
-        let taken = models.filter(|model| field.of.iter().any(|record| record().takes(model)));
-        taken.map(|model| model.name).collect()
+        let accepted = models.filter(|model| field.of.iter().any(|record| record().takes(model)));
+        accepted.map(|model| model.name).collect()
     }
 
-    fn taken_one(&self, kind: &Type) -> String {
+    fn input_type(&self, kind: &Type) -> String {
         match kind {
             Type::Key => "int | str".to_owned(),
             Type::Time => "datetime | str".to_owned(),
@@ -1082,28 +1087,32 @@ impl<'a> Package<'a> {
             Type::Secrets => "Mapping[str, Any]".to_owned(),
             Type::Bytes => "str | bytes".to_owned(),
             Type::CommaList => "str | Sequence[str]".to_owned(),
-            Type::Map(kind) => format!("Mapping[str, {}]", self.taken_one(kind)),
-            Type::List(kind) => format!("Sequence[{}]", self.taken_one(kind)),
-            Type::Optional(kind) => format!("{} | None", self.taken_one(kind)),
-            Type::Choice(choices) if takes_names(choices()) => format!("{}Name", choices().name),
-            // Type checkers take a dict for a `TypedDict` only where it is spelt out.
+            Type::Map(kind) => format!("Mapping[str, {}]", self.input_type(kind)),
+            Type::List(kind) => format!("Sequence[{}]", self.input_type(kind)),
+            Type::Optional(kind) => format!("{} | None", self.input_type(kind)),
+            Type::Choice(choices) if has_distinct_api_names(choices()) => {
+                format!("{}Name", choices().name)
+            }
+            // Type checkers infer a `TypedDict` only from a dict literal, so also accept any mapping.
             Type::Record(record) if record().input.is_some() => {
                 format!("{} | Mapping[str, Any]", record().name)
             }
-            other => self.answered(other, false, true),
+            other => self.result_type(other, false, true),
         }
     }
 
-    fn told(&self, doc: &str) -> Result<clients::Told, String> {
-        let told = clients::told(doc, &|target| self.name(target))?;
-        Ok(clients::Told {
-            text: self.members(&told.text),
-            errors: told.errors.map(|errors| self.members(&errors)),
+    fn translate_doc(&self, doc: &str) -> Result<clients::TranslatedDoc, String> {
+        let translated = clients::translate_doc(doc, &|target| self.link_name(target))?;
+        Ok(clients::TranslatedDoc {
+            text: self.translate_member_paths(&translated.text),
+            errors: translated
+                .errors
+                .map(|errors| self.translate_member_paths(&errors)),
         })
     }
 
-    /// Members of Rust types in plain code: options are arguments here.
-    fn members(&self, text: &str) -> String {
+    /// Rewrites `Type::member` in code spans to Python syntax. An option field becomes a bare argument name.
+    fn translate_member_paths(&self, text: &str) -> String {
         let mut parts: Vec<String> = text.split('`').map(str::to_owned).collect();
         for code in parts.iter_mut().skip(1).step_by(2) {
             if let Some((of, member)) = code.split_once("::") {
@@ -1122,8 +1131,8 @@ impl<'a> Package<'a> {
         parts.join("`")
     }
 
-    /// What a link leads to, in Python.
-    fn name(&self, target: &str) -> Option<String> {
+    /// Returns the Python name of a rustdoc link target.
+    fn link_name(&self, target: &str) -> Option<String> {
         if let Some(kind) = target.strip_prefix("ErrorKind::") {
             let kind = ErrorKind::ALL
                 .iter()
@@ -1143,7 +1152,7 @@ impl<'a> Package<'a> {
                     || record.is_some_and(|record| {
                         record.fields.iter().any(|field| field.name == member)
                     })
-                    || BY_HAND.contains(&(self.client.module, of))
+                    || EXTENDED_MODELS.contains(&(self.client.module, of))
                     || target == "List::unreadable"
             }
         };
@@ -1166,12 +1175,12 @@ fn constant(name: &str) -> String {
     constant
 }
 
-fn class_name(name: &str, awaited: bool) -> String {
-    let before = if awaited { "Async" } else { "" };
+fn class_name(name: &str, is_async: bool) -> String {
+    let before = if is_async { "Async" } else { "" };
     format!("{before}{name}")
 }
 
-/// The file of a class of calls.
+/// Returns the module that defines the class.
 fn file_of(class: &Class) -> &'static str {
     match class.accessor {
         Some(_) => class.file,
@@ -1186,16 +1195,16 @@ fn is_required(kind: &Type) -> bool {
     )
 }
 
-/// Names that Python cannot have.
+/// Fails if the name is reserved in the generated Python code.
 fn check_name(of: &str, name: &str) -> Result<(), String> {
-    const TAKEN: &[&str] = &[
+    const RESERVED: &[&str] = &[
         "and", "as", "assert", "async", "await", "break", "class", "continue", "def", "del",
         "elif", "else", "except", "finally", "for", "from", "global", "if", "import", "in", "is",
         "lambda", "nonlocal", "not", "or", "pass", "raise", "return", "try", "while", "with",
         "yield", "self",
     ];
-    // Annotations begin with the names of the packages.
-    if TAKEN.contains(&name) || ["maas", "palette"].contains(&name) {
+    // Annotations are qualified with the package names, so those must not be shadowed.
+    if RESERVED.contains(&name) || ["maas", "palette"].contains(&name) {
         return Err(format!("{of}: `{name}` cannot be a name in Python"));
     }
     Ok(())
@@ -1204,26 +1213,26 @@ fn check_name(of: &str, name: &str) -> Result<(), String> {
 fn literal(name: &str, values: &[&str]) -> String {
     let values: Vec<_> = values.iter().map(|value| format!("\"{value}\"")).collect();
     let values: Vec<_> = values.iter().map(String::as_str).collect();
-    enclosed(&format!("{name} = Literal"), ["[", "]"], &values, "")
+    bracketed_list(&format!("{name} = Literal"), ["[", "]"], &values, "")
 }
 
-/// What stands in brackets: on one line if it fits, else on a line for each.
-fn enclosed(before: &str, [open, close]: [&str; 2], parts: &[&str], indent: &str) -> String {
+/// Formats a bracketed list on one line if it fits, or else with one item per line.
+fn bracketed_list(before: &str, [open, close]: [&str; 2], parts: &[&str], indent: &str) -> String {
     let line = format!("{before}{open}{}{close}\n", parts.join(", "));
     if line.chars().count() <= WIDTH + 1 {
         return line;
     }
     let mut text = format!("{before}{open}\n");
     for part in parts {
-        // Nothing may follow the last of any fields.
+        // Omit the trailing comma after `**fields`.
         let comma = if part.starts_with("**") { "" } else { "," };
         text += &format!("{indent}    {part}{comma}\n");
     }
     text + indent + close + "\n"
 }
 
-/// Paragraphs whose lines are as long as they may be in a method.
-fn flowing(text: &str) -> String {
+/// Rewraps paragraphs to fit a method's docstring. Lists, tables and headings are unchanged.
+fn rewrap(text: &str) -> String {
     let paragraphs: Vec<_> = text
         .split("\n\n")
         .map(|paragraph| {
@@ -1250,8 +1259,8 @@ fn flowing(text: &str) -> String {
     paragraphs.join("\n\n")
 }
 
-/// A paragraph of a docstring's section.
-fn wrapped(text: &str) -> String {
+/// Wraps one entry of a docstring section, with a hanging indent.
+fn section_entry(text: &str) -> String {
     let (mut out, mut line) = (String::new(), "   ".to_owned());
     for word in text.split_whitespace() {
         if line.chars().count() + word.chars().count() + 1 > WIDTH - 8 {
@@ -1264,7 +1273,7 @@ fn wrapped(text: &str) -> String {
 }
 
 /// A docstring whose sections keep their own indentation.
-fn indented(doc: &str, indent: &str) -> String {
+fn indented_docstring(doc: &str, indent: &str) -> String {
     let doc = doc.replace('\\', "\\\\").replace("\"\"\"", "\\\"\\\"\\\"");
     let lines: Vec<_> = doc.trim().lines().collect();
     if let [line] = lines[..] {

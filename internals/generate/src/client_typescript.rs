@@ -1,4 +1,4 @@
-//! The clients as TypeScript: a file for each noun, with its types and its classes of calls.
+//! Generates the TypeScript clients: one file per resource, with its types and classes.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,12 +9,12 @@ use sdk_transport::{
 
 use crate::{
     Output,
-    clients::{self, Class, Client, Told, file, takes_names, told},
+    clients::{self, Class, Client, TranslatedDoc, file, has_distinct_api_names, translate_doc},
     prose::tsdoc,
 };
 
-/// What the package has by hand: its types, and what is there at run time.
-const TYPES: &[&str] = &[
+/// The types that the package's non-generated code exports. `RUNTIME_VALUES` lists its classes and functions.
+const RUNTIME_TYPES: &[&str] = &[
     "CallOptions",
     "Endless",
     "List",
@@ -23,7 +23,7 @@ const TYPES: &[&str] = &[
     "Secret",
     "WaitOptions",
 ];
-const VALUES: &[&str] = &[
+const RUNTIME_VALUES: &[&str] = &[
     "AnyClient",
     "Calls",
     "definite",
@@ -32,16 +32,16 @@ const VALUES: &[&str] = &[
     "named",
 ];
 
-/// The longest line of a comment, and of a signature.
+/// Maximum line length of comments and signatures.
 const WIDTH: usize = 112;
 
-/// All files.
+/// Returns the generated TypeScript files for all clients.
 pub(crate) fn files() -> Result<Vec<Output>, String> {
     let mut all = vec![Output::new("bindings-node/ts/settings.ts", settings()?)];
     for client in clients::all() {
-        let mistakes = clients::mistakes(&client);
-        if !mistakes.is_empty() {
-            return Err(mistakes.join("\n"));
+        let conflicts = clients::name_conflicts(&client);
+        if !conflicts.is_empty() {
+            return Err(conflicts.join("\n"));
         }
         let mut files = Files(&client, BTreeMap::new());
         for choices in client.choices.values() {
@@ -61,12 +61,12 @@ pub(crate) fn files() -> Result<Vec<Output>, String> {
             client.module
         );
         let path = |name| format!("bindings-node/ts/{}/{name}.ts", client.module);
-        // The class of the client itself is completed by hand.
+        // The index omits the client class, because non-generated code extends it.
         let nouns = files.1.keys().filter(|name| **name != "client");
         let index: String = nouns
             .map(|name| format!("export * from './{name}.js';\n"))
             .collect();
-        let types = TYPES.join(", ");
+        let types = RUNTIME_TYPES.join(", ");
         all.push(Output::new(
             path("index"),
             format!("{header}export type {{ {types} }} from '../calls.js';\n{index}"),
@@ -94,8 +94,8 @@ fn settings() -> Result<String, String> {
             Type::Map(_) => ("Record<string, string>", "", ""),
             _ => ("string", "", ""),
         };
-        let doc = told(field.doc, &|_| None)?.text;
-        text.push_str(&tsdoc(&filled(&format!("{doc}{remark}")), "  "));
+        let doc = translate_doc(field.doc, &|_| None)?.text;
+        text.push_str(&tsdoc(&rewrap(&format!("{doc}{remark}")), "  "));
         text.push_str(&format!(
             "  {}{unit}?: {kind} | undefined;\n",
             camel(field.name)
@@ -104,7 +104,7 @@ fn settings() -> Result<String, String> {
     Ok(text + "}\n")
 }
 
-/// The files of a client by noun.
+/// A client's files, by resource name.
 struct Files<'a>(&'a Client, BTreeMap<&'static str, File<'a>>);
 
 impl<'a> Files<'a> {
@@ -116,12 +116,12 @@ impl<'a> Files<'a> {
 
 /// Whether a value comes from a server or from the caller.
 #[derive(Clone, Copy, PartialEq)]
-enum Side {
-    Answered,
-    Given,
+enum Direction {
+    Response,
+    Argument,
 }
 
-/// A file under way: its text, and the names that it takes from others.
+/// A file that is being generated, with its text and the names that it may need to import.
 struct File<'a> {
     client: &'a Client,
     text: String,
@@ -145,7 +145,7 @@ impl<'a> File<'a> {
     fn imports(&self, this: &str) -> String {
         let mut from: BTreeMap<String, Vec<&str>> = BTreeMap::new();
         for name in &self.used {
-            let path = match home(self.client, name) {
+            let path = match defining_file(self.client, name) {
                 Some(file) if file == this => continue,
                 Some(file) => format!("./{file}.js"),
                 None if name == "AnyClient" => "../client.js".to_owned(),
@@ -154,10 +154,10 @@ impl<'a> File<'a> {
             from.entry(path).or_default().push(name);
         }
         let is_type =
-            |name: &&str| !VALUES.contains(name) && !self.client.classes.contains_key(name);
+            |name: &&str| !RUNTIME_VALUES.contains(name) && !self.client.classes.contains_key(name);
         let mut text = String::new();
         for (path, names) in from {
-            // A module of types alone is not loaded at run time.
+            // `import type` avoids loading the module at run time.
             let (all, each) = match names.iter().all(is_type) {
                 true => ("type ", ""),
                 false => ("", "type "),
@@ -179,10 +179,11 @@ impl<'a> File<'a> {
         self.text.push_str(text.as_ref());
     }
 
-    /// Documentation; a blank line before it unless it stands at the beginning.
+    /// Converts rustdoc to a TSDoc comment and appends it.
     fn doc(&mut self, doc: &str, indent: &str) -> Result<(), String> {
-        let Told { text, errors } = told(doc, &|target| translated(self.client, target))?;
-        let words = |text: &str| filled(&text.replace("`None`", "`null`").replace("::", "."));
+        let TranslatedDoc { text, errors } =
+            translate_doc(doc, &|target| link_name(self.client, target))?;
+        let words = |text: &str| rewrap(&text.replace("`None`", "`null`").replace("::", "."));
         let errors = errors.map(|errors| format!("\n\n{}", words(&format!("@throws {errors}"))));
         self.put(tsdoc(&(words(&text) + &errors.unwrap_or_default()), indent));
         Ok(())
@@ -210,7 +211,7 @@ impl<'a> File<'a> {
         self.put(format!(
             "export type {name} = (typeof {name})[keyof typeof {name}];\n"
         ));
-        if takes_names(choices) {
+        if has_distinct_api_names(choices) {
             self.blank();
             let doc = format!(
                 "A `{name}` as an argument: either its display name or its name in the API."
@@ -229,24 +230,26 @@ impl<'a> File<'a> {
         self.blank();
         self.doc(record.doc, "")?;
         self.put(format!("export interface {} {{\n", record.name));
-        let is_given = record.input.is_some();
+        let is_input = record.input.is_some();
         // An undefined filter is rejected, because it would match everything.
         let unset = match &record.input {
             Some(input) if !input.filter => " | undefined",
             _ => "",
         };
         for field in record.fields {
-            if is_given && matches!(field.kind.required().0, Type::Duration) {
+            if is_input && matches!(field.kind.required().0, Type::Duration) {
                 self.duration(field, unset)?;
                 continue;
             }
             self.doc(field.doc, "  ")?;
-            let kind = match (is_given, field.kind) {
-                (false, _) => self.expression(&answered(record, field), Side::Answered),
-                (true, Type::Patch(_)) => format!("{} | null", self.given(field)),
-                (true, _) => self.given(field),
+            let kind = match (is_input, field.kind) {
+                (false, _) => {
+                    self.expression(&model_field_type(record, field), Direction::Response)
+                }
+                (true, Type::Patch(_)) => format!("{} | null", self.argument_type(field)),
+                (true, _) => self.argument_type(field),
             };
-            let (mark, unset) = if is_given && is_optional(field) {
+            let (mark, unset) = if is_input && is_optional(field) {
                 ("?", unset)
             } else {
                 ("", "")
@@ -254,12 +257,12 @@ impl<'a> File<'a> {
             self.put(format!("  {}{mark}: {kind}{unset};\n", field.name));
         }
         for (name, place, field) in clients::other_names(record) {
-            let kind = self.expression(&field.kind, Side::Answered);
+            let kind = self.expression(&field.kind, Direction::Response);
             let doc = format!("Alias of `{place}`. This property is not enumerable.");
             self.put(tsdoc(&doc, "  "));
             self.put(format!("  readonly {name}: {kind};\n"));
         }
-        if is_given {
+        if is_input {
             self.doc(
                 "Additional request values that this version has no field for, keyed by their path in the request.",
                 "  ",
@@ -270,8 +273,8 @@ impl<'a> File<'a> {
         Ok(())
     }
 
-    /// A length of time is given in milliseconds, as everywhere in JavaScript, and its name says so. Under the name that the other languages
-    /// have it counts seconds, as it did in earlier releases.
+    /// Writes a duration field as `<name>_ms`, because JavaScript uses milliseconds. The deprecated field without the
+    /// suffix remains in seconds, for compatibility with earlier releases.
     fn duration(&mut self, field: &Field, unset: &str) -> Result<(), String> {
         let doc = field.doc.replace("in seconds", "in milliseconds");
         self.doc(&doc.replace("`timeout`", "`timeoutMs`"), "  ")?;
@@ -287,69 +290,71 @@ impl<'a> File<'a> {
         Ok(())
     }
 
-    /// The type of what a caller gives; an object will do where its key is wanted.
-    fn given(&mut self, field: &Field) -> String {
+    /// Returns the TypeScript type of an argument. A key argument also accepts the object that has the key.
+    fn argument_type(&mut self, field: &Field) -> String {
         let (kind, _) = field.kind.required();
-        // Other kinds that will do have the key at the same place.
+        // The first model is enough, because all accepted models have the key at the same path.
         let Some(record) = field.of.first() else {
-            return self.expression(kind, Side::Given);
+            return self.expression(kind, Direction::Argument);
         };
         let place = record().key_for(kind);
         let part = place.split('/').next().unwrap_or(place);
         let object = format!("Pick<{}, '{part}'>", self.uses(record().name));
         match kind {
             Type::List(element) => {
-                let element = self.expression(element, Side::Given);
+                let element = self.expression(element, Direction::Argument);
                 format!("{}<{element} | {object}>", self.uses("Many"))
             }
-            one => format!("{} | {object}", self.expression(one, Side::Given)),
+            one => format!("{} | {object}", self.expression(one, Direction::Argument)),
         }
     }
 
-    fn expression(&mut self, kind: &Type, side: Side) -> String {
-        let is_given = side == Side::Given;
+    fn expression(&mut self, kind: &Type, direction: Direction) -> String {
+        let is_input = direction == Direction::Argument;
         match kind {
             Type::Nothing => "void".to_owned(),
             Type::Boolean => "boolean".to_owned(),
             Type::Integer | Type::Count | Type::Number | Type::Duration => "number".to_owned(),
-            Type::Key if is_given => "number | string".to_owned(),
-            Type::Time if is_given => "string | Date".to_owned(),
-            Type::Secret if is_given => format!("string | {}", self.uses("Secret")),
-            Type::Bytes if is_given => "string | Uint8Array".to_owned(),
-            Type::CommaList if is_given => format!("{}<string>", self.uses("Many")),
+            Type::Key if is_input => "number | string".to_owned(),
+            Type::Time if is_input => "string | Date".to_owned(),
+            Type::Secret if is_input => format!("string | {}", self.uses("Secret")),
+            Type::Bytes if is_input => "string | Uint8Array".to_owned(),
+            Type::CommaList if is_input => format!("{}<string>", self.uses("Many")),
             Type::Text | Type::Key | Type::Time | Type::Secret | Type::Bytes | Type::CommaList => {
                 "string".to_owned()
             }
             Type::Secrets => "Record<string, unknown>".to_owned(),
             Type::Wait => self.uses("WaitOptions"),
-            Type::Optional(inner) | Type::Patch(inner) if is_given => self.expression(inner, side),
-            Type::Optional(inner) | Type::Patch(inner) => {
-                format!("{} | null", self.expression(inner, side))
+            Type::Optional(inner) | Type::Patch(inner) if is_input => {
+                self.expression(inner, direction)
             }
-            Type::List(inner) if is_given => {
-                let inner = self.expression(inner, side);
+            Type::Optional(inner) | Type::Patch(inner) => {
+                format!("{} | null", self.expression(inner, direction))
+            }
+            Type::List(inner) if is_input => {
+                let inner = self.expression(inner, direction);
                 format!("{}<{inner}>", self.uses("Many"))
             }
-            Type::List(inner) => match self.expression(inner, side) {
+            Type::List(inner) => match self.expression(inner, direction) {
                 inner if inner.contains(" | ") => format!("({inner})[]"),
                 inner => format!("{inner}[]"),
             },
             Type::Elements(inner) => {
-                let inner = self.expression(inner, side);
+                let inner = self.expression(inner, direction);
                 format!("{}<{inner}>", self.uses("List"))
             }
             Type::Pages(inner) => {
-                let inner = self.expression(inner, side);
+                let inner = self.expression(inner, direction);
                 format!("{}<{inner}>", self.uses("Pages"))
             }
-            Type::Map(inner) => format!("Record<string, {}>", self.expression(inner, side)),
+            Type::Map(inner) => format!("Record<string, {}>", self.expression(inner, direction)),
             Type::Record(record) => self.uses(record().name),
             Type::OneOf(records) => {
                 let names: BTreeSet<_> = records.iter().map(|(_, record)| record().name).collect();
                 let names: Vec<_> = names.into_iter().map(|name| self.uses(name)).collect();
                 names.join(" | ")
             }
-            Type::Choice(choices) if is_given && takes_names(choices()) => {
+            Type::Choice(choices) if is_input && has_distinct_api_names(choices()) => {
                 self.uses(&format!("{}Name", choices().name))
             }
             Type::Choice(choices) => self.uses(choices().name),
@@ -363,14 +368,14 @@ impl<'a> File<'a> {
         let base = self.uses("Calls");
         self.put(format!("export class {name} extends {base} {{\n"));
         for key in class.keys {
-            let kind = self.expression(&key.kind, Side::Answered);
+            let kind = self.expression(&key.kind, Direction::Response);
             self.doc(&format!("The {}.", key.name.replace('_', " ")), "  ")?;
             self.put(format!("  declare readonly {}: {kind};\n", key.name));
         }
         for key in class.keys {
             let name = camel(key.name);
             if name != key.name {
-                let kind = self.expression(&key.kind, Side::Answered);
+                let kind = self.expression(&key.kind, Direction::Response);
                 self.blank();
                 self.put(tsdoc(&format!("Alias of `{}`.", key.name), "  "));
                 self.put(format!(
@@ -386,7 +391,7 @@ impl<'a> File<'a> {
         Ok(())
     }
 
-    /// The class with the calls of the client itself, and with the way to all others.
+    /// Writes the client's base class, with the resource accessors and the top-level calls.
     fn client(&mut self, calls: &Class) -> Result<(), String> {
         let base = self.uses("AnyClient");
         self.put(format!(
@@ -401,7 +406,7 @@ impl<'a> File<'a> {
             let name = self.uses(name);
             let (mut parameters, mut keys) = (Vec::new(), Vec::new());
             for field in class.keys {
-                parameters.push(format!("{}: {}", field.name, self.given(field)));
+                parameters.push(format!("{}: {}", field.name, self.argument_type(field)));
                 let key = self.uses("key");
                 keys.push(format!(
                     "{0}: {key}(this, '{name}', '{0}', {0})",
@@ -425,7 +430,7 @@ impl<'a> File<'a> {
         Ok(())
     }
 
-    /// A method: first the arguments that the call must have, then one object with the others, then what every call takes.
+    /// Writes a method. Its parameters are the required arguments, an options object, and the common call options.
     fn call(&mut self, class: &str, call: &Definition) -> Result<(), String> {
         let (mut parameters, mut arguments) = (Vec::new(), Vec::new());
         let (mut kinds, mut fields) = (Vec::new(), Vec::new());
@@ -455,30 +460,32 @@ impl<'a> File<'a> {
                     options = (name, given, mark);
                 }
                 Type::Optional(_) => {
-                    // Without the object that is meant, some calls are about all of them.
+                    // Disallow `undefined` for an object reference: without the reference, some calls apply to all
+                    // objects.
                     let unset = if argument.of.is_empty() {
                         " | undefined"
                     } else {
                         ""
                     };
-                    fields.push(format!("{name}?: {}{unset}", self.given(argument)));
+                    fields.push(format!("{name}?: {}{unset}", self.argument_type(argument)));
                 }
-                // An operation without fields is called by its name alone.
+                // Default to `{}`, so that callers can omit the argument if there are no fields.
                 Type::Map(Type::Json) => {
                     let kind = match name {
-                        // It stands apart from the call's other options, which have fields of the same names.
+                        // The description is a separate parameter, because its field names overlap with the call's
+                        // options.
                         "description" => self.uses("MachineDescription"),
-                        _ => self.given(argument),
+                        _ => self.argument_type(argument),
                     };
                     parameters.push(format!("{name}: {kind} = {{}}"));
                     arguments.push(name.to_owned());
                 }
                 _ if RESERVED.contains(&name) => {
-                    parameters.push(format!("{name}_: {}", self.given(argument)));
+                    parameters.push(format!("{name}_: {}", self.argument_type(argument)));
                     arguments.push(format!("{name}: {name}_"));
                 }
                 _ => {
-                    parameters.push(format!("{name}: {}", self.given(argument)));
+                    parameters.push(format!("{name}: {}", self.argument_type(argument)));
                     arguments.push(name.to_owned());
                 }
             }
@@ -487,7 +494,10 @@ impl<'a> File<'a> {
             kinds.push(format!("{{ {} }}", fields.join("; ")));
         }
         let (name, mut given, mark) = options;
-        let (whole, required) = (whole(&parameters, &kinds, call), parameters.len());
+        let (whole, required) = (
+            single_object_type(&parameters, &kinds, call),
+            parameters.len(),
+        );
         if !kinds.is_empty() {
             if last.0 == "call" {
                 kinds.push(self.uses(last.1));
@@ -497,7 +507,7 @@ impl<'a> File<'a> {
         if given.is_empty() {
             given = if kinds.is_empty() { "{}" } else { name }.to_owned();
         }
-        // A list that is read page by page is no promise yet: what is wrong with its options is said when it is read.
+        // A paginated call returns no promise to reject, so its options are validated lazily, on iteration.
         if matches!(call.answer, Type::Pages(_)) {
             given = match given.as_str() {
                 "{}" => "() => ({})".to_owned(),
@@ -506,20 +516,20 @@ impl<'a> File<'a> {
         }
         parameters.push(format!("{}?: {}", last.0, self.uses(last.1)));
         let (kind, method) = match call.answer {
-            _ if last.0 == "wait" => (self.expression(&call.answer, Side::Answered), "_wait"),
-            Type::Elements(_) => (self.expression(&call.answer, Side::Answered), "_list"),
+            _ if last.0 == "wait" => (self.expression(&call.answer, Direction::Response), "_wait"),
+            Type::Elements(_) => (self.expression(&call.answer, Direction::Response), "_list"),
             Type::Pages(inner) if call.function == "watch" => {
-                let inner = self.expression(inner, Side::Answered);
+                let inner = self.expression(inner, Direction::Response);
                 (format!("{}<{inner}>", self.uses("Endless")), "_endless")
             }
-            Type::Pages(_) => (self.expression(&call.answer, Side::Answered), "_pages"),
+            Type::Pages(_) => (self.expression(&call.answer, Direction::Response), "_pages"),
             Type::Bytes => ("Uint8Array".to_owned(), "_bytes"),
             Type::Secret => (self.uses("Secret"), "_secret"),
             Type::Secrets => {
                 let secret = self.uses("Secret");
                 (format!("{secret}<Record<string, unknown>>"), "_secret")
             }
-            _ => (self.expression(&call.answer, Side::Answered), "_value"),
+            _ => (self.expression(&call.answer, Direction::Response), "_value"),
         };
         let (before, kind) = match call.answer {
             Type::Pages(_) => ("", kind),
@@ -540,12 +550,13 @@ impl<'a> File<'a> {
         self.blank();
         self.doc(call.doc, "  ")?;
         if let Some(whole) = whole {
-            // The second one is that of earlier releases: it is the last, which is what test libraries see of a method.
+            // The positional overload from earlier releases comes last, because mocking libraries use the last
+            // overload.
             let first = parameters[0].clone();
             self.uses("CallOptions");
             let mut either = parameters.clone();
             either[0] = format!("{first} | {whole}");
-            for later in either.iter_mut().skip(1).filter(|it| is_needed(it)) {
+            for later in either.iter_mut().skip(1).filter(|it| is_required(it)) {
                 *later = later.replacen(':', "?:", 1);
             }
             let in_one = match required {
@@ -568,8 +579,13 @@ impl<'a> File<'a> {
     }
 }
 
-/// The type of all arguments in one object, if what a call must have can stand beside its options: `create({ cidr, vlan })`.
-fn whole(parameters: &[String], kinds: &[String], call: &Definition) -> Option<String> {
+/// Returns the type for passing required arguments and options in one object, such as `create({ cidr, vlan })`. Returns
+/// `None` if the call does not support that form.
+fn single_object_type(
+    parameters: &[String],
+    kinds: &[String],
+    call: &Definition,
+) -> Option<String> {
     let is_plain = |field: &&Field| {
         let is_word = matches!(field.kind, Type::Text | Type::Choice(_));
         field.of.is_empty() && (is_word || matches!(field.kind, Type::Integer | Type::Count))
@@ -581,13 +597,13 @@ fn whole(parameters: &[String], kinds: &[String], call: &Definition) -> Option<S
         .then(|| format!("({{ {parameters} }} & {options} & CallOptions)"))
 }
 
-/// Whether a parameter cannot be left out.
-fn is_needed(parameter: &str) -> bool {
+/// Returns whether a parameter declaration lacks the `?` marker.
+fn is_required(parameter: &str) -> bool {
     let name = parameter.split(':').next();
     !name.is_some_and(|name| name.ends_with('?'))
 }
 
-/// Words that JavaScript keeps for itself, among those that a noun or an option may have.
+/// The JavaScript reserved words that could occur as resource or option names.
 const RESERVED: &[&str] = &[
     "case",
     "class",
@@ -608,7 +624,7 @@ const RESERVED: &[&str] = &[
     "with",
 ];
 
-/// A method's name and parameters, one on each line if they are long.
+/// Formats a method's name and parameters, with one parameter per line if they are too long.
 fn signature(name: &str, parameters: &[String]) -> String {
     let line = parameters.join(", ");
     if line.len() < WIDTH {
@@ -617,7 +633,7 @@ fn signature(name: &str, parameters: &[String]) -> String {
     format!("{name}(\n    {},\n  )", parameters.join(",\n    "))
 }
 
-/// Whether an option says which objects are meant.
+/// Returns whether the type is a filter struct.
 fn is_filter(kind: &Type) -> bool {
     match kind.required().0 {
         Type::Record(record) => record().input.as_ref().is_some_and(|input| input.filter),
@@ -625,8 +641,8 @@ fn is_filter(kind: &Type) -> bool {
     }
 }
 
-/// The type of a model's field. Every machine has these, though the type in Rust lets them be missing.
-fn answered(record: &Record, field: &Field) -> Type {
+/// Returns the type of a model field. Every machine has a zone, pool and domain, although they are optional in Rust.
+fn model_field_type(record: &Record, field: &Field) -> Type {
     let is_always_there =
         record.name == "Machine" && ["zone", "pool", "domain"].contains(&field.name);
     match field.kind {
@@ -635,7 +651,7 @@ fn answered(record: &Record, field: &Field) -> Type {
     }
 }
 
-/// Whether an option may be left out.
+/// Returns whether callers can omit the option.
 fn is_optional(field: &Field) -> bool {
     matches!(
         field.kind,
@@ -644,7 +660,7 @@ fn is_optional(field: &Field) -> bool {
 }
 
 /// The file that defines a name.
-fn home(client: &Client, name: &str) -> Option<&'static str> {
+fn defining_file(client: &Client, name: &str) -> Option<&'static str> {
     let class = client.classes.get(name).map(|class| class.file);
     let record = client.records.get(name).map(|record| file(record.module));
     let choices = client
@@ -668,8 +684,8 @@ fn camel(name: &str) -> String {
     camel
 }
 
-/// Paragraphs with lines of even length: names that were translated have made them uneven.
-fn filled(text: &str) -> String {
+/// Rewraps paragraphs, because translating names changes the line lengths.
+fn rewrap(text: &str) -> String {
     let paragraphs = text.split("\n\n").map(|paragraph| {
         if paragraph
             .lines()
@@ -692,11 +708,11 @@ fn filled(text: &str) -> String {
     paragraphs.collect::<Vec<_>>().join("\n\n")
 }
 
-/// What a link leads to, in the words of JavaScript.
-fn translated(client: &Client, target: &str) -> Option<String> {
-    let by_hand = |name| TYPES.contains(&name) || name == "Client";
+/// Returns the JavaScript name of a rustdoc link target.
+fn link_name(client: &Client, target: &str) -> Option<String> {
+    let is_runtime_type = |name| RUNTIME_TYPES.contains(&name) || name == "Client";
     let Some((owner, member)) = target.rsplit_once("::") else {
-        let known = by_hand(target) || home(client, target).is_some();
+        let known = is_runtime_type(target) || defining_file(client, target).is_some();
         return known.then(|| format!("`{target}`"));
     };
     let owner = owner.rsplit("::").next().unwrap_or(owner);
@@ -706,7 +722,7 @@ fn translated(client: &Client, target: &str) -> Option<String> {
         return Some(format!("`{}`", kind.code()));
     }
     let is_call = |class: &Class| class.calls.iter().any(|call| call.function == member);
-    if by_hand(owner) || client.classes.get(owner).is_some_and(is_call) {
+    if is_runtime_type(owner) || client.classes.get(owner).is_some_and(is_call) {
         return Some(format!("`{owner}.{}`", camel(member)));
     }
     if let Some(record) = client.records.get(owner) {
@@ -735,7 +751,7 @@ mod tests {
     }
 
     #[test]
-    fn a_call_takes_its_arguments_then_its_options_then_what_every_call_takes() {
+    fn methods_take_required_arguments_then_options_then_call_options() {
         let machine = generated("maas/machine.ts");
         for line in [
             "async find(hostname: string, call?: CallOptions): Promise<Machine> {",
@@ -751,7 +767,7 @@ mod tests {
     }
 
     #[test]
-    fn no_word_of_rust_is_left() {
+    fn generated_typescript_contains_no_rust_syntax() {
         for Output { path, text } in files().unwrap() {
             for rust in ["::", "`None`", "`Some", "[`", "Option<", "`Option`", "Vec<"] {
                 assert!(!text.contains(rust), "{path}: {rust}");
@@ -760,7 +776,7 @@ mod tests {
     }
 
     #[test]
-    fn every_kind_of_error_has_its_class() {
+    fn every_error_kind_has_a_class() {
         let classes = include_str!("../../../bindings-node/ts/error.ts");
         for kind in ErrorKind::ALL {
             assert!(
@@ -771,7 +787,7 @@ mod tests {
     }
 
     #[test]
-    fn paragraphs_are_filled_and_lists_are_left() {
-        assert_eq!(filled("a\nb\n\n* c\n* d"), "a b\n\n* c\n* d");
+    fn rewrap_joins_paragraph_lines_and_preserves_lists() {
+        assert_eq!(rewrap("a\nb\n\n* c\n* d"), "a b\n\n* c\n* d");
     }
 }

@@ -1,37 +1,37 @@
-//! The clients as values, gathered for the languages that are generated from them.
+//! Collects the client metadata that the Python and TypeScript generators use.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use sdk_transport::definition::{Block, Choices, Definition, Field, Record, Type};
 
-/// One client: its classes of calls, and every type that they take or answer.
+/// The metadata of one client: its classes, and all their argument and result types.
 pub(crate) struct Client {
-    /// The module in other languages, e.g. `maas`.
+    /// The module name in the language bindings, such as `maas`.
     pub(crate) module: &'static str,
-    /// By name; `Client` holds the calls of the client itself.
+    /// The classes by name. The class `Client` holds the top-level calls.
     pub(crate) classes: BTreeMap<&'static str, Class>,
-    /// What servers send and calls take, by name.
+    /// The response models and option structs, by name.
     pub(crate) records: BTreeMap<&'static str, &'static Record>,
-    /// Types with named values, by name.
+    /// The enums, by name.
     pub(crate) choices: BTreeMap<&'static str, &'static Choices>,
 }
 
-/// A class of calls.
+/// A generated class whose methods are API calls.
 #[derive(Default)]
 pub(crate) struct Class {
-    /// The client's method or attribute that gives it.
+    /// The client method or property that returns an instance of the class.
     pub(crate) accessor: Option<&'static str>,
-    /// The noun's file, e.g. `machine`.
+    /// The name of the resource's file, such as `machine`.
     pub(crate) file: &'static str,
-    /// What it is for.
+    /// The class's doc comment.
     pub(crate) doc: &'static str,
-    /// What names the one object that its calls are about.
+    /// The key fields that identify a handle's object.
     pub(crate) keys: &'static [Field],
     /// The public calls, in the order of their definition.
     pub(crate) calls: Vec<&'static Definition>,
 }
 
-/// All clients.
+/// Returns the metadata of the MAAS and Palette clients.
 pub(crate) fn all() -> Vec<Client> {
     vec![
         client("maas", maas_client::CALLS),
@@ -39,7 +39,7 @@ pub(crate) fn all() -> Vec<Client> {
     ]
 }
 
-/// The file of what a Rust module defines: `maas_client::machine::status` is `machine`.
+/// Returns the output file for a Rust module, such as `machine` for `maas_client::machine::status`.
 pub(crate) fn file(module: &'static str) -> &'static str {
     module.split("::").nth(1).unwrap_or("client")
 }
@@ -64,10 +64,10 @@ fn client<C>(module: &'static str, blocks: &'static [&'static Block<C>]) -> Clie
     }
     let mut types = Vec::new();
     for class in client.classes.values() {
-        types.extend(class.keys.iter().flat_map(of_field));
+        types.extend(class.keys.iter().flat_map(field_types));
         for call in &class.calls {
             types.push(call.answer);
-            types.extend(call.arguments.iter().flat_map(of_field));
+            types.extend(call.arguments.iter().flat_map(field_types));
         }
     }
     while let Some(kind) = types.pop() {
@@ -81,7 +81,7 @@ fn client<C>(module: &'static str, blocks: &'static [&'static Block<C>]) -> Clie
             Type::Record(record) => {
                 let record = record();
                 if client.records.insert(record.name, record).is_none() {
-                    types.extend(record.fields.iter().flat_map(of_field));
+                    types.extend(record.fields.iter().flat_map(field_types));
                 }
             }
             Type::OneOf(records) => {
@@ -97,17 +97,17 @@ fn client<C>(module: &'static str, blocks: &'static [&'static Block<C>]) -> Clie
     client
 }
 
-fn of_field(field: &Field) -> impl Iterator<Item = Type> + use<> {
+fn field_types(field: &Field) -> impl Iterator<Item = Type> + use<> {
     let objects = field.of.iter().map(|record| Type::Record(*record));
     objects.chain([field.kind])
 }
 
-/// Whether calls take more names for a value than what people see.
-pub(crate) fn takes_names(choices: &Choices) -> bool {
+/// Returns whether any variant's API name differs from its display label. Arguments accept both.
+pub(crate) fn has_distinct_api_names(choices: &Choices) -> bool {
     choices.values.iter().any(|value| value.name != value.label)
 }
 
-/// The arguments of a call one by one: the fields of its options stand beside the others.
+/// Returns a call's arguments, with option structs flattened into their fields.
 pub(crate) fn arguments(call: &Definition) -> Vec<&'static Field> {
     let mut all = Vec::new();
     for argument in call.arguments {
@@ -119,17 +119,17 @@ pub(crate) fn arguments(call: &Definition) -> Vec<&'static Field> {
     all
 }
 
-/// What is wrong with the definitions as a whole: names that clash where all arguments stand side by side.
-pub(crate) fn mistakes(client: &Client) -> Vec<String> {
-    let mut mistakes = Vec::new();
+/// Returns an error message for each argument name that is duplicated after options are flattened.
+pub(crate) fn name_conflicts(client: &Client) -> Vec<String> {
+    let mut conflicts = Vec::new();
     for (name, class) in &client.classes {
         for call in &class.calls {
-            // What every call takes beside its own arguments, in one language or the other.
+            // The Python or TypeScript binding adds these arguments to every call.
             let mut seen = BTreeSet::from(["timeout", "signal"]);
             seen.extend(class.keys.iter().map(|key| key.name));
             for argument in arguments(call) {
                 if !seen.insert(argument.name) {
-                    mistakes.push(format!(
+                    conflicts.push(format!(
                         "{name}::{}: `{}` comes twice",
                         call.function, argument.name
                     ));
@@ -137,35 +137,37 @@ pub(crate) fn mistakes(client: &Client) -> Vec<String> {
             }
         }
     }
-    mistakes
+    conflicts
 }
 
-/// Documentation without Rust: links become names in another language, and the part about errors stands alone.
-pub(crate) struct Told {
-    /// What it is or does; Markdown.
+/// A doc comment translated for a language binding, with the `# Errors` section split off.
+pub(crate) struct TranslatedDoc {
+    /// The description, in Markdown.
     pub(crate) text: String,
-    /// Which errors it gives, and when.
+    /// The text of the `# Errors` section.
     pub(crate) errors: Option<String>,
 }
 
-/// Translates documentation. `name` gives the other language's name of what a link leads to, such as
-/// `MachineHandle::wait_deployed` or `ErrorKind::NotFound`.
-pub(crate) fn told(doc: &str, name: &dyn Fn(&str) -> Option<String>) -> Result<Told, String> {
+/// Translates a doc comment. `name` maps a link target, such as `ErrorKind::NotFound`, to its name in the binding.
+pub(crate) fn translate_doc(
+    doc: &str,
+    name: &dyn Fn(&str) -> Option<String>,
+) -> Result<TranslatedDoc, String> {
     let (text, errors) = match doc.split_once("# Errors") {
         Some((text, errors)) => (text, Some(errors)),
         None => (doc, None),
     };
-    // An example in Rust is no example elsewhere.
+    // Drop the Rust code examples.
     let text = text.split("```").step_by(2).collect::<String>();
-    Ok(Told {
-        text: links(text.trim(), name)?,
+    Ok(TranslatedDoc {
+        text: translate_links(text.trim(), name)?,
         errors: errors
-            .map(|errors| links(errors.trim(), name))
+            .map(|errors| translate_links(errors.trim(), name))
             .transpose()?,
     })
 }
 
-fn links(text: &str, name: &dyn Fn(&str) -> Option<String>) -> Result<String, String> {
+fn translate_links(text: &str, name: &dyn Fn(&str) -> Option<String>) -> Result<String, String> {
     let mut out = String::new();
     let mut rest = text;
     while let Some((before, after)) = rest.split_once("[`") {
@@ -190,7 +192,7 @@ fn links(text: &str, name: &dyn Fn(&str) -> Option<String>) -> Result<String, St
     Ok(out)
 }
 
-/// The other names of a model's fields: each with the way to it, such as `metadata.name`, and the field there.
+/// Returns a model's field aliases, each with its path, such as `metadata.name`, and the target field.
 pub(crate) fn other_names(record: &Record) -> Vec<(&'static str, String, &'static Field)> {
     let names = record.other_names().into_iter();
     let names = names.filter(|_| record.input.is_none());
@@ -214,7 +216,7 @@ mod tests {
     }
 
     #[test]
-    fn options_have_the_names_that_people_guess() {
+    fn create_and_update_options_have_conventional_names_or_aliases() {
         for client in all() {
             let path = format!("{}-client/src/option_names.rs", client.module);
             let names = fs::read_to_string(root().join(path)).unwrap();

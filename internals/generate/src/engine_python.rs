@@ -1,7 +1,7 @@
-//! The values of the engine and of the driver as Python's classes.
+//! Generates Python classes for the engine and driver types.
 //!
-//! What users write is a `TypedDict`: a dict as it stands in their program. What they are given, and the documents that they read from files,
-//! are classes with attributes.
+//! Inputs are `TypedDict` classes, so that users can pass plain dicts. Results and documents are classes with
+//! attributes.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,7 +10,7 @@ use serde_json::Value;
 
 use crate::{
     prose::docstring,
-    shape::{Field, Record, Shape, definitions, within},
+    shape::{Field, Record, Shape, definitions, reachable_types},
 };
 
 const HEAD: &str = "\
@@ -38,21 +38,21 @@ const ELIGIBILITY_METHODS: &str = r#"
         return self.allowed
 "#;
 
-/// What users write as dicts.
-const GIVEN: &[&str] = &["World", "Request", "NetworkInput", "PreviewOptions"];
+/// The input types, which users pass as dicts.
+const INPUT_TYPES: &[&str] = &["World", "Request", "NetworkInput", "PreviewOptions"];
 
-/// What is in there too, but as the engine has answered it.
-const GIVEN_BACK: &[&str] = &["Action", "Memory"];
+/// The result types that also occur in inputs, because callers pass them back to the engine.
+const ROUND_TRIP_TYPES: &[&str] = &["Action", "Memory"];
 
-/// The words of Python that the fields of a class cannot have as their names.
+/// Python keywords, which are not valid attribute names.
 const KEYWORDS: &[&str] = &[
     "and", "as", "assert", "async", "await", "break", "class", "continue", "def", "del", "elif",
     "else", "except", "finally", "for", "from", "global", "if", "import", "in", "is", "lambda",
     "nonlocal", "not", "or", "pass", "raise", "return", "try", "while", "with", "yield",
 ];
 
-/// What a dict has already.
-const METHODS: &[&str] = &[
+/// The methods of `dict`, which attributes must not shadow.
+const DICT_METHODS: &[&str] = &[
     "clear",
     "copy",
     "fromkeys",
@@ -74,17 +74,18 @@ pub(crate) fn module(schemas: &[(&str, Schema)]) -> String {
         .filter(|(_, definition)| matches!(definition.shape, Shape::Record(_)));
     let mut classes = Classes {
         objects: objects.map(|(name, _)| name.clone()).collect(),
-        given: &within(&definitions, GIVEN) - &within(&definitions, GIVEN_BACK),
+        inputs: &reachable_types(&definitions, INPUT_TYPES)
+            - &reachable_types(&definitions, ROUND_TRIP_TYPES),
         ..Classes::default()
     };
     for (name, definition) in &definitions {
         classes.of.clone_from(name);
         let members = classes.members(&definition.shape, name);
         match members.as_slice() {
-            // A class of this very name.
+            // A class already has this name, so no alias is needed.
             [member] if member == name => continue,
             [member] => aliases.push_str(&format!("{name} = {member}\n")),
-            // Python evaluates it when it is made, so the members are named in quotes.
+            // Python evaluates an alias immediately, so its members are quoted as forward references.
             members => {
                 aliases.push_str(&format!("{name} = Union[\"{}\"]\n", members.join("\", \"")));
             }
@@ -99,15 +100,15 @@ pub(crate) fn module(schemas: &[(&str, Schema)]) -> String {
     format!("{HEAD}{classes}\n\n{aliases}\nresolve(globals())\n")
 }
 
-/// The classes so far, by their names.
+/// The classes generated so far, by name.
 #[derive(Default)]
 struct Classes {
     texts: BTreeMap<String, String>,
-    /// The types that users write.
-    given: BTreeSet<String>,
+    /// The names of the input types.
+    inputs: BTreeSet<String>,
     /// The types that are objects.
     objects: BTreeSet<String>,
-    /// The type that is being described.
+    /// The name of the type that is being generated.
     of: String,
 }
 
@@ -116,7 +117,7 @@ impl Classes {
         self.members(shape, name).join(" | ")
     }
 
-    /// The types that a value may have. What has fields and no name of its own becomes a class called `name`, or begins with it.
+    /// Returns the members of a value's union type. Anonymous records become classes whose names start with `name`.
     fn members(&mut self, shape: &Shape, name: &str) -> Vec<String> {
         vec![match shape {
             Shape::Any => "Any".to_owned(),
@@ -166,21 +167,21 @@ impl Classes {
             .map(|field| {
                 let mut kind =
                     self.expression(&field.shape, &(name.to_owned() + &camel(&field.name)));
-                // What the engine has answered comes back as it was, or as the plain dict that a program has kept of it.
-                if self.given.contains(&self.of)
+                // Callers can pass back an engine result either as the original object or as a plain dict.
+                if self.inputs.contains(&self.of)
                     && let Shape::Named(named) = &field.shape
                     && self.objects.contains(named)
-                    && !self.given.contains(named)
+                    && !self.inputs.contains(named)
                 {
                     kind += " | Mapping[str, Any]";
                 }
                 (field, kind)
             })
             .collect();
-        let text = if self.given.contains(&self.of) {
-            given(record, name, &fields)
+        let text = if self.inputs.contains(&self.of) {
+            typed_dict(record, name, &fields)
         } else {
-            answered(record, name, &self.of, &fields)
+            result_class(record, name, &self.of, &fields)
         };
         self.texts.insert(name.to_owned(), text);
         name.to_owned()
@@ -188,14 +189,14 @@ impl Classes {
 }
 
 /// A docstring on a line of its own.
-fn documented(doc: &str) -> String {
+fn docstring_line(doc: &str) -> String {
     match doc {
         "" => String::new(),
         doc => format!("    {}\n", docstring(doc, "    ")),
     }
 }
 
-fn given(record: &Record, name: &str, fields: &[(&Field, String)]) -> String {
+fn typed_dict(record: &Record, name: &str, fields: &[(&Field, String)]) -> String {
     let kind = |field: &Field, kind: &str| match field.is_required {
         true => kind.to_owned(),
         false => format!("NotRequired[{kind}]"),
@@ -212,7 +213,7 @@ fn given(record: &Record, name: &str, fields: &[(&Field, String)]) -> String {
         return format!("{name} = TypedDict('{name}', {{\n{fields}}})\n{about}\n");
     }
     let fields = fields.iter().map(|(field, shape)| {
-        let about = documented(&field.doc);
+        let about = docstring_line(&field.doc);
         format!("    {}: {}\n{about}", field.name, kind(field, shape))
     });
     class(name, "TypedDict", &record.doc, &fields.collect::<String>())
@@ -220,7 +221,7 @@ fn given(record: &Record, name: &str, fields: &[(&Field, String)]) -> String {
 
 /// The name of a field as an attribute, with a trailing underscore if Python or `dict` reserves it.
 fn attribute_name(field: &Field) -> String {
-    let reserved = KEYWORDS.contains(&&*field.name) || METHODS.contains(&&*field.name);
+    let reserved = KEYWORDS.contains(&&*field.name) || DICT_METHODS.contains(&&*field.name);
     field.name.clone() + if reserved { "_" } else { "" }
 }
 
@@ -243,7 +244,7 @@ fn document_constructors(fields: &[(&Field, String)]) -> String {
     .concat()
 }
 
-fn answered(record: &Record, name: &str, of: &str, fields: &[(&Field, String)]) -> String {
+fn result_class(record: &Record, name: &str, of: &str, fields: &[(&Field, String)]) -> String {
     let methods = match name {
         "ClusterDocument" | "GatewayDocument" | "PoolsDocument" => document_constructors(fields),
         "Eligibility" => ELIGIBILITY_METHODS.to_owned(),
@@ -260,7 +261,7 @@ fn answered(record: &Record, name: &str, of: &str, fields: &[(&Field, String)]) 
             None | Some(Value::Null) => {
                 return format!(
                     "    {name}: {kind} | None = None\n{}",
-                    documented(&field.doc)
+                    docstring_line(&field.doc)
                 );
             }
             Some(value @ (Value::Array(_) | Value::Object(_))) => {
@@ -268,7 +269,7 @@ fn answered(record: &Record, name: &str, of: &str, fields: &[(&Field, String)]) 
             }
             Some(value) => format!(" = {}", literal(value)),
         };
-        format!("    {name}: {kind}{value}\n{}", documented(&field.doc))
+        format!("    {name}: {kind}{value}\n{}", docstring_line(&field.doc))
     });
     let base = match of {
         of if of == name => "Data".to_owned(),
@@ -278,7 +279,7 @@ fn answered(record: &Record, name: &str, of: &str, fields: &[(&Field, String)]) 
 }
 
 fn class(name: &str, bases: &str, doc: &str, fields: &str) -> String {
-    let about = documented(doc);
+    let about = docstring_line(doc);
     let gap = if about.is_empty() || fields.is_empty() {
         ""
     } else {
@@ -291,7 +292,7 @@ fn class(name: &str, bases: &str, doc: &str, fields: &str) -> String {
     format!("class {name}({bases}):\n{about}{gap}{fields}")
 }
 
-/// What tells one kind of record from the others: the value that only it has, or its only field.
+/// Returns the class name suffix for a variant: its discriminator value, or else the name of its first field.
 fn tag(record: &Record) -> String {
     let tag = record.fields.iter().find_map(|field| match &field.shape {
         Shape::Literals(values) => values.first()?.as_str(),

@@ -1,4 +1,4 @@
-//! The engine's values as TypeScript types.
+//! Generates TypeScript declarations for the engine and driver types.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,7 +8,7 @@ use serde_json::Value;
 
 use crate::{
     prose::tsdoc,
-    shape::{Definition, Record, Shape, definitions, within},
+    shape::{Definition, Record, Shape, definitions, reachable_types},
 };
 
 pub(crate) fn module(schemas: &[(&str, Schema)]) -> String {
@@ -33,19 +33,21 @@ pub(crate) fn module(schemas: &[(&str, Schema)]) -> String {
             declared
         });
     }
-    text + &worded(&definitions)
+    text + &printable_types_table(&definitions)
 }
 
-/// Which types print as words, and in which fields of others they lie.
-fn worded(definitions: &BTreeMap<String, Definition>) -> String {
-    let leads = |name: &str| {
-        let within = within(definitions, &[name]);
-        WORDED.iter().any(|&worded| within.contains(worded))
+/// Generates the table of types that have a `toString` method, and of the fields that contain those types.
+fn printable_types_table(definitions: &BTreeMap<String, Definition>) -> String {
+    let contains_printable = |name: &str| {
+        let reachable_types = reachable_types(definitions, &[name]);
+        WORDED
+            .iter()
+            .any(|&worded| reachable_types.contains(worded))
     };
     let mut text = "\n/** @internal Types that have a text representation, and the fields that contain such types. */\nexport const worded: Record<string, { prints: boolean; fields: Record<string, string> }> = {\n".to_owned();
     for (name, definition) in definitions
         .iter()
-        .filter(|(name, _)| leads(name) && element(definitions, name) == name.as_str())
+        .filter(|(name, _)| contains_printable(name) && element(definitions, name) == name.as_str())
     {
         let mut fields = BTreeSet::new();
         if let Shape::Record(record) = &definition.shape {
@@ -59,7 +61,7 @@ fn worded(definitions: &BTreeMap<String, Definition>) -> String {
                     names
                         .iter()
                         .map(|name| element(definitions, name))
-                        .filter(|name| leads(name))
+                        .filter(|name| contains_printable(name))
                         .map(|name| format!("{}: '{name}'", field.name)),
                 );
             }
@@ -78,7 +80,7 @@ fn worded(definitions: &BTreeMap<String, Definition>) -> String {
     text + "};\n"
 }
 
-/// What a list with a name of its own holds; any other type as it is.
+/// Returns the element type of a named list type, or else `name` unchanged.
 fn element<'a>(definitions: &'a BTreeMap<String, Definition>, name: &'a str) -> &'a str {
     match definitions.get(name).map(|definition| &definition.shape) {
         Some(Shape::List(inner)) => match &**inner {
@@ -89,7 +91,7 @@ fn element<'a>(definitions: &'a BTreeMap<String, Definition>, name: &'a str) -> 
     }
 }
 
-/// The type of a value whose first line stands at `indent`.
+/// Returns the TypeScript type expression for a shape. `indent` is the indentation of its first line.
 fn expression(shape: &Shape, indent: &str) -> String {
     match shape {
         Shape::Any => "unknown".to_owned(),

@@ -1,5 +1,5 @@
-//! What the engine decides in the golden scenarios: the steps in each scenario's own file, which people read, and the cases that Rust, Python
-//! and Node share.
+//! Replays the golden scenarios. Updates the expected steps in each scenario file, and generates the test cases that
+//! Rust, Python and Node share.
 
 use std::{error::Error, fs, path::Path};
 
@@ -12,11 +12,11 @@ use crate::Output;
 mod replay;
 use replay::{Golden, Replay};
 
-/// What all three languages can say: JavaScript's integers end at 2^53.
-const LARGEST: u64 = 9_007_199_254_740_991;
+/// The largest integer that all three languages represent safely: JavaScript's limit of 2^53 - 1.
+const MAX_SAFE_INTEGER: u64 = 9_007_199_254_740_991;
 
-/// The most cases of one scenario.
-const MOST: usize = 12;
+/// Maximum number of test cases per scenario.
+const MAX_CASES: usize = 12;
 
 pub(crate) fn files(root: &Path) -> Result<Vec<Output>, Box<dyn Error>> {
     let folder = "lifecycle-core/tests/golden";
@@ -30,23 +30,23 @@ pub(crate) fn files(root: &Path) -> Result<Vec<Output>, Box<dyn Error>> {
         let text = fs::read_to_string(root.join(&path))?;
         let mut golden: Golden = serde_json::from_str(&text).map_err(|e| format!("{path}: {e}"))?;
         let played = replay::replay(&golden, |_| {}, None, |_, _| {});
-        if golden.world.now_ms.unsigned_abs() <= LARGEST {
+        if golden.world.now_ms.unsigned_abs() <= MAX_SAFE_INTEGER {
             let path = format!("tests/cases/lifecycle.decide_{name}.json");
             files.push(Output::new(path, cases(name, &golden, &played)?));
         }
         golden.steps = played.steps;
-        // By way of a `Value`, which sorts the fields.
+        // Converting to a `Value` first sorts the fields.
         let text = serde_json::to_string_pretty(&serde_json::to_value(&golden)?)?;
         files.push(Output::new(path, text + "\n"));
     }
     Ok(files)
 }
 
-/// The first decision and the last, and those between at even distances.
+/// Generates test cases from evenly spaced decisions, including the first and the last.
 fn cases(name: &str, golden: &Golden, played: &Replay) -> serde_json::Result<String> {
     let n = played.worlds.len();
-    let mut chosen: Vec<usize> = (0..n.min(MOST))
-        .map(|i| i * (n - 1) / (n.min(MOST) - 1).max(1))
+    let mut chosen: Vec<usize> = (0..n.min(MAX_CASES))
+        .map(|i| i * (n - 1) / (n.min(MAX_CASES) - 1).max(1))
         .collect();
     chosen.dedup();
     let case = |i: usize| {

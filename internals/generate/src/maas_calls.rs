@@ -24,7 +24,7 @@ HTTP 410.
 |---|---|---|---|
 ";
 
-fn who(operation: &Operation) -> &'static str {
+fn permission(operation: &Operation) -> &'static str {
     match operation.right {
         Right::Anybody => "public",
         Right::User => "user",
@@ -43,7 +43,7 @@ fn versions(operation: &Operation) -> String {
 }
 
 /// The call as it is written in Rust and Python, e.g. `machine(system_id).deploy`.
-pub(crate) fn written<C>(blocks: &[&Block<C>], block: &Block<C>, call: &Definition) -> String {
+pub(crate) fn call_syntax<C>(blocks: &[&Block<C>], block: &Block<C>, call: &Definition) -> String {
     let accessor = blocks
         .iter()
         .filter(|other| other.class == block.class)
@@ -58,11 +58,14 @@ pub(crate) fn written<C>(blocks: &[&Block<C>], block: &Block<C>, call: &Definiti
     };
     // A private request belongs to the call that sends it, which either precedes it or shares its name.
     let upwards = block.calls.iter().rev().map(|entry| &entry.definition);
-    let maker = upwards
+    let public_call = upwards
         .skip_while(|other| !std::ptr::eq(*other, call))
         .find(|other| other.public && (other.operation.is_none() || std::ptr::eq(*other, call)));
     let named = || call.name.split('.').nth(1).unwrap_or(call.function);
-    format!("{of}{}", maker.map_or_else(named, |maker| maker.function))
+    format!(
+        "{of}{}",
+        public_call.map_or_else(named, |public_call| public_call.function)
+    )
 }
 
 fn line(block: &Block<maas_client::Client>, call: &Definition, operation: &Operation) -> String {
@@ -78,9 +81,9 @@ fn line(block: &Block<maas_client::Client>, call: &Definition, operation: &Opera
         .unwrap_or_default();
     format!(
         "| `{}` | `{} {path}{op}` | {} | {} |\n",
-        written(maas_client::CALLS, block, call),
+        call_syntax(maas_client::CALLS, block, call),
         operation.method,
-        who(operation),
+        permission(operation),
         versions(operation)
     )
 }

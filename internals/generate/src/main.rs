@@ -107,7 +107,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_generated_is_current() {
+    fn generated_files_are_up_to_date() {
         let outputs = outputs(&root()).unwrap();
         let stale: Vec<&str> = stale(&root(), &outputs).iter().map(|o| &*o.path).collect();
         assert!(stale.is_empty(), "run `make generate`: {stale:#?}");

@@ -4,7 +4,7 @@ use std::error::Error;
 
 use sdk_transport::definition::{Operation, Right};
 
-use crate::maas_calls::written;
+use crate::maas_calls::call_syntax;
 
 const HEAD: &str = "\
 <!-- Written by `make generate` from the definitions of the calls. -->
@@ -30,14 +30,15 @@ Other Palette clients use these operations, but this client has no method for th
 |---|---|
 ";
 
-/// Operations that public clients use: those that the testbed simulates.
-const USED: &str = include_str!("../../../simulated-servers/testbed/spec/used-operations.txt");
+/// The operations that public Palette clients use and the simulator implements.
+const USED_OPERATIONS: &str =
+    include_str!("../../../simulated-servers/testbed/spec/used-operations.txt");
 
-/// Operations that public clients use for other things than clusters on MAAS.
+/// The operations that public Palette clients use for features other than clusters on MAAS.
 const NOT_SIMULATED: &str =
     include_str!("../../../simulated-servers/testbed/spec/not-simulated.txt");
 
-const REFUSED: &str = "
+const NOT_SIMULATED_SECTION: &str = "
 ## Not simulated
 
 Public clients use these operations for features other than clusters on MAAS. The simulator rejects them with
@@ -53,7 +54,7 @@ const EDGE_HOSTS: &str =
 
 const APPLICATIONS: &str = "The Palette console or Terraform. This client does not manage virtual clusters or their applications.";
 
-/// Beginnings of used operations that no call sends, and what does the same.
+/// Path prefixes of operations that have no client method, each with the recommended alternative.
 const OTHERWISE: &[(&str, &str)] = &[
     ("/v1/appDeployments", APPLICATIONS),
     ("/v1/appProfiles", APPLICATIONS),
@@ -95,7 +96,7 @@ fn scope(operation: &Operation) -> &'static str {
 }
 
 /// Whether a call's path matches the published path. Arguments may be renamed, or replaced by constants.
-fn fits(published: &str, path: &str) -> bool {
+fn path_matches(published: &str, path: &str) -> bool {
     let path = path.split('?').next().unwrap_or_default();
     let (published, path) = (published.split('/'), path.split('/'));
     published.clone().count() == path.clone().count()
@@ -106,7 +107,7 @@ fn fits(published: &str, path: &str) -> bool {
 
 pub(crate) fn page() -> Result<String, Box<dyn Error>> {
     let blocks = palette_client::CALLS;
-    let mut used: Vec<_> = USED
+    let mut used: Vec<_> = USED_OPERATIONS
         .lines()
         .filter_map(|line| line.split_once(' '))
         .filter(|(method, _)| *method != "#")
@@ -121,13 +122,13 @@ pub(crate) fn page() -> Result<String, Box<dyn Error>> {
             };
             let mut simulated = "";
             for (method, path, typed) in &mut used {
-                if *method == operation.method && fits(path, operation.path) {
+                if *method == operation.method && path_matches(path, operation.path) {
                     (*typed, simulated) = (true, "yes");
                 }
             }
             lines.push(format!(
                 "| `{}` | `{} {}` | {} | {simulated} |\n",
-                written(blocks, block, call),
+                call_syntax(blocks, block, call),
                 operation.method,
                 operation.path,
                 scope(operation),
@@ -148,7 +149,7 @@ pub(crate) fn page() -> Result<String, Box<dyn Error>> {
             })?;
         page += &format!("| `{method} {path}` | {} |\n", reason.1);
     }
-    page += REFUSED;
+    page += NOT_SIMULATED_SECTION;
     for line in NOT_SIMULATED.lines().filter(|line| !line.starts_with('#')) {
         page += &format!("- `{line}`\n");
     }

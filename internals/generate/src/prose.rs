@@ -2,7 +2,7 @@
 
 /// Returns a Python docstring, including its quotes. Lines after the first start with `indent`.
 pub(crate) fn docstring(doc: &str, indent: &str) -> String {
-    let text = plain(doc)
+    let text = strip_links(doc)
         .replace('\\', "\\\\")
         .replace("\"\"\"", "\\\"\\\"\\\"");
     match lines(&text).as_slice() {
@@ -15,7 +15,7 @@ pub(crate) fn docstring(doc: &str, indent: &str) -> String {
 
 /// Returns a TSDoc comment that ends with a line break, or an empty string if `doc` is empty. Each line starts with `indent`.
 pub(crate) fn tsdoc(doc: &str, indent: &str) -> String {
-    let text = plain(doc).replace("*/", "* /");
+    let text = strip_links(doc).replace("*/", "* /");
     match lines(&text).as_slice() {
         [] => String::new(),
         [line] => format!("{indent}/** {line} */\n"),
@@ -33,7 +33,7 @@ pub(crate) fn tsdoc(doc: &str, indent: &str) -> String {
 pub(crate) fn markdown(doc: &str) -> String {
     let is_description = |line: &&str| !line.starts_with("# ") && !line.starts_with("```");
     let description: Vec<&str> = doc.lines().take_while(is_description).collect();
-    plain(description.join("\n").trim())
+    strip_links(description.join("\n").trim())
 }
 
 fn lines(text: &str) -> Vec<&str> {
@@ -57,7 +57,7 @@ fn block(lines: &[&str], start: &str) -> String {
 }
 
 /// Replaces each rustdoc link with the name of its target.
-fn plain(doc: &str) -> String {
+fn strip_links(doc: &str) -> String {
     let (mut text, mut rest) = (String::new(), doc);
     while let Some((before, (path, after))) = rest
         .split_once("[`")
@@ -78,7 +78,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn links_read_as_names() {
+    fn rustdoc_links_become_plain_names() {
         let doc = "Made by [`decide`](crate::decide), of a [`crate::World`] (see there).";
         assert_eq!(
             tsdoc(doc, ""),
@@ -87,7 +87,7 @@ mod tests {
     }
 
     #[test]
-    fn no_text_ends_its_own_comment() {
+    fn comment_terminators_are_escaped() {
         assert_eq!(docstring("A \"name\"", ""), "\"\"\"A \"name\" \"\"\"");
         assert_eq!(
             docstring("a\n\nb\"\"\" \\d", "  "),

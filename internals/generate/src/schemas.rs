@@ -1,4 +1,4 @@
-//! The JSON Schemas of what goes into the engine and the driver, and comes out of them.
+//! Generates JSON Schemas for the inputs and results of the engine and the driver.
 
 use lifecycle_core::{
     Admission, CapacityReport, Decision, Eligibility, Finding, Memory, NetworkInput, NetworkPlan,
@@ -25,7 +25,7 @@ macro_rules! schemas {
     };
 }
 
-/// Those of the engine, each with the name of its file.
+/// Returns the engine's schemas, each with its file name.
 pub(crate) fn engine() -> Vec<(&'static str, Schema)> {
     schemas![
         "admission" Admission,
@@ -48,7 +48,7 @@ pub(crate) fn engine() -> Vec<(&'static str, Schema)> {
     ]
 }
 
-/// Those of what the driver tells.
+/// Returns the schemas of the driver's results and events.
 pub(crate) fn driver() -> Vec<(&'static str, Schema)> {
     schemas![
         "adopted-machines" AdoptedMachines,
@@ -78,7 +78,7 @@ pub(crate) fn driver() -> Vec<(&'static str, Schema)> {
     ]
 }
 
-/// The files that tools of others read.
+/// Returns the schema files that are published for third-party tools.
 pub(crate) fn files(schemas: &[(&str, Schema)]) -> serde_json::Result<Vec<Output>> {
     let file = |(name, schema): &(&str, Schema)| {
         let path = format!("lifecycle-core/schemas/{name}.json");
@@ -87,7 +87,7 @@ pub(crate) fn files(schemas: &[(&str, Schema)]) -> serde_json::Result<Vec<Output
     schemas.iter().map(file).collect()
 }
 
-/// The schema of what people write, within the packages: their editors read it there.
+/// Returns copies of the document schemas for the Python and Node packages, where editors can load them.
 pub(crate) fn shipped(schemas: &[(&str, Schema)]) -> serde_json::Result<Vec<Output>> {
     let mut shipped = Vec::new();
     for (name, schema) in schemas

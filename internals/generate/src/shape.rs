@@ -1,4 +1,4 @@
-//! The types that JSON Schemas describe, as both languages need them.
+//! A simplified model of JSON Schema types, shared by the Python and TypeScript generators.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -14,7 +14,7 @@ pub(crate) enum Shape {
     Text,
     /// One of these values.
     Literals(Vec<Value>),
-    /// A type with a name of its own.
+    /// A reference to a named type.
     Named(String),
     List(Box<Shape>),
     Map(Box<Shape>),
@@ -27,7 +27,7 @@ pub(crate) enum Shape {
 pub(crate) struct Record {
     pub(crate) doc: String,
     pub(crate) fields: Vec<Field>,
-    /// If not empty, it has the fields of one of these as well.
+    /// If there are variants, the object also has the fields of one variant.
     pub(crate) variants: Vec<Record>,
 }
 
@@ -37,17 +37,17 @@ pub(crate) struct Field {
     pub(crate) doc: String,
     pub(crate) is_required: bool,
     pub(crate) shape: Shape,
-    /// What it is if it is left out.
+    /// The value to use if the field is omitted.
     pub(crate) default: Option<Value>,
 }
 
-/// A type with its name's documentation.
+/// A named type's documentation and shape.
 pub(crate) struct Definition {
     pub(crate) doc: String,
     pub(crate) shape: Shape,
 }
 
-/// All types of these schemas by their names.
+/// Returns all types that the schemas define, by name.
 pub(crate) fn definitions<'a>(
     schemas: impl IntoIterator<Item = &'a Value>,
 ) -> BTreeMap<String, Definition> {
@@ -64,17 +64,17 @@ pub(crate) fn definitions<'a>(
     found
 }
 
-/// These types and all that lie within them.
-pub(crate) fn within(
+/// Returns the named types and all types that they refer to, transitively.
+pub(crate) fn reachable_types(
     definitions: &BTreeMap<String, Definition>,
     names: &[&str],
 ) -> BTreeSet<String> {
-    let mut open: Vec<String> = names.iter().map(|&name| name.to_owned()).collect();
+    let mut pending: Vec<String> = names.iter().map(|&name| name.to_owned()).collect();
     let mut found = BTreeSet::new();
-    while let Some(name) = open.pop() {
+    while let Some(name) = pending.pop() {
         if let Some(definition) = definitions.get(&name) {
-            definition.shape.names(&mut open);
-            open.retain(|name| !found.contains(name));
+            definition.shape.names(&mut pending);
+            pending.retain(|name| !found.contains(name));
             found.insert(name);
         }
     }
@@ -82,7 +82,7 @@ pub(crate) fn within(
 }
 
 impl Shape {
-    /// Adds the names of the types that it is made of.
+    /// Appends the names of the types that this shape refers to.
     pub(crate) fn names(&self, to: &mut Vec<String>) {
         match self {
             Self::Named(name) => to.push(name.clone()),
@@ -138,7 +138,7 @@ impl Shape {
         }
     }
 
-    /// One of these; all literals as one, in front.
+    /// Builds a union. All literals are merged into its first member.
     fn either(shapes: impl Iterator<Item = Self>) -> Self {
         let (mut literals, mut others) = (Vec::new(), Vec::new());
         for shape in shapes {

@@ -1,4 +1,4 @@
-//! What the engine answers in the situations that operators reported, as cases that Rust, Python and Node share.
+//! Generates shared Rust, Python and Node test cases from the engine's results for situations that operators reported.
 
 use std::{error::Error, fs, path::Path};
 
