@@ -13,7 +13,7 @@ use jiff::Timestamp;
 type Sleep = Pin<Box<dyn Future<Output = ()> + Send>>;
 type NowFn = dyn Fn() -> Timestamp + Send + Sync;
 type SleepFn = dyn Fn(Duration) -> Sleep + Send + Sync;
-type PassedFn = dyn Fn() -> Duration + Send + Sync;
+type ElapsedFn = dyn Fn() -> Duration + Send + Sync;
 type CorrectSkewFn = dyn Fn(Timestamp) -> Timestamp + Send + Sync;
 
 /// The source of time for polling and waiting. Cheap to clone.
@@ -25,7 +25,7 @@ pub struct Clock {
     now: Arc<NowFn>,
     sleep: Arc<SleepFn>,
     /// An optional source of elapsed time that is independent of the wall clock.
-    passed: Option<Arc<PassedFn>>,
+    passed: Option<Arc<ElapsedFn>>,
     correct_skew: Option<Arc<CorrectSkewFn>>,
 }
 

@@ -5,7 +5,7 @@ use memchr::memchr2;
 use crate::{Error, file::size_text, list_size::exceeded, web_page};
 
 /// The structural characters outside strings. One table lookup is faster than six comparisons.
-static MARKS: [bool; 256] = {
+static IS_STRUCTURAL: [bool; 256] = {
     let mut marks = [false; 256];
     let mut rest: &[u8] = b"\",[]{}";
     while let [mark, tail @ ..] = rest {
@@ -32,12 +32,12 @@ pub struct ElementSplitter {
 enum State {
     /// Before the array.
     Before,
-    /// After a mark: blanks that follow mean nothing.
+    /// After a structural character, where whitespace is dropped.
     Gap,
-    /// Between two marks.
+    /// Inside a bare value, such as a number.
     Inside,
     Text,
-    /// Within a text, after a backslash.
+    /// Inside a string, after a backslash.
     Escaped,
     /// After the array.
     After,
@@ -61,26 +61,28 @@ impl ElementSplitter {
     /// if an element is too large.
     pub fn push(&mut self, piece: &[u8]) -> Result<Vec<Vec<u8>>, Error> {
         let mut elements = Vec::new();
-        // From here on the piece belongs to the element and is not yet copied.
-        let mut kept = 0;
+        // The offset of the first byte that belongs to the current element and has not been copied yet.
+        let mut copy_from = 0;
         let mut at = 0;
         while let Some(rest) = piece.get(at..).filter(|rest| !rest.is_empty()) {
             let found = match self.state {
                 State::Text => memchr2(b'"', b'\\', rest),
                 State::Escaped => Some(0),
-                State::Inside => rest.iter().position(|&byte| MARKS[usize::from(byte)]),
-                State::Before | State::Gap | State::After => Some(blanks(rest)),
+                State::Inside => rest
+                    .iter()
+                    .position(|&byte| IS_STRUCTURAL[usize::from(byte)]),
+                State::Before | State::Gap | State::After => Some(leading_whitespace(rest)),
             };
             let mark = at + found.unwrap_or(rest.len());
             if self.state == State::Gap && mark > at {
-                self.element.extend_from_slice(&piece[kept..at]);
-                kept = mark;
+                self.element.extend_from_slice(&piece[copy_from..at]);
+                copy_from = mark;
             }
             at = mark;
             let Some(&byte) = piece.get(at) else { break };
             self.state = match (self.state, byte) {
                 (State::Before, b'[') => {
-                    kept = at + 1;
+                    copy_from = at + 1;
                     State::Gap
                 }
                 (State::Before, b'<') => return Err(web_page::error(&piece[at..])),
@@ -96,7 +98,7 @@ impl ElementSplitter {
                         State::Text
                     }
                     [b':', b' ', next, ..]
-                        if !MARKS[usize::from(next)] && !next.is_ascii_whitespace() =>
+                        if !IS_STRUCTURAL[usize::from(next)] && !next.is_ascii_whitespace() =>
                     {
                         at += 2;
                         State::Inside
@@ -108,12 +110,12 @@ impl ElementSplitter {
                     _ => State::Gap,
                 },
                 // A bare value, such as a number, starts here.
-                (State::Gap, _) if !MARKS[usize::from(byte)] => State::Inside,
+                (State::Gap, _) if !IS_STRUCTURAL[usize::from(byte)] => State::Inside,
                 (State::Escaped, _) | (_, b'"') => State::Text,
                 (_, b',' | b']') if self.depth == 0 => {
-                    self.element.extend_from_slice(&piece[kept..at]);
-                    kept = at + 1;
-                    // The next one will be about as long.
+                    self.element.extend_from_slice(&piece[copy_from..at]);
+                    copy_from = at + 1;
+                    // The next element probably has a similar size.
                     let next = Vec::with_capacity(self.element.len());
                     let element = std::mem::replace(&mut self.element, next);
                     if !element.is_empty() {
@@ -138,7 +140,7 @@ impl ElementSplitter {
             at += 1;
         }
         if !matches!(self.state, State::Before | State::After) {
-            self.element.extend_from_slice(&piece[kept..]);
+            self.element.extend_from_slice(&piece[copy_from..]);
         }
         if self.element.len() > self.max_element {
             return Err(exceeded("a list element", &size_text(self.max_element)));
@@ -160,7 +162,7 @@ impl ElementSplitter {
 }
 
 /// Counts leading whitespace. Most of it is indentation, so it is scanned eight bytes at a time.
-fn blanks(text: &[u8]) -> usize {
+fn leading_whitespace(text: &[u8]) -> usize {
     let line = usize::from(text.first() == Some(&b'\n'));
     let (eights, _) = text[line..].as_chunks::<8>();
     let eights = eights.iter().take_while(|it| *it == b"        ").count();
@@ -194,7 +196,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn elements_are_those_of_the_array_however_it_is_cut(
+        fn splitting_is_independent_of_chunk_boundaries(
             array in prop::collection::vec(json(), 0..6), cuts in prop::collection::vec(1_usize..40, 1..60), pretty: bool,
         ) {
             let text = if pretty { serde_json::to_string_pretty(&array) } else { serde_json::to_string(&array) }.unwrap();
@@ -218,7 +220,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_array_is_refused() {
+    fn non_arrays_trailing_text_and_oversized_elements_are_rejected() {
         assert!(ElementSplitter::new(10).push(b"{\"a\":1}").is_err());
         assert!(ElementSplitter::new(10).push(b"[1] 2").is_err());
         assert!(ElementSplitter::new(10).push(b"[\"01234567890\"").is_err());

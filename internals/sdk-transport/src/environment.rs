@@ -5,7 +5,7 @@
 use std::{collections::BTreeMap, ffi::OsString, path::PathBuf, sync::Arc};
 
 tokio::task_local! {
-    static OF_CALL: Environment;
+    static CALL_ENVIRONMENT: Environment;
 }
 
 /// Environment variables that override the process environment for one call.
@@ -24,12 +24,12 @@ impl Environment {
 
     /// Runs a future with these environment variables.
     pub async fn during<F: Future>(self, call: F) -> F::Output {
-        OF_CALL.scope(self, call).await
+        CALL_ENVIRONMENT.scope(self, call).await
     }
 
     /// Runs a synchronous function with these environment variables.
     pub fn within<T>(self, call: impl FnOnce() -> T) -> T {
-        OF_CALL.sync_scope(self, call)
+        CALL_ENVIRONMENT.sync_scope(self, call)
     }
 }
 
@@ -37,18 +37,18 @@ impl Environment {
 ///
 /// Pass them to child processes explicitly, because child processes do not inherit them.
 pub fn of_call() -> Option<Arc<BTreeMap<String, String>>> {
-    OF_CALL.try_with(|it| it.0.clone()).ok().flatten()
+    CALL_ENVIRONMENT.try_with(|it| it.0.clone()).ok().flatten()
 }
 
 /// Returns the value of an environment variable.
 pub fn variable(name: &str) -> Option<OsString> {
     match of_call() {
         Some(variables) => {
-            let is_meant = |known: &str| match cfg!(windows) {
+            let is_match = |known: &str| match cfg!(windows) {
                 true => known.eq_ignore_ascii_case(name),
                 false => known == name,
             };
-            let found = variables.iter().find(|(known, _)| is_meant(known));
+            let found = variables.iter().find(|(known, _)| is_match(known));
             found.map(|(_, value)| value.into())
         }
         None => std::env::var_os(name),
@@ -79,7 +79,7 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn a_call_that_brings_variables_along_reads_no_others() {
+    async fn per_call_environment_hides_process_variables() {
         let own = [("HOME", "/home/worker"), ("MAAS_URL", "http://staging")];
         let own = own.map(|(name, value)| (name.to_owned(), value.to_owned()));
         let own = Environment::new(own.into());
@@ -100,7 +100,7 @@ mod tests {
     }
 
     #[test]
-    fn the_variables_of_the_process_are_asked_for_when_they_are_needed() {
+    fn environment_equal_to_the_process_environment_sets_no_override() {
         let same = Environment::new(std::env::vars().collect());
         assert!(same.within(of_call).is_none());
     }

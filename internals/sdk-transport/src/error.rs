@@ -530,14 +530,14 @@ mod tests {
     }
 
     #[test]
-    fn a_long_body_is_cut_at_a_character() {
+    fn long_body_is_truncated_at_a_char_boundary() {
         let error = Error::decode("x").with_body("é".repeat(MAX_STORED_BODY));
         let body = error.body().unwrap();
         assert!(body.len() <= MAX_STORED_BODY && body.ends_with('é'));
     }
 
     #[test]
-    fn a_refusal_shows_its_own_code() {
+    fn refused_error_reports_its_specific_code() {
         let error = Error::refused("E_FORCE_TOO_EARLY", "force delete is available in 00:01");
         assert_eq!(error.code(), "E_FORCE_TOO_EARLY");
         assert_eq!(error.kind(), ErrorKind::Refused);

@@ -28,7 +28,7 @@ pub use service::{Call, Failure, Retryability, Service};
 
 use crate::{Clock, Error, List, Redactor, Secret, Transport, WaitOptions, Waiter, lenient};
 use classify::outcome_unknown;
-use options::{CALL_TIMEOUT, LIST_SILENCE};
+use options::{CALL_TIMEOUT, LIST_IDLE_TIMEOUT};
 use sending::{BufferedBody, Elements, ListEvent, Listener};
 use server_time::ServerTime;
 
@@ -47,8 +47,8 @@ struct Shared {
     transport: Arc<dyn Transport>,
     origin: Url,
     permits: Semaphore,
-    /// How many calls have had a permit so far.
-    served: AtomicU64,
+    /// The number of permits granted so far, which shows whether the queue is moving.
+    permits_granted: AtomicU64,
     server_time: ServerTime,
     user_agent: HeaderValue,
     options: ClientOptions,
@@ -93,7 +93,7 @@ impl HttpClient {
         }
         let transport: Arc<dyn Transport> = match &options.transport {
             Some(transport) => Arc::clone(transport),
-            None => over_the_network(base, &options, &user_agent)?,
+            None => network_transport(base, &options, &user_agent)?,
         };
         Ok(Self {
             redactor,
@@ -102,7 +102,7 @@ impl HttpClient {
                 transport,
                 origin: base.clone(),
                 permits: Semaphore::new(options.max_in_flight.min(Semaphore::MAX_PERMITS)),
-                served: AtomicU64::new(0),
+                permits_granted: AtomicU64::new(0),
                 server_time: ServerTime::default(),
                 user_agent: user_agent_value,
                 options,
@@ -156,7 +156,7 @@ impl HttpClient {
     pub fn server_clock(&self) -> Clock {
         let shared = Arc::clone(&self.shared);
         self.clock()
-            .corrected(move |moment| shared.server_time.of(moment))
+            .corrected(move |moment| shared.server_time.to_server_time(moment))
     }
 
     /// Returns the clock used for request signatures and retries.
@@ -198,10 +198,12 @@ impl HttpClient {
     /// # Errors
     /// Any error kind, except the kinds that only waiters and lifecycle rules produce.
     pub async fn execute(&self, call: &Call) -> Result<Response<Bytes>, Error> {
-        let mut whole = BufferedBody::new(self.limits().clone());
+        let mut buffer = BufferedBody::new(self.limits().clone());
         let timeouts = self.timeouts(call);
-        let head = self.run(&self.named(call), timeouts, &mut whole).await?;
-        Ok(head.map(|()| whole.body.freeze()))
+        let head = self
+            .run(&self.with_redacted_names(call), timeouts, &mut buffer)
+            .await?;
+        Ok(head.map(|()| buffer.body.freeze()))
     }
 
     /// Sends a request and decodes its JSON response.
@@ -211,7 +213,7 @@ impl HttpClient {
     pub async fn json<T: DeserializeOwned>(&self, call: &Call) -> Result<T, Error> {
         let response = self.execute(call).await?;
         lenient::decode(response.body())
-            .map_err(|error| self.about(call, &error, response.status()))
+            .map_err(|error| self.response_error(call, &error, response.status()))
     }
 
     /// Sends a request whose response is a JSON array, and decodes the elements as they arrive.
@@ -245,12 +247,12 @@ impl HttpClient {
         let mut items = Vec::new();
         let mut listener = |event: ListEvent<'_>| {
             match event {
-                ListEvent::Beginning => items.clear(),
+                ListEvent::Start => items.clear(),
                 ListEvent::Element(index, element) => items.push(read(index, element)?),
             }
             Ok(())
         };
-        let unreadable = self.listen(call, &mut listener).await?;
+        let unreadable = self.stream_list(call, &mut listener).await?;
         if let Some(first) = unreadable.first() {
             let (operation, count) = (&call.operation, unreadable.len());
             tracing::warn!(
@@ -261,17 +263,23 @@ impl HttpClient {
     }
 
     /// Reports each element of a list, and returns the errors for those that could not be decoded.
-    async fn listen(&self, call: &Call, listener: &mut Listener<'_>) -> Result<Vec<Error>, Error> {
+    async fn stream_list(
+        &self,
+        call: &Call,
+        listener: &mut Listener<'_>,
+    ) -> Result<Vec<Error>, Error> {
         let mut elements = Elements::new(self.limits(), listener);
         let timeouts = self.list_timeouts(call);
-        let head = self.run(&self.named(call), timeouts, &mut elements).await?;
-        let about = |error| self.about(call, error, head.status());
+        let head = self
+            .run(&self.with_redacted_names(call), timeouts, &mut elements)
+            .await?;
+        let about = |error| self.response_error(call, error, head.status());
         Ok(elements.unreadable.iter().map(about).collect())
     }
 
     /// Returns the call with names that are safe for errors and traces. The name of a raw call contains the caller's
     /// path.
-    fn named<'a>(&self, call: &'a Call) -> Cow<'a, Call> {
+    fn with_redacted_names<'a>(&self, call: &'a Call) -> Cow<'a, Call> {
         let operation = self.redactor.clean(&call.operation);
         let template = self.redactor.clean(&call.template);
         if matches!(
@@ -289,17 +297,14 @@ impl HttpClient {
 
     fn timeouts(&self, call: &Call) -> Timeouts {
         let total = self.timeout_of(call).unwrap_or(CALL_TIMEOUT);
-        Timeouts {
-            silence: total,
-            total,
-        }
+        Timeouts { idle: total, total }
     }
 
     fn list_timeouts(&self, call: &Call) -> Timeouts {
-        let silence = self.timeout_of(call).unwrap_or(LIST_SILENCE);
+        let idle = self.timeout_of(call).unwrap_or(LIST_IDLE_TIMEOUT);
         Timeouts {
-            silence,
-            total: silence.saturating_mul(6),
+            idle,
+            total: idle.saturating_mul(6),
         }
     }
 
@@ -327,7 +332,7 @@ impl HttpClient {
         }
     }
 
-    fn about(&self, call: &Call, error: &Error, status: StatusCode) -> Error {
+    fn response_error(&self, call: &Call, error: &Error, status: StatusCode) -> Error {
         let error = self
             .unreadable(&call.operation, error)
             .with_status(status.as_u16())
@@ -344,9 +349,9 @@ impl HttpClient {
 /// How long one attempt may take.
 #[derive(Clone, Copy, Debug)]
 struct Timeouts {
-    /// The longest time without a sign of life: of the server, or of the calls that are in front of this one.
-    silence: Duration,
-    /// The longest time from sending to the last byte.
+    /// Maximum time without progress, either from the server or in the queue for a permit.
+    idle: Duration,
+    /// Maximum time from sending the request to receiving the last byte.
     total: Duration,
 }
 
@@ -358,7 +363,7 @@ impl fmt::Debug for HttpClient {
     }
 }
 #[cfg(feature = "reqwest")]
-fn over_the_network(
+fn network_transport(
     origin: &Url,
     options: &ClientOptions,
     user_agent: &str,
@@ -375,7 +380,7 @@ fn over_the_network(
 }
 
 #[cfg(not(feature = "reqwest"))]
-fn over_the_network(_: &Url, _: &ClientOptions, _: &str) -> Result<Arc<dyn Transport>, Error> {
+fn network_transport(_: &Url, _: &ClientOptions, _: &str) -> Result<Arc<dyn Transport>, Error> {
     Err(
         Error::invalid_input("this build has no HTTP transport").with_hint(
             "enable the Cargo feature `ring` or `aws-lc-rs`, or pass a `transport` to the client",

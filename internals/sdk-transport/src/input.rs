@@ -54,7 +54,7 @@ pub fn refused(
         (root, path) if path.starts_with('[') => format!("{root}{path}"),
         (root, path) => format!("{root}.{path}"),
     };
-    if let Some((name, known)) = names(message, "unknown field `") {
+    if let Some((name, known)) = parse_unknown_name(message, "unknown field `") {
         let within = place
             .strip_suffix(name)
             .map_or(place.as_str(), |rest| rest.trim_end_matches('.'));
@@ -66,7 +66,7 @@ pub fn refused(
                 .with_hint(error.hint().unwrap_or_default())
         };
     }
-    let (message, hint) = match names(message, "unknown variant `") {
+    let (message, hint) = match parse_unknown_name(message, "unknown variant `") {
         // A near miss of a known name is not a secret.
         Some((name, known)) => match (nearest(name, &known), quoting) {
             (Some(nearest), _) => (
@@ -82,7 +82,7 @@ pub fn refused(
             ),
             (None, Quoting::Never) => (format!("expected one of {}", known.join(", ")), None),
         },
-        None => (in_plain_words(message, quoting), None),
+        None => (rewrite_serde_error(message, quoting), None),
     };
     let error = if place.is_empty() {
         Error::invalid_input(message)
@@ -106,7 +106,7 @@ pub fn unknown(name: &str, known: &[&str]) -> Error {
 /// Like [`unknown`], but also recognizes aliases. `others` holds pairs of an alias and the known name.
 pub fn unknown_among(name: &str, known: &[&str], others: &[(&str, &str)]) -> Error {
     let shown = without_value(name);
-    let hint = match (meant(name, known, others), known) {
+    let hint = match (suggest_name(name, known, others), known) {
         (Some(meant), _) => format!("did you mean `{meant}`?"),
         (None, []) => "remove it, because no options are accepted here".to_owned(),
         (None, known) => format!("use one of: {}", known.join(", ")),
@@ -115,7 +115,7 @@ pub fn unknown_among(name: &str, known: &[&str], others: &[(&str, &str)]) -> Err
 }
 
 /// Returns the known name that the user probably meant.
-pub(crate) fn meant<'a>(
+pub(crate) fn suggest_name<'a>(
     given: &str,
     known: &[&'a str],
     others: &[(&str, &'a str)],
@@ -129,7 +129,7 @@ pub(crate) fn meant<'a>(
             others.find(|(other, _)| snake(other.rsplit('/').next().unwrap_or(other)) == name);
         other.map(|(_, known)| *known).filter(is_known)
     };
-    // `resource_pool` is a `pool`.
+    // Match by suffix, for example to suggest `pool` for `resource_pool`.
     let shorter = || {
         let mut known = known.iter().copied();
         known.find(|known| {
@@ -142,7 +142,7 @@ pub(crate) fn meant<'a>(
         .or_else(shorter)
 }
 
-/// `approveRepave` as `approve_repave`.
+/// Converts a name such as `approveRepave` to `approve_repave`.
 fn snake(name: &str) -> String {
     let mut text = String::new();
     for letter in name.chars() {
@@ -154,7 +154,7 @@ fn snake(name: &str) -> String {
     text
 }
 
-/// The known name that is most like this one, if any is.
+/// Returns the known name with the smallest edit distance, if it is close enough to be a typo.
 fn nearest<'a>(name: &str, known: &[&'a str]) -> Option<&'a str> {
     known
         .iter()
@@ -173,16 +173,19 @@ fn nearest<'a>(name: &str, known: &[&'a str]) -> Option<&'a str> {
 }
 
 /// The known names, the most similar first.
-pub(crate) fn by_likeness<'a>(name: &str, known: impl Iterator<Item = &'a str>) -> Vec<&'a str> {
+pub(crate) fn sort_by_similarity<'a>(
+    name: &str,
+    known: impl Iterator<Item = &'a str>,
+) -> Vec<&'a str> {
     let mut known: Vec<&str> = known.collect();
     known.sort_by_cached_key(|known| strsim::damerau_levenshtein(name, known));
     known
 }
 
 /// Extracts the unknown name and the expected names from a serde error.
-fn names<'a>(message: &'a str, before: &str) -> Option<(&'a str, Vec<&'a str>)> {
+fn parse_unknown_name<'a>(message: &'a str, before: &str) -> Option<(&'a str, Vec<&'a str>)> {
     let (_, rest) = message.split_once(before)?;
-    // From the end: the name itself may hold anything.
+    // Split from the end, because the name may contain the separator.
     let (name, known) = rest
         .rsplit_once("`, expected ")
         .or_else(|| rest.rsplit_once("`, there are no "))?;
@@ -190,7 +193,7 @@ fn names<'a>(message: &'a str, before: &str) -> Option<(&'a str, Vec<&'a str>)> 
 }
 
 /// Rewrites a serde type error without Rust terms.
-fn in_plain_words(message: &str, quoting: Quoting) -> String {
+fn rewrite_serde_error(message: &str, quoting: Quoting) -> String {
     if message.contains("did not match any variant of untagged enum") {
         return "expected a value of another type".to_owned();
     }
@@ -205,7 +208,7 @@ fn in_plain_words(message: &str, quoting: Quoting) -> String {
         (None, Some((before, rest))) => (before, rest, false),
         (None, None) => return message.to_owned(),
     };
-    // From the end: the value may hold anything.
+    // Split from the end, because the value may contain the separator.
     let Some((found, expected)) = rest.rsplit_once(", expected ") else {
         return format!("{before}invalid value");
     };
@@ -216,14 +219,17 @@ fn in_plain_words(message: &str, quoting: Quoting) -> String {
     let (kind, value) = found.split_at(found.find(['"', '`']).unwrap_or(found.len()));
     let found = match quoting {
         Quoting::Plain if !value.is_empty() => format!(", not {}", value.trim_matches('`')),
-        _ if of_wrong_type => format!(", not {}", in_words(kind.trim())),
+        _ if of_wrong_type => format!(", not {}", neutral_type_name(kind.trim())),
         _ => String::new(),
     };
-    format!("{before}expected {}{found}{position}", in_words(expected))
+    format!(
+        "{before}expected {}{found}{position}",
+        neutral_type_name(expected)
+    )
 }
 
 /// Returns a language-neutral name for a serde type.
-fn in_words(name: &str) -> &str {
+fn neutral_type_name(name: &str) -> &str {
     match name {
         "u8" => "an integer from 0 to 255",
         "u16" => "an integer from 0 to 65535",
@@ -287,9 +293,9 @@ mod tests {
     }
 
     #[test]
-    fn place_and_meaning_are_named() {
+    fn errors_report_the_path_and_the_reason() {
         use serde_json::json;
-        for (json, said) in [
+        for (json, expected_message) in [
             (
                 json!({"cuont": 1}),
                 "unknown field `cuont`; did you mean `count`?",
@@ -326,13 +332,13 @@ mod tests {
             (json!(3), "expected an object, not an integer"),
         ] {
             let error = error(&json).to_string();
-            assert!(error.contains(said), "{error}");
+            assert!(error.contains(expected_message), "{error}");
         }
     }
 
     #[test]
-    fn what_cannot_be_secret_is_quoted() {
-        for (text, said) in [
+    fn plain_quoting_includes_the_invalid_value() {
+        for (text, expected_message) in [
             (
                 r#"{"mode": "loud"}"#,
                 "`w.mode`: unknown value `loud`, expected one of: hard, soft",
@@ -352,12 +358,12 @@ mod tests {
             (r#"{"disk": {}}"#, "`w.disk`: `name` is missing"),
         ] {
             let error = from_json::<Options>("w", text, Quoting::Plain).unwrap_err();
-            assert_eq!(error.message(), said);
+            assert_eq!(error.message(), expected_message);
         }
     }
 
     #[test]
-    fn text_that_is_no_json_is_refused() {
+    fn malformed_json_is_rejected() {
         for text in ["", "{", "{} {}"] {
             assert!(
                 from_json::<Options>("options", text, Quoting::Never).is_err(),
@@ -368,7 +374,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn no_value_is_quoted(value in "[ -~é\n]{0,12}Zq7Mark[ -~\"`,\\\\]{0,12}(, expected )?[a-z]{0,5}") {
+        fn errors_omit_values_when_quoting_is_disabled(value in "[ -~é\n]{0,12}Zq7Mark[ -~\"`,\\\\]{0,12}(, expected )?[a-z]{0,5}") {
             for field in ["count", "flag", "list", "mode", "deep"] {
                 let error = error(&serde_json::json!({field: value}));
                 let shown = format!("{error} {error:?}");

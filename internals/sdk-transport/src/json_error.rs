@@ -15,7 +15,7 @@ pub(crate) fn path<'de>(json: &'de [u8], seed: impl DeserializeSeed<'de>) -> Str
         &mut track,
     )));
     let path = track.path().to_string();
-    // A text that breaks off inside an object has no key for the last segment.
+    // If the JSON is truncated inside an object, the last path segment has no key.
     match path.trim_end_matches('?').trim_end_matches('.') {
         "" => ".".to_owned(),
         path => path.to_owned(),

@@ -64,7 +64,7 @@ where
         }
 
         fn visit_f64<E: de::Error>(self, value: f64) -> Result<Self::Value, E> {
-            // 2^63 bounds what a float holds without loss of range; the cast is then exact for whole numbers.
+            // Accept whole numbers up to about 2^63, for which the cast is exact.
             if value.fract() == 0.0 && value.abs() < 9.3e18 {
                 Ok(Some(value as i128))
             } else {
@@ -94,10 +94,10 @@ where
         .transpose()
 }
 
-/// JSON text, checked for UTF-8 as a whole: quicker than name by name.
+/// Validates the whole input as UTF-8, which is faster than validating each string separately.
 pub(crate) fn text(json: &[u8]) -> serde_json::Result<&str> {
     str::from_utf8(json).map_err(|error| {
-        // It knows the place.
+        // Prefer the serde_json error, which includes the line and column.
         let found = serde_json::from_slice::<serde_json::Value>(json).err();
         found.unwrap_or_else(|| de::Error::custom(error))
     })
@@ -213,13 +213,14 @@ pub fn optional_number<'de, D: Deserializer<'de>>(
 
 /// Parses a timestamp in RFC 3339 or email header format (`Sun, 22 Nov. 2026 09:34:35`). The default time zone is UTC.
 pub fn time(text: &str) -> Option<Timestamp> {
-    static MAIL: DateTimeParser = DateTimeParser::new();
+    static RFC_2822: DateTimeParser = DateTimeParser::new();
     text.parse()
         .or_else(|_| format!("{text}Z").parse())
         .or_else(|_| {
             let text = text.replace('.', "");
-            MAIL.parse_timestamp(&text)
-                .or_else(|_| MAIL.parse_timestamp(format!("{text} +0000")))
+            RFC_2822
+                .parse_timestamp(&text)
+                .or_else(|_| RFC_2822.parse_timestamp(format!("{text} +0000")))
         })
         .ok()
 }
@@ -251,7 +252,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_integer_names_its_path() {
+    fn invalid_integer_error_includes_its_path() {
         let error = decode_element::<Sample>("items", 3, br#"{"size":1.5}"#).unwrap_err();
         assert!(error.message().contains("items[3].size"), "{error}");
         let error = decode::<Vec<Sample>>(br#"[{"size":-1}]"#).unwrap_err();
@@ -259,7 +260,7 @@ mod tests {
     }
 
     #[test]
-    fn a_time_has_many_spellings() {
+    fn timestamps_parse_in_all_supported_formats() {
         let expected = "2026-11-22T09:34:35Z".parse().ok();
         for text in [
             "2026-11-22T09:34:35Z",

@@ -110,5 +110,5 @@ pub use {
     transport::{BodyStream, Transport, TransportError, TransportErrorKind},
 };
 
-// The attributes of `definition` name this crate, also within it.
+// Lets macro-generated `::sdk_transport` paths resolve inside this crate.
 extern crate self as sdk_transport;

@@ -32,7 +32,7 @@ pub struct Pager<T> {
     ready: VecDeque<Result<T, Error>>,
     pending: Option<Fetch<T>>,
     arrived: Option<Result<Page<T>, Error>>,
-    seen: Vec<String>,
+    seen_tokens: Vec<String>,
     is_endless: bool,
 }
 
@@ -49,7 +49,7 @@ impl<T: Send + 'static> Pager<T> {
             ready: VecDeque::new(),
             pending: Some(first),
             arrived: None,
-            seen: Vec::new(),
+            seen_tokens: Vec::new(),
             is_endless: false,
         }
     }
@@ -81,18 +81,18 @@ impl<T: Send + 'static> Pager<T> {
         let Some(token) = page.next.filter(|token| !token.is_empty()) else {
             return;
         };
-        if self.seen.contains(&token) {
+        if self.seen_tokens.contains(&token) {
             self.ready.push_back(Err(Error::new(
                 crate::ErrorKind::ServerError,
                 "the server returned the same page token twice",
             )));
             return;
         }
-        // Some lists have no end.
-        if self.seen.len() == 10_000 {
-            self.seen.clear();
+        // Bound the memory that an endless list uses for page tokens.
+        if self.seen_tokens.len() == 10_000 {
+            self.seen_tokens.clear();
         }
-        self.seen.push(token.clone());
+        self.seen_tokens.push(token.clone());
         self.pending = Some((self.fetch)(Some(token)));
     }
 }
@@ -155,7 +155,7 @@ impl<T> Unpin for Pager<T> {}
 impl<T> std::fmt::Debug for Pager<T> {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.debug_struct("Pager")
-            .field("pages", &self.seen.len())
+            .field("pages", &self.seen_tokens.len())
             .finish_non_exhaustive()
     }
 }
@@ -173,20 +173,20 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn every_element_of_every_page_is_there_once() {
+    async fn collect_all_returns_each_element_once() {
         let all = Pager::new(page).collect_all().await.unwrap();
         assert_eq!(all.into_items(), (0..50).collect::<Vec<_>>());
     }
 
     #[tokio::test]
-    async fn a_list_is_awaited_unless_it_has_no_end() {
+    async fn only_finite_pagers_can_be_awaited() {
         assert_eq!(Pager::new(page).await.unwrap().len(), 50);
         let error = Pager::new(page).endless().await.unwrap_err();
         assert_eq!(error.kind(), crate::ErrorKind::InvalidInput);
     }
 
     #[tokio::test]
-    async fn the_next_page_is_under_way_while_this_one_is_read() {
+    async fn next_page_is_prefetched() {
         let asked = std::sync::Arc::new(std::sync::atomic::AtomicU32::new(0));
         let count = asked.clone();
         let mut pager = Pager::new(move |token| {
@@ -198,7 +198,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_server_that_goes_in_circles_is_an_error() {
+    async fn repeated_page_token_is_an_error() {
         let pager = Pager::new(|_| async {
             Ok(Page {
                 items: vec![Ok(1)],
@@ -210,7 +210,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn one_unreadable_element_spoils_only_itself() {
+    async fn undecodable_element_does_not_fail_the_list() {
         let pager = Pager::new(|_| async {
             Ok(Page {
                 items: vec![

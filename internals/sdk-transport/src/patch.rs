@@ -71,7 +71,7 @@ mod tests {
     }
 
     #[test]
-    fn absent_null_and_empty_are_three_things() {
+    fn absent_null_and_empty_round_trip_as_distinct_values() {
         for (json, expected) in [
             ("{}", Patch::Keep),
             (r#"{"name":null}"#, Patch::Clear),

@@ -20,7 +20,7 @@ use tracing_subscriber::{
 use crate::text::{OneLine, into_one_line};
 
 /// The targets of our own spans and events. Those of dependencies can contain headers and addresses.
-const OURS: [&str; 4] = [
+const SDK_TARGETS: [&str; 4] = [
     "sdk_transport",
     "maas_client",
     "palette_client",
@@ -28,7 +28,7 @@ const OURS: [&str; 4] = [
 ];
 
 /// The message that `HttpClient` logs for a failed call, before its span ends.
-const FAILED: &str = "call failed";
+const CALL_FAILED_MESSAGE: &str = "call failed";
 
 /// A log record from an API call. Secrets known to the client are redacted.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -73,34 +73,35 @@ impl fmt::Display for Record {
 /// during the call, on the call's thread, so it must not block.
 pub fn tell(listener: impl Fn(Record) + Send + Sync + 'static) -> Dispatch {
     // With only one subscriber, `tracing` caches the interest of the first thread that reaches a span.
-    static SECOND: LazyLock<Dispatch> = LazyLock::new(|| Dispatch::new(NoSubscriber::new()));
-    LazyLock::force(&SECOND);
-    Dispatch::new(Registry::default().with(Tell(listener)))
+    static EXTRA_DISPATCH: LazyLock<Dispatch> =
+        LazyLock::new(|| Dispatch::new(NoSubscriber::new()));
+    LazyLock::force(&EXTRA_DISPATCH);
+    Dispatch::new(Registry::default().with(RecordLayer(listener)))
 }
 
-struct Tell<F>(F);
+struct RecordLayer<F>(F);
 
 /// The fields recorded for a call so far.
-struct Known {
+struct SpanState {
     fields: Map<String, Value>,
     is_reported: bool,
 }
 
-impl<S, F> Layer<S> for Tell<F>
+impl<S, F> Layer<S> for RecordLayer<F>
 where
     S: Subscriber + for<'a> LookupSpan<'a>,
     F: Fn(Record) + Send + Sync + 'static,
 {
     fn enabled(&self, metadata: &Metadata<'_>, _: Context<'_, S>) -> bool {
         let origin = metadata.target().split("::").next();
-        origin.is_some_and(|origin| OURS.contains(&origin))
+        origin.is_some_and(|origin| SDK_TARGETS.contains(&origin))
     }
 
     fn on_new_span(&self, attributes: &Attributes<'_>, id: &Id, context: Context<'_, S>) {
-        let mut fields = Collect::default();
+        let mut fields = FieldCollector::default();
         attributes.record(&mut fields);
         if let Some(span) = context.span(id) {
-            span.extensions_mut().insert(Known {
+            span.extensions_mut().insert(SpanState {
                 fields: fields.0,
                 is_reported: false,
             });
@@ -108,17 +109,17 @@ where
     }
 
     fn on_record(&self, id: &Id, values: &Values<'_>, context: Context<'_, S>) {
-        let mut fields = Collect::default();
+        let mut fields = FieldCollector::default();
         values.record(&mut fields);
         if let Some(span) = context.span(id)
-            && let Some(known) = span.extensions_mut().get_mut::<Known>()
+            && let Some(state) = span.extensions_mut().get_mut::<SpanState>()
         {
-            known.fields.extend(fields.0);
+            state.fields.extend(fields.0);
         }
     }
 
     fn on_event(&self, event: &Event<'_>, context: Context<'_, S>) {
-        let mut own = Collect::default();
+        let mut own = FieldCollector::default();
         event.record(&mut own);
         let message = match own.0.remove("message") {
             Some(Value::String(message)) => into_one_line(message),
@@ -126,9 +127,9 @@ where
         };
         let mut fields = Map::new();
         for span in context.event_scope(event).into_iter().flatten() {
-            if let Some(known) = span.extensions_mut().get_mut::<Known>() {
-                known.is_reported |= message == FAILED;
-                fields.extend(known.fields.clone());
+            if let Some(state) = span.extensions_mut().get_mut::<SpanState>() {
+                state.is_reported |= message == CALL_FAILED_MESSAGE;
+                fields.extend(state.fields.clone());
             }
         }
         fields.extend(own.0);
@@ -143,11 +144,11 @@ where
         let Some(span) = context.span(&id) else {
             return;
         };
-        let known = span.extensions_mut().remove::<Known>();
-        if let Some(Known {
+        let state = span.extensions_mut().remove::<SpanState>();
+        if let Some(SpanState {
             fields,
             is_reported: false,
-        }) = known
+        }) = state
         {
             (self.0)(Record {
                 level: level(span.metadata()),
@@ -170,15 +171,15 @@ fn level(metadata: &Metadata<'_>) -> &'static str {
 
 /// The fields of a span or an event as JSON.
 #[derive(Default)]
-struct Collect(Map<String, Value>);
+struct FieldCollector(Map<String, Value>);
 
-impl Collect {
+impl FieldCollector {
     fn put(&mut self, field: &Field, value: Value) {
         self.0.insert(field.name().to_owned(), value);
     }
 }
 
-impl Visit for Collect {
+impl Visit for FieldCollector {
     fn record_debug(&mut self, field: &Field, value: &dyn fmt::Debug) {
         self.put(field, format!("{value:?}").into());
     }
@@ -209,12 +210,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_thread_that_nobody_listens_to_does_not_silence_the_others() {
-        let say = || tracing::warn!("something");
-        let (told, heard) = std::sync::mpsc::channel();
-        let listener = tell(move |record| told.send(record.message).unwrap());
-        std::thread::spawn(say).join().unwrap();
-        tracing::dispatcher::with_default(&listener, say);
-        assert_eq!(heard.try_iter().collect::<Vec<_>>(), ["something"]);
+    fn thread_without_a_subscriber_does_not_disable_logging_on_other_threads() {
+        let emit = || tracing::warn!("something");
+        let (sender, receiver) = std::sync::mpsc::channel();
+        let listener = tell(move |record| sender.send(record.message).unwrap());
+        std::thread::spawn(emit).join().unwrap();
+        tracing::dispatcher::with_default(&listener, emit);
+        assert_eq!(receiver.try_iter().collect::<Vec<_>>(), ["something"]);
     }
 }

@@ -116,7 +116,7 @@ pub fn names_secret(name: &str) -> bool {
 pub const SHORTEST_SECRET: usize = 4;
 
 /// A prefix of this many bytes also counts as the secret, because servers truncate what they quote.
-const HEAD: usize = 16;
+const PREFIX_LEN: usize = 16;
 
 /// Redacts a client's secrets from text.
 ///
@@ -125,27 +125,27 @@ const HEAD: usize = 16;
 #[derive(Clone, Default)]
 pub struct Redactor {
     needles: Arc<RwLock<Vec<Needle>>>,
-    /// Known to this one alone.
+    /// Secrets that are not shared with the redactor that this redactor was derived from.
     own: Arc<[Needle]>,
 }
 
-/// One way of writing a secret, with what finds it.
+/// One encoding of a secret, with its precompiled searchers.
 #[derive(Clone)]
 struct Needle {
     text: String,
     whole: Finder<'static>,
     /// Finds the prefix of a long secret.
-    head: Option<Finder<'static>>,
+    prefix: Option<Finder<'static>>,
 }
 
 impl Needle {
     fn new(text: String) -> Self {
         let finder = |part: &str| Finder::new(part).into_owned();
-        let head = text.char_indices().find(|&(at, _)| at >= HEAD);
-        let head = head.filter(|_| text.len() >= 2 * HEAD);
+        let prefix = text.char_indices().find(|&(at, _)| at >= PREFIX_LEN);
+        let prefix = prefix.filter(|_| text.len() >= 2 * PREFIX_LEN);
         Self {
             whole: finder(&text),
-            head: head.map(|(end, _)| finder(&text[..end])),
+            prefix: prefix.map(|(end, _)| finder(&text[..end])),
             text,
         }
     }
@@ -165,7 +165,7 @@ impl Redactor {
                 needles.push(Needle::new(form));
             }
         }
-        // The longest first: a secret may be a part of another.
+        // Sort longest first, because one secret may contain another.
         needles.sort_by_key(|needle| std::cmp::Reverse(needle.text.len()));
     }
 
@@ -196,14 +196,14 @@ impl Redactor {
         let needles = self.needles.read().unwrap_or_else(PoisonError::into_inner);
         let known = || self.own.iter().chain(needles.iter());
         let mut cleaned = Cow::Borrowed(text);
-        // Whole ones first: one way of writing a secret may begin like another.
+        // Mask complete matches before prefixes, because two encodings may share a prefix.
         for needle in known() {
             if needle.whole.find(cleaned.as_bytes()).is_some() {
                 cleaned = Cow::Owned(cleaned.replace(&needle.text, MASK));
             }
         }
         for needle in known() {
-            if let Some(without) = cut_beginning(&cleaned, needle) {
+            if let Some(without) = mask_truncated(&cleaned, needle) {
                 cleaned = Cow::Owned(without);
             }
         }
@@ -211,12 +211,12 @@ impl Redactor {
     }
 }
 
-/// The text without what is the beginning of a long needle; `None` if there is none.
-fn cut_beginning(text: &str, needle: &Needle) -> Option<String> {
-    let head = needle.head.as_ref()?;
+/// Masks truncated occurrences of a long secret. Returns `None` if there are none.
+fn mask_truncated(text: &str, needle: &Needle) -> Option<String> {
+    let prefix = needle.prefix.as_ref()?;
     let mut cleaned = String::new();
     let mut rest = text;
-    while let Some(at) = head.find(rest.as_bytes()) {
+    while let Some(at) = prefix.find(rest.as_bytes()) {
         let same: usize = rest[at..]
             .chars()
             .zip(needle.text.chars())
@@ -234,8 +234,8 @@ fn cut_beginning(text: &str, needle: &Needle) -> Option<String> {
     Some(cleaned)
 }
 
-/// A secret up to this length is also looked for escaped twice, like JSON in a form field that is quoted in JSON.
-const TWICE: usize = 1024;
+/// Maximum length in bytes of a secret that is also matched double-escaped, such as JSON inside a form field.
+const MAX_DOUBLE_ESCAPED_LEN: usize = 1024;
 
 /// The encodings in which a secret can appear in a response.
 fn forms(secret: &str) -> Vec<String> {
@@ -251,7 +251,7 @@ fn forms(secret: &str) -> Vec<String> {
         .iter()
         .flat_map(|form| base64(form.as_bytes()))
         .collect();
-    if secret.len() <= TWICE {
+    if secret.len() <= MAX_DOUBLE_ESCAPED_LEN {
         forms.extend(once.iter().flat_map(|form| escapes(form)));
     } else {
         forms.extend(once);
@@ -261,7 +261,7 @@ fn forms(secret: &str) -> Vec<String> {
     forms
 }
 
-/// The text as it is, and escaped in each of the usual ways.
+/// Returns the text unchanged and with each common type of escaping.
 fn escapes(text: &str) -> Vec<String> {
     let form: String = form_urlencoded::byte_serialize(text.as_bytes()).collect();
     let json = serde_json::Value::from(text).to_string();
@@ -273,12 +273,12 @@ fn escapes(text: &str) -> Vec<String> {
         .replace('"', "&quot;");
     vec![
         text.to_owned(),
-        // As an error message shows it.
+        // The escaping that error messages use.
         crate::text::one_line(text).into_owned(),
         form.replace('+', "%20"),
         form,
         json.to_owned(),
-        // Python keeps to ASCII, Go is careful with HTML.
+        // Python's JSON encoder escapes non-ASCII characters, and Go's escapes HTML characters.
         unicode_escaped(json, |character| !character.is_ascii()),
         unicode_escaped(json, |character| "<>&".contains(character)),
         html.replace('\'', "&#x27;"),
@@ -300,7 +300,8 @@ fn unicode_escaped(json: &str, escape: impl Fn(char) -> bool) -> String {
     escaped
 }
 
-/// The secret alone, and as a part of something longer; as it is and percent-encoded.
+/// Returns the base64 forms of a secret, both standalone and embedded in longer data, with and without
+/// percent-encoding.
 fn base64(bytes: &[u8]) -> Vec<String> {
     use base64::{Engine, engine::general_purpose::STANDARD_NO_PAD};
     let mut forms = vec![STANDARD_NO_PAD.encode(bytes)];
@@ -342,7 +343,7 @@ mod tests {
     }
 
     #[test]
-    fn what_servers_make_of_a_secret_is_cut_out() {
+    fn json_and_html_escaped_secrets_are_redacted() {
         let redactor = Redactor::new();
         redactor.learn("pä<ss>&'\"wörd+/=");
         for shown in [
@@ -356,14 +357,14 @@ mod tests {
     }
 
     #[test]
-    fn the_beginning_of_a_long_secret_is_enough() {
+    fn truncated_long_secret_is_redacted() {
         let redactor = Redactor::new().knowing(&"abcdefgh".repeat(9));
         assert_eq!(redactor.clean("x abcdefghabcdefghabc… y"), "x ***… y");
         assert_eq!(redactor.clean("x abcdefgh y"), "x abcdefgh y");
     }
 
     #[test]
-    fn base64_is_found_wherever_it_begins() {
+    fn base64_secret_is_redacted_at_any_offset() {
         use base64::{Engine, engine::general_purpose::STANDARD};
         let redactor = Redactor::new();
         redactor.learn("correct horse battery");
@@ -375,7 +376,7 @@ mod tests {
     }
 
     #[test]
-    fn what_one_call_knows_is_not_shared_with_others() {
+    fn per_call_secret_is_not_added_to_the_shared_redactor() {
         let shared = Redactor::new();
         let own = shared.knowing("hunter2");
         shared.learn("tiger");

@@ -29,7 +29,7 @@ pub(crate) struct ReqwestOptions<'a> {
 #[derive(Clone, Debug)]
 pub struct ReqwestTransport {
     client: reqwest::Client,
-    /// The host to write into the requests' URLs, from which the client takes the name for TLS.
+    /// Overrides the host in request URLs, because reqwest takes the TLS server name from the URL.
     server_name: Option<String>,
 }
 
@@ -42,9 +42,9 @@ impl ReqwestTransport {
             .user_agent(options.user_agent);
         let is_local = is_loopback(options.origin);
         let proxy = match options.proxy {
-            Proxy::Always(url) => Some(at(url)?),
-            Proxy::Url(url) if !is_local => Some(at(url)?),
-            Proxy::System if !is_local => of_environment(options.origin)?,
+            Proxy::Always(url) => Some(parse_proxy(url)?),
+            Proxy::Url(url) if !is_local => Some(parse_proxy(url)?),
+            Proxy::System if !is_local => proxy_from_environment(options.origin)?,
             _ => None,
         };
         let tls = options.tls;
@@ -65,7 +65,7 @@ impl ReqwestTransport {
         let client = builder.build().map_err(|error| {
             Error::new(
                 ErrorKind::Tls,
-                format!("cannot create the HTTP client: {}", deepest(&error)),
+                format!("cannot create the HTTP client: {}", root_cause(&error)),
             )
             .with_source(error)
         })?;
@@ -76,16 +76,17 @@ impl ReqwestTransport {
     }
 }
 
-fn at(url: &str) -> Result<reqwest::Proxy, Error> {
-    // The URL may hold a password, so neither it nor reqwest's text is repeated.
+fn parse_proxy(url: &str) -> Result<reqwest::Proxy, Error> {
+    // The URL may contain a password, so omit both the URL and reqwest's error message.
     reqwest::Proxy::all(url).map_err(|_| {
         Error::invalid_input("invalid proxy URL")
             .with_hint("use a URL such as `http://proxy.example.com:3128`")
     })
 }
 
-/// The proxy to this server by the variables of the environment, or, where the process has them, by the settings of the system.
-fn of_environment(origin: &Url) -> Result<Option<reqwest::Proxy>, Error> {
+/// Returns the proxy for `origin` from the environment. System settings apply too, unless the call overrides a proxy
+/// variable.
+fn proxy_from_environment(origin: &Url) -> Result<Option<reqwest::Proxy>, Error> {
     const ALL: [&str; 2] = ["ALL_PROXY", "all_proxy"];
     const HTTP: [&str; 2] = ["HTTP_PROXY", "http_proxy"];
     const HTTPS: [&str; 2] = ["HTTPS_PROXY", "https_proxy"];
@@ -102,7 +103,7 @@ fn of_environment(origin: &Url) -> Result<Option<reqwest::Proxy>, Error> {
     let Some(found) = origin.and_then(|origin| matcher.intercept(&origin)) else {
         return Ok(None);
     };
-    let mut proxy = at(&found.uri().to_string())?;
+    let mut proxy = parse_proxy(&found.uri().to_string())?;
     if let Some(credentials) = found.basic_auth() {
         proxy = proxy.custom_http_auth(credentials.clone());
     } else if let Some((user, password)) = found.raw_auth() {
@@ -118,11 +119,11 @@ struct Alias {
 }
 
 impl dns::Resolve for Alias {
-    fn resolve(&self, asked: dns::Name) -> dns::Resolving {
-        let host = if asked.as_str() == self.name {
+    fn resolve(&self, requested: dns::Name) -> dns::Resolving {
+        let host = if requested.as_str() == self.name {
             self.host.clone()
         } else {
-            asked.as_str().to_owned()
+            requested.as_str().to_owned()
         };
         Box::pin(async move {
             let addresses =
@@ -175,14 +176,14 @@ fn classify(error: reqwest::Error) -> TransportError {
     } else {
         TransportErrorKind::Broken
     };
-    TransportError::new(kind, deepest(&error)).with_source(error)
+    TransportError::new(kind, root_cause(&error)).with_source(error)
 }
 
 fn is_tls(error: &(dyn StdError + 'static)) -> bool {
     if error.is::<rustls::Error>() {
         return true;
     }
-    // An io::Error's source skips the error that it wraps, so that one is looked at first.
+    // `io::Error::source` skips the wrapped error, so check the wrapped error first.
     if let Some(io) = error.downcast_ref::<std::io::Error>()
         && let Some(inner) = io.get_ref()
         && is_tls(inner)
@@ -192,7 +193,7 @@ fn is_tls(error: &(dyn StdError + 'static)) -> bool {
     error.source().is_some_and(is_tls)
 }
 
-fn deepest(error: &reqwest::Error) -> String {
+fn root_cause(error: &reqwest::Error) -> String {
     let mut cause: &dyn StdError = error;
     while let Some(source) = cause.source() {
         cause = source;

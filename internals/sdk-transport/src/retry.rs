@@ -170,7 +170,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn a_call_that_may_have_been_done_is_never_repeated_blindly(
+        fn non_idempotent_call_with_unknown_outcome_is_never_retried(
             policy in policy(), attempt in 1_u32..20, elapsed in 0_u64..300_000, retry_after in proptest::option::of(0_u64..9),
         ) {
             let outcome = Outcome::Unknown { retry_after: retry_after.map(Duration::from_secs) };
@@ -179,7 +179,7 @@ mod tests {
         }
 
         #[test]
-        fn an_idempotent_call_never_ends_in_doubt(
+        fn idempotent_call_never_fails_with_outcome_unknown(
             policy in policy(), attempt in 1_u32..20, elapsed in 0_u64..300_000, outcome in outcome(),
         ) {
             let decision = policy.next(attempt, Duration::from_millis(elapsed), true, outcome);
@@ -203,7 +203,7 @@ mod tests {
         }
 
         #[test]
-        fn every_call_ends(policy in policy(), idempotent: bool, outcomes in proptest::collection::vec(outcome(), 12)) {
+        fn attempts_never_exceed_the_maximum(policy in policy(), idempotent: bool, outcomes in proptest::collection::vec(outcome(), 12)) {
             let mut elapsed = Duration::ZERO;
             let mut attempts = 0;
             for (outcome, attempt) in outcomes.into_iter().zip(1..) {

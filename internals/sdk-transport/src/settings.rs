@@ -42,8 +42,8 @@ pub struct Settings {
     pub danger_accept_any_certificate: Option<bool>,
 }
 
-/// Settings are checked as the options of a call are.
-static GIVEN: Definition = Definition {
+/// A placeholder call definition, so that settings get the same validation as call options.
+static SETTINGS_DEFINITION: Definition = Definition {
     name: "client",
     function: "new",
     doc: "",
@@ -69,7 +69,7 @@ impl Settings {
     /// # Errors
     /// [`InvalidInput`](crate::ErrorKind::InvalidInput), with the name of the unknown or invalid setting.
     pub fn taken(mut given: CallArgs) -> Result<Self, Error> {
-        GIVEN.check(std::iter::empty(), &given)?;
+        SETTINGS_DEFINITION.check(std::iter::empty(), &given)?;
         Self::take(&mut given, "settings")
     }
 

@@ -20,7 +20,7 @@ use crate::{Clock, Error};
 pub const SIMULATED_CLOCK: &str = "PALETTE_MAAS_SIMULATED_CLOCK";
 
 /// Maximum delay before a sleeping task notices that the clock was moved, paused or changed speed.
-const NOTICE: Duration = Duration::from_millis(20);
+const POLL_INTERVAL: Duration = Duration::from_millis(20);
 
 /// Simulated time as of an instant of wall time, both in microseconds since the Unix epoch. The speed is 0 while the clock stands still.
 #[derive(Clone, Copy, Debug, Deserialize)]
@@ -54,14 +54,14 @@ pub fn simulated_clock(
     base: &Url,
     variable: impl Fn(&str) -> Option<String>,
 ) -> Result<Option<Clock>, Error> {
-    let is_here = match base.host() {
+    let is_local = match base.host() {
         Some(Host::Domain(name)) => name == "localhost",
         Some(Host::Ipv4(address)) => address.is_loopback(),
         Some(Host::Ipv6(address)) => address.is_loopback(),
         None => false,
     };
     let file = variable(SIMULATED_CLOCK).filter(|file| !file.trim().is_empty());
-    let Some(file) = file.filter(|_| is_here).map(PathBuf::from) else {
+    let Some(file) = file.filter(|_| is_local).map(PathBuf::from) else {
         return Ok(None);
     };
     let first = Reading::read(&file).map_err(|error| {
@@ -69,7 +69,7 @@ pub fn simulated_clock(
         Error::invalid_input(message).with_hint("restart the simulator, or unset the variable")
     })?;
     let last = Mutex::new(first);
-    // Once the servers have stopped, their clock runs on as it last did.
+    // If the simulator has stopped, extrapolate from the last reading.
     let read = Arc::new(move || {
         let mut last = last.lock().unwrap_or_else(PoisonError::into_inner);
         if let Ok(reading) = Reading::read(&file) {
@@ -92,7 +92,7 @@ pub fn simulated_clock(
                         return;
                     }
                     let wall = Duration::try_from_secs_f64(left.as_secs_f64() / reading.speed);
-                    tokio::time::sleep(wall.unwrap_or(NOTICE).min(NOTICE)).await;
+                    tokio::time::sleep(wall.unwrap_or(POLL_INTERVAL).min(POLL_INTERVAL)).await;
                 }
             }
         },

@@ -36,8 +36,8 @@ pub fn install_crypto_provider() {
     static ONCE: Once = Once::new();
     ONCE.call_once(|| {
         if CryptoProvider::get_default().is_none() {
-            // It fails only if another thread was faster, and then there is a provider.
-            let _ = own_provider().map(CryptoProvider::install_default);
+            // This fails only if another thread has already installed a provider.
+            let _ = bundled_provider().map(CryptoProvider::install_default);
         }
     });
 }
@@ -50,20 +50,20 @@ impl TlsOptions {
         has_proxy: bool,
     ) -> Result<ClientConfig, Error> {
         let provider = provider()?;
-        let mut given = self.given()?;
+        let mut given = self.configured_certificates()?;
         if origin.scheme() == "https" && !self.only_these_ca && !self.accept_any_certificate {
-            given.extend(self.of_environment()?);
+            given.extend(self.certificates_from_environment()?);
         }
         let trust = if self.accept_any_certificate {
-            Trust::Anybody
+            Trust::AcceptAll
         } else if origin.scheme() == "http" && !has_proxy {
-            // It meets no certificate, and reading the authorities takes longer than a call.
-            Trust::Nobody
+            // Plain HTTP needs no certificates, and loading the CAs takes longer than a request.
+            Trust::RejectAll
         } else {
-            match self.authorities(&given, &provider) {
-                Ok(authorities) => Trust::These { given, authorities },
-                // A machine without any authorities, such as a small container, can still speak plain HTTP.
-                Err(_) if origin.scheme() == "http" => Trust::Nobody,
+            match self.ca_verifier(&given, &provider) {
+                Ok(authorities) => Trust::Verify { given, authorities },
+                // A host without CA certificates, such as a minimal container, can still use plain HTTP.
+                Err(_) if origin.scheme() == "http" => Trust::RejectAll,
                 Err(error) => return Err(error),
             }
         };
@@ -79,7 +79,7 @@ impl TlsOptions {
         };
         let config = ClientConfig::builder_with_provider(provider)
             .with_safe_default_protocol_versions()
-            .map_err(unusable)?
+            .map_err(setup_error)?
             .dangerous()
             .with_custom_certificate_verifier(Arc::new(verifier));
         let mut identity = ClientIdentity::default();
@@ -89,16 +89,16 @@ impl TlsOptions {
             Identity::Renewed(renewed) => identity = renewed.clone(),
         }
         let mut config = config.with_client_cert_resolver(Arc::new(identity));
-        // The client is built without HTTP/2: a server that chose it could not be talked to.
+        // Offer only HTTP/1.1, because the client is built without HTTP/2.
         config.alpn_protocols = vec![b"http/1.1".to_vec()];
         Ok(config)
     }
 
-    fn given(&self) -> Result<Vec<CertificateDer<'static>>, Error> {
+    fn configured_certificates(&self) -> Result<Vec<CertificateDer<'static>>, Error> {
         let mut given = Vec::new();
         for pem in &self.ca_pem {
             let before = given.len();
-            given.extend(CertificateDer::pem_slice_iter(without_mark(pem)).flatten());
+            given.extend(CertificateDer::pem_slice_iter(strip_bom(pem)).flatten());
             if given.len() == before {
                 return Err(
                     Error::invalid_input("the CA certificate is not in PEM format").with_hint(
@@ -110,7 +110,7 @@ impl TlsOptions {
         Ok(given)
     }
 
-    fn of_environment(&self) -> Result<Vec<CertificateDer<'static>>, Error> {
+    fn certificates_from_environment(&self) -> Result<Vec<CertificateDer<'static>>, Error> {
         let set = |name: &&str| environment::variable(name).filter(|path| !path.is_empty());
         let mut set = self
             .ca_variables
@@ -135,20 +135,20 @@ impl TlsOptions {
         })
     }
 
-    fn authorities(
+    fn ca_verifier(
         &self,
         given: &[CertificateDer<'static>],
         provider: &Arc<CryptoProvider>,
     ) -> Result<Arc<dyn ServerCertVerifier>, Error> {
-        let of_call = match self.only_these_ca {
+        let root_override = match self.only_these_ca {
             true => Some(Vec::new()),
-            false => usual_of_call(),
+            false => per_call_system_roots(),
         };
-        if let Some(usual) = of_call {
+        if let Some(system) = root_override {
             let mut roots = RootCertStore::empty();
-            roots.add_parsable_certificates(usual);
+            roots.add_parsable_certificates(system);
             for certificate in given {
-                roots.add(certificate.clone()).map_err(unusable)?;
+                roots.add(certificate.clone()).map_err(setup_error)?;
             }
             let these =
                 WebPkiServerVerifier::builder_with_provider(Arc::new(roots), Arc::clone(provider));
@@ -161,7 +161,7 @@ impl TlsOptions {
                 })
             })?);
         }
-        usual_of_system(given, provider)
+        system_verifier(given, provider)
     }
 }
 
@@ -182,7 +182,8 @@ impl ClientIdentity {
                 "the client certificate must be PEM text with a certificate and its private key",
             )
         })?;
-        let renewed = CertifiedKey::from_der(certificates, key, &*provider()?).map_err(unusable)?;
+        let renewed =
+            CertifiedKey::from_der(certificates, key, &*provider()?).map_err(setup_error)?;
         let mut current = self.0.write().unwrap_or_else(PoisonError::into_inner);
         *current = Some(Arc::new(renewed));
         Ok(())
@@ -213,25 +214,25 @@ impl fmt::Debug for ClientIdentity {
 
 /// Trusts the system CAs and the specified certificates.
 #[cfg(feature = "reqwest")]
-fn usual_of_system(
+fn system_verifier(
     given: &[CertificateDer<'static>],
     provider: &Arc<CryptoProvider>,
 ) -> Result<Arc<dyn ServerCertVerifier>, Error> {
-    let usual = rustls_platform_verifier::Verifier::new_with_extra_roots(
+    let system = rustls_platform_verifier::Verifier::new_with_extra_roots(
         given.iter().cloned(),
         Arc::clone(provider),
     );
-    let usual = usual.map_err(|error| match given {
-        [] => unusable(error).with_hint(
+    let system = system.map_err(|error| match given {
+        [] => setup_error(error).with_hint(
             "install the `ca-certificates` package, or pass the server's CA certificate",
         ),
-        _ => unusable(error),
+        _ => setup_error(error),
     });
-    Ok(Arc::new(usual?))
+    Ok(Arc::new(system?))
 }
 
 #[cfg(not(feature = "reqwest"))]
-fn usual_of_system(
+fn system_verifier(
     _: &[CertificateDer<'static>],
     _: &Arc<CryptoProvider>,
 ) -> Result<Arc<dyn ServerCertVerifier>, Error> {
@@ -242,10 +243,10 @@ fn usual_of_system(
 }
 
 /// Loads the system CAs if the call overrides the environment variables that the default verifier reads.
-fn usual_of_call() -> Option<Vec<CertificateDer<'static>>> {
+fn per_call_system_roots() -> Option<Vec<CertificateDer<'static>>> {
     const FILE: &str = "SSL_CERT_FILE";
     const FOLDERS: &str = "SSL_CERT_DIR";
-    // Other systems keep them where no variable leads.
+    // macOS and Windows use a system trust store, and ignore these variables.
     let has_variables = cfg!(all(unix, not(target_vendor = "apple")));
     if !has_variables || environment::is_of_process(&[FILE, FOLDERS]) {
         return None;
@@ -261,7 +262,8 @@ fn usual_of_call() -> Option<Vec<CertificateDer<'static>>> {
     Some(readable.flatten().collect())
 }
 
-/// The authorities in a PEM file, or in all files of a folder. Bundles have some that are too old to be read.
+/// Loads the CA certificates from a PEM file or a directory. Skips unparsable certificates, because bundles contain
+/// obsolete ones.
 fn certificates_in(path: &Path) -> std::io::Result<Vec<CertificateDer<'static>>> {
     let files = match path.is_dir() {
         true => {
@@ -277,7 +279,7 @@ fn certificates_in(path: &Path) -> std::io::Result<Vec<CertificateDer<'static>>>
         let readable =
             |it: &CertificateDer<'static>| RootCertStore::empty().add(it.clone()).is_ok();
         found.extend(
-            CertificateDer::pem_slice_iter(without_mark(&pem))
+            CertificateDer::pem_slice_iter(strip_bom(&pem))
                 .flatten()
                 .filter(readable),
         );
@@ -285,8 +287,8 @@ fn certificates_in(path: &Path) -> std::io::Result<Vec<CertificateDer<'static>>>
     Ok(found)
 }
 
-/// The text without the byte order mark with which some editors begin a file.
-fn without_mark(pem: &[u8]) -> &[u8] {
+/// Strips the UTF-8 byte order mark that some editors add.
+fn strip_bom(pem: &[u8]) -> &[u8] {
     pem.strip_prefix(b"\xef\xbb\xbf").unwrap_or(pem)
 }
 
@@ -294,14 +296,14 @@ fn without_mark(pem: &[u8]) -> &[u8] {
 fn provider() -> Result<Arc<CryptoProvider>, Error> {
     let chosen = CryptoProvider::get_default().cloned();
     chosen
-        .or_else(|| own_provider().map(Arc::new))
+        .or_else(|| bundled_provider().map(Arc::new))
         .ok_or_else(|| {
             Error::new(ErrorKind::Tls, "no TLS crypto provider is available")
                 .with_hint("install a rustls crypto provider, or enable the Cargo feature `ring` or `aws-lc-rs`")
         })
 }
 
-fn own_provider() -> Option<CryptoProvider> {
+fn bundled_provider() -> Option<CryptoProvider> {
     #[cfg(feature = "ring")]
     return Some(rustls::crypto::ring::default_provider());
     #[cfg(all(feature = "aws-lc-rs", not(feature = "ring")))]
@@ -316,21 +318,21 @@ fn identity(pem: &[u8]) -> Option<(Vec<CertificateDer<'static>>, PrivateKeyDer<'
     Some((certificates, PrivateKeyDer::from_pem_slice(pem).ok()?))
 }
 
-fn unusable(error: rustls::Error) -> Error {
+fn setup_error(error: rustls::Error) -> Error {
     Error::new(ErrorKind::Tls, format!("cannot set up TLS: {error}"))
         .with_hint("check the CA and client certificates")
         .with_source(error)
 }
 
-/// Whose certificates are accepted.
+/// The server certificates that the client accepts.
 #[derive(Debug)]
 enum Trust {
-    Anybody,
-    Nobody,
-    These {
+    AcceptAll,
+    RejectAll,
+    Verify {
         /// Certificates that are trusted directly, regardless of their issuer.
         given: Vec<CertificateDer<'static>>,
-        /// And those that these authorities have signed.
+        /// Verifies all other certificates against the trusted CAs.
         authorities: Arc<dyn ServerCertVerifier>,
     },
 }
@@ -338,21 +340,21 @@ enum Trust {
 #[derive(Debug)]
 struct Verifier {
     trust: Trust,
-    /// The name that the certificate must have; absent: the URL's host.
+    /// The name that the certificate must match. Default: the URL's host.
     expected: Option<ServerName<'static>>,
     provider: Arc<CryptoProvider>,
 }
 
 impl Verifier {
-    /// Checks the dates and the names of a certificate that the user gave.
-    fn check_given(
+    /// Checks the validity period and the names of a directly trusted certificate.
+    fn check_pinned(
         &self,
         certificate: &CertificateDer<'_>,
         name: &ServerName<'_>,
         now: UnixTime,
     ) -> Result<(), rustls::Error> {
         let certificate = ParsedCertificate::try_from(certificate)?;
-        // Without any authority this always fails, but the dates are looked at first.
+        // Verification always fails with an empty root store, but it checks the validity period first.
         let checked = verify_server_cert_signed_by_trust_anchor(
             &certificate,
             &RootCertStore::empty(),
@@ -375,8 +377,8 @@ impl Verifier {
         check: impl FnOnce(&WebPkiSupportedAlgorithms) -> Result<HandshakeSignatureValid, rustls::Error>,
     ) -> Result<HandshakeSignatureValid, rustls::Error> {
         match self.trust {
-            // Some certificates are so old that not even their key can be read.
-            Trust::Anybody => Ok(HandshakeSignatureValid::assertion()),
+            // Skip the check, because rustls cannot parse the key of some old certificates.
+            Trust::AcceptAll => Ok(HandshakeSignatureValid::assertion()),
             _ => check(&self.provider.signature_verification_algorithms),
         }
     }
@@ -393,12 +395,12 @@ impl ServerCertVerifier for Verifier {
     ) -> Result<ServerCertVerified, rustls::Error> {
         let name = self.expected.as_ref().unwrap_or(name);
         match &self.trust {
-            Trust::Anybody => {}
-            Trust::Nobody => return Err(CertificateError::UnknownIssuer.into()),
-            Trust::These { given, .. } if given.contains(certificate) => {
-                self.check_given(certificate, name, now)?;
+            Trust::AcceptAll => {}
+            Trust::RejectAll => return Err(CertificateError::UnknownIssuer.into()),
+            Trust::Verify { given, .. } if given.contains(certificate) => {
+                self.check_pinned(certificate, name, now)?;
             }
-            Trust::These { authorities, .. } => {
+            Trust::Verify { authorities, .. } => {
                 return authorities.verify_server_cert(
                     certificate,
                     intermediates,

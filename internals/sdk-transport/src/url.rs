@@ -75,7 +75,7 @@ mod tests {
     }
 
     #[test]
-    fn bad_urls_say_what_is_wrong() {
+    fn invalid_url_errors_state_the_reason() {
         for (text, part) in [
             ("", "empty"),
             ("10.0.0.1:5240/MAAS", "invalid server URL"),

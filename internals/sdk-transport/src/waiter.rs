@@ -139,7 +139,7 @@ impl fmt::Debug for WaitOptions {
 }
 
 /// Maximum age of the last observation when a wait times out.
-const FRESH: Duration = Duration::from_secs(1);
+const MAX_OBSERVATION_AGE: Duration = Duration::from_secs(1);
 
 /// Polls until a target state is reached.
 ///
@@ -214,7 +214,7 @@ impl<'a> Waiter<'a> {
         let mut delay = self.options.min_delay;
         let mut looks = 0_u32;
         loop {
-            let asked = self.clock.passed().saturating_sub(start);
+            let poll_started = self.clock.passed().saturating_sub(start);
             let seen = self.or_cancelled(poll()).await?;
             looks = looks.saturating_add(1);
             let state = match seen {
@@ -251,7 +251,8 @@ impl<'a> Waiter<'a> {
             }
             // The clock can jump during a poll, especially in a simulation. The observation is then too old to time out
             // on.
-            let is_fresh = asked >= timeout || elapsed.saturating_sub(asked) < FRESH;
+            let is_fresh = poll_started >= timeout
+                || elapsed.saturating_sub(poll_started) < MAX_OBSERVATION_AGE;
             if elapsed >= timeout && is_fresh {
                 return Err(Error::new(
                     ErrorKind::Timeout,
@@ -321,7 +322,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn the_four_ends_are_distinct() {
+    async fn success_failure_timeout_and_cancellation_are_distinct() {
         let options = WaitOptions::default();
         let reached = wait(&options, vec![pending("a"), Ok(Observation::Reached(7))]).await;
         assert_eq!(reached.unwrap(), 7);
@@ -362,7 +363,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn without_time_to_wait_one_poll_decides() {
+    async fn zero_timeout_polls_once() {
         let options = WaitOptions::default().timeout(Duration::ZERO);
         let reached = wait(&options, vec![Ok(Observation::Reached(7))]).await;
         assert_eq!(reached.unwrap(), 7);
@@ -373,7 +374,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_clock_that_jumps_during_a_poll_ends_no_wait() {
+    async fn clock_jump_during_a_poll_does_not_cause_a_timeout() {
         let clock = clock();
         let options = WaitOptions::default().timeout(Duration::from_secs(600));
         let began = clock.now();
@@ -393,7 +394,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_passing_error_is_reported_and_a_lasting_one_ends_the_wait() {
+    async fn transient_error_is_reported_and_permanent_error_ends_the_wait() {
         let states = Arc::new(Mutex::new(Vec::new()));
         let reported = states.clone();
         let options = WaitOptions::default()

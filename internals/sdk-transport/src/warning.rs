@@ -29,10 +29,10 @@ pub async fn heard<F: Future>(
     listener: impl Fn(&str) + Send + Sync + 'static,
     call: F,
 ) -> F::Output {
-    let said = Mutex::new(BTreeSet::new());
+    let reported = Mutex::new(BTreeSet::new());
     let once = move |message: &str| {
-        let mut said = said.lock().unwrap_or_else(PoisonError::into_inner);
-        if said.insert(message.to_owned()) {
+        let mut reported = reported.lock().unwrap_or_else(PoisonError::into_inner);
+        if reported.insert(message.to_owned()) {
             listener(message);
         }
     };
@@ -44,7 +44,7 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn a_warning_is_heard_once_and_only_by_its_own_call() {
+    async fn warnings_are_deduplicated_and_scoped_to_their_call() {
         let all = Arc::new(Mutex::new(Vec::new()));
         let warnings = Arc::clone(&all);
         let listener = move |message: &str| warnings.lock().unwrap().push(message.to_owned());

@@ -2,8 +2,8 @@
 
 use crate::Error;
 
-/// The longest title that is repeated.
-const LONGEST_TITLE: usize = 120;
+/// Maximum number of title characters to quote.
+const MAX_TITLE_CHARS: usize = 120;
 
 /// Returns whether a response body is HTML or XML.
 #[must_use]
@@ -14,20 +14,20 @@ pub fn is_web_page(body: &[u8]) -> bool {
 /// The page's title on one line, if it has one.
 #[must_use]
 pub fn title(page: &str) -> Option<String> {
-    // Case is folded for ASCII alone, which keeps every offset.
+    // ASCII-only lowercasing preserves byte offsets.
     let lower = page.to_ascii_lowercase();
     let start = lower.find("<title>")? + "<title>".len();
     let end = start + lower.get(start..)?.find("</title>")?;
     let words: Vec<&str> = page.get(start..end)?.split_whitespace().collect();
-    let title: String = words.join(" ").chars().take(LONGEST_TITLE).collect();
+    let title: String = words.join(" ").chars().take(MAX_TITLE_CHARS).collect();
     (!title.is_empty()).then_some(title)
 }
 
 /// Builds the error for a successful response that is a web page.
 pub(crate) fn error(body: &[u8]) -> Error {
     let title = title(&String::from_utf8_lossy(body))
-        // Secrets are cut out later, and half of one would not be found.
-        .filter(|title| title.chars().count() < LONGEST_TITLE)
+        // Omit a title that may be truncated, because redaction could miss a partial secret.
+        .filter(|title| title.chars().count() < MAX_TITLE_CHARS)
         .map(|title| format!(" (\"{title}\")"))
         .unwrap_or_default();
     Error::decode(format!("expected JSON, but received a web page{title}"))
@@ -47,7 +47,7 @@ mod tests {
             ("İ<title>ü</title>", Some("ü".to_owned())),
             (
                 &format!("<title>{}</title>", "a".repeat(500)),
-                Some("a".repeat(LONGEST_TITLE)),
+                Some("a".repeat(MAX_TITLE_CHARS)),
             ),
         ] {
             assert_eq!(title(page), expected, "{page}");

@@ -58,7 +58,7 @@ fn text<T: Serialize + ?Sized>(value: &T) -> Result<String, Error> {
     String::from_utf8(text).map_err(|error| failed(error.to_string()))
 }
 
-/// Writes `700000` for 700000.0, as [`normal`](super::normal()) does: the same object has the same text, whichever call it comes from.
+/// Writes 700000.0 as `700000`, like [`normal`](super::normal()), so that every call serializes an object identically.
 struct WholeNumbers;
 
 impl Formatter for WholeNumbers {

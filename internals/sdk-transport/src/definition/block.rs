@@ -230,10 +230,10 @@ pub fn operations<C>(
     calls.filter_map(|entry| Some((&entry.definition, entry.definition.operation.as_ref()?)))
 }
 
-/// The block of this class that names its keys, if it has any.
+/// Returns the block that declares the class's keys, if the class has keys.
 pub(super) fn find_block<A: Api>(class: &str) -> Option<&'static Block<A>> {
     let mut blocks = A::BLOCKS.iter().copied();
-    // Only one block of a class names them.
+    // Only one block per class declares the keys.
     blocks.find(|block| block.class == class && !block.keys.is_empty())
 }
 

@@ -15,7 +15,7 @@ use serde_json::Value;
 
 use super::{
     Record,
-    model::{Name, only},
+    model::{Name, single_field_object},
     normalize::UNSET_TIME,
     slot::{Elements, Fields, Optional, Pairs, Readable, Slot},
 };
@@ -186,7 +186,9 @@ impl<'de> Visitor<'de> for Model<'_> {
 
     fn visit_str<E: de::Error>(self, text: &str) -> Result<(), E> {
         match self.0.text {
-            Some(field) => only(field, text).deserialize_map(self).map_err(E::custom),
+            Some(field) => single_field_object(field, text)
+                .deserialize_map(self)
+                .map_err(E::custom),
             None => Err(E::invalid_type(Unexpected::Str(text), &self)),
         }
     }

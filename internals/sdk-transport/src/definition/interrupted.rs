@@ -10,7 +10,7 @@ use crate::{ChangeLog, Error, Message, Suggestion, message};
 pub fn interrupted<A: Api>(name: &str, changes: &ChangeLog) -> Option<Error> {
     let operation = match find::<A>(name) {
         Ok((_, entry)) => entry.definition.name,
-        // A call that the user spells out has no definition.
+        // A raw call has no definition.
         Err(_) => "call",
     };
     let error = changes.interrupt(operation)?;
@@ -24,7 +24,7 @@ pub fn interrupted<A: Api>(name: &str, changes: &ChangeLog) -> Option<Error> {
     let mut sent = changes.unanswered();
     sent.extend(changes.carried_out());
     let look = sent.iter().find_map(|sent| A::where_to_look(sent));
-    let listed = || sent.iter().find_map(|sent| list_of::<A>(sent));
+    let listed = || sent.iter().find_map(|sent| list_hint::<A>(sent));
     let hint = look
         .or_else(listed)
         .unwrap_or_else(|| "check the current state before you retry".into());
@@ -32,7 +32,7 @@ pub fn interrupted<A: Api>(name: &str, changes: &ChangeLog) -> Option<Error> {
 }
 
 /// Suggests the list call for the resource of an operation such as `zone.create`.
-fn list_of<A: Api>(operation: &str) -> Option<Message> {
+fn list_hint<A: Api>(operation: &str) -> Option<Message> {
     let (noun, _) = operation.split_once('.')?;
     let blocks = A::BLOCKS.iter().filter(|block| block.noun == noun);
     let lists = blocks.filter(|block| {
@@ -41,8 +41,8 @@ fn list_of<A: Api>(operation: &str) -> Option<Message> {
     });
     let accessors = lists.filter_map(|block| Some((block.accessor?, block.keys.is_empty())));
     accessors
-        .map(|(accessor, is_whole)| {
-            let keys = if is_whole { "" } else { "(…)" };
+        .map(|(accessor, is_collection)| {
+            let keys = if is_collection { "" } else { "(…)" };
             let list = Suggestion::call_on(format!("{accessor}{keys}"), "list");
             message!["check the current state with ", list, " before you retry"]
         })

@@ -55,7 +55,7 @@ impl<'t, S: SerializeMap> WriteFields<'t, S> {
     }
 }
 
-/// A name that is borrowed from the text where it can be.
+/// A name that borrows from the JSON input if possible.
 pub(crate) struct Name<'de>(pub(crate) Cow<'de, str>);
 
 impl<'de> Deserialize<'de> for Name<'de> {
@@ -80,8 +80,8 @@ impl<'de> Deserialize<'de> for Name<'de> {
     }
 }
 
-/// An object with this field alone.
-pub(super) fn only(field: &str, text: &str) -> Value {
+/// Builds a JSON object with a single string field.
+pub(super) fn single_field_object(field: &str, text: &str) -> Value {
     Value::Object(Map::from_iter([(field.to_owned(), text.into())]))
 }
 
@@ -107,7 +107,7 @@ pub trait Options: Recorded + Default {
     fn set(&mut self, name: &str, value: Value) -> Result<bool, serde_json::Error>;
 }
 
-/// Sets a field of options by its name; false if there is none.
+/// Sets an option by name. Returns `false` if there is no such option.
 pub(super) type Set<'a> = &'a mut dyn FnMut(&str, Value) -> Result<bool, serde_json::Error>;
 
 /// Deserializes an options struct from an object.
@@ -118,7 +118,7 @@ pub(super) type Set<'a> = &'a mut dyn FnMut(&str, Value) -> Result<bool, serde_j
 pub fn read_options<'de, D: Deserializer<'de>, T: Options>(from: D) -> Result<T, D::Error> {
     let mut options = T::default();
     let fields = Map::deserialize(from)?;
-    // The same code for all options.
+    // `fill` is not generic, so it is compiled only once for all option types.
     fill(fields, T::record(), &mut |name, value| {
         options.set(name, value)
     })

@@ -16,7 +16,7 @@ use serde::{
 use serde_json::{Value, value::RawValue};
 
 use super::{
-    model::{Name, only},
+    model::{Name, single_field_object},
     schema::{Choices, Type},
 };
 use crate::{Error, lenient, redact::MASK};
@@ -308,7 +308,9 @@ impl<'de> Visitor<'de> for Normalizer<'_> {
                 Err(_) => Err(E::invalid_value(Unexpected::Str(text), &self)),
             },
             Type::Record(record) => match record().text {
-                Some(field) => self.deserialize(only(field, text)).map_err(E::custom),
+                Some(field) => self
+                    .deserialize(single_field_object(field, text))
+                    .map_err(E::custom),
                 None => Err(E::invalid_type(Unexpected::Str(text), &self)),
             },
             Type::Map(_) if text.is_empty() => {

@@ -9,7 +9,7 @@ use serde_json::{Map, Value, json};
 
 use super::{
     block::{Api, find_block},
-    request::{Place, describe_value, text},
+    request::{ArgPath, describe_value, text},
     schema::{Field, Record, RecordOf, Type},
 };
 use crate::{Error, ErrorKind};
@@ -17,11 +17,11 @@ use crate::{Error, ErrorKind};
 /// The name of the field that holds an object's [type tags](Record::kinds).
 pub const KIND: &str = "$palette_maas_kind";
 
-/// The kind of an object that refers to any other, such as `{"uid": …, "name": …}`.
+/// The kind of a generic reference, such as `{"uid": …, "name": …}`, which can refer to any type of object.
 const ANY: &str = "*";
 
 impl Record {
-    /// The name of the record, with the crate that it belongs to: two servers may both have a `Machine`.
+    /// Returns the record's name qualified with its crate, because two APIs may both define a `Machine`.
     fn full_name(&self) -> String {
         let api = self.module.split("::").next().unwrap_or_default();
         format!("{api}::{}", self.name)
@@ -43,15 +43,15 @@ impl Record {
                 Some(key) => vec![key],
                 None => fields.collect(),
             };
-            let telling = keys.into_iter().filter(|key| key.contains('_'));
-            kinds.extend(telling.map(str::to_owned));
+            let distinctive = keys.into_iter().filter(|key| key.contains('_'));
+            kinds.extend(distinctive.map(str::to_owned));
         }
         kinds
     }
 
-    /// Whether an object of these kinds names one of this record.
+    /// Returns whether an object tagged with `kinds` can identify an instance of this record.
     fn is_named_by<'a>(&self, mut kinds: impl Iterator<Item = &'a str>) -> bool {
-        // Palette shows the objects of a MAAS region as `MaasZone` and the like.
+        // Palette's models of MAAS objects have a prefix, as in `MaasZone`.
         let shown = format!("::Maas{}", self.name);
         kinds.any(|kind| {
             kind == ANY
@@ -76,7 +76,7 @@ impl Record {
     }
 }
 
-/// The name of a marked object's kind, e.g. `Zone`.
+/// Returns the type name of a tagged object, such as `Zone`.
 pub(super) fn kind_of(object: &Map<String, Value>) -> Option<&str> {
     let full = object.get(KIND)?.get(0)?.as_str()?;
     full.rsplit("::").next()
@@ -90,13 +90,13 @@ pub(super) fn keys(
     expected: &[RecordOf],
     kind: &Type,
     value: Value,
-    place: &Place<'_>,
+    place: &ArgPath<'_>,
 ) -> Result<Value, Error> {
     let object = match value {
         Value::Array(values) => {
             let values = values.into_iter().enumerate();
             return values
-                .map(|(index, value)| keys(expected, kind, value, &Place::Index(place, index)))
+                .map(|(index, value)| keys(expected, kind, value, &ArgPath::Index(place, index)))
                 .collect();
         }
         Value::Object(object) => object,
@@ -106,7 +106,10 @@ pub(super) fn keys(
         return Ok(object.into());
     };
     let wanted = || {
-        let names: Vec<_> = expected.iter().map(|record| a(record().name)).collect();
+        let names: Vec<_> = expected
+            .iter()
+            .map(|record| with_article(record().name))
+            .collect();
         match names.split_last() {
             Some((last, [])) => format!("expected {last}"),
             Some((last, others)) => format!("expected {} or {last}", others.join(", ")),
@@ -116,13 +119,13 @@ pub(super) fn keys(
     if let Some(kinds) = object.get(KIND).and_then(Value::as_array) {
         let kinds = || kinds.iter().filter_map(Value::as_str);
         if !expected.iter().any(|record| record().is_named_by(kinds())) {
-            let given = a(kind_of(&object).unwrap_or_default());
+            let given = with_article(kind_of(&object).unwrap_or_default());
             return Err(place.refuse(format!("is {given}; {}", wanted())));
         }
     }
     let key = first.key_for(kind);
     let object = Value::Object(object);
-    // A reference, or a part of another object, has the same key at another place.
+    // References and nested objects store the same key at a different path.
     let last = key.rsplit('/').next().unwrap_or(key);
     let places = [key.to_owned(), last.to_owned(), format!("metadata/{key}")];
     let found = places
@@ -136,7 +139,7 @@ pub(super) fn keys(
     }
 }
 
-fn a(name: &str) -> String {
+fn with_article(name: &str) -> String {
     let article = if name.starts_with(['A', 'E', 'I', 'O']) {
         "an"
     } else {
@@ -145,20 +148,20 @@ fn a(name: &str) -> String {
     format!("{article} {name}")
 }
 
-/// Replaces objects by their keys wherever the fields want keys, at any depth.
+/// Replaces objects with their keys in all key fields, at any depth.
 ///
 /// # Errors
-/// As [`keys`].
+/// Same as [`keys`].
 pub(super) fn refer(
     fields: impl Iterator<Item = &'static Field>,
     given: &mut Map<String, Value>,
-    place: &Place<'_>,
+    place: &ArgPath<'_>,
 ) -> Result<(), Error> {
     for field in fields {
         if let Some(value) = given.get_mut(field.name) {
-            let place = Place::Name(place, field.name);
+            let place = ArgPath::Name(place, field.name);
             *value = if field.of.is_empty() {
-                refer_within(&field.kind, value.take(), &place)?
+                replace_nested_objects(&field.kind, value.take(), &place)?
             } else {
                 keys(field.of, &field.kind, value.take(), &place)?
             };
@@ -167,7 +170,7 @@ pub(super) fn refer(
     Ok(())
 }
 
-fn refer_within(kind: &Type, value: Value, place: &Place<'_>) -> Result<Value, Error> {
+fn replace_nested_objects(kind: &Type, value: Value, place: &ArgPath<'_>) -> Result<Value, Error> {
     match (kind.required().0, value) {
         (Type::Record(record), Value::Object(mut object)) if record().input.is_some() => {
             refer(record().fields.iter(), &mut object, place)?;
@@ -176,11 +179,13 @@ fn refer_within(kind: &Type, value: Value, place: &Place<'_>) -> Result<Value, E
         (Type::List(inner), Value::Array(values)) => {
             let values = values.into_iter().enumerate();
             values
-                .map(|(index, value)| refer_within(inner, value, &Place::Index(place, index)))
+                .map(|(index, value)| {
+                    replace_nested_objects(inner, value, &ArgPath::Index(place, index))
+                })
                 .collect()
         }
-        // A list may be given as its only element.
-        (Type::List(inner), one) => refer_within(inner, one, place),
+        // Accept a single value in place of a list.
+        (Type::List(inner), one) => replace_nested_objects(inner, one, place),
         (_, value) => Ok(unmarked(value)),
     }
 }
@@ -210,15 +215,15 @@ pub fn key_of<A: Api>(class: &str, name: &str, given: Value) -> Result<Value, Er
     let field = find_block::<A>(class)
         .and_then(|block| block.keys.iter().find(|key| key.name == name))
         .ok_or_else(|| Error::new(ErrorKind::Internal, format!("{class} has no key `{name}`")))?;
-    let place = Place::Name(&Place::Root, name);
+    let place = ArgPath::Name(&ArgPath::Root, name);
     let key = keys(field.of, &field.kind, given, &place)?;
-    let is_one = match (field.kind.element(), &key) {
+    let is_valid_key = match (field.kind.element(), &key) {
         (Type::Integer | Type::Count, Value::String(digits)) => digits.parse::<i64>().is_ok(),
         (Type::Integer | Type::Count | Type::Key, Value::Number(number)) => !number.is_f64(),
         (_, Value::String(_)) => true,
         _ => false,
     };
-    if !is_one {
+    if !is_valid_key {
         let expected = field.kind.describe();
         return Err(place.refuse(format!("must be {expected}, not {}", describe_value(&key))));
     }
@@ -238,11 +243,11 @@ pub fn key_of<A: Api>(class: &str, name: &str, given: Value) -> Result<Value, Er
 /// the fallback.
 pub fn kinds<A: Api>() -> Value {
     let (mut answers, mut records) = (BTreeMap::new(), BTreeMap::new());
-    let mut open = Vec::new();
+    let mut pending = Vec::new();
     for block in A::BLOCKS {
         for entry in block.calls {
             let answer = &entry.definition.answer;
-            if let Some(kind) = record_in(answer, &mut open) {
+            if let Some(kind) = record_in(answer, &mut pending) {
                 answers.insert(
                     format!("{}.{}", block.class, entry.definition.function),
                     kind,
@@ -251,13 +256,13 @@ pub fn kinds<A: Api>() -> Value {
         }
     }
     let mut seen = BTreeSet::new();
-    while let Some(record) = open.pop() {
+    while let Some(record) = pending.pop() {
         if !seen.insert(record.name) {
             continue;
         }
         let mut fields = Map::new();
         for field in record.fields {
-            if let Some(kind) = record_in(&field.kind, &mut open) {
+            if let Some(kind) = record_in(&field.kind, &mut pending) {
                 fields.insert(field.name.to_owned(), kind);
             }
         }
@@ -273,14 +278,14 @@ pub fn kinds<A: Api>() -> Value {
     json!({ "answers": answers, "records": records })
 }
 
-fn record_in(kind: &Type, open: &mut Vec<&'static Record>) -> Option<Value> {
+fn record_in(kind: &Type, pending: &mut Vec<&'static Record>) -> Option<Value> {
     match kind.element() {
         Type::Record(record) => {
-            open.push(record());
+            pending.push(record());
             Some(record().name.into())
         }
         Type::OneOf(records) => {
-            open.extend(records.iter().map(|(_, record)| record()));
+            pending.extend(records.iter().map(|(_, record)| record()));
             let mut names: Map<_, _> = records
                 .iter()
                 .map(|(tag, record)| ((*tag).to_owned(), record().name.into()))

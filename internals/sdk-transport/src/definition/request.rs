@@ -43,13 +43,13 @@ pub struct Request {
 }
 
 /// The path of a value within the arguments.
-pub(super) enum Place<'a> {
+pub(super) enum ArgPath<'a> {
     Root,
     Name(&'a Self, &'a str),
     Index(&'a Self, usize),
 }
 
-impl fmt::Display for Place<'_> {
+impl fmt::Display for ArgPath<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Root => Ok(()),
@@ -60,7 +60,7 @@ impl fmt::Display for Place<'_> {
     }
 }
 
-impl Place<'_> {
+impl ArgPath<'_> {
     pub(super) fn refuse(&self, what: impl fmt::Display) -> Error {
         Error::invalid_input(message![Suggestion::argument(self), format!(" {what}")])
     }
@@ -104,7 +104,7 @@ impl Definition {
             .map_err(|error| error.with_operation(self.name))?;
         match writer.empty {
             None => Ok(Some(writer.request)),
-            Some(_) if self.answers_a_list() => Ok(None),
+            Some(_) if self.returns_list() => Ok(None),
             Some(name) => Err(Error::invalid_input(message![
                 Suggestion::argument(name),
                 " is an empty list, which matches nothing"
@@ -114,7 +114,7 @@ impl Definition {
         }
     }
 
-    fn answers_a_list(&self) -> bool {
+    fn returns_list(&self) -> bool {
         matches!(
             self.answer,
             Type::List(_) | Type::Elements(_) | Type::Pages(_)
@@ -129,7 +129,7 @@ impl Definition {
     ) -> Result<(), Error> {
         writer.request.query.clone_from(&given.query);
         let mut given = given.into_values();
-        let path = self.fill(operation.path, &mut given)?;
+        let path = self.expand_path(operation.path, &mut given)?;
         writer.request.path = path;
         let in_path = |field: &&Field| {
             ["{", "{+"]
@@ -160,7 +160,7 @@ impl Definition {
                 None if matches!(argument.kind, Type::Wait) => {
                     for name in ["timeout", "min_delay", "max_delay"] {
                         known.push(name);
-                        let place = Place::Name(&Place::Root, name);
+                        let place = ArgPath::Name(&ArgPath::Root, name);
                         match given.remove(name) {
                             None | Some(Value::Null | Value::Number(_)) => {}
                             Some(other) => return Err(place.expected("a duration", &other)),
@@ -180,18 +180,18 @@ impl Definition {
         }
     }
 
-    /// Puts keys in the place of objects, for a call with a body of its own.
+    /// Replaces objects with their keys, for a call that has a custom implementation.
     ///
     /// # Errors
-    /// As [`Definition::request`].
+    /// Same as [`Definition::request`].
     pub(crate) fn refer(&self, given: &mut CallArgs) -> Result<(), Error> {
-        refer(self.fields(), given.values_mut(), &Place::Root)
+        refer(self.fields(), given.values_mut(), &ArgPath::Root)
     }
 
-    /// Whether a call with a body of its own can be made with these arguments.
+    /// Validates the arguments of a call that has a custom implementation.
     ///
     /// # Errors
-    /// As [`Definition::request`].
+    /// Same as [`Definition::request`].
     pub(crate) fn check<'a>(
         &self,
         keys: impl Iterator<Item = &'a Field>,
@@ -212,7 +212,7 @@ impl Definition {
     }
 
     /// Fills `{name}` with an escaped argument and `{+name}` with one that may contain slashes.
-    fn fill(&self, template: &str, given: &mut Map<String, Value>) -> Result<String, Error> {
+    fn expand_path(&self, template: &str, given: &mut Map<String, Value>) -> Result<String, Error> {
         let mut path = String::new();
         let mut rest = template;
         while let Some((before, after)) = rest.split_once('{') {
@@ -221,7 +221,7 @@ impl Definition {
                 Some(name) => (name, SEGMENTS),
                 None => (name, SEGMENT),
             };
-            let place = Place::Name(&Place::Root, name);
+            let place = ArgPath::Name(&ArgPath::Root, name);
             let value = given
                 .remove(name)
                 .ok_or_else(|| place.refuse("is required"))?;
@@ -231,7 +231,7 @@ impl Definition {
                 None => value,
             };
             let text = text(&value);
-            // An empty argument would address the whole collection, dots another path.
+            // An empty argument would address the whole collection, and `.` or `..` would change the path.
             if text
                 .split('/')
                 .any(|segment| matches!(segment, "" | "." | ".."))
@@ -339,7 +339,7 @@ impl Writer {
         argument: &'static Field,
         given: &mut Map<String, Value>,
     ) -> Result<(), Error> {
-        let place = Place::Name(&Place::Root, argument.name);
+        let place = ArgPath::Name(&ArgPath::Root, argument.name);
         let (_, optional) = argument.kind.required();
         match given.remove(argument.name) {
             None | Some(Value::Null) if optional => Ok(()),
@@ -348,16 +348,16 @@ impl Writer {
                 add_file(argument, &value, &place, &mut self.request)
             }
             Some(value) => {
-                // Without them the call is about all there are.
+                // The list acts as a filter: without it, the call applies to all objects.
                 let is_list = matches!(argument.kind.required().0, Type::List(_));
                 if optional && is_list && !argument.of.is_empty() {
-                    check_condition(&argument.kind, Some(&value), &place)?;
+                    check_filter(&argument.kind, Some(&value), &place)?;
                 }
                 let value = Self::encode(argument, value, &place, &mut self.request)?;
                 if value.as_array().is_some_and(Vec::is_empty) && !self.replaces {
                     self.empty.get_or_insert(argument.name);
                 }
-                // The names of a map are fields themselves.
+                // Each map entry is sent as a separate field.
                 match (argument.kind, value) {
                     (Type::Map(_), Value::Object(pairs)) => {
                         for (name, value) in pairs {
@@ -378,13 +378,13 @@ impl Writer {
         options: &'static Input,
         given: &mut Map<String, Value>,
     ) -> Result<(), Error> {
-        let said = given.clone();
+        let original_args = given.clone();
         let extra = given.remove("extra");
         for field in record.fields {
             let value = given.remove(field.name);
-            let place = Place::Name(&Place::Root, field.name);
+            let place = ArgPath::Name(&ArgPath::Root, field.name);
             if options.filter {
-                check_condition(&field.kind, value.as_ref(), &place)?;
+                check_filter(&field.kind, value.as_ref(), &place)?;
                 // An empty exclusion list filters nothing.
                 if value
                     .as_ref()
@@ -397,7 +397,7 @@ impl Writer {
                 }
             }
             match Self::field(field, value, &place, &mut self.request)? {
-                // The names of such a map are fields themselves.
+                // The wire name `*` sends each map entry as a separate field.
                 Some(Value::Object(pairs)) if field.wire == "*" => {
                     for (name, value) in pairs {
                         self.place(&name, value);
@@ -409,8 +409,8 @@ impl Writer {
         }
         if let Some(finish) = options.finish {
             let body = self.request.body.get_or_insert_default();
-            finish(&said, body).map_err(|problem| {
-                Place::Name(&Place::Root, &problem.field).refuse(problem.what)
+            finish(&original_args, body).map_err(|problem| {
+                ArgPath::Name(&ArgPath::Root, &problem.field).refuse(problem.what)
             })?;
         }
         match extra {
@@ -421,17 +421,17 @@ impl Writer {
                 }
             }
             Some(other) => {
-                return Err(Place::Name(&Place::Root, "extra").expected("an object", &other));
+                return Err(ArgPath::Name(&ArgPath::Root, "extra").expected("an object", &other));
             }
         }
         Ok(())
     }
 
-    /// The value of one option as it is sent; `None` if nothing is.
+    /// Encodes one option. Returns `None` if the option adds no field to the request.
     fn field(
         field: &'static Field,
         value: Option<Value>,
-        place: &Place<'_>,
+        place: &ArgPath<'_>,
         request: &mut Request,
     ) -> Result<Option<Value>, Error> {
         let value = match (value, field.kind) {
@@ -453,7 +453,7 @@ impl Writer {
         }
         let value = Self::encode(field, value, place, request)?;
         match (&value, field.kind) {
-            // A grammar of its own may have a meaning for it.
+            // A field with a custom encoder may give the empty string a meaning.
             (Value::String(text), Type::Text | Type::Secret)
                 if text.is_empty() && field.written.is_none() =>
             {
@@ -465,11 +465,11 @@ impl Writer {
         }
     }
 
-    /// A value as it is sent: objects as their keys, names in the server's spelling, bytes in base64.
+    /// Encodes a value for the request: objects become keys, names use the API's spelling, and bytes become base64.
     fn encode(
         field: &Field,
         value: Value,
-        place: &Place<'_>,
+        place: &ArgPath<'_>,
         request: &mut Request,
     ) -> Result<Value, Error> {
         let value = if field.of.is_empty() {
@@ -480,14 +480,14 @@ impl Writer {
         let value = encode(&field.kind, value, place, request)?;
         Ok(match (field.written, field.spelt) {
             (Some(write), _) => write(&value).map_err(|what| place.refuse(what))?.into(),
-            (None, Some(spell)) => spelt(spell, value),
+            (None, Some(spell)) => apply_spelling(spell, value),
             (None, None) => value,
         })
     }
 }
 
 /// Rejects an empty filter value. Treating it as "any" would match more than the caller intended.
-fn check_condition(kind: &Type, value: Option<&Value>, place: &Place<'_>) -> Result<(), Error> {
+fn check_filter(kind: &Type, value: Option<&Value>, place: &ArgPath<'_>) -> Result<(), Error> {
     let is_list = matches!(kind.required().0, Type::List(_) | Type::CommaList);
     match value {
         Some(Value::Null) => Err(place.refuse("is null; omit it or pass `ANY` to match any value")),
@@ -495,17 +495,17 @@ fn check_condition(kind: &Type, value: Option<&Value>, place: &Place<'_>) -> Res
             Err(place.refuse("is empty; omit it to match any value"))
         }
         // The APIs ignore an empty string, and split values at commas.
-        Some(value) if is_list && has_nothing(value) => Err(place
+        Some(value) if is_list && has_blank_item(value) => Err(place
             .refuse("contains an empty string, which would match more than intended")
             .with_hint("check for an unset variable, or omit the filter to match any value")),
         _ => Ok(()),
     }
 }
 
-/// Whether one of the values of a list, or of a text with commas, is nothing.
-fn has_nothing(value: &Value) -> bool {
+/// Returns whether a list or a comma-separated string contains a blank item.
+fn has_blank_item(value: &Value) -> bool {
     match value {
-        Value::Array(values) => values.iter().any(has_nothing),
+        Value::Array(values) => values.iter().any(has_blank_item),
         Value::String(text) => text.split(',').any(|part| part.trim().is_empty()),
         _ => false,
     }
@@ -518,7 +518,7 @@ fn is_file(field: &Field, request: &Request) -> bool {
 fn add_file(
     field: &'static Field,
     value: &Value,
-    place: &Place<'_>,
+    place: &ArgPath<'_>,
     request: &mut Request,
 ) -> Result<(), Error> {
     let content = match (value, value.get("base64").and_then(Value::as_str)) {
@@ -535,12 +535,12 @@ fn add_file(
     Ok(())
 }
 
-fn spelt(spell: fn(&str) -> String, value: Value) -> Value {
+fn apply_spelling(spell: fn(&str) -> String, value: Value) -> Value {
     match value {
         Value::String(text) => spell(&text).into(),
         Value::Array(values) => values
             .into_iter()
-            .map(|value| spelt(spell, value))
+            .map(|value| apply_spelling(spell, value))
             .collect(),
         other => other,
     }
@@ -549,7 +549,7 @@ fn spelt(spell: fn(&str) -> String, value: Value) -> Value {
 fn encode(
     kind: &Type,
     value: Value,
-    place: &Place<'_>,
+    place: &ArgPath<'_>,
     request: &mut Request,
 ) -> Result<Value, Error> {
     let refused = match (kind, value) {
@@ -596,7 +596,7 @@ fn encode(
         },
         (Type::CommaList, Value::Array(values)) => {
             if let Some(index) = values.iter().position(Value::is_null) {
-                return Err(Place::Index(place, index).expected("text", &Value::Null));
+                return Err(ArgPath::Index(place, index).expected("text", &Value::Null));
             }
             let texts: Vec<_> = values.iter().map(text).collect();
             return Ok(texts.join(",").into());
@@ -605,16 +605,16 @@ fn encode(
             return values
                 .into_iter()
                 .enumerate()
-                .map(|(index, value)| encode(inner, value, &Place::Index(place, index), request))
+                .map(|(index, value)| encode(inner, value, &ArgPath::Index(place, index), request))
                 .collect();
         }
-        // A list may be given as its only element.
+        // Accept a single value in place of a list.
         (Type::List(inner), one) if !one.is_null() && (!one.is_object() || inner.is_object()) => {
             return Ok(Value::Array(vec![encode(inner, one, place, request)?]));
         }
         (Type::Map(inner), Value::Object(pairs)) => {
             let pairs = pairs.into_iter().map(|(name, value)| {
-                let value = encode(inner, value, &Place::Name(place, &name), request)?;
+                let value = encode(inner, value, &ArgPath::Name(place, &name), request)?;
                 Ok((name, value))
             });
             return pairs
@@ -629,22 +629,22 @@ fn encode(
 fn encode_record(
     record: &'static Record,
     value: Value,
-    place: &Place<'_>,
+    place: &ArgPath<'_>,
     request: &mut Request,
 ) -> Result<Value, Error> {
     let Value::Object(mut given) = value else {
         return Err(place.expected("an object", &value));
     };
     given.remove(KIND);
-    let said = given.clone();
+    let original_args = given.clone();
     let extra = given.remove("extra");
     let is_filter = record.input.as_ref().is_some_and(|input| input.filter);
     let mut body = Map::new();
     for field in record.fields {
         let value = given.remove(field.name);
-        let at = Place::Name(place, field.name);
+        let at = ArgPath::Name(place, field.name);
         if is_filter {
-            check_condition(&field.kind, value.as_ref(), &at)?;
+            check_filter(&field.kind, value.as_ref(), &at)?;
         }
         if let Some(value) = Writer::field(field, value, &at, request)? {
             put(&mut body, field.wire, value);
@@ -663,8 +663,8 @@ fn encode_record(
         });
     }
     if let Some(finish) = record.input.as_ref().and_then(|input| input.finish) {
-        finish(&said, &mut body)
-            .map_err(|problem| Place::Name(place, &problem.field).refuse(problem.what))?;
+        finish(&original_args, &mut body)
+            .map_err(|problem| ArgPath::Name(place, &problem.field).refuse(problem.what))?;
     }
     if let Some(Value::Object(extra)) = extra {
         for (path, value) in extra {
@@ -674,8 +674,12 @@ fn encode_record(
     Ok(Value::Object(body))
 }
 
-/// The base64 of text, or of what is given as `{"base64": "…"}`; `None` for anything else.
-fn bytes(value: &Value, place: &Place<'_>, request: &mut Request) -> Result<Option<String>, Error> {
+/// Returns the base64 encoding of a string or of a `{"base64": "…"}` object, or `None` for any other value.
+fn bytes(
+    value: &Value,
+    place: &ArgPath<'_>,
+    request: &mut Request,
+) -> Result<Option<String>, Error> {
     let (plain, encoded) = match (value, value.get("base64").and_then(Value::as_str)) {
         (Value::String(text), _) => (text.clone(), STANDARD.encode(text)),
         (_, Some(encoded)) => {
@@ -693,7 +697,7 @@ fn bytes(value: &Value, place: &Place<'_>, request: &mut Request) -> Result<Opti
     Ok(Some(encoded))
 }
 
-fn choice(choices: &Choices, value: &Value, place: &Place<'_>) -> Result<Value, Error> {
+fn choice(choices: &Choices, value: &Value, place: &ArgPath<'_>) -> Result<Value, Error> {
     let found = match value {
         Value::String(name) => choices.find(name),
         Value::Number(number) => number.as_i64().and_then(|number| choices.numbered(number)),
@@ -706,8 +710,8 @@ fn choice(choices: &Choices, value: &Value, place: &Place<'_>) -> Result<Value, 
         };
         let error = input::unknown(name, &known);
         let hint = error.hint().unwrap_or_default();
-        let is_near_miss = input::meant(name, &known, &[]).is_some();
-        // A newer server may know more names, but hardly one that is almost like a known one.
+        let is_near_miss = input::suggest_name(name, &known, &[]).is_some();
+        // Pass unknown names through for newer servers, unless the name looks like a typo of a known name.
         if choices.values.iter().all(|value| value.number.is_none()) && !is_near_miss {
             return Ok(name.as_str().into());
         }

@@ -26,7 +26,7 @@ use super::{
     arguments::CallArgs,
     block::{Api, Definition, find_block, invoke},
     reference::keys,
-    request::{Place, text},
+    request::{ArgPath, text},
     schema::{Field, Record, RecordOf, Type},
 };
 use crate::{Error, ErrorKind, Suggestion, input, message};
@@ -467,7 +467,7 @@ impl Unknown {
                 .filter_map(|object| object_names(object).next());
             names.extend(first.map(str::to_owned));
         }
-        let names = input::by_likeness(&self.name, names.iter().map(String::as_str));
+        let names = input::sort_by_similarity(&self.name, names.iter().map(String::as_str));
         if names.is_empty() {
             return error;
         }
@@ -475,7 +475,7 @@ impl Unknown {
     }
 }
 
-/// Formats the first ten names in backticks, and counts the rest.
+/// Formats the first ten names in quotes, and counts the rest.
 fn format_names(names: &[&str]) -> String {
     let mut text = String::new();
     for (index, name) in names.iter().take(10).enumerate() {
@@ -686,7 +686,7 @@ async fn find_in_list<A: Api>(
         let tags = tag_names(record, &object);
         for name in names {
             if object_names(&object).any(|other| other == name) || tags.contains(name) {
-                let place = Place::Name(&Place::Root, field.name);
+                let place = ArgPath::Name(&ArgPath::Root, field.name);
                 let key = keys(field.of, &field.kind, object.clone(), &place)?;
                 found.push(Named {
                     name: name.clone(),

@@ -1,4 +1,4 @@
-//! Destinations for decoded values. Each type exposes its slots, and [`reading`](super::reading) fills them with shared
+//! Destinations for decoded values. Each type exposes its slots, and [`decode`](super::decode) fills them with shared
 //! code.
 
 use std::collections::BTreeMap;
@@ -52,7 +52,7 @@ pub enum Slot<'a> {
 }
 
 impl Slot<'_> {
-    /// The same slot for a shorter time, so that it can be used twice.
+    /// Reborrows the slot with a shorter lifetime, so that it can be used again afterwards.
     pub(super) fn reborrow(&mut self) -> Slot<'_> {
         match self {
             Self::Boolean(value) => Slot::Boolean(value),

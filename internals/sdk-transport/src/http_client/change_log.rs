@@ -28,7 +28,7 @@ struct Changes {
 #[derive(Debug)]
 struct Sent {
     operation: String,
-    /// The object that it changes, if that has a name.
+    /// The path parameters that identify the target object. Empty if there are none.
     about: String,
     state: State,
 }
@@ -45,12 +45,12 @@ enum State {
 impl ChangeLog {
     /// Returns the operations that the server completed, in the order that they were sent.
     pub fn carried_out(&self) -> Vec<String> {
-        self.of(State::CarriedOut)
+        self.operations_in_state(State::CarriedOut)
     }
 
     /// Returns the operations that were sent but whose outcome is unknown.
     pub fn unanswered(&self) -> Vec<String> {
-        self.of(State::Unanswered)
+        self.operations_in_state(State::Unanswered)
     }
 
     /// Lists the resources that the call would leave behind if it stopped now, such as `node03 (p77gwg)`. Work on them
@@ -123,7 +123,7 @@ impl ChangeLog {
         )
     }
 
-    fn of(&self, state: State) -> Vec<String> {
+    fn operations_in_state(&self, state: State) -> Vec<String> {
         let changes = self.lock();
         let sent = changes.sent.iter().filter(|sent| sent.state == state);
         sent.map(|sent| sent.operation.clone()).collect()
@@ -151,7 +151,7 @@ impl HttpClient {
     }
 }
 
-/// `machine.allocate, machine.update (12 times)`
+/// Formats operations with their counts, such as `machine.allocate, machine.update (12 times)`.
 fn format_operations(operations: &[String]) -> String {
     let mut counted: Vec<(&str, usize)> = Vec::new();
     for operation in operations {
@@ -171,9 +171,9 @@ fn format_operations(operations: &[String]) -> String {
 pub(super) struct Change<'a> {
     client: &'a HttpClient,
     call: &'a Call,
-    /// Its place in each of the client's logs, once it was sent.
-    places: Option<Vec<usize>>,
-    /// Whether an attempt may have been carried out although it failed.
+    /// The request's index in each of the client's change logs. `None` until the request is sent.
+    log_indices: Option<Vec<usize>>,
+    /// Whether a failed attempt may have taken effect.
     pub(super) in_doubt: bool,
 }
 
@@ -182,34 +182,34 @@ impl<'a> Change<'a> {
         Self {
             client,
             call,
-            places: None,
+            log_indices: None,
             in_doubt: false,
         }
     }
 
     /// Records that an attempt is about to be sent. Fails if the caller has interrupted the call.
     pub(super) fn send(&mut self) -> Result<(), Error> {
-        if self.call.reads || self.places.is_some() {
+        if self.call.reads || self.log_indices.is_some() {
             return Ok(());
         }
-        let mut places = Vec::new();
+        let mut log_indices = Vec::new();
         for log in &self.client.changes {
             let mut changes = log.lock();
             if changes.interrupted {
                 return Err(Error::new(ErrorKind::Cancelled, "the call was cancelled"));
             }
-            places.push(changes.sent.len());
+            log_indices.push(changes.sent.len());
             changes.sent.push(Sent {
                 operation: self.call.operation.to_string(),
-                about: self.call.about(),
+                about: self.call.target_object(),
                 state: State::Unanswered,
             });
         }
-        self.places = Some(places);
+        self.log_indices = Some(log_indices);
         Ok(())
     }
 
-    /// The call has its answer, or no further attempt is made.
+    /// Records the final outcome of the call in the change logs.
     pub(super) fn end<T>(mut self, answer: &Result<T, Error>) {
         let state = match answer {
             Ok(_) => State::CarriedOut,
@@ -219,9 +219,9 @@ impl<'a> Change<'a> {
             }
             Err(_) => State::Refused,
         };
-        let places = self.places.take().unwrap_or_default();
-        for (log, place) in self.client.changes.iter().zip(places) {
-            if let Some(sent) = log.lock().sent.get_mut(place) {
+        let log_indices = self.log_indices.take().unwrap_or_default();
+        for (log, index) in self.client.changes.iter().zip(log_indices) {
+            if let Some(sent) = log.lock().sent.get_mut(index) {
                 sent.state = state;
             }
         }
@@ -230,7 +230,7 @@ impl<'a> Change<'a> {
 
 impl Drop for Change<'_> {
     fn drop(&mut self) {
-        if self.places.is_some() {
+        if self.log_indices.is_some() {
             tracing::warn!(operation = %self.call.operation, "interrupted after the request was sent; it may have taken effect");
         }
     }

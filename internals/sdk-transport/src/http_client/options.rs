@@ -10,7 +10,7 @@ use crate::{Clock, Error, Proxy, RetryPolicy, TlsOptions, Transport};
 pub(super) const CALL_TIMEOUT: Duration = Duration::from_secs(120);
 
 /// The default idle timeout while a list is streamed.
-pub(super) const LIST_SILENCE: Duration = Duration::from_secs(300);
+pub(super) const LIST_IDLE_TIMEOUT: Duration = Duration::from_secs(300);
 
 /// Size limits for responses.
 #[derive(Clone, Debug, PartialEq, Eq)]

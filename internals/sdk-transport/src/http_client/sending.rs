@@ -21,7 +21,7 @@ use crate::{
 };
 
 /// The timeout for reading an error body. The status code already carries most of the information.
-const ERROR_BODY: Duration = Duration::from_secs(10);
+const ERROR_BODY_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// How one attempt failed.
 pub(super) struct Attempt {
@@ -50,13 +50,13 @@ pub(super) trait Receiver: Send {
     /// Receives the next chunk.
     fn take(&mut self, piece: &[u8]) -> Result<(), Error>;
 
-    /// The answer has ended.
+    /// Signals that the response is complete.
     fn end(&mut self) -> Result<(), Error> {
         Ok(())
     }
 }
 
-/// Keeps the body as a whole.
+/// Buffers the entire response body.
 pub(super) struct BufferedBody {
     pub(super) body: BytesMut,
     limits: Limits,
@@ -92,15 +92,15 @@ impl Receiver for BufferedBody {
 /// An event in a streamed list.
 pub(super) enum ListEvent<'a> {
     /// The list starts. Elements from earlier attempts must be discarded.
-    Beginning,
+    Start,
     /// The element with this index, as JSON text.
     Element(usize, &'a [u8]),
 }
 
-/// Hears a list. An error means that this element cannot be read.
+/// A callback for list events. It returns an error if it cannot decode an element.
 pub(super) type Listener<'a> = dyn FnMut(ListEvent<'_>) -> Result<(), Error> + Send + 'a;
 
-/// Cuts a JSON array into its elements.
+/// Splits a streamed JSON array and passes each element to a listener.
 pub(super) struct Elements<'a> {
     pub(super) unreadable: Vec<Error>,
     splitter: ElementSplitter,
@@ -134,7 +134,7 @@ impl Receiver for Elements<'_> {
         self.received = 0;
         self.index = 0;
         self.unreadable
-            .extend((self.listener)(ListEvent::Beginning).err());
+            .extend((self.listener)(ListEvent::Start).err());
     }
 
     fn take(&mut self, piece: &[u8]) -> Result<(), Error> {
@@ -172,7 +172,7 @@ impl HttpClient {
         receiver: &'a mut dyn Receiver,
     ) -> Pin<Box<dyn Future<Output = Result<Response<()>, Error>> + Send + 'a>> {
         Box::pin(async move {
-            if timeouts.silence.is_zero() {
+            if timeouts.idle.is_zero() {
                 return Err(Error::invalid_input("the timeout must be greater than 0")
                     .with_operation(call.operation.clone()));
             }
@@ -266,7 +266,7 @@ impl HttpClient {
         for (name, value) in &shared.options.headers {
             headers.insert(name, value.clone());
         }
-        let _permit = self.permit(timeouts.silence).await?;
+        let _permit = self.permit(timeouts.idle).await?;
         let started = Instant::now();
         let clock = &shared.options.clock;
         let sent = clock.now();
@@ -293,15 +293,15 @@ impl HttpClient {
         }
         let (head, body) = response.into_parts();
         if !status.is_success() {
-            let mut whole = BufferedBody::new(Limits {
+            let mut buffer = BufferedBody::new(Limits {
                 max_body: shared.options.limits.max_body.min(MAX_ERROR_BODY),
                 ..Limits::default()
             });
-            let read = self.receive(call, status, body, timeouts, &mut whole);
-            let complete = timeout(timeouts.silence.min(ERROR_BODY), read).await;
-            // An error's body that breaks off, or never ends, still has its status.
+            let read = self.receive(call, status, body, timeouts, &mut buffer);
+            let complete = timeout(timeouts.idle.min(ERROR_BODY_TIMEOUT), read).await;
+            // If the error body is truncated or never ends, classify the response without it.
             let body = if matches!(complete, Ok(Ok(()))) {
-                whole.body.freeze()
+                buffer.body.freeze()
             } else {
                 Bytes::new()
             };
@@ -311,30 +311,30 @@ impl HttpClient {
         let left = timeouts.total.saturating_sub(started.elapsed());
         timeout(left, self.receive(call, status, body, timeouts, receiver))
             .await
-            .unwrap_or_else(|_| Err(timeouts.used_up()))?;
+            .unwrap_or_else(|_| Err(timeouts.total_exceeded()))?;
         Ok(Response::from_parts(head, ()))
     }
 
     /// Waits for a `max_in_flight` permit. The timeout restarts whenever another call gets one, so a long queue is not
     /// an error.
-    async fn permit(&self, standstill: Duration) -> Result<SemaphorePermit<'_>, Attempt> {
+    async fn permit(&self, idle_timeout: Duration) -> Result<SemaphorePermit<'_>, Attempt> {
         let shared = &*self.shared;
         let mut permit = std::pin::pin!(shared.permits.acquire());
         loop {
-            let served = shared.served.load(Ordering::Relaxed);
-            match timeout(standstill, &mut permit).await {
+            let permits_granted = shared.permits_granted.load(Ordering::Relaxed);
+            match timeout(idle_timeout, &mut permit).await {
                 Ok(Ok(permit)) => {
-                    shared.served.fetch_add(1, Ordering::Relaxed);
+                    shared.permits_granted.fetch_add(1, Ordering::Relaxed);
                     return Ok(permit);
                 }
-                Err(_) if served != shared.served.load(Ordering::Relaxed) => {}
+                Err(_) if permits_granted != shared.permits_granted.load(Ordering::Relaxed) => {}
                 Ok(Err(_)) | Err(_) => {
                     let calls = shared.options.max_in_flight;
                     let error = Error::new(
                         ErrorKind::Timeout,
                         format!(
                             "request not sent: the `max_in_flight` limit of {calls} was reached and no request finished within {}",
-                            format_duration(standstill)
+                            format_duration(idle_timeout)
                         ),
                     );
                     return Err(Attempt::last(error.with_retryable(true).with_hint(
@@ -374,7 +374,7 @@ impl HttpClient {
         timeouts: Timeouts,
         receiver: &mut dyn Receiver,
     ) -> Result<(), Attempt> {
-        let unreadable = |error| Attempt::last(self.about(call, &error, status));
+        let unreadable = |error| Attempt::last(self.response_error(call, &error, status));
         while let Some(piece) = timeouts.event(async { Ok(body.next().await) }).await? {
             let piece = piece.map_err(|error| self.classify_body_error(error))?;
             receiver.take(&piece).map_err(unreadable)?;
@@ -386,17 +386,17 @@ impl HttpClient {
 impl Timeouts {
     /// Waits for the next part of the response, or times out.
     async fn event<T>(self, next: impl Future<Output = Result<T, Attempt>>) -> Result<T, Attempt> {
-        match timeout(self.silence, next).await {
+        match timeout(self.idle, next).await {
             Ok(event) => event,
-            Err(_) if self.silence == self.total => Err(self.used_up()),
+            Err(_) if self.idle == self.total => Err(self.total_exceeded()),
             Err(_) => Err(timed_out(format!(
                 "timed out: the server sent no data for {}",
-                format_duration(self.silence)
+                format_duration(self.idle)
             ))),
         }
     }
 
-    fn used_up(self) -> Attempt {
+    fn total_exceeded(self) -> Attempt {
         timed_out(format!(
             "timed out after {} waiting for a complete response",
             format_duration(self.total)

@@ -5,7 +5,7 @@ use std::sync::atomic::{AtomicI64, Ordering};
 use http::{HeaderMap, header};
 use jiff::{SignedDuration, Timestamp, fmt::rfc2822::DateTimeParser};
 
-/// `Date` has whole seconds.
+/// The `Date` header has a resolution of one second.
 const RESOLUTION_MS: i64 = 1000;
 
 /// The offset from local time to server time, in milliseconds. It is 0 until a response proves that the clocks differ.
@@ -16,7 +16,7 @@ impl ServerTime {
     /// Updates the offset from a response, whose `Date` lies between the local send and receive times.
     pub(super) fn learn(&self, headers: &HeaderMap, sent: Timestamp, received: Timestamp) {
         static DATES: DateTimeParser = DateTimeParser::new();
-        // A cached response has the time of an earlier one.
+        // The `Date` of a cached response is stale.
         if headers.contains_key(header::AGE) {
             return;
         }
@@ -33,10 +33,10 @@ impl ServerTime {
         }
     }
 
-    /// This moment on the server's clock.
-    pub(super) fn of(&self, here: Timestamp) -> Timestamp {
+    /// Converts a local timestamp to server time.
+    pub(super) fn to_server_time(&self, local: Timestamp) -> Timestamp {
         let ahead = SignedDuration::from_millis(self.0.load(Ordering::Relaxed));
-        here.saturating_add(ahead).unwrap_or(here)
+        local.saturating_add(ahead).unwrap_or(local)
     }
 }
 
@@ -44,7 +44,7 @@ impl ServerTime {
 mod tests {
     use super::*;
 
-    fn answer(date: &str) -> HeaderMap {
+    fn date_header(date: &str) -> HeaderMap {
         HeaderMap::from_iter([(header::DATE, date.parse().unwrap())])
     }
 
@@ -53,16 +53,31 @@ mod tests {
         let time = ServerTime::default();
         let sent: Timestamp = "2026-03-01T10:00:00.9Z".parse().unwrap();
         let received: Timestamp = "2026-03-01T10:00:02.1Z".parse().unwrap();
-        time.learn(&answer("Sun, 01 Mar 2026 10:00:01 GMT"), sent, received);
-        assert_eq!(time.of(received), received);
-        time.learn(&answer("not a date"), sent, received);
-        assert_eq!(time.of(received), received);
+        time.learn(
+            &date_header("Sun, 01 Mar 2026 10:00:01 GMT"),
+            sent,
+            received,
+        );
+        assert_eq!(time.to_server_time(received), received);
+        time.learn(&date_header("not a date"), sent, received);
+        assert_eq!(time.to_server_time(received), received);
 
-        time.learn(&answer("Sun, 01 Mar 2026 11:00:01 GMT"), sent, received);
-        let ahead = time.of(received).duration_since(received);
+        time.learn(
+            &date_header("Sun, 01 Mar 2026 11:00:01 GMT"),
+            sent,
+            received,
+        );
+        let ahead = time.to_server_time(received).duration_since(received);
         assert_eq!(ahead.as_secs(), 3598);
         // A consistent response does not change the offset, so times stay in order.
-        time.learn(&answer("Sun, 01 Mar 2026 11:00:00 GMT"), sent, received);
-        assert_eq!(time.of(received).duration_since(received), ahead);
+        time.learn(
+            &date_header("Sun, 01 Mar 2026 11:00:00 GMT"),
+            sent,
+            received,
+        );
+        assert_eq!(
+            time.to_server_time(received).duration_since(received),
+            ahead
+        );
     }
 }

@@ -124,7 +124,7 @@ impl Call {
     }
 
     /// The values of the path parameters, which identify the target object.
-    pub(super) fn about(&self) -> String {
+    pub(super) fn target_object(&self) -> String {
         let path = self.request.uri().path().trim_end_matches('/');
         let template = self.template.trim_end_matches('/');
         let parts = template.rsplit('/').zip(path.rsplit('/'));

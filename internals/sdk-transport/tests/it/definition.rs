@@ -1,4 +1,4 @@
-//! A small API in the grammar of the definitions: what is sent, what is refused, what is read.
+//! Tests request building, argument validation and response decoding with a small example API.
 
 #![allow(clippy::unwrap_used, missing_docs)]
 
@@ -141,7 +141,7 @@ fn list(given: Value) -> Result<Option<String>, Error> {
 }
 
 #[test]
-fn conditions_go_into_the_query() {
+fn filters_become_query_parameters() {
     for (given, sent) in [
         (json!({}), ""),
         (json!({"part": "a", "min_size": 3}), "part=a&size=3"),
@@ -165,7 +165,7 @@ fn conditions_go_into_the_query() {
 }
 
 #[test]
-fn what_does_not_fit_is_named_in_plain_words() {
+fn invalid_argument_errors_name_the_argument_and_the_reason() {
     for (given, said) in [
         (
             json!({"partt": "a"}),
@@ -230,7 +230,7 @@ fn create(options: &Create, shelf: &str) -> Result<sdk_transport::definition::Re
 }
 
 #[test]
-fn values_go_to_their_places_in_a_body() {
+fn options_are_validated_and_written_to_their_wire_paths() {
     let part = |name: &str| PartOptions::new().name(name);
     let options = Create::new()
         .description(Patch::Clear)
@@ -271,7 +271,7 @@ fn values_go_to_their_places_in_a_body() {
 }
 
 #[test]
-fn options_and_json_say_the_same() {
+fn options_from_json_equal_options_from_setters() {
     let read: Filter =
         serde_json::from_value(json!({"part": "a", "mood": ["calm"], "min_size": 3})).unwrap();
     assert_eq!(read, Filter::new().part("a").mood(Mood::Calm).min_size(3));
@@ -286,9 +286,9 @@ fn options_and_json_say_the_same() {
     );
 }
 
-/// What servers really send, and what makes no sense; both readers must agree on each.
+/// The inputs include both quirks of real servers and invalid values.
 #[test]
-fn the_typed_and_the_described_reader_agree() {
+fn typed_decoder_and_normalizer_agree() {
     for sent in [
         json!({}),
         json!({"name": null, "tags": null, "min_size": null, "mood": null, "at": null, "inner": null}),
@@ -327,7 +327,7 @@ fn the_typed_and_the_described_reader_agree() {
 }
 
 #[test]
-fn a_part_of_an_answer_is_found_without_the_rest() {
+fn response_field_is_extracted_without_parsing_the_rest() {
     let answer = br#"{"status": {"state": "Running", "more": [1]}, "broken": tru"#;
     assert_eq!(
         part(answer, "status/state").unwrap(),

@@ -1,4 +1,4 @@
-//! The tests of what both clients share, as one program.
+//! Integration tests for the shared HTTP infrastructure, built as one binary.
 
 #![allow(clippy::unwrap_used, clippy::expect_used)]
 

@@ -1,4 +1,4 @@
-//! Whom the client trusts, against a server with a certificate of its own.
+//! Tests certificate verification against local TLS servers.
 
 #![allow(clippy::unwrap_used)]
 
@@ -20,10 +20,10 @@ use tokio::{
 };
 use tokio_rustls::TlsAcceptor;
 
-struct Open;
+struct NoAuthService;
 
 #[async_trait]
-impl Service for Open {
+impl Service for NoAuthService {
     async fn authorize(&self, _: &mut Request<Bytes>) -> Result<(), Error> {
         Ok(())
     }
@@ -33,7 +33,7 @@ impl Service for Open {
     }
 }
 
-/// Starts a server for `name` and returns its port and its authority's certificate.
+/// Starts a server for `name`, and returns its port and its CA certificate.
 async fn serve(name: &str) -> (u16, String) {
     let mut authority = CertificateParams::new(Vec::new()).unwrap();
     authority.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
@@ -46,9 +46,12 @@ async fn serve(name: &str) -> (u16, String) {
     (serve_with(&certificate, &key).await, authority.pem())
 }
 
-/// Starts a server whose certificate for `names` signs itself, as `openssl req -x509` makes it, and returns its port and
-/// that certificate.
-async fn serve_alone(names: &[&str], change: impl FnOnce(&mut CertificateParams)) -> (u16, String) {
+/// Starts a server with a self-signed certificate, like one from `openssl req -x509`. Returns the port and the
+/// certificate.
+async fn serve_self_signed(
+    names: &[&str],
+    change: impl FnOnce(&mut CertificateParams),
+) -> (u16, String) {
     let names: Vec<_> = names.iter().map(|&name| name.to_owned()).collect();
     let mut own = CertificateParams::new(names).unwrap();
     own.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
@@ -67,7 +70,7 @@ async fn serve_with(certificate: &Certificate, key: &KeyPair) -> u16 {
             PrivateKeyDer::Pkcs8(PrivatePkcs8KeyDer::from(key.serialize_der())),
         )
         .unwrap();
-    // As most servers do. This one speaks only HTTP/1.1, like a client without HTTP/2.
+    // Prefer HTTP/2, as most servers do. The server implements only HTTP/1.1, so the client must negotiate that.
     config.alpn_protocols = vec![b"h2".to_vec(), b"http/1.1".to_vec()];
     let acceptor = TlsAcceptor::from(Arc::new(config));
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
@@ -107,7 +110,12 @@ async fn get_through(proxy: Proxy, url: &str, tls: TlsOptions) -> Result<String,
     options.proxy = proxy;
     options.tls = tls;
     options.retry = RetryPolicy::never();
-    let client = HttpClient::new(Arc::new(Open), &parse_base(url)?, Redactor::new(), options)?;
+    let client = HttpClient::new(
+        Arc::new(NoAuthService),
+        &parse_base(url)?,
+        Redactor::new(),
+        options,
+    )?;
     let request = Request::get(url).body(Bytes::new()).unwrap();
     let response = client
         .execute(&Call::new("thing.get", "/", request))
@@ -115,11 +123,11 @@ async fn get_through(proxy: Proxy, url: &str, tls: TlsOptions) -> Result<String,
     Ok(String::from_utf8_lossy(response.body()).into_owned())
 }
 
-/// Starts a proxy that leads every connection to `port`, and returns its URL and the hosts that it was asked for.
+/// Starts a proxy that tunnels every connection to `port`. Returns its URL and a channel of the requested hosts.
 async fn tunnel_to(port: u16) -> (String, mpsc::UnboundedReceiver<String>) {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let url = format!("http://{}", listener.local_addr().unwrap());
-    let (sender, asked) = mpsc::unbounded_channel();
+    let (sender, requested_hosts) = mpsc::unbounded_channel();
     tokio::spawn(async move {
         loop {
             let (socket, _) = listener.accept().await.unwrap();
@@ -139,7 +147,7 @@ async fn tunnel_to(port: u16) -> (String, mpsc::UnboundedReceiver<String>) {
             });
         }
     });
-    (url, asked)
+    (url, requested_hosts)
 }
 
 #[tokio::test]
@@ -154,7 +162,7 @@ async fn an_untrusted_certificate_is_rejected_with_a_hint() {
 }
 
 #[tokio::test]
-async fn a_given_authority_is_trusted_and_no_other_name() {
+async fn custom_ca_is_trusted_and_hostname_is_still_verified() {
     let (port, ca) = serve("localhost").await;
     let url = format!("https://localhost:{port}/");
     get(&url, TlsOptions::new().ca_pem(ca.clone()))
@@ -174,8 +182,8 @@ async fn a_given_authority_is_trusted_and_no_other_name() {
 }
 
 #[tokio::test]
-async fn a_certificate_that_signs_itself_is_trusted_if_it_is_given() {
-    let (port, own) = serve_alone(&["localhost"], |_| {}).await;
+async fn self_signed_certificate_is_trusted_only_if_configured() {
+    let (port, own) = serve_self_signed(&["localhost"], |_| {}).await;
     let url = format!("https://localhost:{port}/");
     get(&url, TlsOptions::new().ca_pem(own.clone()))
         .await
@@ -183,7 +191,7 @@ async fn a_certificate_that_signs_itself_is_trusted_if_it_is_given() {
     get(&url, TlsOptions::new().ca_pem(own).only_these_ca())
         .await
         .unwrap();
-    let (_, another) = serve_alone(&["localhost"], |_| {}).await;
+    let (_, another) = serve_self_signed(&["localhost"], |_| {}).await;
     let error = get(&url, TlsOptions::new().ca_pem(another))
         .await
         .unwrap_err();
@@ -191,23 +199,27 @@ async fn a_certificate_that_signs_itself_is_trusted_if_it_is_given() {
 }
 
 #[tokio::test]
-async fn a_given_certificate_holds_for_its_own_names_and_time() {
+async fn pinned_certificate_is_checked_for_hostname_and_validity_period() {
     let past = |own: &mut CertificateParams| own.not_after = rcgen::date_time_ymd(2020, 1, 1);
     let future = |own: &mut CertificateParams| own.not_before = rcgen::date_time_ymd(2900, 1, 1);
     for ((port, own), said, hint) in [
         (
-            serve_alone(&["maas.example"], |_| {}).await,
+            serve_self_signed(&["maas.example"], |_| {}).await,
             "only valid for",
             "the hostname in the server's certificate",
         ),
         (
-            serve_alone(&[], |_| {}).await,
+            serve_self_signed(&[], |_| {}).await,
             "not valid for any names",
             "subjectAltName",
         ),
-        (serve_alone(&["localhost"], past).await, "expired", "renew"),
         (
-            serve_alone(&["localhost"], future).await,
+            serve_self_signed(&["localhost"], past).await,
+            "expired",
+            "renew",
+        ),
+        (
+            serve_self_signed(&["localhost"], future).await,
             "not valid yet",
             "clock",
         ),
@@ -221,7 +233,7 @@ async fn a_given_certificate_holds_for_its_own_names_and_time() {
 }
 
 #[tokio::test]
-async fn a_server_certificate_will_do_without_its_authority() {
+async fn pinned_server_certificate_is_trusted_without_its_ca() {
     let authority = CertificateParams::new(Vec::new()).unwrap();
     let authority = CertifiedIssuer::self_signed(authority, KeyPair::generate().unwrap()).unwrap();
     let key = KeyPair::generate().unwrap();
@@ -234,7 +246,7 @@ async fn a_server_certificate_will_do_without_its_authority() {
 }
 
 #[tokio::test]
-async fn the_expected_server_name_can_be_given() {
+async fn server_name_override_keeps_the_host_header() {
     let (port, ca) = serve("maas.example").await;
     let tls = TlsOptions::new().ca_pem(ca).server_name("maas.example");
     let host = get(&format!("https://127.0.0.1:{port}/"), tls)
@@ -248,31 +260,32 @@ async fn the_expected_server_name_can_be_given() {
 }
 
 #[tokio::test]
-async fn a_proxy_is_asked_for_the_real_host_whatever_name_the_certificate_has() {
+async fn proxy_connects_to_the_url_host_despite_server_name_override() {
     let (port, ca) = serve("api.example").await;
-    let (proxy, mut asked) = tunnel_to(port).await;
+    let (proxy, mut requested_hosts) = tunnel_to(port).await;
     let tls = |name: &str| TlsOptions::new().ca_pem(ca.clone()).server_name(name);
     let url = "https://10.0.0.1:6443/";
     let host = get_through(Proxy::Url(proxy.clone()), url, tls("api.example")).await;
     assert_eq!(host.unwrap(), "10.0.0.1:6443");
-    assert_eq!(asked.recv().await.unwrap(), "10.0.0.1:6443");
+    assert_eq!(requested_hosts.recv().await.unwrap(), "10.0.0.1:6443");
     let error = get_through(Proxy::Url(proxy.clone()), url, tls("other.example")).await;
     assert_eq!(error.unwrap_err().kind(), ErrorKind::Tls);
-    assert_eq!(asked.recv().await.unwrap(), "10.0.0.1:6443");
+    assert_eq!(requested_hosts.recv().await.unwrap(), "10.0.0.1:6443");
 
     let local = "https://localhost:6443/";
     get_through(Proxy::Always(proxy), local, tls("api.example"))
         .await
         .unwrap();
-    assert_eq!(asked.recv().await.unwrap(), "localhost:6443");
+    assert_eq!(requested_hosts.recv().await.unwrap(), "localhost:6443");
 }
 
 #[test]
-fn a_server_name_that_is_none_is_refused_at_once() {
+fn invalid_server_name_is_rejected_at_client_creation() {
     let mut options = ClientOptions::default();
     options.tls = TlsOptions::new().server_name("api.example:6443");
     let url = parse_base("https://10.0.0.1:6443").unwrap();
-    let error = HttpClient::new(Arc::new(Open), &url, Redactor::new(), options).unwrap_err();
+    let error =
+        HttpClient::new(Arc::new(NoAuthService), &url, Redactor::new(), options).unwrap_err();
     assert_eq!(error.kind(), ErrorKind::InvalidInput);
     assert!(
         error.hint().unwrap().contains("without a port"),
@@ -281,7 +294,7 @@ fn a_server_name_that_is_none_is_refused_at_once() {
 }
 
 #[tokio::test]
-async fn verification_can_be_turned_off_by_a_name_that_says_so() {
+async fn danger_accept_any_certificate_disables_verification() {
     let (port, _) = serve("elsewhere.example").await;
     get(
         &format!("https://localhost:{port}/"),
@@ -292,7 +305,7 @@ async fn verification_can_be_turned_off_by_a_name_that_says_so() {
 }
 
 #[tokio::test]
-async fn what_is_no_certificate_is_refused_at_once() {
+async fn invalid_or_missing_ca_certificate_is_rejected_before_connecting() {
     let error = get("https://localhost:1/", TlsOptions::new().ca_pem("nonsense"))
         .await
         .unwrap_err();

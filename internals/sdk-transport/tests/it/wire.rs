@@ -1,4 +1,4 @@
-//! The sending loop against real sockets.
+//! Tests the request loop over real sockets.
 
 #![allow(clippy::unwrap_used, clippy::expect_used)]
 
@@ -29,12 +29,12 @@ use wiremock::{
 
 const SECRET: &str = "s3cret-t0ken";
 
-/// Signs with a counter, so that a repeated signature would show.
+/// Signs each request with a counter, so that tests can detect a reused signature.
 #[derive(Default)]
-struct Counting(AtomicU32);
+struct NonceService(AtomicU32);
 
 #[async_trait]
-impl Service for Counting {
+impl Service for NonceService {
     async fn authorize(&self, request: &mut Request<Bytes>) -> Result<(), Error> {
         let nonce = self.0.fetch_add(1, Ordering::SeqCst);
         request
@@ -63,12 +63,12 @@ impl Service for Counting {
 
 fn client_with(base: &str, change: impl FnOnce(&mut ClientOptions)) -> HttpClient {
     let mut options = ClientOptions::default();
-    // Retries must not slow the tests down: their delays pass on a clock that jumps.
+    // A manual clock skips the retry delays, which keeps the tests fast.
     options.wall_clock = Clock::manual(jiff::Timestamp::now());
     options.timeout = Some(Duration::from_secs(5));
     change(&mut options);
     let client = HttpClient::new(
-        Arc::new(Counting::default()),
+        Arc::new(NonceService::default()),
         &parse_base(base).unwrap(),
         Redactor::new(),
         options,
@@ -91,8 +91,8 @@ fn call(verb: &str, url: &str) -> Call {
     Call::new("thing.do", "/thing", request)
 }
 
-/// Serves each connection with the next script: the bytes to answer, then the connection is closed.
-async fn scripted(answers: Vec<&'static [u8]>) -> String {
+/// Starts a server that sends the next response on each connection, then closes the connection.
+async fn scripted_server(answers: Vec<&'static [u8]>) -> String {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let address = listener.local_addr().unwrap();
     tokio::spawn(async move {
@@ -106,8 +106,8 @@ async fn scripted(answers: Vec<&'static [u8]>) -> String {
     format!("http://{address}/")
 }
 
-/// Answers every connection with these bytes, then with `drip` every 20 ms, and never ends.
-async fn endless(answer: &'static [u8], drip: &'static [u8]) -> String {
+/// Starts a server that sends `answer`, then repeats `drip` every 20 ms without closing the connection.
+async fn endless_server(answer: &'static [u8], drip: &'static [u8]) -> String {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let address = listener.local_addr().unwrap();
     tokio::spawn(async move {
@@ -126,8 +126,8 @@ async fn endless(answer: &'static [u8], drip: &'static [u8]) -> String {
     format!("http://{address}/")
 }
 
-/// Fails instead of waiting for ever.
-async fn soon<T>(call: impl Future<Output = T>) -> T {
+/// Panics if the future takes longer than 20 seconds.
+async fn with_deadline<T>(call: impl Future<Output = T>) -> T {
     let limit = Duration::from_secs(20);
     tokio::time::timeout(limit, call).await.expect("it hangs")
 }
@@ -165,7 +165,7 @@ async fn each_attempt_is_signed_afresh_and_retry_after_is_honoured() {
 }
 
 #[tokio::test]
-async fn a_service_that_is_not_ready_says_what_to_do() {
+async fn unavailable_server_is_retried_then_reported_with_a_hint() {
     let server = MockServer::start().await;
     Mock::given(any())
         .respond_with(ResponseTemplate::new(503))
@@ -207,8 +207,8 @@ async fn a_redirect_is_an_error_that_names_its_target() {
 }
 
 #[tokio::test]
-async fn a_post_that_dies_on_the_way_is_not_repeated() {
-    let base = scripted(vec![b""]).await;
+async fn post_is_not_retried_after_connection_loss() {
+    let base = scripted_server(vec![b""]).await;
     let error = client(&base)
         .execute(&call("POST", &format!("{base}thing")))
         .await
@@ -219,8 +219,8 @@ async fn a_post_that_dies_on_the_way_is_not_repeated() {
 }
 
 #[tokio::test]
-async fn a_get_whose_answer_is_cut_is_repeated() {
-    let base = scripted(vec![
+async fn get_with_truncated_response_is_retried() {
+    let base = scripted_server(vec![
         b"HTTP/1.1 200 OK\r\ncontent-length: 10\r\n\r\n[1,",
         b"HTTP/1.1 200 OK\r\ncontent-length: 5\r\n\r\n[1,2]",
     ])
@@ -233,8 +233,8 @@ async fn a_get_whose_answer_is_cut_is_repeated() {
 }
 
 #[tokio::test]
-async fn a_post_whose_answer_is_cut_is_in_doubt() {
-    let base = scripted(vec![b"HTTP/1.1 200 OK\r\ncontent-length: 10\r\n\r\n[1,"]).await;
+async fn post_with_truncated_response_has_unknown_outcome() {
+    let base = scripted_server(vec![b"HTTP/1.1 200 OK\r\ncontent-length: 10\r\n\r\n[1,"]).await;
     let error = client(&base)
         .execute(&call("POST", &format!("{base}thing")))
         .await
@@ -243,8 +243,8 @@ async fn a_post_whose_answer_is_cut_is_in_doubt() {
 }
 
 #[tokio::test]
-async fn a_delete_whose_answer_was_lost_and_then_finds_nothing_is_done() {
-    let base = scripted(vec![
+async fn delete_succeeds_if_retry_after_lost_response_returns_404() {
+    let base = scripted_server(vec![
         b"",
         b"HTTP/1.1 404 Not Found\r\ncontent-length: 0\r\n\r\n",
     ])
@@ -254,7 +254,7 @@ async fn a_delete_whose_answer_was_lost_and_then_finds_nothing_is_done() {
         .await
         .unwrap();
     assert_eq!(response.status(), 204);
-    let base = scripted(vec![b"HTTP/1.1 404 Not Found\r\ncontent-length: 0\r\n\r\n"]).await;
+    let base = scripted_server(vec![b"HTTP/1.1 404 Not Found\r\ncontent-length: 0\r\n\r\n"]).await;
     let error = client(&base)
         .execute(&call("DELETE", &format!("{base}thing")))
         .await
@@ -263,7 +263,7 @@ async fn a_delete_whose_answer_was_lost_and_then_finds_nothing_is_done() {
 }
 
 #[tokio::test]
-async fn a_refused_connection_says_so_and_is_tried_again() {
+async fn refused_connection_is_retried_then_reported_as_connect_error() {
     let listener = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
     let base = format!("http://{}/", listener.local_addr().unwrap());
     drop(listener);
@@ -277,7 +277,7 @@ async fn a_refused_connection_says_so_and_is_tried_again() {
 }
 
 #[tokio::test]
-async fn silence_ends_in_a_timeout_or_in_doubt() {
+async fn unresponsive_server_causes_timeout_for_get_and_unknown_outcome_for_post() {
     let server = MockServer::start().await;
     Mock::given(any())
         .respond_with(ResponseTemplate::new(200).set_delay(Duration::from_secs(60)))
@@ -295,20 +295,22 @@ async fn silence_ends_in_a_timeout_or_in_doubt() {
 }
 
 #[tokio::test]
-async fn an_error_whose_body_never_ends_is_told_by_its_status() {
-    let base = endless(
+async fn error_with_endless_body_is_classified_by_status() {
+    let base = endless_server(
         b"HTTP/1.1 500 Internal Server Error\r\ncontent-length: 99999\r\n\r\n{",
         b" ",
     )
     .await;
     let client = client(&base).with_timeout(Duration::from_millis(200));
     let call = call("GET", &format!("{base}thing"));
-    let error = soon(client.elements::<u32>(&call)).await.unwrap_err();
+    let error = with_deadline(client.elements::<u32>(&call))
+        .await
+        .unwrap_err();
     assert_eq!(
         (error.kind(), error.status()),
         (ErrorKind::ServerError, Some(500))
     );
-    let error = soon(client.execute(&call)).await.unwrap_err();
+    let error = with_deadline(client.execute(&call)).await.unwrap_err();
     assert_eq!(
         (error.kind(), error.status()),
         (ErrorKind::ServerError, Some(500))
@@ -316,7 +318,7 @@ async fn an_error_whose_body_never_ends_is_told_by_its_status() {
 }
 
 #[tokio::test]
-async fn a_list_may_neither_fall_silent_nor_go_on_for_ever() {
+async fn streamed_list_has_idle_and_total_timeouts() {
     let head = b"HTTP/1.1 200 OK\r\ncontent-length: 99999\r\n\r\n[1";
     for (drip, said) in [
         (
@@ -325,18 +327,20 @@ async fn a_list_may_neither_fall_silent_nor_go_on_for_ever() {
         ),
         (b" ", "timed out after 1.2s waiting for a complete response"),
     ] {
-        let base = endless(head, drip).await;
+        let base = endless_server(head, drip).await;
         let client = client_with(&base, |options| options.retry = RetryPolicy::never())
             .with_timeout(Duration::from_millis(200));
         let call = call("GET", &format!("{base}thing"));
-        let error = soon(client.elements::<u32>(&call)).await.unwrap_err();
+        let error = with_deadline(client.elements::<u32>(&call))
+            .await
+            .unwrap_err();
         assert_eq!((error.kind(), error.message()), (ErrorKind::Timeout, said));
     }
 }
 
 #[tokio::test]
-async fn a_call_for_which_no_place_comes_free_says_so() {
-    let base = endless(b"", b"").await;
+async fn stalled_queue_times_out_and_names_max_in_flight() {
+    let base = endless_server(b"", b"").await;
     let client = client_with(&base, |options| options.max_in_flight = 1);
     let call = call("POST", &format!("{base}thing"));
     let first = client.execute(&call);
@@ -345,7 +349,7 @@ async fn a_call_for_which_no_place_comes_free_says_so() {
         tokio::time::sleep(Duration::from_millis(50)).await;
         impatient.execute(&call).await
     };
-    let error = soon(async {
+    let error = with_deadline(async {
         tokio::select! {
             biased;
             ended = first => panic!("{ended:?}"),
@@ -364,7 +368,7 @@ async fn a_call_for_which_no_place_comes_free_says_so() {
 }
 
 #[tokio::test]
-async fn a_long_queue_that_moves_is_no_error() {
+async fn queued_calls_do_not_time_out_while_the_queue_advances() {
     let server = MockServer::start().await;
     Mock::given(any())
         .respond_with(ResponseTemplate::new(200).set_delay(Duration::from_millis(200)))
@@ -382,7 +386,7 @@ async fn a_long_queue_that_moves_is_no_error() {
 }
 
 #[tokio::test]
-async fn no_time_at_all_is_refused() {
+async fn zero_timeout_is_rejected() {
     let base = "http://127.0.0.1:1/";
     let call = call("GET", base).timeout(Duration::ZERO);
     let error = client(base).execute(&call).await.unwrap_err();
@@ -393,8 +397,8 @@ async fn no_time_at_all_is_refused() {
 }
 
 #[tokio::test]
-async fn elements_come_each_once_although_the_list_is_asked_for_again() {
-    let base = scripted(vec![
+async fn retried_list_discards_elements_from_the_failed_attempt() {
+    let base = scripted_server(vec![
         b"HTTP/1.1 200 OK\r\ncontent-length: 99\r\n\r\n[0, {}, 7,",
         b"HTTP/1.1 200 OK\r\ncontent-length: 37\r\n\r\n[ {\"a b\": [1,\n 2.0]}, nonsense, 3   ]",
     ])
@@ -428,7 +432,7 @@ async fn a_corrected_request_is_retried_exactly_once() {
 }
 
 #[tokio::test]
-async fn no_secret_leaves_the_client() {
+async fn secrets_are_redacted_from_errors_logs_and_debug_output() {
     let server = MockServer::start().await;
     Mock::given(any())
         .respond_with(
@@ -488,7 +492,7 @@ async fn a_body_over_the_limit_is_refused() {
 }
 
 #[tokio::test]
-async fn at_most_so_many_requests_are_under_way() {
+async fn max_in_flight_limits_concurrent_requests() {
     let server = MockServer::start().await;
     Mock::given(header_exists("user-agent"))
         .respond_with(ResponseTemplate::new(200).set_delay(Duration::from_millis(100)))
@@ -530,9 +534,9 @@ async fn loopback_is_never_sent_through_a_proxy() {
         .unwrap();
 }
 
-/// Small containers have none.
+/// Minimal containers have no CA certificates.
 #[test]
-fn plain_http_needs_no_authorities() {
+fn plain_http_works_without_ca_certificates() {
     let run = std::process::Command::new(std::env::current_exe().unwrap())
         .args([
             "--exact",
@@ -565,7 +569,7 @@ async fn another_host_is_sent_through_the_proxy() {
 }
 
 #[tokio::test]
-async fn a_post_whose_answer_cannot_be_read_is_in_doubt() {
+async fn post_with_undecodable_response_has_unknown_outcome() {
     let server = MockServer::start().await;
     Mock::given(any())
         .respond_with(ResponseTemplate::new(201).set_body_string("<html>"))
@@ -594,15 +598,15 @@ async fn a_post_whose_answer_cannot_be_read_is_in_doubt() {
 }
 
 #[tokio::test]
-async fn the_wrong_scheme_is_told_by_what_comes_back() {
-    // A TLS alert, as servers answer that read plain HTTP; and the words of those that read on.
+async fn wrong_url_scheme_is_detected_from_the_response() {
+    // A TLS server responds to plain HTTP with either a TLS alert or an HTTP error message.
     let alert: &[u8] = &[0x15, 3, 3, 0, 2, 2, 10];
     for answer in [
         alert,
         b"HTTP/1.1 400 Bad Request\r\ncontent-length: 59\r\n\r\n<p>The plain HTTP request was sent to HTTPS port</p>       ",
         b"HTTP/1.0 400 Bad Request\r\n\r\nClient sent an HTTP request to an HTTPS server.\n",
     ] {
-        let base = scripted(vec![answer; 4]).await;
+        let base = scripted_server(vec![answer; 4]).await;
         let error = client(&base)
             .execute(&call("GET", &format!("{base}thing")))
             .await
@@ -610,7 +614,7 @@ async fn the_wrong_scheme_is_told_by_what_comes_back() {
         let hint = error.hint().unwrap_or_default();
         assert!(hint.contains("`https://`"), "{error:?}");
     }
-    let base = scripted(vec![b"HTTP/1.1 400 Bad Request\r\n\r\n"; 4]).await;
+    let base = scripted_server(vec![b"HTTP/1.1 400 Bad Request\r\n\r\n"; 4]).await;
     let tls = base.replace("http://", "https://");
     let error = client(&tls)
         .execute(&call("GET", &format!("{tls}thing")))
@@ -621,7 +625,7 @@ async fn the_wrong_scheme_is_told_by_what_comes_back() {
 }
 
 #[tokio::test]
-async fn a_dropped_call_leaves_a_log_of_what_it_has_changed() {
+async fn change_log_reports_completed_and_pending_requests_of_a_dropped_call() {
     let server = MockServer::start().await;
     for (at, status, delay) in [("/done", 200, 0), ("/refused", 404, 0), ("/slow", 200, 60)] {
         let answer = ResponseTemplate::new(status).set_delay(Duration::from_secs(delay));
@@ -661,7 +665,7 @@ async fn a_dropped_call_leaves_a_log_of_what_it_has_changed() {
         left.details(),
         Some(&json!({"carried_out": ["thing.done"], "unanswered": ["thing.slow"]}))
     );
-    // What was said stays true: nothing more is sent, except to look.
+    // After the interruption, only reads are sent, so the reported changes remain accurate.
     let error = client.execute(&named("POST", "done")).await.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::Cancelled);
     client.execute(&named("GET", "done")).await.unwrap();
