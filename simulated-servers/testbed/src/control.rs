@@ -55,7 +55,7 @@ const ROUTES: [&str; 17] = [
 
 type Answer = Result<Response<Bytes>, Refused>;
 
-/// Why there is no answer.
+/// An error response of the control API.
 struct Refused {
     status: StatusCode,
     why: String,
@@ -63,10 +63,10 @@ struct Refused {
     allowed: Option<&'static str>,
 }
 
-/// Answers a request whose path begins with `/_testbed`.
+/// Handles a request whose path starts with `/_testbed`.
 pub(crate) async fn answer(shared: &Shared, parts: &Parts, body: &Bytes) -> Response<Bytes> {
     let method = match &parts.method {
-        // hyper leaves the body out.
+        // hyper omits the response body.
         &Method::HEAD => &Method::GET,
         method => method,
     };
@@ -126,7 +126,7 @@ fn answered<T: Serialize + ?Sized>(value: &T) -> Response<Bytes> {
     response
 }
 
-/// Does what has no answer.
+/// Runs an action, and responds with 204.
 fn done(deed: impl FnOnce()) -> Answer {
     deed();
     let mut response = Response::new(Bytes::new());
@@ -142,7 +142,7 @@ fn refused(status: StatusCode, why: impl Into<String>) -> Refused {
     }
 }
 
-/// The body of a request.
+/// Parses a JSON request body.
 fn read<T: DeserializeOwned>(body: &[u8]) -> Result<T, Refused> {
     serde_json::from_slice(body).map_err(|error| {
         let status = if error.is_data() {
@@ -154,7 +154,7 @@ fn read<T: DeserializeOwned>(body: &[u8]) -> Result<T, Refused> {
     })
 }
 
-/// Says which methods there are, if it is only the method.
+/// Returns the error for an unmatched request. If the path exists, the error lists its allowed methods.
 fn unknown(names: &[&str]) -> Refused {
     let fits = |path: &str| {
         let parts: Vec<&str> = path.split('/').skip(2).collect();
@@ -301,9 +301,9 @@ fn set_tests(shared: &Shared, hostname: &str, body: &[u8]) -> Answer {
 struct PowerChange {
     /// Whether MAAS can reach the machine's BMC.
     reachable: Option<bool>,
-    /// `false` shuts its system down from inside.
+    /// `false` shuts down the machine from its OS.
     on: Option<bool>,
-    /// How long its system takes to start.
+    /// The boot time of the machine's OS.
     start_seconds: Option<f64>,
 }
 

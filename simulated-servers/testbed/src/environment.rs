@@ -7,7 +7,7 @@ use tempfile::TempDir;
 
 use crate::{Testbed, TestbedError};
 
-/// The folder of the files, made when somebody asks for them and removed with the servers.
+/// The temporary directory for the files. It is created on first use and removed with the servers.
 #[derive(Default)]
 pub(crate) struct Files(OnceLock<TempDir>);
 
@@ -48,7 +48,7 @@ impl Testbed {
         Ok(variables)
     }
 
-    /// The file of the clock, and that of the certificate if there is one.
+    /// Returns the paths of the clock file and, with TLS, the CA certificate.
     fn files(&self) -> std::io::Result<(PathBuf, Option<PathBuf>)> {
         let folder = match self.files.0.get() {
             Some(folder) => folder,

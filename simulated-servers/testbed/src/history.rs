@@ -5,9 +5,9 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use serde::Serialize;
 
-/// How many requests are kept; older ones are forgotten.
+/// Maximum number of stored requests. The oldest requests are dropped.
 const KEPT: usize = 10_000;
-/// How much of a body is kept, in bytes.
+/// Maximum stored size of a request body, in bytes.
 const BODY_KEPT: usize = 16 * 1024;
 
 /// A request that the testbed received.
@@ -114,7 +114,7 @@ impl History {
         id
     }
 
-    /// Notes what has become of a request.
+    /// Records the outcome of a request.
     pub(crate) fn note(&self, id: u64, outcome: impl FnOnce(&mut SeenRequest)) {
         let mut entries = self.entries();
         let mut requests = entries.requests.iter_mut().rev();

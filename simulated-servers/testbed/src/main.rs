@@ -112,7 +112,7 @@ async fn main() -> ExitCode {
         }
     };
     let mut interrupted = Box::pin(tokio::signal::ctrl_c());
-    // Polled once, it listens: who reads the lines below may interrupt at once.
+    // Poll once to install the signal handler, because a process that reads the output may interrupt immediately.
     let early = (&mut interrupted).now_or_never();
     println!("MAAS_URL={}", testbed.maas_url());
     println!("MAAS_API_KEY={}", testbed.maas_api_key());
@@ -124,14 +124,14 @@ async fn main() -> ExitCode {
         .into_iter()
         .flatten()
     {
-        // The address stands above already.
+        // The URL is already printed above.
         if let Some(value) = value.as_str().filter(|_| name != "url") {
             println!("PALETTE_{}={value}", name.to_uppercase());
         }
     }
     match testbed.environment() {
         Ok(variables) => {
-            // The others stand above already.
+            // The other variables are already printed above.
             let files = ["PALETTE_MAAS_SIMULATED_CLOCK", "SSL_CERT_FILE"];
             for (name, value) in variables.iter().filter(|(name, _)| files.contains(name)) {
                 println!("{name}={value}");

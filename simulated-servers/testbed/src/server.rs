@@ -31,7 +31,7 @@ use crate::maas::PowerCut;
 use crate::palette::{Ordered, Palette};
 use crate::{Region, SimClock, TestbedError};
 
-/// The largest body that is read at all; more ends the connection.
+/// Maximum size of a request body, in bytes. A larger body closes the connection.
 const BODY_LIMIT: usize = 64 * 1024 * 1024;
 /// Wall time for the peer to receive what was sent before a connection is broken on purpose.
 const FLUSH: Duration = Duration::from_millis(20);
@@ -47,12 +47,12 @@ pub(crate) struct Shared {
     pub(crate) region: Region,
     pub(crate) palette: Palette,
     pub(crate) origin: Arc<str>,
-    /// Somebody in another process wants the servers to stop.
+    /// Cancelled when another process requests a stop through the control API.
     pub(crate) asked_to_stop: CancellationToken,
 }
 
 impl Shared {
-    /// Everything as it was at the start; faults and history are gone.
+    /// Restores the initial state, and clears the faults and history.
     pub(crate) fn reset(&self) {
         self.clock.restart(self.start);
         self.faults.clear();
@@ -62,12 +62,12 @@ impl Shared {
     }
 }
 
-/// The answer was withheld on purpose: hyper closes the connection.
+/// Makes hyper close the connection instead of completing the response.
 #[derive(Debug, thiserror::Error)]
 #[error("response dropped by an injected fault")]
 struct Withheld;
 
-/// A certificate for 127.0.0.1 and localhost, and the authority that signed it in PEM.
+/// Returns a TLS acceptor for 127.0.0.1 and localhost, and its CA certificate in PEM format.
 pub(crate) fn certificate() -> Result<(tokio_rustls::TlsAcceptor, String), TestbedError> {
     let failed = |error: &dyn std::fmt::Display| TestbedError::Tls(error.to_string());
     let mut authority = rcgen::CertificateParams::default();
@@ -111,7 +111,7 @@ pub(crate) async fn serve(
             accepted = listener.accept() => accepted,
         };
         let Ok((stream, _)) = accepted else {
-            // Out of file descriptors or the like: let the others finish first.
+            // The process may be out of file descriptors, so wait for other connections to finish.
             tokio::time::sleep(Duration::from_millis(10)).await;
             continue;
         };
@@ -141,7 +141,7 @@ pub(crate) async fn serve(
     }
 }
 
-/// What is sent: whole, or cut off by a fault.
+/// A response body, which a fault may truncate.
 type Body = UnsyncBoxBody<Bytes, Withheld>;
 
 async fn connection<S>(stream: S, shared: Shared, reset: Arc<AtomicBool>)
@@ -202,7 +202,7 @@ async fn respond(
         &parts,
         &body,
     );
-    // As the proxy in front of a region says it.
+    // Add the header that a region's reverse proxy sets.
     if shared.origin.starts_with("https") {
         let scheme = HeaderValue::from_static("https");
         parts.headers.entry("x-forwarded-proto").or_insert(scheme);
@@ -270,7 +270,7 @@ async fn handle(shared: &Shared, parts: &Parts, body: &Bytes) -> Response<Bytes>
         *nothing.status_mut() = StatusCode::NOT_FOUND;
         nothing
     };
-    // Otherwise hyper would tell the time outside of the simulation.
+    // Otherwise hyper would set `Date` to the real time.
     let date = shared.clock.now().strftime("%a, %d %b %Y %H:%M:%S GMT");
     if let Ok(date) = HeaderValue::from_str(&date.to_string()) {
         response.headers_mut().insert(header::DATE, date);
@@ -348,14 +348,14 @@ fn break_answer(
     }
 }
 
-/// The same head, promising the whole body, but only `keep` bytes of it and then the end of the connection.
+/// Declares the full content length, but closes the connection after `keep` bytes.
 fn truncated(
     response: Response<Bytes>,
     keep: usize,
     reset: Option<Arc<AtomicBool>>,
 ) -> Response<Body> {
     let (mut parts, whole) = response.into_parts();
-    // A body shorter than the cut would arrive whole; promise one byte more so that it cannot pass for complete.
+    // Declare more than `keep` bytes, so that even a short body is incomplete.
     promise(&mut parts.headers, whole.len().max(keep + 1));
     let kept = whole.slice(..keep.min(whole.len()));
     let stream = futures_util::stream::unfold(Some((kept, reset)), |step| async move {

@@ -13,7 +13,7 @@ pub(super) fn respond(status: u16, body: &Value) -> Response<Bytes> {
     response
 }
 
-/// `NodeList` and the like.
+/// Builds a list object, such as a `NodeList`.
 pub(super) fn list(kind: &str, items: &[&Value]) -> Value {
     let version = match kind {
         "PodDisruptionBudget" => "policy/v1",

@@ -4,13 +4,13 @@ use serde_json::Value;
 
 use super::reply::Failure;
 
-/// What the objects of a list have in common.
+/// The requirements that every listed object must meet.
 pub(super) struct Selector(Vec<Condition>);
 
 struct Condition {
-    /// Where the value stands, as a JSON pointer.
+    /// The JSON pointer to the label or field.
     place: String,
-    /// Any one that is there, if nothing is said.
+    /// The expected value. `None` matches any existing value.
     value: Option<String>,
     holds: bool,
 }

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-/// The names of columns; those behind the first ones are for `-o wide`.
+/// The column names, and the number of default columns. The remaining columns are for `-o wide`.
 const NODE: (&[&str], usize) = (
     &[
         "Name",
@@ -19,7 +19,7 @@ const NODE: (&[&str], usize) = (
 );
 const POD: (&[&str], usize) = (&["Name", "Ready", "Status", "Restarts", "Age", "Node"], 5);
 
-/// The table of an object or a list; whatever has no columns stays as it is.
+/// Converts an object or list to a table. Kinds without columns are returned unchanged.
 pub(super) fn of(body: Value, now_ms: i64) -> Value {
     let objects = match body.get("items") {
         Some(list) => items(list),
@@ -45,7 +45,7 @@ pub(super) fn of(body: Value, now_ms: i64) -> Value {
     })
 }
 
-/// In the largest unit of which there are two.
+/// Formats an age in the largest unit that gives a value of at least 2.
 fn age(ms: i64) -> String {
     let seconds = ms / 1000;
     match seconds {

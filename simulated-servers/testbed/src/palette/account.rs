@@ -9,21 +9,21 @@ use super::reply::{Answer, Refusal, Reply};
 use super::state::{State, items, text};
 use crate::maas::Region;
 
-/// An endpoint of MAAS and a key for it.
+/// A MAAS endpoint and its API key.
 #[derive(Clone, Debug)]
 pub(crate) struct Account {
     pub(crate) uid: String,
     pub(crate) name: String,
-    /// Its project; the tenant's without one.
+    /// The UID of the owning project, or `None` for tenant scope.
     pub(crate) project: Option<String>,
-    /// Whether all projects see an account of the tenant.
+    /// Whether this tenant account is shared with all projects.
     pub(crate) is_shared: bool,
-    /// It was there from the start.
+    /// Whether it is part of the simulator's initial state.
     pub(crate) is_builtin: bool,
     metadata: Map<String, Value>,
     pub(crate) endpoint: String,
     pub(crate) api_key: String,
-    /// The MAAS user whose key it is.
+    /// The MAAS user who owns the API key.
     pub(crate) user: String,
     preferred_subnets: Vec<Value>,
     created_ms: i64,
@@ -57,20 +57,20 @@ impl Account {
         })
     }
 
-    /// The gateway through which it is used.
+    /// Returns the UID of the account's gateway.
     pub(crate) fn gateway(&self) -> Option<&str> {
         let uid = self.metadata.get("annotations")?["overlordUid"].as_str();
         uid.filter(|uid| !uid.is_empty())
     }
 
-    /// Takes another gateway in the place of this one.
+    /// Moves the account to the `target` gateway, if it uses the `source` gateway.
     pub(crate) fn migrate(&mut self, source: &str, target: &str) {
         if self.gateway() == Some(source) {
             self.metadata["annotations"]["overlordUid"] = target.into();
         }
     }
 
-    /// Takes an endpoint and a key that MAAS accepts as this user's.
+    /// Stores an endpoint and an API key that MAAS has accepted for `user`.
     pub(crate) fn take_credentials(&mut self, spec: &Value, user: &str) {
         text(spec, "apiEndpoint").clone_into(&mut self.endpoint);
         text(spec, "apiKey").clone_into(&mut self.api_key);
@@ -78,7 +78,7 @@ impl Account {
         self.preferred_subnets = items(&spec["preferredSubnets"]).to_vec();
     }
 
-    /// Whether a request sees it.
+    /// Whether the account is visible in the request's scope.
     pub(crate) fn is_seen(&self, state: &State, call: &Call) -> bool {
         state.shows(call, self.project.as_deref(), self.is_shared)
     }
@@ -104,7 +104,7 @@ impl Account {
     }
 }
 
-/// The account that comes with a gateway; its uid.
+/// Creates a gateway's default account, and returns its UID.
 pub(crate) fn default_of(state: &mut State, gateway: &str, name: &str) -> String {
     let uid = state.uids.next();
     let annotations = json!({"overlordUid": gateway});
@@ -125,7 +125,7 @@ pub(crate) fn default_of(state: &mut State, gateway: &str, name: &str) -> String
     uid
 }
 
-/// Asks MAAS whether it accepts the key; answers with the user's name.
+/// Validates the API key with MAAS, and returns the username.
 pub(crate) fn check(
     state: &mut State,
     region: &Region,
@@ -152,7 +152,7 @@ pub(crate) fn list(state: &State, call: &Call) -> Answer {
     call.page(seen(state, call).map(|it| it.json(state)).collect())
 }
 
-/// The accounts that a request sees.
+/// Returns the accounts that are visible in the request's scope.
 fn seen<'s>(state: &'s State, call: &'s Call) -> impl Iterator<Item = &'s Account> {
     let accounts = state.accounts.iter();
     accounts.filter(|account| account.is_seen(state, call))
@@ -200,7 +200,7 @@ pub(crate) fn read(state: &State, call: &Call) -> Answer {
     ))
 }
 
-/// An account that a request may use.
+/// Looks up an account in the request's scope.
 pub(crate) fn account_for<'s>(
     state: &'s State,
     call: &Call,
@@ -231,7 +231,7 @@ pub(crate) fn update(state: &mut State, region: &Region, call: &Call) -> Answer 
     Ok(Reply::no_content())
 }
 
-/// `PATCH /v1/cloudaccounts/maas/{uid}`: a JSON Patch, which leaves the key alone unless it names it.
+/// `PATCH /v1/cloudaccounts/maas/{uid}`: applies a JSON Patch. The API key changes only if the patch sets it.
 pub(crate) fn patch(state: &mut State, region: &Region, call: &Call) -> Answer {
     let account = state.account(call.id("uid"))?;
     let mut whole = json!({
@@ -282,7 +282,8 @@ pub(crate) fn delete(state: &mut State, call: &Call) -> Answer {
     Ok(Reply::no_content())
 }
 
-/// `GET /v1/cloudaccounts/maas/{uid}/properties/…` and `GET /v1/clouds/maas/…?cloudAccountUid=`: goes live to MAAS through the gateway.
+/// `GET /v1/cloudaccounts/maas/{uid}/properties/…` and `GET /v1/clouds/maas/…?cloudAccountUid=`: queries MAAS through
+/// the gateway.
 pub(crate) fn look_up(state: &mut State, region: &Region, call: &Call) -> Answer {
     let what = call.url.rsplit('/').next().unwrap_or_default();
     let uid = call

@@ -8,13 +8,13 @@ use super::trouble::Trouble;
 use super::vm_host::{ON_VM_HOST, is_unmade};
 use crate::maas::{Region, RegionError};
 
-/// Why an action was not carried out.
+/// The reason why an action failed.
 enum Failure {
-    /// Its guard does not hold any more: the planner will see why.
+    /// The action's guard no longer holds. The planner will observe the cause.
     Guard(&'static str),
-    /// MAAS refused.
+    /// MAAS rejected the request.
     Region(RegionError),
-    /// What it names is not there.
+    /// The action's target does not exist.
     Missing,
 }
 
@@ -58,9 +58,9 @@ impl State {
         acted
     }
 
-    /// Judges an action of the engine on what is so now: an earlier one of the same decision may have changed it.
+    /// Checks an engine action against the current state, which earlier actions of the same decision may have changed.
     fn guard(&self, region: &Region, uid: &str, action: &Action) -> Result<(), Failure> {
-        // A guard speaks of one cluster and one machine.
+        // A guard refers to only one cluster and one machine.
         let target = action.verb.system_id();
         let machines = region.machines_that(|system_id, annotations| {
             let owner = annotations.get(CLUSTER_ANNOTATION);
@@ -127,7 +127,7 @@ impl State {
                 (RecordField::ProvisionedMs, _) => {
                     self.cluster_or(uid)?.provisioned_ms = Some(*value);
                 }
-                // Here each cluster has a record of its own: its uid is never given again.
+                // UIDs are never reused, so a record cannot belong to an earlier cluster.
                 (RecordField::RequestedMs, _) => return Ok(false),
                 (RecordField::UpdateStartedMs, _) => {
                     self.cluster_or(uid)?.update_started_ms = Some(*value);
@@ -259,7 +259,7 @@ impl State {
         )))
     }
 
-    /// Takes a machine from MAAS as the account's user and writes on it whose it is.
+    /// Allocates a machine as the account's user, and sets its ownership annotations.
     fn allocate(
         &mut self,
         region: &Region,
@@ -324,7 +324,7 @@ impl State {
         Ok(())
     }
 
-    /// Kubernetes version and in-place revision of a node that is made from this revision now.
+    /// Returns the Kubernetes version and in-place revision for a new node with this revision.
     fn made_from(
         &self,
         uid: &str,

@@ -7,7 +7,7 @@ use super::object::{self, Object};
 use super::reply::{Answer, Refusal, Reply};
 use super::state::{State, items, text};
 
-/// A tier as it is kept: as it was written, and in the forms in which it is read.
+/// Builds a stored tier: the request's fields, plus the copies that responses need.
 fn tier(state: &mut State, uid: String, wanted: &Value) -> Value {
     let manifests = items(&wanted["manifests"]).iter().map(|manifest| {
         let uid = match text(manifest, "uid") {
@@ -24,7 +24,7 @@ fn tier(state: &mut State, uid: String, wanted: &Value) -> Value {
     tier
 }
 
-/// Gives tiers that come without one a uid, and shows them in both places in which they are read.
+/// Assigns UIDs to new tiers, and stores the tiers in both fields that clients read.
 pub(crate) fn check(state: &mut State, _: &Call, profile: &mut Object) -> Result<(), Refusal> {
     let tiers = items(&profile.spec["template"]["appTiers"]).to_vec();
     let tiers = tiers.iter().map(|wanted| match text(wanted, "uid") {

@@ -6,10 +6,10 @@ use super::call::Call;
 use super::reply::{Answer, Refusal};
 use super::state::State;
 
-/// So many records are kept.
+/// Maximum number of stored audit records.
 const KEPT: usize = 1000;
 
-/// A change.
+/// The audit record of one change.
 #[derive(Clone, Debug)]
 pub(crate) struct Record {
     uid: String,
@@ -23,7 +23,7 @@ pub(crate) struct Record {
 }
 
 impl State {
-    /// Writes down a change of a resource.
+    /// Adds an audit record for a changed resource.
     pub(crate) fn record(&mut self, call: &Call, uid: &str, resource: &str) {
         let permission = super::user::permission(call);
         let action = match call.operation.method {

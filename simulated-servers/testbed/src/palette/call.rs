@@ -8,25 +8,25 @@ use super::reply::{Answer, Refusal, Reply};
 use super::spec::{Operation, Spec};
 use super::state::State;
 
-/// A checked request.
+/// A validated request.
 #[derive(Clone, Debug)]
 pub(crate) struct Call {
     pub(crate) operation: &'static Operation,
     /// The path as it was sent.
     pub(crate) url: String,
-    /// The project that it speaks of; without one it speaks of the tenant.
+    /// The project that the request is scoped to, or `None` for tenant scope.
     pub(crate) project: Option<String>,
-    /// Who sent it.
+    /// The UID of the authenticated user.
     pub(crate) user: String,
     pub(crate) path: BTreeMap<String, String>,
     pub(crate) query: Vec<(String, String)>,
-    /// Whether the sender takes an answer that is not JSON.
+    /// Whether the client accepts a response that is not JSON.
     pub(crate) takes_files: bool,
     /// `null` without a body.
     pub(crate) body: Value,
 }
 
-/// The default and the largest number of items in one answer.
+/// Default and maximum number of items per page.
 const PAGE: usize = 50;
 
 impl Call {
@@ -48,7 +48,7 @@ impl Call {
         self.query(name) == Some("true")
     }
 
-    /// 200 with a body in the form that the specification gives to this operation's.
+    /// Responds with 200, and shapes the body to the operation's response schema.
     pub(crate) fn shaped(&self, state: &State, body: &Value) -> Answer {
         let name_of = |uid: &str| state.name_of(uid);
         Ok(Reply::ok(Spec::published().shape(
@@ -58,7 +58,7 @@ impl Call {
         )))
     }
 
-    /// 200 with a list, in pages if the operation has them.
+    /// Responds with a list, which is paginated if the operation supports it.
     pub(crate) fn list(&self, state: &State, items: Vec<Value>) -> Answer {
         let mut items = self.filtered(items)?;
         if let Some(order) = self.query("orderBy") {
@@ -73,7 +73,7 @@ impl Call {
         )
     }
 
-    /// Answers with the page that the query asks for: filtered by `filters`, sorted by `orderBy`, cut by `limit`, `offset` and `continue`.
+    /// Responds with one page, applying `filters`, `orderBy`, `limit`, `offset` and `continue`.
     pub(crate) fn page(&self, items: Vec<Value>) -> Result<Reply, Refusal> {
         let mut items = self.filtered(items)?;
         if let Some(order) = self.query("orderBy") {
@@ -82,7 +82,7 @@ impl Call {
         Ok(Reply::ok(self.cut(items)?))
     }
 
-    /// Those items that fit `filters`.
+    /// Returns the items that match the `filters` parameter.
     pub(crate) fn filtered(&self, items: Vec<Value>) -> Result<Vec<Value>, Refusal> {
         let Some(filters) = self.query("filters").filter(|filters| !filters.is_empty()) else {
             return Ok(items);
@@ -99,7 +99,7 @@ impl Call {
         Ok(items.into_iter().filter(fits).collect())
     }
 
-    /// `{items, listmeta}` of the page that was asked for.
+    /// Returns the requested page as `{items, listmeta}`.
     pub(crate) fn cut(&self, items: Vec<Value>) -> Result<Value, Refusal> {
         let number = |name: &str| {
             self.query(name)
@@ -127,7 +127,7 @@ impl Call {
         let mut list = serde_json::json!({
             "listmeta": {"continue": more, "count": count, "limit": limit, "offset": start},
         });
-        // `json!` would copy them.
+        // `json!` would copy the items.
         list["items"] = page.into();
         Ok(list)
     }
@@ -177,7 +177,7 @@ impl<'a> Condition<'a> {
     }
 }
 
-/// The numbers of a version, of which 3.30 is newer than 3.4.
+/// Splits a version into numbers, so that 3.30 sorts after 3.4.
 pub(crate) fn numbers(version: &str) -> Vec<u64> {
     let parts = version.split(|letter: char| !letter.is_ascii_digit());
     parts.filter_map(|part| part.parse().ok()).collect()

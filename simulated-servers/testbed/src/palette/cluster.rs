@@ -20,21 +20,21 @@ use super::trouble::{Begun, Trouble};
 pub(crate) struct Cluster {
     pub(crate) uid: String,
     pub(crate) name: String,
-    /// Its project; the tenant's without one.
+    /// The UID of the owning project, or `None` for tenant scope.
     pub(crate) project: Option<String>,
-    /// The gateway through which it is created and deleted.
+    /// The gateway that creates and deletes the cluster.
     pub(crate) gateway_uid: Option<String>,
-    /// The gateway runs on it.
+    /// Whether this is a gateway's own cluster.
     pub(crate) is_gateway: bool,
-    /// It was there before anybody asked for it, and nobody works on it until somebody does.
+    /// Whether the controllers skip this cluster. A built-in cluster is dormant until a request changes it.
     pub(crate) is_asleep: bool,
     /// Whether its nodes are edge hosts instead of MAAS machines.
     pub(crate) is_on_edge: bool,
-    /// It is a virtual cluster that runs inside another.
+    /// Whether this is a virtual cluster inside a host cluster.
     pub(crate) is_nested: bool,
-    /// It was not made by Palette: what is known of its import.
+    /// The import state, if Palette did not create the cluster.
     pub(crate) import: Option<Import>,
-    /// The template from which it was made.
+    /// The template that the cluster was created from.
     pub(crate) template_uid: Option<String>,
     pub(crate) labels: Map<String, Value>,
     pub(crate) annotations: Map<String, Value>,
@@ -45,28 +45,28 @@ pub(crate) struct Cluster {
     /// `v1ClusterConfigEntity`
     pub(crate) cluster_config: Value,
     pub(crate) pools: Vec<Pool>,
-    /// With the overrides of pack values already in them.
+    /// The attached profiles, with pack value overrides applied.
     pub(crate) profiles: Vec<Profile>,
-    /// Those that are downloaded and wait for the word to apply them, and since when.
+    /// Profiles that wait for a separate apply request, and when their download started.
     pub(crate) later: Option<(i64, Vec<Profile>)>,
     /// `actionType` of the last change of profiles: whether it applies them, or only downloads them.
     pub(crate) apply_action: String,
-    /// When a change that was to be applied later was applied.
+    /// When the deferred profile change was applied.
     pub(crate) applied_ms: Option<i64>,
-    /// The addresses that the name of its API server stands for in MAAS, once there is one.
+    /// The addresses of the API server's DNS record in MAAS, once the record exists.
     pub(crate) api_addresses: Option<Vec<String>>,
     /// `v1ClusterRbac` and `v1ClusterNamespaceResource`, by the names of their lists.
     pub(crate) resources: BTreeMap<&'static str, Vec<Value>>,
     /// `v1ClusterVirtualMachine`
     pub(crate) virtual_machines: Vec<Value>,
-    /// Backups, restores, scans and the like that were asked for.
+    /// The requested backups, restores, scans and log collections.
     pub(crate) jobs: Vec<Job>,
-    /// Until when its schedules have been followed.
+    /// The time up to which schedules have been processed.
     pub(crate) scheduled_ms: Option<i64>,
     pub(crate) certificates_ms: Option<i64>,
     pub(crate) troubles: Vec<Begun>,
     pub(crate) repave: Repave,
-    /// When its agent hears of the last change that replaces all nodes.
+    /// When the agent receives the latest change that replaces all nodes.
     pub(crate) hears_ms: i64,
     pub(crate) api_server: ApiServer,
     /// `v1ClusterBackupConfig`
@@ -82,22 +82,22 @@ pub(crate) struct Cluster {
     pub(crate) upgrades: Vec<(i64, String)>,
     pub(crate) created_ms: i64,
     pub(crate) modified_ms: i64,
-    /// The gateway has taken it on.
+    /// Whether the gateway has started provisioning.
     pub(crate) is_started: bool,
-    /// The API server has answered.
+    /// Whether the API server has come up.
     pub(crate) is_initialized: bool,
     pub(crate) provisioned_ms: Option<i64>,
     pub(crate) update_started_ms: Option<i64>,
     pub(crate) delete_requested_ms: Option<i64>,
     pub(crate) abort_requested_ms: Option<i64>,
-    /// The gateway has taken the deletion on.
+    /// Whether the gateway has started the deletion.
     pub(crate) is_deletion_started: bool,
     pub(crate) deleted_ms: Option<i64>,
     /// Machines that a force delete left behind.
     pub(crate) orphans: Vec<String>,
 }
 
-/// A step of provisioning, or something that holds.
+/// A status condition, such as a provisioning step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Condition {
     pub(crate) kind: &'static str,
@@ -109,15 +109,15 @@ pub(crate) struct Condition {
 
 /// How long the status of a new cluster is missing, milliseconds.
 const STATUS_AFTER_MS: i64 = 2_000;
-/// Without a word from its agent for so long, a cluster is unhealthy.
+/// A cluster is unhealthy after its agent has been unreachable for this long.
 pub(crate) const SILENT_MS: i64 = 600_000;
-/// An agent hears of a change so long after it: what is changed meanwhile is rolled out together.
+/// Delay until the agent receives a change. Changes within this period are rolled out together.
 pub(crate) const HEARS_AFTER_MS: i64 = 20_000;
-/// How long an agent downloads packs, milliseconds.
+/// Time that the agent needs to download packs.
 const DOWNLOAD_MS: i64 = 30_000;
-/// From complete to add-ons deployed.
+/// Time from the end of provisioning until add-ons are deployed.
 pub(crate) const ADD_ONS_MS: i64 = 45_000;
-/// From complete to healthy.
+/// Time from the end of provisioning until the cluster is healthy.
 pub(crate) const HEALTHY_MS: i64 = 60_000;
 
 impl Cluster {
@@ -125,7 +125,7 @@ impl Cluster {
         self.deleted_ms.is_some()
     }
 
-    /// Where it runs, as searches call it.
+    /// Returns the cloud type, which search filters call `environment`.
     pub(crate) fn environment(&self) -> &'static str {
         match self {
             Self {
@@ -138,7 +138,7 @@ impl Cluster {
         }
     }
 
-    /// When its deletion or abort was asked for.
+    /// Returns when the deletion or abort was requested.
     pub(crate) fn terminating_since_ms(&self) -> Option<i64> {
         self.delete_requested_ms.or(self.abort_requested_ms)
     }
@@ -183,14 +183,14 @@ impl Cluster {
         self.is_initialized && self.terminating_since_ms().is_none()
     }
 
-    /// The profile that nodes are made from.
+    /// Returns the infrastructure profile, which has the Kubernetes layer.
     pub(crate) fn infra(&self) -> Option<&Profile> {
         self.profiles
             .iter()
             .find(|profile| profile.layer("k8s").is_some())
     }
 
-    /// Asks for its end: a deletion, or an abort of what is still being provisioned.
+    /// Requests deletion, or an abort if the cluster is still provisioning.
     pub(crate) fn end(&mut self, now_ms: i64) {
         if self.terminating_since_ms().is_some() {
             return;
@@ -208,7 +208,7 @@ impl Cluster {
         self.event(now_ms, "Normal", "ClusterDeleting", message);
     }
 
-    /// Sets a condition; a change is an event.
+    /// Sets a condition, and records an event if it changed.
     pub(crate) fn set_condition(
         &mut self,
         now_ms: i64,
@@ -292,7 +292,7 @@ impl Cluster {
         json
     }
 
-    /// What is kept of `v1ClusterConfigEntity` in `v1ClusterConfig`.
+    /// Converts the stored `v1ClusterConfigEntity` to a `v1ClusterConfig`.
     fn cluster_config_json(&self) -> Value {
         let kept = [
             "clusterMetaAttribute",
@@ -321,7 +321,7 @@ impl Cluster {
         Value::Object(config)
     }
 
-    /// `v1SpcApply`: whether its agent has what was changed, so that it can be applied.
+    /// `v1SpcApply`: whether the agent has downloaded the change and can apply it.
     pub(crate) fn apply_json(&self, state: &State) -> Value {
         let downloading = |(since_ms, _): &(i64, _)| state.now_ms < since_ms + DOWNLOAD_MS;
         let can_be_applied = self.state() == "Running"
@@ -397,7 +397,7 @@ impl Cluster {
         packs
     }
 
-    /// The pack that does not become ready, if one has been told not to: the last add-on.
+    /// Returns the pack that an injected `FailedPack` fault affects, which is the last pack.
     pub(crate) fn failed_pack(&self, now_ms: i64) -> Option<&String> {
         let pack = self
             .profiles
@@ -441,7 +441,7 @@ impl Cluster {
             .collect()
     }
 
-    /// `v1SpectroClusterHealthStatus`; nothing while it is provisioned.
+    /// Returns the `v1SpectroClusterHealthStatus`, or `None` during provisioning and after deletion.
     pub(crate) fn health_json(&self, state: &State) -> Option<Value> {
         let provisioned_ms = self.provisioned_ms?;
         if state.now_ms < provisioned_ms + HEALTHY_MS || self.is_deleted() {

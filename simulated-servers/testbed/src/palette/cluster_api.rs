@@ -21,7 +21,7 @@ use super::vm_host::ON_VM_HOST;
 use crate::maas::{MachineSummary, VmHostSummary};
 
 impl State {
-    /// What the controllers do now, on what they see.
+    /// Returns the controllers' next actions for the observed state.
     pub(super) fn reconcile(
         &self,
         machines: &[MachineSummary],
@@ -54,23 +54,23 @@ impl State {
     }
 }
 
-/// The MAAS provider looks at a machine so often.
+/// The interval at which the MAAS provider polls a machine.
 const LOOKS_AFTER_MS: i64 = 60_000;
 
 /// One pass over all clusters.
 struct Controllers<'s> {
     state: &'s State,
-    /// Machines that nobody has, the first choice first.
+    /// Unallocated machines, in order of preference.
     free: Vec<&'s MachineSummary>,
-    /// With what is left of them.
+    /// VM hosts with their remaining capacity.
     vm_hosts: Vec<VmHostSummary>,
     decision: Decision,
 }
 
-/// A pool and its nodes, those being deleted included: they count until MAAS takes their machines back.
+/// A pool and its nodes. Nodes that are being deleted count until their machines are released.
 struct Pool<'s> {
     spec: PoolSpec,
-    /// What its nodes are to be made from.
+    /// The desired node revision.
     revision: String,
     nodes: Vec<&'s Node>,
 }
@@ -80,7 +80,7 @@ impl Node {
         self.drain_started_ms.is_some() || !self.has_machine()
     }
 
-    /// Whether its machine is, or is becoming, what the node runs on. A virtual one is commissioned before.
+    /// Whether the node's machine is deployed or being prepared. For a VM, preparation includes commissioning.
     fn has_machine(&self) -> bool {
         let is_being_made = ["Commissioning", "Testing", "Ready"];
         ["Allocated", "Deploying", "Deployed"].contains(&self.machine_status.as_str())
@@ -103,7 +103,7 @@ impl Pool<'_> {
         u32::try_from(count).unwrap_or(u32::MAX)
     }
 
-    /// Whether every node is there, up to date and has joined.
+    /// Whether the pool has its desired size, and every node is up to date and has joined.
     fn is_settled(&self) -> bool {
         let is_settled =
             |node: &Node| node.has_joined() && !node.is_leaving() && !self.is_outdated(node);
@@ -178,7 +178,7 @@ impl<'s> Controllers<'s> {
         for pool in &control_plane {
             self.control_plane(cluster, pool);
         }
-        // New workers join an API server; once the cluster was complete, they are not to be newer than it.
+        // New workers need an API server. After provisioning, they must not be newer than the control plane.
         let is_ready = match cluster.provisioned_ms {
             Some(_) => control_plane.iter().all(Pool::is_settled),
             None => cluster.is_initialized,
@@ -196,7 +196,7 @@ impl<'s> Controllers<'s> {
         }
     }
 
-    /// All workers at once, then the whole control plane; nothing is drained.
+    /// Releases all workers at once, then the whole control plane, without draining.
     fn delete(&mut self, cluster: &Cluster, nodes: &[&Node]) {
         let has_workers = nodes.iter().any(|node| !node.is_control_plane);
         for node in nodes {
@@ -214,7 +214,7 @@ impl<'s> Controllers<'s> {
         }
     }
 
-    /// What the provider does for one machine.
+    /// Reconciles one machine, as the MAAS provider does.
     fn provide(&mut self, cluster: &Cluster, node: &Node) {
         let now_ms = self.state.now_ms;
         let drained = node
@@ -223,7 +223,7 @@ impl<'s> Controllers<'s> {
         let looks_at_ms = node.machine_status_since_ms + LOOKS_AFTER_MS;
         match node.machine_status.as_str() {
             _ if drained => self.release(cluster, node),
-            // It is still allocated if MAAS refused to deploy it.
+            // The machine is still Allocated if MAAS rejected the deployment.
             "Allocated" | "Failed deployment" if now_ms >= looks_at_ms => {
                 let machines = &mut self.decision.memory.machines;
                 let known = machines.entry(node.system_id.clone()).or_default();
@@ -242,7 +242,8 @@ impl<'s> Controllers<'s> {
         }
     }
 
-    /// One machine at a time: nothing begins while one is being created or deleted, or is not well.
+    /// Changes one control plane machine at a time. Waits while any machine is being created, being deleted or
+    /// unhealthy.
     fn control_plane(&mut self, cluster: &Cluster, pool: &Pool<'_>) {
         let is_at_rest = |node: &&Node| node.has_joined() && node.is_ready() && !node.is_leaving();
         if !pool.nodes.iter().all(is_at_rest) {
@@ -261,7 +262,7 @@ impl<'s> Controllers<'s> {
                 .nodes
                 .iter()
                 .filter(|node| outdated == 0 || pool.is_outdated(node));
-            // Only zones that were asked for are failure domains to Cluster API.
+            // Cluster API treats only the requested zones as failure domains.
             let in_zone = |node: &Node| match pool.spec.azs.is_empty() {
                 true => 0,
                 false => pool.count(|other| other.zone == node.zone),
@@ -273,7 +274,7 @@ impl<'s> Controllers<'s> {
         }
     }
 
-    /// A MachineDeployment with one MachineSet for what is up to date and one for the rest.
+    /// Simulates a MachineDeployment with one MachineSet for up-to-date nodes and another for outdated nodes.
     fn workers(&mut self, cluster: &Cluster, pool: &Pool<'_>, is_ready: bool) {
         let size = pool.spec.size;
         let (surge, unavailable) = pool.limits();
@@ -318,7 +319,7 @@ impl<'s> Controllers<'s> {
                 .iter()
                 .all(|node| !is_new(node) || is_available(node))
         {
-            // An old node that is not available would hold the rollout up for ever.
+            // An unavailable old node would block the rollout forever.
             leave = pool
                 .count(|node| !is_new(node) && !is_available(node))
                 .min(1);
@@ -370,7 +371,7 @@ impl<'s> Controllers<'s> {
         *next_ms = Some(next_ms.map_or(at_ms, |next_ms| next_ms.min(at_ms)));
     }
 
-    /// Deletes so many of these: those that are not ready first, then by names, whose endings are random.
+    /// Drains `count` matching nodes: `NotReady` nodes first, then by UID, which stands in for the random name suffix.
     fn drain_some(
         &mut self,
         cluster: &Cluster,
@@ -392,7 +393,7 @@ impl<'s> Controllers<'s> {
         }
     }
 
-    /// Takes machines for new nodes, as far as there are any that fit.
+    /// Allocates machines for up to `count` new nodes, while matching machines are available.
     fn create(&mut self, cluster: &Cluster, pool: &Pool<'_>, count: u32) {
         let id = &pool.spec.id;
         let all = self.state.nodes.iter();
@@ -414,7 +415,8 @@ impl<'s> Controllers<'s> {
             let candidates = self.free.iter().enumerate();
             let candidates = candidates.filter(|(_, machine)| fits(machine, &pool.spec));
             let spread = |machine: &MachineSummary| zones.get(machine.zone.as_str()).copied();
-            // Any of them may be allocated; one that has failed before is left for last, so that a cluster gets on.
+            // Any candidate may be allocated. Machines that failed before come last, so that the cluster makes
+            // progress.
             let order = |machine: &MachineSummary| (self.state.failures(machine), spread(machine));
             let Some((at, _)) = candidates.min_by_key(|(_, machine)| order(machine)) else {
                 return self.is_short(cluster, id);
@@ -438,7 +440,8 @@ impl<'s> Controllers<'s> {
         });
     }
 
-    /// Has a VM host make the machine of a node: the one with the fewest nodes of the pool, then the one with the most left. Whether any has room.
+    /// Composes a node's VM on the host with the fewest nodes of the pool, then the most free capacity. Returns whether
+    /// any host has room.
     fn compose(&mut self, cluster: &Cluster, pool: &Pool<'_>, node: &str) -> bool {
         let spec = &pool.spec;
         let (cores, memory) = (u64::from(spec.min_cpu), u64::from(spec.min_mem_mib));
@@ -526,7 +529,7 @@ impl<'s> Controllers<'s> {
     }
 }
 
-/// The VM hosts whose servers run.
+/// Returns the VM hosts whose machines are deployed and powered on.
 fn runs(vm_hosts: Vec<VmHostSummary>, machines: &[MachineSummary]) -> Vec<VmHostSummary> {
     let serves = |host: &VmHostSummary| {
         let mut machines = machines.iter();
@@ -536,7 +539,8 @@ fn runs(vm_hosts: Vec<VmHostSummary>, machines: &[MachineSummary]) -> Vec<VmHost
     vm_hosts.into_iter().filter(serves).collect()
 }
 
-/// Whether MAAS may give this machine to the pool. The vendor's provider asks for CPU, memory, zone and resource pool, and of several tags for the last.
+/// Whether the machine meets the pool's constraints. The vendor's provider sends CPU, memory, zone, resource pool and
+/// only the last tag.
 fn fits(machine: &MachineSummary, pool: &PoolSpec) -> bool {
     let number = u64::from;
     let is_any = pool.resource_pool.is_empty() && !machine.pool.is_empty();

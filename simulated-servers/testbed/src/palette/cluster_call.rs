@@ -15,7 +15,7 @@ use super::{cluster_profile, cluster_setting};
 const FORCE_DELETE_AFTER_MS: i64 = 900_000;
 
 impl Cluster {
-    /// Refuses a change while the cluster is being created or deleted.
+    /// Rejects a change while the cluster is being created or deleted.
     pub(crate) fn must_take_changes(&self) -> Result<(), Refusal> {
         match self.state() {
             "Running" => Ok(()),
@@ -34,7 +34,7 @@ impl Cluster {
     }
 }
 
-/// Refuses a name that is none, or that another cluster of the project has.
+/// Rejects a name that is invalid or already used in the project.
 pub(crate) fn check_name(state: &State, call: &Call, name: &str) -> Result<(), Refusal> {
     if !lifecycle_core::is_id(name)
         || name.starts_with('-')
@@ -62,7 +62,8 @@ pub(crate) fn validate_name(state: &State, call: &Call) -> Answer {
     Ok(Reply::no_content())
 }
 
-/// `POST /v1/spectroclusters/maas/validate`: what can be said of single pools and profiles is in the answer, all else refuses the request.
+/// `POST /v1/spectroclusters/maas/validate`: reports pool and profile errors in the response body. Other errors fail
+/// the request.
 pub(crate) fn validate(state: &mut State, call: &Call) -> Answer {
     let mut results: Vec<Value> = items(&call.body["spec"]["machinepoolconfig"])
         .iter()
@@ -121,7 +122,7 @@ pub(crate) fn create(state: &mut State, call: &Call) -> Answer {
     Ok(Reply::created(&uid))
 }
 
-/// A cluster of which only the metadata are known.
+/// Builds a cluster that has only the request's metadata.
 pub(crate) fn named(state: &mut State, call: &Call) -> Cluster {
     let metadata = &call.body["metadata"];
     let fields = |name: &str| metadata[name].as_object().cloned().unwrap_or_default();
@@ -138,7 +139,7 @@ pub(crate) fn named(state: &mut State, call: &Call) -> Cluster {
     }
 }
 
-/// The cluster that a request describes, if it can be.
+/// Validates a request, and builds the cluster that it describes.
 fn wanted(state: &mut State, call: &Call) -> Result<Cluster, Refusal> {
     let spec = &call.body["spec"];
     if spec.is_null() {
@@ -234,7 +235,7 @@ pub(crate) fn spc_apply(state: &State, call: &Call) -> Answer {
     Ok(Reply::ok(cluster.apply_json(state)))
 }
 
-/// `POST /v1/spectroclusters/{uid}/status/spcApply`: applies what was to be applied later.
+/// `POST /v1/spectroclusters/{uid}/status/spcApply`: applies the deferred profile change.
 pub(crate) fn apply(state: &mut State, call: &Call) -> Answer {
     let now_ms = state.now_ms;
     let cluster = state.cluster_mut(call.id("uid"))?;
@@ -273,7 +274,7 @@ pub(crate) fn update_metadata(state: &mut State, call: &Call) -> Answer {
     Ok(Reply::no_content())
 }
 
-/// `DELETE /v1/spectroclusters/{uid}`: deletes, aborts what is still being provisioned, or gives up what will not go away.
+/// `DELETE /v1/spectroclusters/{uid}`: deletes a cluster, aborts its provisioning, or forces a stuck deletion.
 pub(crate) fn delete(state: &mut State, call: &Call) -> Answer {
     let (now_ms, uid, is_forced) = (state.now_ms, call.id("uid"), call.flag("forceDelete"));
     let status = state.rules.early_force_delete;
@@ -316,7 +317,7 @@ pub(crate) fn delete(state: &mut State, call: &Call) -> Answer {
 }
 
 impl State {
-    /// Writes a cluster off; what it holds in MAAS stays there.
+    /// Marks a cluster as deleted without releasing its machines in MAAS.
     fn give_up(&mut self, uid: &str) {
         let now_ms = self.now_ms;
         let orphans: Vec<String> = self
@@ -387,7 +388,8 @@ pub(crate) fn overview(state: &State, call: &Call) -> Answer {
     })))
 }
 
-/// `POST /v1/spectroclusters/maas/rate` and `GET /v1/spectroclusters/{uid}/rate`: machines that one owns cost nothing by the hour.
+/// `POST /v1/spectroclusters/maas/rate` and `GET /v1/spectroclusters/{uid}/rate`: on-premises machines have no hourly
+/// cost.
 pub(crate) fn rate(state: &State, call: &Call) -> Answer {
     let free = json!({"compute": {"rate": 0, "type": ""}, "storage": [], "total": 0});
     let pool = |name: &str, size: u32| json!({"name": name, "nodesCount": size, "rate": free});

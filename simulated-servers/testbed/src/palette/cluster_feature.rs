@@ -7,7 +7,7 @@ use super::job;
 use super::reply::{Answer, Refusal, Reply};
 use super::state::{State, text};
 
-/// Refuses a backup policy that names a location that does not exist.
+/// Rejects a backup policy that names a location that does not exist.
 pub(crate) fn check_backup(state: &State, backup: &Value) -> Result<(), Refusal> {
     let uid = text(backup, "backupLocationUid");
     if state
@@ -101,7 +101,7 @@ pub(crate) fn set_scan(state: &mut State, call: &Call) -> Answer {
     })
 }
 
-/// `GET /v1/spectroclusters/features/backup/locations/{uid}`: the clusters that back up there.
+/// `GET /v1/spectroclusters/features/backup/locations/{uid}`: lists the clusters that use this backup location.
 pub(crate) fn users_of_location(state: &State, call: &Call) -> Answer {
     let uid = call.id("uid");
     let uses = |backup: &Value| backup["backupLocationUid"] == uid;

@@ -41,7 +41,7 @@ pub(crate) fn resolved(state: &State, wanted: &Value, place: &str) -> Result<Pro
     Ok(profile)
 }
 
-/// Refuses profiles that make no cluster together.
+/// Requires exactly one profile with a Kubernetes layer.
 pub(crate) fn check_all(profiles: &[Profile], place: &str) -> Result<(), Refusal> {
     let infras = profiles
         .iter()
@@ -59,7 +59,7 @@ pub(crate) fn check_all(profiles: &[Profile], place: &str) -> Result<(), Refusal
     ))
 }
 
-/// The profiles that a cluster has after a request: only those listed (`PUT`), or those beside the ones that it had (`PATCH`).
+/// Returns a cluster's profiles after a request. `PUT` replaces the existing profiles, and `PATCH` merges with them.
 pub(crate) fn merged(
     state: &State,
     cluster: &Cluster,
@@ -168,7 +168,7 @@ pub(crate) fn set_variables(state: &mut State, call: &Call) -> Answer {
     Ok(Reply::no_content())
 }
 
-/// Refuses a step of Kubernetes that no cluster can take.
+/// Rejects a Kubernetes downgrade, or an upgrade by more than one minor version.
 fn check_step(cluster: &Cluster, profiles: &[Profile]) -> Result<(), Refusal> {
     let version = |profiles: &[Profile]| {
         let mut layers = profiles.iter().filter_map(|profile| profile.layer("k8s"));
@@ -191,7 +191,7 @@ fn check_step(cluster: &Cluster, profiles: &[Profile]) -> Result<(), Refusal> {
     Err(Refusal::new(400, "K8sUpgradeNotSupported", message))
 }
 
-/// Gives a cluster other profiles, now or when the word is given.
+/// Changes a cluster's profiles, either immediately or on a later apply request.
 fn change(state: &mut State, call: &Call, profiles: Vec<Profile>) -> Answer {
     let now_ms = state.now_ms;
     let is_later = call.body["spcApplySettings"]["actionType"] == "DownloadAndInstallLater";
@@ -210,7 +210,7 @@ fn change(state: &mut State, call: &Call, profiles: Vec<Profile>) -> Answer {
     Ok(Reply::no_content())
 }
 
-/// `PUT` (only the named ones stay) and `PATCH /v1/spectroclusters/{uid}/profiles`
+/// `PUT` (replace) and `PATCH` (merge) `/v1/spectroclusters/{uid}/profiles`
 pub(crate) fn update(state: &mut State, call: &Call) -> Answer {
     let cluster = state.cluster(call.id("uid"))?;
     cluster.must_take_changes()?;
@@ -249,7 +249,7 @@ impl State {
             .collect()
     }
 
-    /// The notification that tells of these updates; its uid.
+    /// Returns the UID of the notification for the cluster's pending profile updates.
     fn notice(&self, cluster: &Cluster) -> Option<String> {
         let updates = self.updates(cluster);
         let what: Vec<String> = updates
@@ -267,7 +267,8 @@ pub(crate) fn updates(state: &State, call: &Call) -> Answer {
     call.shaped(state, &json!({"profiles": profiles}))
 }
 
-/// `PATCH /v1/spectroclusters/{uid}/packRefs`: takes what was published, with the values of the request. For a gateway that is the approval.
+/// `PATCH /v1/spectroclusters/{uid}/packRefs`: applies the published updates with the request's values. For a gateway,
+/// this also approves the repave.
 pub(crate) fn take_updates(state: &mut State, call: &Call) -> Answer {
     let (uid, now_ms) = (call.id("uid"), state.now_ms);
     let cluster = state.cluster(uid)?;
@@ -302,7 +303,8 @@ pub(crate) fn take_updates(state: &mut State, call: &Call) -> Answer {
     Ok(Reply::no_content())
 }
 
-/// `PATCH /v1/spectroclusters/clusterTemplates/{uid}/clusters/upgrade`: gives clusters what their template has now; all of its running ones if none is named.
+/// `PATCH /v1/spectroclusters/clusterTemplates/{uid}/clusters/upgrade`: updates clusters to their current template.
+/// Default: all running clusters that use the template.
 pub(crate) fn take_template(state: &mut State, call: &Call) -> Answer {
     let (uid, now_ms) = (call.id("uid"), state.now_ms);
     let template = state
@@ -339,7 +341,7 @@ pub(crate) fn take_template(state: &mut State, call: &Call) -> Answer {
     Ok(Reply::no_content())
 }
 
-/// The notifications of a cluster, of which there is at most one for its profiles.
+/// Returns a cluster's notifications. All profile updates share one notification.
 fn notifications_of(state: &State, cluster: &Cluster) -> Vec<Value> {
     let Some(uid) = state.notice(cluster) else {
         return Vec::new();

@@ -9,7 +9,7 @@ use super::profile::Profile;
 use super::reply::{Answer, Refusal, Reply};
 use super::state::{State, items, text};
 
-/// The properties that a filter may name, with their types.
+/// The filterable properties and their types.
 const PROPERTIES: [(&str, &str); 8] = [
     ("clusterName", "string"),
     ("environment", "string"),
@@ -41,13 +41,13 @@ fn property(state: &State, cluster: &Cluster, name: &str) -> Value {
 }
 
 impl State {
-    /// Whether a list shows a cluster: a project's has its own, the tenant's all.
+    /// Whether a cluster is visible in the request's scope. The tenant scope includes all clusters.
     pub(crate) fn shows_cluster(&self, call: &Call, cluster: &Cluster) -> bool {
         call.project.is_none() || cluster.project == call.project
     }
 }
 
-/// Labels as tags: one without a value carries a word in its place.
+/// Converts labels to tags. The placeholder `spectro__tag` marks a label without a value.
 pub(crate) fn tags_of(labels: &Value) -> Value {
     let labels = labels.as_object().into_iter().flatten();
     let tags = labels.map(|(name, value)| match value.as_str() {
@@ -57,7 +57,8 @@ pub(crate) fn tags_of(labels: &Value) -> Value {
     tags.collect()
 }
 
-/// Whether something fits the filter of a search: `known` are the properties that it may name, with their types, and `property` is what they are.
+/// Whether an object matches a search filter. `known` lists the filterable properties and types, and `property` returns
+/// their values.
 pub(crate) fn fits(
     filter: &Value,
     known: &[(&str, &str)],
@@ -131,7 +132,7 @@ fn fits_item(
     Ok(fits != (condition["negation"] == true))
 }
 
-/// Those that fit, in the order asked for; deleted ones only if the filter speaks of them.
+/// Returns the matching clusters in the requested order. Omits deleted clusters unless the filter uses `isDeleted`.
 fn found<'s>(state: &'s State, call: &Call) -> Result<Vec<&'s Cluster>, Refusal> {
     let filter = &call.body["filter"];
     let speaks_of_deleted = items(&filter["filterGroups"])

@@ -10,10 +10,10 @@ use super::state::{State, items, text, time};
 
 /// The lists of resources that Palette keeps in a cluster.
 pub(crate) const LISTS: [&str; 2] = ["namespaces", "rbacs"];
-/// This long certificates are valid, milliseconds.
+/// The validity period of certificates.
 const YEAR_MS: i64 = 365 * 86_400_000;
 
-/// `PATCH /v1/spectroclusters/{uid}/clusterConfig/…`: the body names what it changes.
+/// `PATCH /v1/spectroclusters/{uid}/clusterConfig/…`: updates the fields in the body.
 pub(crate) fn configure(state: &mut State, call: &Call) -> Answer {
     let now_ms = state.now_ms;
     let cluster = state.cluster_mut(call.id("uid"))?;
@@ -34,7 +34,7 @@ pub(crate) fn configure(state: &mut State, call: &Call) -> Answer {
     Ok(Reply::no_content())
 }
 
-/// Gives the resources of a request the uids that they had, or new ones.
+/// Replaces a resource list. Existing resources keep their UIDs.
 pub(crate) fn set_resources(
     state: &mut State,
     cluster: &mut Cluster,
@@ -54,13 +54,13 @@ pub(crate) fn set_resources(
     cluster.resources.insert(list, resources.collect());
 }
 
-/// Which of the lists a path speaks of.
+/// Returns the resource list that the request path refers to.
 fn list_of(call: &Call) -> &'static str {
     let is_it = |list: &&&str| call.url.split('/').any(|word| word == **list);
     LISTS.iter().find(is_it).copied().unwrap_or_default()
 }
 
-/// A resource as it is shown.
+/// Returns the API representation of a resource.
 fn resource_json(state: &State, cluster: &Cluster, list: &str, resource: &Value) -> Value {
     let (name, uid) = (
         text(&resource["metadata"], "name"),
@@ -108,7 +108,7 @@ fn resource_uid(call: &Call) -> &str {
         .unwrap_or_default()
 }
 
-/// `GET /v1/spectroclusters/{uid}/config/namespaces/{namespaceUid}` and its like
+/// `GET /v1/spectroclusters/{uid}/config/namespaces/{namespaceUid}` and `…/rbacs/{rbacUid}`
 pub(crate) fn resource(state: &State, call: &Call) -> Answer {
     let (cluster, list, uid) = (
         state.cluster(call.id("uid"))?,
@@ -121,7 +121,7 @@ pub(crate) fn resource(state: &State, call: &Call) -> Answer {
     call.shaped(state, &resource_json(state, cluster, list, found))
 }
 
-/// `PUT /v1/spectroclusters/{uid}/config/namespaces/{namespaceUid}` and its like
+/// `PUT /v1/spectroclusters/{uid}/config/namespaces/{namespaceUid}` and `…/rbacs/{rbacUid}`
 pub(crate) fn replace_resource(state: &mut State, call: &Call) -> Answer {
     let (list, uid) = (list_of(call), resource_uid(call));
     let cluster = state.cluster_mut(call.id("uid"))?;
@@ -192,7 +192,7 @@ pub(crate) fn renew_certificates(state: &mut State, call: &Call) -> Answer {
     Ok(Reply::no_content())
 }
 
-/// `GET /v1/spectroclusters/{uid}/namespaces`: those that every cluster has, those of its packs, and those that were configured.
+/// `GET /v1/spectroclusters/{uid}/namespaces`: lists the built-in and configured namespaces.
 pub(crate) fn all_namespaces(state: &State, call: &Call) -> Answer {
     let cluster = state.cluster(call.id("uid"))?;
     let own = cluster.resources.get("namespaces").into_iter().flatten();

@@ -12,18 +12,18 @@ use super::reply::{Answer, Refusal};
 use super::state::{State, text};
 use crate::maas::MachineSummary;
 
-/// From the registration to the agent's first report, milliseconds.
+/// Time from registration until the agent's first report.
 const PAIRS_MS: i64 = 60_000;
-/// How long a host installs what a profile says, milliseconds.
+/// Time that a host needs to install a profile.
 const INSTALLS_MS: i64 = 600_000;
-/// How long it is being reset when its cluster gives it up, milliseconds.
+/// Time that a host needs to reset after its cluster releases it.
 const RESETS_MS: i64 = 60_000;
 
 /// An edge host as the cluster controllers see it: like a MAAS machine that only one pool can allocate.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct EdgeHost {
     pub(crate) machine: MachineSummary,
-    /// When it is something else, and what.
+    /// The time and target status of the next transition.
     pub(crate) next: Option<(i64, &'static str)>,
 }
 
@@ -33,7 +33,7 @@ impl EdgeHost {
         self.next = Some((until_ms, then));
     }
 
-    /// Lets a node of a cluster have it.
+    /// Allocates the host to a cluster node.
     pub(crate) fn allocate(&mut self, marks: [(&str, &str); 3]) {
         let marks = marks.map(|(name, value)| (name.to_owned(), value.to_owned()));
         self.machine.annotations = marks.into();
@@ -66,7 +66,7 @@ impl EdgeHost {
 }
 
 impl State {
-    /// The edge hosts as they are now, each in a resource pool that is named after the pool that lists it.
+    /// Returns the edge hosts as machines. Each host's resource pool is named after the machine pool that lists it.
     pub(crate) fn edge_machines(&mut self) -> Vec<MachineSummary> {
         let (now_ms, objects) = (self.now_ms, &self.objects);
         self.edge_hosts.retain(|uid, host| {
@@ -93,7 +93,7 @@ fn users<'s>(state: &'s State, uid: &str) -> impl Iterator<Item = (&'s Cluster, 
     pools.filter(move |(_, pool)| pool.lists_host(uid))
 }
 
-/// Refuses pools with hosts that are not registered, or that another pool has.
+/// Rejects pools whose hosts are unregistered or belong to another pool.
 pub(crate) fn check_pools(state: &State, cluster: &str, pools: &[Pool]) -> Result<(), Refusal> {
     for pool in pools {
         for uid in pool.edge_hosts().iter().map(|host| text(host, "hostUid")) {
@@ -112,7 +112,7 @@ pub(crate) fn check_pools(state: &State, cluster: &str, pools: &[Pool]) -> Resul
     Ok(())
 }
 
-/// Completes what a client says of a host by what the host's agent reports.
+/// Adds the details that a host's agent reports to the client's registration.
 pub(crate) fn check(state: &mut State, call: &Call, host: &mut Object) -> Result<(), Refusal> {
     let now_ms = state.now_ms;
     let is_free = |address: &String| {
@@ -148,13 +148,13 @@ pub(crate) fn check(state: &mut State, call: &Call, host: &mut Object) -> Result
     Ok(())
 }
 
-/// The names of the clusters that have a host.
+/// Returns the names of the clusters that use a host.
 pub(crate) fn clusters_of(state: &State, host: &Object) -> Vec<String> {
     let users = users(state, &host.uid);
     users.map(|(cluster, _)| cluster.name.clone()).collect()
 }
 
-/// `v1EdgeHostDeviceStatus`: without a word from its agent a host has no health.
+/// `v1EdgeHostDeviceStatus`: health is empty until the agent first reports.
 pub(crate) fn status(state: &State, host: &Object) -> Value {
     let users = users(state, &host.uid);
     let users = users.map(|(cluster, _)| json!({"name": cluster.name, "uid": cluster.uid}));
@@ -168,7 +168,7 @@ pub(crate) fn status(state: &State, host: &Object) -> Value {
     json!({"state": word, "health": health, "inUseClusters": users, "inUseClustersRef": users})
 }
 
-/// The properties that a filter may name, with their types.
+/// The filterable properties and their types.
 const PROPERTIES: [(&str, &str); 5] = [
     ("name", "string"),
     ("tags", "string"),
@@ -195,7 +195,7 @@ pub(crate) fn search(state: &State, call: &Call) -> Answer {
     call.list(state, found)
 }
 
-/// A host of a pool as it is read: `v1EdgeNativeHost`.
+/// Returns a pool's hosts as `v1EdgeNativeHost` objects.
 pub(crate) fn of_pool(state: &State, pool: &Pool) -> Value {
     let hosts = pool.edge_hosts().iter().map(|host| {
         let known = state.edge_hosts.get(text(host, "hostUid"));

@@ -7,7 +7,7 @@ use super::cluster::Cluster;
 use super::reply::{Answer, Refusal};
 use super::state::{State, time};
 
-/// How many events of a cluster are kept.
+/// Maximum number of stored events per cluster.
 const KEPT: usize = 1000;
 
 /// An event.
@@ -21,7 +21,7 @@ pub(crate) struct Event {
 }
 
 impl Event {
-    /// As a line of a log.
+    /// Formats the event as a log line.
     pub(crate) fn line(&self) -> String {
         format!(
             "{} {} {}: {}",
@@ -34,7 +34,7 @@ impl Event {
 }
 
 impl Cluster {
-    /// Writes an event down; one that repeats the last of its kind is dropped.
+    /// Records an event, unless it repeats the latest event with the same reason.
     pub(crate) fn event(
         &mut self,
         now_ms: i64,
@@ -54,7 +54,7 @@ impl Cluster {
         }
         self.last_event += 1;
         self.events.push(Event {
-            // As Palette's uids: 24 hexadecimal digits.
+            // Palette UIDs have 24 hexadecimal digits.
             uid: format!(
                 "{}{:08x}",
                 &self.uid[..16.min(self.uid.len())],

@@ -39,34 +39,34 @@ pub(crate) struct Gateway {
     metadata: Map<String, Value>,
     /// The code with which it was paired.
     pairing_code: String,
-    /// When it registers, milliseconds; never, if nobody applies its manifest.
+    /// When the gateway registers. `i64::MAX` until its manifest is applied.
     registers_ms: i64,
-    /// The account that was made with it.
+    /// The gateway's default cloud account.
     pub(crate) account_uid: String,
-    /// Its own cluster; empty until it is configured.
+    /// The gateway's own cluster. Empty until the gateway is configured.
     pub(crate) cluster_uid: String,
-    /// What a test lets it do instead of working, and until when.
+    /// The state that a test has injected, and when it expires.
     pub(crate) ordered: GatewayState,
     pub(crate) ordered_until_ms: Option<i64>,
 }
 
 impl Gateway {
-    /// It was there from the start.
+    /// Whether it is part of the simulator's initial state.
     pub(crate) fn is_builtin(&self) -> bool {
         self.pairing_code.is_empty()
     }
 }
 
-/// The name of the gateway that is there from the start.
+/// The name of the built-in gateway.
 pub(crate) const NAME: &str = "maas-gateway";
 /// The node pool of a gateway's cluster.
 const POOL: &str = "control-plane";
 /// The recorded machine on which the first gateway runs.
 const HOST: &str = "static-deployed-admin";
-/// From the application of a manifest to the gateway's first word.
+/// Time from applying the manifest until the gateway registers.
 const REGISTERS_MS: i64 = 30_000;
 
-/// The gateway that is there from the start, with its account and its cluster of one node.
+/// Adds the built-in gateway, with its account and single-node cluster.
 pub(crate) fn furnish(state: &mut State, machines: &[MachineSummary]) {
     let (uid, cluster_uid) = (state.uids.next(), state.uids.next());
     let account_uid = account::default_of(state, &uid, NAME);
@@ -161,7 +161,7 @@ fn own_cluster(state: &mut State, gateway: &str, config: &Value) -> Result<Clust
     })
 }
 
-/// The only pool of a gateway's cluster, as a cluster's request would have it.
+/// Builds the pool of a gateway's cluster, in the format of a cluster request.
 fn pool_of(config: &Value, size: i64) -> Value {
     let machine = &config["machineConfig"];
     let mut instance = json!({"minCPU": 4, "minMemInMB": 8192});
@@ -192,13 +192,13 @@ impl State {
         found.ok_or_else(|| Refusal::not_found("overlord", uid))
     }
 
-    /// The locked profile from which gateways are made.
+    /// Returns the read-only system profile for gateways.
     pub(crate) fn gateway_profile(&self) -> Result<&Profile, Refusal> {
         let found = self.profiles.iter().find(|it| it.name == profile::GATEWAY);
         found.ok_or_else(|| Refusal::not_found("clusterprofile", profile::GATEWAY))
     }
 
-    /// What a gateway says of itself.
+    /// Returns the state that the gateway reports.
     pub(crate) fn gateway_word(&self, gateway: &Gateway) -> &'static str {
         let is_over = gateway.ordered_until_ms.is_some_and(|at| at <= self.now_ms);
         match gateway.ordered {
@@ -230,7 +230,7 @@ impl State {
         })
     }
 
-    /// Whether the gateway with this uid does its work; without a gateway Palette does it itself.
+    /// Whether the gateway is running. `true` without a gateway, because Palette then connects directly.
     pub(crate) fn gateway_runs(&self, uid: Option<&str>) -> bool {
         uid.is_none_or(|uid| {
             self.gateway(uid)
@@ -238,7 +238,7 @@ impl State {
         })
     }
 
-    /// What goes through a gateway fails while it does not run.
+    /// Fails if the request needs a gateway that is not running.
     pub(crate) fn must_run(&self, uid: Option<&str>) -> Result<(), Refusal> {
         let Some(uid) = uid else { return Ok(()) };
         let gateway = self.gateway(uid)?;
@@ -253,7 +253,7 @@ impl State {
         Err(Refusal::new(500, "OperationFailed", message))
     }
 
-    /// The clusters behind a gateway, by name.
+    /// Returns the names of the clusters that use a gateway.
     fn behind(&self, uid: &str) -> Vec<String> {
         let clusters = self.clusters.iter().filter(|cluster| {
             !cluster.is_gateway
@@ -265,7 +265,7 @@ impl State {
             .collect()
     }
 
-    /// Lets the gateway register whose manifest this is; whether there is one.
+    /// Registers the gateway that the manifest belongs to. Returns whether that gateway exists.
     pub(crate) fn register(&mut self, manifest: &str) -> bool {
         let now_ms = self.now_ms;
         let found = self.gateways.iter_mut().find(|gateway| {
@@ -278,7 +278,7 @@ impl State {
         false
     }
 
-    /// Publishes a new version of what gateways are made of.
+    /// Publishes a new revision of the gateway profile.
     pub(crate) fn offer_gateway_upgrade(&mut self) {
         let profiles = self.profiles.iter_mut();
         for profile in profiles.filter(|profile| profile.name == profile::GATEWAY) {
@@ -394,7 +394,7 @@ pub(crate) fn manifest(state: &mut State, call: &Call) -> Answer {
 pub(crate) fn validate_account(state: &mut State, region: &Region, call: &Call) -> Answer {
     let uid = call.id("uid");
     let gateway = state.gateway(uid)?;
-    // One that is being set up asks MAAS from where it is installed.
+    // During setup, the gateway reaches MAAS from the installer's host.
     if !gateway.cluster_uid.is_empty() {
         state.must_run(Some(uid))?;
     }
@@ -519,7 +519,7 @@ pub(crate) fn set_cloud_config(state: &mut State, call: &Call) -> Answer {
     })
 }
 
-/// Refuses to resize a gateway's cluster to what no gateway has.
+/// Rejects an unsupported gateway size or scale-down.
 pub(crate) fn check_resize(rules: &Rules, cluster: &Cluster, fresh: &Pool) -> Result<(), Refusal> {
     let old = cluster.pools.first().map_or(0, |pool| pool.size);
     if ![1, 3].contains(&fresh.size) {
@@ -554,7 +554,7 @@ pub(crate) fn update_metadata(state: &mut State, call: &Call) -> Answer {
     Ok(Reply::no_content())
 }
 
-/// Refuses to take a gateway away from the clusters behind it.
+/// Fails if clusters still use the gateway.
 fn must_be_free(state: &State, gateway: &Gateway) -> Result<(), Refusal> {
     let users = state.behind(&gateway.uid);
     if users.is_empty() || !state.rules.guards_gateways {
@@ -563,7 +563,7 @@ fn must_be_free(state: &State, gateway: &Gateway) -> Result<(), Refusal> {
     Err(Refusal::in_use("Private gateway", &gateway.name, &users))
 }
 
-/// Forgets the gateway's own account, unless a cluster lives from it.
+/// Deletes the gateway's default account, unless a cluster uses it.
 fn drop_account(state: &mut State, uid: &str) {
     let mut clusters = state.clusters.iter();
     if !clusters.any(|it| !it.is_deleted() && !it.is_gateway && it.account_uid == uid) {

@@ -8,7 +8,7 @@ use super::cluster::Cluster;
 use super::state::{State, items, text};
 use super::yaml;
 
-/// How long a worker may be silent, and how many of a pool may be not ready before no further one is replaced.
+/// How long a worker may be unreachable, and the maximum number of unhealthy nodes at which replacement continues.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct HealthCheck {
     pub(crate) silent_ms: i64,
@@ -16,7 +16,7 @@ pub(crate) struct HealthCheck {
 }
 
 impl HealthCheck {
-    /// What holds where a pool says nothing else: no request changes it for a whole cluster.
+    /// The default for pools without an override. The API cannot change it for a whole cluster.
     const OF_CLUSTERS: Self = Self {
         silent_ms: 600_000,
         most: Pct::Percent(100),
@@ -31,7 +31,7 @@ impl HealthCheck {
         })
     }
 
-    /// With what a pool overrides: fields of Cluster API's `MachineHealthCheck` in YAML.
+    /// Applies a pool's overrides, which are `MachineHealthCheck` fields in YAML.
     pub(crate) fn overridden(written: &str) -> Self {
         let own = yaml::read(written).unwrap_or_default();
         let mut conditions = items(&own["unhealthyConditions"]).iter();
@@ -52,7 +52,7 @@ impl HealthCheck {
 }
 
 impl State {
-    /// Whether failed nodes of a cluster are replaced: its project says so, and the tenant of a cluster without one.
+    /// Whether auto-remediation is enabled in the cluster's project, or in the tenant for a tenant cluster.
     pub(crate) fn replaces_failed(&self, cluster: &Cluster) -> bool {
         let whose = match &cluster.project {
             Some(uid) => format!("projects/{uid}"),

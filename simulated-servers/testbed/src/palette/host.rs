@@ -17,17 +17,17 @@ use super::state::State;
 use super::trouble::Trouble;
 use crate::maas::{MachineSummary, Region};
 
-/// From the request to the gateway's taking it on, milliseconds.
+/// Time from the request until the gateway starts provisioning.
 const TAKE_ON_MS: i64 = 5_000;
-/// Rounds of deciding and acting in one step; more would be a planner that never rests.
+/// Maximum number of plan-and-execute rounds per step, in case a planner does not converge.
 const ROUNDS: usize = 64;
-/// A planner that asks to be woken at once, but had nothing to do, waits this long.
+/// Minimum delay before an idle planner runs again.
 const REST_MS: i64 = 5_000;
-/// Cluster API's controllers look at everything again after this long: MAAS tells nobody of switched power or of a tag.
+/// The resync interval of Cluster API's controllers. MAAS sends no notification of power or tag changes.
 const RESYNC_MS: i64 = 600_000;
 
 impl State {
-    /// Lets everything happen that is due by now; [`State::next_due_ms`] says when something will be due next.
+    /// Processes everything that is due, and updates [`State::next_due_ms`].
     pub(crate) fn step(&mut self, region: &Region, now_ms: i64) {
         self.now_ms = self.now_ms.max(now_ms);
         self.adopt(region);
@@ -85,7 +85,8 @@ impl State {
         self.next_due_ms = [wakeup_ms, own_ms].into_iter().flatten().min();
     }
 
-    /// Lets the name of each API server in MAAS stand for the machines of its control plane. The provider never deletes the name, and neither does this.
+    /// Points each API server's DNS record in MAAS to its control plane machines. Like the provider, this never deletes
+    /// the record.
     fn name_api_servers(&mut self, region: &Region) {
         let (now_ms, nodes) = (self.now_ms, &self.nodes);
         for cluster in &mut self.clusters {
@@ -117,7 +118,7 @@ impl State {
         }
     }
 
-    /// Writes on the machines of a cluster that was there from the start whose they are, once somebody works on it.
+    /// Sets the ownership annotations on the machines of a built-in cluster, once it is no longer dormant.
     fn adopt(&mut self, region: &Region) {
         let asleep: Vec<&str> = self.asleep().collect();
         for node in self.nodes.iter().filter(|node| node.is_adopted) {
@@ -143,7 +144,7 @@ impl State {
         clusters.map(|cluster| cluster.uid.as_str())
     }
 
-    /// Hands new clusters and deletions to their gateways, if these run.
+    /// Starts pending creations and deletions of clusters whose gateways are running.
     fn take_on(&mut self) {
         let now_ms = self.now_ms;
         let clusters = self.clusters.iter().filter(|it| !it.is_gateway);
@@ -206,7 +207,7 @@ impl State {
         }
     }
 
-    /// What is due of the cluster itself.
+    /// Returns the time of the cluster's next timer, excluding node timers.
     fn next_own_due(&self, cluster: &Cluster) -> Option<i64> {
         let takes_on_ms = (!cluster.is_started).then_some(cluster.created_ms + TAKE_ON_MS);
         let complete_ms = cluster
@@ -226,7 +227,7 @@ impl State {
         due.filter(|_| !cluster.is_deleted())
     }
 
-    /// Lets time act on nodes; answers with when it acts next.
+    /// Advances all nodes to the current time, and returns the time of the next transition.
     fn advance(&mut self, machines: &[MachineSummary]) -> Option<i64> {
         let now_ms = self.now_ms;
         let mut next_ms: Option<i64> = None;
@@ -234,7 +235,7 @@ impl State {
             .iter()
             .map(|machine| (machine.system_id.as_str(), machine))
             .collect();
-        // Founders first: others join a control plane that answers.
+        // Advance init nodes first, because other nodes need a running control plane to join.
         for founders in [true, false] {
             for node in self
                 .nodes
@@ -284,7 +285,7 @@ impl State {
         next_ms
     }
 
-    /// Where Palette and MAAS say different things of a machine.
+    /// Lists the machines whose state differs between Palette and MAAS.
     pub(crate) fn contradictions(&mut self, machines: &[MachineSummary]) -> Vec<String> {
         self.advance(machines);
         let mut found = Vec::new();
@@ -335,7 +336,7 @@ impl State {
         }
     }
 
-    /// Everything the engine reads, or what it reads of one cluster.
+    /// Builds the engine's input for all clusters, or for the cluster in `only`.
     pub(crate) fn world(&self, machines: &[MachineSummary], only: Option<&str>) -> World {
         let now_ms = self.now_ms;
         let is_meant = |uid: &str| only.is_none_or(|only| only == uid);
@@ -381,7 +382,7 @@ impl State {
         world
     }
 
-    /// A machine as the engine takes it, with the node that was last made on it.
+    /// Converts a machine and its latest node to the engine's type.
     fn machine(&self, machine: &MachineSummary, node: Option<&Node>) -> Machine {
         let uid = machine.annotations.get(CLUSTER_ANNOTATION);
         let uid = uid.filter(|uid| {
@@ -398,7 +399,7 @@ impl State {
         Machine {
             system_id: machine.system_id.clone(),
             hostname: machine.hostname.clone(),
-            // The engine reads labels.
+            // The engine parses MAAS status names.
             status: serde_json::from_value(machine.status.as_str().into()).unwrap_or_default(),
             status_since_ms: node
                 .filter(|node| node.owns(machine))
@@ -423,7 +424,7 @@ impl State {
     }
 }
 
-/// Whether MAAS is taking back a machine in this state: Palette has forgotten it.
+/// Whether this status means that a release has started, so Palette no longer tracks the machine.
 fn is_given_back(status: &str) -> bool {
     [
         "Releasing",
@@ -434,12 +435,12 @@ fn is_given_back(status: &str) -> bool {
     .contains(&status)
 }
 
-/// Whether anything is decided about it.
+/// Whether the planner reconciles this cluster.
 pub(super) fn is_worked_on(cluster: &Cluster) -> bool {
     cluster.is_started && !cluster.is_deleted() && !cluster.is_asleep
 }
 
-/// The cluster as the engine takes it.
+/// Converts the cluster's desired state to the engine's type.
 fn spec(cluster: &Cluster) -> ClusterSpec {
     let mut spec = ClusterSpec::new(&cluster.uid).requested_ms(cluster.created_ms);
     for pool in &cluster.pools {
@@ -464,7 +465,7 @@ fn spec(cluster: &Cluster) -> ClusterSpec {
     spec
 }
 
-/// What is on record of the cluster.
+/// Converts the cluster's recorded progress to the engine's type.
 fn record(cluster: &Cluster) -> ClusterObs {
     ClusterObs {
         initialized: cluster.is_initialized,

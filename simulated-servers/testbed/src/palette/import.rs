@@ -8,15 +8,15 @@ use super::cluster_call;
 use super::reply::{Answer, Reply};
 use super::state::{State, text};
 
-/// What is known of an import.
+/// The state of a cluster import.
 #[derive(Clone, Debug)]
 pub(crate) struct Import {
     is_read_only: bool,
-    /// When the manifest was read last, milliseconds: it is applied right away.
+    /// When the manifest was first downloaded. The simulator assumes that it is applied immediately.
     manifest_ms: Option<i64>,
 }
 
-/// From the manifest to the agent's first report.
+/// Time from applying the manifest until the agent's first report.
 const REPORTS_MS: i64 = 120_000;
 
 impl Import {
@@ -79,7 +79,7 @@ pub(crate) fn manifest(state: &mut State, call: &Call) -> Answer {
     Ok(Reply::file(&format!("{name}-import.yaml"), manifest))
 }
 
-/// `PATCH /v1/spectroclusters/{uid}/import/upgrade`: from read-only to full rights.
+/// `PATCH /v1/spectroclusters/{uid}/import/upgrade`: upgrades a read-only import to full permissions.
 pub(crate) fn upgrade(state: &mut State, call: &Call) -> Answer {
     if let Some(import) = &mut state.cluster_mut(call.id("uid"))?.import {
         import.is_read_only = false;

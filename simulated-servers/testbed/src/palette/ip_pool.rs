@@ -10,10 +10,10 @@ use super::object::Object;
 use super::reply::Refusal;
 use super::state::{State, text};
 
-/// So many addresses are listed at most.
+/// Maximum number of listed addresses.
 const LISTED: u32 = 1024;
 
-/// The addresses of `v1Pool`: from its first to its last one, or all that its subnet has for hosts.
+/// Returns the addresses of a `v1Pool`: its start-to-end range, or the host addresses of its subnet.
 fn addresses(pool: &Value) -> Result<Vec<Ipv4Addr>, Refusal> {
     let field = |name: &str| {
         text(pool, name).parse::<Ipv4Addr>().map_err(|_| {
@@ -41,7 +41,7 @@ fn addresses(pool: &Value) -> Result<Vec<Ipv4Addr>, Refusal> {
         .collect())
 }
 
-/// Refuses a pool without addresses, or with those of another one.
+/// Rejects an invalid address range, or a range that overlaps another pool.
 pub(crate) fn check(state: &mut State, _: &Call, pool: &mut Object) -> Result<(), Refusal> {
     state.gateway(&pool.parent)?;
     let own = addresses(&pool.spec["pool"])?;

@@ -13,11 +13,11 @@ use super::state::{State, items, text, time};
 pub(crate) struct Job {
     pub(crate) task: Task,
     pub(crate) uid: String,
-    /// The request that asked for it, which may have asked for several.
+    /// The request that started the job. One request can start several jobs.
     pub(crate) request_uid: String,
-    /// What was asked for.
+    /// The job's settings from the request.
     pub(crate) config: Value,
-    /// Who asked; empty for a schedule.
+    /// The requesting user. Empty for a scheduled job.
     pub(crate) user: String,
     pub(crate) started_ms: i64,
 }
@@ -167,7 +167,8 @@ pub(crate) fn delete_backup(state: &mut State, call: &Call) -> Answer {
     Ok(Reply::no_content())
 }
 
-/// `POST /v1/spectroclusters/{uid}/features/restore/onDemand`: the cluster of the path has the backup, another one may get it.
+/// `POST /v1/spectroclusters/{uid}/features/restore/onDemand`: restores a backup of the cluster in the path, possibly
+/// into another cluster.
 pub(crate) fn restore(state: &mut State, call: &Call) -> Answer {
     let (name, request) = (
         text(&call.body, "backupName"),
@@ -193,7 +194,7 @@ pub(crate) fn restore(state: &mut State, call: &Call) -> Answer {
     begin(state, &target, [(Task::Restore, config)])
 }
 
-/// `GET /v1/spectroclusters/{uid}/features/restore`: what was restored into this cluster.
+/// `GET /v1/spectroclusters/{uid}/features/restore`: lists the restores into this cluster.
 pub(crate) fn restores(state: &State, call: &Call) -> Answer {
     let cluster = state.cluster(call.id("uid"))?;
     let request = call.query("restoreRequestUid");
@@ -235,7 +236,7 @@ pub(crate) fn scan(state: &mut State, call: &Call) -> Answer {
     begin(state, call, wanted)
 }
 
-/// A scan and its report, as `v1ClusterScanLogKubeBench` and its like.
+/// Returns a scan and its report, for example as `v1ClusterScanLogKubeBench`.
 fn scan_json(state: &State, cluster: &Cluster, job: &Job) -> Value {
     let name = SCANS.iter().find(|(task, _)| *task == job.task);
     let name = name.map_or("", |(_, name)| name);
@@ -357,7 +358,7 @@ pub(crate) fn fetch_logs(state: &mut State, call: &Call) -> Answer {
     begin(state, call, [(Task::Logs, call.body.clone())])
 }
 
-/// `GET /v1/spectroclusters/{uid}/features/logFetcher`: the one that is asked for, or the last one.
+/// `GET /v1/spectroclusters/{uid}/features/logFetcher`: returns the requested log job. Default: the latest job.
 pub(crate) fn logs(state: &State, call: &Call) -> Answer {
     let cluster = state.cluster(call.id("uid"))?;
     let request = call

@@ -11,7 +11,7 @@ pub(crate) static KINDS: &[Kind] = &[
     Kind {
         is_tenants: true,
         check: |_, call, object| {
-            // The project's own document lists its users and teams; its console page has a logo's address.
+            // Requests set `logoUid`, but responses have `logoUrl`.
             object.spec["logoUrl"] = call.body["spec"]["logoUid"].clone();
             Ok(())
         },
@@ -263,7 +263,7 @@ pub(crate) static KINDS: &[Kind] = &[
             for profile in items(&group.spec["profiles"]) {
                 templates.push(state.profile(text(profile, "uid"))?.template());
             }
-            // What lists show in other words.
+            // List responses show the same data under other field names.
             let hosts = items(&group.spec["clusterRefs"]).iter();
             let hosts: Vec<Value> = hosts.map(|host| host["clusterUid"].clone()).collect();
             group.spec["hostClustersCount"] = hosts.len().into();

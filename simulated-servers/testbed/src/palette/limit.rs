@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use tokio::time::Instant;
 
-/// Prefixes with their requests per second; the longest that fits counts. A burst may be five times as many.
+/// Requests per second by path prefix. The longest matching prefix applies. A burst may be five times the rate.
 const RATES: [(&str, f64); 24] = [
     ("/v1/spectroclusters", 50.0),
     ("/v1/cloudconfigs", 50.0),
@@ -34,7 +34,7 @@ const RATES: [(&str, f64); 24] = [
 ];
 const BURST: f64 = 5.0;
 
-/// The buckets. Off until switched on: a fast simulated clock makes clients poll far more often than they would.
+/// The token buckets. Disabled by default, because a fast simulated clock makes clients poll far more often than usual.
 #[derive(Debug, Default)]
 pub(crate) struct Limits {
     pub(crate) is_on: bool,
@@ -42,12 +42,12 @@ pub(crate) struct Limits {
     exported: Option<Instant>,
 }
 
-/// What ends so is an export, of which there may be one in this time.
+/// Path suffixes of exports, which are limited to one per `EXPORT_EVERY`.
 const EXPORTS: [&str; 2] = ["/export", "/spc/download"];
 const EXPORT_EVERY: Duration = Duration::from_secs(10);
 
 impl Limits {
-    /// Takes one request out of the bucket of this path; false if it is empty.
+    /// Takes a token from the path's bucket. Returns `false` if the bucket is empty.
     pub(crate) fn admit(&mut self, path: &str, now: Instant) -> bool {
         if !self.is_on {
             return true;

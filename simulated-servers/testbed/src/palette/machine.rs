@@ -26,7 +26,7 @@ impl Node {
         }
     }
 
-    /// Whether somebody has taken it out of service.
+    /// Whether the node is in maintenance mode.
     pub(crate) fn is_in_maintenance(&self) -> bool {
         self.maintenance.is_some_and(|(is_on, _)| is_on)
     }
@@ -129,7 +129,7 @@ pub(crate) fn uids(state: &State, call: &Call) -> Answer {
     Ok(Reply::ok(json!({"machinePools": pools})))
 }
 
-/// The place of the machine that a path names.
+/// Returns the index of the node that the request path refers to.
 fn place(state: &State, call: &Call) -> Result<usize, Refusal> {
     let config = call.id("configUid");
     let cluster = state.cluster_of_config(config)?;
@@ -162,7 +162,7 @@ pub(crate) fn maintain(state: &mut State, call: &Call) -> Answer {
     Ok(Reply::no_content())
 }
 
-/// `DELETE /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}/machines/{machineUid}`: another one takes its place.
+/// `DELETE /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}/machines/{machineUid}`: replaces the node.
 pub(crate) fn replace(state: &mut State, call: &Call) -> Answer {
     let at = place(state, call)?;
     let planner = state.planner;

@@ -3,7 +3,7 @@
 use lifecycle_core::spec::Schedule;
 use serde_json::Value;
 
-/// The first value of a body that means nothing, with its place.
+/// Describes the first invalid value in a body, including its field path.
 pub(crate) fn wrong(place: &str, body: &Value) -> Option<String> {
     match body {
         Value::Object(fields) => fields.iter().find_map(|(name, value)| {
@@ -35,7 +35,7 @@ fn is_within(angle: &serde_json::Number, most: f64) -> bool {
     angle.as_f64().is_some_and(|angle| angle.abs() <= most)
 }
 
-/// Machines without a data base of time zones let every name pass.
+/// Accepts every name on systems without a time zone database.
 fn is_timezone(name: &str) -> bool {
     let known = jiff::tz::db();
     known.get(name).is_ok() || known.available().next().is_none()

@@ -109,27 +109,27 @@ use crate::maas::Region;
 use crate::{Leftover, SimClock, Testbed};
 use testbed_maas::Notice;
 
-/// The version of Palette that answers so.
+/// The simulated Palette version.
 pub(crate) const VERSION: &str = "4.9.40";
-/// The largest body of a request.
+/// Maximum size of a request body, in bytes.
 const BODY_LIMIT: usize = 16 * 1024 * 1024;
 
-/// What the testbed gives its Palette to work with.
+/// The dependencies of the simulated Palette.
 #[derive(Clone)]
 pub(crate) struct PaletteContext {
-    /// The machines, in process.
+    /// The in-process MAAS region.
     pub(crate) region: Region,
     /// Simulated time for every timer and every timestamp in a body.
     pub(crate) clock: SimClock,
-    /// The seed of everything random.
+    /// The seed for all random values.
     pub(crate) seed: u64,
     /// `http://127.0.0.1:PORT`, for links in bodies.
     pub(crate) origin: Arc<str>,
-    /// Who vouches for its certificate, in PEM.
+    /// The CA certificate for `origin`, in PEM format.
     pub(crate) authority: Option<Arc<str>>,
-    /// Background tasks are spawned here so that stopping the testbed waits for them,
+    /// Tracks background tasks, so that stopping the testbed waits for them.
     pub(crate) tasks: TaskTracker,
-    /// and end when this is cancelled.
+    /// Stops the background tasks when cancelled.
     pub(crate) stop: CancellationToken,
 }
 
@@ -205,7 +205,7 @@ impl Palette {
             let told = inner.changed.take();
             let due = self.step().map(|due_ms| due_ms.saturating_mul(1000));
             let timer = due.map(|due| inner.clock.sleep_until_micros(due));
-            // The clock is not moved on before the next step is done and its timer stands.
+            // Hold the clock at the due time until the next step has run and registered its timer.
             drop(held.replace(due.map(|due| inner.clock.hold_at_micros(due))));
             drop(told);
             let timer = async {
@@ -234,7 +234,7 @@ impl Palette {
             .unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Answers a request whose path begins with `/v1`.
+    /// Handles a request whose path starts with `/v1`.
     pub(crate) fn answer(&self, parts: &Parts, body: &Bytes) -> Response<Bytes> {
         if parts.uri.path() == "/v1/mgmt/app/version" && parts.method == http::Method::GET {
             return version(&parts.headers);
@@ -258,14 +258,14 @@ impl Palette {
         response
     }
 
-    /// Answers a request for the API server of a cluster.
+    /// Handles a request for a cluster's Kubernetes API.
     pub(crate) fn answer_of_cluster(&self, parts: &Parts, body: &Bytes) -> Response<Bytes> {
-        // Nobody tells of power that was switched.
+        // Step first, because the region sends no notification of power changes.
         self.step();
         api_server::answer(&mut self.state(), &self.inner.region, parts, body)
     }
 
-    /// Changes what a running Palette takes.
+    /// Applies settings at runtime.
     pub(crate) fn set(&self, settings: &Settings) {
         if let Some(gateway) = settings.gateway {
             self.set_gateway_state(gateway);
@@ -290,7 +290,7 @@ impl Palette {
         }
     }
 
-    /// What `GET /_testbed/` says about Palette: keys, project, …
+    /// Returns the Palette section of `GET /_testbed/`.
     pub(crate) fn describe(&self) -> Value {
         let state = self.state();
         let profiles: Vec<Value> = state
@@ -307,7 +307,7 @@ impl Palette {
         })
     }
 
-    /// Clusters, accounts and the like that did not exist at the start.
+    /// Lists the remaining clusters, accounts and other resources that were created after startup.
     pub(crate) fn leftovers(&self) -> Vec<Leftover> {
         let state = self.state();
         let is_new = |created_ms: i64| created_ms >= state.started_ms;
@@ -352,7 +352,7 @@ impl Palette {
         state.contradictions(&machines)
     }
 
-    /// Everything as at the start. The region has been reset already.
+    /// Resets Palette and the region to their initial state.
     pub(crate) fn reset_with_region(&self) {
         let inner = &self.inner;
         let mut state = self.state();
@@ -584,7 +584,7 @@ impl Testbed {
     }
 }
 
-/// Which version this is. Not in the specification, and answered only to those who send no key.
+/// Responds with the Palette version. This endpoint is not in the specification, and rejects requests with credentials.
 fn version(headers: &http::HeaderMap) -> Response<Bytes> {
     if headers.contains_key("ApiKey") || headers.contains_key("Authorization") {
         let message = "the request has no credentials";
@@ -593,7 +593,7 @@ fn version(headers: &http::HeaderMap) -> Response<Bytes> {
     reply::Reply::ok(json!({"version": {"installedVersion": VERSION}})).into_response(None)
 }
 
-/// Settings that a running Palette takes.
+/// Palette settings that can change at runtime.
 #[derive(serde::Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Settings {
@@ -605,6 +605,6 @@ pub(crate) struct Settings {
     /// How long a session lasts, seconds.
     session_seconds: Option<u64>,
     rules: Option<Rules>,
-    /// Versions by the names of packs and charts.
+    /// The available versions, by pack or chart name.
     packs: Option<BTreeMap<String, Vec<String>>>,
 }

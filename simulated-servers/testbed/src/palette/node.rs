@@ -4,22 +4,22 @@ use lifecycle_core::{Drain, DrainBy, DrainState, EtcdMember, EtcdView, Tri, Vers
 
 use crate::maas::MachineSummary;
 
-/// From `Deployed` to a node that reports, milliseconds.
+/// Time from `Deployed` until the node registers.
 const JOIN_MS: i64 = 120_000;
-/// From etcd's learner to a voter.
+/// Time until an etcd learner is promoted to a voting member.
 const PROMOTE_MS: i64 = 30_000;
-/// Evicting all pods.
+/// Time needed to evict all pods.
 pub(crate) const DRAIN_MS: i64 = 180_000;
-/// How long a machine stays with its cluster once MAAS releases it, if it is not free earlier. The provider does not wait for MAAS (`finalizeMachineDeletion` in
-/// its `maasmachine_controller.go`), but Cluster API's controllers take their time.
+/// Maximum time that a machine stays in its cluster after the release starts. The provider does not wait for MAAS
+/// (`finalizeMachineDeletion` in `maasmachine_controller.go`), but Cluster API's controllers add a delay.
 const LEAVES_MS: i64 = 120_000;
-/// How long a node object outlives its machine if nobody deletes it.
+/// How long a node object outlives its machine, unless it is deleted explicitly.
 const FORGET_MS: i64 = 300_000;
-/// Pods on a node.
+/// The number of pods per node.
 const PODS: u32 = 24;
 
-/// The workload annotations that say whose a machine is: cluster, pool, node. The cluster's uid is also the agent name, but MAAS forgets that when a release
-/// begins, and these only when it is over.
+/// The workload annotations that record a machine's cluster, pool and node. The agent name also holds the cluster UID,
+/// but MAAS clears it when a release starts. Annotations last until the release ends.
 pub(crate) const CLUSTER_ANNOTATION: &str = "palette-cluster";
 /// See [`CLUSTER_ANNOTATION`].
 pub(crate) const POOL_ANNOTATION: &str = "palette-pool";
@@ -36,7 +36,7 @@ pub(crate) struct Node {
     pub(crate) id: String,
     pub(crate) is_control_plane: bool,
     pub(crate) system_id: String,
-    /// The VM host that made its machine.
+    /// The VM host that composed the node's machine.
     pub(crate) vm_host: Option<u64>,
     pub(crate) hostname: String,
     pub(crate) zone: String,
@@ -47,12 +47,12 @@ pub(crate) struct Node {
     pub(crate) created_ms: i64,
     pub(crate) joined_ms: Option<i64>,
     pub(crate) deployed_ms: Option<i64>,
-    /// When MAAS was asked to take its machine back.
+    /// When the machine's release was requested.
     pub(crate) released_ms: Option<i64>,
     pub(crate) gone_ms: Option<i64>,
-    /// Its machine does not say yet whose it is.
+    /// Whether the machine still lacks its ownership annotations.
     pub(crate) is_adopted: bool,
-    /// Founds the control plane.
+    /// Whether the node initializes the control plane.
     pub(crate) is_init: bool,
     pub(crate) has_object: bool,
     pub(crate) ready: Tri,
@@ -63,12 +63,12 @@ pub(crate) struct Node {
     pub(crate) is_attached: bool,
     pub(crate) drain_started_ms: Option<i64>,
     pub(crate) member: Option<Member>,
-    /// MAAS's label of the machine's status when it was last seen, and since when.
+    /// The last observed MAAS status name, and when it changed.
     pub(crate) machine_status: String,
     pub(crate) machine_status_since_ms: i64,
 }
 
-/// The node's part in etcd.
+/// A node's etcd membership.
 #[derive(Clone, Debug)]
 pub(crate) struct Member {
     id: String,
@@ -78,7 +78,7 @@ pub(crate) struct Member {
 }
 
 impl Member {
-    /// The only member of an etcd.
+    /// Creates the first member of an etcd cluster.
     pub(crate) fn first(name: &str) -> Self {
         Self {
             id: super::state::digest(name),
@@ -90,10 +90,10 @@ impl Member {
 }
 
 impl Node {
-    /// The revision of a node that will be replaced: nothing that is wanted is made from it.
+    /// A revision that never matches the desired revision, which forces the node's replacement.
     pub(crate) const UNWANTED: &str = "to-be-replaced";
 
-    /// Whether this machine carries this node.
+    /// Whether the machine's ID and annotations match this node.
     pub(crate) fn owns(&self, machine: &MachineSummary) -> bool {
         let says = |name: &str, value: &str| {
             machine
@@ -106,22 +106,22 @@ impl Node {
             && says(NODE_ANNOTATION, &self.id)
     }
 
-    /// Whether it takes work.
+    /// Whether the node object exists and is `Ready`.
     pub(crate) fn is_ready(&self) -> bool {
         self.has_object && self.ready.is_true()
     }
 
-    /// Whether it takes no new pods.
+    /// Whether the node is cordoned, draining or in maintenance mode.
     pub(crate) fn is_out(&self) -> bool {
         self.is_cordoned || self.drain_started_ms.is_some() || self.is_in_maintenance()
     }
 
-    /// Whether it has not caught up with etcd yet.
+    /// Whether the node's etcd member is still a learner.
     pub(crate) fn is_learner(&self) -> bool {
         self.member.as_ref().is_some_and(|member| member.is_learner)
     }
 
-    /// Lets time act; answers with when it acts next.
+    /// Advances the node to `now_ms`, and returns the time of its next transition.
     pub(crate) fn advance(
         &mut self,
         machine: Option<&MachineSummary>,
@@ -187,12 +187,12 @@ impl Node {
         next.filter(|due| *due > now_ms)
     }
 
-    /// When its pods have left, if they are to.
+    /// Returns when the drain finishes, if it has started.
     fn drained_ms(&self) -> Option<i64> {
         self.drain_started_ms.map(|started| started + DRAIN_MS)
     }
 
-    /// Whether nothing of it is left.
+    /// Whether both the machine and the node object are gone.
     pub(crate) fn is_forgotten(&self, now_ms: i64) -> bool {
         self.gone_ms
             .is_some_and(|gone| !self.has_object || now_ms >= gone + FORGET_MS)
@@ -205,7 +205,7 @@ impl Node {
         }
     }
 
-    /// The engine's view of it.
+    /// Converts the node to the engine's type.
     pub(crate) fn observed(&self, now_ms: i64) -> lifecycle_core::Node {
         let drain = self
             .drain_started_ms
@@ -241,7 +241,7 @@ impl Node {
     }
 }
 
-/// Chooses a leader where there is none that is healthy.
+/// Elects an etcd leader if the cluster has no healthy leader.
 pub(crate) fn elect(nodes: &mut [Node], cluster: &str) {
     let can_lead = |node: &Node| {
         node.is_ready()
@@ -268,7 +268,7 @@ pub(crate) fn elect(nodes: &mut [Node], cluster: &str) {
     }
 }
 
-/// What etcd of a cluster says of itself.
+/// Returns the status of a cluster's etcd members.
 pub(crate) fn etcd_view(nodes: &[Node], cluster: &str, now_ms: i64) -> EtcdView {
     let members: Vec<EtcdMember> = nodes
         .iter()

@@ -10,19 +10,19 @@ use super::profile::Profile;
 use super::state::{digest, text};
 use super::yaml;
 
-/// The layers that nodes are made from.
+/// The layers that determine the node revision.
 pub(super) const LAYERS: [&str; 2] = ["os", "k8s"];
-/// What `kubeadmconfig` says to programs that run on nodes of the control plane only.
+/// The `kubeadmconfig` sections that affect only control plane nodes.
 const CONTROL_PLANE: [&str; 3] = ["apiServer", "controllerManager", "scheduler"];
 
-/// What the nodes of a cluster are made from, as two digests.
+/// Digests of the node configuration for the control plane and the workers.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct NodeRevision {
     pub(crate) control_plane: String,
     pub(crate) workers: String,
 }
 
-/// Whether a pack is that of Kubernetes, its name with its tag, and its values.
+/// A cache key: whether the pack is the Kubernetes layer, its `name:tag`, and its values.
 type Written = (bool, String, String);
 
 const MOST_KNOWN: usize = 100;
@@ -66,7 +66,7 @@ impl Profile {
         }
     }
 
-    /// What a layer brings to nodes.
+    /// Returns one layer's contribution to the node revision.
     pub(super) fn part(&self, layer: &str) -> NodeRevision {
         let Some(pack) = self.layer(layer) else {
             return NodeRevision::default();
@@ -82,7 +82,7 @@ impl Profile {
         })
     }
 
-    /// The text with the values of variables in the places of `{{.spectro.var.NAME}}`.
+    /// Substitutes variable values for `{{.spectro.var.NAME}}`.
     fn with_variables(&self, written: &str) -> String {
         let mut parts = written.split("{{");
         let mut filled = parts.next().unwrap_or_default().to_owned();
@@ -100,7 +100,7 @@ impl Profile {
         filled
     }
 
-    /// The value that the cluster gave to a variable, or else the profile.
+    /// Returns the cluster's value for a variable, or the profile's default.
     fn value(&self, name: &str) -> Option<&str> {
         let named = |all: &'_ [Value]| all.iter().position(|it| it["name"] == name);
         match named(&self.variables) {

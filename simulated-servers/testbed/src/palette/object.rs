@@ -11,31 +11,31 @@ use super::state::{State, items, text, time};
 
 /// A kind of stored object.
 pub(crate) struct Kind {
-    /// Its name in refusals.
+    /// The kind's name in error messages.
     pub(crate) noun: &'static str,
-    /// Where its objects are created, listed and searched.
+    /// The paths for creating, listing and searching objects.
     pub(crate) lists: &'static [&'static str],
-    /// Where one of them is found. What lies below is a part of it.
+    /// The paths of a single object. Longer paths are its subresources.
     pub(crate) items: &'static [&'static str],
-    /// The parameter that names one.
+    /// The path parameter that identifies an object.
     pub(crate) key: &'static str,
-    /// The parameter that names what it is a part of, if it is.
+    /// The path parameter that identifies the parent object, if any.
     pub(crate) parent: Option<&'static str>,
     /// Whether its objects always belong to the tenant, regardless of the request's scope.
     pub(crate) is_tenants: bool,
-    /// Whether two may have the same name.
+    /// Whether duplicate names are allowed.
     pub(crate) shares_names: bool,
-    /// Whether there can be but one.
+    /// Whether at most one object can exist.
     pub(crate) is_single: bool,
-    /// Whether the client says the uid.
+    /// Whether the client chooses the UID.
     pub(crate) has_own_uid: bool,
     /// Fields of `spec` that are never returned.
     pub(crate) secrets: &'static [&'static str],
-    /// Refuses what is wrong, or completes it.
+    /// Validates an object and fills in derived fields.
     pub(crate) check: fn(&mut State, &Call, &mut Object) -> Result<(), Refusal>,
-    /// `status`.
+    /// Builds the object's `status` field.
     pub(crate) status: fn(&State, &Object) -> Value,
-    /// What still uses one, by name; it cannot be deleted then.
+    /// Returns the names of the resources that use an object and prevent its deletion.
     pub(crate) users: fn(&State, &Object) -> Vec<String>,
 }
 
@@ -43,26 +43,26 @@ pub(crate) struct Kind {
 #[derive(Clone, Debug)]
 pub(crate) struct Object {
     pub(crate) noun: &'static str,
-    /// The word after the kind's in the path under which it was made, such as `helm`.
+    /// The subtype from the path of the create request, such as `helm`.
     pub(crate) variety: &'static str,
     pub(crate) uid: String,
     pub(crate) parent: String,
-    /// Its project; the tenant's without one.
+    /// The UID of the owning project, or `None` for tenant scope.
     pub(crate) project: Option<String>,
     pub(crate) metadata: Map<String, Value>,
     pub(crate) spec: Value,
     pub(crate) status: Value,
     pub(crate) created_ms: i64,
     pub(crate) modified_ms: i64,
-    /// It was there from the start.
+    /// Whether it is part of the simulator's initial state.
     pub(crate) is_builtin: bool,
 }
 
-/// What a secret looks like when it is read back.
+/// The placeholder for secrets in responses.
 pub(crate) const MASK: &str = "********";
 
 impl Kind {
-    /// A kind that lives in projects and in the tenant.
+    /// Defines a kind that exists in both project and tenant scope.
     pub(crate) const fn new(
         noun: &'static str,
         lists: &'static [&'static str],
@@ -85,7 +85,7 @@ impl Kind {
         }
     }
 
-    /// What of the path lies below one object; nothing if the path is not of this kind.
+    /// Returns the subresource part of a path, or `None` if the path belongs to another kind.
     fn part<'t>(&self, template: &'t str) -> Option<&'t str> {
         let mut rest = self.items.iter().filter_map(|item| {
             let rest = template.strip_prefix(item)?;
@@ -96,7 +96,7 @@ impl Kind {
 }
 
 impl Object {
-    /// One that is there from the start.
+    /// Creates an object for the simulator's initial state.
     pub(crate) fn builtin(noun: &'static str, uid: String, name: &str, spec: Value) -> Self {
         let metadata = Map::from_iter([("name".to_owned(), name.into())]);
         Self {
@@ -129,13 +129,13 @@ impl Object {
         }
     }
 
-    /// Whether its kind is one that projects have, and not the tenant's alone.
+    /// Whether objects of this kind can belong to a project.
     pub(crate) fn belongs_to_projects(&self) -> bool {
         let kind = KINDS.iter().find(|kind| kind.noun == self.noun);
         kind.is_some_and(|kind| !kind.is_tenants)
     }
 
-    /// Takes over what a request says.
+    /// Merges a request body into the object.
     fn take(&mut self, body: &Value) {
         if let Some(name) = body["name"].as_str() {
             self.metadata.insert("name".to_owned(), name.into());
@@ -144,7 +144,7 @@ impl Object {
         merge(&mut self.spec, &body["spec"]);
     }
 
-    /// Everything that any answer shows of it; the specification chooses.
+    /// Returns every field that any response can contain. The response schema selects from them.
     fn json(&self, state: &State, kind: &Kind) -> Value {
         let created_ms = self.created_ms.max(state.started_ms);
         let mut metadata = state.metadata(
@@ -166,7 +166,7 @@ impl Object {
             "kind": self.variety, "name": self.name(), "uid": self.uid, "projectUid": self.project, "scope": scope,
             "metadata": metadata, "specSummary": spec, "spec": spec, "status": (kind.status)(state, self),
         });
-        // Some answers have no `spec` of their own.
+        // Some responses have the `spec` fields at the top level.
         for (name, value) in spec.as_object().into_iter().flatten() {
             if json[name].is_null() {
                 json[name] = value.clone();
@@ -190,7 +190,7 @@ pub(crate) fn merge_fields(into: &mut Map<String, Value>, from: &Value) {
     }
 }
 
-/// Puts the named things of one list into another; a thing with a known name replaces it.
+/// Merges two lists. An item replaces the existing item with the same `key` field.
 pub(crate) fn merge_named(into: &mut Value, from: &[Value], key: &str) {
     let mut all = items(into).to_vec();
     for fresh in from {
@@ -200,7 +200,7 @@ pub(crate) fn merge_named(into: &mut Value, from: &[Value], key: &str) {
     *into = all.into();
 }
 
-/// Whether a text fits `{eq, ne, contains, beginsWith, ignoreCase}`.
+/// Whether a string matches `{eq, ne, contains, beginsWith, ignoreCase}`.
 pub(crate) fn text_fits(condition: &Value, found: &str) -> bool {
     let fold = |text: &str| match condition["ignoreCase"].as_bool() {
         Some(true) => text.to_lowercase(),
@@ -233,7 +233,7 @@ fn fits(object: &Value, filter: &Value) -> bool {
     })
 }
 
-/// Serves an operation on stored objects; `None` if it is none.
+/// Handles an operation on stored objects. Returns `None` for other operations.
 pub(crate) fn serve(state: &mut State, call: &Call) -> Option<Answer> {
     let template = call.operation.template.as_str();
     let creates = call.operation.method == "POST" && call.operation.answers_with(201);
@@ -248,7 +248,7 @@ pub(crate) fn serve(state: &mut State, call: &Call) -> Option<Answer> {
     Some(one(state, kind, part, call))
 }
 
-/// Whether [`serve`] serves it.
+/// Whether [`serve`] handles this path template.
 pub(crate) fn serves(template: &str) -> bool {
     KINDS
         .iter()
@@ -283,7 +283,7 @@ fn list(state: &State, kind: &Kind, call: &Call) -> Answer {
     call.list(state, found.collect())
 }
 
-/// The objects of a kind that a request may see, as answers show them.
+/// Returns the API representation of a kind's objects in the request's scope.
 pub(crate) fn listed(state: &State, noun: &str, call: &Call) -> Vec<Value> {
     let kind = KINDS.iter().find(|kind| kind.noun == noun);
     kind.map_or_else(Vec::new, |kind| shown(state, kind, call))
@@ -329,7 +329,7 @@ fn create(state: &mut State, kind: &Kind, call: &Call) -> Answer {
     Ok(Reply::created(&uid))
 }
 
-/// Stores an object that another operation than its kind's own has made.
+/// Stores an object that a dedicated handler has created.
 pub(crate) fn store(
     state: &mut State,
     noun: &'static str,
@@ -373,7 +373,7 @@ fn one(state: &mut State, kind: &Kind, part: &str, call: &Call) -> Answer {
         .objects
         .iter()
         .position(|object| {
-            // A registry of one kind is none of another one.
+            // The path for one registry type does not find registries of another type.
             let is_kind = !["/basic", "/ecr"].contains(&part) || part[1..] == *object.variety;
             object.noun == kind.noun && (object.uid == uid || uid.is_empty()) && is_kind
         })
@@ -393,7 +393,7 @@ fn one(state: &mut State, kind: &Kind, part: &str, call: &Call) -> Answer {
         }
         ("DELETE", _) => return Err(Refusal::not_found(kind.noun, part)),
         ("PUT", "" | "/basic" | "/ecr") | (_, "/metadata") => object.take(&call.body),
-        // A part that has a field of its own in `spec`, or says something of the status.
+        // Subresources update a field of the object's `spec`, metadata or status.
         (_, "/default") => {
             for other in state
                 .objects
@@ -417,7 +417,7 @@ fn one(state: &mut State, kind: &Kind, part: &str, call: &Call) -> Answer {
     Ok(Reply::no_content())
 }
 
-/// Documents of which there is one for each path, with what they are before anybody writes them. Those below another one are a field of it.
+/// Singleton documents by path template, with their defaults. A subpath addresses one field of a document.
 const DOCUMENTS: [(&str, &str); 26] = [
     (
         "/v1/tenants/{tenantUid}/authTokenSettings",
@@ -500,7 +500,7 @@ const LIMITS: &str = r#"{"resources": [
     {"kind": "workspace", "limit": 50}
 ]}"#;
 
-/// The document that a path speaks of: its template, its first content, and what of the path lies below.
+/// Finds the document for a path. Returns its template, its default content and the subpath.
 fn document_of(template: &str) -> Option<(&'static str, &'static str, &str)> {
     DOCUMENTS.iter().find_map(|(document, first)| {
         let rest = template.strip_prefix(document)?;
@@ -513,12 +513,12 @@ fn is_of_either(template: &str) -> bool {
     template == "/v1/spectroclusters/upgrade/settings"
 }
 
-/// Whether [`serve_document`] serves it.
+/// Whether [`serve_document`] handles this path template.
 pub(crate) fn serves_document(template: &str) -> bool {
     document_of(template).is_some()
 }
 
-/// Serves an operation on a document; `None` if it is none.
+/// Handles an operation on a singleton document. Returns `None` for other operations.
 pub(crate) fn serve_document(state: &mut State, call: &Call) -> Option<Answer> {
     let (_, first, below) = document_of(&call.operation.template)?;
     let parts = below.split('/').skip(1).count();
@@ -528,7 +528,7 @@ pub(crate) fn serve_document(state: &mut State, call: &Call) -> Option<Answer> {
         .last()
         .unwrap_or_default()
         .to_owned();
-    // What the path does not say whose it is belongs to the project that the call speaks of.
+    // If the path has no scope, the document belongs to the request's project.
     if let Some(project) = call
         .project
         .as_ref()
@@ -540,7 +540,7 @@ pub(crate) fn serve_document(state: &mut State, call: &Call) -> Option<Answer> {
 }
 
 impl State {
-    /// A document as it was written last.
+    /// Returns the stored document, or parses `first` as its default.
     pub(crate) fn document(&self, path: &str, first: &str) -> Value {
         let known = self.documents.get(path).cloned();
         known.unwrap_or_else(|| serde_json::from_str(first).unwrap_or_default())
@@ -558,7 +558,7 @@ fn document(state: &mut State, call: &Call, key: &str, first: &str, below: &str)
             }
             return call.shaped(state, &document);
         }
-        // One of several associations of roles.
+        // Change a single role binding in the list.
         "POST" | "PATCH" | "DELETE" if key.ends_with("/resourceRoles") => {
             let uid = match call.id("resourceRoleUid") {
                 "" => state.uids.next(),
@@ -586,7 +586,7 @@ fn document(state: &mut State, call: &Call, key: &str, first: &str, below: &str)
             }
         }
         "PUT" if below.is_empty() => document = call.body.clone(),
-        // What is posted replaces what was there, but macros are added.
+        // `POST` replaces the document, except that macros are merged.
         "POST" if !key.ends_with("/macros") => document = call.body.clone(),
         "PUT" => document[below] = call.body.clone(),
         _ => {
@@ -605,7 +605,7 @@ fn document(state: &mut State, call: &Call, key: &str, first: &str, below: &str)
     Ok(Reply::no_content())
 }
 
-/// The state of work that takes a while: as the console words it.
+/// Returns the state of a long-running task, as the Palette console names it.
 pub(crate) fn progress(started_ms: i64, lasts_ms: i64, now_ms: i64) -> &'static str {
     match now_ms - started_ms {
         passed if passed >= lasts_ms => "Completed",
@@ -614,7 +614,8 @@ pub(crate) fn progress(started_ms: i64, lasts_ms: i64, now_ms: i64) -> &'static 
     }
 }
 
-/// Whether Palette knows what a registry has: of a protected one for charts it does not, and of one in the form of OCI only if it was created so.
+/// Whether Palette syncs a registry's contents. It skips private Helm registries, and OCI registries without
+/// `isSyncSupported`.
 pub(crate) fn is_synchronised(registry: &Object) -> bool {
     match registry.variety {
         "basic" | "ecr" => registry.spec["isSyncSupported"] == true,

@@ -22,7 +22,7 @@ pub(crate) struct Pack {
     pub(crate) manifests: Vec<Manifest>,
 }
 
-/// Objects of Kubernetes that a pack brings along.
+/// A Kubernetes manifest that is attached to a pack.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Manifest {
     pub(crate) uid: String,
@@ -35,9 +35,9 @@ pub(crate) struct Listed {
     pub(crate) name: &'static str,
     display: &'static str,
     pub(crate) layer: &'static str,
-    /// What an add-on is for.
+    /// The add-on category.
     addon: &'static str,
-    /// The oldest first.
+    /// The available versions, oldest first.
     pub(crate) tags: &'static [&'static str],
     pub(crate) values: &'static str,
 }
@@ -146,7 +146,7 @@ pub(crate) static CATALOGUE: [Listed; 12] = [
     },
 ];
 
-/// Where a pack of the catalogue runs, as profiles and searches call it.
+/// Returns the cloud types that a catalog pack supports.
 fn clouds_of(name: &str) -> &'static [&'static str] {
     match name {
         "edge-native-byoi" | "edge-k3s" => &["edge-native"],
@@ -155,13 +155,13 @@ fn clouds_of(name: &str) -> &'static [&'static str] {
     }
 }
 
-/// A uid that follows from a name.
+/// Derives a stable UID from a name.
 pub(crate) fn uid_of(name: &str) -> String {
     format!("{}{}", digest(name), &digest(&format!("{name}."))[..8])
 }
 
 impl Listed {
-    /// The pack as a layer.
+    /// Returns one version of the pack as a profile layer.
     pub(crate) fn pack(&self, tag: &str) -> Pack {
         Pack {
             name: self.name.to_owned(),
@@ -187,7 +187,7 @@ struct Offer<'s> {
 }
 
 impl State {
-    /// What the registries offer: the catalogue, and `added_packs` in each synchronised one that a request has added.
+    /// Returns the available packs: the catalog, plus `added_packs` for each synced registry that a client has added.
     fn offers(&self) -> Vec<Offer<'_>> {
         let mut offers = Vec::new();
         for registry in self.objects_of("registry") {
@@ -237,14 +237,14 @@ impl Offer<'_> {
         self.versions.first().map_or("", |pack| &pack.name)
     }
 
-    /// The version with this uid, or else with this tag: the uid alone says which one is meant.
+    /// Finds a version by UID, or else by tag. The UID takes precedence.
     fn version(&self, uid: &str, tag: &str) -> Option<&Pack> {
         let mut versions = self.versions.iter();
         let by_uid = versions.find(|pack| pack.uid == uid);
         by_uid.or_else(|| self.versions.iter().find(|pack| pack.tag == tag))
     }
 
-    /// `v1PackSummarySpec` and all that other views show of one version.
+    /// Returns one version as `v1PackSummarySpec`, plus the fields of other responses.
     fn json(&self, state: &State, pack: &Pack) -> Value {
         let mut json = pack.entity(state);
         let spec = &mut json["spec"];
@@ -286,7 +286,7 @@ impl Offer<'_> {
 }
 
 impl Pack {
-    /// A pack as a request names it, completed from what its registry offers; `place` says where it stands.
+    /// Parses a pack from a request, with defaults from its registry. `place` is the field path for errors.
     pub(crate) fn read(state: &State, wanted: &Value, place: &str) -> Result<Self, Refusal> {
         let name = text(wanted, "name");
         let kind = match text(wanted, "type") {
@@ -303,7 +303,7 @@ impl Pack {
             kind: kind.to_owned(),
             manifests: Vec::new(),
         };
-        // A profile has a pack twice under names of the form `another--nginx`.
+        // A profile can include a pack twice by using a name such as `another--nginx`.
         let offered_name = name.rsplit("--").next().unwrap_or_default();
         let mut offers = state.offers();
         offers.retain(|offer| offer.name() == offered_name);
@@ -336,7 +336,7 @@ impl Pack {
         Ok(pack)
     }
 
-    /// Takes the values and the manifests of a request; a manifest with another content and without its uid is another one.
+    /// Applies a request's values and manifests. A manifest without a UID gets a UID derived from its content.
     pub(crate) fn take(&mut self, wanted: &Value) {
         if let Some(values) = wanted["values"].as_str().filter(|it| !it.is_empty()) {
             values.clone_into(&mut self.values);
@@ -436,7 +436,7 @@ pub(crate) fn list(state: &State, call: &Call) -> Answer {
     call.list(state, all.collect())
 }
 
-/// `POST /v1/packs/search`: a pack that several registries have is found once.
+/// `POST /v1/packs/search`: lists a pack once, even if several registries have it.
 pub(crate) fn search(state: &State, call: &Call) -> Answer {
     let filter = &call.body["filter"];
     let is_one_of = |name: &str, found: &str| {
@@ -495,7 +495,7 @@ pub(crate) fn of_registry(state: &State, call: &Call) -> Answer {
     call.shaped(state, &found.tags_json(&found.versions))
 }
 
-/// `v1PackTagEntity` with the one version that has this uid. What a profile has taken from a protected registry is known from then on.
+/// Returns the `v1PackTagEntity` for one version's UID. Packs in a private registry are found once a profile uses them.
 fn version(state: &State, uid: &str) -> Result<Value, Refusal> {
     let offers = state.offers();
     let with_uid = |pack: &&Pack| pack.uid == uid;

@@ -23,12 +23,12 @@ pub(crate) struct Pool {
     pub(crate) is_control_plane: bool,
     config: Value,
     cloud: Value,
-    /// What of the profiles its nodes stay with, node revision and Kubernetes version, while it skips upgrades.
+    /// The node revision and Kubernetes version that the pool keeps while it skips upgrades.
     held: Option<(String, Option<Version>)>,
 }
 
 impl Pool {
-    /// Reads a pool; `place` says where it stands in the request.
+    /// Parses a pool from a request. `place` is the field path for errors.
     pub(crate) fn read(body: &Value, place: &str) -> Result<Self, Refusal> {
         let (config, cloud) = (&body["poolConfig"], &body["cloudConfig"]);
         let wrong = |message: String| {
@@ -151,12 +151,12 @@ impl Pool {
         }
     }
 
-    /// Whether its nodes stay as they are when the cluster gets another Kubernetes.
+    /// Whether the pool skips Kubernetes upgrades.
     fn skips_upgrades(&self) -> bool {
         self.config["skipK8sUpgrade"] == "enabled" && !self.is_control_plane
     }
 
-    /// Keeps the nodes of a pool that skips upgrades with what they are made from.
+    /// Pins the node revision and version, if the pool skips upgrades.
     pub(crate) fn hold(&mut self, revision: &str, version: Option<Version>) {
         if self.skips_upgrades() {
             self.held.get_or_insert((revision.to_owned(), version));
@@ -174,17 +174,17 @@ impl Pool {
         items(&self.config["taints"])
     }
 
-    /// Whether its nodes take anybody's pods though they lead the cluster.
+    /// Whether the control plane nodes also run workloads.
     pub(crate) fn takes_workloads(&self) -> bool {
         self.config["useControlPlaneAsWorker"] == true
     }
 
-    /// When its nodes count as failed.
+    /// Returns the pool's health check, including overrides.
     pub(crate) fn health_check(&self) -> HealthCheck {
         HealthCheck::overridden(text(&self.config, "overrideHealthCheckConfiguration"))
     }
 
-    /// Whether MAAS makes its machines on VM hosts.
+    /// Whether the pool's machines are composed on VM hosts.
     pub(crate) fn is_virtual(&self) -> bool {
         self.cloud["useLxdVm"] == true
     }
@@ -198,7 +198,7 @@ impl Pool {
         self.edge_hosts().iter().any(|host| host["hostUid"] == uid)
     }
 
-    /// The resource pool from which its nodes come; edge hosts are in one that nobody else has.
+    /// Returns the resource pool to allocate from. Each pool of edge hosts has a private resource pool.
     pub(crate) fn resource_pool(&self, cluster: &Cluster) -> String {
         match text(&self.cloud, "resourcePool") {
             _ if cluster.is_on_edge => format!("{}/{}", cluster.uid, self.name),
@@ -207,7 +207,7 @@ impl Pool {
         }
     }
 
-    /// The IP pool from which its nodes have their addresses.
+    /// Returns the IP pool that provides the nodes' addresses.
     pub(crate) fn ip_pool(&self) -> Option<&str> {
         self.cloud["network"]["parentPoolUid"].as_str()
     }
@@ -217,7 +217,7 @@ impl Pool {
         json!({"size": self.size, "config": self.config, "cloud": self.cloud})
     }
 
-    /// What of the pool itself its nodes are made from.
+    /// Returns a digest of the pool settings that affect the node revision.
     fn template(&self) -> String {
         let cloud = &self.cloud;
         let mut template = vec![
@@ -232,7 +232,7 @@ impl Pool {
         digest(&Value::from(template).to_string())
     }
 
-    /// The pool as the planner takes it.
+    /// Converts the pool to the planner's type.
     pub(crate) fn spec(&self, cluster: &Cluster) -> PoolSpec {
         let role = if self.is_control_plane {
             PoolRole::ControlPlane
@@ -253,7 +253,7 @@ impl Pool {
         let mut spec = PoolSpec::new(&self.name, role, self.size)
             .revision(revision(&profile))
             .strategy(match cluster.is_on_edge {
-                // There are no hosts beyond those that are listed.
+                // An edge pool has no spare hosts to expand into.
                 true => Strategy::ContractFirst,
                 false => self.strategy().unwrap_or_default(),
             })
@@ -369,7 +369,7 @@ pub(crate) fn check_all(state: &State, cluster: &str, pools: &[Pool]) -> Result<
     edge_host::check_pools(state, cluster, pools)
 }
 
-/// `GET /v1/cloudconfigs/maas/{configUid}` and the same of `edge-native`
+/// `GET /v1/cloudconfigs/maas/{configUid}` and its `edge-native` equivalent
 pub(crate) fn cloud_config(state: &State, call: &Call) -> Answer {
     let cluster = state.cluster_of_config(call.id("configUid"))?;
     let account = state
@@ -488,7 +488,7 @@ pub(crate) fn delete(state: &mut State, call: &Call) -> Answer {
     Ok(Reply::no_content())
 }
 
-/// `PUT /v1/cloudconfigs/maas/{configUid}/clusterConfig`: other SSH keys or time servers replace every node.
+/// `PUT /v1/cloudconfigs/maas/{configUid}/clusterConfig`: changing the SSH keys or NTP servers replaces every node.
 pub(crate) fn update_config(state: &mut State, call: &Call) -> Answer {
     let now_ms = state.now_ms;
     let cluster_uid = state.cluster_of_config(call.id("configUid"))?.uid.clone();

@@ -10,12 +10,12 @@ use super::tenant::Uids;
 
 /// The name of the built-in profile.
 pub(crate) const NAME: &str = "maas-infra";
-/// The name of the locked profile that gateways are made from.
+/// The name of the read-only system profile for gateways.
 pub(crate) const GATEWAY: &str = "private-gateway-maas";
 /// The layers that every cluster has.
 const CORE: [&str; 4] = ["os", "k8s", "cni", "csi"];
 
-/// One version of a cluster profile, or what a cluster took of it.
+/// One version of a cluster profile, or a cluster's copy of it.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Profile {
     pub(crate) uid: String,
@@ -23,16 +23,16 @@ pub(crate) struct Profile {
     pub(crate) version: String,
     /// `cluster`, `infra`, `add-on` or `system`.
     pub(crate) kind: String,
-    /// `cloudType`: `maas`, or `all` for add-ons that fit everywhere.
+    /// `cloudType`: for example `maas`, or `all` for add-ons that support every cloud.
     pub(crate) cloud: String,
-    /// Its project; the tenant's without one.
+    /// The UID of the owning project, or `None` for tenant scope.
     pub(crate) project: Option<String>,
     pub(super) metadata: Map<String, Value>,
-    /// As published last.
+    /// The most recently published packs.
     pub(crate) packs: Vec<Pack>,
     /// Changes that are not published.
     pub(super) draft: Option<Vec<Pack>>,
-    /// How often it was published.
+    /// The number of times that the profile was published.
     pub(crate) revision: u32,
     /// `v1Variable`
     pub(super) definitions: Vec<Value>,
@@ -40,12 +40,13 @@ pub(crate) struct Profile {
     pub(crate) variables: Vec<Value>,
     pub(super) created_ms: i64,
     pub(super) modified_ms: i64,
-    /// It was there from the start.
+    /// Whether it is part of the simulator's initial state.
     pub(crate) is_builtin: bool,
 }
 
 impl Profile {
-    /// Two versions of one profile, and the one of gateways. Going from the first to the second brings a new Kubernetes and so replaces every node.
+    /// Returns the gateway profile and two versions of the built-in profile. The second version upgrades Kubernetes,
+    /// which replaces every node.
     pub(crate) fn builtin(uids: &mut Uids) -> Vec<Self> {
         let version = |uid: String, name: &str, version: &str, kind: &str, k8s: &str| {
             let tags = ["22.04", k8s, "3.30.2", "1.17.5"];
@@ -72,7 +73,7 @@ impl Profile {
         ]
     }
 
-    /// Publishes it with the next version of Kubernetes.
+    /// Publishes the profile with the next Kubernetes version.
     pub(crate) fn renew_kubernetes(&mut self) {
         let listed = CATALOGUE.iter().find(|listed| listed.layer == "k8s");
         let pack = self.packs.iter_mut().find(|pack| pack.layer == "k8s");
@@ -89,7 +90,7 @@ impl Profile {
         }
     }
 
-    /// `v1ClusterProfileTemplate`: the profile as a cluster carries it.
+    /// `v1ClusterProfileTemplate`: the profile as embedded in a cluster.
     pub(crate) fn template(&self) -> Value {
         self.template_of(&self.packs)
     }
@@ -121,7 +122,7 @@ impl Profile {
         self.packs.iter().find(|pack| pack.layer == layer)
     }
 
-    /// `v1ClusterProfile`, and what other views show.
+    /// Returns the `v1ClusterProfile`, plus the fields of other responses.
     pub(crate) fn json(&self, state: &State) -> Value {
         let versions: Vec<Value> = state
             .profiles
@@ -174,7 +175,7 @@ impl Profile {
         json
     }
 
-    /// The clusters that use it.
+    /// Returns the clusters that use the profile.
     pub(crate) fn users<'s>(&'s self, state: &'s State) -> impl Iterator<Item = &'s Cluster> {
         state.clusters.iter().filter(|cluster| {
             !cluster.is_deleted()
@@ -195,22 +196,22 @@ impl Profile {
         metadata
     }
 
-    /// The packs that are worked on: those of the draft, or as they were published.
+    /// Returns the draft's packs, or the published packs if there is no draft.
     pub(crate) fn work(&self) -> &[Pack] {
         self.draft.as_deref().unwrap_or(&self.packs)
     }
 
-    /// Refuses packs that make no profile of its type.
+    /// Rejects a set of packs that is invalid for the profile type.
     pub(crate) fn check_layers(&self, packs: &[Pack]) -> Result<(), Refusal> {
         check_layers(&self.kind, packs)
     }
 
-    /// Takes packs that are not published yet.
+    /// Saves the packs as the draft.
     pub(crate) fn draft(&mut self, packs: Vec<Pack>) {
         self.draft = Some(packs);
     }
 
-    /// Makes what is drafted the truth.
+    /// Publishes the draft, if there is one.
     pub(super) fn publish(&mut self) {
         if let Some(draft) = self.draft.take() {
             self.packs = draft;
@@ -218,7 +219,7 @@ impl Profile {
         }
     }
 
-    /// The whole of it, to be imported elsewhere.
+    /// Returns the profile in the import format.
     pub(super) fn export(&self) -> Value {
         let packs: Vec<Value> = self
             .work()
@@ -241,7 +242,7 @@ impl Profile {
     }
 }
 
-/// Refuses packs that make no profile of this type.
+/// Rejects a set of packs that is invalid for the profile type.
 pub(super) fn check_layers(kind: &str, packs: &[Pack]) -> Result<(), Refusal> {
     let wrong = |code, message: String| Err(Refusal::forbidden_by_rule(code, message));
     for (at, pack) in packs.iter().enumerate() {
@@ -265,7 +266,7 @@ pub(super) fn check_layers(kind: &str, packs: &[Pack]) -> Result<(), Refusal> {
             );
         }
     }
-    // Edge hosts can do without shared storage.
+    // Edge hosts do not need a storage layer.
     let is_on_edge = packs.iter().any(|pack| pack.name == "edge-native-byoi");
     let missing: Vec<&str> = CORE
         .into_iter()
@@ -310,7 +311,7 @@ pub(crate) fn with_values(state: &State, profile: &Profile) -> Vec<Value> {
     defined.chain(others).collect()
 }
 
-/// Refuses values that the definitions of a profile do not allow.
+/// Fails if a required variable has neither a value nor a default.
 pub(crate) fn check_variables(
     profile: &Profile,
     given: &[Value],

@@ -41,7 +41,7 @@ fn version_of(spec: &Value) -> &str {
     }
 }
 
-/// Makes a profile of `v1ClusterProfileEntity`, or of the nearly equal form of an import.
+/// Builds a profile from a `v1ClusterProfileEntity` or from the similar import format.
 fn make(state: &mut State, call: &Call, wanted: &Value) -> Result<Profile, Refusal> {
     let (metadata, spec) = (&wanted["metadata"], &wanted["spec"]);
     let name = text(metadata, "name");
@@ -101,7 +101,7 @@ pub(crate) fn import_file(state: &mut State, call: &Call) -> Answer {
     add(state, call, &wanted)
 }
 
-/// `POST /v1/clusterprofiles/import/validate`: as `create`, but nothing is kept.
+/// `POST /v1/clusterprofiles/import/validate`: validates like `create`, but stores nothing.
 pub(crate) fn validate_import(state: &mut State, call: &Call) -> Answer {
     make(state, call, &call.body)?;
     call.shaped(state, &call.body)
@@ -139,7 +139,7 @@ pub(crate) fn validate_packs(state: &State, call: &Call) -> Answer {
 }
 
 impl State {
-    /// The profiles that a request sees.
+    /// Returns the profiles that are visible in the request's scope.
     fn profiles_for<'s>(&'s self, call: &'s Call) -> impl Iterator<Item = &'s Profile> {
         let profiles = self
             .profiles
@@ -201,7 +201,7 @@ pub(crate) fn read(state: &State, call: &Call) -> Answer {
     Ok(Reply::ok(state.profile(call.id("uid"))?.json(state)))
 }
 
-/// `PUT /v1/clusterprofiles/{uid}`: changes the draft, also of a published version.
+/// `PUT /v1/clusterprofiles/{uid}`: updates the draft, even if the version is published.
 pub(crate) fn update(state: &mut State, call: &Call) -> Answer {
     let uid = call.id("uid");
     let known = state.profile(uid)?;

@@ -8,7 +8,7 @@ use super::profile::Profile;
 use super::reply::{Answer, Refusal, Reply};
 use super::state::{State, text};
 
-/// Changes the packs of a profile, which must make one afterwards.
+/// Edits a profile's packs, validates the result, and saves it as the draft.
 fn change<T>(
     state: &mut State,
     call: &Call,

@@ -6,7 +6,7 @@ use super::cluster::{ADD_ONS_MS, Cluster};
 use super::pool::Pool;
 use super::state::State;
 
-/// For each pool that waits for a machine: whether it is the control plane, and what MAAS has not.
+/// For each pool that lacks machines, returns whether it is the control plane, and the unmet constraints.
 fn shortages(cluster: &Cluster, decision: &Decision) -> Vec<(bool, String)> {
     let status = decision.status.clusters.get(&cluster.uid);
     let conditions = status.into_iter().flat_map(|status| &status.conditions);
@@ -38,7 +38,7 @@ fn shortages(cluster: &Cluster, decision: &Decision) -> Vec<(bool, String)> {
 }
 
 impl State {
-    /// Derives every condition from what is so now.
+    /// Updates every condition from the current state.
     pub(crate) fn publish(&mut self, decision: &Decision) {
         let now_ms = self.now_ms;
         for cluster in self

@@ -7,7 +7,7 @@ use serde_json::Value;
 use super::reply::Refusal;
 use crate::maas::Region;
 
-/// A MAAS endpoint and a key for it.
+/// A MAAS endpoint and its API key.
 pub(crate) struct RegionClient<'r> {
     region: &'r Region,
     /// The region's own URL.
@@ -38,7 +38,7 @@ impl<'r> RegionClient<'r> {
     /// `GET` of a resource such as `zones/`.
     ///
     /// # Errors
-    /// The gateway's complaint: endpoint not reachable, key not accepted, or what MAAS answered.
+    /// Fails if the endpoint is unreachable, the API key is rejected, or MAAS responds with an error.
     pub(crate) fn get(&self, resource: &str) -> Result<Value, Refusal> {
         let parts: Vec<&str> = self.api_key.split(':').collect();
         let [consumer, token, secret] = parts[..] else {

@@ -8,7 +8,7 @@ use super::pack::{REGISTRY, uid_of};
 use super::reply::{Answer, Refusal, Reply};
 use super::state::{State, text};
 
-/// The registry that is there from the start.
+/// Adds the built-in registry.
 pub(crate) fn furnish(state: &mut State) {
     let spec = json!({
         "endpoint": "https://registry.example", "name": REGISTRY, "isPrivate": false, "private": false, "scope": "system",
@@ -21,7 +21,7 @@ pub(crate) fn furnish(state: &mut State) {
     state.objects.push(registry);
 }
 
-/// `POST /v1/registries/…/validate`: every address that is one is taken to answer.
+/// `POST /v1/registries/…/validate`: assumes that every well-formed endpoint is reachable.
 pub(crate) fn validate(_: &State, call: &Call) -> Answer {
     let endpoint = text(&call.body, "endpoint");
     if endpoint.is_empty() || endpoint.contains(char::is_whitespace) {

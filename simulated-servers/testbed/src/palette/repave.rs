@@ -12,17 +12,17 @@ use super::profile::Profile;
 use super::reply::{Answer, Refusal, Reply};
 use super::state::{State, time};
 
-/// Where the approval of a cluster's last such change stands.
+/// The approval state of a cluster's latest repave.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Repave {
     state: Option<&'static str>,
     changed_ms: i64,
-    /// What was approved last, while something else waits: node revision and Kubernetes version.
+    /// The last approved node revision and Kubernetes version, while a repave is pending.
     approved: Option<(NodeRevision, Option<Version>)>,
     changes: Vec<PackChange>,
 }
 
-/// A pack that nodes are made from and that changed.
+/// A pack change that affects the node revision.
 #[derive(Clone, Debug)]
 struct PackChange {
     from: Option<Pack>,
@@ -32,7 +32,7 @@ struct PackChange {
 }
 
 impl Repave {
-    /// `v1ClusterRepaveState`; nothing if there never was such a change.
+    /// Returns the `v1ClusterRepaveState`, or `None` before the first repave.
     pub(crate) fn state(&self) -> Option<&'static str> {
         self.state
     }
@@ -41,7 +41,7 @@ impl Repave {
         self.state == Some("Pending")
     }
 
-    /// What nodes are to be made from while a change waits.
+    /// Returns the revision and version for new nodes while a repave is pending.
     pub(crate) fn approved(&self) -> Option<&(NodeRevision, Option<Version>)> {
         self.approved.as_ref()
     }
@@ -52,7 +52,7 @@ impl Repave {
     }
 }
 
-/// Those packs that nodes are made from and that differ.
+/// Returns the pack changes that affect the node revision.
 fn changes(from: Option<&Profile>, to: Option<&Profile>) -> Vec<PackChange> {
     let changes = LAYERS.iter().filter_map(|layer| {
         let part = |profile: Option<&Profile>| profile.map(|it| it.part(layer)).unwrap_or_default();
@@ -112,7 +112,8 @@ fn reasons(changes: &[PackChange]) -> Vec<Value> {
 }
 
 impl Cluster {
-    /// Takes these profiles; if that replaces nodes, it waits for an approval, and going back to what was approved ends the waiting.
+    /// Applies the profiles. A change that replaces nodes waits for approval. Reverting to the approved revision
+    /// cancels the pending repave.
     pub(crate) fn take_profiles(&mut self, profiles: Vec<Profile>, now_ms: i64) {
         let revision_of = |cluster: &Self| {
             cluster
@@ -167,7 +168,7 @@ impl Cluster {
 }
 
 impl Cluster {
-    /// Lets the change that waits replace nodes.
+    /// Approves the pending repave.
     pub(crate) fn approve(&mut self, now_ms: i64) {
         if !self.repave.is_pending() {
             return;
@@ -192,7 +193,7 @@ impl Cluster {
     }
 }
 
-/// `GET /v1/spectroclusters/{uid}/repave/status`: there is none until the first such change.
+/// `GET /v1/spectroclusters/{uid}/repave/status`: responds with 404 before the first repave.
 pub(crate) fn status(state: &State, call: &Call) -> Answer {
     let cluster = state.cluster(call.id("uid"))?;
     let repave = &cluster.repave;

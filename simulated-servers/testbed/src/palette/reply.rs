@@ -4,7 +4,7 @@ use bytes::Bytes;
 use http::{HeaderValue, Response, StatusCode, header};
 use serde_json::{Value, json};
 
-/// An answer.
+/// A response from a handler.
 #[derive(Debug)]
 pub(crate) struct Reply {
     pub(crate) status: u16,
@@ -18,7 +18,7 @@ enum Content {
     File { name: String, bytes: Vec<u8> },
 }
 
-/// What a handler ends with.
+/// The result of a handler.
 pub(crate) type Answer = Result<Reply, Refusal>;
 
 impl Reply {
@@ -38,7 +38,7 @@ impl Reply {
         }
     }
 
-    /// 204.
+    /// 204 No Content.
     pub(crate) fn no_content() -> Self {
         Self {
             status: 204,
@@ -46,7 +46,7 @@ impl Reply {
         }
     }
 
-    /// 202: it is being done.
+    /// 202 Accepted.
     pub(crate) fn accepted() -> Self {
         Self {
             status: 202,
@@ -73,7 +73,7 @@ impl Reply {
         }
     }
 
-    /// The same, to be changed.
+    /// Returns the mutable body, if it is JSON.
     pub(crate) fn json_mut(&mut self) -> Option<&mut Value> {
         match &mut self.content {
             Content::Json(body) => Some(body),
@@ -108,7 +108,7 @@ impl Reply {
     }
 }
 
-/// An error: a code and a sentence.
+/// An error response with a code and a message.
 #[derive(Debug)]
 pub(crate) struct Refusal {
     pub(crate) status: u16,
@@ -116,7 +116,7 @@ pub(crate) struct Refusal {
     pub(crate) message: String,
 }
 
-/// Palette's own errors carry a word, those of its router and of the schemas a number.
+/// Palette's own errors have string codes. Router and schema errors have numeric codes.
 #[derive(Debug)]
 enum Code {
     Word(&'static str),
@@ -132,7 +132,7 @@ impl Refusal {
         }
     }
 
-    /// An error of the router, before anything of Palette has seen the request.
+    /// A router error, which occurs before any Palette handler runs.
     pub(crate) fn router(status: u16, message: impl Into<String>) -> Self {
         Self {
             status,
@@ -141,7 +141,7 @@ impl Refusal {
         }
     }
 
-    /// Its code if that is a word.
+    /// Returns the string code, or an empty string for a numeric code.
     pub(crate) fn word(&self) -> &'static str {
         match self.code {
             Code::Word(word) => word,
@@ -154,23 +154,23 @@ impl Refusal {
         self.word() == word
     }
 
-    /// 400: the request is not what the specification or Palette's rules ask for.
+    /// 400: the request violates the specification or Palette's rules.
     pub(crate) fn invalid(message: impl Into<String>) -> Self {
         Self::new(400, "InvalidRequest", message)
     }
 
-    /// 500, as Palette refuses what a rule of its own forbids.
+    /// 500, which Palette uses for violations of its business rules.
     pub(crate) fn forbidden_by_rule(code: &'static str, message: impl Into<String>) -> Self {
         Self::new(500, code, message)
     }
 
-    /// 500: something still uses it.
+    /// 500: the resource is still in use.
     pub(crate) fn in_use(kind: &str, name: &str, users: &[String]) -> Self {
         let message = format!("{kind} '{name}' is in use by {}", users.join(", "));
         Self::new(500, "DeletionResourceInUseError", message)
     }
 
-    /// 422: the request does not fit the schema; the code says which rule it breaks.
+    /// 422: the request violates the schema. The code identifies the rule.
     pub(crate) fn schema(violation: &super::schema::Violation) -> Self {
         Self {
             status: 422,
@@ -179,7 +179,7 @@ impl Refusal {
         }
     }
 
-    /// 404: nothing has this uid.
+    /// 404: no resource has this UID.
     pub(crate) fn not_found(kind: &str, uid: &str) -> Self {
         Self::new(
             404,

@@ -15,7 +15,7 @@ use super::trouble::Ordered;
 use crate::maas::Form;
 use crate::maas::Region;
 
-/// Answers one request; the second value says whether something may have changed.
+/// Handles one request. Returns the response, and whether the state may have changed.
 pub(crate) fn answer(
     state: &mut State,
     region: &Region,
@@ -131,7 +131,7 @@ fn text<'h>(headers: &'h HeaderMap, name: &str) -> Option<&'h str> {
     headers.get(name)?.to_str().ok()
 }
 
-/// The body; `null` if there is none. A form becomes an object of texts.
+/// Parses the body. An empty body becomes `null`, and a form becomes an object of strings.
 fn read(operation: &Operation, parts: &Parts, body: &Bytes) -> Result<Value, Refusal> {
     if body.is_empty() {
         return Ok(Value::Null);
@@ -158,7 +158,7 @@ fn read(operation: &Operation, parts: &Parts, body: &Bytes) -> Result<Value, Ref
         .map_err(|error| Refusal::router(400, format!("parsing body failed: {error}")))
 }
 
-/// The project that the header names, which is checked whenever it is sent.
+/// Validates and returns the `ProjectUid` header, if present.
 fn project(
     state: &State,
     operation: &Operation,
@@ -204,9 +204,9 @@ fn check_projects_exist(state: &State, call: &Call) -> Result<(), Refusal> {
     }
 }
 
-/// Refuses what belongs to a project to those who do not name it, and the tenant's to those who would change it from a project.
+/// Rejects access to a project's resources from other scopes, and changes to tenant resources from a project.
 fn check_scope(state: &State, call: &Call) -> Result<(), Refusal> {
-    // These are asked without a project for whatever belongs to one.
+    // Clients call these endpoints without a project, even for project resources.
     let is_anywhere = ["/v1/events/", "/v1/notifications/", "/v1/projects/"]
         .iter()
         .any(|path| call.url.starts_with(path));
@@ -247,7 +247,7 @@ impl Reply {
         self.json()?["uid"].as_str()
     }
 
-    /// Writes lists without elements as some servers in Go do.
+    /// Replaces empty lists with `null`, as some Go servers do.
     fn empty_lists_are_null(&mut self) {
         fn walk(value: &mut Value) {
             match value {

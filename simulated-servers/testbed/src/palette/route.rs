@@ -12,16 +12,16 @@ use super::{
 };
 use crate::maas::Region;
 
-/// What a handler works on.
+/// A handler function, grouped by the access that it needs.
 enum Run {
     Read(fn(&State, &Call) -> Answer),
     Change(fn(&mut State, &Call) -> Answer),
-    /// With the machines of the region.
+    /// Also needs the MAAS region.
     Maas(fn(&mut State, &Region, &Call) -> Answer),
 }
 use Run::{Change, Maas, Read};
 
-/// Operations by their `operationId` in the specification, and who serves them.
+/// A list of `operationId` values and their handler.
 type Entry = (&'static [&'static str], Run);
 
 static ROUTES: &[Entry] = &[
@@ -393,7 +393,7 @@ static ROUTES: &[Entry] = &[
         Read(cluster_search::by_repave),
     ),
     (&["v1SpectroClustersTagsGet"], Read(cluster_search::tags)),
-    // Their profiles.
+    // Profiles of a cluster.
     (
         &["v1SpectroClustersGetProfiles"],
         Read(cluster_profile::list),
@@ -446,7 +446,7 @@ static ROUTES: &[Entry] = &[
         &["v1NotificationsUidAck", "v1NotificationsUidDone"],
         Change(cluster_profile::mark_notification),
     ),
-    // Their settings.
+    // Cluster settings.
     (
         &[
             "v1SpectroClustersUidClusterMetaAttributeUpdate",
@@ -512,7 +512,7 @@ static ROUTES: &[Entry] = &[
         ],
         Read(kubeconfig::read),
     ),
-    // Their second day.
+    // Day-2 operations.
     (
         &["v1ClusterFeatureBackupGet"],
         Read(cluster_feature::backup),
@@ -586,7 +586,7 @@ static ROUTES: &[Entry] = &[
         &["v1ClusterFeatureLogFetcherLogDownload"],
         Read(job::download_logs),
     ),
-    // Clusters inside them.
+    // Virtual clusters.
     (
         &["v1SpectroClustersVirtualCreate"],
         Change(virtual_cluster::create),
@@ -599,7 +599,7 @@ static ROUTES: &[Entry] = &[
         &["v1CloudConfigsVirtualUidUpdate"],
         Change(virtual_cluster::resize),
     ),
-    // Their virtual machines.
+    // Virtual machines.
     (&["v1SpectroClustersVMList"], Read(virtual_machine::list)),
     (
         &["v1SpectroClustersVMCreate"],
@@ -625,7 +625,7 @@ static ROUTES: &[Entry] = &[
         ],
         Change(virtual_machine::change),
     ),
-    // Their nodes.
+    // Machine pools and nodes.
     (
         &["v1CloudConfigsMaasGet", "v1CloudConfigsEdgeNativeGet"],
         Read(pool::cloud_config),
@@ -700,12 +700,12 @@ fn route(operation: &Operation) -> Option<&'static Run> {
     found.map(|(_, run)| run)
 }
 
-/// Whether an operation may change something. Some that only ask do: a manifest that is read is applied.
+/// Whether an operation may change state. Some reads do: downloading a manifest also applies it.
 pub(crate) fn changes(operation: &Operation) -> bool {
     route(operation).map_or(operation.method != "GET", |run| !matches!(run, Read(_)))
 }
 
-/// Serves a checked request.
+/// Dispatches a validated request to its handler.
 pub(crate) fn serve(state: &mut State, region: &Region, call: &Call) -> Answer {
     match route(call.operation) {
         Some(Read(run)) => run(state, call),
@@ -732,7 +732,7 @@ pub struct PublishedOperation {
     pub is_simulated: bool,
 }
 
-/// Every operation of the part of the specification that concerns clusters on MAAS, and those beyond it that the vendor's clients use.
+/// Returns the operations for MAAS clusters, and the other operations that the vendor's clients use.
 pub(crate) fn operations() -> Vec<PublishedOperation> {
     let known = Spec::published().operations().iter();
     let known = known.map(|operation| PublishedOperation {
@@ -750,7 +750,7 @@ pub(crate) fn operations() -> Vec<PublishedOperation> {
     known.chain(others).collect()
 }
 
-/// A status above 500 would be repeated by the vendor's own clients for more than an hour.
+/// Uses status 400, because the vendor's clients retry a status above 500 for more than an hour.
 pub(crate) fn not_simulated(method: &str, template: &str) -> Refusal {
     Refusal::new(
         400,

@@ -15,10 +15,10 @@ const FIELDS: [(i8, &str); 5] = [
     (12, "-janfebmaraprmayjunjulaugsepoctnovdec"),
     (7, "sunmontuewedthufrisat"),
 ];
-/// An expression that names no day within so many days, such as 30 February, never comes.
+/// Maximum number of days to search. An expression without a match, such as 30 February, never fires.
 const DAYS: i32 = 1500;
 
-/// Whether a field of an expression holds a value.
+/// Whether a cron field matches a value.
 fn holds(field: &str, (most, names): (i8, &str), value: i8) -> bool {
     let number = |text: &str| {
         let word = text.to_lowercase();
@@ -88,7 +88,7 @@ fn next_ms(expression: &str, after_ms: i64) -> Option<i64> {
 }
 
 impl Cluster {
-    /// What it does by schedule, with the expressions.
+    /// Returns the scheduled tasks with their cron expressions and settings.
     fn schedules(&self) -> Vec<(Task, String, Value)> {
         let at = |config: &Value| text(&config["schedule"], "scheduledRunTime").to_owned();
         let backup = self
@@ -104,7 +104,7 @@ impl Cluster {
             .collect()
     }
 
-    /// When it does something by schedule next.
+    /// Returns the time of the next scheduled job.
     pub(crate) fn next_scheduled_ms(&self) -> Option<i64> {
         let since_ms = self.scheduled_ms.or(self.provisioned_ms)?;
         let all = self.schedules().into_iter();
@@ -114,7 +114,7 @@ impl Cluster {
 }
 
 impl State {
-    /// Begins what is due by schedule; what was missed while a cluster could not do it is done once.
+    /// Starts the scheduled jobs that are due. Several missed runs start only one job.
     pub(crate) fn run_schedules(&mut self) {
         let now_ms = self.now_ms;
         for cluster in &mut self.clusters {

@@ -9,22 +9,22 @@ use serde_json::{Map, Value};
 /// The document's `definitions`.
 pub(super) type Definitions = Map<String, Value>;
 
-/// Something that a value is not.
+/// A schema violation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Violation {
-    /// The number that go-openapi, by which Palette checks its requests, has for the broken rule.
+    /// The error code in go-openapi, which Palette uses to validate requests.
     pub(super) code: u16,
-    /// The place and what is wrong there, without the value, which may be a key.
+    /// The field path and the problem. Omits the value, which may be a secret.
     pub(super) text: String,
 }
 
 impl Violation {
-    /// Something is of the wrong type or not one of the known values.
+    /// A value has the wrong type or is not an allowed value.
     pub(super) fn of_type(text: String) -> Self {
         Self { code: TYPE, text }
     }
 
-    /// Something is missing.
+    /// A required value is missing.
     pub(super) fn required(text: String) -> Self {
         Self {
             code: REQUIRED,
@@ -32,7 +32,7 @@ impl Violation {
         }
     }
 
-    /// Something is not known.
+    /// A field or parameter is unknown.
     pub(super) fn unknown(text: String) -> Self {
         Self {
             code: UNKNOWN,
@@ -40,12 +40,12 @@ impl Violation {
         }
     }
 
-    /// Whether it is but a field that nobody reads.
+    /// Whether the violation is only an unknown field.
     pub(super) fn is_unknown_field(&self) -> bool {
         self.code == UNKNOWN
     }
 
-    /// There is a body where none belongs, or the other way round.
+    /// The body is unexpected or missing.
     pub(super) fn of_body(what: &str) -> Self {
         Self {
             code: REQUIRED,
@@ -62,7 +62,7 @@ const MINIMUM: u16 = 609;
 const UNIQUE: u16 = 610;
 const UNKNOWN: u16 = 616;
 
-/// What is wrong with a value; empty if nothing is.
+/// Validates a value, and returns all violations.
 pub(super) fn check(definitions: &Definitions, schema: &Value, value: &Value) -> Vec<Violation> {
     let mut found = Found {
         definitions,
@@ -172,10 +172,10 @@ impl Found<'_> {
     }
 }
 
-/// The name of the object with a uid, wherever an answer shows more of an object than the uid that was stored.
+/// Looks up an object's name, for responses that expand a stored UID into a reference.
 pub(super) type NameOf<'n> = &'n dyn Fn(&str) -> Option<String>;
 
-/// A value in the form of a schema: what the schema does not know is left out, and what is always there is there.
+/// Shapes a value to a schema: omits unknown fields, and adds the fields that are always present.
 pub(super) fn shape(
     definitions: &Definitions,
     schema: &Value,
@@ -207,7 +207,7 @@ pub(super) fn shape(
             (_, Value::Null) => "".into(),
             (_, first) => first.clone(),
         },
-        // One of several types.
+        // The schema allows several types.
         None if schema["type"].is_array() => value.clone(),
         _ => {
             let Some(known) = schema["properties"].as_object() else {

@@ -14,11 +14,11 @@ use super::reply::{Answer, Refusal, Reply};
 use super::state::{State, text};
 use super::tenant::ORGANISATION;
 
-/// The sessions that have begun.
+/// All login sessions.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Sessions {
     all: Vec<Session>,
-    /// How long one lasts instead of the tenant's setting, seconds.
+    /// Overrides the tenant's session lifetime, in seconds.
     pub(crate) lifetime_s: Option<i64>,
 }
 
@@ -26,9 +26,9 @@ pub(crate) struct Sessions {
 struct Session {
     token: String,
     user: String,
-    /// By simulated time, which its token tells.
+    /// The expiry in simulated time, as stated in the token.
     ends_ms: i64,
-    /// By wall time, seconds.
+    /// The expiry in real time, in Unix seconds.
     ends_s: i64,
 }
 
@@ -76,7 +76,7 @@ impl State {
         Some(text(&stored.spec["user"], "uid").to_owned())
     }
 
-    /// Ends every session that has begun.
+    /// Expires all sessions.
     pub(crate) fn end_sessions(&mut self) {
         for session in &mut self.sessions.all {
             (session.ends_ms, session.ends_s) = (0, 0);
@@ -147,7 +147,7 @@ pub(crate) fn organisations(state: &State, call: &Call) -> Answer {
     call.shaped(state, &json!({"organizations": [ours]}))
 }
 
-/// `POST /v1/apiKeys`: the key is shown this once.
+/// `POST /v1/apiKeys`: only this response contains the key.
 pub(crate) fn create_key(state: &mut State, call: &Call) -> Answer {
     let user = match text(&call.body["spec"], "userUid") {
         "" => call.user.clone(),

@@ -25,7 +25,7 @@ pub(crate) fn not_simulated() -> impl Iterator<Item = (&'static str, &'static st
 /// The operations of the specification.
 pub(crate) struct Spec {
     operations: Vec<Operation>,
-    /// Their indices by the [`outline`] of their paths.
+    /// Indices into `operations`, keyed by the [`outline`] of the path.
     by_outline: BTreeMap<(usize, String), Vec<usize>>,
     definitions: Definitions,
 }
@@ -51,7 +51,7 @@ impl std::fmt::Debug for Operation {
     }
 }
 
-/// A documented answer.
+/// A documented response.
 struct Answer {
     schema: Option<Value>,
     has_audit_uid: bool,
@@ -67,7 +67,7 @@ struct Parameter {
     maximum: Option<i64>,
 }
 
-/// How a method and a path fit the specification.
+/// The result of matching a method and path against the specification.
 pub(crate) enum Route<'s> {
     /// An operation, and the values of its path parameters by name.
     Found(&'s Operation, BTreeMap<String, String>),
@@ -117,7 +117,7 @@ impl Spec {
         &self.operations
     }
 
-    /// A body of success in the form that the specification gives it.
+    /// Shapes a success body to the operation's response schema.
     pub(crate) fn shape(&self, operation: &Operation, body: &Value, name_of: NameOf<'_>) -> Value {
         let mut answers = operation.answers.values();
         let schema = answers.find_map(|answer| answer.schema.as_ref());
@@ -150,7 +150,7 @@ impl Spec {
         }
     }
 
-    /// What is wrong with a request's body; empty if nothing is.
+    /// Validates a request body, and returns the violations.
     pub(crate) fn check_body(&self, operation: &Operation, body: Option<&Value>) -> Vec<Violation> {
         match (&operation.body, body) {
             (None, None) => Vec::new(),
@@ -162,7 +162,7 @@ impl Spec {
         }
     }
 
-    /// What is wrong with an answer to a request; empty if nothing is. A success that is not documented is wrong too.
+    /// Validates a response, and returns the violations. An undocumented success status is also a violation.
     pub(crate) fn check_answer(
         &self,
         method: &str,
@@ -175,7 +175,7 @@ impl Spec {
             return body.map_or_else(
                 || vec!["an error without a body".to_owned()],
                 |body| {
-                    // The router's own errors carry a number; every other one is a v1Error.
+                    // Router errors have a numeric code. All other errors are a `v1Error`.
                     if body["code"].is_u64() {
                         Vec::new()
                     } else {
@@ -203,7 +203,7 @@ impl Spec {
         }
     }
 
-    /// What a value of a definition is not.
+    /// Validates a value against a named definition, and returns the violations.
     pub(crate) fn check_value(&self, definition: &str, value: &Value) -> Vec<String> {
         let schema = json!({"$ref": format!("#/definitions/{definition}")});
         texts(self.check(&schema, value))
@@ -220,14 +220,14 @@ fn texts(wrong: Vec<Violation>) -> Vec<String> {
     wrong.into_iter().map(|violation| violation.text).collect()
 }
 
-/// What a path has in common with the templates that it fits: the number of its segments, and the one behind the version.
+/// Returns a lookup key that a path shares with its templates: the segment count, and the segment after the version.
 fn outline(path: &str) -> (usize, String) {
     let segments: Vec<&str> = path.split('/').collect();
     let noun = segments.get(2).copied().unwrap_or_default();
     (segments.len(), noun.to_owned())
 }
 
-/// Whether a path fits a template: for each segment if it was compared letter by letter, and the parameters.
+/// Matches a path against a template. Returns which segments are literal, and the parameter values.
 pub(crate) fn fits(template: &str, path: &str) -> Option<(Vec<bool>, BTreeMap<String, String>)> {
     if !path.ends_with(template.rsplit('}').next()?) {
         return None;
@@ -304,15 +304,15 @@ impl Operation {
         }
     }
 
-    /// Whether a request without the body that is described makes no sense. The vendor's clients search without a filter, and bring all clusters of a
-    /// template up to date without naming them.
+    /// Whether the documented body is required. The vendor's clients omit it in searches, and to upgrade all clusters
+    /// of a template.
     fn needs_body(&self) -> bool {
         let asks_for_all = self.template.starts_with("/v1/dashboard/")
             || self.template.ends_with("/clusters/upgrade");
         !matches!(self.method, "GET" | "DELETE") && !asks_for_all
     }
 
-    /// What is wrong with the values in the path.
+    /// Returns the first violation in the path parameters.
     pub(crate) fn check_path(&self, values: &BTreeMap<String, String>) -> Option<Violation> {
         self.path_parameters
             .iter()
@@ -320,7 +320,7 @@ impl Operation {
             .next()
     }
 
-    /// What is wrong with the query: a name that is not known, a value of another type, one that is missing.
+    /// Returns the first unknown, invalid or missing query parameter.
     pub(crate) fn check_query(&self, query: &[(String, String)]) -> Option<Violation> {
         for (name, value) in query {
             let Some(parameter) = self.query.iter().find(|parameter| parameter.name == *name)
@@ -353,7 +353,7 @@ impl Operation {
             })
     }
 
-    /// Whether the specification knows this answer.
+    /// Whether the specification documents this response status.
     pub(crate) fn answers_with(&self, status: u16) -> bool {
         self.answers.contains_key(&status)
     }
@@ -363,14 +363,14 @@ impl Operation {
         self.takes_form
     }
 
-    /// Whether its answer is cut into pages.
+    /// Whether the response is paginated.
     pub(crate) fn has_pages(&self) -> bool {
         self.query
             .iter()
             .any(|parameter| parameter.name == "continue")
     }
 
-    /// Whether an answer with this status carries the uid of its audit record.
+    /// Whether a response with this status has the `AuditUid` header.
     pub(crate) fn has_audit_uid(&self, status: u16) -> bool {
         self.answers
             .get(&status)

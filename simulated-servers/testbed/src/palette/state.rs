@@ -22,17 +22,17 @@ use super::session::Sessions;
 use super::tenant::{Tenant, Uids};
 use crate::maas::MachineSummary;
 
-/// Everything in Palette.
+/// The complete state of the simulated Palette.
 pub(crate) struct State {
-    /// The simulated instant of whatever is happening, milliseconds.
+    /// The simulated time of the current request or step.
     pub(crate) now_ms: i64,
     pub(crate) started_ms: i64,
     /// `http://127.0.0.1:PORT`
     pub(crate) origin: Arc<str>,
-    /// The certificate of the authority that vouches for `origin`, in PEM.
+    /// The CA certificate for `origin`, in PEM format.
     pub(crate) authority: Option<Arc<str>>,
     pub(crate) uids: Uids,
-    /// Names of requests, apart from the uids so that reading does not change what is created next.
+    /// Generates request IDs. Separate from `uids`, so that reads do not change the UIDs of later objects.
     pub(crate) references: Uids,
     pub(crate) tenant: Tenant,
     pub(crate) sessions: Sessions,
@@ -41,25 +41,25 @@ pub(crate) struct State {
     pub(crate) accounts: Vec<Account>,
     pub(crate) clusters: Vec<Cluster>,
     pub(crate) nodes: Vec<Node>,
-    /// By their uids.
+    /// Edge hosts by UID.
     pub(crate) edge_hosts: BTreeMap<String, EdgeHost>,
     /// Objects that are only stored and returned.
     pub(crate) objects: Vec<Object>,
-    /// The same for singleton objects, by path.
+    /// Singleton objects, by path.
     pub(crate) documents: BTreeMap<String, Value>,
-    /// What the registries have that requests add: the versions of packs and charts by their names, the oldest first.
+    /// The contents of registries that clients add: versions by pack or chart name, oldest first.
     pub(crate) added_packs: BTreeMap<String, Vec<String>>,
     pub(crate) audits: Vec<audit::Record>,
     pub(crate) planner: Planner,
     pub(crate) memory: Memory,
     pub(crate) rules: Rules,
     pub(crate) limits: Limits,
-    /// When something is to happen next, milliseconds.
+    /// When the next step is due.
     pub(crate) next_due_ms: Option<i64>,
 }
 
 impl State {
-    /// Palette at its start; `machines` are those of the region.
+    /// Creates the initial state from the region's `machines`.
     pub(crate) fn new(
         seed: u64,
         now_ms: i64,
@@ -99,7 +99,7 @@ impl State {
         state
     }
 
-    /// Now, as text.
+    /// Returns the current time in Palette's format.
     pub(crate) fn now(&self) -> String {
         time(self.now_ms)
     }
@@ -129,12 +129,13 @@ impl State {
         }
     }
 
-    /// Whether a list that is asked for shows a resource of this project, or of the tenant if there is none, which may be shared with all projects.
+    /// Whether a resource is visible in the request's scope. `project` is `None` for a tenant resource, which may be
+    /// shared with all projects.
     pub(crate) fn shows(&self, call: &Call, project: Option<&str>, is_shared: bool) -> bool {
         project == call.project.as_deref() || project.is_none() && is_shared
     }
 
-    /// The name of whatever has this uid.
+    /// Returns the name of the resource with this UID.
     pub(crate) fn name_of(&self, uid: &str) -> Option<String> {
         let objects = self.objects.iter().map(|it| (&it.uid, it.name()));
         let clusters = self.clusters.iter().map(|it| (&it.uid, it.name.as_str()));
@@ -145,7 +146,8 @@ impl State {
             .map(|(_, name)| name.to_owned())
     }
 
-    /// The project of whatever a path names; `None` if it names nothing that belongs to a project or to the tenant alone.
+    /// Returns a resource's project, or `Some(None)` for tenant scope. Returns `None` if no scoped resource has this
+    /// UID.
     pub(crate) fn owner(&self, uid: &str) -> Option<Option<&str>> {
         let clusters = self.clusters.iter().filter(|it| !it.is_gateway);
         let clusters =
@@ -195,17 +197,17 @@ pub(crate) fn time(ms: i64) -> String {
     format!("{at:.3}")
 }
 
-/// A text of a JSON document; empty if it is not there.
+/// Returns a JSON string field, or an empty string if it is missing.
 pub(crate) fn text<'v>(value: &'v Value, name: &str) -> &'v str {
     value[name].as_str().unwrap_or_default()
 }
 
-/// The elements of a JSON array; none of anything else.
+/// Returns the elements of a JSON array, or an empty slice for other types.
 pub(crate) fn items(value: &Value) -> &[Value] {
     value.as_array().map_or(&[], Vec::as_slice)
 }
 
-/// A short name for a content, the same in every run: FNV-1a.
+/// Returns an FNV-1a hash, which is stable across runs.
 pub(crate) fn digest(content: &str) -> String {
     let hash = content
         .bytes()

@@ -15,7 +15,7 @@ pub(crate) const ORGANISATION: &str = "testbed";
 /// The name of the first backup location.
 pub(crate) const LOCATION: &str = "backup-store";
 
-/// Who there is.
+/// The UIDs and API key of the tenant and its built-in objects.
 #[derive(Clone, Debug)]
 pub(crate) struct Tenant {
     pub(crate) uid: String,
@@ -38,7 +38,7 @@ impl Uids {
         format!("{:016x}{:08x}", self.0.u64(..), self.0.u32(..))
     }
 
-    /// A word of letters and digits, for keys.
+    /// Returns a random alphanumeric string, for keys.
     pub(crate) fn word(&mut self, length: usize) -> String {
         (0..length).map(|_| self.0.alphanumeric()).collect()
     }
@@ -55,7 +55,7 @@ impl Tenant {
         }
     }
 
-    /// The annotations that tell whose a resource is: a project's, or the tenant's.
+    /// Returns the annotations that record a resource's scope and owner.
     pub(crate) fn annotations(&self, project: Option<&str>) -> serde_json::Map<String, Value> {
         let scope = if project.is_some() {
             "project"
@@ -75,7 +75,7 @@ impl Tenant {
     }
 }
 
-/// What is there from the start: a project, a place for backups, users and their roles.
+/// Adds the built-in project, backup location, users, roles and registry.
 pub(crate) fn furnish(state: &mut State) {
     let Tenant {
         project_uid,
@@ -118,7 +118,7 @@ pub(crate) fn health(_: &State, _: &Call) -> Answer {
     Ok(Reply::ok(json!({"msg": "ok"})))
 }
 
-/// `DELETE /v1/projects/{uid}/validate`: what keeps a project from being deleted.
+/// `DELETE /v1/projects/{uid}/validate`: lists the resources that prevent deleting the project.
 pub(crate) fn active_resources(state: &State, call: &Call) -> Answer {
     let uid = call.id("uid");
     let clusters = state
@@ -137,7 +137,7 @@ pub(crate) fn active_resources(state: &State, call: &Call) -> Answer {
     )
 }
 
-/// `PUT /v1/projects/{uid}/alerts/{component}`: an alert without channels is none.
+/// `PUT /v1/projects/{uid}/alerts/{component}`: an empty channel list removes the alert.
 pub(crate) fn set_alert(state: &mut State, call: &Call) -> Answer {
     let (uid, component) = (call.id("uid"), call.id("component"));
     let mut channels = items(&call.body["channels"]).to_vec();
@@ -156,13 +156,13 @@ pub(crate) fn set_alert(state: &mut State, call: &Call) -> Answer {
     Ok(Reply::no_content())
 }
 
-/// Checks of accounts at other clouds and services: what fits the specification is taken to be right.
+/// Validates accounts for other clouds and services. Accepts every request that matches the schema.
 pub(crate) fn accept(_: &State, _: &Call) -> Answer {
     Ok(Reply::no_content())
 }
 
 impl State {
-    /// Drops the accounts of projects that are gone, once their clusters are too.
+    /// Removes the accounts of deleted projects, once no cluster uses them.
     pub(crate) fn forget_projects(&mut self) {
         let projects = self.objects_of("project");
         let projects: Vec<String> = projects.map(|project| project.uid.clone()).collect();
@@ -177,7 +177,7 @@ impl State {
     }
 }
 
-/// `DELETE /v1/projects/{uid}`: on request with everything in it.
+/// `DELETE /v1/projects/{uid}`: with `cleanupProjectResources`, also deletes the project's resources.
 pub(crate) fn delete_project(state: &mut State, call: &Call) -> Answer {
     let (uid, now_ms) = (call.id("uid"), state.now_ms);
     if call.flag("cleanupProjectResources") {

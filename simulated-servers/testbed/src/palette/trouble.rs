@@ -27,15 +27,15 @@ pub enum Trouble {
     GatewayRestarting,
 }
 
-/// A trouble that a request carries with it.
+/// A failure that a request triggers.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Ordered {
     pub(crate) trouble: Trouble,
-    /// How long it lasts; without an end if absent.
+    /// The duration. `None` means permanent.
     pub(crate) seconds: Option<u64>,
 }
 
-/// A trouble that has begun; without an end it lasts.
+/// An injected failure. It is permanent if `until_ms` is `None`.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Begun {
     trouble: Trouble,
@@ -44,7 +44,7 @@ pub(crate) struct Begun {
 }
 
 impl Cluster {
-    /// Since when it has this trouble.
+    /// Returns when this failure started, if it is still active.
     pub(crate) fn troubled_since_ms(&self, trouble: Trouble, now_ms: i64) -> Option<i64> {
         let mut lasting = self.troubles.iter().filter(|begun| {
             begun.trouble == trouble && begun.until_ms.is_none_or(|until| until > now_ms)
@@ -58,7 +58,7 @@ impl Cluster {
 }
 
 impl State {
-    /// Lets something go wrong with the cluster or the gateway with this uid; with any other, nothing.
+    /// Injects a failure into the cluster or gateway with this UID. Ignores other UIDs.
     pub(crate) fn strike(&mut self, uid: &str, trouble: Trouble, seconds: Option<u64>) {
         let now_ms = self.now_ms;
         let lasts_ms = seconds.map(|s| i64::try_from(s.saturating_mul(1000)).unwrap_or(i64::MAX));

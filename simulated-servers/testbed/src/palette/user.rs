@@ -9,10 +9,10 @@ use super::pack::uid_of;
 use super::reply::{Answer, Refusal};
 use super::state::{State, items, text};
 
-/// What a role may do with a kind of resource.
+/// The verbs of permissions.
 const VERBS: [&str; 5] = ["create", "delete", "get", "list", "update"];
 
-/// The first part of a path after `/v1`, and the resource that permissions call it by; those of the tenant come last.
+/// Maps the path segment after `/v1` to the resource name in permissions. Tenant resources come last.
 const RESOURCES: [(&str, &str); 25] = [
     ("spectroclusters", "cluster"),
     ("cloudconfigs", "cluster"),
@@ -40,10 +40,10 @@ const RESOURCES: [(&str, &str); 25] = [
     ("apiKeys", "apiKey"),
     ("tenants", "tenant"),
 ];
-/// So many of the resources belong to projects.
+/// The number of leading `RESOURCES` entries that have project scope.
 const PROJECTS: usize = 15;
 
-/// The roles that there are from the start: name, scope, and the verbs of their permissions.
+/// The roles of the built-in users: name, scope and verbs.
 const ROLES: [(&str, &str, &[&str]); 4] = [
     ("Tenant Admin", "tenant", &VERBS),
     ("Project Admin", "project", &VERBS),
@@ -55,8 +55,8 @@ const ROLES: [(&str, &str, &[&str]); 4] = [
     ("Project Viewer", "project", &["get", "list"]),
 ];
 
-/// Further ones, which no user has from the start: name, scope, resources (all without any) and verbs. Their names are those of the vendor's pages on the roles
-/// of tenants, projects and resources, their permissions as much as the names say.
+/// Built-in roles without users: name, scope, resources (empty means all) and verbs. The names come from the vendor's
+/// documentation of tenant, project and resource roles. The permissions are inferred from the names.
 const MORE_ROLES: [(&str, &str, &[&str], &[&str]); 26] = [
     ("Tenant Viewer", "tenant", &[], &["get", "list"]),
     ("Tenant Project Admin", "tenant", &[], &VERBS),
@@ -162,7 +162,7 @@ fn permissions(scope: &str, verbs: &[&str]) -> Vec<String> {
     all
 }
 
-/// The roles, and one user for each of the general ones.
+/// Adds the built-in roles, and one user for each entry in `ROLES`.
 pub(crate) fn furnish(state: &mut State) {
     for (name, scope, resources, verbs) in MORE_ROLES {
         let mut permissions = permissions(scope, verbs);
@@ -228,7 +228,7 @@ pub struct PaletteUser {
     pub api_key: String,
 }
 
-/// Everybody who can log in, for those who start the testbed.
+/// Returns the built-in users and their credentials.
 pub(crate) fn describe(state: &State) -> Vec<PaletteUser> {
     let users = state.objects_of("user").filter(|user| user.is_builtin);
     users
@@ -248,7 +248,7 @@ pub(crate) fn describe(state: &State) -> Vec<PaletteUser> {
         .collect()
 }
 
-/// A user is known by the address, not by the name.
+/// Validates a user. The email address identifies a user, not the name.
 pub(crate) fn check(state: &mut State, _: &Call, user: &mut Object) -> Result<(), Refusal> {
     let address = text(&user.spec, "emailId");
     if !address.contains('@') {
@@ -317,7 +317,7 @@ impl State {
             })
     }
 
-    /// Refuses a user who lacks the permission for an operation.
+    /// Rejects a user who lacks the permission for an operation.
     pub(crate) fn check_permission(&self, call: &Call) -> Result<(), Refusal> {
         let permission = permission(call);
         if call.user == self.tenant.user_uid
@@ -339,13 +339,13 @@ impl State {
     }
 }
 
-/// The permission that an operation needs, such as `cluster.create`; empty if every user may.
+/// Returns the permission that an operation needs, such as `cluster.create`. Empty if the operation is unrestricted.
 pub(crate) fn permission(call: &Call) -> String {
     let template = &call.operation.template;
     let mut words = template.split('/').skip(2);
     let first = match words.next() {
         Some("dashboard") => words.next().unwrap_or_default(),
-        // Assets lie under `users`, and belong to projects.
+        // Asset paths are under `users`, but assets belong to projects.
         Some("users") if template.contains("/assets/") => "assets",
         Some("users") if template.ends_with("/info") => return String::new(),
         first => first.unwrap_or_default(),
@@ -354,11 +354,11 @@ pub(crate) fn permission(call: &Call) -> String {
         "GET" => "get",
         "DELETE" => "delete",
         "POST" if call.operation.answers_with(201) => "create",
-        // A search or a check.
+        // A search or validation only reads.
         "POST" if call.operation.answers_with(200) || template.contains("/validate") => "get",
         _ => "update",
     };
-    // Everybody finds his projects and the gateways that his accounts go through.
+    // Every user can read projects, and the gateways that their accounts need.
     if verb == "get" && ["projects", "overlords"].contains(&first) {
         return String::new();
     }
@@ -366,7 +366,7 @@ pub(crate) fn permission(call: &Call) -> String {
     found.map_or_else(String::new, |(_, resource)| format!("{resource}.{verb}"))
 }
 
-/// A resource as the console writes it: `App Deployment`.
+/// Returns a resource's display name, such as `App Deployment`.
 fn titled(resource: &str) -> String {
     let mut title = String::new();
     for letter in resource.chars() {
@@ -403,7 +403,7 @@ pub(crate) fn list_permissions(state: &State, call: &Call) -> Answer {
     call.shaped(state, &Value::from(all))
 }
 
-/// `GET /v1/users/{uid}/projects` and `GET /v1/teams/{uid}/projects`: what was stored, with the names.
+/// `GET /v1/users/{uid}/projects` and `GET /v1/teams/{uid}/projects`: returns the stored roles with project names.
 pub(crate) fn projects_of(state: &State, call: &Call) -> Answer {
     let stored = state.document(&call.url, "{}");
     let projects: Vec<Value> = items(&stored["projects"])
@@ -416,7 +416,7 @@ pub(crate) fn projects_of(state: &State, call: &Call) -> Answer {
     call.shaped(state, &json!({"projects": projects}))
 }
 
-/// `GET /v1/workspaces/users/{userUid}/roles` and the same of teams: the workspaces in which there are roles, by their projects.
+/// `GET /v1/workspaces/users/{userUid}/roles` and its team equivalent: lists workspace roles by project.
 pub(crate) fn workspaces_of(state: &State, call: &Call) -> Answer {
     let stored = state.document(&call.url, "{}");
     let roles_in = |uid: &str| {
@@ -438,7 +438,7 @@ pub(crate) fn workspaces_of(state: &State, call: &Call) -> Answer {
     call.shaped(state, &json!({"projects": projects.collect::<Vec<_>>()}))
 }
 
-/// `GET /v1/users/{uid}/roles`: those of the tenant.
+/// `GET /v1/users/{uid}/roles`: lists the user's tenant roles.
 pub(crate) fn roles_of(state: &State, call: &Call) -> Answer {
     let uid = call.id("uid");
     if !state.objects_of("user").any(|user| user.uid == uid) {

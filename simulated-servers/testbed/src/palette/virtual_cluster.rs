@@ -10,7 +10,7 @@ use super::state::{State, items, text};
 use super::{cluster_call, cluster_profile};
 
 impl State {
-    /// The cluster that carries others: one that is named, or the first of a group.
+    /// Returns the UID of the host cluster: the first cluster of `group`, or else `host`.
     fn host_cluster(&self, host: &str, group: &str) -> Result<String, Refusal> {
         let mut groups = self.objects_of("clustergroup");
         let group = groups.find(|known| known.uid == group);
@@ -67,7 +67,7 @@ pub(crate) fn resize(state: &mut State, call: &Call) -> Answer {
     Ok(Reply::no_content())
 }
 
-/// An application is deployed into a virtual cluster, or into a new one of a group.
+/// Validates an application, which targets an existing virtual cluster or a new virtual cluster in a cluster group.
 pub(crate) fn check_application(
     state: &mut State,
     call: &Call,

@@ -6,7 +6,8 @@ use super::call::Call;
 use super::reply::{Answer, Refusal, Reply};
 use super::state::{State, items, text};
 
-/// The place of the machine that a request names, by its namespace and its name. The words of the refusal tell the vendor's provider that a machine is deleted.
+/// Returns the index of the requested VM, by namespace and name. The vendor's provider detects a deleted VM by the
+/// exact error message.
 fn place(machines: &[Value], call: &Call) -> Result<usize, Refusal> {
     let (name, namespace) = (call.id("vmName"), call.query("namespace"));
     let is_it = |machine: &Value| {
@@ -19,7 +20,7 @@ fn place(machines: &[Value], call: &Call) -> Result<usize, Refusal> {
     })
 }
 
-/// Whether its description has it run.
+/// Whether the VM's spec requires it to run.
 fn runs(machine: &Value) -> bool {
     let strategy = text(&machine["spec"], "runStrategy");
     machine["spec"]["running"] == true || ["Always", "RerunOnFailure"].contains(&strategy)
@@ -31,7 +32,7 @@ fn set_status(machine: &mut Value, status: &str) {
         json!({"printableStatus": status, "created": status != "Stopped", "ready": runs});
 }
 
-/// Adds a machine that is like this one.
+/// Adds a VM to the request's cluster.
 fn add(state: &mut State, call: &Call, mut machine: Value) -> Answer {
     let (uid, now) = (state.uids.next(), state.now());
     let cluster = state.cluster_mut(call.id("uid"))?;
@@ -87,7 +88,7 @@ pub(crate) fn clone(state: &mut State, call: &Call) -> Answer {
     add(state, call, machine)
 }
 
-/// `PUT` and `DELETE /v1/spectroclusters/{uid}/vms/{vmName}`, and what can be done with one under its path.
+/// `PUT` and `DELETE /v1/spectroclusters/{uid}/vms/{vmName}`, and actions such as `…/start`.
 pub(crate) fn change(state: &mut State, call: &Call) -> Answer {
     let machines = &mut state.cluster_mut(call.id("uid"))?.virtual_machines;
     let at = place(machines, call)?;
@@ -119,7 +120,7 @@ pub(crate) fn change(state: &mut State, call: &Call) -> Answer {
     Ok(Reply::no_content())
 }
 
-/// The lists of a machine's description that say something of its volumes.
+/// The paths of the volume-related lists in a VM's spec.
 const VOLUMES: [&[&str]; 3] = [
     &["spec", "dataVolumeTemplates"],
     &["spec", "template", "spec", "volumes"],

@@ -11,14 +11,14 @@ use crate::maas::{MachineSummary, Region, RegionError, VmHostSummary};
 pub(super) const ON_VM_HOST: &str = "vm-host/";
 
 impl Cluster {
-    /// Whether VM hosts are made of its servers.
+    /// Whether the cluster's machines become VM hosts.
     pub(super) fn has_vm_hosts(&self) -> bool {
         self.cloud_config["enableLxdVm"] == true
     }
 }
 
 impl State {
-    /// The VM hosts of the region, if anybody asks for machines on them.
+    /// Returns the region's VM hosts, if any pool uses VMs.
     pub(super) fn vm_hosts(&self, region: &Region) -> Vec<VmHostSummary> {
         let mut pools = self.clusters.iter().flat_map(|cluster| &cluster.pools);
         match pools.any(super::pool::Pool::is_virtual) {
@@ -27,7 +27,7 @@ impl State {
         }
     }
 
-    /// Registers servers as VM hosts once their nodes are ready.
+    /// Registers machines as VM hosts once their nodes are ready.
     pub(super) fn make_vm_hosts(&mut self, region: &Region) {
         let hosts = |cluster: &&Cluster| cluster.has_vm_hosts() && !cluster.is_deletion_started;
         let clusters = self.clusters.iter().filter(hosts);
@@ -50,7 +50,7 @@ impl State {
         }
     }
 
-    /// Has a VM host make the machine of a node.
+    /// Composes a node's machine on a VM host.
     pub(super) fn compose(
         &self,
         region: &Region,
@@ -73,7 +73,7 @@ impl State {
     }
 }
 
-/// Ends a machine that a VM host made, if nothing was ever installed on it: MAAS has nothing to release then. Whether it is gone.
+/// Deletes a composed VM that was never deployed, because MAAS has nothing to release. Returns whether it was deleted.
 pub(super) fn is_unmade(region: &Region, system_id: &str) -> bool {
     let status = region.machine(system_id).map(|machine| machine.status);
     let was_installed = !matches!(

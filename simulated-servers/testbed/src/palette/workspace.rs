@@ -7,7 +7,7 @@ use super::object::Object;
 use super::reply::{Answer, Refusal, Reply};
 use super::state::{State, items, text};
 
-/// Gives role bindings their uids, and adds what lists show in other words.
+/// Assigns UIDs to role bindings, and adds the field aliases that list responses use.
 pub(crate) fn check(state: &mut State, _: &Call, workspace: &mut Object) -> Result<(), Refusal> {
     let spec = &mut workspace.spec;
     for rbac in spec["clusterRbacs"].as_array_mut().into_iter().flatten() {

@@ -1,4 +1,4 @@
-//! Which disks and interfaces an allocation finds.
+//! Storage and interface constraints in allocation requests.
 
 use serde_json::json;
 

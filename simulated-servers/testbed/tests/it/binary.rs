@@ -1,4 +1,4 @@
-//! The program `testbed`: what it prints, how it ends.
+//! Output and exit status of the `testbed` binary.
 
 #![allow(clippy::expect_used)]
 

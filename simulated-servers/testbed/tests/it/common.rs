@@ -1,4 +1,4 @@
-//! What the tests of the servers share: a paused testbed and a signed request.
+//! Shared test helpers: a paused testbed and signed MAAS requests.
 
 #![allow(dead_code)]
 
@@ -8,7 +8,7 @@ use reqwest::{Client, Method, Response};
 use serde_json::Value;
 use testbed::Testbed;
 
-/// A testbed whose clock stands still.
+/// Starts a testbed with a paused clock.
 pub(crate) async fn start() -> Testbed {
     Testbed::builder()
         .seed(1)
@@ -18,9 +18,9 @@ pub(crate) async fn start() -> Testbed {
         .expect("testbed starts")
 }
 
-/// A client that asks no proxy.
+/// Returns an HTTP client that ignores proxy settings.
 pub(crate) fn http() -> Client {
-    // Fails once another test of this process has installed it.
+    // Fails harmlessly if another test in this process has already installed the provider.
     let _installed = rustls::crypto::ring::default_provider().install_default();
     Client::builder().no_proxy().build().expect("client")
 }
@@ -39,7 +39,7 @@ pub(crate) fn authorization(key: &str) -> String {
     )
 }
 
-/// A user of the region.
+/// A MAAS client for one user.
 pub(crate) struct Maas {
     base: String,
     key: &'static str,
@@ -47,12 +47,12 @@ pub(crate) struct Maas {
 }
 
 impl Maas {
-    /// The administrator.
+    /// Creates a client for the admin.
     pub(crate) fn new(testbed: &Testbed) -> Self {
         Self::with_key(testbed, testbed.maas_api_key())
     }
 
-    /// The user of a key.
+    /// Creates a client with this API key.
     pub(crate) fn with_key(testbed: &Testbed, key: &'static str) -> Self {
         Self {
             base: format!("{}/api/2.0", testbed.maas_url()),
@@ -68,7 +68,7 @@ impl Maas {
             .header("Authorization", authorization(self.key))
     }
 
-    /// The JSON of a GET.
+    /// Sends a GET request, and returns the JSON response.
     pub(crate) async fn get(&self, path: &str) -> Value {
         let answer = self
             .request(Method::GET, path)
@@ -78,7 +78,7 @@ impl Maas {
         answer.json().await.expect("JSON")
     }
 
-    /// The JSON of the answer to a PUT of a form that must succeed.
+    /// Sends a form with PUT, asserts success, and returns the JSON response.
     pub(crate) async fn put_json(&self, path: &str, form: &str) -> Value {
         let request = self
             .request(Method::PUT, path)
@@ -89,13 +89,13 @@ impl Maas {
         answer.json().await.expect("JSON")
     }
 
-    /// The status of the answer to a DELETE.
+    /// Sends a DELETE request, and returns the status.
     pub(crate) async fn delete(&self, path: &str) -> u16 {
         let answer = self.request(Method::DELETE, path).send().await;
         answer.expect("answer").status().as_u16()
     }
 
-    /// The answer to a POST of a form.
+    /// Sends a form with POST.
     pub(crate) async fn post(&self, path: &str, form: &str) -> Response {
         self.request(Method::POST, path)
             .header("Content-Type", "application/x-www-form-urlencoded")
@@ -105,13 +105,13 @@ impl Maas {
             .expect("answer")
     }
 
-    /// Status and text of the answer to a POST of a form.
+    /// Sends a form with POST, and returns the status and body.
     pub(crate) async fn post_text(&self, path: &str, form: &str) -> (u16, String) {
         let answer = self.post(path, form).await;
         (answer.status().as_u16(), answer.text().await.expect("text"))
     }
 
-    /// The JSON of the answer to a POST that must succeed.
+    /// Sends a form with POST, asserts success, and returns the JSON response.
     pub(crate) async fn post_json(&self, path: &str, form: &str) -> Value {
         let answer = self.post(path, form).await;
         assert_eq!(answer.status().as_u16(), 200, "{path}");

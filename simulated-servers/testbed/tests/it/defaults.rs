@@ -1,4 +1,4 @@
-//! Settings of the region and options of commissioning that shape a machine.
+//! Region settings and commissioning options that affect a machine's configuration.
 
 use std::time::Duration;
 
@@ -25,7 +25,7 @@ async fn disks_are_laid_out_as_the_region_is_set() {
     let machine = maas.get(&item).await;
     let groups = maas.get(&format!("nodes/{id}/volume-groups/")).await;
     assert_eq!(groups[0]["name"], "vgroot");
-    // Somebody wanted to log in.
+    // `enable_ssh` keeps the machine powered on.
     assert_eq!(
         (&machine["status_name"], &machine["power_state"]),
         (&json!("Ready"), &json!("on"))

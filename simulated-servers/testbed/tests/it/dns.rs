@@ -1,4 +1,4 @@
-//! Names in the DNS and the addresses they stand for.
+//! DNS resources and their IP addresses.
 
 use serde_json::{Value, json};
 
@@ -27,8 +27,8 @@ async fn a_name_is_changed_as_it_is_made() {
     }
 }
 
-/// In MAAS's source nothing deletes the addresses of a name (`maasserver/models/signals/dnsresource.py`), so that the vendor's Terraform provider releases
-/// each one after it has deleted the name (`resource_maas_dns_record.go`).
+/// MAAS does not delete a DNS resource's addresses (`maasserver/models/signals/dnsresource.py`). The vendor's Terraform
+/// provider therefore releases them after deleting the resource (`resource_maas_dns_record.go`).
 #[tokio::test]
 async fn an_address_outlives_its_names_until_it_is_released() {
     let testbed = start().await;
@@ -52,7 +52,7 @@ async fn an_address_outlives_its_names_until_it_is_released() {
     assert_eq!(status, 204, "{text}");
     assert_eq!(reserved().await, json!([]));
 
-    // A name goes with its last address (`maasserver/models/signals/staticipaddress.py`).
+    // Releasing the last address deletes the DNS resource (`maasserver/models/signals/staticipaddress.py`).
     create("three").await;
     let (status, text) = maas
         .post_text("ipaddresses/?op=release", "ip=10.99.0.1")

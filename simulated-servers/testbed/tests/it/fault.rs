@@ -1,4 +1,4 @@
-//! Faults by order: which requests they meet, how often.
+//! Injected faults: which requests they match, and how often.
 
 use reqwest::Method;
 use testbed::{Fault, FaultKind, Testbed};

@@ -1,4 +1,4 @@
-//! In which forms people write values, and what the region makes of them.
+//! Input formats that the region accepts, and how it parses them.
 
 use reqwest::Method;
 use serde_json::{Value, json};

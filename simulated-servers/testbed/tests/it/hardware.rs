@@ -1,6 +1,6 @@
-//! Disks and interfaces of machines: what MAAS accepts and refuses, what follows from it, and which data survive.
+//! Machine disks and interfaces: validation, side effects and data loss.
 
-#![allow(clippy::expect_used)] // Helpers of tests lie outside of the test functions.
+#![allow(clippy::expect_used)] // Clippy does not treat test helpers as test code.
 
 mod disks;
 pub(crate) mod machine;

@@ -1,4 +1,4 @@
-//! The tests of the simulated servers, as one program.
+//! The integration tests of the simulated servers, in one binary.
 
 #![allow(clippy::unwrap_used, clippy::expect_used)]
 

@@ -1,4 +1,4 @@
-//! Machines that clients add: what commissioning finds in them.
+//! Hardware that commissioning discovers in newly added machines.
 
 use std::time::Duration;
 
@@ -67,7 +67,7 @@ async fn what_was_said_of_a_machine_is_what_is_found() {
         (&machine["cpu_count"], &machine["memory"]),
         (&json!(64), &json!(131_072))
     );
-    // Nobody said what it is and which cards it has.
+    // The request specified neither an architecture nor NICs.
     assert_eq!(machine["architecture"], "amd64/generic");
     assert!(machine["boot_interface"]["mac_address"].is_string());
 }

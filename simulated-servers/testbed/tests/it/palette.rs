@@ -1,7 +1,7 @@
-//! The simulated Palette over plain HTTP: what it accepts, and the life of clusters in it.
+//! Request validation and cluster lifecycle in the simulated Palette, over plain HTTP.
 //!
-//! Every answer that these tests see is held against Palette's published specification.
-#![allow(clippy::expect_used)] // Helpers of tests lie outside of the test functions.
+//! The tests validate every response against Palette's published specification.
+#![allow(clippy::expect_used)] // Clippy does not treat test helpers as test code.
 
 mod answers;
 mod api_server;

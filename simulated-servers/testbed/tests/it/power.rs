@@ -1,5 +1,5 @@
-//! Running systems that lose their power, as MAAS 3.7.3 has it: `_stop`, `start_testing` and `start_rescue_mode` in `src/maasserver/models/node.py`, and
-//! `power_on` in `src/provisioningserver/drivers/power`.
+//! Operations that power off a running OS in MAAS 3.7.3. See `_stop`, `start_testing` and `start_rescue_mode` in
+//! `src/maasserver/models/node.py`, and `power_on` in `src/provisioningserver/drivers/power`.
 
 use std::time::Duration;
 
@@ -54,7 +54,7 @@ async fn a_request_says_whose_power_it_has_cut() {
     assert_eq!(act("release", "").await, None);
 }
 
-/// As a program in any language does it that stands for `ssh … poweroff`.
+/// Uses the control API, as a stub for `ssh … poweroff` in any language would.
 #[tokio::test]
 async fn a_system_is_shut_down_from_inside() {
     let testbed = start().await;

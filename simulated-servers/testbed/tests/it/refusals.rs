@@ -1,4 +1,4 @@
-//! What MAAS checks in forms, and what it fills in.
+//! MAAS form validation and default values.
 
 use crate::common::{Maas, start};
 
@@ -39,7 +39,7 @@ async fn each_form_names_what_is_wrong() {
             "\"Unknown interfaces constraint: 'colour\"",
         ),
     ] {
-        // The default fabric comes into being with the first subnet that names none.
+        // The first subnet without a fabric creates the default fabric.
         maas.post("subnets/", "cidr=10.31.0.0/24").await;
         let (status, text) = maas.post_text(path, form).await;
         assert_eq!(status, 400, "{form}: {text}");
@@ -47,7 +47,7 @@ async fn each_form_names_what_is_wrong() {
     }
 }
 
-/// Unusual values with what MAAS 3.7.3 answers to them.
+/// Unusual values and the responses of MAAS 3.7.3.
 #[tokio::test]
 async fn unusual_values_are_refused_in_the_words_of_maas() {
     const ALLOCATE: &str = "machines/?op=allocate";
@@ -82,7 +82,7 @@ async fn unusual_values_are_refused_in_the_words_of_maas() {
             400,
             "defined more than once: 'a'",
         ),
-        // `models/vlan.py` takes a number for the tag, not for the id.
+        // `models/vlan.py` interprets a number as the VLAN tag, not the ID.
         (ALLOCATE, "vlans=5002", 400, "VLAN tag (VID) out of range"),
         (
             ALLOCATE,
@@ -106,7 +106,7 @@ async fn unusual_values_are_refused_in_the_words_of_maas() {
             400,
             "greater than or equal to 0.",
         ),
-        // `forms/iprange.py` takes for granted that a dynamic range is complete.
+        // `forms/iprange.py` assumes that a dynamic range has a start and an end.
         ("ipranges/", "type=dynamic&subnet=2", 500, "'start_ip'"),
         (
             "ipranges/",
@@ -243,7 +243,7 @@ async fn an_address_whose_name_is_refused_stays_free() {
     maas.post_json(reserve, "ip=10.20.0.203").await;
 }
 
-/// `forms/__init__.py` fills the gap with the number of the parent, by which it does not find it.
+/// `forms/__init__.py` defaults an omitted parent to its numeric ID, and then fails to look it up.
 #[tokio::test]
 async fn a_device_with_a_parent_is_changed_only_with_it() {
     let testbed = start().await;

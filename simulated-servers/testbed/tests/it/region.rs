@@ -1,4 +1,4 @@
-//! Rules of MAAS that users build upon and that the recordings do not show: whose machine it is, the change feed, races, refusals.
+//! MAAS behavior that the recordings do not cover: ownership, the change feed, races and errors.
 
 #![allow(clippy::expect_used)]
 
@@ -332,7 +332,7 @@ async fn a_failed_deployment_says_why_for_good_and_can_be_released() {
         .await;
     testbed.clock().advance(Duration::from_secs(120)).await;
     let machine = maas.get(&format!("machines/{id}/")).await;
-    // Only overridden tests and repairs take the reason away (`src/maasserver/models/node.py`).
+    // Only overriding failed tests or marking the machine fixed clears the error (`src/maasserver/models/node.py`).
     assert_eq!(
         (&machine["status_name"], &machine["error_description"]),
         (&json!("Ready"), &reason)

@@ -1,7 +1,7 @@
-//! Every exchange recorded from a real MAAS 3.7.3, replayed in order against a fresh region.
+//! Replays every exchange recorded from a real MAAS 3.7.3, in order, against a fresh region.
 //!
-//! The recorded time of each exchange is put on the simulated clock. Requests whose answer is not in the recording are sent all the same, because they change what
-//! they change. `target/replay/` gets a list of what differs.
+//! The simulated clock follows the recorded times. Requests without a recorded response are still sent for their side
+//! effects. Differences are written to `target/replay/`.
 
 #![allow(clippy::expect_used)]
 
@@ -24,14 +24,14 @@ use self::ids::Ids;
 use self::recording::{Recording, authorization, body, path, recordings};
 use self::setting::{between, further_objects, prepare, timings};
 
-/// A folder of recordings, and how many of its answers the region gives alike. The numbers can only grow.
+/// Each folder of recordings, and the number of responses that must match. Never lower these numbers.
 const FOLDERS: [(&str, usize); 3] = [
     ("maas-3.7.3", 547),
     ("maas-3.7.3-more", 286),
     ("maas-3.7.3-rules", 169),
 ];
 
-/// The noun of a path: its first part below the API.
+/// Returns the resource type in a recording's path.
 fn family(recording: &Recording) -> String {
     let path = recording.text("path");
     let rest = path.split("/api/2.0/").nth(1).unwrap_or(path);

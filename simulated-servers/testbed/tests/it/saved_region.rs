@@ -1,4 +1,4 @@
-//! A region as a file keeps it.
+//! The file format of region snapshots.
 
 use serde_json::Value;
 use testbed::TestbedError;

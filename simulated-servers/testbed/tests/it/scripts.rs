@@ -1,4 +1,4 @@
-//! Scripts of users: when they run, and how MAAS keeps them.
+//! User scripts: when they run, and how MAAS stores them.
 
 use std::time::Duration;
 
@@ -7,7 +7,7 @@ use testbed::Testbed;
 
 use crate::common::{Maas, start};
 
-/// `POST` of a script whose text says what it is.
+/// Builds the form that uploads a script with embedded metadata.
 fn script(name: &str, kind: &str) -> String {
     let lines = [
         "#!/bin/bash",

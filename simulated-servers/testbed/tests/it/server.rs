@@ -1,4 +1,4 @@
-//! The servers as a whole: faults on the wire, the clock, control from outside, stopping.
+//! Server-level behavior: network faults, the clock, the control API and shutdown.
 
 #![allow(clippy::expect_used)]
 

@@ -10,7 +10,7 @@ use serde_json::Value;
 use crate::common::{http, start};
 use testbed::Testbed;
 
-/// Status and text of the answer to who-am-I with this header.
+/// Calls `whoami` with this `Authorization` header, and returns the status and body.
 async fn answer(testbed: &Testbed, header: &str) -> (u16, String) {
     let url = format!("{}/api/2.0/users/?op=whoami", testbed.maas_url());
     let request = http().get(url).header("Authorization", header);
@@ -92,7 +92,7 @@ async fn an_incomplete_header_is_no_header() {
     }
 }
 
-/// A header signed by HMAC over a text that the caller knows; `{now}` and `{nonce}` in it are filled in.
+/// Builds a header with the HMAC signature of `text`, after substituting `{now}` and `{nonce}`.
 fn signed(text: &str) -> String {
     let (now, nonce) = (now().to_string(), fresh());
     let text = text.replace("{now}", &now).replace("{nonce}", &nonce);
@@ -110,7 +110,7 @@ fn signed(text: &str) -> String {
     )
 }
 
-/// The text that a real region expected to be signed, for the port of this one.
+/// Returns the signature base string from a real region, adapted to the testbed's port.
 fn recorded(testbed: &Testbed) -> String {
     let recording =
         include_str!("../../../../tests/recordings/maas-3.7.3/731-err-hmac-sha1-garbage.json");
@@ -131,7 +131,7 @@ async fn a_signature_by_hmac_over_what_a_real_region_expects_is_accepted() {
     let text = recorded(&testbed);
     let ask = |header: String| http().get(&zones).header("Authorization", header).send();
     assert_eq!(ask(signed(&text)).await.expect("answer").status(), 200);
-    // The same for another path is wrong, and the answer says what should have been signed.
+    // A signature for another path is rejected, and the response shows the expected base string.
     let wrong = ask(signed(&text.replace("zones", "users"))).await;
     let wrong = wrong.expect("answer");
     assert_eq!(wrong.status(), 401);

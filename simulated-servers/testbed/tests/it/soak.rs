@@ -1,7 +1,7 @@
 //! Many clusters at once, with faults: afterwards Palette and MAAS agree, and nothing is left over.
 //!
 //! A few clusters by default; `PROVE=1` takes a hundred, for which a release build is wanted.
-#![allow(clippy::expect_used)] // Helpers of tests lie outside of the test functions.
+#![allow(clippy::expect_used)] // Clippy does not treat test helpers as test code.
 
 use std::time::{Duration, Instant};
 
@@ -16,7 +16,7 @@ struct Console {
 }
 
 impl Console {
-    /// Sends until the server itself has answered: status and body.
+    /// Retries until a response is unaffected by faults, and returns its status and body.
     async fn send(&self, method: &Method, path: &str, body: Option<&Value>) -> (u16, Value) {
         loop {
             let mut request = self
@@ -30,7 +30,7 @@ impl Console {
             if let Some(body) = body {
                 request = request.json(body);
             }
-            // An ordered fault answers in plain text, or not at all.
+            // An injected fault gives a plain-text response or no response.
             let Ok(answer) = request.send().await else {
                 continue;
             };
@@ -47,7 +47,7 @@ impl Console {
         }
     }
 
-    /// The uid of a cluster, whose creation may have been carried out although its answer was lost.
+    /// Creates a cluster and returns its UID, even if the response to a successful attempt was lost.
     async fn create(&self, body: &Value) -> String {
         let (status, answer) = self
             .send(&Method::POST, "/v1/spectroclusters/maas", Some(body))
@@ -76,7 +76,7 @@ impl Console {
             .to_owned()
     }
 
-    /// Waits until all of these clusters are in a state, while Palette and MAAS agree all along.
+    /// Waits until all clusters reach a state, and asserts on each poll that Palette and MAAS agree.
     async fn until(&self, uids: &[String], wanted: &str) {
         let started = Instant::now();
         for uid in uids {
@@ -92,7 +92,7 @@ impl Console {
     }
 }
 
-/// The machines are in these resource pools, and so are the clusters.
+/// The resource pools that the machines and clusters are spread across.
 const RESOURCE_POOLS: [&str; 3] = ["default", "pool-a", "pool-b"];
 
 fn pool(name: &str, size: usize, is_control_plane: bool, resource_pool: &str) -> Value {
@@ -192,7 +192,7 @@ async fn clusters_come_and_go_together_and_leave_nothing() {
         });
         clusters.push(console.create(&body).await);
     }
-    // A fifth is given up while it is being provisioned.
+    // Abort a fifth of the clusters during provisioning.
     let (aborted, kept) = clusters.split_at(count / 5);
     tokio::time::sleep(Duration::from_millis(200)).await;
     for uid in aborted {
@@ -201,7 +201,7 @@ async fn clusters_come_and_go_together_and_leave_nothing() {
             .await;
     }
     console.until(kept, "Running").await;
-    // Every second one gets another Kubernetes, on other nodes.
+    // Upgrade Kubernetes on every second cluster, which replaces its nodes.
     let change = json!({"profiles": [{"uid": versions[1].1, "replaceWithProfile": versions[0].1}]});
     for uid in kept.iter().step_by(2) {
         let path = format!("/v1/spectroclusters/{uid}");

@@ -1,6 +1,6 @@
-//! What machines show between their states, and what is kept of it: statuses, owners, results of scripts, events.
+//! Machine state transitions and their effects on status, owner, script results and events.
 //!
-//! None of it is in the recordings; each test names the part of MAAS 3.7.3 that says so.
+//! The recordings do not cover these cases, so each test cites the MAAS 3.7.3 source.
 
 use std::time::Duration;
 
@@ -39,7 +39,8 @@ async fn events(maas: &Maas, id: &str, limit: usize) -> Vec<String> {
         .collect()
 }
 
-/// `Node.abort_deploying` changes the status only; the network is taken back when a machine is released (`src/maasserver/models/node.py`).
+/// `Node.abort_deploying` changes only the status. The network configuration is reset on release
+/// (`src/maasserver/models/node.py`).
 #[tokio::test]
 async fn an_aborted_deployment_keeps_its_choices() {
     let testbed = start().await;
@@ -82,7 +83,7 @@ async fn an_aborted_deployment_leaves_its_kernel() {
     assert_eq!(machine["hwe_kernel"], "ga-24.04");
 }
 
-/// `Test` and `Commission` in `src/maasserver/node_action.py` name the statuses in which they are possible, fewer than a machine can come from.
+/// `Test` and `Commission` in `src/maasserver/node_action.py` allow fewer statuses than the state machine does.
 #[tokio::test]
 async fn a_machine_is_commissioned_or_tested_and_not_both() {
     let testbed = start().await;
@@ -99,7 +100,7 @@ async fn a_machine_is_commissioned_or_tested_and_not_both() {
     }
 }
 
-/// `deploy` in `src/maasserver/api/machines.py` asks whether the user may change the machine, not whose it is.
+/// `deploy` in `src/maasserver/api/machines.py` checks the edit permission, not the owner.
 #[tokio::test]
 async fn an_administrator_deploys_a_machine_for_its_owner() {
     let testbed = start().await;
@@ -129,7 +130,7 @@ async fn a_synchronised_machine_says_when_it_reported() {
     assert_eq!(second["last_sync"], first["next_sync"]);
 }
 
-/// `get_gateways_by_priority` in `src/maasserver/models/node.py`: an interface that is only up has a subnet, too.
+/// `get_gateways_by_priority` in `src/maasserver/models/node.py`: a `link_up` interface also has a subnet.
 #[tokio::test]
 async fn the_next_interface_brings_the_default_gateway() {
     let testbed = start().await;
@@ -178,7 +179,7 @@ async fn a_broken_machine_is_free_after_tests_and_deployed_after_a_repair() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let tested = id_of(&testbed, "node06");
-    // Only its owner may call a machine broken.
+    // Only the owner may mark a machine Broken.
     maas.post_json("machines/?op=allocate", "name=node06").await;
     act(&maas, &tested, "mark_broken", "comment=smoke").await;
     act(&maas, &tested, "test", "").await;
@@ -351,7 +352,7 @@ async fn pages_of_events_lead_to_the_next_and_forget_deleted_machines() {
     assert_eq!(events(&maas, &id, 5).await, Vec::<String>::new());
 }
 
-/// `create_audit_event` in `src/maasserver/api/bcache_cacheset.py`; other changes of disks are not noted.
+/// `create_audit_event` in `src/maasserver/api/bcache_cacheset.py`. Other storage changes are not audited.
 #[tokio::test]
 async fn auditors_see_changes_of_caches() {
     let testbed = start().await;
@@ -411,7 +412,7 @@ async fn a_machine_without_a_power_type_is_not_deployed() {
     assert_eq!(state(&maas, &id).await, (json!("Ready"), Value::Null));
 }
 
-/// `Node._start` looks for addresses after the answer's own changes are kept, and takes back the status alone.
+/// `Node._start` claims addresses after the request's changes are committed, and reverts only the status.
 #[tokio::test]
 async fn a_deployment_without_an_address_leaves_the_machine_allocated() {
     let testbed = start().await;
@@ -456,10 +457,10 @@ async fn a_deployment_without_an_address_leaves_the_machine_allocated() {
     assert_eq!(log["status_name"], "Aborted");
 }
 
-/// Controllers are nodes too, but their statuses mean nothing and their scripts are few.
+/// Controllers are also nodes, but have no meaningful status and run few scripts.
 #[tokio::test]
 async fn a_rack_controller_tells_its_hardware_and_no_status() {
-    // `requires_networking` in `src/maasserver/node_action.py`: the recorded one has no card.
+    // `requires_networking` in `src/maasserver/node_action.py`: the recorded controller has no NIC.
     let testbed = start().await;
     let rack = "rackcontrollers/hpr887/?op=test";
     let refused = Maas::new(&testbed).post(rack, "").await;
@@ -548,8 +549,8 @@ async fn views_beside_the_api_have_headers_of_their_own() {
     assert_eq!(handlers, Some(sides.filter(|side| !side.is_null()).count()));
 }
 
-/// `_process_testing` of `src/metadataserver/api.py` and `Node.override_failed_testing`: a second test that passes after a failure takes the
-/// server from its owner, unless the failure was overridden before.
+/// `_process_testing` of `src/metadataserver/api.py` and `Node.override_failed_testing`: a passing test after a failed
+/// test removes the owner, unless the failure was overridden first.
 #[tokio::test]
 async fn a_deployed_machine_is_lost_by_a_second_test_unless_the_failure_was_overridden() {
     let testbed = start().await;
@@ -575,7 +576,7 @@ async fn a_deployed_machine_is_lost_by_a_second_test_unless_the_failure_was_over
     let failed = &newest.expect("it ran")["results"][0];
     assert_eq!(failed["exit_status"], 1, "{results}");
     assert_eq!(failed["output"], "Yml0IDMgaXMgc3R1Y2sK");
-    // It cannot be released before that is settled.
+    // The machine cannot be released while it is in Failed testing.
     let release = maas
         .post_text(&format!("machines/{id}/?op=release"), "")
         .await;
@@ -640,7 +641,8 @@ async fn a_test_that_cannot_begin_costs_a_running_server_its_addresses() {
     }
 }
 
-/// As `maas_boot_source_selection` of the Terraform provider waits for it, and `resource_cleaner` in MAAS's `maasserver/bootresources.py` does it.
+/// Follows `resource_cleaner` in MAAS's `maasserver/bootresources.py`. Terraform's `maas_boot_source_selection` waits
+/// for this result.
 #[tokio::test]
 async fn an_import_gets_what_is_selected_and_removes_the_rest() {
     let testbed = start().await;

@@ -1,4 +1,4 @@
-//! Subnets: the words of their forms, and what MAAS suggests for them.
+//! Subnet form values, and the gateway and range that MAAS suggests.
 
 use serde_json::json;
 

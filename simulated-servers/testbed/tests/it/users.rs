@@ -1,4 +1,4 @@
-//! Users who leave.
+//! Deleting users.
 
 use reqwest::Method;
 

@@ -1,4 +1,4 @@
-//! VM hosts: the machines that they make, and machines that become one.
+//! Composing machines on VM hosts, and deploying machines as VM hosts.
 
 use std::time::Duration;
 
@@ -105,7 +105,7 @@ async fn a_machine_is_deployed_as_a_host() {
     assert_eq!(card["name"], "lan");
     assert_eq!(card["links"][0]["ip_address"], "10.10.0.77");
 
-    // It is a host as long as nobody insists.
+    // A VM host's machine cannot be released or deleted without `force`.
     let (status, text) = maas.post_text(&format!("{item}?op=release"), "").await;
     assert_eq!(status, 400);
     assert!(text.contains("must be removed first: node12"), "{text}");
@@ -139,7 +139,7 @@ async fn a_host_is_described_once() {
     assert_eq!(maas.post_text(&add_tag, "tag=a,b").await.0, 400);
     assert_eq!(maas.post_text(&add_tag, "tag=a").await.0, 200);
 
-    // The region shows an LXD server who it is, and lists it among the machines.
+    // The region creates a client certificate for an LXD host, and lists the host as a machine.
     let lxd = maas
         .post_json("vm-hosts/", "type=lxd&power_address=10.1.1.2&name=three")
         .await;
@@ -165,7 +165,8 @@ async fn a_host_is_described_once() {
     );
 }
 
-/// `src/maasserver/api/machines.py`, `get_allocated_composed_machine`: what the machine is to have reaches the host, its name does not.
+/// `src/maasserver/api/machines.py`, `get_allocated_composed_machine`: the hardware constraints are passed to the VM
+/// host, but the name is not.
 #[tokio::test]
 async fn an_allocation_that_no_free_machine_matches_makes_one() {
     let testbed = start().await;

@@ -25,7 +25,7 @@ pub(crate) struct ApiServer {
 }
 
 impl Cluster {
-    /// What lets this user in. Clients do not give it to a server without TLS.
+    /// Returns the user's bearer token. Clients send it only over TLS.
     pub(crate) fn token(&self, user: &str) -> String {
         let uid = digest(&format!("{user}{}", self.uid));
         format!("{uid}{}", digest(&self.config_uid))
@@ -40,7 +40,7 @@ impl Cluster {
     }
 }
 
-/// Answers a request for `/kubernetes/{uid}/…`.
+/// Handles a request for `/kubernetes/{uid}/…`.
 pub(crate) fn answer(
     state: &mut State,
     region: &Region,

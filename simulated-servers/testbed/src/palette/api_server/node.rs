@@ -7,7 +7,7 @@ use super::super::node::Node;
 use super::super::state::{digest, time};
 use crate::maas::Region;
 
-/// The uid of an object, in the form that Kubernetes gives it.
+/// Derives a UID in the Kubernetes format.
 fn uid_of(what: &str) -> String {
     let (first, second) = (digest(what), digest(&format!("{what}/")));
     format!(

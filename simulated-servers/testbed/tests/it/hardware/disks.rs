@@ -1,4 +1,4 @@
-//! Which disks keep their content: what MAAS's storage preseed tells the installer to clear, and what its erasing script finds.
+//! Which disks keep their data after MAAS's storage preseed or erase script runs.
 
 use std::time::Duration;
 
@@ -40,7 +40,7 @@ async fn forget_disk(testbed: &Testbed, maas: &Maas, name: &str) {
     assert_eq!(answer.expect("answer").status().as_u16(), 204);
 }
 
-/// MAAS, `preseed_storage.py`: every physical disk that it knows is to be wiped, mentioned or not.
+/// MAAS, `preseed_storage.py`: every physical disk that MAAS knows is wiped, even if the layout does not use it.
 #[tokio::test]
 async fn a_deployment_clears_every_disk_that_maas_knows_and_no_other() {
     let testbed = start().await;

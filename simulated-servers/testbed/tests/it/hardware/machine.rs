@@ -6,7 +6,7 @@ use testbed::Testbed;
 
 use crate::common::Maas;
 
-/// A machine of the region, as its administrator changes it.
+/// An admin's client for one machine.
 pub(crate) struct Machine {
     maas: Maas,
     path: String,
@@ -21,12 +21,12 @@ impl Machine {
         }
     }
 
-    /// The path of something below the machine.
+    /// Returns the path of a machine subresource.
     pub(crate) fn path(&self, below: &str) -> String {
         format!("{}{below}", self.path)
     }
 
-    /// Status and body of the answer to a request below the machine.
+    /// Sends a request to a subresource, and returns the status and body.
     pub(crate) async fn send(&self, method: Method, below: &str, form: &str) -> (u16, Value) {
         let path = self.path(below);
         let mut request = self.maas.request(method.clone(), &path);
@@ -42,7 +42,7 @@ impl Machine {
         (status, body)
     }
 
-    /// The JSON of a GET.
+    /// Sends a GET request, and returns the JSON response.
     pub(crate) async fn get(&self, below: &str) -> Value {
         let (status, body) = self.send(Method::GET, below, "").await;
         assert_eq!(status, 200, "{below}: {body}");
@@ -70,7 +70,7 @@ impl Machine {
         self.accepted(Method::DELETE, below, "").await;
     }
 
-    /// The request is refused in these words, and nothing of the machine changes.
+    /// Asserts that the request fails with this status and message, and leaves the machine unchanged.
     pub(crate) async fn refuses(
         &self,
         method: Method,
@@ -86,14 +86,14 @@ impl Machine {
         assert_eq!(self.get("").await, before, "{below} {form}");
     }
 
-    /// Requests that are refused with 400, each with a part of its words.
+    /// Asserts that each request fails with status 400 and a message that contains the given text.
     pub(crate) async fn refuses_all(&self, refused: &[(Method, &str, &str, &str)]) {
         for (method, below, form, words) in refused {
             self.refuses(method.clone(), below, form, 400, words).await;
         }
     }
 
-    /// A further disk of this many bytes.
+    /// Adds a disk of `size` bytes.
     pub(crate) async fn add_disk(&self, name: &str, size: u64) {
         let form = format!("name={name}&model=M&serial={name}&size={size}&block_size=512");
         self.post("blockdevices/", &form).await;

@@ -1,4 +1,4 @@
-//! The rules of interfaces and their links, as MAAS 3.7.3 has them in its forms, models and signals.
+//! Interface and link rules from the forms, models and signals of MAAS 3.7.3.
 
 use reqwest::Method;
 use serde_json::{Value, json};
@@ -125,7 +125,7 @@ async fn bonds_take_free_cards_of_one_vlan() {
             ),
         ])
         .await;
-    // The cards follow the bond to another VLAN, and go nowhere alone.
+    // The NICs follow the bond to another VLAN, and cannot change VLAN on their own.
     machine
         .put("interfaces/bond0/", &format!("vlan={TAGGED}"))
         .await;
@@ -134,7 +134,7 @@ async fn bonds_take_free_cards_of_one_vlan() {
         .put("interfaces/eth1/", &format!("vlan={UNTAGGED}"))
         .await;
     assert_eq!(place(&machine, "eth1").await, (json!(TAGGED), json!([])));
-    // It loses a card, and goes with the last one.
+    // The bond survives losing one NIC, and is deleted with its last NIC.
     let left = machine
         .put("interfaces/bond0/", &format!("parents={eth1}"))
         .await;
@@ -246,7 +246,7 @@ async fn vlan_interfaces_and_bridges_have_one_parent() {
         .await;
 }
 
-/// `models/signals/interfaces.py`: what an interface loses with its VLAN, or when it is disabled.
+/// `models/signals/interfaces.py`: an interface loses its links when it changes VLAN or is disabled.
 #[tokio::test]
 async fn links_go_with_the_vlan_and_when_a_card_is_disabled() {
     let testbed = start().await;
@@ -354,7 +354,7 @@ async fn links_fit_their_interface_and_their_subnet() {
         )
         .await;
     assert_eq!(place(&machine, "eth0").await.1, json!(["auto", "static"]));
-    // With force it goes to the VLAN of the subnet, and only the new link is left.
+    // With `force`, the interface moves to the subnet's VLAN and keeps only the new link.
     machine.post(link, "mode=dhcp&subnet=2&force=true").await;
     assert_eq!(
         place(&machine, "eth0").await,
@@ -378,7 +378,8 @@ async fn links_fit_their_interface_and_their_subnet() {
     assert_eq!(place(&machine, "eth0").await.1, json!(["link_up"]));
 }
 
-/// `api/interfaces.py` `ALLOWED_STATES`, `DeployedInterfaceForm`: of a deployed machine's interface names and addresses can be changed.
+/// `api/interfaces.py` `ALLOWED_STATES`, `DeployedInterfaceForm`: on a deployed machine, an interface's name and MAC
+/// address can change.
 #[tokio::test]
 async fn interfaces_change_while_nothing_runs_on_them() {
     let testbed = start().await;

@@ -1,4 +1,4 @@
-//! The rules of disks, partitions and what is made of them, as MAAS 3.7.3 has them in its forms and models.
+//! Rules for disks, partitions and virtual devices from the forms and models of MAAS 3.7.3.
 
 use reqwest::Method;
 use serde_json::{Value, json};
@@ -27,7 +27,7 @@ async fn partitions_are_renumbered_and_the_last_one_takes_the_table_along() {
         });
         numbers.collect::<Vec<_>>()
     };
-    // The first number of a machine that boots without UEFI is the boot loader's.
+    // Without UEFI, partition 1 is reserved for the boot loader.
     for _ in 0..3 {
         machine.post(partitions, "size=10G").await;
     }
@@ -119,11 +119,11 @@ async fn partitions_need_room_and_the_right_table() {
         "as much as an MBR can"
     );
     machine.post(partitions, "").await;
-    // No room at all is refused in other words than too little.
+    // A full disk gives a different error message than a disk with too little space.
     machine
         .refuses_all(&[(POST, partitions, "", "greater than or equal to 4194304")])
         .await;
-    // The partition of another disk is found all the same, and only deleted with its own.
+    // A partition can be formatted through another disk's path, but deleted only through its own disk.
     machine
         .post(
             "blockdevices/sdc/partition/sdb-part1?op=format",
@@ -227,7 +227,8 @@ async fn file_systems_have_their_places() {
         .await;
 }
 
-/// `models/filesystem.py` `clean` and `models/node.py` `_create_acquired_filesystems`: each copy for the machine's user is checked.
+/// `models/filesystem.py` `clean` and `models/node.py` `_create_acquired_filesystems`: allocation copies and validates
+/// each file system.
 #[tokio::test]
 async fn a_formatted_disk_that_becomes_the_boot_disk_keeps_the_machine_from_its_users() {
     let testbed = start().await;
@@ -302,7 +303,7 @@ async fn raids_are_whole_after_each_step() {
     let path = format!("raid/{}/", raid["id"]);
     machine
         .refuses_all(&[
-            // One disk cannot be exchanged in one call.
+            // A single call cannot replace a disk.
             (
                 PUT,
                 &path,
@@ -338,7 +339,7 @@ async fn raids_are_whole_after_each_step() {
     machine.put(&path, "add_block_devices=sde").await;
     let changed = machine.put(&path, "remove_block_devices=sdd").await;
     assert_eq!(each(&changed["devices"], "name"), ["sdc", "sde"]);
-    // A RAID and its device have one name, whichever is renamed.
+    // Renaming the block device also renames its RAID.
     machine.put("blockdevices/md0/", "name=md7").await;
     assert_eq!(machine.get(&path).await["name"], "md7");
     machine.delete("blockdevices/md7/").await;
@@ -406,7 +407,7 @@ async fn volume_groups_hold_their_volumes() {
             ),
         ])
         .await;
-    // A refusal to delete is text, not a form's errors.
+    // The delete error is plain text, not a list of form errors.
     let message = "This volume group has logical volumes; it cannot be deleted.";
     let answer = machine.send(DELETE, &path, "").await;
     assert_eq!(answer, (400, message.into()));
@@ -424,7 +425,7 @@ async fn volume_groups_hold_their_volumes() {
     machine.delete(&path).await;
 }
 
-/// `models/blockdevice.py` `delete`: only the disk itself is looked at, not its partitions.
+/// `models/blockdevice.py` `delete`: MAAS checks only the disk itself, not its partitions.
 #[tokio::test]
 async fn a_disk_goes_with_the_volume_group_on_its_partition() {
     let testbed = start().await;
@@ -496,7 +497,7 @@ async fn bcaches_have_one_disk_behind_and_one_before_them() {
             ),
         ])
         .await;
-    // The boot disk would get a partition for it, and the old disk is in its way.
+    // MAAS would create a cache partition on the boot disk, which conflicts with the old cache device.
     for _ in 0..2 {
         let first = "blockdevices/sda/partition/sda-part1";
         machine.delete(first).await;
@@ -524,12 +525,13 @@ async fn bcaches_have_one_disk_behind_and_one_before_them() {
         ])
         .await;
     machine.delete(&format!("bcache/{}/", made["id"])).await;
-    // A cache device can be unformatted, and the set is gone with it.
+    // Unformatting a cache device deletes its cache set.
     machine.post("blockdevices/sdc/?op=unformat", "").await;
     assert_eq!(machine.get("bcache-cache-sets/").await, json!([]));
 }
 
-/// `api/blockdevices.py`, `api/partitions.py`, `api/volume_groups.py`: first the object, then the status; changes need Ready, file systems Ready or Allocated.
+/// `api/blockdevices.py`, `api/partitions.py`, `api/volume_groups.py`: MAAS looks up the object before it checks the
+/// status. Changes need Ready, but file system changes also allow Allocated.
 #[tokio::test]
 async fn each_change_has_its_statuses() {
     let testbed = start().await;

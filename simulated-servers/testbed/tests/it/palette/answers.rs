@@ -1,4 +1,4 @@
-//! Every operation that is served answers as the specification says, and the testbed's own tools reach Palette too.
+//! Palette's responses match the specification, and the testbed's clock, faults and reset apply to Palette.
 
 use std::time::Duration;
 
@@ -138,7 +138,7 @@ async fn every_operation_that_is_served_answers_as_published() {
         json!({"team": "b"})
     );
 
-    // A change that is taken back needs no approval and replaces nothing.
+    // A reverted change needs no approval and replaces no nodes.
     for (to, state) in [("1.1.0", "Pending"), ("1.0.0", "Reverted")] {
         let from = if to == "1.1.0" { "1.0.0" } else { "1.1.0" };
         let change = json!({"profiles": [{"uid": console.profile(to), "replaceWithProfile": console.profile(from)}]});

@@ -1,10 +1,10 @@
-//! The API servers of simulated clusters, asked as `kubectl` asks them: see `Node`, `Pod`, `Eviction` and `Table` in Kubernetes' API reference.
+//! `kubectl` requests to simulated clusters. See `Node`, `Pod`, `Eviction` and `Table` in the Kubernetes API reference.
 
 use super::console::Console;
 use reqwest::{Method, StatusCode};
 use serde_json::{Value, json};
 
-/// What a kubeconfig leads to.
+/// A Kubernetes client, configured from a kubeconfig.
 struct Kubectl {
     http: reqwest::Client,
     server: String,
@@ -60,7 +60,7 @@ async fn nodes_are_cordoned_drained_and_started_again() {
     let workers = kubectl.names(workers).await;
     assert_eq!(workers.len(), 2);
 
-    // As `kubectl drain` does it.
+    // Follow the steps of `kubectl drain`.
     let (worker, other) = (&workers[0], &workers[1]);
     let node = format!("/api/v1/nodes/{worker}");
     let cordon = json!({"spec": {"unschedulable": true}});

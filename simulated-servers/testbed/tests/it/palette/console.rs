@@ -1,4 +1,4 @@
-//! A plain HTTP client for the simulated Palette that holds every answer against the published specification.
+//! A plain HTTP client for the simulated Palette. It validates every response against the published specification.
 
 use std::time::{Duration, Instant};
 
@@ -12,7 +12,7 @@ pub(crate) struct Console {
     pub(crate) testbed: Testbed,
     http: reqwest::Client,
     pub(crate) api_key: Option<String>,
-    /// Sent instead of a key.
+    /// A session token, sent instead of an API key.
     pub(crate) token: Option<String>,
     pub(crate) project: Option<String>,
 }
@@ -29,7 +29,7 @@ impl Console {
     }
 
     pub(crate) fn on(testbed: Testbed) -> Self {
-        // An error says that another test of this process was faster.
+        // Fails harmlessly if another test in this process has already installed the provider.
         let _installed = rustls::crypto::ring::default_provider().install_default();
         let http = reqwest::Client::builder()
             .no_proxy()
@@ -48,7 +48,7 @@ impl Console {
         }
     }
 
-    /// Sends a request; the answer must be one that the specification describes.
+    /// Sends a request, and asserts that the response matches the specification.
     pub(crate) async fn send(
         &self,
         method: Method,
@@ -113,7 +113,7 @@ impl Console {
         answer
     }
 
-    /// A request that must be refused: its code.
+    /// Sends a request that must fail, and returns the status, error code and message.
     pub(crate) async fn refused(
         &self,
         method: Method,
@@ -135,7 +135,7 @@ impl Console {
         )
     }
 
-    /// A cloud account for the region; its uid.
+    /// Creates a cloud account for the region, and returns its UID.
     pub(crate) async fn account(&self) -> String {
         let body = self.account_body(self.testbed.maas_api_key());
         self.done(Method::POST, "/v1/cloudaccounts/maas", Some(body))
@@ -162,7 +162,7 @@ impl Console {
             .1
     }
 
-    /// A cluster as a request: control plane and workers from the resource pool `default`.
+    /// Builds the request body for a cluster with machines from the resource pool `default`.
     pub(crate) fn cluster_body(
         &self,
         name: &str,
@@ -180,7 +180,7 @@ impl Console {
         })
     }
 
-    /// Waits until `what` is so.
+    /// Polls until the predicate is true. `what` describes it in the timeout message.
     pub(crate) async fn until(&self, what: &str, mut is_so: impl AsyncFnMut(&Self) -> bool) {
         let started = Instant::now();
         while !is_so(self).await {
@@ -250,7 +250,7 @@ impl Console {
     }
 }
 
-/// A machine pool as a request.
+/// Builds the request body for a machine pool.
 pub(crate) fn pool(name: &str, size: u32, is_control_plane: bool) -> Value {
     json!({
         "poolConfig": {

@@ -1,4 +1,4 @@
-//! Gateways from the pairing code to the deletion, and the accounts that come with them.
+//! The gateway lifecycle from pairing to deletion, including default cloud accounts.
 
 use std::time::Duration;
 
@@ -28,12 +28,12 @@ impl Console {
         .await;
     }
 
-    /// What `POST …/account` and its check want.
+    /// Returns the credentials for `POST …/account` and `…/account/validate`.
     fn credentials(&self) -> Value {
         json!({"apiEndpoint": self.testbed.maas_url(), "apiKey": self.testbed.maas_api_key()})
     }
 
-    /// The nodes of a gateway that run.
+    /// Returns a gateway's running nodes.
     async fn gateway_nodes(&self, uid: &str) -> Vec<Value> {
         let cluster = text(&self.gateway(uid).await, "/spec/spectroClusterUid").to_owned();
         let config = self.config_uid(&cluster).await;
@@ -42,7 +42,7 @@ impl Console {
         nodes
     }
 
-    /// A gateway that has registered, as the installer leaves it.
+    /// Pairs a gateway as the installer does, and returns its UID.
     async fn paired(&self) -> String {
         let code = self.get("/v1/overlords/pairing/code?cloudType=maas").await;
         let code = text(&code, "/pairingCode").to_owned();
@@ -124,7 +124,7 @@ async fn a_gateway_is_paired_configured_resized_upgraded_and_deleted() {
     console.until_gateway(&uid, "Running").await;
     assert_eq!(console.gateway_nodes(&uid).await.len(), 1);
 
-    // The account is every project's, and clusters go through this gateway.
+    // The account is shared with all projects, and its clusters use this gateway.
     console.project = Some(console.testbed.palette_project_uid());
     let shared = console.get("/v1/cloudaccounts/maas").await;
     assert_eq!(shared["items"][0]["metadata"]["uid"], account["uid"]);
@@ -158,7 +158,7 @@ async fn a_gateway_is_paired_configured_resized_upgraded_and_deleted() {
         })
         .await;
 
-    // An upgrade is told, shown, approved and carried out; new clusters wait for it.
+    // An upgrade is announced, listed, approved and applied. New clusters wait for it.
     console.testbed.palette().offer_gateway_upgrade();
     let gateway = console.gateway(&uid).await;
     assert_eq!(gateway["status"]["notifications"]["isAvailable"], true);
@@ -232,7 +232,7 @@ async fn the_first_gateway_has_an_account_and_a_cluster_on_a_machine_of_the_regi
     assert_eq!(nodes[0]["spec"]["hostname"], "static-deployed-admin");
     assert_eq!(console.testbed.leftovers(), []);
 
-    // It takes two machines more, or none if that is not how it is done.
+    // Resizing the pool adds two machines, unless the rules require another way to resize.
     let cluster = text(&gateway, "/spec/spectroClusterUid").to_owned();
     let config = console.config_uid(&cluster).await;
     let pool = console

@@ -7,7 +7,7 @@ use serde_json::json;
 
 use super::console::{Console, pool};
 
-/// Whether a worker is kept that is off for so many minutes.
+/// Powers off a worker for `minutes`, and returns whether it stays in the pool.
 async fn survives(console: &Console, config: &str, minutes: u64) -> bool {
     let region = console.testbed.region();
     let worker = console.machines(config, "workers").await.remove(0);
@@ -66,7 +66,7 @@ async fn silent_workers_are_replaced_when_their_time_is_over() {
         let survives = survives(&console, &config, minutes).await;
         assert_eq!(survives, is_kept, "{own}");
 
-        // Another worker joins in place of one that went.
+        // A new worker replaces any removed worker.
         clock.advance(Duration::from_secs(3600)).await;
         let workers = console.machines(&config, "workers").await;
         let states = workers.iter().map(|it| &it["status"]["instanceState"]);

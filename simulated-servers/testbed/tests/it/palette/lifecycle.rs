@@ -1,4 +1,4 @@
-//! The life of a cluster in the simulated Palette: created, rolled, deleted, on machines of the region.
+//! Cluster creation, rolling updates and deletion in the simulated Palette.
 
 use std::collections::BTreeSet;
 
@@ -291,7 +291,7 @@ async fn clusters_wait_for_a_gateway_that_does_not_run() {
     palette.set_gateway_state(GatewayState::Running);
     console.until_healthy(&uid).await;
 
-    // A deletion waits too; giving up on it is possible after 15 minutes and leaves its machines.
+    // A deletion also waits. A force delete is allowed after 15 minutes, and does not release the machines.
     palette.set_gateway_state(GatewayState::Stopped);
     let path = format!("/v1/spectroclusters/{uid}");
     console

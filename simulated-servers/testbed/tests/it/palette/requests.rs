@@ -1,4 +1,4 @@
-//! What the simulated Palette accepts and what it refuses.
+//! Request validation in the simulated Palette.
 
 use super::console::{Console, pool};
 use std::time::{Duration, Instant};

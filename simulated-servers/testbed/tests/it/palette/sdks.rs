@@ -1,4 +1,4 @@
-//! What the vendor's Go and TypeScript SDKs send, in the order in which a program needs it.
+//! Request sequences of the vendor's Go and TypeScript SDKs.
 
 use super::console::Console;
 use reqwest::Method;
@@ -10,7 +10,7 @@ fn text(value: &Value) -> String {
     value.as_str().expect("text").to_owned()
 }
 
-/// How both find a cluster by its name; a `false` is left out by those who write it in Go.
+/// The filter that both SDKs use to find a cluster by name. Go omits `false` values.
 fn by_name(name: &str) -> Value {
     json!({"filter": {"conjunction": "and", "filterGroups": [
         {"conjunction": "and", "filters": [
@@ -54,7 +54,7 @@ async fn go_logs_in_and_finds_changes_and_deletes_a_cluster() {
     for machine in console.machines(&config, "workers").await {
         assert!(machine["status"]["maintenanceStatus"].is_object());
     }
-    // Without a project, as it asks for events.
+    // The SDK requests events without a project.
     let project = console.project.take();
     console
         .get(&format!("/v1/events/components/spectrocluster/{cluster}"))
@@ -99,7 +99,7 @@ async fn typescript_checks_a_cluster_before_it_creates_it() {
         .await;
     assert_eq!(answer["machinePools"]["results"], json!([]));
 
-    // Whatever `create` refuses `validate` finds, in its answer or by refusing the request.
+    // `validate` detects everything that `create` rejects, either in its results or with an error status.
     let pools = good["spec"]["machinepoolconfig"].clone();
     let pack = json!({"uid": console.profile("1.0.0"), "packValues": [{"name": "nothing", "values": "a: 1"}]});
     let spoils = [

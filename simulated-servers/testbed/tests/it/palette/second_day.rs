@@ -1,4 +1,4 @@
-//! What is done with a cluster that runs: backups, restores, scans, logs, updates of its profiles, and what goes wrong with it.
+//! Day-2 operations: backups, restores, scans, logs, profile updates and injected failures.
 
 use std::time::Duration;
 
@@ -359,7 +359,7 @@ async fn what_is_ordered_to_go_wrong_goes_wrong() {
         let fault = Fault::new(method, path, FaultKind::Trouble { trouble, seconds });
         console.testbed.faults().order(fault.times(1));
     };
-    // Nodes fail for an hour; the cluster comes all the same.
+    // Deployments fail for an hour, but the cluster still becomes healthy.
     order(
         "POST",
         "/v1/spectroclusters/maas",
@@ -498,7 +498,7 @@ async fn a_schedule_is_followed() {
     let before = console.get(&logs).await["kubeBenchLogs"]
         .as_array()
         .map(Vec::len);
-    // Once a day, as the body of the cluster says.
+    // The cluster's scan policy runs daily.
     for _ in 0..2 {
         clock.advance(Duration::from_secs(86_400)).await;
     }

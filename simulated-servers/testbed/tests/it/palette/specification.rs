@@ -6,7 +6,7 @@ use testbed::palette::Palette;
 
 type Definitions = Map<String, Value>;
 
-/// Keywords that only describe.
+/// Keywords that do not affect validation.
 const SILENT: &[&str] = &["default", "description", "example", "title"];
 const CHECKED: &[&str] = &[
     "$ref",
@@ -30,7 +30,7 @@ fn definitions() -> Definitions {
         .clone()
 }
 
-/// The same in plain JSON Schema: objects closed, arrays and what need not be there may be `null`.
+/// Expresses the simulator's rules in plain JSON Schema: no unknown fields, and nullable arrays and optional fields.
 fn hardened(schema: &Value) -> Value {
     let mut hard = Map::new();
     for (keyword, value) in schema.as_object().unwrap() {
@@ -68,7 +68,7 @@ fn hardened(schema: &Value) -> Value {
     Value::Object(hard)
 }
 
-/// A value that fits: with all fields, whose own values have only what they must have.
+/// Builds a valid value. With `is_full` it has all fields, but nested values have only their required fields.
 fn sample(all: &Definitions, schema: &Value, is_full: bool) -> Value {
     if let Some(path) = schema["$ref"].as_str() {
         return sample(all, &all[path.rsplit('/').next().unwrap()], is_full);
@@ -94,7 +94,7 @@ fn sample(all: &Definitions, schema: &Value, is_full: bool) -> Value {
     }
 }
 
-/// The values that differ from this one in one place: something else there, or nothing.
+/// Returns variants of a value that each differ in one place.
 fn spoilt(value: &Value) -> Vec<Value> {
     let mut all = vec![
         json!(null),

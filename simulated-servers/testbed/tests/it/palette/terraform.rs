@@ -1,4 +1,5 @@
-//! What the vendor's Terraform provider sends, in its order and as it writes it: a list that is not set is `null`, a time that is not set is the year 1.
+//! Request sequences of the vendor's Terraform provider. It sends `null` for an unset list, and year 1 for an unset
+//! time.
 
 use super::console::Console;
 use reqwest::Method;
@@ -65,7 +66,7 @@ impl Console {
             .await)
     }
 
-    /// Reads whatever the provider reads before every plan, and holds it to what it cannot do without.
+    /// Sends the provider's refresh requests, and asserts the fields that the provider requires.
     async fn refresh(&self, cluster: &str) -> Value {
         let path = format!("/v1/spectroclusters/{cluster}");
         let read = self.get(&path).await;
@@ -107,7 +108,7 @@ impl Console {
         config
     }
 
-    /// Waits as the provider does: any state but these is an error at once.
+    /// Waits as the provider does, and fails immediately on an unexpected state.
     async fn until_terraform_is_content(&self, cluster: &str) {
         self.until("Running-Healthy", async |console| {
             let read = console.get(&format!("/v1/spectroclusters/{cluster}")).await;
@@ -151,7 +152,7 @@ async fn terraform_creates_refreshes_changes_and_deletes_a_cluster() {
     let config_uid = config["metadata"]["uid"].as_str().expect("uid").to_owned();
     let cloud = format!("/v1/cloudconfigs/maas/{config_uid}");
 
-    // The cloud configuration, a pool more, one less, a node out of service and back.
+    // Update the cloud config, add and remove a pool, then put a node through maintenance mode.
     let old = console.machines(&config_uid, "w").await[0]["metadata"]["uid"].clone();
     let logins = json!({"clusterConfig": {"domain": "maas.example", "enableLxdVm": false, "ntpServers": ["pool.ntp.org"], "sshKeys": ["ssh-ed25519 AAAA a"], "overrideClusterAPIConfig": "", "staticIp": false}});
     console
@@ -236,7 +237,7 @@ async fn terraform_creates_refreshes_changes_and_deletes_a_cluster() {
         )
         .await;
 
-    // Another version of the profile waits for an approval, and the provider for the agent.
+    // A new profile version needs approval, and the provider waits for the agent.
     console.get(&format!("/v1/clusterprofiles/{profile}")).await;
     let newer = json!({
         "profiles": [{"uid": console.profile("1.1.0"), "replaceWithProfile": profile, "packValues": [], "variables": []}],
@@ -462,7 +463,7 @@ async fn terraform_finds_registries_packs_and_roles() {
     ] {
         assert!(roles.contains(&format!("\"{name}\"")), "{name}");
     }
-    // `spectrocloud_permission` finds them by the console's names.
+    // `spectrocloud_permission` looks up permissions by display name.
     let permissions = console.get("/v1/permissions?scope=tenant").await;
     let permissions = permissions.as_array().expect("a list").iter();
     let names: Vec<&Value> = permissions.map(|it| &it["name"]).collect();
@@ -471,8 +472,9 @@ async fn terraform_finds_registries_packs_and_roles() {
     }
 }
 
-/// The provider finds a chart's uid among the versions that its registry has (`resolvePackUID` in `resource_cluster_profile.go`, `dataSourcePackRead`), and
-/// sends none for a registry that is not synchronised. Charts of a protected registry are not (docs.spectrocloud.com/registries-and-packs/helm-charts).
+/// The provider looks up a chart's UID in its registry (`resolvePackUID` in `resource_cluster_profile.go`,
+/// `dataSourcePackRead`). It sends no UID for an unsynced registry, such as a protected registry
+/// (docs.spectrocloud.com/registries-and-packs/helm-charts).
 #[tokio::test]
 async fn terraform_takes_charts_from_a_registry_that_it_adds() {
     let mut console = Console::start(1.0).await;
@@ -563,8 +565,8 @@ async fn terraform_takes_a_pack_twice() {
         .await;
 }
 
-/// `spectrocloud_sso` (`resource_sso.go`): it reads back what it has written, keeps its own secret where the answer masks it, and switches both ways of logging
-/// in off when it is destroyed.
+/// `spectrocloud_sso` (`resource_sso.go`) reads back its settings, and keeps its own secret if the response masks it.
+/// Destroying it disables both SSO methods.
 #[tokio::test]
 async fn terraform_sets_up_single_sign_on() {
     let mut console = Console::start(1.0).await;
@@ -761,8 +763,9 @@ async fn terraform_makes_a_cluster_of_edge_hosts() {
     }
 }
 
-/// The next plan is empty only if nothing is read back that was not given: `flattenUserWorkspaceRoleMapping` in `resource_user.go` takes every workspace, and
-/// `profileVariablesMapFromAPI` in `common_cluster_profile.go` every value.
+/// The next plan is empty only if responses contain nothing extra. `flattenUserWorkspaceRoleMapping` in
+/// `resource_user.go` reads every workspace, and `profileVariablesMapFromAPI` in `common_cluster_profile.go` reads
+/// every value.
 #[tokio::test]
 async fn terraform_reads_back_what_it_gave() {
     let mut console = Console::start(1.0).await;
@@ -804,8 +807,9 @@ async fn terraform_reads_back_what_it_gave() {
     assert_eq!(read[0]["workspaces"][0]["uid"], workspace.as_str());
 }
 
-/// `spectrocloud_virtual_machine` (`resource_kubevirt_virtual_machine.go`) and `spectrocloud_datavolume` (`resource_kubevirt_datavolume.go`): a machine is gone
-/// when it cannot be got any more, in these words (`cluster_common_virtual_machine.go`).
+/// `spectrocloud_virtual_machine` (`resource_kubevirt_virtual_machine.go`) and `spectrocloud_datavolume`
+/// (`resource_kubevirt_datavolume.go`). The provider detects a deleted VM by the exact error message
+/// (`cluster_common_virtual_machine.go`).
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn terraform_runs_virtual_machines_in_a_cluster() {
     let console = Console::start(SPEED).await;

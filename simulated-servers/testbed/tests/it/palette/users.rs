@@ -1,4 +1,4 @@
-//! Who may do what, sessions that end, and what belongs to the tenant.
+//! Permissions, session expiry and tenant resources.
 
 use std::time::Duration;
 
@@ -98,7 +98,7 @@ async fn a_role_decides_what_a_key_can_do() {
     assert!(message.contains("cluster.create"), "{message}");
     let me = text(&console.get("/v1/users/info").await["userUid"]);
 
-    // Another project, in which the viewer has nothing until he gets a role there.
+    // The viewer cannot access another project without a role in it.
     console.api_key.clone_from(&admin);
     let home = console.project.take();
     let project =
@@ -143,7 +143,7 @@ async fn a_role_decides_what_a_key_can_do() {
     console.api_key = Some(text(&viewer["api_key"]));
     console.get("/v1/cloudaccounts/maas").await;
 
-    // A project with a cluster in it stays.
+    // A project that has a cluster cannot be deleted.
     console.api_key = admin;
     let account = console.account().await;
     let body = console.cluster_body("c1", &account, 1, 1);
@@ -175,7 +175,7 @@ async fn a_role_decides_what_a_key_can_do() {
         .await;
 }
 
-/// Whatever is stored is read back, for every kind of stored object.
+/// Covers every kind of stored object.
 #[tokio::test]
 async fn what_is_stored_is_read_back() {
     let mut console = Console::start(1.0).await;

@@ -1,4 +1,4 @@
-//! What the vendor's Go SDK and its Terraform provider rely on beyond the specification, and what its provider for MAAS does.
+//! Behavior outside the specification that the vendor's Go SDK, Terraform provider and MAAS provider depend on.
 
 use std::collections::BTreeSet;
 
@@ -80,7 +80,7 @@ async fn a_cluster_made_from_a_template_keeps_its_own_variables() {
     };
     assert_eq!(site(&console).await, "north");
     console.until_healthy(&cluster).await;
-    // The SDK names no clusters: all are meant.
+    // The SDK omits the cluster list, which selects all clusters.
     let path = format!("/v1/spectroclusters/clusterTemplates/{template}/clusters/upgrade");
     console.done(Method::PATCH, &path, None).await;
     assert_eq!(site(&console).await, "north");
@@ -191,7 +191,7 @@ async fn operations_for_other_things_are_refused_by_name() {
     assert_eq!(count, 143);
 }
 
-/// The provider for MAAS asks for CPU, memory, zone, resource pool and the last tag, and deletes no names.
+/// The MAAS provider allocates by CPU, memory, zone, resource pool and the last tag. It never deletes DNS records.
 #[tokio::test]
 async fn machines_are_chosen_by_the_last_tag_and_the_api_servers_name_stays() {
     let console = Console::start(SPEED).await;

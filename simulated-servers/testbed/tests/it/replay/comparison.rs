@@ -1,4 +1,4 @@
-//! Whether an answer is the recorded one.
+//! Compares a response with its recording.
 
 use std::collections::{BTreeSet, HashMap};
 
@@ -18,13 +18,13 @@ const HEADERS: [&str; 8] = [
     "www-authenticate",
     "retry-after",
 ];
-/// Lists whose order was that of the database's whim, and what tells their items apart.
+/// Lists in arbitrary database order, and the field that identifies their items.
 pub(crate) const UNORDERED: [(&str, &str); 2] = [
     ("machines-accept-all", "hostname"),
     ("get-installation-results_", "id"),
 ];
 
-/// Choices that MAAS keeps in a set, which it prints in another order each time.
+/// Sorts the choices in an error message, because MAAS prints them in random order.
 pub(crate) fn sorted_choices(text: &str) -> Option<Value> {
     let (before, choices) = text.split_once("valid storage_layout.  It should be one of: ")?;
     let mut choices: Vec<&str> = choices.trim_end_matches('.').split(", ").collect();
@@ -87,7 +87,7 @@ pub(crate) fn normalise_inner(value: &mut Value, newest_event: Option<u64>) {
     }
 }
 
-/// Replaces times in seconds since the epoch, which are those of the day of the recording.
+/// Masks Unix timestamps, which depend on the recording date.
 pub(crate) fn without_times(text: &str) -> String {
     let mut out = String::new();
     let mut digits = String::new();

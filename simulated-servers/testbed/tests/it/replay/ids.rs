@@ -1,4 +1,4 @@
-//! What the recorded region and this one call the same thing.
+//! Maps IDs between the recorded region and the simulated region.
 
 use std::collections::HashMap;
 
@@ -6,15 +6,15 @@ use serde_json::Value;
 
 use super::comparison::Answer;
 use super::recording::{Recording, hashes};
-/// Nodes that were added while recording get other ids and other made-up names here.
+/// Nodes that were added during recording get different IDs and generated names in the simulator.
 pub(crate) struct Ids {
     /// If the response to a creation was not recorded, a later response shows the ID with the hostname.
     by_name: HashMap<String, String>,
-    /// This region's and the recorded one.
+    /// Pairs of simulated and recorded values.
     pub(crate) pairs: Vec<(String, String)>,
-    /// Numbers of links, this region's and the recorded ones.
+    /// Pairs of simulated and recorded link IDs.
     links: Vec<(u64, u64)>,
-    /// The newest event that the client knew, which it asked for before it followed.
+    /// The newest event ID that the client fetched before it started following events.
     newest_event: Option<u64>,
 }
 
@@ -32,7 +32,7 @@ impl Ids {
         }
     }
 
-    /// Learns from an answer what this region calls a node that was added.
+    /// Extracts the simulated IDs of new objects from a response.
     pub(crate) fn learn(&mut self, recording: &Recording, answer: &Answer) {
         let path = recording.text("path");
         if path.ends_with("/events/?op=query&level=DEBUG&limit=1") {
@@ -81,7 +81,7 @@ impl Ids {
         }
     }
 
-    /// Learns what was made up at random: keys, and the name of a VM host that was given none.
+    /// Maps random values: keys, and the generated name of a VM host.
     pub(crate) fn learn_secrets(&mut self, recorded: &Value, own: &Value) {
         const SECRETS: [&str; 6] = [
             "token_key",

@@ -101,7 +101,7 @@ pub(crate) fn authorization(recording: &Recording, testbed: &Testbed) -> Option<
     })
 }
 
-/// The path, with the time of now where credentials are in the query.
+/// Returns the path, with any `oauth_timestamp` set to the current time.
 pub(crate) fn path(recording: &Recording) -> String {
     let path = recording.text("path");
     match path.split_once("oauth_timestamp=") {
@@ -110,12 +110,12 @@ pub(crate) fn path(recording: &Recording) -> String {
     }
 }
 
-/// Part of an image. The recorded one is known by its hash alone.
+/// Returns a substitute image chunk. The recording has only the hash of the original.
 pub(crate) fn chunk() -> String {
     "sixteen letters ".repeat(50)
 }
 
-/// The content of an uploaded file, by its size. Where answers show it, it is the recorded one.
+/// Returns the content for an upload of this size. It matches the recording wherever a response shows it.
 pub(crate) fn content(size: &str) -> String {
     let text = match size.trim_end_matches(" bytes>") {
         "6" => "hello\n",
@@ -132,7 +132,8 @@ pub(crate) fn content(size: &str) -> String {
     text.to_owned()
 }
 
-/// The hashes of [`chunk`] and of two of them, with the recorded ones; also their beginnings, after which files are named.
+/// Pairs the hashes of one and two [`chunk`]s with the recorded hashes. Includes their prefixes, which appear in file
+/// names.
 pub(crate) fn hashes() -> Vec<(String, String)> {
     let sha256 = rustls::crypto::ring::cipher_suite::TLS13_AES_128_GCM_SHA256;
     let sha256 = sha256.tls13().expect("TLS 1.3").common.hash_provider;

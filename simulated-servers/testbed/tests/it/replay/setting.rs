@@ -1,4 +1,4 @@
-//! What the recorded regions had besides the sample data, and what was done between two exchanges.
+//! Setup for replays: additional objects in the recorded regions, and unrecorded requests between exchanges.
 
 use std::time::Duration;
 
@@ -42,7 +42,7 @@ pub(crate) const BETWEEN: &[(u32, &str, &str, &str)] = &[
     (679, "PUT", "nodes/{node11}/interfaces/eth1/", "vlan=5001"),
 ];
 
-/// Each folder was recorded from a region of its own: what its machines' agents did, and what was there besides the sample data.
+/// Returns the machine timings for a folder. Each folder was recorded from a different region.
 pub(crate) fn timings(folder: &str) -> Timings {
     let mut timings = Timings::recorded();
     if folder != "maas-3.7.3" {
@@ -54,7 +54,7 @@ pub(crate) fn timings(folder: &str) -> Timings {
     timings
 }
 
-/// What one of the regions had besides the sample data.
+/// Returns the objects that the recorded region had in addition to the sample data.
 pub(crate) fn further_objects(
     folder: &str,
     recordings: &[Recording],
@@ -94,7 +94,7 @@ pub(crate) fn further_objects(
 
 pub(crate) fn prepare(folder: &str, region: &Region) {
     if folder == "maas-3.7.3-rules" {
-        // What becomes a VM host there never gets that far, for want of a rack controller.
+        // These VM host deployments never finished in the recording, because there was no rack controller.
         for name in ["node14", "node17"] {
             region.slow_deploy(name, Duration::from_secs(3600));
         }
