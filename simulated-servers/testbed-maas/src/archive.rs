@@ -38,7 +38,7 @@ fn tar_header(name: &str, size: usize) -> [u8; 512] {
     header
 }
 
-/// A number in xz's variable length.
+/// Encodes a number as an xz variable-length integer.
 fn multibyte(mut number: usize) -> Vec<u8> {
     let mut bytes = Vec::new();
     while number >= 0x80 {
@@ -54,7 +54,7 @@ fn padded(mut bytes: Vec<u8>) -> Vec<u8> {
     bytes
 }
 
-/// An archive of files: the name and the content of each.
+/// Builds a `.tar.xz` archive from pairs of file name and content.
 pub(crate) fn tar_xz<'c>(files: impl Iterator<Item = (String, &'c [u8])>) -> Vec<u8> {
     let mut tar = Vec::new();
     for (name, content) in files {
@@ -65,7 +65,7 @@ pub(crate) fn tar_xz<'c>(files: impl Iterator<Item = (String, &'c [u8])>) -> Vec
     tar.extend([0; 1024]);
     let no_check = [0, 0];
     let mut xz = [b"\xfd7zXZ\0".as_slice(), &with_crc(no_check.to_vec())].concat();
-    // A block of eight bytes' header with LZMA2 as its only filter.
+    // An eight-byte block header, with LZMA2 as the only filter.
     let mut block = with_crc(vec![2, 0, 0x21, 1, 0x16, 0, 0, 0]);
     for (index, chunk) in tar.chunks(0x1_0000).enumerate() {
         let length = u16::try_from(chunk.len() - 1).unwrap_or(u16::MAX);

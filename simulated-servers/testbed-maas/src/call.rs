@@ -25,11 +25,11 @@ pub(crate) fn all<'a>(pairs: &'a [(String, String)], name: &str) -> Vec<&'a str>
 /// A request that reached a handler.
 #[derive(Clone, Debug)]
 pub(crate) struct Call {
-    /// What the placeholders of the path stand for, in order.
+    /// The values of the path's placeholders, in order.
     pub(crate) arguments: Vec<String>,
     pub(crate) query: Vec<(String, String)>,
     pub(crate) form: Form,
-    /// Absent only where no login is needed.
+    /// `None` only for endpoints that allow anonymous access.
     pub(crate) user: Option<User>,
 }
 
@@ -39,23 +39,23 @@ impl Call {
         self.arguments.first().map_or("", String::as_str)
     }
 
-    /// What one of the placeholders stands for.
+    /// The value of the placeholder at this index.
     pub(crate) fn argument(&self, place: usize) -> &str {
         self.arguments.get(place).map_or("", String::as_str)
     }
 
-    /// A field that an operation cannot do without.
+    /// Returns a required form field, or 400 if it is missing or empty.
     pub(crate) fn mandatory(&self, name: &str) -> Result<&str, Reply> {
         let value = self.form.get(name).filter(|value| !value.is_empty());
         value.ok_or_else(|| Reply::error(400, &format!("No provided {name}!")))
     }
 
-    /// Who calls.
+    /// Returns the authenticated user, or 401.
     pub(crate) fn user(&self) -> Result<&User, Reply> {
         self.user.as_ref().ok_or_else(Reply::login_needed)
     }
 
-    /// Refuses everybody but administrators.
+    /// Returns the authenticated user, or 403 if the user is not an admin.
     pub(crate) fn admin(&self) -> Result<&User, Reply> {
         self.user().and_then(|user| {
             if user.admin {
@@ -66,12 +66,12 @@ impl Call {
         })
     }
 
-    /// A boolean of an operation, in any of MAAS's spellings.
+    /// Parses a boolean form field in any spelling that MAAS accepts.
     pub(crate) fn flag(&self, name: &str) -> Result<bool, Reply> {
         flag(name, self.form.get(name))
     }
 
-    /// A boolean of the query.
+    /// Parses a boolean query parameter.
     pub(crate) fn asks(&self, name: &str) -> Result<bool, Reply> {
         flag(name, last(&self.query, name))
     }
@@ -91,7 +91,7 @@ fn flag(name: &str, text: Option<&str>) -> Result<bool, Reply> {
     }
 }
 
-/// A boolean of a plain form, as a tick box is read: everything that is not the word "false" is true, also 0.
+/// Parses a checkbox value: any non-empty text except "false" is true, including "0".
 pub(crate) fn form_bool(text: &str) -> bool {
     !text.is_empty() && !text.eq_ignore_ascii_case("false")
 }

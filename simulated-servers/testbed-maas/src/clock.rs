@@ -17,9 +17,9 @@ use tokio::time::Instant;
 
 use crate::TestbedError;
 
-/// How long [`SimClock::advance`] waits, in wall time, until a due timer has been noticed by the task that waits for it: on a busy machine that takes a while.
+/// Maximum real time that [`SimClock::advance`] waits for a task to handle its due timer. A busy host can be slow.
 const PATIENCE: Duration = Duration::from_secs(10);
-/// The same for a timer that nobody waits for yet.
+/// Maximum real time to wait for a due timer that no task awaits yet.
 const PATIENCE_UNAWAITED: Duration = Duration::from_millis(100);
 
 /// The simulated clock. Clones are cheap, share the same time, and are safe to use from many tasks.
@@ -41,10 +41,10 @@ struct State {
     origin: Instant,
     speed: f64,
     paused: bool,
-    /// By deadline, and whether somebody waits for it.
+    /// Whether each timer is being awaited, keyed by deadline and timer ID.
     sleepers: BTreeMap<(i64, u64), bool>,
     next_id: u64,
-    /// What other processes read.
+    /// The file from which other processes read the clock.
     file: Option<PathBuf>,
 }
 
@@ -315,7 +315,7 @@ impl SimClock {
             state.rebase(now);
             change(&mut state);
             if let Some(file) = &state.file {
-                // It is gone once the servers have stopped.
+                // The write can fail because the file is removed when the servers stop.
                 let _nobody_reads_it = state.write_to(file);
             }
         }
@@ -337,7 +337,7 @@ impl SimClock {
 pub struct Notice {
     clock: SimClock,
     given: Notify,
-    /// Nothing before the task has asked for the first time.
+    /// Guards that hold the clock. `None` until the task first calls `take`.
     holds: Mutex<Option<Vec<Registration>>>,
 }
 

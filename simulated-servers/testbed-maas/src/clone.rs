@@ -12,7 +12,7 @@ use super::state::State;
 use super::status::Status;
 use super::storage::{Backing, Formatted, GroupKind, PartOf, Storage};
 
-/// Why a machine cannot take the disks of another one.
+/// Returns why the source's storage cannot be cloned to the destination.
 fn storage_refusal(source: &Node, destination: &Node) -> Option<String> {
     let (from, to) = (
         source.text("architecture"),
@@ -67,7 +67,7 @@ pub(crate) fn clone(state: &mut State, call: &Call) -> Answer {
         fields.not_a_choice("source", id);
     }
     if source.is_none() {
-        // MAAS looks twice whether there is one.
+        // MAAS checks the source twice, so it reports a second error.
         fields.refuse("source", "This field is required.");
     }
     let wanted = call.form.all("destinations");
@@ -137,7 +137,7 @@ pub(crate) fn clone(state: &mut State, call: &Call) -> Answer {
 }
 
 impl Storage {
-    /// Uses its disks as another machine uses its own.
+    /// Copies another machine's storage configuration onto this machine's disks.
     fn take_over(&mut self, source: &Self, sequences: &mut Sequences) {
         self.clear();
         let own: Vec<u64> = self.disks().map(|disk| disk.id).collect();
@@ -196,7 +196,7 @@ impl Storage {
 }
 
 impl Network {
-    /// Links its interfaces as another machine links its own, with addresses of its own.
+    /// Copies another machine's interface configuration, without its IP addresses.
     fn take_over(&mut self, source: &Self, sequences: &mut Sequences) {
         self.interfaces
             .retain(|interface| interface.kind == InterfaceKind::Physical);

@@ -26,7 +26,7 @@ fn names(scripts: &str) -> impl Iterator<Item = &str> {
         .filter(|name| !name.is_empty())
 }
 
-/// Tests that are to run.
+/// The testing scripts selected for a run.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Tests {
     scripts: Vec<Arc<Script>>,
@@ -35,7 +35,7 @@ pub(crate) struct Tests {
 }
 
 impl Tests {
-    /// Those of MAAS's own choice.
+    /// The tests that MAAS runs by default.
     pub(crate) fn usual(state: &State) -> Self {
         let scripts = state.scripts().into_iter();
         Self {
@@ -44,7 +44,7 @@ impl Tests {
         }
     }
 
-    /// Those that a form names, by name or tag. Where there may be none, `none` says so.
+    /// Reads the tests that a form selects by name or tag. With `may_be_none`, `none` selects no tests.
     pub(crate) fn read(
         state: &State,
         at: Option<usize>,
@@ -107,7 +107,7 @@ pub(crate) fn unknown_commissioning_script<'s>(state: &State, scripts: &'s str) 
     })
 }
 
-/// What commissioning leaves as it is.
+/// The steps that commissioning skips.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Skip {
     pub(crate) networking: bool,
@@ -117,12 +117,12 @@ pub(crate) struct Skip {
 }
 
 impl Tests {
-    /// Whether one of them writes on the disks.
+    /// Whether any test overwrites disks.
     pub(crate) fn are_destructive(&self) -> bool {
         self.scripts.iter().any(|script| script.is_destructive)
     }
 
-    /// Whether one of them runs with the network that the machine's user has.
+    /// Whether any test needs the machine's configured networking.
     pub(crate) fn need_network(&self) -> bool {
         self.scripts.iter().any(|script| script.needs_network)
     }
@@ -131,7 +131,7 @@ impl Tests {
 impl State {
     fn start_tests(&mut self, at: usize, tests: &Tests) {
         if tests.scripts.is_empty() {
-            // The number is used up all the same.
+            // MAAS consumes a script set ID even without tests.
             self.sequences.next("result");
             return;
         }
@@ -186,7 +186,7 @@ impl State {
         self.schedule(at, lasts, Act::TestingEnds);
     }
 
-    /// Commissioning found the same hardware and makes the default configuration.
+    /// Discovers the hardware and applies the default network and storage configuration.
     pub(crate) fn find_configuration(&mut self, at: usize) {
         let had_disks = self.nodes[at].storage.disks().next().is_some();
         self.find_hardware(at);
@@ -203,7 +203,7 @@ impl State {
         }
     }
 
-    /// Work that needed a running machine is done.
+    /// Schedules a power-off, unless the machine must stay on for SSH.
     fn shut_down(&mut self, at: usize) {
         if !self.nodes[at].skipped.power {
             self.schedule(at, self.timings.shutdown, Act::PowerOff);
@@ -220,13 +220,13 @@ impl State {
         }
     }
 
-    /// Lays the disks out as commissioning does.
+    /// Applies the default storage layout, as commissioning does.
     pub(crate) fn restore_storage(&mut self, at: usize) {
         let name = self.setting_text("default_storage_layout");
         layout::set_default(&mut self.nodes[at].storage, &name, &mut self.sequences);
     }
 
-    /// Makes the network configuration that commissioning leaves behind.
+    /// Applies the default network configuration, as commissioning does.
     pub(crate) fn restore_network(&mut self, at: usize) {
         let subnets = self.subnets();
         let mode = Mode::named(&self.setting_text("default_boot_interface_link_type"));
@@ -235,7 +235,7 @@ impl State {
         self.assign_addresses(at, Mode::Static);
     }
 
-    /// What was to be done after the answer went wrong: the status goes back, the owner stays.
+    /// Reverts an operation that failed to start. Restores the previous status, but keeps the owner.
     pub(crate) fn take_start_back(&mut self, at: usize, user: &str) {
         let node = &self.nodes[at];
         let (from, previous) = (node.status(), node.previous);
@@ -272,14 +272,15 @@ impl State {
         self.schedule(at, lasts, Act::TestingEnds);
     }
 
-    /// A machine whose tests passed goes back to where it was, unless something was wrong with it: that is forgotten, and its owner with it.
+    /// Finishes testing. If the tests pass, a healthy previous status is restored. Any other becomes Ready or New,
+    /// without an owner.
     pub(crate) fn testing_ends(&mut self, at: usize) {
         self.end_scripts(at, TESTING, PASSED);
         let tests = self.nodes[at].current_set(TESTING);
         if tests.is_some_and(|set| overall(&set.results) == FAILED) {
             self.event(at, Level::Error, "Failed testing", "", None);
             self.set_status(at, Status::FailedTesting);
-            // It starts from the network, where nothing is to be done.
+            // The machine boots from the network and has no work to do, so it powers off.
             self.shut_down_after_tests(at);
             return;
         }
@@ -308,7 +309,7 @@ impl State {
         self.nodes[at].set("error_description", "");
     }
 
-    /// Ends what a machine is doing; the status changes after the answer.
+    /// Aborts the current operation. The status changes after the response.
     pub(crate) fn abort(&mut self, at: usize, user: &str, comment: &str) -> Result<(), Reply> {
         let status = self.nodes[at].status();
         let (kind, said) = match status {
@@ -330,7 +331,7 @@ impl State {
         }
         self.user_event(at, kind, user, comment);
         self.event(at, Level::Info, said, "", None);
-        // Whatever was under way will not end any more.
+        // Invalidate the timers of the aborted operation.
         self.nodes[at].stay += 1;
         self.schedule(at, Duration::ZERO, Act::AbortEnds);
         Ok(())
@@ -341,7 +342,7 @@ impl State {
         self.fire(at, Act::PowerOff);
         let (scripts, next): (&[u64], Status) = match self.nodes[at].status() {
             Status::Deploying => (&[INSTALLATION], Status::Allocated),
-            // Whatever it was before: it has to be commissioned again.
+            // The machine must be commissioned again, regardless of its previous status.
             Status::Commissioning => (&[COMMISSIONING, TESTING], Status::New),
             Status::Testing => match self.nodes[at].previous {
                 Status::Commissioning => (&[TESTING], Status::Ready),
@@ -360,7 +361,7 @@ impl State {
         self.user_event(at, "User starting rescue mode", user, "");
         self.cut_power(at);
         self.set_status(at, Status::EnteringRescueMode);
-        // Whose it was does not matter.
+        // The caller replaces any previous owner.
         self.nodes[at].set("owner", user);
         self.event(at, Level::Info, "Entering rescue mode", "", None);
         let lasts = self.spread(self.timings.rescue);
@@ -378,7 +379,7 @@ impl State {
         self.user_event(at, "User stopping rescue mode", user, "");
         self.set_status(at, Status::ExitingRescueMode);
         if is_manual {
-            // Nobody can be asked whether it was switched: MAAS takes it for done.
+            // MAAS cannot query the power state, so it assumes that the power action succeeded.
             if previous != Status::Deployed {
                 self.nodes[at].set("owner", Value::Null);
             }
@@ -390,7 +391,7 @@ impl State {
         Ok(())
     }
 
-    /// The refusal of a transition. MAAS writes an event first and takes it back: its number is used up.
+    /// Returns the error for an invalid transition. MAAS logs an event and rolls it back, which consumes an event ID.
     pub(crate) fn no_transition(&mut self, from: Status, to: Status) -> Reply {
         self.lost_event();
         let (from, to) = (from.label(), to.label());

@@ -11,7 +11,7 @@ use super::status::Status;
 const ADDRESSES: usize = 200;
 
 impl State {
-    /// Adds copies of the machines that are free until there are so many.
+    /// Copies Ready machines until the region has `wanted` machines.
     pub(crate) fn add_machines(&mut self, wanted: usize) {
         let machines = self.nodes.iter().filter(|node| node.is_machine());
         let present = machines.count();
@@ -51,7 +51,7 @@ impl State {
             }
             interface.id = id;
             interface.mac_address = format!("52:55:{a:02x}:{b:02x}:{c:02x}:{card:02x}");
-            // Nobody has seen it with an address, of which there are not enough.
+            // Copies have no discovered addresses, because the subnets are too small for them.
             interface.discovered.clear();
             *interface = interface.clone().remember();
             for link in &mut interface.links {

@@ -22,14 +22,14 @@ const LEVELS: [(&str, u8); 6] = [
     ("CRITICAL", 50),
 ];
 
-/// How many events an answer holds if it is not said, and at most.
+/// The default and maximum number of events in a response.
 const DEFAULT_LIMIT: i64 = 100;
 const MAX_LIMIT: i64 = 1000;
 
-/// How important an event is.
+/// The severity of an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Level {
-    /// A log of its own.
+    /// The audit log, which is separate from the other levels.
     Audit,
     Debug,
     Info,
@@ -70,7 +70,7 @@ impl Event {
 }
 
 impl State {
-    /// Writes what a user did, with the comment that came with it: `(admin) - comment`.
+    /// Logs a user action with its comment: `(admin) - comment`.
     pub(crate) fn user_event(&mut self, at: usize, kind: &'static str, user: &str, comment: &str) {
         let description = if comment.is_empty() {
             format!("({user})")
@@ -80,12 +80,12 @@ impl State {
         self.event(at, Level::Debug, kind, &description, Some(user));
     }
 
-    /// The number of an event that MAAS wrote and took back, because what it told of was refused.
+    /// Consumes an event ID, as MAAS does when it rolls back the event of a failed request.
     pub(crate) fn lost_event(&mut self) {
         self.last_event += 1;
     }
 
-    /// Writes an event about a machine. From `INFO` on it is also what the machine shows as its status message.
+    /// Logs a machine event. At `INFO` and above, the event also becomes the machine's status message.
     pub(crate) fn event(
         &mut self,
         at: usize,
@@ -131,7 +131,7 @@ pub(crate) fn query(state: &State, call: &Call) -> Answer {
         }
     };
     let (after, before) = (number("after")?, number("before")?);
-    // Nobody gets a page without a line.
+    // The minimum page size is 1.
     let limit = number("limit")?.unwrap_or(DEFAULT_LIMIT).max(1);
     if limit > MAX_LIMIT {
         let message =
@@ -160,14 +160,14 @@ pub(crate) fn query(state: &State, call: &Call) -> Answer {
     };
     let owner = last(query, "owner");
     let is_wanted = |event: &&Event| {
-        // The events of a node go with it.
+        // Deleting a node also deletes its events.
         let node = state.position(&event.node).map(|at| &state.nodes[at]);
         owner.is_none_or(|owner| event.username == owner)
             && is_wanted_level(event)
             && node.is_some_and(|node| node.is_visible_to(user) && is_wanted_node(node))
     };
     let matching = state.events.iter().filter(is_wanted);
-    // With `after` the page is the oldest of the newer ones, so that a reader who follows misses none.
+    // With `after`, return the oldest matching events, so that a polling client misses none.
     let page: Vec<&Event> = match (after, before) {
         (Some(after), _) => {
             let newer = matching.filter(|event| event.number() > after);
@@ -181,7 +181,7 @@ pub(crate) fn query(state: &State, call: &Call) -> Answer {
             .take(limit)
             .collect(),
     };
-    // There is always a page of newer events: it may fill up.
+    // Always link to the next page, because new events may arrive.
     let newest = page.first().map(|event| event.number());
     let next = newest.or_else(|| before.map(|before| before - 1));
     let oldest = page.last().map(|event| event.number());
@@ -194,7 +194,7 @@ pub(crate) fn query(state: &State, call: &Call) -> Answer {
     })))
 }
 
-/// The nodes that a query is about. Devices have no events.
+/// Builds the node filter of an event query. Devices have no events.
 fn wanted_nodes<'a>(
     state: &'a State,
     query: &'a [(String, String)],
@@ -231,7 +231,7 @@ fn wanted_nodes<'a>(
     })
 }
 
-/// What of a query the addresses of other pages keep.
+/// The query parameters that pagination links preserve.
 const KEPT: [&str; 10] = [
     "agent_name",
     "domain",
@@ -250,7 +250,7 @@ fn uri(call: &Call, bound: Option<(&str, i64)>) -> String {
     let mut names: Vec<&str> = Vec::new();
     for (name, _) in &call.query {
         if KEPT.contains(&name.as_str()) && !names.contains(&name.as_str()) {
-            // Of a repeated one only the last value is kept.
+            // A repeated parameter keeps only its last value.
             query.append_pair(name, last(&call.query, name).unwrap_or_default());
             names.push(name);
         }
@@ -261,7 +261,7 @@ fn uri(call: &Call, bound: Option<(&str, i64)>) -> String {
     format!("/MAAS/api/2.0/events/?{}", query.finish())
 }
 
-/// A time as events show it, in UTC without saying so: `Sun, 22 Nov. 2026 09:34:35`.
+/// Formats an event timestamp in UTC, without a zone: `Sun, 22 Nov. 2026 09:34:35`.
 pub(crate) fn stamp(micros: i64) -> String {
     timestamp(micros)
         .strftime("%a, %d %b. %Y %H:%M:%S")

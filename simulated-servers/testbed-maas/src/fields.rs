@@ -6,7 +6,7 @@ use super::form::Form;
 use super::reply::Reply;
 use super::storage::size;
 
-/// A form that is being read.
+/// A form and the validation errors found so far.
 pub(crate) struct Fields<'a> {
     pub(crate) form: &'a Form,
     errors: Map<String, Value>,
@@ -33,12 +33,12 @@ impl<'a> Fields<'a> {
         !self.errors.is_empty()
     }
 
-    /// Whether this field is refused so far.
+    /// Whether this field has a validation error.
     pub(crate) fn is_refused(&self, field: &str) -> bool {
         self.errors.contains_key(field)
     }
 
-    /// A text without the spaces around it, if there is any.
+    /// Returns the trimmed value, or `None` if it is missing or empty.
     pub(crate) fn text(&self, field: &str) -> Option<&'a str> {
         self.form
             .get(field)
@@ -46,7 +46,7 @@ impl<'a> Fields<'a> {
             .filter(|text| !text.is_empty())
     }
 
-    /// A text that must be there.
+    /// Returns the value, and records an error if it is missing.
     pub(crate) fn required(&mut self, field: &str) -> Option<&'a str> {
         let text = self.text(field);
         if text.is_none() {
@@ -55,7 +55,7 @@ impl<'a> Fields<'a> {
         text
     }
 
-    /// Of several wrong values only the first is named.
+    /// Records an invalid choice. Only the first invalid value of a field is reported.
     pub(crate) fn not_a_choice(&mut self, field: &str, value: &str) {
         if self.is_refused(field) {
             return;
@@ -66,7 +66,7 @@ impl<'a> Fields<'a> {
         );
     }
 
-    /// One of these values, if one is given.
+    /// Reads an optional field whose value must be in `known`.
     pub(crate) fn choice(&mut self, field: &str, known: &[&'static str]) -> Option<&'static str> {
         let value = self.text(field)?;
         let found = known.iter().find(|known| **known == value).copied();
@@ -76,7 +76,7 @@ impl<'a> Fields<'a> {
         found
     }
 
-    /// A text that is not longer than the database allows.
+    /// Reads an optional text field and checks its maximum length.
     pub(crate) fn short(&mut self, field: &str, most: usize) -> Option<&'a str> {
         let text = self.text(field)?;
         let length = text.chars().count();
@@ -133,7 +133,7 @@ impl<'a> Fields<'a> {
         None
     }
 
-    /// The form is read: says what was wrong, if anything was.
+    /// Ends validation, and fails with the collected errors if there are any.
     pub(crate) fn finish(self) -> Result<(), Reply> {
         if self.errors.is_empty() {
             Ok(())

@@ -9,7 +9,7 @@ use super::node_device::PciDevice;
 use super::object::subnet;
 use super::reply::Reply;
 use super::state::{State, is_number};
-/// Why a constraint was not understood.
+/// An invalid constraint: either a field error or a complete error response.
 pub(crate) enum Refused {
     Field(String),
     Whole(Reply),
@@ -20,7 +20,7 @@ impl Refused {
         Self::Field("No such constraint.".to_owned())
     }
 
-    /// The answer to a request whose only fault it is.
+    /// Converts the error to a response that reports only this field.
     pub(crate) fn of_field(self, field: &str) -> Reply {
         match self {
             Self::Field(message) => Reply::field_error(field, &message),
@@ -46,7 +46,7 @@ pub(super) fn among(values: Vec<String>, field: impl Fn(&Node) -> String + 'stat
     Box::new(move |machine| values.contains(&field(machine)))
 }
 
-/// The numbers of the objects with these names.
+/// The IDs of the objects with these names.
 pub(super) fn ids_named(known: &[Value], names: &[&str]) -> Vec<u64> {
     let named = known
         .iter()
@@ -91,14 +91,14 @@ pub(super) fn python_float(number: f64) -> String {
     }
 }
 
-/// What `devices=vendor_id=8086,product_id=…` asks of one device.
+/// Parses a `devices=vendor_id=8086,product_id=…` constraint into key-value pairs.
 pub(super) fn devices_wanted(text: &str) -> Result<Vec<(String, String)>, Refused> {
     let pairs = text.split(',').map(|pair| {
         let (key, value) = pair.split_once('=').unwrap_or((pair, ""));
         if PciDevice::KEYS.contains(&key) {
             return Ok((key.to_owned(), value.to_owned()));
         }
-        // MAAS opens the quotation and does not close it.
+        // MAAS's message lacks the closing quote.
         Err(Refused::Field(format!(
             "Unknown devices constraint: '{key}"
         )))
@@ -106,7 +106,7 @@ pub(super) fn devices_wanted(text: &str) -> Result<Vec<(String, String)>, Refuse
     pairs.collect()
 }
 
-/// The numbers of the subnets or VLANs that a machine is linked to.
+/// The IDs of the subnets or VLANs that a machine is linked to.
 pub(super) fn linked<'m>(
     network: &'m Network,
     key: &'static str,
@@ -131,7 +131,7 @@ pub(super) fn specified(state: &State, plain: &str, specifier: &str) -> Result<V
             .filter_map(|subnet| subnet["id"].as_u64())
             .collect()
     } else {
-        // Without a word before it a number is the tag, not the id.
+        // A number without a prefix is a VID, not an ID.
         let (kind, wanted) = specifier.split_once(':').unwrap_or(("", specifier));
         let is_tag = kind == "vid" || kind.is_empty();
         if is_tag && wanted.parse::<u64>().is_ok_and(|tag| tag > 4094) {

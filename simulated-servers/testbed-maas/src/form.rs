@@ -16,17 +16,17 @@ pub struct Form {
     /// The field name and content of each uploaded file. A body that is not a form appears as one file with an empty
     /// name.
     pub files: Vec<(String, Bytes)>,
-    /// How the body was written.
+    /// The encoding of the request body.
     pub(crate) kind: FormKind,
 }
 
-/// How the body was written.
+/// The encoding of the request body.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum FormKind {
-    /// Not at all: no content type.
+    /// The request has no content type.
     #[default]
     None,
-    /// A form.
+    /// A URL-encoded or multipart form.
     Form,
     /// JSON: seen by plain create and update calls, not by operations.
     Json,
@@ -91,7 +91,7 @@ impl Form {
     #[must_use]
     pub fn multipart(content_type: &str, body: Bytes) -> Option<Self> {
         let boundary = multer::parse_boundary(content_type).ok()?;
-        // A form without a field is nothing, or nothing but boundaries.
+        // An empty form has an empty body, or only boundaries.
         let boundaries = String::from_utf8_lossy(&body).replace(&boundary, "");
         if boundaries.trim_matches(['-', '\r', '\n', ' ']).is_empty() {
             return Some(Self {
@@ -126,7 +126,7 @@ impl Form {
         read.now_or_never()?.ok()
     }
 
-    /// Refuses a body that was not read as fields, as plain forms do: an error object that names no field.
+    /// Rejects an unsupported content type with an empty error object, as MAAS's forms do.
     pub(crate) fn check_kind(&self) -> Result<(), Reply> {
         if self.kind == FormKind::Other {
             return Err(Reply::form_errors(&serde_json::json!({})));
@@ -134,12 +134,12 @@ impl Form {
         Ok(())
     }
 
-    /// The last value of a field, which is the one that counts.
+    /// The last value of a field, which overrides earlier values.
     pub(crate) fn get(&self, name: &str) -> Option<&str> {
         last(&self.fields, name)
     }
 
-    /// The last value of a field that an operation cannot do without.
+    /// Returns the last value of a required field, or 400 if it is missing.
     pub(crate) fn needed(&self, name: &str) -> Result<&str, Reply> {
         self.get(name)
             .ok_or_else(|| Reply::error(400, &format!("No provided {name}!")))
@@ -158,7 +158,7 @@ fn is_base64(headers: &http::HeaderMap) -> bool {
         .is_some_and(|encoding| encoding.as_bytes().eq_ignore_ascii_case(b"base64"))
 }
 
-/// Decodes base64 broken into lines; what is not base64 stays as it is.
+/// Decodes line-wrapped base64. Invalid base64 is returned unchanged.
 fn decode_base64(content: &Bytes) -> Bytes {
     let joined: Vec<u8> = content
         .iter()

@@ -40,9 +40,9 @@ pub struct Disk {
 /// A disk in the machine.
 #[derive(Clone, Debug)]
 pub(crate) struct HardwareDisk {
-    /// As commissioning finds it. The number is that of the entry which MAAS has or had.
+    /// The disk as commissioning discovers it. The ID is that of its current or former block device in MAAS.
     pub(crate) found: BlockDevice,
-    /// What ended the content, and when.
+    /// The operation that wiped the disk, and the time in milliseconds.
     wiped: Option<(String, i64)>,
 }
 
@@ -58,7 +58,7 @@ impl HardwareDisk {
         }
     }
 
-    /// Whether an entry is about this disk, as MAAS recognises disks: by their serial number or their path.
+    /// Whether a block device is this disk. Like MAAS, compares the serial number or the path.
     fn is_same(&self, other: &BlockDevice) -> bool {
         match (&self.found.backing, &other.backing) {
             (
@@ -80,7 +80,7 @@ impl HardwareDisk {
 }
 
 impl Node {
-    /// An administrator described a disk: one that MAAS had forgotten, or else one that was plugged in.
+    /// Matches a block device that an admin created to a disk that was deleted from MAAS, or else adds a new disk.
     pub(crate) fn plug_in(&mut self, device: &BlockDevice) {
         let storage = &self.storage;
         let mut forgotten = self
@@ -93,7 +93,7 @@ impl Node {
         }
     }
 
-    /// MAAS writes down every disk as it is found, also one that it has no entry for.
+    /// Refreshes the block device of every physical disk, and creates any that are missing.
     pub(crate) fn find_disks(&mut self, sequences: &mut Sequences) {
         for disk in &mut self.disks {
             if let Some(known) = self.storage.device_mut(disk.found.id) {
@@ -111,7 +111,7 @@ impl Node {
 }
 
 impl State {
-    /// Ends the content of the disks that `is_reached` names, unless something ended it before.
+    /// Marks the matching disks as wiped, unless they already are.
     fn wipe(&mut self, at: usize, by: &str, is_reached: impl Fn(&Node, u64) -> bool) {
         let now = self.now.div_euclid(1000);
         let mut disks = std::mem::take(&mut self.nodes[at].disks);
@@ -123,7 +123,7 @@ impl State {
         self.nodes[at].disks = disks;
     }
 
-    /// The machine was started from the network to install a system or to erase its disks, which is the first thing that happens.
+    /// Wipes disks, which is the first step after a machine network-boots for deployment or erasing.
     pub(crate) fn wipe_disks(&mut self, at: usize) {
         let node = &self.nodes[at];
         match node.status() {
@@ -133,7 +133,7 @@ impl State {
                     node.text("osystem"),
                     node.text("distro_series")
                 );
-                // The installer is told of the disks that MAAS knows.
+                // The installer clears only the disks that MAAS knows.
                 self.wipe(at, &by, |node, id| node.storage.device(id).is_some());
             }
             Status::DiskErasing => self.wipe(at, "disk erasing", |_, _| true),
@@ -144,7 +144,7 @@ impl State {
         }
     }
 
-    /// Some tests write on the disks that they test.
+    /// Wipes the disks on which destructive tests run.
     pub(crate) fn wipe_tested_disks(&mut self, at: usize) {
         for (test, disk) in self.nodes[at].destructive_tests() {
             self.wipe(at, &format!("test {test}"), |_, id| id == disk);

@@ -32,7 +32,7 @@ pub(crate) struct Condition {
     key: String,
     negated: bool,
     values: Vec<String>,
-    /// The VLANs or subnets that the values mean.
+    /// The IDs of the VLANs or subnets that match `values`.
     ids: Vec<u64>,
 }
 
@@ -55,7 +55,7 @@ const INTERFACE_KEYS: [&str; 15] = [
 ];
 
 impl Condition {
-    /// Finds the VLANs or subnets that the values mean.
+    /// Resolves `values` to VLAN or subnet IDs.
     fn resolve(&mut self, state: &State) {
         let is_meant = |object: &Value, wanted: &str| match self.key.as_str() {
             "fabric" => object["fabric"] == wanted || is_number(&object["fabric_id"], wanted),
@@ -82,14 +82,14 @@ impl Condition {
         };
     }
 
-    /// The address that a new machine is to have by it, with its subnet.
+    /// The subnet ID and IP address that this condition requests for a new VM.
     pub(crate) fn address(&self, state: &State) -> Option<(u64, String)> {
         let wanted = self.values.first().filter(|_| self.key == "ip")?;
         let subnet = subnet::of_address(state, wanted)?["id"].as_u64()?;
         Some((subnet, wanted.clone()))
     }
 
-    /// Whether a new machine is to have no address by it.
+    /// Whether this condition requests an interface without an IP address.
     pub(crate) fn is_bare(&self) -> bool {
         self.key == "mode" && self.values.iter().any(|mode| mode == "unconfigured")
     }
@@ -107,7 +107,7 @@ impl Condition {
         }
     }
 
-    /// Whether an interface meets it.
+    /// Whether the interface satisfies this condition.
     pub(crate) fn fits(&self, machine: &Node, interface: &Interface) -> bool {
         let any = |fits: &dyn Fn(&str) -> bool| self.values.iter().any(|wanted| fits(wanted));
         let fits = match self.key.as_str() {
@@ -212,7 +212,7 @@ pub(crate) fn parse_interfaces(state: &State, text: &str) -> Result<Vec<Interfac
                     .strip_prefix("not_")
                     .map_or((key, false), |plain| (plain, true));
                 if !INTERFACE_KEYS.contains(&plain) {
-                    // MAAS opens the quotation and does not close it.
+                    // MAAS's message lacks the closing quote.
                     return Err(Refused::Field(format!("Unknown interfaces constraint: '{key}")));
                 }
                 if key == "mode" && value != "unconfigured" {

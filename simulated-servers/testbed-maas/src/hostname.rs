@@ -47,7 +47,7 @@ pub(crate) fn check(state: &State, name: &str, own: Option<&str>) -> Result<(), 
 }
 
 impl State {
-    /// A name for what was given none.
+    /// Generates a random hostname.
     pub(crate) fn new_hostname(&mut self) -> String {
         let adjective = ["able", "calm", "fair", "keen", "neat", "warm"][self.rng.usize(..6)];
         let animal = ["crab", "duck", "frog", "lynx", "moth", "toad"][self.rng.usize(..6)];

@@ -19,7 +19,7 @@ fn text<'v>(value: &'v Value, field: &str) -> &'v str {
     value[field].as_str().unwrap_or_default()
 }
 
-/// The full name of an image: uploaded ones are a system of their own.
+/// The `os/series` name of an image. A name without an OS gets the prefix `custom/`.
 fn full_name(resource: &Value) -> String {
     let name = text(resource, "name");
     if name.contains('/') {
@@ -30,7 +30,7 @@ fn full_name(resource: &Value) -> String {
 }
 
 impl State {
-    /// The image whose kernel boots the installer of other systems, unless they say another.
+    /// The default base image, whose kernel boots the installer for non-Ubuntu images.
     pub(crate) fn base_image(&self) -> String {
         format!(
             "ubuntu/{}",
@@ -99,7 +99,7 @@ impl State {
         newest
     }
 
-    /// Finds what is to be installed on a machine of this architecture, or says why it cannot be.
+    /// Selects the image and kernel for an architecture, or returns MAAS's error.
     pub(crate) fn image(
         &self,
         architecture: &str,
@@ -121,7 +121,7 @@ impl State {
                 format!("Deployment operating system {name} is unavailable for {architecture}.");
             return Err(Reply::error(400, &message));
         };
-        // Other systems than Ubuntu are installed from one.
+        // Non-Ubuntu images are installed from an Ubuntu base image.
         let usual = self.base_image();
         let base = if name.starts_with("ubuntu/") {
             name.as_str()
@@ -135,13 +135,13 @@ impl State {
             .and_then(|own| own.split_once('/'))
             .map_or("", |(_, kernel)| kernel);
         let (osystem, series) = name.split_once('/').unwrap_or_default();
-        // What is no kernel's name says nothing.
+        // A value that is not a kernel name is ignored.
         let is_kernel = kernel.split('-').any(|part| part == "ga" || part == "hwe");
         if is_kernel && kernel != own {
             let message = format!("{kernel} is not available for {base} on {architecture}.");
             return Err(Reply::field_error("hwe_kernel", &message));
         }
-        // Kernels are called after releases, whose names sort by time.
+        // Kernel names contain the release, so they sort chronologically.
         if !least.is_empty() && own < least {
             let message =
                 format!("{series} has no kernels available which meet min_hwe_kernel({least}).");

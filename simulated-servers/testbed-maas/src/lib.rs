@@ -159,12 +159,12 @@ impl Default for Changes {
 
 impl Changes {
     pub(crate) fn tell(&self, change: MachineChange) {
-        // Nobody need listen.
+        // There may be no subscribers.
         let _listeners = self.sender.send(change);
         self.notify();
     }
 
-    /// Has everybody look who works on the machines.
+    /// Wakes all background tasks that watch the machines.
     pub(crate) fn notify(&self) {
         for notice in self.notices().iter() {
             notice.give();
@@ -259,7 +259,7 @@ impl Region {
             inner.changes.clone(),
             Arc::clone(&inner.rescheduled),
         );
-        // The same text was read when the region was made.
+        // This cannot fail, because `new` loaded the same inventory.
         if let Ok(fresh) = fresh {
             *inner.state.lock().unwrap_or_else(PoisonError::into_inner) = fresh;
             inner.rescheduled.give();
@@ -297,7 +297,7 @@ impl Region {
         })
     }
 
-    /// The state as of now: every timer that was due has fired.
+    /// Locks the state and fires all due timers.
     fn state(&self) -> MutexGuard<'_, State> {
         let mut state = self
             .inner

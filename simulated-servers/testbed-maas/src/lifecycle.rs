@@ -18,7 +18,7 @@ use super::state::{Act, State};
 use super::status::Status;
 use super::storage::issues::Installation;
 
-/// What a deployment installs.
+/// The options of a deployment.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Deployment {
     /// `jammy`, `ubuntu/jammy`, `22.04`, `custom/golden`; empty for the region's default.
@@ -30,14 +30,14 @@ pub(crate) struct Deployment {
     pub(crate) agent_name: Option<String>,
     pub(crate) hw_sync: bool,
     pub(crate) kernel_crash_dump: bool,
-    /// The types of the VM hosts that it makes of the machine.
+    /// The VM host types to register when the deployment finishes.
     pub(crate) vm_hosts: Vec<&'static str>,
 }
 
-/// What keys are made of.
+/// The characters used in generated tokens.
 const KEY_LETTERS: &[u8] = b"abcdefghijkmnpqrstuvwxyzABCDEFGHJKLMNPQRSTUVWXYZ23456789";
 
-/// How often MAAS tries to switch a machine before it gives up.
+/// The number of attempts that MAAS makes at a power action.
 const POWER_ATTEMPTS: u32 = 7;
 
 /// How often a deployed machine reports its hardware, in seconds.
@@ -54,7 +54,7 @@ impl State {
         self.force_status(at, to);
     }
 
-    /// The same, even if MAAS does not allow the transition (`_set_status`).
+    /// Sets the status even if MAAS does not allow the transition (`_set_status`).
     pub(crate) fn force_status(&mut self, at: usize, to: Status) {
         let node = &mut self.nodes[at];
         let from = node.status();
@@ -83,11 +83,11 @@ impl State {
             at_ms: self.now.div_euclid(1000),
         };
         self.event(at, Level::Debug, "Node changed status", &description, None);
-        // Nobody has to listen.
+        // There may be no subscribers.
         self.changes.tell(change);
     }
 
-    /// A duration spread around its median.
+    /// Returns a random duration around `median`.
     pub(crate) fn spread(&mut self, median: Duration) -> Duration {
         let deviation = self.timings.spread.clamp(0.0, 1.0) * (2.0 * self.rng.f64() - 1.0);
         median.mul_f64(1.0 + deviation)
@@ -99,7 +99,7 @@ impl State {
         self.schedule(at, duration, act);
     }
 
-    /// Gives a Ready machine to a user.
+    /// Allocates a Ready machine to a user.
     pub(crate) fn allocate(&mut self, at: usize, user: &str, agent_name: &str, comment: &str) {
         self.user_event(at, "User acquiring node", user, comment);
         self.nodes[at].set("owner", user);
@@ -154,7 +154,8 @@ impl State {
         let kernel = &deployment.hwe_kernel;
         let image = match node.text("hwe_kernel") {
             "" => self.image(architecture, series, kernel, node.text("min_hwe_kernel"))?,
-            // A machine whose deployment was aborted keeps its kernel, and takes any other unseen.
+            // After an aborted deployment, the machine keeps its kernel, and a new kernel is accepted without
+            // validation.
             own => Image {
                 kernel: if kernel.is_empty() { own } else { kernel }.to_owned(),
                 ..self.image(architecture, series, "", "")?
@@ -166,7 +167,7 @@ impl State {
             let message = format!("Ensure this value has at most 255 characters (it has {count}).");
             return Err(Reply::model_field_error("agent_name", &message));
         }
-        // Without a disk there is only the memory to deploy to.
+        // A diskless machine is always deployed to memory.
         let ephemeral = deployment.ephemeral || node.storage.disks().next().is_none();
         self.check_deployable(at, ephemeral, &image.osystem, &image.series)?;
         self.check_reachable(at, ephemeral)?;
@@ -196,7 +197,7 @@ impl State {
         self.start_deployment(at, user, ephemeral, &deployment.comment)
     }
 
-    /// A system needs an address and disks that suit it.
+    /// Checks that the network and storage configuration allow the deployment.
     fn check_deployable(
         &self,
         at: usize,
@@ -234,13 +235,13 @@ impl State {
             node.system_id()
         );
         if !ephemeral {
-            // All is taken back but the number of the installation's results.
+            // MAAS rolls the request back, but has consumed a script set ID.
             self.sequences.next("result");
         }
         Err(Reply::error(500, &message))
     }
 
-    /// Every subnet that it is to get an address of must have one left.
+    /// Checks that the subnet of each unassigned automatic link has a free address.
     fn check_addresses(&self, at: usize) -> Result<(), Reply> {
         let links = self.nodes[at].network.links();
         let mut subnets = links
@@ -257,7 +258,7 @@ impl State {
         Err(Reply::late_error(503, &message))
     }
 
-    /// What powering on an allocated machine and deploying one have in common.
+    /// Starts a deployment, for `op=deploy` and for `op=power_on` on an Allocated machine.
     pub(crate) fn start_deployment(
         &mut self,
         at: usize,
@@ -302,7 +303,7 @@ impl State {
     }
 
     fn deployment_ends(&mut self, at: usize) {
-        // A test can let it end before the machine is on.
+        // A test can make the deployment finish before the machine is powered on.
         self.wipe_disks(at);
         let hostname = self.nodes[at].hostname().to_owned();
         let ordered = self
@@ -331,7 +332,7 @@ impl State {
         self.hardware_synced(at);
     }
 
-    /// Notes when a deployed machine told what hardware it has, and when it will again.
+    /// Records a hardware sync and schedules the next.
     fn hardware_synced(&mut self, at: usize) {
         if !self.nodes[at].flag("enable_hw_sync") {
             return;
@@ -343,7 +344,7 @@ impl State {
         self.nodes[at].set("next_sync", iso(next));
     }
 
-    /// Lets a running deployment fail.
+    /// Fails a deployment that is in progress.
     pub(crate) fn fail_deployment(&mut self, at: usize, reason: &str) -> Result<(), Reply> {
         let status = self.nodes[at].status();
         if status != Status::Deploying {
@@ -356,7 +357,7 @@ impl State {
         Ok(())
     }
 
-    /// Marks a machine as failed, and whatever it had to run.
+    /// Marks a machine and its pending scripts as failed.
     pub(crate) fn fail(&mut self, at: usize, to: Status, reason: &str) {
         self.event(at, Level::Error, "Marking node failed", reason, None);
         for kind in [COMMISSIONING, TESTING, INSTALLATION] {
@@ -366,7 +367,7 @@ impl State {
         self.nodes[at].set("error_description", reason);
     }
 
-    /// A timer of a machine has fired.
+    /// Runs the action of a machine's timer.
     pub(crate) fn fire(&mut self, at: usize, act: Act) {
         let works = self.nodes[at].quirk != Quirk::PowerFails;
         match act {
@@ -404,7 +405,7 @@ impl State {
         }
     }
 
-    /// The region's own doing: nobody has left anything over.
+    /// Fails a release that timed out. The region caused this change, so it does not count as a leftover.
     fn release_timed_out(&mut self, at: usize) {
         self.fail(
             at,
@@ -415,7 +416,7 @@ impl State {
         machine.first = Some((machine.status(), machine.owner().map(str::to_owned)));
     }
 
-    /// MAAS takes the start back when the power cannot be switched.
+    /// Fails a deployment because the machine could not be powered on.
     fn power_failed(&mut self, at: usize) {
         if self.nodes[at].status() == Status::Deploying {
             self.fail(

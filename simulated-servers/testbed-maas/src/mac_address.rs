@@ -35,7 +35,7 @@ pub(crate) fn normalised(text: &str) -> Option<String> {
     Some(pairs.join(":"))
 }
 
-/// How MAAS refuses what is none.
+/// MAAS's error message for an invalid MAC address.
 pub(crate) fn refusal(text: &str) -> String {
     format!("'{text}' is not a valid MAC address.")
 }

@@ -24,7 +24,7 @@ pub(crate) enum Purpose {
     Allocate,
 }
 
-/// Names that a form accepts although they constrain nothing.
+/// Parameters of `op=allocate` that are options, not constraints.
 const ALLOCATE_OPTIONS: [&str; 9] = [
     "op",
     "agent_name",
@@ -39,19 +39,19 @@ const ALLOCATE_OPTIONS: [&str; 9] = [
 
 pub(super) type Test = Box<dyn Fn(&Node) -> bool>;
 
-/// Constraints that were understood.
+/// Parsed constraints.
 pub(crate) struct Constraints {
     tests: Vec<Test>,
     storage: Vec<DiskWanted>,
     interfaces: Vec<InterfaceWanted>,
-    /// In the words of MAAS: `cpu_count=1000.0`.
+    /// The constraints as MAAS prints them in errors: `cpu_count=1000.0`.
     pub(crate) resolved: String,
 }
 
-/// The word among the tags of a disk that asks for a partition.
+/// The tag that makes a storage constraint match partitions.
 const PARTITION: &str = "partition";
 
-/// How an allocation names a disk or partition.
+/// The identifier of a disk or partition in an allocation response.
 fn key(volume: Volume) -> Value {
     match volume {
         Volume::Device(id) => id.into(),
@@ -69,7 +69,7 @@ fn fitting(wanted: &InterfaceWanted, node: &Node) -> Vec<u64> {
 }
 
 impl Constraints {
-    /// Reads constraints; everything that is wrong is reported at once, by field.
+    /// Parses constraints, and reports all errors together, by field.
     pub(crate) fn parse(
         state: &State,
         pairs: &[(String, String)],
@@ -130,7 +130,7 @@ impl Constraints {
             && (self.interfaces.is_empty() || self.match_interfaces(machine).is_some())
     }
 
-    /// `constraints_by_type` of an allocation: labels with the numbers of what fits them.
+    /// Builds `constraints_by_type`, which maps each label to the IDs of the matching disks or interfaces.
     pub(crate) fn by_type(&self, machine: &Node) -> Value {
         let mut by_type = Map::new();
         let mut insert = |name: &str, found: Map<String, Value>| {
@@ -147,9 +147,9 @@ impl Constraints {
         Value::Object(by_type)
     }
 
-    /// What `verbose` adds to it: the same of every node that fits, by the number that the node has in the database.
+    /// Builds the `verbose` output: the storage and interface matches of all nodes, by database ID.
     pub(crate) fn of_all(&self, nodes: &[Node]) -> (Value, Value) {
-        // The region controller was there first.
+        // The region controller has ID 1.
         let numbered = || nodes.iter().zip(2_usize..);
         let (mut disks, mut interfaces) = (json!({}), json!({}));
         for (node, number) in numbered().filter(|_| !self.storage.is_empty()) {
@@ -173,7 +173,7 @@ impl Constraints {
         (disks, interfaces)
     }
 
-    /// The first constraint is about the device with the root file system, the others about devices that nothing is on yet, the smallest first.
+    /// Matches the first constraint to the root device, and the others to unused devices, smallest first.
     fn match_storage(&self, machine: &Node) -> Option<Vec<(Option<String>, Volume)>> {
         let devices = &machine.storage.devices;
         let is_root = |formatted: &Formatted| {
@@ -225,7 +225,7 @@ impl Constraints {
         found.collect()
     }
 
-    /// Adds one constraint and says how it was understood.
+    /// Adds one constraint and returns its normalized value.
     fn add(
         &mut self,
         state: &State,
@@ -263,7 +263,7 @@ impl Constraints {
                 return Ok(python_float(least));
             }
             ("name", Purpose::Allocate) => {
-                // A full name means the machine of that name in that domain.
+                // An FQDN must match both the hostname and the domain.
                 let domain = |name: &str| ids_named(state.all(&DOMAIN), &[name]).first().copied();
                 let names: Vec<(String, Option<u64>)> = values
                     .iter()
@@ -275,7 +275,7 @@ impl Constraints {
                     })
                     .collect();
                 Box::new(move |machine| {
-                    // Of several names a machine would have to have each.
+                    // If several names are given, all must match.
                     names.iter().all(|(host, domain)| {
                         host == machine.hostname()
                             && domain.is_none_or(|domain| domain == machine.domain)
@@ -335,7 +335,7 @@ impl Constraints {
                 if let Some(bad) = values.iter().find(|mac| !is_mac(mac)) {
                     return Err(Refused::Field(mac_address::refusal(bad)));
                 }
-                // Only the spelling that is stored is found.
+                // MAC addresses match only in their stored format.
                 let macs = owned();
                 Box::new(move |machine| macs.iter().any(|mac| machine.has_mac(mac)))
             }
@@ -411,7 +411,7 @@ impl Constraints {
                 ids.sort_unstable();
                 ids.dedup();
                 let text: Vec<String> = ids.iter().map(u64::to_string).collect();
-                // A machine is on every subnet that the specifiers name, but only on one of the VLANs.
+                // A machine must be on all specified subnets, but on only one of the specified VLANs.
                 let (key, needs_all) = match plain {
                     "subnets" => ("subnet", !negated),
                     _ => ("vlan", false),

@@ -23,11 +23,11 @@ fn comment(call: &Call) -> &str {
     call.form.get("comment").unwrap_or_default()
 }
 
-/// The parameters of the bridges that a call wants on every interface.
+/// Returns the bridge parameters if the request needs a bridge on every interface.
 fn bridge_all(call: &Call) -> Result<Option<Map<String, Value>>, Reply> {
     let kind = call.form.get("bridge_type").unwrap_or("standard");
     if !["standard", "ovs"].contains(&kind) {
-        // MAAS forgets to put the value in.
+        // MAAS does not substitute the placeholder.
         let message =
             "'%(value)s' is not a valid bridge_type.  It should be one of: 'standard', 'ovs'.";
         return Err(Reply::field_error("bridge_type", message));
@@ -114,7 +114,7 @@ fn no_match(call: &Call, constraints: &Constraints) -> String {
     )
 }
 
-/// A text as Python prints it in a list.
+/// Quotes a string as Python's `repr` does.
 fn python_string(text: &str) -> String {
     if text.contains('\'') && !text.contains('"') {
         format!("\"{text}\"")
@@ -134,7 +134,7 @@ pub(crate) fn deploy(state: &mut State, call: &Call, at: usize) -> Answer {
     let is_host = !vm_hosts.is_empty();
     let ephemeral = call.flag("ephemeral_deploy")?;
     if is_host && !user.admin {
-        // MAAS spells it so.
+        // The typo is in MAAS's message.
         return Err(Reply::error(403, "Only administratros can deploy VM hosts"));
     }
     if call.flag("install_rackd")? {
@@ -164,7 +164,7 @@ pub(crate) fn deploy(state: &mut State, call: &Call, at: usize) -> Answer {
     shown(state, at)
 }
 
-/// A boolean of a form: whatever is not false is true.
+/// Reads a checkbox field. Any non-empty value except "false" is true.
 fn is_set(call: &Call, name: &str) -> bool {
     let text = call.form.get(name).map(str::to_ascii_lowercase);
     text.is_some_and(|text| form_bool(&text))
@@ -181,7 +181,7 @@ fn requested_erasure(call: &Call, scripts: &[&str]) -> Erasure {
     }
 }
 
-/// The scripts that run before a machine is free, by name or tag.
+/// Validates and returns the requested release scripts, as names or tags.
 fn release_scripts<'c>(state: &State, call: &'c Call) -> Result<Vec<&'c str>, Reply> {
     let mut fields = Fields::new(&call.form)?;
     let wanted = call.form.get("scripts").unwrap_or_default();
@@ -213,7 +213,7 @@ pub(crate) fn release(state: &mut State, call: &Call, at: usize) -> Answer {
     shown(state, at)
 }
 
-/// The machines that a field names, or those of them that do not exist.
+/// Resolves the `machines` field to node indexes. Fails if any system ID is unknown.
 fn chosen(state: &State, call: &Call) -> Result<Vec<usize>, Reply> {
     let ids = call.form.all("machines");
     let unknown: Vec<&str> = ids
@@ -228,7 +228,7 @@ fn chosen(state: &State, call: &Call) -> Result<Vec<usize>, Reply> {
     Ok(ids.iter().filter_map(|id| state.position(id)).collect())
 }
 
-/// Refuses machines with which a user may not do something.
+/// Fails with 403 if the user lacks permission for any of the machines.
 fn check_permission(
     state: &State,
     chosen: &[usize],
@@ -309,13 +309,13 @@ pub(crate) fn unlock(state: &mut State, call: &Call, at: usize) -> Answer {
     shown(state, at)
 }
 
-/// Only its owner calls a machine broken, not even an administrator may otherwise.
+/// Only the owner can mark a machine Broken. Admins are not exempt.
 pub(crate) fn mark_broken(state: &mut State, call: &Call, at: usize) -> Answer {
     let user = call.user()?.name.clone();
     if state.nodes[at].owner() != Some(&user) {
         return Err(Reply::forbidden());
     }
-    // The reason has an older name.
+    // `error_description` is the legacy name of `comment`.
     let said = ["comment", "error_description"].map(|field| call.form.get(field));
     let reason = said.into_iter().flatten().find(|text| !text.is_empty());
     state.mark_broken(at, &user, reason.unwrap_or_default())?;
@@ -361,7 +361,7 @@ const TESTABLE: &[Status] = &[
     Status::FailedTesting,
 ];
 
-/// Refuses what is not done with a machine in its status, or with a node without a card.
+/// Rejects an action if the status does not allow it, or if the node lacks a required NIC.
 fn check_available(state: &State, at: usize, act: &str, when: &[Status]) -> Result<(), Reply> {
     let node = &state.nodes[at];
     let has_cards = !node.network.interfaces.is_empty();
@@ -397,7 +397,7 @@ pub(crate) fn commission(state: &mut State, call: &Call, at: usize) -> Answer {
     started(state, at, &user)
 }
 
-/// What was begun is committed before the power is tried, and then taken back, but for the owner.
+/// Contacts the BMC after the status change is committed. On failure, reverts the status but keeps the owner.
 fn started(state: &mut State, at: usize, user: &str) -> Answer {
     if let Err(error) = state.contact_bmc(at) {
         state.take_start_back(at, user);
@@ -445,7 +445,7 @@ pub(crate) fn override_failed_testing(state: &mut State, call: &Call, at: usize)
     shown(state, at)
 }
 
-/// `op=abort` answers before anything has changed.
+/// `op=abort` responds before the status changes.
 pub(crate) fn abort(state: &mut State, call: &Call, at: usize) -> Answer {
     let user = call.user()?.name.clone();
     state.abort(at, &user, comment(call))?;

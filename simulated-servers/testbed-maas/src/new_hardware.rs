@@ -16,7 +16,7 @@ const DISKS: [(&str, u64, &[&str]); 2] = [
     ("sda", 200_000_000_000, &["ssd", "sata"]),
     ("sdb", 500_000_000_000, &["rotary", "7200rpm", "sata"]),
 ];
-/// So many cards has a machine that was added without the address of any.
+/// The number of NICs in a machine that was added without MAC addresses.
 const CARDS: usize = 2;
 
 /// A disk that MAAS has no entry for yet.
@@ -47,7 +47,7 @@ impl State {
         }
     }
 
-    /// The machine that was deleted and has a card of this one.
+    /// Takes the deleted machine that shares a MAC address with this machine.
     fn recall_hardware(&mut self, at: usize) -> Option<Node> {
         let node = &self.nodes[at];
         let is_same = |old: &Node| {
@@ -58,7 +58,7 @@ impl State {
         Some(self.removed.remove(place))
     }
 
-    /// Finds what nobody has said of a machine that was added.
+    /// Fills in the hardware details that were not specified when the machine was added.
     pub(crate) fn find_hardware(&mut self, at: usize) {
         let node = &self.nodes[at];
         let is_described = node.first.is_some() && node.number("cpu_count") > 0.0;
@@ -99,7 +99,7 @@ impl State {
         }
     }
 
-    /// The first card is on the VLAN of the first subnet for IPv4, from which machines boot; the next one on that of the next.
+    /// Discovers the NICs and assigns them to the VLANs of the IPv4 subnets in order. Machines boot from the first.
     pub(crate) fn find_cards(&mut self, at: usize, known: Option<&Node>) {
         let subnets = self.subnets();
         let mut vlans: Vec<u64> = Vec::new();
@@ -145,7 +145,7 @@ impl State {
 }
 
 impl Node {
-    /// Whether a VM host made it.
+    /// Whether the machine is a VM on a VM host.
     pub(crate) fn is_virtual(&self) -> bool {
         self.own.get("pod").is_some_and(Value::is_object)
     }

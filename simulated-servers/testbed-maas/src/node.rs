@@ -40,12 +40,12 @@ impl Kind {
         ["Machine", "Device", "Rack controller", "Region controller"][self as usize]
     }
 
-    /// What refusals call it when it is missing.
+    /// The model name in 404 messages.
     pub(crate) fn noun(self) -> &'static str {
         ["Machine", "Device", "RackController", "RegionController"][self as usize]
     }
 
-    /// The part of the API that is about this kind.
+    /// The API collection for this node type, such as `machines`.
     pub(crate) fn family(self) -> &'static str {
         [
             "machines",
@@ -60,16 +60,16 @@ impl Kind {
     }
 }
 
-/// What is wrong with a machine's hardware, as in the region that was recorded.
+/// A simulated hardware fault, as in the recorded region.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Quirk {
-    /// Nothing.
+    /// The hardware works.
     None,
-    /// It stays in the status it has: its agent never reports.
+    /// The status never advances, because the machine's agent never reports.
     Frozen,
     /// Commissioning and deployment fail.
     Fails,
-    /// Its power cannot be switched.
+    /// Power actions fail.
     PowerFails,
     /// No rack controller reaches its BMC.
     NoRack,
@@ -87,7 +87,7 @@ impl Quirk {
     }
 }
 
-/// One node: its own fields as the API shows them, and what the others are derived from.
+/// A node: its stored API fields, and the models from which the other fields are derived.
 #[derive(Clone, Debug)]
 pub(crate) struct Node {
     pub(crate) kind: Kind,
@@ -95,11 +95,11 @@ pub(crate) struct Node {
     pub(crate) zone: u64,
     pub(crate) pool: Option<u64>,
     pub(crate) domain: u64,
-    /// Workload annotations, which are also called the owner's data.
+    /// Workload annotations, also called `owner_data`.
     pub(crate) annotations: Map<String, Value>,
     pub(crate) network: Network,
     pub(crate) storage: Storage,
-    /// The disks that are in it, whether `storage` has them or not.
+    /// The physical disks, including disks that are missing from `storage`.
     pub(crate) disks: Vec<HardwareDisk>,
     pub(crate) results: Vec<ScriptSet>,
     pub(crate) devices: Vec<PciDevice>,
@@ -107,27 +107,28 @@ pub(crate) struct Node {
     pub(crate) power_parameters: Value,
     pub(crate) bmc: Bmc,
     pub(crate) quirk: Quirk,
-    /// Counts status changes; a timer of an earlier stay is void.
+    /// Incremented on each status change, which invalidates earlier timers.
     pub(crate) stay: u64,
-    /// What it was before, tests and rescue mode apart: that is where they return to.
+    /// The previous status, excluding testing and rescue mode, which return to it.
     pub(crate) previous: Status,
-    /// Whether it was on when its tests began.
+    /// Whether the node was powered on when testing started.
     pub(crate) was_on: bool,
-    /// What commissioning is to leave as it is.
+    /// The steps that the current commissioning or test run skips.
     pub(crate) skipped: Skip,
-    /// MAAS added it itself, as the server behind a VM host, and removes it with that.
+    /// Whether the node was created implicitly, as an on-demand VM or as a VM host's machine. Such nodes are deleted
+    /// automatically.
     pub(crate) is_dynamic: bool,
-    /// The types of the VM hosts that its deployment makes of it.
+    /// The VM host types to register when the deployment finishes.
     pub(crate) vm_hosts: Vec<&'static str>,
     /// The status and owner it had at the start; `None` for a node that was added.
     pub(crate) first: Option<(Status, Option<String>)>,
-    /// How often it was switched on.
+    /// The number of times the node was powered on.
     pub(crate) starts: u32,
-    /// When its system answers after it was switched on last, in simulated microseconds.
+    /// When the latest boot finishes, in simulated microseconds.
     pub(crate) started: i64,
     /// The credentials its agent got: consumer, token, secret.
     pub(crate) token: Option<(String, String, String)>,
-    /// What answers show of it, and how many changes elsewhere it knows of.
+    /// The cached JSON, with the change count for which it is valid.
     pub(crate) shown: RefCell<Option<(u64, Box<[u8]>)>>,
 }
 
@@ -172,7 +173,7 @@ impl Node {
         self.text("hostname")
     }
 
-    /// How refusals name it: `abc123 (node01)`.
+    /// Formats the node for error messages: `abc123 (node01)`.
     pub(crate) fn label(&self) -> String {
         format!("{} ({})", self.system_id(), self.hostname())
     }
@@ -198,7 +199,7 @@ impl Node {
         self.status() == Status::Deployed
     }
 
-    /// Whether what its user formatted counts, and not its own configuration.
+    /// Whether the acquired file systems apply instead of the machine's base configuration.
     pub(crate) fn is_in_use(&self) -> bool {
         self.status().is_in_use()
     }
@@ -207,7 +208,7 @@ impl Node {
         self.list("tag_names").iter().any(|name| name == tag)
     }
 
-    /// Whether it has this MAC address, in the one spelling that is stored.
+    /// Whether an interface has this MAC address, compared without normalization.
     pub(crate) fn has_mac(&self, mac: &str) -> bool {
         self.network
             .interfaces
@@ -239,12 +240,12 @@ impl Node {
     }
 }
 
-/// All nodes in the order in which they came, found by their identifiers.
+/// All nodes in insertion order, indexed by system ID.
 #[derive(Debug, Default)]
 pub(crate) struct Nodes {
     list: Vec<Node>,
     places: HashMap<String, usize>,
-    /// How often all of them may have been changed.
+    /// Counts mutable borrows of the whole list, to invalidate cached JSON.
     pub(crate) changes: u64,
 }
 

@@ -13,14 +13,14 @@ use super::{
     machine_ops as machine, node_device, node_form, node_list, node_ops as node, script_result,
 };
 
-/// Who may do something with a node.
+/// The permission that a node operation requires.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Who {
     /// Any user who can see the node.
     Viewer,
     /// Any user who can use the node, unless it is locked.
     User,
-    /// The same, but as long as nobody has the machine only administrators.
+    /// Like `User`, but only admins while the machine is Ready.
     Formatter,
     /// Administrators; for a device, its owner too.
     Administrator,
@@ -29,15 +29,15 @@ use Who::{Administrator, Formatter, User, Viewer};
 
 type Act = fn(&mut State, &Call, usize) -> Answer;
 
-/// What is done with a node at a path below it.
+/// A node endpoint, with its permission, allowed statuses and handler.
 struct Rule {
     path: &'static str,
     method: &'static str,
     op: &'static str,
     who: Who,
-    /// The statuses in which a machine allows it, if not all do.
+    /// The machine statuses that allow the operation. Empty allows all.
     when: &'static [Status],
-    /// What is said in any other status.
+    /// The error message for any other status.
     refusal: &'static str,
     act: Act,
 }
@@ -250,7 +250,7 @@ static RULES: &[Rule] = &[
     rule(INTERFACE, "POST", "remove_tag", Administrator, interface::remove_tag),
 ];
 
-/// What is missing when a path leads nowhere.
+/// The model name for the 404 message of a path.
 fn noun(family: &str, path: &str) -> &'static str {
     match path.split_once('/') {
         Some(("blockdevices", rest)) if !rest.is_empty() => "BlockDevice",
@@ -267,12 +267,12 @@ fn noun(family: &str, path: &str) -> &'static str {
 }
 
 impl Rule {
-    /// Whether a call may do it with this node.
+    /// Checks the caller's permission and the node's status.
     fn check(&self, state: &State, call: &Call, at: usize) -> Result<(), Reply> {
         let node = &state.nodes[at];
         let user = call.user()?;
         let is_own_device = node.kind == Kind::Device && node.owner() == Some(&user.name);
-        // Of what others have, only machines are hidden (`_can_view` in `auth/local.py`).
+        // Other users' nodes are hidden only if they are machines (`_can_view` in `auth/local.py`).
         if !node.is_visible_to(user) && (node.is_machine() || self.who != Viewer) {
             return Err(Reply::forbidden());
         }
@@ -300,7 +300,7 @@ impl Rule {
         }
         if node.is_controller() && self.when == WIRED {
             let act = match self.op {
-                // These are refused in the words of another one.
+                // MAAS reuses the message of `link_subnet` for these operations.
                 "unlink_subnet" | "set_default_gateway" => "Cannot link subnet interface",
                 _ => self.refusal.split(" because").next().unwrap_or_default(),
             };
@@ -310,7 +310,7 @@ impl Rule {
     }
 }
 
-/// Answers a call below one of the families of nodes.
+/// Handles a request under a node collection, such as `machines/`.
 pub(crate) fn dispatch(
     state: &mut State,
     call: &Call,
@@ -348,7 +348,7 @@ pub(crate) fn dispatch(
     if method == "GET" || below == NODE {
         return (rule.act)(state, call, at);
     }
-    // Whatever is refused changes nothing, however far it got.
+    // Keep a copy, so that a failed request can be rolled back.
     let node = &state.nodes[at];
     let before = (
         node.storage.clone(),
@@ -368,7 +368,7 @@ pub(crate) fn dispatch(
     }
 }
 
-/// Of all changes to a machine's hardware MAAS notes those of caches alone.
+/// Logs an audit event for bcache and cache set changes. MAAS audits no other hardware changes.
 fn note_for_auditors(
     state: &mut State,
     call: &Call,
@@ -392,7 +392,7 @@ fn note_for_auditors(
     Ok(())
 }
 
-/// What the path names must be there: MAAS looks for it before it looks at the status of the machine.
+/// Checks that the object in the path exists. MAAS does this before it checks the machine's status.
 fn check_path(node: &Node, call: &Call, below: &str, method: &str) -> Result<(), Reply> {
     match below.split('/').next().unwrap_or_default() {
         "blockdevices" if below == PARTITION && method != "DELETE" => {

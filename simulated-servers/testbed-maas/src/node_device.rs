@@ -7,7 +7,7 @@ use super::network::{Interface, Network};
 use super::reply::{Answer, Reply};
 use super::state::State;
 
-/// What the recorded region says of every card.
+/// The vendor, product and driver of every NIC in the recorded region.
 const VENDOR: &str = "1234";
 const PRODUCT: &str = "5678";
 const DRIVER: &str = "mydriver";
@@ -21,7 +21,7 @@ pub(crate) struct PciDevice {
 }
 
 impl PciDevice {
-    /// What an allocation can ask of a device.
+    /// The keys of the `devices` allocation constraint.
     pub(crate) const KEYS: [&str; 5] = [
         "vendor_id",
         "product_id",
@@ -30,7 +30,7 @@ impl PciDevice {
         "commissioning_driver",
     ];
 
-    /// Whether the device has this value of one of the keys.
+    /// Whether the device's value for `key` equals `wanted`.
     pub(crate) fn is(&self, network: &Network, key: &str, wanted: &str) -> bool {
         let card = network.interface(self.interface).map(|found| &found.card);
         let name = match key {
@@ -43,7 +43,7 @@ impl PciDevice {
         name == Some(wanted)
     }
 
-    /// Every card sits in a slot.
+    /// Creates one PCI device per NIC.
     pub(crate) fn of_cards(network: &Network) -> Vec<Self> {
         let cards = (1..).zip(&network.interfaces);
         let device = |(slot, card): (u64, &Interface)| Self {

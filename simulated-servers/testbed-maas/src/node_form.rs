@@ -17,17 +17,17 @@ use super::storage::layout::invalid_choice;
 use super::storage::size;
 use super::{hostname, mac_address, power_type, recorded, script_run};
 
-/// How MAAS refuses an object that is not there.
+/// MAAS's error message for a reference to a nonexistent object.
 pub(crate) const NO_CHOICE: &str =
     "Select a valid choice. That choice is not one of the available choices.";
 
-/// What the recorded region showed of a machine nothing was known of but its addresses.
+/// The recorded response for a machine that was created with only MAC addresses.
 const NEW_MACHINE: &str = include_str!("../inventory/new_machine.json");
 
-/// Letters that identifiers of nodes are made of.
+/// The characters used in system IDs.
 const LETTERS: &[u8] = b"4678abcdefghkmnpqrstwxy3";
 
-/// An architecture with its kind; only for a new machine MAAS adds the usual one.
+/// Reads `architecture/subarchitecture`. MAAS adds the default subarchitecture only for a new machine.
 fn architecture(state: &State, fields: &mut Fields<'_>, is_new: bool) -> Option<String> {
     let text = fields.text("architecture")?;
     let full = match text.split_once('/') {
@@ -54,13 +54,13 @@ fn architecture(state: &State, fields: &mut Fields<'_>, is_new: bool) -> Option<
     Some(full)
 }
 
-/// The number of the plain object with this name.
+/// The ID of the generic object with this name.
 fn named(known: &[Value], name: &str) -> Option<u64> {
     let found = known.iter().find(|value| value["name"] == name);
     found.and_then(|value| value["id"].as_u64())
 }
 
-/// The number of a domain, which goes by its number too.
+/// Resolves a domain's ID or name to its ID.
 fn domain(state: &State, wanted: &str) -> Option<u64> {
     let domains = state.all(&DOMAIN);
     let numbered = domains
@@ -71,7 +71,7 @@ fn domain(state: &State, wanted: &str) -> Option<u64> {
         .or_else(|| named(domains, wanted))
 }
 
-/// What a form sets on a node, read and checked before anything is changed.
+/// Validated node settings from a form, not yet applied.
 #[derive(Default)]
 struct Settings {
     own: Vec<(&'static str, Value)>,
@@ -91,7 +91,7 @@ impl Settings {
     ) -> Result<Self, Reply> {
         let mut this = Self::default();
         let mut own = |field: &'static str, value: Value| this.own.push((field, value));
-        // Others than administrators only add machines, and say little of them.
+        // Non-admins can only create machines, and with fewer fields.
         let is_full = kind != Kind::Machine || call.user.as_ref().is_some_and(|user| user.admin);
         if let Some(name) = fields
             .text("hostname")
@@ -106,7 +106,7 @@ impl Settings {
                     own("hostname", host.into());
                     this.domain = domain.and_then(|domain| named(state.all(&DOMAIN), domain));
                     if domain.is_some() && this.domain.is_none() {
-                        // MAAS spells it so.
+                        // The typo is in MAAS's message.
                         fields.refuse("hostname", "Nonexistant domain.");
                     }
                 }
@@ -124,7 +124,7 @@ impl Settings {
             && !device.text("parent").is_empty()
             && call.form.get("parent").is_none()
         {
-            // The form fills the gap with the parent's number, by which it does not find it.
+            // MAAS defaults the field to the parent's database ID, which then fails the lookup.
             fields.refuse("parent", NO_CHOICE);
         }
         let is_machine = kind == Kind::Machine;
@@ -132,7 +132,7 @@ impl Settings {
             if let Some(architecture) = architecture(state, fields, node.is_none()) {
                 own("architecture", architecture.into());
             }
-            // Whatever is changed, the form knows no missing kernel, only an empty one.
+            // Any update turns a null kernel into an empty string.
             let kernel = node.map_or("", |node| node.text("min_hwe_kernel"));
             own(
                 "min_hwe_kernel",
@@ -211,7 +211,7 @@ impl Settings {
         node.pool = self.pool.or(node.pool);
         node.domain = self.domain.unwrap_or(node.domain);
         if let Some((name, parameters)) = self.power {
-            // What switches a node is numbered together with VM hosts.
+            // BMCs share an ID sequence with VM hosts.
             if !name.is_empty() && name != node.text("power_type") {
                 sequences.next(VM_HOST.store);
             }
@@ -228,14 +228,14 @@ pub(crate) fn update(state: &mut State, call: &Call, at: usize) -> Answer {
     fields.finish()?;
     settings.apply(&mut state.nodes[at], &mut state.sequences);
     if call.form.get("hostname") == Some("") && !state.nodes[at].is_controller() {
-        // Without a name it gets one.
+        // An empty hostname is replaced with a generated name.
         let name = state.new_hostname();
         state.nodes[at].set("hostname", name);
     }
     shown(state, at)
 }
 
-/// The MAC addresses of a new node, each once; a taken one is refused in every spelling.
+/// Returns a new node's normalized, deduplicated MAC addresses. Rejects addresses that are in use.
 fn mac_addresses(state: &State, fields: &mut Fields<'_>, needed: bool) -> Vec<String> {
     let mut macs: Vec<String> = Vec::new();
     let given = fields.form.all("mac_addresses");
@@ -278,7 +278,8 @@ pub(crate) fn create(state: &mut State, call: &Call, kind: Kind) -> Answer {
     let mut fields = Fields::new(&call.form)?;
     let is_machine = kind == Kind::Machine;
     let power_type = fields.text("power_type").unwrap_or_default();
-    // What has a BMC is found by it, and what is deployed already may be anything.
+    // Architecture and MAC addresses are optional for IPMI machines, which their BMC identifies, and for deployed
+    // machines without a power type.
     let is_deployed = fields.text("deployed").is_some_and(form_bool);
     let is_needed = power_type != "ipmi" && !(is_deployed && power_type.is_empty());
     if is_machine && is_needed {
@@ -296,7 +297,7 @@ pub(crate) fn create(state: &mut State, call: &Call, kind: Kind) -> Answer {
     }
     let settings = Settings::read(state, call, None, kind, &mut fields)?;
     fields.finish()?;
-    // A machine is added whatever is wrong with the tests that it was to pass.
+    // Invalid testing scripts prevent commissioning, but the machine is still created.
     let mut of_commissioning = Fields::new(&call.form)?;
     let tests = Tests::read(state, None, &mut of_commissioning, true);
     let admin = call.user.as_ref().is_some_and(|user| user.admin);
@@ -308,9 +309,9 @@ pub(crate) fn create(state: &mut State, call: &Call, kind: Kind) -> Answer {
         && wants_commissioning
         && !is_deployed
         && !of_commissioning.has_errors();
-    // MAAS finds out when it commissions what it has just made.
+    // MAAS detects the missing power type only when it commissions the new machine.
     if commission && power_type.is_empty() {
-        // What is taken back has used its numbers up.
+        // The rolled-back interfaces have consumed their IDs.
         for _ in &macs {
             state.sequences.next("interface");
         }
@@ -347,11 +348,11 @@ pub(crate) fn create(state: &mut State, call: &Call, kind: Kind) -> Answer {
     shown(state, at)
 }
 
-/// What MAAS says when it is to switch a machine and does not know how.
+/// MAAS's error message for a power action on a machine without a power type.
 pub(crate) const UNCONFIGURED: &str =
     "Unconfigured power type. Please configure the power type and try again.";
 
-/// What an anonymous caller gets to see of the machine it enlisted: few fields, and of its domain and zone no addresses.
+/// Renders an enlisted machine for an anonymous caller: few fields, and no URIs for its domain and zone.
 fn anonymous_view(state: &State, at: usize) -> Value {
     const SHOWN: [&str; 14] = [
         "architecture",
@@ -381,7 +382,7 @@ fn anonymous_view(state: &State, at: usize) -> Value {
     json
 }
 
-/// What is shown of a node that nothing is known of.
+/// The default API fields of a new node.
 pub(crate) fn blank(kind: Kind) -> Map<String, Value> {
     if kind == Kind::Machine {
         return serde_json::from_str(NEW_MACHINE).unwrap_or_default();
@@ -394,7 +395,7 @@ pub(crate) fn blank(kind: Kind) -> Map<String, Value> {
     blank.as_object().cloned().unwrap_or_default()
 }
 impl State {
-    /// An identifier that no node has.
+    /// Generates an unused system ID.
     pub(crate) fn new_system_id(&mut self) -> String {
         loop {
             let id = self.sequences.text(LETTERS, 6);
@@ -404,7 +405,7 @@ impl State {
         }
     }
 
-    /// A node that nothing is known of but its addresses.
+    /// Creates a node with default fields and one interface per MAC address.
     pub(crate) fn new_node(&mut self, kind: Kind, macs: &[String]) -> Node {
         let system_id = self.new_system_id();
         let mut node = recorded::node(blank(kind));

@@ -46,7 +46,7 @@ pub(crate) fn dispatch(
     }
 }
 
-/// The answer with all nodes of which `keep` says so.
+/// Responds with the nodes that match `keep`.
 fn shown(state: &State, keep: impl Fn(&Node) -> bool) -> Reply {
     let nodes = state.nodes.iter().filter(|node| keep(node));
     state.list(nodes)
@@ -73,7 +73,7 @@ fn list_allocated(state: &State, call: &Call) -> Answer {
     }))
 }
 
-/// The nodes with the MAC address that a call asks for, in whatever spelling.
+/// Returns the nodes with the query's MAC address, after normalizing it.
 fn with_mac<'s>(state: &'s State, call: &Call) -> Result<Vec<&'s Node>, Reply> {
     let mac = last(&call.query, "mac_address")
         .ok_or_else(|| Reply::error(400, "No provided mac_address!"))?;
@@ -126,7 +126,7 @@ fn set_zone(state: &mut State, call: &Call) -> Answer {
     if ids.is_empty() {
         return Err(Reply::field_error("system_id", "No node selected."));
     }
-    // All or none: one id that does not exist refuses the others, too.
+    // One unknown ID fails the whole request.
     let places: Option<Vec<usize>> = ids.into_iter().map(|id| state.position(id)).collect();
     let places = places.ok_or_else(|| {
         let message = "Some of the given system ids are invalid system ids.";
@@ -181,7 +181,7 @@ fn add_chassis(state: &State, call: &Call) -> Answer {
     }
 }
 
-/// The images that a rack controller is said to have: those of the region.
+/// The boot images that a rack controller reports, which are the region's images.
 pub(crate) fn boot_images(state: &State) -> Value {
     let images = state.all(&BOOT_RESOURCE).iter().filter_map(|resource| {
         let (architecture, subarchitecture) = resource["architecture"].as_str()?.split_once('/')?;

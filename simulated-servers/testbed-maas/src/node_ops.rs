@@ -14,7 +14,7 @@ use super::status::Status;
 use super::storage::{FileSystem, file_system, layout};
 use super::{node_list, power_type};
 
-/// The node as it is now.
+/// Responds with the node's current state.
 pub(crate) fn shown(state: &State, at: usize) -> Answer {
     Ok(state.show(at))
 }
@@ -30,7 +30,7 @@ pub(crate) fn delete(state: &mut State, call: &Call, at: usize) -> Answer {
     Ok(Reply::deleted())
 }
 
-/// `op=details`: what two scripts of the last commissioning printed, in BSON; nothing where they did not run.
+/// `op=details`: the LLDP and lshw output of the last commissioning, in BSON. Null for a script that has not passed.
 pub(crate) fn details(state: &mut State, _call: &Call, at: usize) -> Answer {
     const NULL: u8 = 10;
     const BINARY: u8 = 5;
@@ -45,7 +45,7 @@ pub(crate) fn details(state: &mut State, _call: &Call, at: usize) -> Answer {
         body.extend(name.as_bytes());
         body.push(0);
         if has_run {
-            // No bytes, of no particular type.
+            // Length 0 and the generic binary subtype.
             body.extend([0; 5]);
         }
     }
@@ -59,7 +59,7 @@ pub(crate) fn power_parameters(state: &mut State, _call: &Call, at: usize) -> An
     Ok(Reply::json(&state.nodes[at].power_parameters))
 }
 
-/// Whether somebody must press the button.
+/// Whether MAAS cannot query this power type, as with `manual`.
 fn is_manual(state: &State, at: usize) -> bool {
     !power_type::is_queryable(state.nodes[at].text("power_type"))
 }
@@ -89,7 +89,7 @@ pub(crate) fn power_on(state: &mut State, call: &Call, at: usize) -> Answer {
     }
     let comment = call.form.get("comment").unwrap_or_default();
     if node.status() == Status::Allocated {
-        // Starting an allocated machine installs it.
+        // Powering on an Allocated machine deploys it.
         let is_ephemeral = node.flag("ephemeral_deploy");
         state.start_deployment(at, &user, is_ephemeral, comment)?;
     } else {
@@ -122,7 +122,7 @@ pub(crate) fn power_off(state: &mut State, call: &Call, at: usize) -> Answer {
     state.user_event(at, "User powering down node", &user, comment);
     state.contact_bmc(at)?;
     if is_manual(state, at) {
-        // Nobody can be asked to switch it off.
+        // MAAS has no power control for this machine.
         return Ok(Reply::json(&Value::Null));
     }
     state.cut_power_by_stop(at, call.form.get("stop_mode"));
@@ -130,10 +130,10 @@ pub(crate) fn power_off(state: &mut State, call: &Call, at: usize) -> Answer {
     shown(state, at)
 }
 
-/// How many characters the name of an annotation may have.
+/// Maximum length of an annotation key, in characters.
 const MAX_KEY: usize = 255;
 
-/// `op=set_workload_annotations`, which used to be called the owner's data.
+/// `op=set_workload_annotations`, formerly `op=set_owner_data`.
 pub(crate) fn annotate(state: &mut State, call: &Call, at: usize) -> Answer {
     let node = &state.nodes[at];
     let user = call.user()?;
@@ -173,7 +173,7 @@ pub(crate) fn import_boot_images(_state: &mut State, _call: &Call, _at: usize) -
 }
 
 pub(crate) fn restore_network(state: &mut State, _call: &Call, at: usize) -> Answer {
-    // Devices have no commissioning to go back to.
+    // Devices have no commissioned configuration to restore.
     if state.nodes[at].is_machine() {
         state.restore_network(at);
     }

@@ -10,7 +10,7 @@ use super::object::kinds::{ADDRESS, DOMAIN, POOL, SUBNET, VLAN, ZONE};
 use super::reply::Reply;
 use super::state::State;
 
-/// Results of scripts, which are shown as numbers and as names, in the order of [`Node::result_codes`].
+/// The code and name fields for script statuses, in the order of [`Node::result_codes`].
 pub(crate) const RESULTS: [(&str, &str); 8] = [
     ("commissioning_status", "commissioning_status_name"),
     ("testing_status", "testing_status_name"),
@@ -51,7 +51,7 @@ const DERIVED: [&str; 25] = [
     "zone",
 ];
 
-/// Whether a field is not a node's own but follows from others.
+/// Whether a field is computed instead of stored.
 pub(crate) fn is_derived(field: &str) -> bool {
     DERIVED.contains(&field) || RESULTS.iter().any(|(_, name)| *name == field)
 }
@@ -75,7 +75,7 @@ pub(crate) fn result_name(code: i64) -> &'static str {
     }
 }
 
-/// A node to be shown.
+/// A node that serializes in the API's format.
 #[derive(Clone, Copy)]
 pub(crate) struct Shown<'a> {
     pub(crate) state: &'a State,
@@ -139,7 +139,7 @@ fn by_id(values: &[Value], id: u64) -> Option<&Value> {
     values.iter().find(|value| value["id"] == id)
 }
 
-/// The plain objects that nodes refer to.
+/// Lookups of the objects that nodes refer to.
 impl State {
     pub(crate) fn zone(&self, id: u64) -> Option<&Value> {
         by_id(self.all(&ZONE), id)
@@ -219,14 +219,14 @@ impl State {
         }
     }
 
-    /// The answer that shows this node.
+    /// Responds with the node's current state.
     pub(crate) fn show(&self, at: usize) -> Reply {
         let mut text = Vec::new();
         self.write(&self.nodes[at], &mut text);
         Reply::json_text(text)
     }
 
-    /// The answer that lists these nodes.
+    /// Responds with a list of these nodes.
     pub(crate) fn list<'s>(&'s self, nodes: impl Iterator<Item = &'s Node>) -> Reply {
         let mut list = vec![b'['];
         for node in nodes {
@@ -239,7 +239,7 @@ impl State {
         Reply::json_text(list)
     }
 
-    /// Thousands of nodes are much text, which is kept for the next time.
+    /// Appends the node's JSON. The JSON is cached, because serializing thousands of nodes is slow.
     fn write(&self, node: &Node, out: &mut Vec<u8>) {
         self.serialized_nodes.set(self.serialized_nodes.get() + 1);
         let changes = self.nodes.changes + self.store.changes;
@@ -248,12 +248,12 @@ impl State {
             return out.extend_from_slice(text);
         }
         let start = out.len();
-        // Memory takes every text.
+        // Writing to a `Vec` cannot fail.
         let _written = serde_json::to_writer(&mut *out, &Shown { state: self, node });
         *shown = Some((changes, out[start..].into()));
     }
 
-    /// Whether somebody reserved this address, or any node has it or was seen with it.
+    /// Whether the address is reserved by a user, or is linked or discovered on any node.
     pub(crate) fn is_address_taken(&self, address: &str) -> bool {
         let mut reserved = self.all(&ADDRESS).iter();
         let nodes = self.nodes.iter();

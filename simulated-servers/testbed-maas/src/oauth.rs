@@ -23,7 +23,7 @@ pub(crate) struct User {
 #[derive(Clone, Debug)]
 pub(crate) struct Key {
     pub(crate) user: String,
-    /// What the user calls it.
+    /// The display name of the key.
     pub(crate) name: String,
     pub(crate) consumer: String,
     pub(crate) token: String,
@@ -31,7 +31,7 @@ pub(crate) struct Key {
 }
 
 impl Key {
-    /// What MAAS calls a key that nobody named.
+    /// MAAS's default name for a key.
     pub(crate) const NAME: &str = "MAAS consumer";
 }
 
@@ -54,17 +54,17 @@ impl Nonces {
     }
 }
 
-/// What a signature is made of, but for the keys.
+/// The parts of a request that a signature covers.
 pub(crate) struct Signed<'r> {
     pub(crate) method: &'r str,
-    /// Without its query, as the client wrote it.
+    /// The URL as the client sent it, without the query.
     pub(crate) url: String,
     pub(crate) query: &'r [(String, String)],
     /// The fields of a POST; those of other methods are not signed.
     pub(crate) form: &'r [(String, String)],
 }
 
-/// Escapes everything but what URLs never escape.
+/// Percent-encodes all characters except the unreserved ones.
 fn escape(text: &str) -> String {
     const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC
         .remove(b'-')
@@ -75,9 +75,9 @@ fn escape(text: &str) -> String {
 }
 
 impl Signed<'_> {
-    /// The text that a signature by HMAC covers: each name counts once.
+    /// Builds the HMAC signature base string, with one value per parameter.
     fn base(&self, header: &HashMap<String, String>) -> String {
-        // Of several values in the query the first counts, and empty ones do not; in a form it is the last.
+        // A repeated query parameter uses its first non-empty value. A repeated form field uses its last.
         let query = self
             .query
             .iter()
@@ -100,7 +100,7 @@ impl Signed<'_> {
     }
 }
 
-/// Who signed: `Ok(None)` without (complete) OAuth parameters, `Err` with the answer if they are wrong.
+/// Returns the signing key, `Ok(None)` if OAuth parameters are missing, or an error response if they are invalid.
 pub(crate) fn check<'k>(
     authorization: Option<&str>,
     signed: &Signed<'_>,
@@ -111,7 +111,7 @@ pub(crate) fn check<'k>(
     let from_header = authorization.map(header_parameters);
     let parameters = match from_header {
         Some(parameters) if is_complete(&parameters) => {
-            // The header was recognised whatever the case of its scheme, but only this spelling is read.
+            // MAAS detects the scheme in any case, but parses only `OAuth`.
             if !authorization.is_some_and(|value| value.starts_with("OAuth ")) {
                 return Err(Reply::error(
                     500,

@@ -12,7 +12,7 @@ use crate::{Region, RegionError};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PowerCut(pub String);
 
-/// The only power type with which MAAS has a system shut down, if a request asks for that.
+/// The only power type that supports a soft power-off.
 const SHUTS_DOWN: &str = "ipmi";
 
 /// Power types for which MAAS powers a running machine off before it powers the machine on.
@@ -41,14 +41,14 @@ impl State {
         }
     }
 
-    /// The same for `op=power_off`.
+    /// Records a power cut for `op=power_off`, unless the machine shuts down gracefully.
     pub(crate) fn cut_power_by_stop(&mut self, at: usize, stop_mode: Option<&str>) {
         if stop_mode != Some("soft") || self.nodes[at].text("power_type") != SHUTS_DOWN {
             self.cut_power(at);
         }
     }
 
-    /// The same for `op=power_on`.
+    /// Records a power cut for `op=power_on`, if the driver power-cycles a running machine.
     pub(crate) fn cut_power_by_start(&mut self, at: usize) {
         if RESTARTS.contains(&self.nodes[at].text("power_type")) {
             self.cut_power(at);

@@ -37,7 +37,7 @@ impl Node {
         }
     }
 
-    /// The same for powering on or off, which needs no BMC on a machine without power control.
+    /// Returns the BMC error for a power action. A machine without power control has none.
     pub(crate) fn power_action_error(&self) -> Option<(u16, String)> {
         self.bmc_error().filter(|_| self.has_power_control())
     }

@@ -22,13 +22,13 @@ fn described(name: &str) -> Option<&'static Value> {
         .find(|power_type| power_type["name"] == name)
 }
 
-/// The parameters of a type that are said of a node, or of what switches several of them.
+/// The parameters of a power type in one scope: `node` or `bmc`.
 pub(crate) fn parameters(name: &str, scope: &str) -> impl Iterator<Item = &'static Value> {
     let fields = described(name).map_or(&[][..], |power_type| items(&power_type["fields"]));
     fields.iter().filter(move |field| field["scope"] == scope)
 }
 
-/// Whether a machine of this type can be asked for its state and switched.
+/// Whether MAAS can query the power state with this power type.
 pub(crate) fn is_queryable(name: &str) -> bool {
     described(name).is_some_and(|power_type| power_type["queryable"] == true)
 }
@@ -52,7 +52,7 @@ fn given(call: &Call) -> Result<Map<String, Value>, Reply> {
             continue;
         };
         match given.get_mut(name) {
-            // What is given twice is a list.
+            // A repeated parameter becomes a list.
             Some(Value::Array(values)) => values.push(value.as_str().into()),
             Some(first) if call.form.all(field).len() > 1 => *first = json!([first, value]),
             _ => {
@@ -63,7 +63,7 @@ fn given(call: &Call) -> Result<Map<String, Value>, Reply> {
     Ok(given)
 }
 
-/// What a form says about power: the type, and the parameters of that type. Nothing if it does not speak of it.
+/// Reads the power type and its parameters. Returns `None` if the form sets neither.
 pub(crate) fn read(
     call: &Call,
     node: Option<&Node>,
@@ -126,7 +126,7 @@ pub(crate) fn read(
                 format!("{label}: {}", invalid_choice(key, text, names)),
             );
         }
-        // MAAS reads them with fields of Django, which cut white space off the ends.
+        // MAAS parses the values with Django fields, which trim whitespace.
         let kept = match value {
             Value::String(text) => text.trim().into(),
             other => other.clone(),

@@ -54,7 +54,7 @@ fn formatted(json: &Value, in_use: bool) -> Formatted {
     }
 }
 
-/// The number at the end of a partition's path; without one, its place.
+/// The number at the end of a partition's path, or else the partition's position.
 fn partition_index(json: &Value, place: u64) -> u64 {
     let path = json["path"].as_str().unwrap_or_default();
     let index = path.rsplit_once("-part").map(|(_, index)| index.parse());
@@ -96,7 +96,7 @@ fn disk(json: &Value, in_use: bool) -> BlockDevice {
     }
 }
 
-/// What the firmware is, by the architecture and the way of booting.
+/// Derives the firmware type from the architecture and boot method.
 pub(crate) fn firmware(architecture: &str, boot_method: &str) -> Firmware {
     match (architecture.split('/').next(), boot_method) {
         (Some("ppc64el"), _) => Firmware::Power,
@@ -106,7 +106,8 @@ pub(crate) fn firmware(architecture: &str, boot_method: &str) -> Firmware {
     }
 }
 
-/// The disks of a machine. One in use shows only what its user formatted; under that lies the flat layout.
+/// Loads a machine's disks. An in-use machine reports only acquired file systems, so its base layout is assumed to be
+/// flat.
 fn storage(json: &Map<String, Value>, in_use: bool) -> Storage {
     let field = |name: &str| json.get(name).unwrap_or(&Value::Null);
     let mut storage = Storage {
@@ -128,7 +129,7 @@ fn storage(json: &Map<String, Value>, in_use: bool) -> Storage {
         .flat_map(|disk| disk.table.iter_mut());
     for (_, partitions) in partitions.filter(|_| in_use) {
         for (index, partition) in partitions.iter_mut().enumerate() {
-            // Any identifier will do: nobody has seen it yet.
+            // Any UUID works, because no response has included it yet.
             let own = |fstype: &'static str| FileSystem::new(fstype, partition.uuid.clone());
             let own = match (boots_by_efi, index) {
                 (true, 0) => own("fat32").mounted_at("efi", "/boot/efi"),
@@ -170,7 +171,7 @@ fn interface(json: &Value) -> Interface {
             address: maybe(&link["ip_address"]),
         })
         .collect();
-    // What was discovered is not shown with its number; the recorded region had counted six further until it linked.
+    // The API omits the IDs of discovered addresses. In the recorded region, they were six below the link's ID.
     let before = interface
         .links
         .first()
@@ -194,7 +195,7 @@ fn interface(json: &Value) -> Interface {
         sriov_max_vf: number(&json["sriov_max_vf"]),
     };
     match kind {
-        // Commissioning finds cards, and nothing that was made of them.
+        // Commissioning discovers only physical interfaces.
         Some(_) => interface,
         None => interface.remember(),
     }
@@ -212,7 +213,7 @@ fn interfaces(shown: &[Value]) -> Vec<Interface> {
     interfaces
 }
 
-/// How the recorded region's machines were reached: by their number.
+/// Reconstructs a recorded machine's power parameters from the number in its description.
 fn power_parameters(power_type: &str, description: &str) -> Value {
     let number: u32 = description
         .rsplit(' ')
@@ -236,7 +237,7 @@ fn power_parameters(power_type: &str, description: &str) -> Value {
     }
 }
 
-/// A node from the object that shows it.
+/// Builds a node from its API representation.
 pub(crate) fn node(json: Map<String, Value>) -> Node {
     let field = |name: &str| json.get(name).unwrap_or(&Value::Null);
     let kind = Kind::ALL
@@ -267,7 +268,7 @@ pub(crate) fn node(json: Map<String, Value>) -> Node {
         power_parameters: power_parameters(&text(field("power_type")), &text(field("description"))),
         quirk: Quirk::None,
         stay: 0,
-        // Whatever is more than new was commissioned.
+        // Any node that is not New has been commissioned.
         previous: match status {
             None | Some(Status::New) => Status::New,
             Some(_) => Status::Commissioning,

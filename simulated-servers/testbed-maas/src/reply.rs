@@ -8,11 +8,11 @@ use serde_json::Value;
 /// The hash of the API's description in MAAS 3.7.3.
 pub(crate) const API_HASH: &str = "36763f1444f05f8c565d0292aabefcaa9ece4369";
 
-/// An answer.
+/// An HTTP response.
 #[derive(Debug)]
 pub(crate) struct Reply(pub(crate) Box<Response<Bytes>>);
 
-/// A handler's result; both sides are answers, the second one a refusal.
+/// A handler's result: a success response or an error response.
 pub(crate) type Answer = Result<Reply, Reply>;
 
 const VARY_BOTH: &str = "Authorization, Cookie";
@@ -57,27 +57,27 @@ fn to_bytes(value: &impl Serialize) -> Bytes {
 }
 
 impl Reply {
-    /// A handler's JSON.
+    /// A 200 JSON response.
     pub(crate) fn json(value: &impl Serialize) -> Self {
         build(200, JSON, true, Some(VARY_BOTH), to_bytes(value))
     }
 
-    /// A handler's JSON that is text already.
+    /// A 200 response with already serialized JSON.
     pub(crate) fn json_text(text: Vec<u8>) -> Self {
         build(200, JSON, true, Some(VARY_BOTH), text.into())
     }
 
-    /// A handler's JSON with a status of its own.
+    /// A JSON response with the given status.
     pub(crate) fn json_with(status: u16, value: &impl Serialize) -> Self {
         build(status, JSON, true, Some(VARY_BOTH), to_bytes(value))
     }
 
-    /// JSON of a handler that asks for no login.
+    /// A JSON response from an endpoint that needs no authentication.
     pub(crate) fn public_json(value: &impl Serialize) -> Self {
         build(200, JSON, true, Some("Authorization"), to_bytes(value))
     }
 
-    /// A handler's text with a status of its own.
+    /// A plain-text response from a handler.
     pub(crate) fn handler_text(status: u16, text: &str) -> Self {
         build(
             status,
@@ -88,23 +88,23 @@ impl Reply {
         )
     }
 
-    /// A handler's text that names its character set.
+    /// A plain-text response from a handler, with `charset=utf-8`.
     pub(crate) fn handler_utf8(status: u16, text: &str) -> Self {
         let body = Bytes::copy_from_slice(text.as_bytes());
         build(status, TEXT_UTF8, true, Some(VARY_BOTH), body)
     }
 
-    /// A handler's text, which it calls a page.
+    /// A response with the HTML content type.
     pub(crate) fn page(status: u16, body: impl Into<Bytes>) -> Self {
         build(status, PAGE, true, Some(VARY_BOTH), body.into())
     }
 
-    /// A handler's answer in a form of its own.
+    /// A 200 response with the given content type.
     pub(crate) fn content(content_type: &'static str, body: Bytes) -> Self {
         build(200, content_type, true, Some(VARY_BOTH), body)
     }
 
-    /// The object is gone.
+    /// 204 for a successful deletion.
     pub(crate) fn deleted() -> Self {
         Self::handler_text(204, "")
     }
@@ -119,7 +119,7 @@ impl Reply {
         Self::handler_text(401, "Forbidden")
     }
 
-    /// An exception's text.
+    /// A plain-text error, as MAAS returns for an exception.
     pub(crate) fn error(status: u16, text: &str) -> Self {
         build(
             status,
@@ -130,12 +130,12 @@ impl Reply {
         )
     }
 
-    /// 403 without a word, as for machines of other users.
+    /// 403 with an empty body, as for another user's machine.
     pub(crate) fn forbidden() -> Self {
         Self::error(403, "")
     }
 
-    /// 403 for what only administrators may do.
+    /// 403 for an admin-only operation.
     pub(crate) fn admin_only() -> Self {
         Self::error(403, "This method is reserved for admin users.")
     }
@@ -168,22 +168,22 @@ impl Reply {
         build(400, JSON, false, Some("Cookie"), to_bytes(errors))
     }
 
-    /// 400 of a model's own check, which another part of MAAS writes than a form's.
+    /// 400 from model validation, whose content type differs from that of form errors.
     pub(crate) fn model_error(message: &str) -> Self {
         Self::model_field_error("__all__", message)
     }
 
-    /// The same with several messages.
+    /// A model validation error with several messages.
     pub(crate) fn model_errors(messages: &[String]) -> Self {
         Self::model_field_errors("__all__", messages)
     }
 
-    /// The same for one field.
+    /// A model validation error for one field.
     pub(crate) fn model_field_error(field: &str, message: &str) -> Self {
         Self::model_field_errors(field, &[message])
     }
 
-    /// The same with several messages for one field.
+    /// A model validation error with several messages for one field.
     pub(crate) fn model_field_errors(field: &str, messages: &[impl Serialize]) -> Self {
         let body = to_bytes(&serde_json::json!({ field: messages }));
         build(400, "application/json", false, Some("Cookie"), body)
@@ -255,7 +255,7 @@ impl Reply {
         build(410, TEXT, false, None, Bytes::from_static(text.as_bytes()))
     }
 
-    /// An error page of the web server in front.
+    /// An error page from the nginx reverse proxy.
     pub(crate) fn nginx_error(status: u16, title: &str) -> Self {
         let page = format!(
             "<html>\r\n<head><title>{title}</title></head>\r\n<body>\r\n<center><h1>{title}</h1></center>\r\n<hr><center>nginx/1.22.1</center>\r\n</body>\r\n</html>\r\n"
@@ -265,7 +265,7 @@ impl Reply {
         reply
     }
 
-    /// 501 for an endpoint that MAAS has and this region does not play.
+    /// 501 for a MAAS endpoint that the simulator does not implement.
     pub(crate) fn not_simulated(method: &str, path: &str, op: Option<&str>) -> Self {
         let op = op.map(|op| format!("?op={op}")).unwrap_or_default();
         Self::error(
@@ -276,13 +276,13 @@ impl Reply {
 }
 
 impl Reply {
-    /// A view beside the API, which knows no users and so varies by none.
+    /// A response from a view outside the API handlers. It is the same for all users, so it has no `Vary` header.
     pub(crate) fn plain_view(content_type: &'static str, text: &str) -> Self {
         let body = Bytes::copy_from_slice(text.as_bytes());
         build(200, content_type, false, None, body)
     }
 
-    /// JSONP.
+    /// Wraps the body in a JSONP callback.
     pub(crate) fn wrapped_in(mut self, callback: &str) -> Self {
         let body = self.0.body_mut();
         *body = Bytes::from([callback.as_bytes(), b"(", &body[..], b")"].concat());

@@ -4,7 +4,7 @@ use serde_json::Value;
 
 use super::node::Node;
 
-/// The facts are printed as Python does, in the order in which the script looks: text is put together, since an object would sort them.
+/// Formats a JSON object as Python does. Builds the text directly, because a map would sort the keys.
 fn object(fields: &[(&str, String)]) -> String {
     let fields = fields
         .iter()
@@ -20,7 +20,7 @@ fn text(text: &str) -> String {
     Value::from(text).to_string()
 }
 
-/// Every card of the recorded machines is of one make.
+/// All NICs of the recorded machines have the same vendor and product.
 const MAKE: &str = r#""vendor": "My Corporation", "vendor_id": "1234", "product": "My Gigabit Network Connection", "product_id": "5678""#;
 const PCI_MAKE: &str = r#""vendor_id": "1234", "vendor": "My Corporation", "product_id": "5678", "product": "My Gigabit Network Connection""#;
 const PORT: &str = r#""protocol": "ethernet", "supported_modes": ["10000baseT/Full"], "supported_ports": ["fiber"], "port_type": "fiber", "transceiver_type": "internal", "auto_negotiation": true, "link_detected": true, "link_speed": 10000, "link_duplex": "full""#;
@@ -69,7 +69,7 @@ pub(crate) fn printed(node: &Node) -> String {
     ])
 }
 
-/// Processors, memory, cards and disks.
+/// Processors, memory, NICs and disks.
 fn parts(node: &Node, architecture: &str, cards: usize) -> String {
     #[allow(clippy::cast_possible_truncation, clippy::cast_sign_loss)]
     let whole = |field: &str| node.number(field) as u64;

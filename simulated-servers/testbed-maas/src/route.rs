@@ -16,7 +16,7 @@ use super::state::State;
 use super::{event, node_api, oauth, object, script_result, version};
 
 const BASE: &str = "/MAAS/api/2.0/";
-/// Limits of the web server in front.
+/// The request size limits of the nginx reverse proxy.
 const LINE_LIMIT: usize = 8 * 1024;
 const BODY_LIMIT: usize = 10 * 1024 * 1024;
 
@@ -39,7 +39,7 @@ pub(crate) static ENDPOINTS: LazyLock<Vec<Endpoint>> = LazyLock::new(|| {
     serde_json::from_str(include_str!("../inventory/endpoints.json")).unwrap_or_default()
 });
 
-/// The parts of the API that are about nodes.
+/// The API collections that contain nodes.
 const NODE_FAMILIES: [&str; 5] = [
     "nodes/",
     "machines/",
@@ -48,7 +48,7 @@ const NODE_FAMILIES: [&str; 5] = [
     "regioncontrollers/",
 ];
 
-/// Other paths of the same handlers, which the description leaves out.
+/// Alternative paths that the API description omits.
 const ALIASES: [(&str, &str); 3] = [
     (
         "/MAAS/api/2.0/vlans/{vlan_id}/",
@@ -64,13 +64,13 @@ const ALIASES: [(&str, &str); 3] = [
     ),
 ];
 
-/// Handlers that the description leaves out altogether.
+/// Endpoints that the API description omits.
 const UNLISTED: [(&str, &str); 2] = [
     ("PUT", "/MAAS/api/2.0/boot-resources/{id}/upload/{file_id}/"),
     ("GET", "/MAAS/api/2.0/images-sync-progress/"),
 ];
 
-/// Where requests may go: the endpoints, their aliases and what is not listed.
+/// All routes: described endpoints, aliases and unlisted endpoints.
 static ROUTES: LazyLock<Vec<Endpoint>> = LazyLock::new(|| {
     let unlisted = UNLISTED.iter().map(|(method, path)| Endpoint {
         resource: String::new(),
@@ -100,7 +100,7 @@ static ROUTES: LazyLock<Vec<Endpoint>> = LazyLock::new(|| {
         .collect()
 });
 
-/// Answers a request under `/MAAS`.
+/// Handles a request under `/MAAS`.
 pub(crate) fn answer(state: &mut State, parts: &http::request::Parts, body: &Bytes) -> Reply {
     let (method, target) = (parts.method.as_str(), parts.uri.path());
     let raw_query = parts.uri.query().unwrap_or_default();
@@ -132,7 +132,7 @@ fn origin(headers: &http::HeaderMap) -> String {
     format!("{scheme}://{}", host.unwrap_or_default())
 }
 
-/// `POST /MAAS/accounts/authenticate/`: a key for name and password, the one way in without a key.
+/// `POST /MAAS/accounts/authenticate/`: exchanges a username and password for an API key.
 fn log_in(state: &mut State, parts: &http::request::Parts, body: &Bytes) -> Answer {
     if parts.method != http::Method::POST {
         return Err(Reply::method_not_allowed("POST"));
@@ -234,7 +234,7 @@ fn handle(
         ));
     }
     if op.is_some() && form.kind == FormKind::Json {
-        // Operations read the form, which JSON does not fill.
+        // Operations read only form data, so they ignore a JSON body.
         if op.as_deref() == Some("allocate") {
             return Err(Reply::error(500, "'dict' object has no attribute 'lists'"));
         }
@@ -252,7 +252,7 @@ fn handle(
     finish(reply, &call)
 }
 
-/// Query parameters that concern every answer.
+/// Applies the `format` and `callback` query parameters, which all endpoints accept.
 fn finish(reply: Reply, call: &Call) -> Answer {
     if let Some(format) = last(&call.query, "format").filter(|format| *format != "json") {
         return Err(Reply::handler_text(
@@ -280,7 +280,7 @@ fn dispatch(state: &mut State, call: &Call, path: &str, method: &str, op: Option
     }
 }
 
-/// The answer for an endpoint that MAAS has and this region does not play.
+/// 501 for a MAAS endpoint that the simulator does not implement.
 pub(crate) fn not_simulated(path: &str, method: &str, op: Option<&str>) -> Reply {
     Reply::not_simulated(method, &format!("{BASE}{path}"), op)
 }
@@ -300,7 +300,7 @@ fn split_op(path: &str) -> (String, Option<String>) {
     (path.to_owned(), None)
 }
 
-/// The template that a path fits, and what its placeholders stand for.
+/// Returns the template that matches a path, and the values of its placeholders.
 fn find(path: &str) -> Option<(&'static str, Vec<String>)> {
     /// Each route has the prefix before its first placeholder, which rules out most routes without parsing the path.
     static TEMPLATES: LazyLock<Vec<(&str, &str)>> = LazyLock::new(|| {

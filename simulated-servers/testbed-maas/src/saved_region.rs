@@ -20,7 +20,7 @@ impl SavedObject {
     /// Parses the object and returns its fields.
     #[must_use]
     pub fn fields(&self) -> Map<String, Value> {
-        // What was written from fields can be read again.
+        // This cannot fail, because the text was serialized from a map.
         serde_json::from_str(&self.0).unwrap_or_default()
     }
 }
@@ -40,7 +40,7 @@ impl<'de> Deserialize<'de> for SavedObject {
     }
 }
 
-/// Fields of nodes that show another object, which is known by its number.
+/// Node fields that embed another object, which can be looked up by ID.
 const REFERENCES: [&str; 7] = [
     "boot_disk",
     "boot_interface",
@@ -51,7 +51,7 @@ const REFERENCES: [&str; 7] = [
     "zone",
 ];
 
-/// Leaves out what a node shows of other objects, and what it shows twice.
+/// Reduces embedded objects to their ID and name, and removes duplicated data.
 fn shorten(fields: &mut Map<String, Value>) {
     fields.remove("blockdevice_set");
     for (name, value) in fields {
@@ -76,7 +76,7 @@ fn shorten(fields: &mut Map<String, Value>) {
 #[derive(Clone, Debug, Default)]
 pub struct SavedRegion(BTreeMap<String, Vec<SavedObject>>);
 
-/// What the version is called in a file, where no list is.
+/// The key of the format version, which is the only key that does not hold a list.
 const VERSION: &str = "version";
 
 impl SavedRegion {
@@ -95,7 +95,7 @@ impl SavedRegion {
             #[serde(default)]
             version: u64,
         }
-        // First of all: a later release may write anything else in another way.
+        // Check the version first, because a later release may change the rest of the format.
         let Head { version } = serde_json::from_slice(text).map_err(TestbedError::Region)?;
         if version > Self::VERSION {
             return Err(TestbedError::NewerRegion(version));
@@ -105,7 +105,7 @@ impl SavedRegion {
             #[serde(default, rename = "machines/")]
             machines: Vec<IgnoredAny>,
         }
-        // Counting takes no memory.
+        // Count the machines without loading them into memory.
         let Size { machines } = serde_json::from_slice(text).map_err(TestbedError::Region)?;
         crate::check_size(machines.len())?;
         serde_json::from_slice(text).map_err(TestbedError::Region)

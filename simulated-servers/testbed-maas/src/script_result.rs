@@ -15,14 +15,14 @@ use super::state::State;
 use super::{archive, resources};
 use crate::clock::timestamp;
 
-/// A time as mail shows it.
+/// Formats a timestamp as in RFC 2822.
 pub(crate) fn stamp(micros: i64) -> String {
     timestamp(micros)
         .strftime("%a, %d %b %Y %H:%M:%S +0000")
         .to_string()
 }
 
-/// What a script printed.
+/// The output of a script run.
 fn output(node: &Node, result: &ScriptResult) -> String {
     match result.script.name.as_str() {
         _ if let Some(output) = &result.output => output.to_string(),
@@ -46,7 +46,7 @@ fn exit_status(result: &ScriptResult) -> Option<i64> {
     }
 }
 
-/// The parameters with what they stand for; `all` where no disk or interface is known yet.
+/// The script's parameters with their values. An unresolved disk or interface is `all`.
 fn parameters(node: &Node, result: &ScriptResult) -> Map<String, Value> {
     let mut parameters = result.script.parameters.clone();
     for parameter in parameters.values_mut() {
@@ -77,7 +77,7 @@ fn parameters(node: &Node, result: &ScriptResult) -> Map<String, Value> {
     parameters
 }
 
-/// How long a script will take: as long as it did before, or else all the time that it has.
+/// Estimates a script's runtime from an earlier run, or else from its timeout.
 fn estimated_runtime(node: &Node, result: &ScriptResult) -> String {
     let mut earlier = node.results.iter().flat_map(|set| &set.results);
     let has_run = earlier.any(|other| {
@@ -109,7 +109,7 @@ fn result_json(node: &Node, set: &ScriptSet, result: &ScriptResult, with_output:
     });
     if with_output {
         let output = base64(&output(node, result));
-        // The installer's log comes as a whole.
+        // The installation log has only combined output.
         let printed = if script.kind == INSTALLATION {
             ""
         } else {
@@ -127,7 +127,7 @@ fn result_json(node: &Node, set: &ScriptSet, result: &ScriptResult, with_output:
     json
 }
 
-/// Which results of a set a call is about.
+/// A request's filters and output option for script results.
 struct Choice<'c> {
     filters: Vec<&'c str>,
     hardware_type: Option<u64>,
@@ -144,7 +144,7 @@ impl<'c> Choice<'c> {
         Ok(Self {
             filters: filters.flat_map(|filters| filters.split(',')).collect(),
             hardware_type,
-            // Whatever is said, also the word "false", asks for it.
+            // Any non-empty value enables the output, including "false".
             with_output: parameter("include_output").is_some_and(|text| !text.is_empty()),
         })
     }
@@ -166,7 +166,7 @@ impl<'c> Choice<'c> {
                 .is_none_or(|wanted| script.id > 0 && script.hardware_type == wanted)
     }
 
-    /// The results by name.
+    /// Returns the matching results, sorted by script name.
     fn of<'s>(&self, set: &'s ScriptSet) -> Vec<&'s ScriptResult> {
         let results = set.results.iter();
         let mut results: Vec<_> = results.filter(|result| self.includes(result)).collect();
@@ -202,7 +202,7 @@ fn set_json(node: &Node, set: &ScriptSet, choice: &Choice<'_>) -> Value {
     let results = results.map(|result| result_json(node, set, result, choice.with_output));
     let ends = || set.results.iter().map(|result| result.ended);
     let started = ends().flatten().min();
-    // None of it is over before all is.
+    // The set has an end time only after all of its scripts have ended.
     let ended = ends().collect::<Option<Vec<_>>>();
     let ended = ended.and_then(|ends| ends.into_iter().max());
     let runtime = started.zip(ended).map(|(started, ended)| {
@@ -227,7 +227,7 @@ fn kind_name(set: &ScriptSet) -> &'static str {
     kind.map_or("", |(_, name, _)| name)
 }
 
-/// The kind of results that a call asks for, by number or in one of several words.
+/// Parses a result type from its code or name.
 fn kind(wanted: &str) -> Result<u64, Reply> {
     match wanted {
         "test" | "testing" => Ok(TESTING),
@@ -255,7 +255,7 @@ pub(crate) fn list(state: &mut State, call: &Call, at: usize) -> Answer {
     Ok(Reply::json(&sets.collect::<Vec<_>>()))
 }
 
-/// The set that the path names: by number, or as the current one of its kind.
+/// Returns the index of the script set in the path, given by ID or as `current-<type>`.
 fn find(node: &Node, call: &Call) -> Result<usize, Reply> {
     let named = call.argument(1);
     let current = KINDS.iter().find(|(kind, name, _)| {
@@ -303,7 +303,8 @@ pub(crate) fn update(state: &mut State, call: &Call, at: usize) -> Answer {
     Ok(Reply::json(&set_json(node, &node.results[place], &choice)))
 }
 
-/// What a machine is made of and what is installed on it stays known; of the tests an earlier run takes the place of the deleted one.
+/// Deletes a script set, except the current commissioning or installation set. An earlier testing set replaces the
+/// current one.
 pub(crate) fn delete(state: &mut State, call: &Call, at: usize) -> Answer {
     let node = &state.nodes[at];
     let place = find(node, call)?;
@@ -366,7 +367,7 @@ pub(crate) fn download(state: &mut State, call: &Call, at: usize) -> Answer {
     }
     let text = |text: String| Ok(Reply::content("application/binary", text.into()));
     match (file_type, files.as_slice()) {
-        // One alone can be piped on.
+        // A single file has no heading, so that it can be piped.
         ("txt", [(_, content)]) => text(content.clone()),
         ("txt", files) => {
             let texts = files.iter().map(|(title, content)| {
@@ -391,7 +392,8 @@ pub(crate) fn download(state: &mut State, call: &Call, at: usize) -> Answer {
     }
 }
 
-/// `installation-results/` and `commissioning-results/`: what ran last to its end, in an older form.
+/// `installation-results/` and `commissioning-results/`: the finished results of the current sets, in the legacy
+/// format.
 pub(crate) fn list_all(state: &State, call: &Call) -> Answer {
     let user = call.user()?;
     let (ids, names) = (all(&call.query, "system_id"), all(&call.query, "name"));

@@ -11,20 +11,20 @@ use super::node_view::{RESULTS, result_name};
 use super::object::script::SCRIPT;
 use super::state::{State, items};
 
-/// What a run needs to know of its script.
+/// The script properties that a run needs.
 #[derive(Debug, Default)]
 pub(crate) struct Script {
-    /// None has the number 0: it belongs to the installer.
+    /// ID 0 is reserved for the installation log.
     pub(crate) id: u64,
-    /// The number of its text.
+    /// The ID of the current revision.
     pub(crate) version: Option<u64>,
     pub(crate) name: String,
     pub(crate) kind: u64,
     pub(crate) hardware_type: u64,
     pub(crate) tags: Vec<String>,
-    /// Whether it writes on what it tests.
+    /// Whether the script overwrites the disks that it tests.
     pub(crate) is_destructive: bool,
-    /// Whether the machine's own network is set up for it.
+    /// Whether the script needs the machine's configured networking.
     pub(crate) needs_network: bool,
     pub(crate) parameters: Map<String, Value>,
     pub(crate) timeout: String,
@@ -36,7 +36,8 @@ impl Script {
         let text = |field: &str| shown[field].as_str().unwrap_or_default().to_owned();
         let tags = items(&shown["tags"]).iter();
         let mut parameters = shown["parameters"].as_object().cloned().unwrap_or_default();
-        // What is called like a setting has its value; what has none is not passed on.
+        // A parameter without a default uses the region setting of the same name. Parameters without a value are
+        // dropped.
         parameters.retain(|name, parameter| {
             if ["storage", "interface"]
                 .iter()
@@ -81,7 +82,7 @@ impl Script {
         }
     }
 
-    /// Whether a form means it: by its name, its number or one of its tags.
+    /// Whether `name` is the script's name, its ID or one of its tags.
     pub(crate) fn is_called(&self, name: &str) -> bool {
         self.name == name || self.id.to_string() == name || self.tags.iter().any(|tag| tag == name)
     }
@@ -97,7 +98,7 @@ pub(crate) const INSTALLATION: u64 = 1;
 pub(crate) const TESTING: u64 = 2;
 pub(crate) const RELEASE: u64 = 3;
 
-/// The kinds of scripts: number, name, and which field of a node names the run that counts, if one does.
+/// Script types: code, name, and the node field that holds the current set's ID, if any.
 pub(crate) const KINDS: [(u64, &str, &str); 4] = [
     (
         COMMISSIONING,
@@ -113,7 +114,7 @@ pub(crate) const KINDS: [(u64, &str, &str); 4] = [
     (RELEASE, "Release", ""),
 ];
 
-/// What is tested when nothing is said.
+/// The test that runs by default.
 pub(crate) const USUAL_TEST: &str = "smartctl-validate";
 
 /// The script whose output holds the hardware.
@@ -126,7 +127,7 @@ pub(crate) const PENDING: i64 = 0;
 pub(crate) const PASSED: i64 = 2;
 pub(crate) const FAILED: i64 = 3;
 pub(crate) const ABORTED: i64 = 5;
-/// What a node shows that ran no script.
+/// The status of a node that has run no scripts.
 pub(crate) const UNKNOWN: i64 = -1;
 
 /// One run of one script.
@@ -135,15 +136,16 @@ pub(crate) struct ScriptResult {
     pub(crate) id: u64,
     pub(crate) script: Arc<Script>,
     pub(crate) status: i64,
-    /// The disk it looked at.
+    /// The ID of the tested disk.
     pub(crate) disk: Option<u64>,
-    /// The interface it looked at.
+    /// The ID of the tested interface.
     pub(crate) interface: Option<u64>,
     pub(crate) suppressed: bool,
     pub(crate) updated: i64,
-    /// What it printed, if that is told here.
+    /// The output of an injected test failure.
     pub(crate) output: Option<Arc<str>>,
-    /// Agents report a script when it is over, which is also taken for its beginning. One that was aborted never ended.
+    /// The end time, also used as the start time because agents report only on completion. `None` if pending or
+    /// aborted.
     pub(crate) ended: Option<i64>,
 }
 
@@ -154,13 +156,13 @@ pub(crate) struct ScriptSet {
     pub(crate) kind: u64,
     pub(crate) results: Vec<ScriptResult>,
     pub(crate) created: i64,
-    /// When the machine's agent was last heard of.
+    /// When the machine's agent last reported.
     pub(crate) last_ping: Option<i64>,
 }
 
-/// What several results come to. Suppressed ones do not count.
+/// Returns the combined status of several results, ignoring suppressed results.
 pub(crate) fn overall<'r>(results: impl IntoIterator<Item = &'r ScriptResult>) -> i64 {
-    // What is not over yet counts first, then what went wrong; each with what it is called then.
+    // Statuses by precedence, unfinished before failed, each with the combined status that it produces.
     const ORDER: [(i64, i64); 10] = [
         (1, 1),
         (10, 1),
@@ -184,7 +186,7 @@ pub(crate) fn overall<'r>(results: impl IntoIterator<Item = &'r ScriptResult>) -
 }
 
 impl Node {
-    /// What each script came to when it last ran on the same disk or interface. Aborted runs hide the earlier ones.
+    /// The latest result of each script per disk or interface. An aborted run is omitted, and hides earlier runs.
     fn latest_results(&self) -> Vec<&ScriptResult> {
         let mut seen = Vec::new();
         let mut latest = Vec::new();
@@ -200,7 +202,7 @@ impl Node {
         latest
     }
 
-    /// The results that a node shows: of commissioning, of all tests, and of those of the processor, memory, disks, network (twice) and others.
+    /// The status codes for commissioning, all tests, and the CPU, memory, storage, network, interface and other tests.
     pub(crate) fn result_codes(&self) -> [i64; 8] {
         let latest = self.latest_results();
         let of = |kind: u64, hardware_type: Option<u64>| {
@@ -223,7 +225,7 @@ impl Node {
         ]
     }
 
-    /// The run of one kind that counts.
+    /// The current script set of one type.
     pub(crate) fn current_set(&self, kind: u64) -> Option<&ScriptSet> {
         let field = KINDS.iter().find(|(own, ..)| *own == kind)?.2;
         let id = self.own.get(field).and_then(Value::as_u64)?;
@@ -236,7 +238,7 @@ impl Node {
         set.is_some_and(|set| set.results.iter().any(|result| result.status == PENDING))
     }
 
-    /// The tests that write on the disks they were last started for, each with a disk.
+    /// The script name and disk ID of each destructive test in the current set.
     pub(crate) fn destructive_tests(&self) -> Vec<(String, u64)> {
         let results = self.current_set(TESTING).into_iter();
         results
@@ -246,14 +248,14 @@ impl Node {
             .collect()
     }
 
-    /// Results of tests go with the disk that they are about.
+    /// Removes the test results of a deleted disk.
     pub(crate) fn forget_tests(&mut self, disk: u64) {
         for set in &mut self.results {
             set.results.retain(|result| result.disk != Some(disk));
         }
     }
 
-    /// The interfaces that a test of the network is for: those with an address.
+    /// The interfaces that network tests run on: those configured to get an address.
     fn tested_interfaces(&self) -> Vec<u64> {
         let interfaces = self.network.interfaces.iter();
         interfaces
@@ -263,7 +265,7 @@ impl Node {
             .collect()
     }
 
-    /// What a result is called: the script with the disk or interface that it is about.
+    /// The display name of a result: the script, and its disk or interface.
     fn title(&self, result: &ScriptResult) -> String {
         let name = &result.script.name;
         let disk = result.disk.and_then(|id| self.storage.device(id));
@@ -277,7 +279,7 @@ impl Node {
 }
 
 impl State {
-    /// All scripts in the order of their numbers.
+    /// All scripts in the order of their IDs.
     pub(crate) fn scripts(&self) -> Vec<Arc<Script>> {
         let mut known = self.scripts.borrow_mut();
         let changes = self.store.changes;
@@ -293,8 +295,8 @@ impl State {
         scripts.cloned().collect()
     }
 
-    /// Notes that scripts are about to run on a node; of those that test disks or interfaces, one run for each. Whatever of the kind was still to run is
-    /// aborted.
+    /// Creates a pending script set, with one run per disk or interface where needed. Aborts pending scripts of the
+    /// same type.
     pub(crate) fn start_scripts(
         &mut self,
         at: usize,
@@ -351,7 +353,7 @@ impl State {
         id
     }
 
-    /// Tests of disks were noted before any disk was known: now there is one for each.
+    /// Expands storage tests that were queued before disk discovery into one result per disk.
     pub(crate) fn note_disk_tests(&mut self, at: usize) {
         let node = &mut self.nodes[at];
         let disks: Vec<u64> = node.storage.disks().map(|disk| disk.id).collect();
@@ -376,7 +378,7 @@ impl State {
         set.results = results;
     }
 
-    /// The results that the recorded nodes show: their scripts ran one node after the other.
+    /// Rebuilds the script results of the recorded nodes, in their original order.
     pub(crate) fn recall_results(&mut self) {
         let current = |node: &Node| node.own.get(KINDS[0].2).and_then(Value::as_u64);
         let mut order: Vec<(u64, usize)> = (0..self.nodes.len())
@@ -393,7 +395,7 @@ impl State {
                     if is_controller {
                         continue;
                     }
-                    // A test is noted once before the disks are known.
+                    // MAAS consumes IDs for a placeholder test before it discovers the disks.
                     self.sequences.next("script result");
                     self.sequences.next("script result");
                 }
@@ -409,7 +411,7 @@ impl State {
                 let field = KINDS.iter().find(|(own, ..)| *own == kind);
                 node.set(field.map_or("", |kind| kind.2), id);
                 for result in node.results.iter_mut().flat_map(|set| &mut set.results) {
-                    // The hardware was known before the machines were given a status.
+                    // In the recorded region, hardware was detected before the machines' statuses were set.
                     let is_known = result.script.name == HARDWARE && !is_controller;
                     if result.status == PENDING && (status >= PASSED || is_known) {
                         result.status = if is_known { PASSED } else { status };
@@ -424,7 +426,7 @@ impl State {
         }
     }
 
-    /// The scripts of one kind that were started last are over. If they failed, it was the one that looks at the hardware.
+    /// Finishes the latest script set of a type. In a failed commissioning, only the hardware script fails.
     pub(crate) fn end_scripts(&mut self, at: usize, kind: u64, status: i64) {
         let now = self.now;
         let mut failing = match kind {
@@ -466,7 +468,7 @@ impl State {
         }
     }
 
-    /// Gives what is still to run of one kind a status without a word, as MAAS does where no agent has reported.
+    /// Sets the status of pending scripts without logging events, as MAAS does when no agent has reported.
     pub(crate) fn settle_scripts(&mut self, at: usize, kind: u64, status: i64) {
         let now = self.now;
         let sets = self.nodes[at].results.iter_mut();

@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-/// The sequences of all nouns, and the source of random identifiers.
+/// The ID sequences of all object types, and the generator of random identifiers.
 #[derive(Debug)]
 pub(crate) struct Sequences {
     last: HashMap<&'static str, u64>,
@@ -23,7 +23,7 @@ impl Sequences {
         *last = number.max(*last);
     }
 
-    /// The next number of a noun.
+    /// Returns the next ID in a sequence.
     pub(crate) fn next(&mut self, noun: &'static str) -> u64 {
         let last = self.last.entry(noun).or_insert(0);
         *last += 1;
@@ -51,7 +51,7 @@ impl Sequences {
         format!("{manufacturer}:{a:02x}:{b:02x}:{c:02x}")
     }
 
-    /// Random text of these letters.
+    /// Generates a random string from these characters.
     pub(crate) fn text(&mut self, letters: &[u8], length: usize) -> String {
         (0..length)
             .map(|_| char::from(letters[self.rng.usize(..letters.len())]))

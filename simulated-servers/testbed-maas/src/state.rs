@@ -29,7 +29,7 @@ macro_rules! inventory {
     };
 }
 
-/// What happens when a timer fires.
+/// The action that runs when a timer fires.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Act {
     PowerOn,
@@ -51,7 +51,7 @@ pub(crate) enum Act {
     AbortEnds,
     RescueModeEntered,
     RescueModeLeft,
-    /// The node is gone.
+    /// The node is deleted.
     Removed,
 }
 
@@ -62,7 +62,7 @@ impl Act {
     }
 }
 
-/// So long MAAS waits for a machine to be released before it calls that failed.
+/// The time after which MAAS marks a release as failed.
 const RELEASE_MONITOR: Duration = Duration::from_secs(300);
 
 /// A timer of one machine.
@@ -73,7 +73,7 @@ pub(crate) struct Timer {
     pub(crate) act: Act,
 }
 
-/// What a test ordered about the deployments of one machine.
+/// A failure or duration that a test injected for one machine's deployments.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct DeployOrder {
     pub(crate) fail: Option<String>,
@@ -84,22 +84,22 @@ pub(crate) struct DeployOrder {
 #[derive(Clone, Debug)]
 pub(crate) struct FailingTest {
     pub(crate) script: String,
-    /// What it prints.
+    /// The script's output.
     pub(crate) output: Arc<str>,
-    /// So often it still fails; `None` without end.
+    /// The number of remaining failures. `None` means unlimited.
     pub(crate) times: Option<u32>,
 }
 
 /// Everything in the region.
 pub(crate) struct State {
-    /// The instant of whatever is happening, in simulated microseconds.
+    /// The time of the current request or timer, in simulated microseconds.
     pub(crate) now: i64,
     pub(crate) nodes: Nodes,
-    /// Machines that were deleted, for the hardware that is in them.
+    /// Deleted machines, kept so that they have the same hardware if they are added again.
     pub(crate) removed: Vec<Node>,
     /// Everything but nodes.
     pub(crate) store: Store,
-    /// What runs on nodes, and how often the store had changed when it was read there: thousands of nodes share it.
+    /// Parsed scripts, cached with the store's change count, because thousands of nodes share them.
     pub(crate) scripts: RefCell<Option<(u64, Vec<Arc<Script>>)>>,
     pub(crate) uploads: Uploads,
     pub(crate) keys: Vec<Key>,
@@ -113,7 +113,7 @@ pub(crate) struct State {
     pub(crate) deploy_orders: HashMap<String, DeployOrder>,
     /// Boot times in simulated microseconds, by hostname.
     pub(crate) slow_starts: HashMap<String, i64>,
-    /// What the request that is being answered has done to a running system.
+    /// The power cut that the current request caused, if any.
     pub(crate) power_cut: Option<PowerCut>,
     /// The number of nodes in all responses so far.
     pub(crate) serialized_nodes: std::cell::Cell<u64>,
@@ -122,7 +122,7 @@ pub(crate) struct State {
     /// Keyed by hostname.
     pub(crate) failing_tests: HashMap<String, Vec<FailingTest>>,
     pub(crate) rng: fastrand::Rng,
-    /// What existed at the start.
+    /// The URIs of the objects that existed at startup.
     pub(crate) first_uris: HashSet<String>,
     pub(crate) changes: Changes,
     pub(crate) rescheduled: Arc<Notice>,
@@ -135,7 +135,8 @@ const KEYS: [(&str, &str); 3] = [
     ("user2", super::USER2_KEY),
 ];
 
-/// The recorded rack controller never ran: it has no card, could not serve DHCP, and nothing is known of its services.
+/// Gives the recorded rack controller a NIC and running services, so that it can serve DHCP. It never ran in the
+/// recorded region.
 fn connect_rack(json: &mut Map<String, Value>) {
     let cards = json.entry("interface_set").or_insert(Value::Null);
     if items(cards).is_empty() {
@@ -146,7 +147,7 @@ fn connect_rack(json: &mut Map<String, Value>) {
     }
     let services = json.get_mut("service_set").and_then(Value::as_array_mut);
     for service in services.into_iter().flatten() {
-        // Nothing is to be served as long as no VLAN has DHCP.
+        // The DHCP services are off while no VLAN has DHCP enabled.
         let is_idle = ["dhcpd", "dhcpd6"]
             .iter()
             .any(|own| service["name"] == *own);
@@ -154,7 +155,7 @@ fn connect_rack(json: &mut Map<String, Value>) {
     }
 }
 
-/// They are read once: a test suite starts hundreds of regions.
+/// Returns the recorded machines. They are parsed only once, because a test suite starts hundreds of regions.
 fn recorded_machines() -> Result<Vec<Node>, serde_json::Error> {
     static READ: Mutex<Vec<Node>> = Mutex::new(Vec::new());
     let mut read = READ.lock().unwrap_or_else(PoisonError::into_inner);
@@ -180,7 +181,7 @@ impl State {
             let mut given = given.iter();
             given.any(|(kind, nodes)| nodes.is_some() && *kind == node.kind)
         };
-        // Machines of other regions may have the names of those that fail in the recorded one.
+        // A snapshot's machines may share hostnames with the faulty machines of the recorded region.
         let is_recorded = !given.iter().any(|(_, nodes)| nodes.is_some());
         for (path, list) in region.lists() {
             let is_of_nodes = Kind::ALL
@@ -317,7 +318,7 @@ impl State {
         }
     }
 
-    /// Of a machine that was being released when the region was recorded nothing is heard any more; MAAS does not wait for it for ever.
+    /// Starts the release timeout for machines that were recorded as Releasing, because they never report back.
     fn monitor_releases(&mut self) {
         for at in 0..self.nodes.len() {
             if self.nodes[at].status() == Status::Releasing {
@@ -369,9 +370,9 @@ impl State {
         node.map_or(name, Node::hostname).to_owned()
     }
 
-    /// Lets `act` happen to a machine after `after`, unless its status changes before.
+    /// Schedules an action for a machine. A status change cancels most actions.
     pub(crate) fn schedule(&mut self, at: usize, after: Duration, act: Act) {
-        // Switching the power needs no agent that reports.
+        // Power actions work even if the machine's agent never reports.
         let is_power = matches!(act, Act::PowerOn | Act::PowerOff | Act::PowerQueried);
         if is_power || self.nodes[at].quirk != Quirk::Frozen {
             self.set_timer(at, after, act);
@@ -420,12 +421,12 @@ impl State {
     }
 }
 
-/// The elements of a list; none of anything else.
+/// The elements of a JSON array, or an empty slice for any other value.
 pub(crate) fn items(value: &Value) -> &[Value] {
     value.as_array().map_or(&[], Vec::as_slice)
 }
 
-/// Whether a JSON number is the one that a text of the request spells.
+/// Whether `text` parses to this JSON integer.
 pub(crate) fn is_number(number: &Value, text: &str) -> bool {
     text.parse::<i64>().is_ok_and(|wanted| *number == wanted)
 }

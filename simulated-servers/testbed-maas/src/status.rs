@@ -36,7 +36,7 @@ use Status::{
     New, Ready, Releasing, RescueMode, Reserved, Retired, Testing,
 };
 
-/// By number: the status, its name in filters, its label.
+/// Each status with its filter name and label, indexed by status code.
 const TABLE: [(Status, &str, &str); 23] = [
     (New, "new", "New"),
     (Commissioning, "commissioning", "Commissioning"),
@@ -302,7 +302,7 @@ impl Status {
         )
     }
 
-    /// Whether a machine is only passing through: afterwards it is what it was before.
+    /// Whether this is a testing or rescue status, after which the machine returns to its previous status.
     pub(crate) fn is_interlude(self) -> bool {
         matches!(
             self,

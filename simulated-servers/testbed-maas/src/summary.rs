@@ -92,7 +92,7 @@ pub struct VmHostSummary {
 }
 
 impl State {
-    /// What differs from the recorded inventory.
+    /// Lists the machines and objects that differ from the initial inventory.
     pub(crate) fn leftovers(&self) -> Vec<Leftover> {
         let machines = self
             .nodes

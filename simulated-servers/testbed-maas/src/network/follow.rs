@@ -8,11 +8,11 @@ use super::{Interface, Kind, Network, Subnets};
 use crate::reply::Reply;
 use crate::sequence::Sequences;
 
-/// A change that is being carried on from interface to interface.
+/// The context for propagating a change across interfaces.
 pub(crate) struct Change<'a> {
     pub(crate) subnets: &'a Subnets,
     pub(crate) sequences: &'a mut Sequences,
-    /// Interfaces whose VLAN is just being fitted to what is made of them.
+    /// Parents whose VLAN is being updated to match a child. Prevents endless recursion.
     fitted: Vec<u64>,
 }
 
@@ -31,7 +31,7 @@ fn mtu(interface: &Interface) -> Option<u64> {
 }
 
 impl Network {
-    /// Whether an interface can be used: what is made of others can if one of them can.
+    /// Whether an interface is enabled. A child interface is enabled if any parent is.
     fn is_enabled(&self, interface: &Interface) -> bool {
         if interface.parents.is_empty() {
             return interface.enabled;
@@ -62,7 +62,7 @@ impl Network {
         Err(Reply::model_field_error(refusal.0, refusal.1))
     }
 
-    /// A name is unique among the interfaces of a node; MAAS looks once among those of the same kind and once among all.
+    /// Checks that the name is unique on the node. MAAS checks twice: within the interface type, then across all types.
     fn check_unique(&self, interface: &Interface) -> Result<(), Reply> {
         let mut others = self.interfaces.iter();
         let Some(other) =
@@ -87,7 +87,7 @@ impl Network {
         Err(Reply::model_errors(&messages.collect::<Vec<_>>()))
     }
 
-    /// Stores an interface, new or changed, and carries the change on to its parents and children.
+    /// Saves a new or changed interface, and propagates the change to its parents and children.
     pub(crate) fn store(
         &mut self,
         mut interface: Interface,
@@ -142,7 +142,8 @@ impl Network {
         Ok(())
     }
 
-    /// A card was switched on or off: it is at least up, or has no link any more, and so has what is made of it alone.
+    /// Updates links after a NIC is enabled or disabled. Disabling clears its links, and those of children with no
+    /// enabled parent.
     fn switch(&mut self, id: u64, children: &[u64], change: &mut Change<'_>) -> Result<(), Reply> {
         if self.interface(id).is_some_and(|own| own.enabled) {
             for id in std::iter::once(&id).chain(children) {
@@ -165,7 +166,7 @@ impl Network {
         Ok(())
     }
 
-    /// Nothing can send more than what it is made of.
+    /// Adjusts related MTUs, because a child's MTU cannot exceed its parent's.
     fn fit_mtu(
         &mut self,
         interface: &Interface,
@@ -195,7 +196,7 @@ impl Network {
         Ok(())
     }
 
-    /// What a bond or bridge is made of has no links, and is on the same VLAN.
+    /// Clears the links of a bond's or bridge's parents, and moves the parents to its VLAN.
     fn take_parents(
         &mut self,
         interface: &Interface,
@@ -217,7 +218,7 @@ impl Network {
         Ok(())
     }
 
-    /// An interface on a VLAN is at least up, on the subnet where it was seen if there is one.
+    /// Adds a `link_up` link to an interface that has a VLAN but no links.
     pub(crate) fn ensure_link_up(&mut self, id: u64, change: &mut Change<'_>) -> Result<(), Reply> {
         let Some(interface) = self.interface_mut(id) else {
             return Ok(());

@@ -11,15 +11,15 @@ use crate::storage::block_device::add_to;
 use crate::storage::layout::invalid_choice;
 use crate::{call::form_bool, form::Form};
 
-/// What a parameter may be.
+/// The type and default value of a parameter.
 enum Param {
-    /// A number up to this one; without anything said, the second.
+    /// A number, with its maximum and its default.
     Number(u64, u64),
     Flag(bool),
     Choice(&'static [&'static str]),
 }
 
-/// The parameters of bonds and bridges with what they are if nothing is said; of choices, the first.
+/// Bond and bridge parameters with their defaults. The first choice is the default.
 const PARAMS: [(Kind, &str, Param); 10] = [
     (
         Kind::Bond,
@@ -57,7 +57,7 @@ const PARAMS: [(Kind, &str, Param); 10] = [
     (Kind::Bridge, "bridge_fd", Param::Number(u64::MAX, 15)),
 ];
 
-/// A boolean that can be left open: what is neither of these words says nothing.
+/// Parses a nullable boolean. An unrecognized value gives `None`.
 pub(super) fn maybe_bool(text: &str) -> Option<bool> {
     match text {
         "true" | "True" | "2" => Some(true),
@@ -125,7 +125,7 @@ fn whole(fields: &mut Fields<'_>, field: &str, least: u64, most: u64) -> Option<
     None
 }
 
-/// A MAC address, which keeps its letters. No two cards have the same.
+/// Reads a MAC address, preserving its case. It must be unique among physical interfaces.
 pub(super) fn mac(
     state: &State,
     fields: &mut Fields<'_>,
@@ -154,7 +154,7 @@ pub(super) fn mac(
     Some(text.to_owned())
 }
 
-/// The VLAN that a form names: its number and its tag.
+/// Returns the ID and VID of the VLAN in the form.
 pub(super) fn vlan(state: &State, fields: &mut Fields<'_>) -> Option<(u64, u64)> {
     let text = fields.text("vlan")?;
     let found = state
@@ -180,7 +180,7 @@ pub(super) fn tags(text: &str) -> Vec<String> {
 
 const BAD_NAME: &str = "The interface name must be 1 to 15 characters long and can only contain alphanumeric characters, hyphens ('-'), underscores ('_'), periods ('.'), and colons (':').";
 
-/// Checks the letters of a name.
+/// Validates the length and characters of an interface name.
 pub(super) fn check_name(fields: &mut Fields<'_>, name: &str) {
     let is_letter = |letter: char| letter.is_alphanumeric() || "-_.:".contains(letter);
     if name.chars().count() > 15 || !name.chars().all(is_letter) {
@@ -188,7 +188,7 @@ pub(super) fn check_name(fields: &mut Fields<'_>, name: &str) {
     }
 }
 
-/// The forms of cards and VLAN interfaces look for the name themselves.
+/// Checks that the name is unused. Only the forms for physical and VLAN interfaces do this.
 pub(super) fn check_free_name(node: &Node, fields: &mut Fields<'_>, name: &str, own: Option<u64>) {
     let mut interfaces = node.network.interfaces.iter();
     if interfaces.any(|interface| interface.name == name && Some(interface.id) != own) {
@@ -200,7 +200,7 @@ pub(super) fn check_free_name(node: &Node, fields: &mut Fields<'_>, name: &str, 
     }
 }
 
-/// The speeds and the state of a card as a form gives them.
+/// Reads a NIC's speeds and link state from a form.
 pub(super) fn card(fields: &mut Fields<'_>, old: Option<&Card>) -> Card {
     let mut card = old.cloned().unwrap_or_default();
     if let Some(text) = fields.text("link_connected") {
@@ -222,7 +222,7 @@ pub(super) fn card(fields: &mut Fields<'_>, old: Option<&Card>) -> Card {
     card
 }
 
-/// The values of the field for parents. Of `parent`, which names one, the last value counts.
+/// Returns the last value of `parent`, or else all values of `parents`.
 pub(super) fn submitted_parents(form: &Form, kind: Kind) -> Option<Vec<&str>> {
     let one = form.get("parent").filter(|_| kind != Kind::Bond);
     one.map(|parent| vec![parent]).or_else(|| {
@@ -231,7 +231,7 @@ pub(super) fn submitted_parents(form: &Form, kind: Kind) -> Option<Vec<&str>> {
     })
 }
 
-/// What another interface is, or is to be, made of; `None` if the form is wrong about it.
+/// Validates the submitted parents and returns their IDs, or `None` if they are invalid.
 pub(super) fn parents(
     node: &Node,
     fields: &mut Fields<'_>,
@@ -252,7 +252,7 @@ pub(super) fn parents(
             return None;
         }
     }
-    // In the order in which they were made.
+    // Sort by ID, which is creation order.
     parents.sort_unstable();
     parents.dedup();
     let has_child = |kinds: &[Kind]| {
@@ -286,7 +286,7 @@ pub(super) fn parents(
     None
 }
 
-/// What is in a bond is in nothing else.
+/// Checks that a bond's parents have no other children.
 pub(super) fn check_unused(
     node: &Node,
     fields: &mut Fields<'_>,

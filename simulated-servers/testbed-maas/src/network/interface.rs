@@ -13,7 +13,7 @@ use crate::state::State;
 use crate::status::Status;
 use crate::storage::block_device::add_to;
 
-/// The interface that the path names, by number or name.
+/// The interface that the path names, by ID or name.
 pub(crate) fn id(node: &Node, call: &Call) -> Result<u64, Reply> {
     let named = call.argument(1);
     let mut interfaces = node.network.interfaces.iter();
@@ -39,14 +39,14 @@ pub(crate) fn read(state: &mut State, call: &Call, at: usize) -> Answer {
 }
 
 impl State {
-    /// Stores an interface with everything that follows from it.
+    /// Saves an interface and propagates the change to related interfaces.
     pub(super) fn store_interface(&mut self, at: usize, interface: Interface) -> Result<(), Reply> {
         let subnets = self.subnets();
         let mut change = Change::new(&subnets, &mut self.sequences);
         self.nodes[at].network.store(interface, &mut change)
     }
 
-    /// Gives an interface on a VLAN a link, if it has none.
+    /// Adds a `link_up` link to an interface that has a VLAN but no links.
     pub(super) fn ensure_link_up(&mut self, at: usize, id: u64) -> Result<(), Reply> {
         let subnets = self.subnets();
         let mut change = Change::new(&subnets, &mut self.sequences);
@@ -54,7 +54,7 @@ impl State {
     }
 }
 
-/// Adds an interface, which is at least up.
+/// Adds an interface, with a `link_up` link if it is on a VLAN.
 fn add(state: &mut State, at: usize, mut interface: Interface) -> Result<u64, Reply> {
     let id = state.sequences.next("interface");
     interface.id = id;
@@ -102,7 +102,7 @@ pub(crate) fn create_physical(state: &mut State, call: &Call, at: usize) -> Answ
     shown(state, at, id)
 }
 
-/// Checks the VLAN of a VLAN interface, and says which name MAAS gives it.
+/// Validates the VLAN of a VLAN interface, and returns the interface's default name.
 fn check_tagged(
     state: &State,
     fields: &mut Fields<'_>,
@@ -124,7 +124,7 @@ fn check_tagged(
         return Ok(None);
     };
     let Some(vlan_of_parent) = parent.vlan.and_then(|id| state.vlan(id)) else {
-        // Nobody thought of a parent that is not connected.
+        // MAAS crashes if the parent is disconnected.
         let message = "'NoneType' object has no attribute 'fabric_id'";
         return Err(Reply::error(500, message));
     };
@@ -136,7 +136,7 @@ fn check_tagged(
     Ok(Some(format!("{}.{vid}", parent.name)))
 }
 
-/// Makes a bond, a bridge or a VLAN interface of others.
+/// Creates a bond, bridge or VLAN interface on top of its parents.
 pub(crate) fn create_child(state: &mut State, call: &Call, at: usize, kind: Kind) -> Answer {
     let mut fields = Fields::new(&call.form)?;
     let node = &state.nodes[at];
@@ -151,7 +151,7 @@ pub(crate) fn create_child(state: &mut State, call: &Call, at: usize, kind: Kind
     let submitted = submitted_parents(&call.form, kind).unwrap_or_default();
     let parents = parents(node, &mut fields, parent_field, kind, &submitted, None);
     if parents.is_none() && kind != Kind::Vlan && fields.text("mac_address").is_none() {
-        // It would have come from a parent.
+        // Without a valid parent, there is no MAC address to inherit.
         fields.refuse("mac_address", "This field cannot be blank.");
     }
     let parents = parents.unwrap_or_default();
@@ -195,7 +195,7 @@ pub(crate) fn create_child(state: &mut State, call: &Call, at: usize, kind: Kind
     interface.card = card(&mut fields, None);
     interface.parents = parents;
     fields.finish()?;
-    // The bridge of the machine's user takes the addresses over.
+    // A bridge created on an Allocated machine takes over its parent's links.
     interface.acquired = kind == Kind::Bridge && node.status() == Status::Allocated;
     let taken_over = if interface.acquired {
         let parent = interface.parents.first().copied();
@@ -212,7 +212,7 @@ pub(crate) fn create_child(state: &mut State, call: &Call, at: usize, kind: Kind
     shown(state, at, id)
 }
 
-/// What can be changed of an interface in use, or of a controller's.
+/// Updates the few fields that can change on an interface of a deployed machine or a controller.
 fn update_card(
     state: &mut State,
     call: &Call,
@@ -240,7 +240,7 @@ fn update_card(
     if !state.nodes[at].is_controller() {
         return state.store_interface(at, changed);
     }
-    // The subnets of a controller's interface go with it to another VLAN, and not the links away from it.
+    // A controller's interface keeps its links when its VLAN changes, because MAAS moves the subnets too.
     let network = &mut state.nodes[at].network;
     if let Some(interface) = network.interface_mut(changed.id) {
         *interface = changed;
@@ -323,7 +323,7 @@ pub(crate) fn update(state: &mut State, call: &Call, at: usize) -> Answer {
             .first()
             .and_then(|id| node.network.interface(*id))
     {
-        // Its address was that of a parent which it loses.
+        // The MAC address came from a parent that is being removed.
         changed.mac_address.clone_from(&parent.mac_address);
     }
     changed.card = card(&mut fields, Some(&old.card));
@@ -338,7 +338,7 @@ pub(crate) fn update(state: &mut State, call: &Call, at: usize) -> Answer {
     let mut params = changed.params.clone();
     read_params(&mut fields, kind, false, &mut params);
     fields.finish()?;
-    // First the interface as such is stored, then what it is made of and its parameters.
+    // Save the interface first, then its parents and parameters.
     let parents = new_parents.filter(|parents| !parents.is_empty());
     state.store_interface(at, changed)?;
     if let Some(mut stored) = state.nodes[at].network.interface(id).cloned() {

@@ -17,7 +17,7 @@ use crate::reply::{Answer, Reply};
 use crate::state::State;
 use crate::storage::layout::invalid_choice;
 
-/// A subnet as refusals name it: `lab:10.0.0.0/24(vid=0)`.
+/// Formats a subnet for error messages: `lab:10.0.0.0/24(vid=0)`.
 fn label(subnet: &Value) -> String {
     let text = |field: &str| subnet[field].as_str().unwrap_or_default();
     format!(
@@ -49,7 +49,7 @@ fn wanted_subnet(
     found.cloned()
 }
 
-/// Checks an address that was asked for.
+/// Validates a requested static IP address.
 fn check_address(state: &State, fields: &mut Fields<'_>, subnet: &Value, text: &str) {
     let Ok(address) = text.parse::<IpAddr>() else {
         fields.refuse("ip_address", "Enter a valid IPv4 or IPv6 address.");
@@ -76,7 +76,7 @@ fn check_address(state: &State, fields: &mut Fields<'_>, subnet: &Value, text: &
     }
 }
 
-/// Whether an interface can get this address for good.
+/// Checks that a static address is unused and does not conflict with a reserved IP.
 fn check_free(state: &State, interface: &Interface, address: &str) -> Result<(), Reply> {
     let mac = &interface.mac_address;
     let reserved = state.all(&RESERVED_IP).iter();
@@ -108,7 +108,7 @@ fn check_free(state: &State, interface: &Interface, address: &str) -> Result<(),
     Ok(())
 }
 
-/// The address that a subnet gives next.
+/// Returns the next free address of a subnet.
 fn next_address(state: &State, subnet: &Value) -> Result<String, Reply> {
     let address = subnet["id"].as_u64().and_then(|id| free_address(state, id));
     address.ok_or_else(|| {
@@ -168,7 +168,7 @@ pub(crate) fn link_subnet(state: &mut State, call: &Call, at: usize) -> Answer {
             }
         }
         (Some(Mode::LinkUp), _)
-            // An address that it was merely seen with counts too.
+            // A discovered address also counts as a link.
             if !force
                 && (interface.links.iter().any(|link| link.mode != Mode::LinkUp)
                     || !interface.discovered.is_empty()) =>
@@ -231,7 +231,8 @@ pub(crate) fn link_subnet(state: &mut State, call: &Call, at: usize) -> Answer {
             network.gateway_links[usize::from(is_v6)] = Some(link);
         }
     }
-    // MAAS stores the interface only now and then, and with it a bridge that takes its links away.
+    // MAAS saves the interface only in these cases. Saving also saves a child bridge, which clears the interface's
+    // links.
     if (mode == Mode::LinkUp || (mode == Mode::Static && is_given))
         && let Some(linked) = state.nodes[at].network.interface(id).cloned()
     {
@@ -300,7 +301,7 @@ pub(crate) fn set_default_gateway(state: &mut State, call: &Call, at: usize) -> 
         (false, true) => Some("IPv6 gateway"),
         (false, false) => None,
     };
-    // Links whose subnet has a gateway, with the family it is of.
+    // Links whose subnet has a gateway, and whether the gateway is IPv6.
     let usable: Vec<(u64, bool)> = gateways
         .iter()
         .map(|(link, gateway)| (*link, gateway.contains(':')))

@@ -14,24 +14,24 @@ pub(crate) use self::follow::Change;
 pub(crate) use self::view::NetworkView;
 use super::sequence::Sequences;
 
-/// What links need to know of a subnet.
+/// The subnet properties that links depend on.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct SubnetFacts {
     pub(crate) vlan: u64,
     pub(crate) is_v6: bool,
 }
 
-/// All subnets, by their numbers.
+/// All subnets, by their IDs.
 pub(crate) type Subnets = BTreeMap<u64, SubnetFacts>;
 
 /// How an interface gets its address on a subnet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Mode {
-    /// MAAS picks one when the machine is deployed.
+    /// MAAS assigns an address when the machine is deployed.
     Auto,
     Dhcp,
     Static,
-    /// None at all.
+    /// The interface is up, without an address.
     LinkUp,
 }
 
@@ -63,7 +63,7 @@ pub(crate) struct Link {
     pub(crate) address: Option<String>,
 }
 
-/// An address that an interface was seen with.
+/// An IP address that was observed on an interface.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Discovered {
     pub(crate) id: u64,
@@ -84,7 +84,7 @@ pub(crate) struct Card {
     pub(crate) sriov_max_vf: u64,
 }
 
-/// What commissioning found of an interface, and will find again.
+/// The interface settings that commissioning discovers and restores.
 #[derive(Clone, Debug)]
 pub(crate) struct Found {
     name: String,
@@ -127,7 +127,7 @@ pub(crate) struct Interface {
     pub(crate) links: Vec<Link>,
     pub(crate) discovered: Vec<Discovered>,
     pub(crate) card: Card,
-    /// Made for the user of the machine, who takes it away again.
+    /// Whether the interface was created during an allocation. Such interfaces are removed on release.
     pub(crate) acquired: bool,
     pub(crate) found: Option<Found>,
 }
@@ -152,14 +152,14 @@ impl Interface {
         }
     }
 
-    /// The address of its first link, or else the one it was seen with.
+    /// The first linked address, or else the first discovered address.
     pub(crate) fn address(&self) -> Option<&str> {
         let mut linked = self.links.iter().filter_map(|link| link.address.as_deref());
         let mut seen = self.discovered.iter().map(|seen| seen.address.as_str());
         linked.next().or_else(|| seen.next())
     }
 
-    /// Takes what it is now for what commissioning found.
+    /// Saves the current settings as the ones that commissioning restores.
     pub(crate) fn remember(mut self) -> Self {
         self.found = Some(Found {
             name: self.name.clone(),
@@ -169,7 +169,7 @@ impl Interface {
         self
     }
 
-    /// Commissioning sees on which VLAN it is, if nobody knew.
+    /// Sets the VLAN that commissioning discovered, unless a VLAN is already set.
     pub(crate) fn find_vlan(&mut self, seen: Option<u64>) {
         self.vlan = self.vlan.or(seen);
         if let Some(found) = &mut self.found {
@@ -177,7 +177,7 @@ impl Interface {
         }
     }
 
-    /// Links it to a subnet. That takes the place of being merely up, and of DHCP for the same version of IP.
+    /// Adds a subnet link. It replaces any `link_up` link, and any DHCP link of the same IP version.
     pub(crate) fn link(
         &mut self,
         mode: Mode,
@@ -209,7 +209,7 @@ impl Interface {
         id
     }
 
-    /// Links it to the first subnet of its VLAN for an automatic address; without any, DHCP has to do.
+    /// Adds an automatic link to the VLAN's first subnet, or a DHCP link if the VLAN has no subnet.
     pub(crate) fn link_to_vlan(&mut self, subnets: &Subnets, sequences: &mut Sequences) {
         let Some(vlan) = self.vlan else { return };
         let mut on_vlan = subnets.iter().filter(|(_, facts)| facts.vlan == vlan);
@@ -218,7 +218,8 @@ impl Interface {
         self.link(mode, subnet, None, subnets, sequences);
     }
 
-    /// An interface on a VLAN is at least up, on the subnet where it was seen if there is one. Says whether that needed a link.
+    /// Adds a `link_up` link, on a discovered subnet if possible, if the interface has a VLAN but no links. Returns
+    /// whether it did.
     pub(crate) fn ensure_link_up(&mut self, subnets: &Subnets, sequences: &mut Sequences) -> bool {
         if !self.links.is_empty() {
             if self.links.iter().any(|link| link.mode != Mode::LinkUp) {
@@ -240,7 +241,7 @@ impl Interface {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Network {
     pub(crate) interfaces: Vec<Interface>,
-    /// The interface it booted from, by number.
+    /// The ID of the interface that the node booted from.
     pub(crate) boot_interface: Option<u64>,
     /// The links whose gateways were chosen as the default ones, for IPv4 and IPv6.
     pub(crate) gateway_links: [Option<u64>; 2],
@@ -257,7 +258,7 @@ impl Network {
             .find(|interface| interface.id == id)
     }
 
-    /// The interface it boots from: the one it did, or else the first.
+    /// The recorded boot interface, or else the first physical interface.
     pub(crate) fn boot_interface(&self) -> Option<&Interface> {
         self.boot_interface
             .and_then(|id| self.interface(id))
@@ -280,7 +281,7 @@ impl Network {
             .flat_map(|interface| &interface.links)
     }
 
-    /// Its addresses: those of its links, or, without any, those it was seen with.
+    /// The linked addresses, or the discovered addresses if there are none.
     pub(crate) fn addresses(&self) -> Vec<&str> {
         let linked: Vec<&str> = self
             .links()
@@ -309,7 +310,7 @@ impl Network {
         }
     }
 
-    /// What the machine's user needed is gone: automatic addresses are free again, and the links of the user's bridges go back to what they bridged.
+    /// Frees automatic addresses, and removes the allocation's bridges. Their links return to their parents.
     pub(crate) fn release(&mut self) {
         for interface in &mut self.interfaces {
             let links = interface.links.iter_mut();
@@ -329,13 +330,13 @@ impl Network {
         }
     }
 
-    /// Whether a system on it could be reached.
+    /// Whether any link would give a deployed OS an address.
     pub(crate) fn is_usable(&self) -> bool {
         self.links()
             .any(|link| link.mode != Mode::LinkUp && link.subnet.is_some())
     }
 
-    /// Takes all links away, as commissioning does before it looks.
+    /// Removes all links, as commissioning does when it starts.
     pub(crate) fn clear_links(&mut self) {
         for interface in &mut self.interfaces {
             interface.links.clear();
@@ -343,7 +344,7 @@ impl Network {
         self.gateway_links = [None, None];
     }
 
-    /// Removes an interface and what was made of it alone.
+    /// Removes an interface, and any children that have no other parent.
     pub(crate) fn remove(&mut self, id: u64) {
         self.interfaces.retain(|interface| interface.id != id);
         let mut orphans = Vec::new();
@@ -360,7 +361,7 @@ impl Network {
         }
     }
 
-    /// What commissioning found, and what it makes of it: the boot interface gets an address in this way, the others are merely up.
+    /// Restores the commissioned interfaces. The boot interface is linked with `mode`, and the others with `link_up`.
     pub(crate) fn restore(&mut self, mode: Mode, subnets: &Subnets, sequences: &mut Sequences) {
         self.interfaces
             .retain(|interface| interface.found.is_some());
@@ -386,7 +387,7 @@ impl Network {
         }
     }
 
-    /// Puts a bridge of the machine's user onto every interface that gets an address.
+    /// Adds a bridge, until release, on every interface that gets an address.
     pub(crate) fn bridge_all(&mut self, params: &Map<String, Value>, sequences: &mut Sequences) {
         let mut bridges = Vec::new();
         for interface in &mut self.interfaces {

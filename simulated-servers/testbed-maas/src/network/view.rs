@@ -6,7 +6,7 @@ use serde_json::{Map, Value, json};
 use super::{Discovered, Interface, Kind, Link, Mode, Network};
 use crate::state::State;
 
-/// A node's network, whose it is, and the region that knows its VLANs and subnets.
+/// A node's network, with the system ID and region state needed to render it.
 #[derive(Clone, Copy)]
 pub(crate) struct NetworkView<'a> {
     pub(crate) network: &'a Network,
@@ -14,7 +14,7 @@ pub(crate) struct NetworkView<'a> {
     pub(crate) state: &'a State,
 }
 
-/// A link, with what it has.
+/// A link in an API response.
 #[derive(Serialize)]
 struct LinkView<'a> {
     id: u64,
@@ -71,11 +71,11 @@ impl<'a> NetworkView<'a> {
             .network
             .children(interface.id)
             .map(|child| self.mtu(child));
-        // What is made of it cannot send more than it does.
+        // The effective MTU is at least that of every child.
         children.fold(own.unwrap_or_else(of_vlan), u64::max)
     }
 
-    /// With DHCP it shows where the interface was seen last, whatever subnet was asked for.
+    /// Renders a link. A DHCP link shows the latest discovered address and subnet, not the requested subnet.
     fn link(&self, interface: &'a Interface, link: &'a Link) -> LinkView<'a> {
         let seen = interface.discovered.iter().max_by_key(|seen| seen.id);
         let seen = seen.filter(|_| link.mode == Mode::Dhcp);
@@ -155,7 +155,8 @@ impl<'a> NetworkView<'a> {
         (!gateway.is_empty() && gateway.contains(':') == is_v6).then_some(gateway)
     }
 
-    /// The default gateways: the chosen ones, or else those that MAAS likes best (`get_gateways_by_priority` in `models/node.py`).
+    /// The configured default gateways, or else those with the highest priority (`get_gateways_by_priority` in
+    /// `models/node.py`).
     pub(crate) fn default_gateways(&self) -> Value {
         let of_family = |is_v6: bool| {
             let chosen = self.network.gateway_links[usize::from(is_v6)]

@@ -21,7 +21,7 @@ use crate::node::Node;
 use crate::reply::{Answer, Reply};
 use crate::state::State;
 
-/// Addresses that users reserved; those of machines follow from the machines.
+/// User-reserved addresses. Machine addresses are derived from the machines.
 pub(crate) static ADDRESS: Kind = Kind {
     uri: "ipaddresses/{ip}/",
     numbered: false,
@@ -38,17 +38,17 @@ pub(crate) static ADDRESS: Kind = Kind {
 /// An address of a machine.
 pub(crate) struct Assigned<'s> {
     pub(crate) number: u128,
-    /// It was only seen in use.
+    /// Whether the address was observed instead of assigned.
     pub(crate) discovered: bool,
     node: &'s Node,
     interface: &'s Interface,
     subnet: Option<u64>,
-    /// How it was assigned.
+    /// The link mode, or `None` for a discovered address.
     mode: Option<Mode>,
     ip: &'s str,
 }
 
-/// How addresses came to be, with their numbers.
+/// The codes and names of allocation types.
 const OBSERVED: (u8, &str) = (6, "Observed");
 const RESERVED: (u8, &str) = (4, "User reserved");
 
@@ -81,7 +81,7 @@ impl State {
         addresses
     }
 
-    /// The addresses of machines in a network, in order; one that is assigned counts as that even if it was seen too.
+    /// Returns the sorted node addresses in a network. An assigned address overrides a discovered duplicate.
     pub(crate) fn addresses_in(&self, network: &IpNet) -> Vec<Assigned<'_>> {
         let is_within = |address: &Assigned| {
             let ip = address.ip.parse::<IpAddr>();
@@ -96,7 +96,7 @@ impl State {
 }
 
 impl Assigned<'_> {
-    /// As the list of addresses shows it.
+    /// Renders the address for `GET ipaddresses/`.
     fn show(&self, state: &State) -> Value {
         let (kind, name) = self.kind();
         json!({
@@ -116,14 +116,14 @@ impl Assigned<'_> {
     }
 }
 
-/// A time as addresses and boot sources show it.
+/// Formats a timestamp as ISO 8601 with milliseconds.
 pub(crate) fn iso(micros: i64) -> String {
     timestamp(micros)
         .strftime("%Y-%m-%dT%H:%M:%S%.3fZ")
         .to_string()
 }
 
-/// The addresses of a network in short, with the machines that have them.
+/// Summarizes the addresses in a network, and the nodes that use them.
 pub(crate) fn summary(
     state: &State,
     network: &IpNet,
@@ -185,7 +185,7 @@ pub(crate) fn known(state: &State, ip: &str) -> Option<Value> {
         })
 }
 
-/// The object that users see is one of a list without paths of their own.
+/// Addresses have no individual URI, so each reports the URI of the list.
 pub(crate) fn show(_state: &State, address: &mut Value, _showing: Showing) {
     address["resource_uri"] = "/MAAS/api/2.0/ipaddresses/".into();
 }
@@ -294,7 +294,7 @@ fn reserve(state: &mut State, call: &Call) -> Answer {
     )))
 }
 
-/// Reserves an address for a user without asking further.
+/// Reserves an address for a user, without validation.
 pub(crate) fn add(state: &mut State, ip: &str, user: &str) -> Value {
     let subnet = subnet::of_address(state, ip).map(|subnet| embedded(state, &SUBNET, subnet));
     let owner = state
@@ -309,7 +309,7 @@ pub(crate) fn add(state: &mut State, ip: &str, user: &str) -> Value {
     address
 }
 
-/// Whether an address may be reserved: it is in no range, and nobody has it.
+/// Checks that an address is unused, and outside all dynamic and reserved ranges.
 fn check(state: &State, subnet: &Value, ip: &str) -> Result<(), Reply> {
     let number = ip.parse().map(to_number).unwrap_or_default();
     let ranges = |kind| set_aside(state, subnet, kind, &Value::Null);
@@ -341,7 +341,7 @@ fn check(state: &State, subnet: &Value, ip: &str) -> Result<(), Reply> {
     Ok(())
 }
 
-/// A card that belongs to no machine, as far as MAAS knows.
+/// Creates an interface of type `unknown` for a MAC address that belongs to no node.
 fn card(state: &mut State, mac: &str, subnet: &Value) -> Result<Value, Reply> {
     if let Some(machine) = state.nodes.iter().find(|machine| machine.has_mac(mac)) {
         return Err(Reply::error(

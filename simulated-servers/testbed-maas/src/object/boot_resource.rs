@@ -15,10 +15,10 @@ use crate::reply::{Answer, Reply};
 use crate::state::State;
 use crate::storage::layout::invalid_choice;
 
-/// What was received of files that are being uploaded, as far as their hashes need it.
+/// The running hashes of incomplete uploads, by file ID.
 pub(crate) type Uploads = HashMap<u64, Box<dyn Context>>;
 
-/// Files of images have numbers of their own.
+/// The ID sequence for image files.
 const FILES: &str = "boot-resource-files";
 
 pub(crate) static BOOT_RESOURCE: Kind = Kind {
@@ -58,7 +58,7 @@ pub(crate) static BOOT_RESOURCE: Kind = Kind {
     )
 };
 
-/// The files that are being uploaded, each by its own path.
+/// The upload endpoint for image files.
 pub(crate) static UPLOAD: Kind = Kind {
     store: BOOT_RESOURCE.store,
     operations: &[named("PUT", "", Guard::Admin, upload)],
@@ -70,7 +70,7 @@ pub(crate) static UPLOAD: Kind = Kind {
     )
 };
 
-/// How far the files of all images have come, which controllers ask each other.
+/// The endpoint through which controllers query image sync progress.
 pub(crate) static SYNC_PROGRESS: Kind = Kind {
     store: BOOT_RESOURCE.store,
     operations: &[all("GET", "", Guard::Everybody, progress)],
@@ -91,7 +91,7 @@ fn hex(bytes: &[u8]) -> String {
     bytes.iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
-/// MAAS does not expect that an image is gone already (`delete` in `api/boot_resources.py`).
+/// Deletes an image. MAAS returns 500 if it does not exist (`delete` in `api/boot_resources.py`).
 fn remove(state: &mut State, call: &Call) -> Answer {
     let at = state.seek(&BOOT_RESOURCE, &call.arguments);
     let missing = |_| Reply::error(500, "BootResource matching query does not exist.");
@@ -119,7 +119,7 @@ fn list(state: &mut State, call: &Call) -> Answer {
     Ok(answer_list(state, &BOOT_RESOURCE, &found))
 }
 
-/// The kinds of files that can be uploaded, with what MAAS calls them.
+/// Upload file types and their internal names in MAAS.
 const FILE_TYPES: [(&str, &str); 11] = [
     ("tgz", "root-tgz"),
     ("tbz", "root-tbz"),
@@ -197,7 +197,7 @@ fn check(state: &State, draft: &mut Draft) {
     });
 }
 
-/// An image that is uploaded again is a new version of the one that is there.
+/// Adds the uploaded file. Uploading an existing image again adds a version to it.
 fn saved(state: &mut State, old: Option<&Value>, resource: &Value) {
     if old.is_some() {
         return;
@@ -241,7 +241,7 @@ fn files_of(resource: &Value) -> impl Iterator<Item = &Value> {
     })
 }
 
-/// Adds how much of a size is there.
+/// Sets the `size`, `complete` and `progress` fields.
 fn add_progress(json: &mut Value, received: u64, size: u64) {
     json["size"] = size.into();
     json["complete"] = (received == size).into();

@@ -37,7 +37,7 @@ pub(crate) static BOOT_SOURCE: Kind = Kind {
     )
 };
 
-/// Releases of MAAS's own source, with their numbers.
+/// The releases in the default boot source, with their versions.
 const RELEASES: [(&str, &str); 7] = [
     ("xenial", "16.04"),
     ("bionic", "18.04"),
@@ -48,13 +48,13 @@ const RELEASES: [(&str, &str); 7] = [
     ("resolute", "26.04"),
 ];
 
-/// The processors that it has them for.
+/// The architectures in the default boot source.
 const PROCESSORS: [&str; 5] = ["amd64", "arm64", "armhf", "ppc64el", "s390x"];
 
-/// The release that is selected first: MAAS 3.7 deploys it where nobody names another.
+/// The initially selected release, which is the default in MAAS 3.7.
 const FIRST_SELECTED: &str = "noble";
 
-/// What an image is called: every other year one has long support.
+/// The title of an image. April releases of even years are LTS.
 fn title(number: &str) -> String {
     let year = number.strip_suffix(".04").and_then(|it| it.parse().ok());
     match year.is_some_and(|year: u32| year.is_multiple_of(2)) {
@@ -68,7 +68,7 @@ fn published() -> Vec<String> {
     RELEASES.into_iter().flat_map(of_release).collect()
 }
 
-/// Adds the source that MAAS makes at its start where there is none, with the release that it deploys by itself.
+/// Adds the default boot source and selection if there is no source, as MAAS does at startup.
 pub(crate) fn ensure_one(state: &mut State) {
     if !state.all(&BOOT_SOURCE).is_empty() {
         return;
@@ -92,7 +92,7 @@ pub(crate) fn ensure_one(state: &mut State) {
     )]));
 }
 
-/// `op=import`: gets the images that are selected and not there yet, and removes those that are not selected. Of other systems nothing is known.
+/// `op=import`: adds missing selected images and removes unselected synced images. Only Ubuntu releases are simulated.
 pub(crate) fn import(state: &mut State) {
     let mut missing = Vec::new();
     for selection in state.all(&SELECTION) {
@@ -141,7 +141,7 @@ pub(crate) fn import(state: &mut State) {
                 && arches.any(|wanted| *wanted == "*" || wanted.as_str() == arch)
         })
     };
-    // An import that would leave none is taken for a mistake.
+    // An import that would remove every image is treated as a mistake.
     if state.all(&BOOT_RESOURCE).iter().any(is_selected) {
         let images = state.all_mut(&BOOT_RESOURCE);
         images.retain(|image| image["type"] != "Synced" || is_selected(image));
@@ -193,7 +193,7 @@ pub(crate) static SELECTION: Kind = Kind {
 
 const ANY: &str = r#"["*"]"#;
 
-/// Only what the source has can be selected.
+/// Checks that the source provides the selected images.
 fn check_selection(state: &State, draft: &mut Draft) {
     let source = &draft.object["boot_source_id"];
     let mut sources = state.all(&BOOT_SOURCE).iter();

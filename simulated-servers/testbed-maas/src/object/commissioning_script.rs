@@ -39,7 +39,7 @@ fn list(state: &mut State, _call: &Call) -> Answer {
     Ok(Reply::json(&names))
 }
 
-/// What the call would be if it were about scripts of all kinds.
+/// Converts a legacy request to a request for the scripts API.
 fn as_script(call: &Call) -> Result<Call, Reply> {
     let mut call = call.clone();
     let files = call.form.files.iter_mut();

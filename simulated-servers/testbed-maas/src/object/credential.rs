@@ -11,10 +11,10 @@ use crate::reply::{Answer, Reply};
 use crate::state::State;
 use crate::{call::Call, form::Form};
 
-/// Letters and digits of tokens.
+/// The characters used in generated tokens.
 const LETTERS: &[u8] = b"ABCDEFGHJKLMNPQRSTUVWXYZabcdefghjkmnpqrstuvwxyz23456789";
 
-/// Tokens are kept where requests are checked, so this says only what can be done with them.
+/// The token operations. The tokens themselves are stored in `State::keys`.
 pub(crate) static TOKEN: Kind = Kind {
     operations: &[
         all(
@@ -71,8 +71,7 @@ fn shown(key: &Key) -> Value {
     json!({ "token_key": key.token, "token_secret": key.secret, "consumer_key": key.consumer, "name": key.name })
 }
 
-/// A key for a user's name and password. The password is what was given when the user was made; those who were there at the start
-/// have their names for it.
+/// Exchanges a username and password for an API key. The password of an initial user is the username.
 pub(crate) fn log_in(state: &mut State, form: &Form) -> Answer {
     let name = form.get("username").unwrap_or_default();
     let user = state
@@ -93,7 +92,7 @@ pub(crate) fn log_in(state: &mut State, form: &Form) -> Answer {
     Ok(Reply::json(&shown(make(state, &name, consumer.as_deref()))))
 }
 
-/// The place of a token, which may be given with the rest of its key.
+/// Returns the index of the caller's token, given alone or as a full API key.
 fn own_token(state: &State, call: &Call, text: &str) -> Result<usize, Reply> {
     let user = call.user()?;
     let token = text.split(':').nth(1).unwrap_or(text);
@@ -181,7 +180,7 @@ fn ssl_faults(key: &str) -> Vec<String> {
 }
 
 fn check(state: &State, draft: &mut Draft, kind: &Kind) {
-    // A key is kept to the letter, with its line ends.
+    // Keys are stored verbatim, including line endings.
     let key = draft.said("key").unwrap_or_default().to_owned();
     draft.object["key"] = key.into();
     let user = draft.call.user.as_ref().map(|user| user.name.as_str());
@@ -194,14 +193,14 @@ fn check(state: &State, draft: &mut Draft, kind: &Kind) {
     }
 }
 
-/// A new key is answered without what follows from it.
+/// The response for a new key has only `id` and `key`.
 fn show_new(_state: &State, key: &mut Value, showing: Showing) {
     if let (Showing::Saved, Some(fields)) = (showing, key.as_object_mut()) {
         fields.retain(|name, _| ["id", "key"].contains(&name.as_str()));
     }
 }
 
-/// `op=import`: the region has no way to the internet.
+/// `op=import` always fails, because the region has no internet access.
 fn import(_state: &mut State, call: &Call) -> Answer {
     let Some(source) = call.form.get("keysource") else {
         let text =

@@ -51,7 +51,7 @@ fn update(state: &mut State, call: &Call, at: usize) -> Answer {
     let snippet = state.all(&DHCP_SNIPPET)[at].clone();
     let mut fields = history::numbered(state, call, "value", text(&snippet));
     if call.form.get("value").is_none() {
-        // MAAS fills the gap with the number of the version, and takes that for a new text.
+        // MAAS defaults a missing value to the revision ID, and saves that ID as the new text.
         let number = snippet["history"][0]["id"].to_string();
         fields.push(("value".to_owned(), number));
         let number = state.next_number(VERSIONS).to_string();
@@ -83,7 +83,7 @@ fn check(state: &State, draft: &mut Draft) {
         draft.object["node"] = Value::Null;
         draft.object["subnet"] = Value::Null;
     } else if draft.said("node").is_some() != draft.said("subnet").is_some() {
-        // What is said of one takes the place of the other.
+        // Setting the node clears the subnet, and vice versa.
         let other = if draft.said("node").is_some() {
             "subnet"
         } else {

@@ -44,7 +44,7 @@ pub(crate) static DISCOVERY: Kind = Kind {
     )
 };
 
-/// The newest first; without those whose MAC or IP address a node has, if so wished.
+/// Lists discoveries, newest first. Optionally omits those whose MAC or IP address belongs to a node.
 fn list(state: &State, unknown_mac: bool, unknown_ip: bool) -> Answer {
     let is_known = |found: &Value| {
         let text = |field: &str| found[field].as_str().unwrap_or_default();
@@ -75,7 +75,7 @@ fn check_admin(call: &Call) -> Result<(), Reply> {
     Err(Reply::handler_text(403, text))
 }
 
-/// What neighbours say of themselves by mDNS is their names.
+/// `op=clear`. Clearing only mDNS data removes the hostnames.
 fn clear(state: &mut State, call: &Call) -> Answer {
     let (everything, names) = (call.flag("all")?, call.flag("mdns")?);
     let neighbours = call.flag("neighbours")?;

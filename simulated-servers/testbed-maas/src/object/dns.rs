@@ -67,9 +67,8 @@ pub(crate) static DNS_RECORD: Kind = Kind {
 /// Types of records, in the order of MAAS's message.
 const TYPES: [&str; 6] = ["SSHFP", "CNAME", "MX", "TXT", "NS", "SRV"];
 
-/// Splits a full name into the first label and the domain; the name of a domain itself is `@` in it.
-///
-/// The name of a service has two labels, and MAAS always takes the next one to it: `_sip._tcp.voip` in `example.com`.
+/// Splits an FQDN into name and domain. The name of the domain itself is `@`. For SRV records, MAAS takes three labels
+/// as the name: `_sip._tcp.voip` in `example.com`.
 fn split(state: &State, fqdn: &str, rrtype: Option<&str>) -> (String, String) {
     if state.one(&DOMAIN, "name", fqdn).is_some() {
         return ("@".to_owned(), fqdn.to_owned());
@@ -82,12 +81,12 @@ fn split(state: &State, fqdn: &str, rrtype: Option<&str>) -> (String, String) {
     }
 }
 
-/// The domain that a name or a number means.
+/// Returns the index of the domain with this name or ID.
 fn domain(state: &State, wanted: &str) -> Result<usize, Reply> {
     state.seek(&DOMAIN, &[wanted.to_owned()])
 }
 
-/// A name may be given in full or with its domain apart.
+/// Accepts either `fqdn`, or `name` and `domain`.
 pub(crate) fn prepare(state: &State, draft: &mut Draft) -> Result<(), Reply> {
     if draft.said("name").is_none()
         && draft.said("domain").is_none()
@@ -95,7 +94,7 @@ pub(crate) fn prepare(state: &State, draft: &mut Draft) -> Result<(), Reply> {
     {
         let (name, domain) = split(state, &fqdn, None);
         if name.contains('_') {
-            // MAAS finds no label in it, and looks for a domain without a name.
+            // MAAS fails to parse the label, and then looks up an empty domain name.
             return Err(Reply::no_such(DOMAIN.model));
         }
         draft.say("name", &name);
@@ -146,7 +145,7 @@ pub(crate) fn saved(state: &mut State, _old: Option<&Value>, resource: &Value) {
     recount(state);
 }
 
-/// The records of a resource go with it. Its addresses stay reserved until they are released.
+/// Deletes a resource and its records. Its addresses stay reserved until they are released.
 pub(crate) fn delete(state: &mut State, resource: &Value) -> Result<(), Reply> {
     remove(state, resource);
     recount(state);
@@ -188,7 +187,7 @@ pub(crate) fn show(state: &State, resource: &mut Value, _showing: Showing) {
     });
 }
 
-/// Domains show how many addresses and records they have.
+/// Updates each domain's `resource_record_count`.
 fn recount(state: &mut State) {
     for at in 0..state.all(&DOMAIN).len() {
         let mut domain = state.all(&DOMAIN)[at].clone();
@@ -213,7 +212,7 @@ fn recount(state: &mut State) {
     }
 }
 
-/// Gives an address a name, in the default domain unless the name says another.
+/// Adds a DNS name for an address. An unqualified name uses the default domain.
 pub(crate) fn name_address(state: &mut State, hostname: &str, ip: &str) -> Result<(), Reply> {
     let (name, at) = match hostname.split_once('.') {
         Some((name, wanted)) => (name, domain(state, wanted)?),
@@ -250,7 +249,7 @@ fn named(state: &mut State, name: &str, domain: usize) -> usize {
     })
 }
 
-/// Lets a full name stand for these addresses and no others. It stays when the last address goes.
+/// Replaces the addresses of an FQDN. The name remains even without addresses.
 pub(crate) fn set_addresses(
     state: &mut State,
     fqdn: &str,
@@ -285,7 +284,7 @@ pub(crate) fn forget_address(state: &mut State, ip: &str) {
     recount(state);
 }
 
-/// Keeps what a query for names asks for.
+/// Filters DNS objects by the query's `name`, `domain` or `fqdn`, and sorts them.
 fn wanted<'s>(
     state: &State,
     call: &Call,
@@ -313,7 +312,7 @@ fn wanted<'s>(
     Ok(found)
 }
 
-/// `GET dnsresources/`: with `all` also what machines bring with them.
+/// `GET dnsresources/`. With `all`, includes the implicit records of machines.
 pub(crate) fn list(state: &mut State, call: &Call) -> Answer {
     let rrtype = last(&call.query, "rrtype").map(str::to_uppercase);
     let mut found = wanted(
@@ -432,7 +431,7 @@ fn list_records(state: &mut State, call: &Call) -> Answer {
     Ok(answer_list(state, &DNS_RECORD, &found))
 }
 
-/// `POST dnsresourcerecords/`: the name comes into being with its first record.
+/// `POST dnsresourcerecords/`. Creates the DNS resource if it does not exist.
 fn create_record(state: &mut State, call: &Call) -> Answer {
     for field in ["rrtype", "rrdata"] {
         if call.form.get(field).is_none() {
@@ -531,7 +530,7 @@ fn check_record(state: &State, draft: &mut Draft) {
     }
 }
 
-/// What is wrong with the data of a record of this type.
+/// Returns the validation error for a record's data, if any.
 fn data_fault(rrtype: &str, data: &str) -> Option<String> {
     let words: Vec<&str> = data.split_whitespace().collect();
     let is_port = |word: &&&str| word.parse::<u16>().is_ok();
@@ -561,7 +560,7 @@ fn record_saved(state: &mut State, _old: Option<&Value>, _record: &Value) {
     recount(state);
 }
 
-/// A name without records and addresses goes with its last record.
+/// Deletes a record, and also its resource if no records or addresses remain.
 fn delete_record(state: &mut State, record: &Value) -> Result<(), Reply> {
     state
         .all_mut(&DNS_RECORD)

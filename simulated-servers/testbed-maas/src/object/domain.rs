@@ -32,7 +32,7 @@ pub(crate) static DOMAIN: Kind = Kind {
     ..Kind::new("domains/", &["domains/{id}/"], "Domain", "Domain")
 };
 
-/// What is wrong with a domain's name; the whole and its labels are looked at one after the other.
+/// Validates a domain name, first as a whole and then by label.
 pub(crate) fn name_faults(name: &str) -> Vec<String> {
     let mut faults = Vec::new();
     let allowed = |c: char| c.is_ascii_alphanumeric() || c == '-';
@@ -65,7 +65,7 @@ pub(crate) fn name_faults(name: &str) -> Vec<String> {
     faults
 }
 
-/// A dot at the end is cut off.
+/// Strips a trailing dot, and rejects forwarders on an authoritative domain.
 pub(crate) fn check(_state: &State, draft: &mut Draft) {
     if let Some(name) = draft.text("name").strip_suffix('.').map(str::to_owned) {
         draft.object["name"] = name.into();

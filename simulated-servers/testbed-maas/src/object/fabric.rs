@@ -102,7 +102,7 @@ pub(crate) fn show(state: &State, fabric: &mut Value, _showing: Showing) {
         .collect();
 }
 
-/// The fabric of subnets that name none. It comes into being with the first of them.
+/// Returns the untagged VLAN of the default fabric, which is created on first use.
 pub(crate) fn default_vlan(state: &mut State) -> Value {
     if !state.all(&FABRIC).iter().any(|fabric| fabric["id"] == 0) {
         let mut fabric = json!({ "name": "", "class_type": null, "id": 0 });

@@ -9,36 +9,36 @@ use super::kind::Kind;
 use crate::call::form_bool;
 use crate::state::State;
 
-/// One field as a form knows it.
+/// The definition of a form field.
 pub(crate) struct Field {
     pub(crate) name: &'static str,
     pub(crate) form: Form,
-    /// A new object needs it, and nobody can empty it.
+    /// Whether the field must be set on creation and cannot be cleared.
     pub(crate) required: bool,
-    /// What a new object has without it, in JSON.
+    /// The default value, as JSON.
     pub(crate) default: &'static str,
-    /// What an empty text makes of it.
+    /// How an empty value is interpreted.
     pub(crate) empty: Empty,
     pub(crate) longest: usize,
-    /// What is wrong with a text; nothing if it is fine.
+    /// Returns the validation errors for a value.
     pub(crate) faults: fn(&str) -> Vec<String>,
-    /// The name in the message that another object has the same value.
+    /// For a unique field, its label in the "already exists" message.
     pub(crate) unique: Option<&'static str>,
-    /// Whether the object goes with the one that it refers to.
+    /// Whether deleting the referenced object also deletes this object.
     pub(crate) cascade: bool,
 }
 
-/// What a field holds.
+/// The type of a field.
 pub(crate) enum Form {
     Text,
     Flag,
-    /// A flag that may be left open: what is neither yes nor no says nothing.
+    /// A nullable boolean. An unrecognized value is ignored.
     Maybe,
     Number {
         least: i64,
         most: i64,
     },
-    /// A number with a fraction.
+    /// A floating-point number.
     Ratio {
         least: f64,
         most: f64,
@@ -51,18 +51,18 @@ pub(crate) enum Form {
     /// Texts, repeated or separated by commas.
     List,
     Json,
-    /// Another object, which is shown within this one; found by this field, or by any of its own keys if none is named.
+    /// An embedded object, looked up by the given field. An empty field name tries all of the object's keys.
     Object(&'static Kind, &'static str),
 }
 
-/// What an empty text means.
+/// How an empty value is interpreted.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Empty {
-    /// An empty text.
+    /// Store an empty string.
     Text,
-    /// No value.
+    /// Store null.
     Null,
-    /// Nothing was said: the value stays.
+    /// Keep the current value.
     Same,
 }
 
@@ -70,7 +70,7 @@ const REQUIRED: &str = "This field is required.";
 pub(crate) const NO_CHOICE: &str =
     "Select a valid choice. That choice is not one of the available choices.";
 
-/// How MAAS refuses an object that is not there where a field takes more than numbers.
+/// The error message for an unknown object, in a field that accepts names as well as IDs.
 pub(crate) fn no_such(wanted: &str) -> String {
     if wanted.bytes().all(|digit| digit.is_ascii_digit()) {
         return format!("None found with id={wanted}.");
@@ -157,7 +157,7 @@ impl Field {
         serde_json::from_str(self.default).unwrap_or_default()
     }
 
-    /// What the texts of a form make of the field: `None` if the value stays, `Err` with what is wrong.
+    /// Parses the submitted values. Returns `None` to keep the current value, or `Err` with validation errors.
     pub(crate) fn read(&self, state: &State, texts: &[&str]) -> Result<Option<Value>, Vec<String>> {
         let last = texts.last().copied().unwrap_or_default();
         let text = last.trim();
@@ -307,7 +307,7 @@ pub(crate) fn model_name(text: &str) -> Vec<String> {
     fault(fine, "Enter a valid value.")
 }
 
-/// Addresses of the web, with or without a scheme: the host is an address, `localhost` or a name with a domain.
+/// Validates a URL with an optional scheme. The host must be an IP address, `localhost` or a qualified name.
 pub(crate) fn url_faults(text: &str) -> Vec<String> {
     let whole = if text.contains("://") {
         text.to_owned()
@@ -328,7 +328,7 @@ pub(crate) fn url_faults(text: &str) -> Vec<String> {
     fault(fine, "Enter a valid URL.")
 }
 
-/// One message unless everything is fine.
+/// Returns `message` as the only error if the check failed.
 pub(crate) fn fault(fine: bool, message: &str) -> Vec<String> {
     if fine {
         Vec::new()

@@ -6,7 +6,7 @@ use super::Draft;
 use super::kind::Kind;
 use crate::state::{State, is_number};
 
-/// Refuses a name that the region would give, unless it is the object's own.
+/// Rejects a name in the default format, unless it is this object's default name.
 pub(crate) fn check(draft: &mut Draft, noun: &str) {
     let name = draft.text("name").to_owned();
     let number = name
@@ -19,7 +19,7 @@ pub(crate) fn check(draft: &mut Draft, noun: &str) {
     }
 }
 
-/// Names a new object without a name.
+/// Assigns the default name to an unnamed object.
 pub(crate) fn give(state: &mut State, kind: &Kind, noun: &str, object: &Value) {
     if object["name"] == "" {
         let name = format!("{noun}-{}", object["id"]);
@@ -31,7 +31,7 @@ pub(crate) fn give(state: &mut State, kind: &Kind, noun: &str, object: &Value) {
     }
 }
 
-/// What is wrong with the characters of a name.
+/// Validates the characters of a name.
 pub(crate) fn faults(name: &str, noun: &str) -> Vec<String> {
     if name
         .chars()

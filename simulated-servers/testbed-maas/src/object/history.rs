@@ -7,10 +7,11 @@ use crate::reply::Reply;
 use crate::script_result::stamp;
 use crate::state::{State, items};
 
-/// All versions of all texts share one sequence.
+/// The ID sequence that all script and snippet revisions share.
 pub(crate) const VERSIONS: &str = "versions";
 
-/// Gives what is said of a text a number, which is used up even if the form is refused; `now` is the text as it is.
+/// Returns the form fields, plus a revision ID if the text differs from `now`. The ID is consumed even if validation
+/// fails.
 pub(crate) fn numbered(
     state: &mut State,
     call: &Call,
@@ -36,7 +37,7 @@ pub(crate) fn add(state: &State, object: &mut Value, number: &str, mut version: 
     object["history"] = history.into();
 }
 
-/// Goes back to an earlier version, given by its number or by how many steps back it lies; newer ones are forgotten.
+/// Reverts to a revision, given by ID or by negative offset, and discards newer revisions.
 pub(crate) fn revert(object: &mut Value, to: &str) -> Result<(), Reply> {
     let history = items(&object["history"]);
     let refused = |text: String| Err(Reply::error(400, &text));

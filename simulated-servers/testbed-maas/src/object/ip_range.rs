@@ -61,7 +61,7 @@ pub(crate) fn may(_state: &State, user: &User, range: &Value, act: Act) -> Resul
     ))
 }
 
-/// A range belongs to its maker and to the subnet of its first address, if none is named.
+/// Makes the caller the owner of a new range. The subnet defaults to that of the start address.
 pub(crate) fn prepare(state: &State, draft: &mut Draft) -> Result<(), Reply> {
     if !draft.is_new() {
         return Ok(());
@@ -82,7 +82,7 @@ pub(crate) fn prepare(state: &State, draft: &mut Draft) -> Result<(), Reply> {
     check_dynamic(state, draft)
 }
 
-/// Of a dynamic range MAAS 3.7.3 takes for granted that everything is there and right.
+/// Reproduces the 500 errors of MAAS 3.7.3, which uses a dynamic range's fields before validating them.
 fn check_dynamic(state: &State, draft: &Draft) -> Result<(), Reply> {
     let crash = |text: &str| Err(Reply::error(500, text));
     let ip = |field: &str| {

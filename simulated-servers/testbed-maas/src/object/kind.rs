@@ -9,73 +9,73 @@ use crate::oauth::User;
 use crate::reply::{Answer, Reply};
 use crate::state::State;
 
-/// A kind of plain object.
+/// A type of generic MAAS object.
 pub(crate) struct Kind {
-    /// The path under which a user would look for them, such as `zones/`.
+    /// The path that identifies this type, such as `zones/`.
     pub(crate) path: &'static str,
-    /// The path of the kind that holds the objects: its own, unless it is another view of them.
+    /// The storage key. Equals `path`, unless this type is a view of another type's objects.
     pub(crate) store: &'static str,
     /// The path of the list.
     pub(crate) list: &'static str,
-    /// The paths of one of them.
+    /// The path templates for a single object.
     pub(crate) items: &'static [&'static str],
-    /// The path that an object names as its own; names in braces are its fields.
+    /// The `resource_uri` template. Placeholders are field names.
     pub(crate) uri: &'static str,
     /// The name in `No Zone matches the given query.`
     pub(crate) model: &'static str,
     /// The name in `Physical zone with this Name already exists.`
     pub(crate) title: &'static str,
-    /// The fields by which one is found, each tried in turn; with as many placeholders in the path all of them together.
+    /// The lookup fields, tried in order. If the path has one placeholder per field, all must match.
     pub(crate) keys: &'static [&'static str],
-    /// Finds one by what the path or another object's field says of it, where the keys do not suffice.
+    /// A custom lookup, for types where `keys` is not enough.
     pub(crate) find: Option<fn(&State, &str) -> Option<usize>>,
-    /// Whether its objects show a number.
+    /// Whether objects have a numeric `id`.
     pub(crate) numbered: bool,
-    /// The answer if a number is not there, where it is not the usual one.
+    /// A custom 404 message for an unknown ID.
     pub(crate) missing: Option<&'static str>,
-    /// The field by which the list is sorted; without one, as they were made.
+    /// The sort field for lists. Default: creation order.
     pub(crate) order: Option<&'static str>,
-    /// What it is a part of, and the field with that object's number.
+    /// The parent type, and the field that holds the parent's ID.
     pub(crate) within: Option<(&'static Kind, &'static str)>,
     pub(crate) create: Guard,
     pub(crate) change: Guard,
     pub(crate) fields: &'static [Field],
-    /// What every new object has besides, in JSON.
+    /// Additional initial fields of a new object, as JSON.
     pub(crate) fixed: &'static str,
-    /// The status of the answer to a creation.
+    /// The HTTP status of a successful creation.
     pub(crate) created: u16,
-    /// Deleting what is not there succeeds.
+    /// Whether deleting a nonexistent object succeeds.
     pub(crate) gone_is_gone: bool,
     pub(crate) operations: &'static [Operation],
-    /// Whether this user may do this with this object.
+    /// Checks a user's permission for an action on an object.
     pub(crate) may: fn(&State, &User, &Value, Act) -> Result<(), Reply>,
-    /// Looks at the request before its fields are read, and may complete them.
+    /// Runs before the fields are parsed, and can add or change fields.
     pub(crate) prepare: fn(&State, &mut Draft) -> Result<(), Reply>,
     /// Rules that concern several fields or other objects.
     pub(crate) check: fn(&State, &mut Draft),
-    /// What follows from a new or changed object; gets it as it was, if it was.
+    /// Runs after a create or update, with the old object if there was one.
     pub(crate) saved: fn(&mut State, Option<&Value>, &Value),
-    /// Refuses a deletion, or does what goes with it.
+    /// Runs before a deletion, to reject it or to clean up related objects.
     pub(crate) delete: fn(&mut State, &Value) -> Result<(), Reply>,
     /// Changes how an object is shown.
     pub(crate) show: fn(&State, &mut Value, Showing),
 }
 
-/// Who may do something.
+/// The permission that an operation requires.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Guard {
     Everybody,
-    /// Administrators; others hear so before anything else is looked at.
+    /// Admins only. Other users get a 403 with a message, before the object lookup.
     Admin,
-    /// Administrators; others get an empty refusal before anything else is looked at.
+    /// Admins only. Other users get an empty 403 before the object lookup.
     Silent,
-    /// Administrators; others get an empty refusal once the object was found.
+    /// Admins only. Other users get an empty 403 after the object lookup.
     Rights,
     /// Administrators, for reading as well.
     Restricted,
 }
 
-/// What somebody wants with an object.
+/// An action on an object, for permission checks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Act {
     List,
@@ -84,27 +84,27 @@ pub(crate) enum Act {
     Delete,
 }
 
-/// Where an object is shown.
+/// The context in which an object is rendered.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Showing {
     InList,
     Alone,
-    /// In the answer to its creation or change.
+    /// In a create or update response.
     Saved,
     /// Within another object.
     Embedded,
 }
 
-/// What an operation works on.
+/// The handler of an operation, for a collection or a single object.
 pub(crate) enum Run {
     All(fn(&mut State, &Call) -> Answer),
-    /// Gets the object's place in the list.
+    /// Receives the object's index.
     One(fn(&mut State, &Call, usize) -> Answer),
-    /// On the path of one object, which it finds itself.
+    /// Handles a single object's path, and does its own lookup.
     Named(fn(&mut State, &Call) -> Answer),
 }
 
-/// A call that is not plain reading, creating, changing or deleting, or does one of these in its own way.
+/// A custom operation, or an override of a standard read, create, update or delete.
 pub(crate) struct Operation {
     pub(crate) method: &'static str,
     pub(crate) name: Option<&'static str>,
@@ -143,7 +143,7 @@ pub(crate) const fn one(
     Operation::new(method, name, guard, Run::One(run))
 }
 
-/// An operation on what a path names.
+/// An operation on one object, whose handler does its own lookup.
 pub(crate) const fn named(
     method: &'static str,
     name: &'static str,
@@ -191,7 +191,7 @@ impl Kind {
         }
     }
 
-    /// The 404 for one that is not there.
+    /// The 404 response for an unknown object.
     pub(crate) fn no_such(&self, arguments: &[String]) -> Reply {
         match self.missing {
             Some(text) if arguments.len() == 1 => Reply::handler_text(404, text),
@@ -199,7 +199,7 @@ impl Kind {
         }
     }
 
-    /// The name in the list of what is left over, such as `resource_pool`.
+    /// The type name in leftover reports, such as `resource_pool`.
     pub(crate) fn noun(&self) -> String {
         let mut noun = String::new();
         for c in self.model.chars() {

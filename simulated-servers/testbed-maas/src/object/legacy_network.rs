@@ -43,7 +43,7 @@ fn list(state: &mut State, _call: &Call) -> Answer {
     Ok(Reply::json(&networks))
 }
 
-/// The cards on the subnet's VLAN, by the names of their nodes.
+/// Lists the MAC addresses on the subnet's VLAN, sorted by hostname.
 fn connected(state: &mut State, call: &Call, at: usize) -> Answer {
     let vlan = &state.all(&NETWORK)[at]["vlan"]["id"];
     let user = call.user()?;

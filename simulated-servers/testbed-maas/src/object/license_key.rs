@@ -31,7 +31,7 @@ pub(crate) static LICENSE_KEY: Kind = Kind {
     )
 };
 
-/// The form knows series together with their system.
+/// Prefixes the series with the OS, as the form expects.
 fn prepare(_state: &State, draft: &mut Draft) -> Result<(), Reply> {
     let said = |field: &str| draft.said(field).unwrap_or_default().to_owned();
     let (system, series) = (said("osystem"), said("distro_series"));

@@ -41,13 +41,13 @@ pub(crate) fn read(script: &str) -> Result<Value, String> {
     }
 }
 
-/// A mapping or a list whose lines are indented so far.
+/// Parses a mapping or list at this indentation.
 fn block(rest: &mut &[Line<'_>], indent: usize) -> Value {
     let (mut fields, mut list) = (Map::new(), Vec::new());
     while let Some((own, text)) = rest.first().copied().filter(|line| line.0 >= indent) {
         *rest = &rest[1..];
         if let Some(item) = text.strip_prefix("- ") {
-            // An item may be a mapping that goes on below.
+            // A list item can be a mapping that continues on the next lines.
             let is_mapping = item
                 .split_once(':')
                 .is_some_and(|(_, after)| after.is_empty() || after.starts_with(' '));

@@ -46,7 +46,7 @@ use super::reply::{Answer, Reply};
 use super::route::not_simulated;
 use super::state::State;
 
-/// What stays as it is in a path.
+/// The characters to percent-encode in a path.
 const PATH: &AsciiSet = &NON_ALPHANUMERIC
     .remove(b'-')
     .remove(b'.')
@@ -67,27 +67,27 @@ const PATH: &AsciiSet = &NON_ALPHANUMERIC
     .remove(b':')
     .remove(b'@');
 
-/// An object that is being created or changed, with what the request says of it.
+/// An object that is being created or updated, with the submitted fields.
 pub(crate) struct Draft<'c> {
     pub(crate) call: &'c Call,
-    /// The fields of the request, which may have been completed.
+    /// The submitted fields, including any that the handler added.
     pub(crate) fields: Vec<(String, String)>,
     /// The object as it was, unless it is new.
     pub(crate) old: Option<Value>,
     pub(crate) object: Value,
     /// Messages by field.
     errors: Map<String, Value>,
-    /// What only comes to light when the object is saved.
+    /// An error that MAAS detects only when it saves the object.
     late: Option<Reply>,
 }
 
 impl Draft<'_> {
-    /// What the request says of a field.
+    /// Returns the submitted value of a field.
     pub(crate) fn said(&self, field: &str) -> Option<&str> {
         last(&self.fields, field)
     }
 
-    /// Says something of a field in the request's place.
+    /// Overrides the submitted value of a field.
     pub(crate) fn say(&mut self, field: &str, text: &str) {
         self.fields.retain(|(name, _)| name != field);
         self.fields.push((field.to_owned(), text.to_owned()));
@@ -111,7 +111,8 @@ impl Draft<'_> {
         }
     }
 
-    /// Refuses the object as a whole; a new one that is part of another is checked only when it is saved, and answered in another form.
+    /// Rejects the whole object. MAAS checks a new child object only on save, which gives a model error instead of a
+    /// form error.
     pub(crate) fn refuse_on_save(&mut self, message: &str) {
         if self.is_new() {
             self.late = Some(Reply::model_error(message));
@@ -120,7 +121,7 @@ impl Draft<'_> {
         }
     }
 
-    /// Refuses the object once everything else was found to be right.
+    /// Sets an error that is returned only if all other validation passes.
     pub(crate) fn refuse_late(&mut self, refusal: Reply) {
         self.late = Some(refusal);
     }
@@ -129,7 +130,7 @@ impl Draft<'_> {
         self.object[field].as_str().unwrap_or_default()
     }
 
-    /// Whether the object is another one than this.
+    /// Whether `object` is not the object being edited.
     pub(crate) fn is_other(&self, object: &Value) -> bool {
         self.old
             .as_ref()
@@ -171,7 +172,7 @@ impl Draft<'_> {
     }
 }
 
-/// Answers a call about plain objects.
+/// Handles a request for generic objects.
 pub(crate) fn dispatch(
     state: &mut State,
     call: &Call,
@@ -179,7 +180,7 @@ pub(crate) fn dispatch(
     method: &str,
     op: Option<&str>,
 ) -> Answer {
-    // Pods are VM hosts by their old name.
+    // `pods/` is the legacy name of `vm-hosts/`.
     let path = &path.replace("pods/", "vm-hosts/");
     let of_kind = |kind: &&&Kind| kind.list == path || kind.items.contains(&path.as_str());
     let Some(kind) = KINDS.iter().find(of_kind) else {
@@ -213,7 +214,7 @@ pub(crate) fn dispatch(
     }
 }
 
-/// Refuses those who may not do anything of the sort.
+/// Checks the permissions that apply before the object lookup.
 fn guard(call: &Call, guard: Guard) -> Result<(), Reply> {
     let admin = call.user.as_ref().is_some_and(|user| user.admin);
     match guard {
@@ -226,7 +227,7 @@ fn guard(call: &Call, guard: Guard) -> Result<(), Reply> {
     }
 }
 
-/// Finds the object of a path for somebody who may change it.
+/// Checks permissions, and returns the index of the object in the path.
 fn found(state: &State, kind: &Kind, call: &Call, needed: Guard) -> Result<usize, Reply> {
     guard(call, needed)?;
     let at = state.seek(kind, &call.arguments)?;
@@ -243,7 +244,7 @@ fn reading(kind: &Kind) -> Guard {
     }
 }
 
-/// An object as it is shown: without what is for the region alone.
+/// Renders an object without its internal fields.
 pub(crate) fn shown(state: &State, kind: &Kind, object: &Value, showing: Showing) -> Value {
     let mut object = object.clone();
     (kind.show)(state, &mut object, showing);
@@ -295,7 +296,7 @@ fn list(state: &State, kind: &Kind, call: &Call) -> Answer {
     Ok(answer_list(state, kind, &visible(state, kind, call)?))
 }
 
-/// Shows some objects of a kind as their list does.
+/// Responds with a list of objects.
 pub(crate) fn answer_list(state: &State, kind: &Kind, objects: &[&Value]) -> Reply {
     let objects: Vec<Value> = objects
         .iter()
@@ -311,7 +312,7 @@ fn read(state: &State, kind: &Kind, call: &Call) -> Answer {
     Ok(answer(state, kind, at, Showing::Alone))
 }
 
-/// Shows the object at this place.
+/// Responds with the object at this index.
 pub(crate) fn answer(state: &State, kind: &Kind, at: usize, showing: Showing) -> Reply {
     Reply::json(&shown(state, kind, &state.all(kind)[at], showing))
 }
@@ -322,7 +323,7 @@ fn create(state: &mut State, kind: &Kind, call: &Call) -> Answer {
     Ok(Reply::json_with(kind.created, &object))
 }
 
-/// Creates an object from fields that may have been completed, and returns its place.
+/// Creates an object from the given fields, and returns its index.
 pub(crate) fn create_from(
     state: &mut State,
     kind: &Kind,
@@ -358,7 +359,7 @@ pub(crate) fn create_from(
     Ok(state.all(kind).len() - 1)
 }
 
-/// Reads the fields of a draft and applies the rules; refuses it with all messages at once.
+/// Parses and validates a draft, and reports all errors together.
 fn accept(state: &State, kind: &Kind, draft: &mut Draft) -> Result<(), Reply> {
     (kind.prepare)(state, draft)?;
     draft.read_fields(state, kind);
@@ -376,7 +377,7 @@ fn update(state: &mut State, kind: &Kind, call: &Call) -> Answer {
     update_from(state, kind, call, at, call.form.fields.clone())
 }
 
-/// Changes the object at this place by fields that may have been completed.
+/// Updates the object at this index from the given fields.
 pub(crate) fn update_from(
     state: &mut State,
     kind: &Kind,
@@ -413,7 +414,7 @@ fn delete(state: &mut State, kind: &Kind, call: &Call) -> Answer {
     Ok(Reply::deleted())
 }
 
-/// Fills the names in braces of a path with an object's fields.
+/// Replaces the placeholders in a path with an object's fields.
 pub(crate) fn fill(path: &str, object: &Value) -> String {
     let mut uri = "/MAAS/api/2.0/".to_owned();
     let mut rest = path;

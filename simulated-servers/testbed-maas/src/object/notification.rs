@@ -75,7 +75,7 @@ fn check(_state: &State, draft: &mut Draft) {
     }
 }
 
-/// Whether the context has everything that the message names in braces.
+/// Whether the context has a value for every placeholder in the message.
 fn can_be_rendered(message: &str, context: &Value) -> bool {
     let message = message.replace("{{", "").replace("}}", "");
     let mut parts = message.split('{');

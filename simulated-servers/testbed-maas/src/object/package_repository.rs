@@ -8,7 +8,7 @@ use super::kind::Kind;
 use crate::reply::Reply;
 use crate::state::State;
 
-/// Architectures of the main archive, then those of the other one.
+/// The architectures of the main archive and the ports archive.
 const MAIN: [&str; 2] = ["amd64", "i386"];
 const PORTS: [&str; 4] = ["armhf", "arm64", "ppc64el", "s390x"];
 const POCKETS: [&str; 3] = ["updates", "security", "backports"];
@@ -41,7 +41,7 @@ pub(crate) static PACKAGE_REPOSITORY: Kind = Kind {
     )
 };
 
-/// A URL, or the name of a personal archive.
+/// Validates a repository URL or PPA name.
 fn place_faults(text: &str) -> Vec<String> {
     let fine = text.starts_with("ppa:") || url_faults(text).is_empty();
     fault(fine, "Enter a valid repository URL or PPA location.")

@@ -7,7 +7,7 @@ use super::kind::{Guard, Kind};
 use crate::reply::Reply;
 use crate::state::State;
 
-/// A name by which users know an object, and what they say about it.
+/// The `name` and `description` fields of zones and resource pools.
 const NAMED: &[Field] = &[
     Field::text("name")
         .required()
@@ -42,7 +42,7 @@ pub(crate) static POOL: Kind = Kind {
     )
 };
 
-/// Nodes of a zone that goes fall back to the default one, which has the first number whatever its name.
+/// Moves a deleted zone's nodes to the default zone, which has ID 1 even if renamed.
 fn leave_zone(state: &mut State, zone: &Value) -> Result<(), Reply> {
     if zone["id"] == 1 {
         return Err(Reply::error(
@@ -58,7 +58,7 @@ fn leave_zone(state: &mut State, zone: &Value) -> Result<(), Reply> {
     Ok(())
 }
 
-/// A pool stays as long as machines are in it.
+/// Rejects deleting the default pool, or a pool that has machines.
 fn keep_pool(state: &mut State, pool: &Value) -> Result<(), Reply> {
     if pool["id"] == 0 {
         return Err(Reply::error(
@@ -76,7 +76,7 @@ fn keep_pool(state: &mut State, pool: &Value) -> Result<(), Reply> {
     Ok(())
 }
 
-/// Interfaces lose their addresses on a subnet that goes.
+/// Removes the links and discovered addresses of a deleted subnet.
 pub(crate) fn leave_subnet(state: &mut State, subnet: &Value) -> Result<(), Reply> {
     let id = subnet["id"].as_u64();
     let interfaces = state
@@ -90,7 +90,7 @@ pub(crate) fn leave_subnet(state: &mut State, subnet: &Value) -> Result<(), Repl
     Ok(())
 }
 
-/// Interfaces on a VLAN that goes are on another one afterwards.
+/// Moves the interfaces of a deleted VLAN to another VLAN.
 pub(crate) fn change_vlan(state: &mut State, from: &Value, to: &Value) {
     let (from, to) = (from["id"].as_u64(), to["id"].as_u64());
     let interfaces = state

@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use super::kinds::{ADDRESS, IP_RANGE, STATIC_ROUTE, SUBNET};
 use crate::state::{State, items};
 
-/// A run of addresses with what they are for.
+/// An inclusive address range and its purposes.
 #[derive(Clone, Debug)]
 pub(crate) struct Range {
     pub(crate) start: u128,
@@ -42,7 +42,7 @@ pub(crate) fn to_number(ip: IpAddr) -> u128 {
     }
 }
 
-/// The address with this number in the family of the network.
+/// Converts an integer to an address of the network's IP version.
 pub(crate) fn to_ip(number: u128, network: &IpNet) -> IpAddr {
     match network {
         IpNet::V4(_) => Ipv4Addr::from(u32::try_from(number).unwrap_or(u32::MAX)).into(),
@@ -50,7 +50,7 @@ pub(crate) fn to_ip(number: u128, network: &IpNet) -> IpAddr {
     }
 }
 
-/// The number of an address in JSON.
+/// Converts a JSON IP address to an integer.
 pub(crate) fn number_of(ip: &Value) -> Option<u128> {
     ip.as_str()?.parse().ok().map(to_number)
 }
@@ -76,7 +76,7 @@ pub(crate) fn bounds(network: &IpNet) -> (u128, u128) {
     }
 }
 
-/// The ranges of a type that were set aside in a subnet, except one with this number.
+/// Returns a subnet's IP ranges of one type, omitting the range with ID `except`.
 pub(crate) fn set_aside(
     state: &State,
     subnet: &Value,
@@ -97,18 +97,18 @@ pub(crate) fn set_aside(
     ranges
 }
 
-/// What counts as taken.
+/// Selects which addresses count as used.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Taken {
-    /// Everything.
+    /// All ranges and addresses.
     All,
-    /// Everything but addresses that were only seen in use.
+    /// All except discovered addresses.
     Known,
     /// Only ranges.
     Ranges,
 }
 
-/// What is taken in a subnet, in order; overlapping ranges are one, and so are neighbours for the same purpose.
+/// Returns a subnet's used ranges, sorted. Merges overlapping ranges, and adjacent ranges with the same purpose.
 pub(crate) fn taken(state: &State, subnet: &Value, what: Taken, except: &Value) -> Vec<Range> {
     let Some(network) = network(subnet) else {
         return Vec::new();
@@ -170,7 +170,7 @@ fn merge(mut ranges: Vec<Range>) -> Vec<Range> {
     merged
 }
 
-/// What lies between the taken ranges.
+/// Returns the gaps between the used ranges.
 pub(crate) fn free(network: &IpNet, taken: &[Range]) -> Vec<Range> {
     let (first, last) = bounds(network);
     let mut free = Vec::new();
@@ -197,14 +197,14 @@ pub(crate) fn next_free(state: &State, subnet: &Value) -> Option<IpAddr> {
         .map(|range| to_ip(range.start, &network))
 }
 
-/// The address that a machine gets next in the subnet with this number.
+/// Returns the next free address in the subnet with this ID.
 pub(crate) fn free_address(state: &State, subnet: u64) -> Option<String> {
     let mut subnets = state.all(&SUBNET).iter();
     let subnet = subnets.find(|known| known["id"] == subnet)?;
     next_free(state, subnet).map(|ip| ip.to_string())
 }
 
-/// A count as a JSON number, for which one of IPv6 addresses may be too large.
+/// Converts an address count to JSON. Saturates, because IPv6 counts can exceed `u64`.
 pub(crate) fn count(addresses: u128) -> Value {
     u64::try_from(addresses).unwrap_or(u64::MAX).into()
 }

@@ -75,7 +75,7 @@ pub(crate) fn check(state: &State, draft: &mut Draft) {
     }
 }
 
-/// The address is one that a host can have, outside the dynamic ranges.
+/// Checks that the IP is a host address in the subnet, outside its dynamic ranges.
 fn check_place(state: &State, draft: &mut Draft, ip: &str) {
     let subnet = draft.object["subnet"].clone();
     let Some((network, address)) = ranges::network(&subnet).zip(ip.parse().ok()) else {

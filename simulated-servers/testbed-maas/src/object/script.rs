@@ -52,11 +52,11 @@ pub(crate) static SCRIPT: Kind = Kind {
 /// A field whose values are numbers with names.
 struct Code {
     field: &'static str,
-    /// The field that shows the name, unless there is none.
+    /// The field that holds the display name.
     label: &'static str,
-    /// Number, name, and how else a form may say it.
+    /// Each value's code, display name and accepted aliases.
     values: &'static [(i64, &'static str, &'static [&'static str])],
-    /// What is wrong with an unknown number, and with an unknown name.
+    /// The error messages for an unknown code and an unknown name.
     refusals: [&'static str; 2],
 }
 
@@ -135,7 +135,7 @@ impl Code {
     }
 }
 
-/// The fields of a call, with the text of the script that was sent as a file.
+/// Copies the request, and adds the uploaded script file as a form field.
 fn with_file(call: &Call) -> Call {
     let mut call = call.clone();
     let files = &call.form.files;
@@ -164,7 +164,7 @@ pub(crate) fn update(state: &mut State, call: &Call, at: usize) -> Answer {
     update_from(state, &SCRIPT, &call, at, fields)
 }
 
-/// The text of a version; those of the scripts that come with MAAS are not known.
+/// The source of a revision. Built-in scripts were not recorded, so they return a stub.
 pub(crate) fn text(version: &Value) -> String {
     version["_data"]
         .as_str()
@@ -172,7 +172,7 @@ pub(crate) fn text(version: &Value) -> String {
         .to_owned()
 }
 
-/// Completes the form by what the script says about itself.
+/// Merges the script's embedded metadata into the form.
 fn prepare(_state: &State, draft: &mut Draft) -> Result<(), Reply> {
     if let Some(kind) = draft.said("script_type").map(str::to_owned) {
         draft.say("type", &kind);
@@ -295,7 +295,7 @@ fn check(state: &State, draft: &mut Draft) {
             draft.refuse("for_hardware", &message);
         }
     }
-    // Every script has the kind of its hardware as a tag, and no other kind.
+    // A script is tagged with its own hardware type, and no other.
     let hardware = CODES[1].name(&draft.object["hardware_type"]).to_lowercase();
     let mut tags = items(&draft.object["tags"]).to_vec();
     let is_other = |tag: &Value| {
@@ -342,7 +342,7 @@ fn is_hardware(text: &str) -> bool {
     }
 }
 
-/// Seconds, or days, hours and minutes before them, as Python shows a duration.
+/// Parses `[days ][[hours:]minutes:]seconds`, and formats it like a Python `timedelta`.
 fn duration(text: &str) -> Option<String> {
     let (days, time) = match text.trim().split_once(' ') {
         Some((days, time)) => (days.parse::<u64>().ok()?, time.trim_start_matches("days, ")),

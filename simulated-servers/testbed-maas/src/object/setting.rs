@@ -13,7 +13,7 @@ use crate::reply::{Answer, Reply};
 use crate::state::State;
 use crate::storage::layout::invalid_choice;
 
-/// Only what differs from the usual value is kept.
+/// Stores only the settings that have been set. The others use their defaults.
 pub(crate) static SETTING: Kind = Kind {
     keys: &["name"],
     numbered: false,
@@ -24,7 +24,7 @@ pub(crate) static SETTING: Kind = Kind {
     ..Kind::new("maas/", &[""], "Config", "Config")
 };
 
-/// A text that is null until somebody sets it.
+/// A text setting that defaults to null.
 const fn unset(name: &'static str) -> Field {
     Field::text(name).default("null")
 }
@@ -113,7 +113,7 @@ const SETTINGS: &[Field] = &[
     Field::flag("auto_vlan_creation", true),
 ];
 
-/// The values that a setting may have, and what a refusal calls them.
+/// Returns a setting's name in error messages, and its allowed values.
 fn choices(state: &State, name: &str) -> Option<(&'static str, Vec<String>)> {
     let images = state.all(&BOOT_RESOURCE).iter();
     let images = images.filter_map(|image| image["name"].as_str()?.split_once('/'));
@@ -146,7 +146,7 @@ fn choices(state: &State, name: &str) -> Option<(&'static str, Vec<String>)> {
     Some((noun, known.into_iter().map(str::to_owned).collect()))
 }
 
-/// What MAAS makes of the lists and intervals among the settings.
+/// Validates and normalizes list and interval settings, as MAAS does.
 fn normalised(name: &str, text: &str) -> Result<String, String> {
     let parts = || {
         let parts = text.split(|c: char| c == ',' || c.is_whitespace());
@@ -198,7 +198,7 @@ fn setting(name: &str) -> Result<&'static Field, Reply> {
 }
 
 impl State {
-    /// What is set; null for what is not, and for what is no setting.
+    /// Returns a setting's value or default. An unknown setting is null.
     pub(crate) fn setting(&self, name: &str) -> Value {
         if let Some(at) = self.one(&SETTING, "name", name) {
             return self.all(&SETTING)[at]["value"].clone();

@@ -33,7 +33,7 @@ pub(crate) static SPACE: Kind = Kind {
     ..Kind::new("spaces/", &["spaces/{id}/"], "Space", "Space")
 };
 
-/// The space of what is in none.
+/// The space name for VLANs that have no space.
 pub(crate) const UNDEFINED: &str = "undefined";
 
 pub(crate) fn name_faults(name: &str) -> Vec<String> {
@@ -77,7 +77,7 @@ pub(crate) fn show(state: &State, space: &mut Value, _showing: Showing) {
     }
 }
 
-/// What belongs to no space is said to be in this one.
+/// Renders the placeholder space that holds all VLANs without a space.
 fn undefined(state: &State) -> Value {
     let space = json!({
         "name": UNDEFINED,

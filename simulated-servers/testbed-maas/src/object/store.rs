@@ -11,11 +11,11 @@ use super::kinds::KINDS;
 use crate::reply::Reply;
 use crate::state::{State, is_number, items};
 
-/// All plain objects by the path of their kind.
+/// All generic objects by the path of their kind.
 #[derive(Default)]
 pub(crate) struct Store {
     objects: HashMap<&'static str, Vec<Value>>,
-    /// How often something may have been changed.
+    /// Counts mutable accesses, to invalidate caches.
     pub(crate) changes: u64,
 }
 
@@ -28,7 +28,7 @@ impl State {
             .map_or(&[], Vec::as_slice)
     }
 
-    /// The objects of a kind, to be changed without anything that follows.
+    /// Mutable access to the objects of a kind. Changes are not propagated, and no hooks run.
     pub(crate) fn all_mut(&mut self, kind: &Kind) -> &mut Vec<Value> {
         self.store.changes += 1;
         self.store.objects.entry(kind.store).or_default()
@@ -42,7 +42,7 @@ impl State {
             .collect()
     }
 
-    /// A new number of a sequence.
+    /// Returns the next ID in a sequence.
     pub(crate) fn next_number(&mut self, sequence: &'static str) -> u64 {
         self.sequences.next(sequence)
     }
@@ -52,7 +52,7 @@ impl State {
         self.sequences.go_on_after(sequence, number);
     }
 
-    /// The place of the object with this value of one field, or, if no field is named, of any of its keys.
+    /// Returns the index of the object whose `key` field equals `text`. An empty `key` tries all lookup keys.
     pub(crate) fn one(&self, kind: &Kind, key: &str, text: &str) -> Option<usize> {
         if key.is_empty()
             && let Some(find) = kind.find
@@ -68,7 +68,7 @@ impl State {
         })
     }
 
-    /// The place of the object that a path names.
+    /// The index of the object that a path names.
     pub(crate) fn seek(&self, kind: &Kind, arguments: &[String]) -> Result<usize, Reply> {
         let is = |object: &Value, key: &str, text: &str| {
             object[key] == text || is_number(&object[key], text)
@@ -91,7 +91,7 @@ impl State {
         found.ok_or_else(|| kind.no_such(arguments))
     }
 
-    /// Replaces an object by its new form, everywhere.
+    /// Replaces an object and all embedded copies of it.
     pub(crate) fn put(&mut self, kind: &Kind, at: usize, mut object: Value) {
         object["resource_uri"] = kind.uri(&object).into();
         let old = std::mem::replace(&mut self.all_mut(kind)[at], object.clone());
@@ -99,7 +99,7 @@ impl State {
         (kind.saved)(self, Some(&old), &object);
     }
 
-    /// Shows a changed object wherever another plain object shows it. Nodes look it up when they are shown.
+    /// Updates the copies of an object that other objects embed. Nodes hold no copies, and look it up when rendered.
     pub(crate) fn refresh(&mut self, kind: &Kind, old: &Value, new: &Value) {
         let shown = super::embedded(self, kind, new);
         let uri = &old["resource_uri"];
@@ -112,7 +112,7 @@ impl State {
         }
     }
 
-    /// Deletes an object and what cannot be without it.
+    /// Deletes an object and its dependent objects.
     pub(crate) fn delete(&mut self, kind: &Kind, object: &Value) -> Result<(), Reply> {
         (kind.delete)(self, object)?;
         let uri = &object["resource_uri"];
@@ -142,9 +142,8 @@ impl State {
         Ok(())
     }
 
-    /// Adds objects by the path of their kind, as their list shows them. Another object within one may be given by its number or name alone.
-    ///
-    /// Kinds that others refer to come first in the table of kinds, and so do their objects here.
+    /// Adds objects in list format, keyed by path, and returns any unknown paths. An embedded object can be given by ID
+    /// or name, because referenced kinds are added first.
     pub(crate) fn add_objects(&mut self, mut objects: Map<String, Value>) -> Vec<String> {
         for kind in KINDS.iter().filter(|kind| kind.store == kind.path) {
             let Some(Value::Array(given)) = objects.remove(kind.path) else {
@@ -187,7 +186,7 @@ impl State {
     }
 }
 
-/// Replaces every object that names `uri` as its own path.
+/// Replaces every embedded object whose `resource_uri` is `uri`.
 fn replace(json: &mut Value, uri: &Value, new: &Value) {
     match json {
         Value::Object(fields) => {

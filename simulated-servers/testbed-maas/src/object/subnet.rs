@@ -61,9 +61,9 @@ pub(crate) static SUBNET: Kind = Kind {
     ..Kind::new("subnets/", &["subnets/{id}/"], "Subnet", "Subnet")
 };
 
-/// The place of the subnet that a number, a CIDR, `name:…` or `ip:…` names.
+/// Returns the index of the subnet that matches an ID, a CIDR, `name:…` or `ip:…`.
 pub(crate) fn find(state: &State, specifier: &str) -> Option<usize> {
-    // The networks of old were named after the number of their subnet.
+    // Legacy networks are named `subnet-<id>`.
     let specifier = specifier.strip_prefix("subnet-").unwrap_or(specifier);
     let id = specified(state, specifier).first()?["id"].clone();
     state
@@ -128,7 +128,7 @@ fn cidr_faults(cidr: &str) -> Vec<String> {
     }
 }
 
-/// A network with or without its length.
+/// Parses a network with an optional prefix length.
 fn parse(cidr: &str) -> Option<IpNet> {
     let whole = || cidr.parse::<IpAddr>().ok().map(IpNet::from);
     cidr.parse::<IpNet>().ok().or_else(whole)
@@ -136,7 +136,7 @@ fn parse(cidr: &str) -> Option<IpNet> {
 
 pub(crate) fn check(state: &State, draft: &mut Draft) {
     if draft.text("name").is_empty() {
-        // The name is what was said, even if the network has no such host's bits.
+        // The default name is the submitted CIDR, including any host bits.
         let cidr = draft.said("cidr").unwrap_or(draft.text("cidr")).to_owned();
         draft.object["name"] = cidr.into();
     }
@@ -149,7 +149,7 @@ pub(crate) fn check(state: &State, draft: &mut Draft) {
         draft.refuse("space", message);
     }
     for field in ["allow_dns", "allow_proxy"] {
-        // These two know other words than the other flags do.
+        // These two flags accept different spellings from the other flags.
         if let Some(text) = draft.said(field).map(str::to_lowercase) {
             draft.object[field] = ["true", "t", "1"].contains(&text.as_str()).into();
         }
@@ -199,7 +199,7 @@ fn check_servers(draft: &mut Draft) -> bool {
     true
 }
 
-/// Ways to boot from a network, with the number by which a DHCP client names each.
+/// Network boot methods and their DHCP architecture codes.
 const BOOT_METHODS: [(&str, &str); 10] = [
     ("pxe", "00:00"),
     ("uefi_amd64_tftp", "00:07"),
@@ -213,7 +213,7 @@ const BOOT_METHODS: [(&str, &str); 10] = [
     ("s390x_partition", "00:20"),
 ];
 
-/// Boot methods that a subnet does not serve go by their names or numbers.
+/// Validates `disabled_boot_architectures`, and converts codes to names.
 fn check_architectures(draft: &mut Draft) {
     let mut names: Vec<&str> = Vec::new();
     let given = items(&draft.object["disabled_boot_architectures"]).to_vec();
@@ -285,7 +285,7 @@ fn choose_vlan(state: &State, draft: &mut Draft) {
     }
 }
 
-/// `POST subnets/`: a subnet that names no VLAN and no fabric brings the default fabric with it.
+/// `POST subnets/`. Without a VLAN or fabric, uses the default fabric and creates it if needed.
 pub(crate) fn create(state: &mut State, call: &Call) -> Answer {
     let is_placed = ["vlan", "fabric"]
         .iter()
@@ -300,7 +300,7 @@ pub(crate) fn create(state: &mut State, call: &Call) -> Answer {
             Ok(Reply::json(&subnet))
         }
         Err(refusal) => {
-            // The whole request is taken back; only the numbers are used up.
+            // Roll the request back. The IDs remain consumed.
             state.all_mut(&FABRIC).truncate(fabrics);
             state.all_mut(&VLAN).truncate(vlans);
             Err(refusal)
@@ -308,7 +308,7 @@ pub(crate) fn create(state: &mut State, call: &Call) -> Answer {
     }
 }
 
-/// The answer to a change shows what the form holds, in which no address is an empty text.
+/// Create and update responses echo the form, in which a missing gateway is an empty string.
 pub(crate) fn show(_state: &State, subnet: &mut Value, showing: Showing) {
     if showing == Showing::Saved && subnet["gateway_ip"].is_null() {
         subnet["gateway_ip"] = "".into();
@@ -394,7 +394,7 @@ fn suggestions(
         IpNet::V4(_) if is_free(last) => Some(last),
         IpNet::V4(_) => free.first().map(|range| range.start),
     };
-    // Of several that are equally large, the last one.
+    // On a tie, the last range wins.
     let largest = free.iter().max_by_key(|range| range.size());
     let Some(largest) = largest.filter(|_| !has("dynamic")) else {
         return (gateway, None);
@@ -408,7 +408,7 @@ fn suggestions(
     if start > end {
         return (gateway, None);
     }
-    // It leaves room for others.
+    // Limit the range, to leave room for other uses.
     let (quarter, available) = (
         (last - first + 1) / 4,
         free.iter().map(ranges::Range::size).sum::<u128>(),

@@ -48,7 +48,7 @@ pub(crate) fn name_faults(name: &str) -> Vec<String> {
     fault(fine, "Enter a valid value.")
 }
 
-/// Only the brackets of an XPath are looked at.
+/// Checks only that the XPath has as many opening as closing brackets.
 fn definition_faults(definition: &str) -> Vec<String> {
     let fine = definition.matches('[').count() == definition.matches(']').count();
     fault(fine, "Invalid xpath expression: Invalid expression")
@@ -124,7 +124,7 @@ fn rebuild(state: &mut State, _call: &Call, at: usize) -> Answer {
     ))
 }
 
-/// `op=update_nodes`: unknown ids are passed over.
+/// `op=update_nodes`. Ignores unknown system IDs.
 fn update_nodes(state: &mut State, call: &Call, at: usize) -> Answer {
     let definition = &state.all(&TAG)[at]["definition"];
     if let Some(supplied) = call.form.get("definition")

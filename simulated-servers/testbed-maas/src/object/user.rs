@@ -30,7 +30,7 @@ fn whoami(state: &mut State, call: &Call) -> Answer {
     Ok(answer(state, &USER, at, Showing::Alone))
 }
 
-/// `POST users/`: the fields are asked for one after the other.
+/// `POST users/`. Reports only the first missing field.
 pub(crate) fn create(state: &mut State, call: &Call) -> Answer {
     let needed = |name: &str| call.form.needed(name);
     let (username, email) = (needed("username")?, needed("email")?);
@@ -50,7 +50,7 @@ pub(crate) fn create(state: &mut State, call: &Call) -> Answer {
     }
     let is_taken = |key: &str, text: &str| state.one(&USER, key, text).is_some();
     if is_taken("username", username) || (!email.is_empty() && is_taken("email", email)) {
-        // The database refuses it, again and again, until MAAS gives up.
+        // MAAS retries the database's uniqueness violation, and finally returns 409.
         return Err(Reply::conflict());
     }
     let mut user = json!({
@@ -63,7 +63,7 @@ pub(crate) fn create(state: &mut State, call: &Call) -> Answer {
     Ok(reply)
 }
 
-/// `DELETE users/{username}/`: what the user has can go to somebody else.
+/// `DELETE users/{username}/`. Can transfer the user's resources to another user.
 fn remove(state: &mut State, call: &Call) -> Answer {
     if call.user()?.name == call.id() {
         return Err(Reply::error(400, "An administrator cannot self-delete."));
@@ -82,7 +82,7 @@ fn remove(state: &mut State, call: &Call) -> Answer {
     Ok(Reply::deleted())
 }
 
-/// Objects that belong to users, with the field that says to whom.
+/// User-owned object types, with their owner field and their name in error messages.
 static OWNED: [(&Kind, &str, &str); 2] = [
     (&ADDRESS, "owner", "static IP address(es)"),
     (&IP_RANGE, "user", "IP range(s)"),
@@ -101,7 +101,7 @@ fn transfer(state: &mut State, from: &str, to: &Value) {
     }
 }
 
-/// A user who still has something stays.
+/// Rejects deleting a user who still owns resources, and otherwise removes the user's API keys.
 fn delete(state: &mut State, user: &Value) -> Result<(), Reply> {
     let name = user["username"].as_str().unwrap_or_default();
     let mut left: Vec<(usize, &str)> = Vec::new();
@@ -128,7 +128,7 @@ fn delete(state: &mut State, user: &Value) -> Result<(), Reply> {
 }
 
 impl State {
-    /// The number of a user, which only the DNS shows.
+    /// The ID of a user, which only DNS records expose.
     pub(crate) fn user_number(&self, name: &str) -> Option<u64> {
         let at = self.one(&USER, "username", name)?;
         self.all(&USER)[at]["_id"].as_u64()

@@ -26,7 +26,7 @@ pub(crate) static FILE: Kind = Kind {
     ..Kind::new("files/", &["files/{filename}/"], "FileStorage", "File")
 };
 
-/// What the API shows of a file.
+/// Renders a file for an API response.
 fn show(file: &Value, with_content: bool) -> Value {
     let key = file["_key"].as_str().unwrap_or_default();
     let mut shown = json!({
@@ -39,7 +39,7 @@ fn show(file: &Value, with_content: bool) -> Value {
     shown
 }
 
-/// The place of a user's own file.
+/// The index of a user's own file.
 fn own(state: &State, call: &Call, name: &str) -> Result<Option<usize>, Reply> {
     let user = call.user()?;
     let is_it = |file: &Value| file["filename"] == name && file["_user"] == user.name.as_str();
@@ -81,7 +81,7 @@ fn create(state: &mut State, call: &Call) -> Answer {
     Ok(Reply::page(201, ""))
 }
 
-/// A missing file is explained to old clients, which would otherwise try again.
+/// The 404 for a missing file, with a header that stops old clients from retrying.
 fn missing() -> Reply {
     let mut reply = Reply::page(404, "Not Found");
     let note = http::HeaderValue::from_static("bug1123986");
@@ -105,7 +105,7 @@ fn delete(state: &mut State, call: &Call) -> Answer {
     Ok(Reply::deleted())
 }
 
-/// The bytes of a file, which MAAS calls a page.
+/// Responds with the file's content, which MAAS labels as HTML.
 fn bytes(file: &Value) -> Reply {
     let content = file["_content"].as_str().unwrap_or_default();
     Reply::page(200, STANDARD.decode(content).unwrap_or_default())

@@ -19,25 +19,26 @@ use crate::reply::{Answer, Reply};
 use crate::state::{State, is_number, items};
 use crate::status::Status;
 
-/// What a machine gets when nothing is said.
+/// The default resources of a VM.
 const CORES: u64 = 1;
 const MEMORY_MIB: u64 = 2048;
 const DISK_GB: f64 = 8.0;
 
-/// Marks a host that is asked when no free machine matches an allocation: those that clients set up. The recorded ones answered nobody.
+/// Marks a host that composes VMs when no free machine matches an allocation. Only hosts that clients create have it,
+/// because the recorded hosts were unreachable.
 pub(crate) const COMPOSES: &str = "_composes";
 
-/// A card of the new machine, and where it is plugged in.
+/// A NIC of a new VM, and its network attachment.
 struct Card {
     name: String,
     vlan: Option<u64>,
-    /// The address that was asked for, with its subnet.
+    /// The requested subnet ID and IP address.
     address: Option<(u64, String)>,
-    /// Whether it is to have no address at all.
+    /// Whether the NIC gets no IP address.
     is_bare: bool,
 }
 
-/// What a call asks for.
+/// The requested properties of a VM.
 struct Wanted {
     hostname: Option<String>,
     architecture: String,
@@ -65,7 +66,7 @@ fn number(fields: &mut Fields<'_>, field: &str, least: u64, most: u64) -> Option
     None
 }
 
-/// The number of an object that a form names by it.
+/// Reads a field that refers to an object by ID.
 fn chosen(fields: &mut Fields<'_>, field: &str, known: &[Value]) -> Option<u64> {
     let text = fields.text(field)?;
     let found = known.iter().find(|object| is_number(&object["id"], text));
@@ -137,7 +138,7 @@ impl Wanted {
         })
     }
 
-    /// A host lends more than it has only as far as its ratios allow.
+    /// Checks that the VM fits within the host's overcommit ratios.
     fn check_room(&self, host: &Value) -> Result<(), Reply> {
         let mut refusals = String::new();
         for (title, field, ratio, wanted) in [
@@ -164,7 +165,7 @@ impl Wanted {
     }
 }
 
-/// The cards that a call describes by where they are plugged in; that is known only of a host that is a machine of the region.
+/// Resolves the `interfaces` constraint to NICs. The VM host must run on a machine in the region.
 fn cards(state: &State, form: &Form, host: &Value) -> Result<Vec<Card>, Reply> {
     let Some(text) = form.get("interfaces").filter(|text| !text.is_empty()) else {
         return Ok(Vec::new());
@@ -178,7 +179,7 @@ fn cards(state: &State, form: &Form, host: &Value) -> Result<Vec<Card>, Reply> {
     let machine = &state.nodes[at];
     let mut cards = Vec::new();
     for card in wanted {
-        // The newest one is what the others were made into.
+        // Prefer the newest interface, because bonds and bridges are newer than their parents.
         let mut plugs = machine.network.interfaces.iter().rev();
         let fits = |plug: &&crate::network::Interface| {
             let mut conditions = card.conditions.iter();
@@ -217,7 +218,7 @@ pub(crate) fn compose(state: &mut State, call: &Call, at: usize) -> Answer {
     })))
 }
 
-/// The same for in-process callers. The machine is deleted when it is released.
+/// Composes a VM for an in-process caller. The VM is deleted when it is released.
 pub(crate) fn compose_for(
     state: &mut State,
     vm_host: u64,
@@ -255,7 +256,7 @@ pub(crate) fn compose_for_allocation(state: &mut State, form: &Form) -> Option<u
         true => text.to_owned(),
         false => format!("{text}/generic"),
     });
-    // Of the other constraints, such as a name, nothing reaches the host.
+    // Other constraints, such as `name`, are not passed to the host.
     let wanted = [
         (
             "cores",
@@ -308,7 +309,7 @@ fn may_compose(host: &Value, form: &Form) -> bool {
         && is_named("type", "pod_type")
 }
 
-/// Adds a machine that a form describes, and says what commissioning would leave as it is.
+/// Creates a VM from a form. Returns its index and the commissioning steps to skip.
 fn make(state: &mut State, form: &Form, at: usize) -> Result<(usize, Skip), Reply> {
     let host = shown(state, &VM_HOST, &state.all(&VM_HOST)[at], Showing::Alone);
     if items(&host["capabilities"]).is_empty() {
@@ -337,7 +338,7 @@ fn set_up(state: &mut State, at: usize, skip: Skip) {
     state.nodes[at].set("status", Status::Ready.code());
 }
 
-/// The machine as its host describes it.
+/// Builds the node for a new VM.
 fn machine(
     state: &mut State,
     host: &Value,
@@ -393,7 +394,7 @@ fn machine(
     node
 }
 
-/// Puts the cards of a new machine where they were asked for.
+/// Connects a new VM's NICs to the requested networks.
 fn plug_in(state: &mut State, at: usize, cards: Vec<Card>) {
     let subnets = state.subnets();
     let interfaces = &mut state.nodes[at].network.interfaces;

@@ -46,7 +46,7 @@ pub(crate) static VLAN: Kind = Kind {
 
 pub(crate) fn check(state: &State, draft: &mut Draft) {
     let said = |draft: &Draft, field: &str| draft.said(field).map(str::to_owned);
-    // A new one has no number that could stay.
+    // A new VLAN has no previous VID to fall back on.
     let may_check = draft.is_new() || !draft.is_wrong("vid");
     if may_check && !(0..=4094).contains(&draft.object["vid"].as_i64().unwrap_or(-1)) {
         draft.refuse("vid", "VID must be between 0 and 4094.");
@@ -75,7 +75,7 @@ pub(crate) fn check(state: &State, draft: &mut Draft) {
         .said("relay_vlan")
         .is_some_and(|wanted| !wanted.is_empty())
     {
-        // It neither relays to itself nor to one that relays further.
+        // A VLAN cannot relay to itself, or to a VLAN that also relays.
         let relay = &draft.object["relay_vlan"];
         let is_chain = !relay["relay_vlan"].is_null();
         if !draft.is_wrong("relay_vlan") && (is_chain || relay["id"] == draft.object["id"]) {
@@ -84,7 +84,7 @@ pub(crate) fn check(state: &State, draft: &mut Draft) {
     }
     check_dhcp(state, draft);
     let id = &draft.object["id"];
-    // The first VLAN of a fabric has no other name.
+    // A fabric's default VLAN is always named `untagged`.
     if untagged(state, &draft.object["fabric_id"]).is_some_and(|first| first["id"] == *id) {
         draft.object["name"] = "untagged".into();
     }
@@ -140,7 +140,7 @@ fn check_dhcp(state: &State, draft: &mut Draft) {
     }
 }
 
-/// When the first rack controller goes, the second one takes its place, also if it was to go in the same request.
+/// Promotes the secondary rack controller when the primary is removed, even if the request removes both.
 fn promote_rack(draft: &mut Draft) {
     let before = draft.old.as_ref().map(|old| old["secondary_rack"].clone());
     let Some(second) = before.filter(|second| !second.is_null()) else {
@@ -165,7 +165,7 @@ pub(crate) fn saved(state: &mut State, _old: Option<&Value>, vlan: &Value) {
     }
 }
 
-/// What was connected with the VLAN is connected with the fabric's first one afterwards.
+/// Moves a deleted VLAN's subnets and interfaces to the fabric's default VLAN.
 pub(crate) fn delete(state: &mut State, vlan: &Value) -> Result<(), Reply> {
     let first = untagged(state, &vlan["fabric_id"])
         .cloned()
@@ -183,7 +183,7 @@ pub(crate) fn delete(state: &mut State, vlan: &Value) -> Result<(), Reply> {
 }
 
 impl State {
-    /// The rack controllers with a card on a VLAN with this VID.
+    /// The rack controllers with a NIC on a VLAN with this VID.
     fn racks_on(&self, vid: &Value) -> Vec<String> {
         let is_on = |vlan: Option<u64>| {
             vlan.and_then(|id| self.vlan(id))

@@ -18,7 +18,7 @@ use crate::state::{State, items};
 use crate::status::Status;
 use crate::summary::VmHostSummary;
 
-/// The kernel of machines on a VM host writes to the serial console; this tag sees to it.
+/// The tag that makes a VM's kernel log to the serial console.
 const CONSOLE_TAG: &str = "pod-console-logging";
 const CONSOLE: &str = "console=tty1 console=ttyS0";
 
@@ -64,7 +64,7 @@ const CAPABILITIES: [&str; 4] = [
     "storage_pools",
 ];
 
-/// Every host has one.
+/// The storage pool that every host has.
 const STORAGE_POOL: &str = "default";
 
 const RATIO: Form = Form::Ratio {
@@ -122,7 +122,7 @@ fn check(state: &State, draft: &mut Draft) {
             draft.refuse("default_storage_pool", NO_CHOICE);
         }
     }
-    // Whatever tags are given, they are all there are, but for this one.
+    // The submitted tags replace all existing tags, except the console tag.
     let said = draft.said("tags").is_some();
     let mut tags = match said {
         true => items(&draft.object["tags"]).to_vec(),
@@ -222,7 +222,7 @@ fn remove_tag(state: &mut State, call: &Call, at: usize) -> Answer {
     Ok(answer(state, &VM_HOST, at, Showing::Alone))
 }
 
-/// What a host tells is looked up whenever it is shown.
+/// `op=refresh` changes nothing, because a host's resources are computed on each read.
 fn refresh(state: &mut State, _call: &Call, at: usize) -> Answer {
     if !state.timings.has_racks {
         let text = "Unable to start the VM host discovery process. No rack controllers connected.";
@@ -231,14 +231,14 @@ fn refresh(state: &mut State, _call: &Call, at: usize) -> Answer {
     Ok(answer(state, &VM_HOST, at, Showing::Alone))
 }
 
-/// The machines that a host made.
+/// The VMs on a host.
 fn machines<'s>(state: &'s State, host: &Value) -> impl Iterator<Item = &'s Node> {
     let id = host["id"].clone();
     let nodes = state.nodes.iter();
     nodes.filter(move |node| node.own.get("pod").is_some_and(|pod| pod["id"] == id))
 }
 
-/// Fills in what a host tells a rack controller of itself, and what its machines take of it.
+/// Fills in the host's discovered properties and its resource usage.
 fn show(state: &State, host: &mut Value, _showing: Showing) {
     let is_lxd = host["type"] == "lxd";
     if state.timings.has_racks {
@@ -275,7 +275,7 @@ fn show(state: &State, host: &mut Value, _showing: Showing) {
     }
 }
 
-/// What a virtual machine takes of its host.
+/// The amount of a host resource that a VM uses.
 fn taken(machine: &Node, field: &str) -> i64 {
     #[allow(clippy::cast_possible_truncation)]
     match field {
@@ -288,7 +288,7 @@ fn taken(machine: &Node, field: &str) -> i64 {
     }
 }
 
-/// The machine of the region that answers at a host's address.
+/// The system ID of the machine that has the VM host's power address.
 fn known_server(state: &State, host: &Value) -> Option<String> {
     let address = host["_parameters"]["power_address"].as_str()?;
     let address = address.trim_start_matches("https://");
@@ -298,7 +298,7 @@ fn known_server(state: &State, host: &Value) -> Option<String> {
     node.map(|node| node.system_id().to_owned())
 }
 
-/// The server behind an LXD host is a machine of the region too, which MAAS never starts or stops.
+/// Adds the machine on which an LXD host runs. MAAS has no power control for it.
 fn add_server(state: &mut State, host: &Value) -> String {
     let mac = state.sequences.mac("52:54:00");
     let mut node = state.new_node(NodeKind::Machine, &[mac]);
@@ -329,7 +329,7 @@ fn add_server(state: &mut State, host: &Value) -> String {
     system_id
 }
 
-/// The machines of a host go with it.
+/// Deletes a host's VMs, and the host's machine if it was created implicitly.
 fn delete(state: &mut State, host: &Value) -> Result<(), Reply> {
     let server = state.nodes.iter().filter(|node| node.is_dynamic);
     let server = server.filter(|node| host["host"]["system_id"] == node.system_id());
@@ -343,7 +343,7 @@ fn delete(state: &mut State, host: &Value) -> Result<(), Reply> {
     Ok(())
 }
 
-/// Makes VM hosts of a machine that was deployed for that.
+/// Registers the VM hosts that the machine's deployment requested.
 pub(crate) fn register(state: &mut State, at: usize) {
     let kinds = std::mem::take(&mut state.nodes[at].vm_hosts);
     for kind in &kinds {
@@ -356,7 +356,7 @@ pub(crate) fn register(state: &mut State, at: usize) {
     }
 }
 
-/// Makes a VM host of a machine.
+/// Registers a machine as a VM host.
 pub(crate) fn make(state: &mut State, at: usize, kind: &str, name: &str) {
     let node = &state.nodes[at];
     let address = match node.network.addresses().first() {
@@ -398,7 +398,7 @@ pub(crate) fn make(state: &mut State, at: usize, kind: &str, name: &str) {
     ensure_console_tag(state);
 }
 
-/// The hosts in short, for those who work on them in the same process.
+/// Summarizes the VM hosts for the in-process API.
 pub(crate) fn summaries(state: &State) -> Vec<VmHostSummary> {
     let hosts = state.all(&VM_HOST).iter();
     let summaries = hosts.map(|host| {
@@ -421,7 +421,7 @@ pub(crate) fn summaries(state: &State) -> Vec<VmHostSummary> {
     summaries.collect()
 }
 
-/// A machine that is a VM host is given up only if that is forced, and the host with it.
+/// Deletes the VM hosts on a machine. Without `force`, fails if there are any.
 pub(crate) fn give_up(state: &mut State, at: usize, force: bool) -> Result<(), Reply> {
     let system_id = state.nodes[at].system_id();
     let hosts = state.all(&VM_HOST).iter();
@@ -436,21 +436,21 @@ pub(crate) fn give_up(state: &mut State, at: usize, force: bool) -> Result<(), R
         let message = format!("The following VM hosts must be removed first: {names}");
         return Err(Reply::error(400, &message));
     }
-    // The machine itself stays for what is to be done with it.
+    // Keep the machine itself, because the caller still needs it.
     let is_dynamic = std::mem::take(&mut state.nodes[at].is_dynamic);
     let done = own.iter().try_for_each(|host| state.delete(&VM_HOST, host));
     state.nodes[at].is_dynamic = is_dynamic;
     done
 }
 
-/// A certificate with its key, by which the region shows an LXD server who it is.
+/// Generates the client certificate and key with which the region authenticates to LXD.
 fn certificate(name: &str) -> (String, String) {
     let made = rcgen::generate_simple_self_signed([format!("{name}.maas")]);
     made.map(|made| (made.cert.pem(), made.signing_key.serialize_pem()))
         .unwrap_or_default()
 }
 
-/// A cluster names its hosts in `_hosts`, by their numbers.
+/// A cluster names its hosts in `_hosts`, by their IDs.
 pub(crate) static VM_CLUSTER: Kind = Kind {
     missing: Some("Not Found"),
     fields: &[
@@ -469,7 +469,7 @@ pub(crate) static VM_CLUSTER: Kind = Kind {
     )
 };
 
-/// The places of a cluster's hosts.
+/// The indexes of a cluster's hosts.
 fn hosts(state: &State, cluster: &Value) -> Vec<usize> {
     let numbers = items(&cluster["_hosts"]);
     let all = state.all(&VM_HOST).iter().enumerate();

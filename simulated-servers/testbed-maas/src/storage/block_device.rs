@@ -12,7 +12,7 @@ use crate::node::Node;
 use crate::reply::{Answer, Reply};
 use crate::state::State;
 
-/// The device that the path names, by number or name.
+/// The device that the path names, by ID or name.
 pub(crate) fn device_id(node: &Node, call: &Call) -> Result<u64, Reply> {
     let named = call.argument(1);
     match node.storage_view().named(named, false) {
@@ -48,7 +48,7 @@ pub(super) fn shown(node: &Node, volume: Volume) -> Answer {
 pub(crate) fn list(state: &mut State, _call: &Call, at: usize) -> Answer {
     let mut devices = json!(state.nodes[at].storage_view().devices(|_| true));
     for device in devices.as_array_mut().into_iter().flatten() {
-        // Only a disk alone shows its firmware.
+        // The list omits the firmware version.
         device
             .as_object_mut()
             .map(|fields| fields.remove("firmware_version"));
@@ -134,7 +134,7 @@ pub(crate) fn create(state: &mut State, call: &Call, at: usize) -> Answer {
     shown(node, Volume::Device(id))
 }
 
-/// Reads what a form says of a disk.
+/// Applies a form to a physical disk.
 fn update_disk(fields: &mut Fields<'_>, changed: &mut BlockDevice, is_deployed: bool) {
     let new_path = id_path(fields);
     if let Backing::Disk {
@@ -165,7 +165,7 @@ fn update_disk(fields: &mut Fields<'_>, changed: &mut BlockDevice, is_deployed: 
     }
 }
 
-/// Reads what a form says of a device that a group provides. Only logical volumes can change their size.
+/// Applies a form to a virtual device. Only logical volumes can be resized.
 fn update_virtual(
     storage: &Storage,
     fields: &mut Fields<'_>,
@@ -252,7 +252,7 @@ pub(crate) fn update(state: &mut State, call: &Call, at: usize) -> Answer {
     shown(node, Volume::Device(id))
 }
 
-/// What a device is a part of, as refusals call it.
+/// The type of the group that a file system belongs to, for error messages.
 pub(super) fn part_of(storage: &Storage, file_system: Option<&FileSystem>) -> Option<&'static str> {
     match file_system?.part_of? {
         PartOf::Group(id) => Some(match storage.group(id)?.kind {
@@ -265,7 +265,7 @@ pub(super) fn part_of(storage: &Storage, file_system: Option<&FileSystem>) -> Op
     }
 }
 
-/// What refusals call a volume.
+/// The type of a volume, for error messages.
 pub(super) fn noun(volume: Volume) -> &'static str {
     match volume {
         Volume::Device(_) => "block device",
@@ -274,7 +274,7 @@ pub(super) fn noun(volume: Volume) -> &'static str {
 }
 
 impl Storage {
-    /// Only what is a part of nothing can be deleted. MAAS does not look at the partitions of a disk.
+    /// Rejects deleting a member of a group. MAAS does not check a disk's partitions.
     pub(super) fn check_deletable(&mut self, volume: Volume) -> Result<(), Reply> {
         let own = self
             .formatted_mut(volume)

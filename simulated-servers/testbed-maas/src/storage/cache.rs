@@ -65,7 +65,7 @@ pub(crate) fn create_bcache(state: &mut State, call: &Call, at: usize) -> Answer
         .storage
         .group(id)
         .map(|group| node.storage_view().group(group));
-    // MAAS shows what all groups have in common, and not yet a bcache.
+    // MAAS renders a new bcache as a generic group, with fewer fields.
     Ok(Reply::json(&only(
         shown.unwrap_or_default(),
         &[
@@ -79,7 +79,7 @@ pub(crate) fn create_bcache(state: &mut State, call: &Call, at: usize) -> Answer
     )))
 }
 
-/// The other device that a bcache is put onto; a partition only if no device is named.
+/// Reads a bcache's new backing volume. A device takes precedence over a partition.
 pub(super) fn new_backing(node: &Node, fields: &mut Fields<'_>, group: u64) -> Option<Volume> {
     let view = node.storage_view();
     let own = view.storage.provided(group).next().map(|device| device.id);
@@ -94,7 +94,7 @@ pub(super) fn new_backing(node: &Node, fields: &mut Fields<'_>, group: u64) -> O
 }
 
 impl Storage {
-    /// Logical volumes cannot stand behind a bcache.
+    /// Rejects a logical volume as a bcache backing device.
     pub(super) fn check_backing(&self, bcache: u64) -> Result<(), Reply> {
         let member = self.member(PartOf::Group(bcache));
         let device = member.and_then(|volume| self.device_of(volume));
@@ -182,7 +182,7 @@ pub(crate) fn update_cache_set(state: &mut State, call: &Call, at: usize) -> Ans
     if let Some(volume) = device.or(partition) {
         let new = usable(&mut node.storage, volume, &mut state.sequences);
         if new != volume && matches!(own, Some(Volume::Device(_))) {
-            // The boot disk gets a partition for it, and MAAS does not let the old disk go.
+            // MAAS creates a partition on the boot disk, but keeps its reference to the old device.
             let message = "Only one of partition, block device can be specified.";
             return Err(Reply::model_error(message));
         }

@@ -17,7 +17,7 @@ const RAID_LEVELS: [&str; 5] = ["raid-0", "raid-1", "raid-5", "raid-6", "raid-10
 pub(super) const CACHE_MODES: [&str; 3] = ["writeback", "writethrough", "writearound"];
 
 impl GroupKind {
-    /// What refusals call it when it is missing.
+    /// The model name in 404 messages.
     fn noun(&self) -> &'static str {
         match self {
             Self::Raid(_) => "RAID",
@@ -42,7 +42,7 @@ pub(crate) fn list(state: &State, at: usize, noun: &str) -> Answer {
     ))
 }
 
-/// The group that the path names, by number or name.
+/// The group that the path names, by ID or name.
 pub(crate) fn find<'n>(node: &'n Node, call: &Call, noun: &str) -> Result<&'n Group, Reply> {
     let named = call.argument(1);
     let mut groups = node.storage.groups.iter();
@@ -81,7 +81,7 @@ pub(crate) fn delete(state: &mut State, call: &Call, at: usize, noun: &str) -> A
     Ok(Reply::deleted())
 }
 
-/// The boot disk cannot be a part of anything itself; a partition on it can.
+/// Returns the volume to use as a group member. The boot disk cannot be a member, so it gets a new partition.
 pub(super) fn usable(storage: &mut Storage, volume: Volume, sequences: &mut Sequences) -> Volume {
     match volume {
         Volume::Device(id) if storage.is_boot_disk(id) => storage
@@ -91,7 +91,7 @@ pub(super) fn usable(storage: &mut Storage, volume: Volume, sequences: &mut Sequ
     }
 }
 
-/// A partition that fills the device.
+/// Creates a partition that fills a device. A partition is returned unchanged.
 pub(super) fn filled(storage: &mut Storage, volume: Volume, sequences: &mut Sequences) -> Volume {
     match volume {
         Volume::Device(id) => storage
@@ -114,7 +114,7 @@ pub(super) fn members(
     chosen
 }
 
-/// Whether a RAID of this level can have so many active and spare devices.
+/// Validates the number of active and spare devices for a RAID level.
 fn check_raid(level: &str, active: usize, spares: usize) -> Result<(), Reply> {
     let (least, may_have_spares) = match level {
         "raid-0" => (2, false),
@@ -136,7 +136,7 @@ fn check_raid(level: &str, active: usize, spares: usize) -> Result<(), Reply> {
     )))
 }
 
-/// A group needs a name: the form can do without, and the database cannot.
+/// Rejects an empty name, which the form allows but the model does not.
 pub(super) fn check_group_name(name: &str) -> Result<(), Reply> {
     if name.is_empty() {
         return Err(Reply::model_field_error(
@@ -168,7 +168,7 @@ pub(crate) fn create_raid(state: &mut State, call: &Call, at: usize) -> Answer {
     check_group_name(&name)?;
     let sequences = &mut state.sequences;
     if let Err(refusal) = check_raid(level, active.len(), spares.len()) {
-        // It was made before it was looked at.
+        // MAAS creates the group before validating it, which consumes an ID.
         sequences.next("group");
         return Err(refusal);
     }
@@ -203,7 +203,7 @@ impl Storage {
         }
     }
 
-    /// Whether a group still has members, and enough room for its volumes.
+    /// Checks that a volume group is large enough for its logical volumes.
     pub(super) fn check_volumes_fit(&self, group: u64) -> Result<(), Reply> {
         let Some(group) = self.group(group) else {
             return Ok(());
@@ -236,7 +236,7 @@ impl Storage {
     }
 }
 
-/// What a field adds to a group, or takes from it.
+/// Volumes to add to a group, with their member file system type.
 struct MemberChange {
     volumes: Vec<Volume>,
     fstype: &'static str,
@@ -307,7 +307,7 @@ pub(crate) fn update(state: &mut State, call: &Call, at: usize, noun: &str) -> A
         if let Some(formatted) = storage.formatted_mut(volume) {
             formatted.own = None;
         }
-        // A RAID must be whole after each step, also if others are to be added.
+        // A RAID must be valid after each removal, even if the request also adds members.
         if matches!(kind, GroupKind::Raid(_)) {
             storage.check_group(id)?;
         }
@@ -440,7 +440,7 @@ pub(crate) fn create_logical_volume(state: &mut State, call: &Call, at: usize) -
         .storage
         .device(volume)
         .map(|device| json!(view.device(device)));
-    // The answer has only those fields that a volume group has too.
+    // The response has only those fields that a volume group has too.
     Ok(Reply::json(&only(
         shown.unwrap_or_default(),
         &[
@@ -456,7 +456,7 @@ pub(crate) fn create_logical_volume(state: &mut State, call: &Call, at: usize) -
     )))
 }
 
-/// The fields of an object that an answer shows.
+/// Keeps only the listed fields of an object.
 pub(super) fn only(mut object: Value, shown: &[&str]) -> Value {
     if let Some(object) = object.as_object_mut() {
         object.retain(|name, _| shown.contains(&name.as_str()));

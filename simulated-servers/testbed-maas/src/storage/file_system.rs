@@ -8,7 +8,7 @@ use crate::node::Node;
 use crate::reply::{Answer, Reply};
 use crate::state::State;
 
-/// So long labels, mount points and their options can be.
+/// Maximum length of labels, mount points and mount options, in characters.
 const MOST_LETTERS: usize = 255;
 
 pub(crate) fn format(state: &mut State, call: &Call, at: usize) -> Answer {
@@ -109,7 +109,7 @@ pub(super) fn current(node: &mut Node, volume: Volume) -> Result<FileSystem, Rep
     current.ok_or_else(|| Reply::error(400, &format!("{what} is not formatted.")))
 }
 
-/// Reads where something is to be mounted.
+/// Reads and validates the `mount_point` field.
 pub(crate) fn mount_point(fields: &mut Fields<'_>) -> Option<String> {
     fields.required("mount_point")?;
     let mount_point = fields.short("mount_point", MOST_LETTERS)?;
@@ -132,7 +132,7 @@ pub(crate) fn mount(state: &mut State, call: &Call, at: usize) -> Answer {
             "Cannot mount an unformatted partition or block device.",
         ),
         Some(current) => {
-            // Swap space is used without a place in the tree.
+            // Swap has no mount point.
             point = if current.fstype == "swap" {
                 Some("none".to_owned())
             } else {

@@ -4,7 +4,7 @@ use super::{Formatted, Storage, StorageView, Volume};
 use crate::fields::Fields;
 
 impl Fields<'_> {
-    /// Disks or partitions of `view`, by number or name, of which `free` says that they may be chosen.
+    /// Resolves a field's IDs or names to disks or partitions that satisfy `may_be_chosen`.
     pub(crate) fn volumes(
         &mut self,
         field: &str,
@@ -24,7 +24,7 @@ impl Fields<'_> {
         chosen
     }
 
-    /// The one disk or partition that a field names, whose last value counts.
+    /// Resolves the last value of a field to a disk or partition.
     pub(crate) fn volume(
         &mut self,
         field: &str,
@@ -52,7 +52,7 @@ impl Fields<'_> {
 }
 
 impl StorageView<'_> {
-    /// The disk or partition with this number or name.
+    /// The disk or partition with this ID or name.
     pub(crate) fn named(&self, value: &str, partition: bool) -> Option<Volume> {
         let number = value.parse::<u64>().ok();
         for device in &self.storage.devices {

@@ -2,13 +2,13 @@
 
 use super::{Backing, BlockDevice, FileSystem, Firmware, GroupKind, PartOf, Storage, Volume};
 
-/// What is installed, and on what.
+/// The OS and machine properties that storage validation depends on.
 pub(crate) struct Installation<'a> {
     /// `ubuntu`, `centos`, `esxi`, `custom`, …
     pub(crate) system: &'a str,
     pub(crate) series: &'a str,
     pub(crate) is_arm64: bool,
-    /// Whether the machine has a user already, whose file systems count.
+    /// Whether the machine is in use, so that its acquired file systems apply.
     pub(crate) in_use: bool,
 }
 
@@ -27,7 +27,7 @@ impl Storage {
         })
     }
 
-    /// Every file system that counts, with its device. A table hides what its device was formatted with.
+    /// All effective file systems, with their devices. A partition table hides the device's own file system.
     fn file_systems(&self, in_use: bool) -> impl Iterator<Item = (&BlockDevice, &FileSystem)> {
         self.devices.iter().flat_map(move |device| {
             let whole = device.table.is_none().then_some(&device.formatted);
@@ -37,7 +37,7 @@ impl Storage {
         })
     }
 
-    /// Whether a disk still has the partitions of VMware ESXi, but nothing to keep machines on.
+    /// Whether the machine has the VMware ESXi partitions but no datastore.
     fn lacks_datastore(&self) -> bool {
         let laid_out = self.esxi.as_ref().is_some_and(|esxi| {
             let disk = self.device(esxi.disk);
@@ -50,7 +50,7 @@ impl Storage {
                 .all(|group| group.kind != GroupKind::Vmfs)
     }
 
-    /// Why it cannot be installed, in the words of MAAS.
+    /// Returns MAAS's messages for the storage problems that prevent deployment.
     pub(crate) fn issues(&self, what: &Installation<'_>) -> Vec<String> {
         let &Installation { system, series, .. } = what;
         if system == "esxi" && self.lacks_datastore() {

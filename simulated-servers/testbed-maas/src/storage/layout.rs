@@ -20,7 +20,7 @@ const SMALLEST_ROOT: u64 = 3 * GIB;
 /// The layouts by name.
 const LAYOUTS: [&str; 7] = ["vmfs7", "lvm", "bcache", "flat", "vmfs6", "custom", "blank"];
 
-/// What the image of VMware ESXi brings along.
+/// The partition layout of a VMware ESXi image.
 struct EsxiImage {
     layout: &'static str,
     /// Numbers and sizes of its partitions; 0 is the datastore, which takes the rest.
@@ -59,7 +59,7 @@ const ESXI_IMAGES: [EsxiImage; 2] = [
     },
 ];
 
-/// What a call may say about a layout.
+/// The options of a storage layout.
 #[derive(Debug, Default)]
 struct Options {
     boot_size: Option<u64>,
@@ -67,7 +67,7 @@ struct Options {
     root_disk: Option<u64>,
     volume_size: Option<u64>,
     cache_size: Option<u64>,
-    /// The whole disk is the cache, and no partition on it.
+    /// Use the whole disk as the cache, without a partition.
     cache_no_part: bool,
 }
 
@@ -144,7 +144,7 @@ impl Options {
     }
 }
 
-/// How MAAS refuses a choice, naming those there are.
+/// MAAS's error message for an invalid choice, which lists the valid choices.
 pub(crate) fn invalid_choice(
     field: &str,
     value: &str,
@@ -232,7 +232,7 @@ pub(crate) fn set(
     Ok(())
 }
 
-/// Lays the disks out as the region is set to; without a disk for the cache, flat.
+/// Applies the region's default layout. `bcache` falls back to `flat` if there is no cache disk.
 pub(crate) fn set_default(storage: &mut Storage, name: &str, sequences: &mut Sequences) {
     let has_cache = storage.best_cache(None).is_some();
     let name = if name == "bcache" && !has_cache {
@@ -244,7 +244,7 @@ pub(crate) fn set_default(storage: &mut Storage, name: &str, sequences: &mut Seq
         fields: vec![("storage_layout".to_owned(), name.to_owned())],
         ..Form::default()
     };
-    // MAAS only writes into its log what the disks are too small for.
+    // If the disks are too small, MAAS only logs the error.
     let _refusal = set(storage, &form, sequences);
 }
 
@@ -263,7 +263,7 @@ impl Storage {
         }
     }
 
-    /// Blank disks with what the firmware needs to boot, and a partition for the rest.
+    /// Clears the disks and creates the boot and root partitions. Returns the root partition's ID.
     fn lay_out_basis(
         &mut self,
         options: &Options,
@@ -339,7 +339,7 @@ impl Storage {
         self.mount_root(volume, sequences);
     }
 
-    /// The disk that is asked for, or else the smallest fast one that does not boot.
+    /// The requested cache disk, or else the smallest SSD that is not the boot disk.
     fn best_cache(&self, wanted: Option<&str>) -> Option<u64> {
         let others = || self.disks().filter(|disk| !self.is_boot_disk(disk.id));
         if let Some(wanted) = wanted.filter(|wanted| !wanted.is_empty()) {
@@ -430,7 +430,7 @@ impl Storage {
             if *size == 0 {
                 datastore = added;
             }
-            // The image does not keep to the alignment, nor to the numbers of others.
+            // ESXi images do not follow the normal partition alignment and numbering.
             if let Some(partition) = added.and_then(|id| self.partition_mut(id)) {
                 (partition.index, partition.size) = (*index, *size);
             }

@@ -18,12 +18,12 @@ pub(crate) use self::view::StorageView;
 use super::reply::Reply;
 use super::sequence::Sequences;
 
-/// File systems that can be mounted; the others make a device a part of something.
+/// Mountable file system types. Other types mark a member of a group or cache set.
 pub(crate) const MOUNTABLE: [&str; 10] = [
     "fat32", "vfat", "ext2", "ext4", "xfs", "btrfs", "swap", "ramfs", "tmpfs", "zfsroot",
 ];
 
-/// What a disk or partition was formatted with.
+/// The file system on a disk or partition.
 #[derive(Clone, Debug, Serialize)]
 pub(crate) struct FileSystem {
     pub(crate) fstype: Cow<'static, str>,
@@ -31,12 +31,12 @@ pub(crate) struct FileSystem {
     pub(crate) uuid: String,
     pub(crate) mount_point: Option<String>,
     pub(crate) mount_options: Option<String>,
-    /// What the device is a part of.
+    /// The group or cache set that a device belongs to.
     #[serde(skip)]
     pub(crate) part_of: Option<PartOf>,
 }
 
-/// What a device can be a part of.
+/// The group or cache set that a device belongs to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum PartOf {
     Group(u64),
@@ -66,7 +66,8 @@ impl FileSystem {
     }
 }
 
-/// The file systems of one disk or partition: the machine's own, and the one its user has while the machine is in use.
+/// The file systems of a disk or partition: the base configuration, and the acquired copy that applies while the
+/// machine is in use.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Formatted {
     pub(crate) own: Option<FileSystem>,
@@ -74,7 +75,7 @@ pub(crate) struct Formatted {
 }
 
 impl Formatted {
-    /// The one that counts now.
+    /// The effective file system.
     pub(crate) fn current(&self, in_use: bool) -> Option<&FileSystem> {
         if !in_use {
             return self.own.as_ref();
@@ -84,7 +85,7 @@ impl Formatted {
             .or_else(|| self.own.as_ref().filter(|own| !own.is_mountable()))
     }
 
-    /// Where the one is kept that a volume is formatted with now.
+    /// The slot in which to store a new file system.
     pub(crate) fn new_slot(&mut self, in_use: bool) -> &mut Option<FileSystem> {
         if in_use {
             &mut self.acquired
@@ -93,7 +94,7 @@ impl Formatted {
         }
     }
 
-    /// Where the one that counts now is kept.
+    /// The slot that holds the effective file system.
     pub(crate) fn slot(&mut self, in_use: bool) -> &mut Option<FileSystem> {
         if in_use
             && (self.acquired.is_some() || self.own.as_ref().is_none_or(FileSystem::is_mountable))
@@ -109,7 +110,7 @@ impl Formatted {
 #[derive(Clone, Debug)]
 pub(crate) struct Partition {
     pub(crate) id: u64,
-    /// Its number in the table, which it keeps when the table changes its kind.
+    /// The partition number, which is preserved when the table type changes.
     pub(crate) index: u64,
     pub(crate) uuid: String,
     pub(crate) size: u64,
@@ -118,7 +119,7 @@ pub(crate) struct Partition {
     pub(crate) formatted: Formatted,
 }
 
-/// What stands behind a block device.
+/// The physical disk or group that backs a block device.
 #[derive(Clone, Debug)]
 pub(crate) enum Backing {
     Disk {
@@ -132,7 +133,7 @@ pub(crate) enum Backing {
     Group { group: u64, uuid: String },
 }
 
-/// A disk, or what looks like one.
+/// A physical or virtual block device.
 #[derive(Clone, Debug)]
 pub(crate) struct BlockDevice {
     pub(crate) id: u64,
@@ -141,7 +142,7 @@ pub(crate) struct BlockDevice {
     pub(crate) block_size: u64,
     pub(crate) tags: Vec<String>,
     pub(crate) backing: Backing,
-    /// The partition table: its kind and what it holds.
+    /// The partition table's type and partitions.
     pub(crate) table: Option<(Cow<'static, str>, Vec<Partition>)>,
     pub(crate) formatted: Formatted,
 }
@@ -151,7 +152,7 @@ impl BlockDevice {
         matches!(self.backing, Backing::Disk { .. })
     }
 
-    /// Where the system of the machine finds the disk.
+    /// The disk's device path in the machine's OS.
     pub(crate) fn id_path(&self) -> &str {
         match &self.backing {
             Backing::Disk { id_path, .. } => id_path,
@@ -165,7 +166,7 @@ impl BlockDevice {
             .map_or(&[], |(_, partitions)| partitions)
     }
 
-    /// Everything on it that can be formatted: itself and its partitions.
+    /// The file system slots of the device and its partitions.
     fn all_formatted(&mut self) -> impl Iterator<Item = &mut Formatted> {
         let partitions = self.table.iter_mut().flat_map(|(_, partitions)| partitions);
         std::iter::once(&mut self.formatted)
@@ -173,7 +174,7 @@ impl BlockDevice {
     }
 }
 
-/// What several devices are put together to.
+/// A RAID, volume group, bcache or datastore.
 #[derive(Clone, Debug)]
 pub(crate) struct Group {
     pub(crate) id: u64,
@@ -195,25 +196,25 @@ pub(crate) enum GroupKind {
     Vmfs,
 }
 
-/// A device that caches for bcaches.
+/// A bcache cache set.
 #[derive(Clone, Debug)]
 pub(crate) struct CacheSet {
     pub(crate) id: u64,
 }
 
-/// A disk or partition, by its number.
+/// A disk or partition, by ID.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Volume {
     Device(u64),
     Partition(u64),
 }
 
-/// What the firmware of a machine needs on its disks.
+/// The firmware type, which determines the required boot partitions.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Firmware {
     #[default]
     Uefi,
-    /// A PC that boots as PCs did before UEFI.
+    /// A PC with a legacy BIOS.
     Bios,
     /// POWER, which has a partition of its own for the boot loader.
     Power,
@@ -224,11 +225,11 @@ pub(crate) enum Firmware {
 /// The storage of one machine.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Storage {
-    /// By number, which is the order in which they were found or made.
+    /// Sorted by ID, which is creation order.
     pub(crate) devices: Vec<BlockDevice>,
     pub(crate) groups: Vec<Group>,
     pub(crate) cache_sets: Vec<CacheSet>,
-    /// File systems without a device, and whether they are the user's.
+    /// File systems without a device, and whether each is an acquired copy.
     pub(crate) special: Vec<(FileSystem, bool)>,
     /// The disk that was chosen to boot from.
     pub(crate) chosen_boot_disk: Option<u64>,
@@ -237,17 +238,17 @@ pub(crate) struct Storage {
     pub(crate) esxi: Option<Esxi>,
 }
 
-/// What VMware ESXi needs on its disk.
+/// The VMware ESXi layout of a disk.
 #[derive(Clone, Debug)]
 pub(crate) struct Esxi {
     pub(crate) disk: u64,
-    /// How many partitions its image has; with fewer the disk is no longer laid out for it.
+    /// The image's partition count. A disk with fewer partitions no longer has the ESXi layout.
     pub(crate) partitions: usize,
     /// The number of the last partition that must stay as it is.
     pub(crate) last_fixed: u64,
 }
 
-/// A disk must be as large as this to be taken for the boot disk unasked.
+/// Minimum size of an automatically selected boot disk, in bytes.
 const SMALLEST_BOOT_DISK: u64 = 512 * 1024 * 1024;
 
 impl Storage {
@@ -262,7 +263,7 @@ impl Storage {
             .or_else(|| self.disks().find(|disk| disk.size >= SMALLEST_BOOT_DISK))
     }
 
-    /// Refuses a file system directly on the boot disk, which needs room for the boot loader.
+    /// Rejects a file system directly on the boot disk, which needs room for the boot loader.
     pub(crate) fn check_boot_disk(&self, volume: Volume) -> Result<(), Reply> {
         match volume {
             Volume::Device(id) if self.is_boot_disk(id) => Err(Reply::model_error(
@@ -272,7 +273,7 @@ impl Storage {
         }
     }
 
-    /// Whether a user can have the machine: the file systems are copied for the user, and each copy is checked.
+    /// Checks that the machine can be allocated. MAAS copies the file systems on allocation, and validates each copy.
     pub(crate) fn check_acquirable(&self) -> Result<(), Reply> {
         match self.boot_disk() {
             Some(disk)
@@ -312,7 +313,8 @@ impl Storage {
         Ok(())
     }
 
-    /// Whether MAAS still finds the group: it does so by its members, which may be gone with their disk.
+    /// Whether the group still has a member. MAAS finds groups through their members, whose disks may have been
+    /// deleted.
     pub(crate) fn is_found(&self, group: &Group) -> bool {
         let cache = match group.kind {
             GroupKind::Bcache { cache_set, .. } => self.member(PartOf::CacheSet(cache_set)),
@@ -340,7 +342,7 @@ impl Storage {
         self.boot_disk().is_some_and(|disk| disk.id == id)
     }
 
-    /// All disks together in MB.
+    /// The total size of all disks, in MB.
     pub(crate) fn megabytes(&self) -> f64 {
         #[allow(clippy::cast_precision_loss)]
         let bytes = self.disks().map(|disk| disk.size).sum::<u64>() as f64;
@@ -372,7 +374,7 @@ impl Storage {
         }
     }
 
-    /// The machine gets a user, who may format what the machine's own configuration mounts.
+    /// Copies the mountable file systems on allocation, so that the owner can change them.
     pub(crate) fn acquire(&mut self) {
         for formatted in self.devices.iter_mut().flat_map(BlockDevice::all_formatted) {
             formatted.acquired = formatted.own.clone().filter(FileSystem::is_mountable);
@@ -387,7 +389,7 @@ impl Storage {
             .extend(own.into_iter().map(|(special, _)| (special, true)));
     }
 
-    /// What the user formatted is gone.
+    /// Discards the acquired file systems.
     pub(crate) fn release(&mut self) {
         for formatted in self.devices.iter_mut().flat_map(BlockDevice::all_formatted) {
             formatted.acquired = None;
@@ -395,7 +397,7 @@ impl Storage {
         self.special.retain(|(_, acquired)| !acquired);
     }
 
-    /// Every disk blank again.
+    /// Removes all partitions, file systems and virtual devices.
     pub(crate) fn clear(&mut self) {
         self.devices.retain(BlockDevice::is_disk);
         for disk in &mut self.devices {
@@ -408,7 +410,7 @@ impl Storage {
         self.esxi = None;
     }
 
-    /// Takes the volumes out of what they are a part of.
+    /// Removes all members from a group or cache set.
     pub(crate) fn free(&mut self, part_of: PartOf) {
         for formatted in self.devices.iter_mut().flat_map(BlockDevice::all_formatted) {
             if formatted
@@ -421,7 +423,7 @@ impl Storage {
         }
     }
 
-    /// Formats a volume as a part of something.
+    /// Formats a volume as a member of a group or cache set.
     pub(crate) fn join(
         &mut self,
         volume: Volume,
@@ -446,7 +448,7 @@ impl Storage {
         self.forget_cache_sets();
     }
 
-    /// The number that a new partition of a device gets: the first ones can be left to the boot loader, and the fourth of an MBR holds the others.
+    /// The next partition number. Skips 1 if the boot loader needs it, and 4 on MBR, which is the extended partition.
     fn next_index(&self, device: &BlockDevice) -> u64 {
         let last = device
             .partitions()
@@ -466,7 +468,7 @@ impl Storage {
         }
     }
 
-    /// Removes a partition. Those after it move up, and with the last one the table goes.
+    /// Removes a partition and renumbers the later ones. An empty partition table is removed too.
     pub(crate) fn remove_partition(&mut self, id: u64) {
         for device in &mut self.devices {
             let Some((_, partitions)) = &mut device.table else {
@@ -485,7 +487,7 @@ impl Storage {
         self.forget_cache_sets();
     }
 
-    /// Adds a partition, as large as wanted or as there is room for, aligned.
+    /// Adds an aligned partition. The size defaults to the largest that fits.
     pub(crate) fn add_partition(
         &mut self,
         device: u64,
@@ -535,7 +537,7 @@ impl Storage {
         })
     }
 
-    /// Makes the device that a RAID, bcache or datastore provides, or fits it to its group.
+    /// Creates or updates the virtual device of a RAID, bcache or datastore.
     pub(crate) fn provide_device(&mut self, group: u64, sequences: &mut Sequences) {
         let Some(found) = self.group(group) else {
             return;
@@ -546,7 +548,7 @@ impl Storage {
         let (name, size) = (found.name.clone(), self.group_size(found));
         let block_size = match found.kind {
             GroupKind::Vmfs => 1024,
-            // It has the blocks of the device behind it.
+            // A bcache inherits the block size of its backing device.
             GroupKind::Bcache { .. } => self.block_size_below(group),
             _ => 512,
         };

@@ -5,11 +5,11 @@ use super::{BlockDevice, FileSystem, Firmware, Group, GroupKind, PartOf, Storage
 const MIB: u64 = 1024 * 1024;
 /// Partitions and logical volumes are multiples of this.
 pub(crate) const ALIGNMENT: u64 = 4 * MIB;
-/// The smallest device there can be.
+/// Minimum size of a block device, in bytes.
 pub(crate) const SMALLEST_DEVICE: u64 = 4 * MIB;
 /// The largest partition that an MBR can describe, aligned.
 pub(crate) const LARGEST_OF_MBR: u64 = (((1 << 32) - 1) * 512 - MIB) / ALIGNMENT * ALIGNMENT;
-/// What each device of a RAID keeps for itself.
+/// The metadata overhead of each RAID member, in bytes.
 const RAID_OVERHEAD: u64 = 128 * 1024;
 
 /// Rounded down to a multiple of the alignment.
@@ -17,7 +17,7 @@ pub(crate) fn aligned(size: u64) -> u64 {
     size / ALIGNMENT * ALIGNMENT
 }
 
-/// What the partition table takes, together with what the firmware needs beside it.
+/// The bytes reserved for the partition table and the firmware's boot partition.
 fn table_overhead(firmware: Firmware) -> u64 {
     match firmware {
         Firmware::Uefi | Firmware::Other => 5 * MIB,
@@ -66,7 +66,7 @@ pub(crate) fn used_and_available(
     (used, free_for_partitions(device, firmware))
 }
 
-/// Sizes as people read them: `248.5 GB`.
+/// Formats a size for display: `248.5 GB`.
 pub(crate) fn human(bytes: u64) -> String {
     const UNITS: [&str; 6] = ["kB", "MB", "GB", "TB", "PB", "EB"];
     if bytes < 1000 {
@@ -99,7 +99,7 @@ pub(crate) fn parse(text: &str) -> Option<u64> {
 }
 
 impl Storage {
-    /// The volumes that are a part of something, with their sizes and the file system that says so.
+    /// The members of a group or cache set, with their sizes and file systems.
     pub(crate) fn parts(&self, of: PartOf) -> impl Iterator<Item = (Volume, u64, &FileSystem)> {
         self.devices
             .iter()
@@ -120,7 +120,7 @@ impl Storage {
             })
     }
 
-    /// The size of what a group provides.
+    /// The usable size of a group, in bytes.
     pub(crate) fn group_size(&self, group: &Group) -> u64 {
         let sizes: Vec<(u64, bool)> = self
             .parts(PartOf::Group(group.id))
@@ -144,7 +144,7 @@ impl Storage {
         }
     }
 
-    /// What logical volumes take of their group.
+    /// The total size of a group's logical volumes.
     pub(crate) fn allocated(&self, group: u64) -> u64 {
         self.provided(group).map(|device| device.size).sum()
     }

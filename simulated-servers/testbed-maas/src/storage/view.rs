@@ -7,7 +7,7 @@ use super::{
     Backing, BlockDevice, FileSystem, Group, GroupKind, PartOf, Partition, Storage, Volume, size,
 };
 
-/// A machine's storage, whose it is, and whether the machine is in use.
+/// A machine's storage, with the context needed to render it.
 #[derive(Clone, Copy)]
 pub(crate) struct StorageView<'a> {
     pub(crate) storage: &'a Storage,
@@ -15,7 +15,7 @@ pub(crate) struct StorageView<'a> {
     pub(crate) in_use: bool,
 }
 
-/// A block device. Only disks have a firmware, even if it is not known.
+/// A block device in an API response. Only physical disks have `firmware_version`, which can be null.
 #[derive(Serialize)]
 pub(crate) struct DeviceView<'a> {
     id: u64,
@@ -67,7 +67,7 @@ impl<'a> StorageView<'a> {
         format!("/MAAS/api/2.0/nodes/{}/{rest}", self.system_id)
     }
 
-    /// Logical volumes carry the name of their group before their own.
+    /// The display name of a device. Logical volumes are prefixed with their group's name.
     pub(crate) fn name(&self, device: &BlockDevice) -> String {
         match device.backing {
             Backing::Group { group, .. } => match self.storage.group(group) {
@@ -208,7 +208,7 @@ impl<'a> StorageView<'a> {
         view
     }
 
-    /// The devices of which `keep` says so.
+    /// Renders the devices that match `keep`.
     pub(crate) fn devices(&self, keep: impl Fn(&BlockDevice) -> bool) -> Vec<DeviceView<'a>> {
         self.storage
             .devices
@@ -326,7 +326,7 @@ impl<'a> StorageView<'a> {
             .collect()
     }
 
-    /// What a machine shows of a group: where to ask for more.
+    /// The abbreviated reference to a group or cache set in a machine response.
     fn reference(&self, id: u64) -> Value {
         json!({ "id": id, "system_id": self.system_id, "__incomplete__": true })
     }
@@ -379,7 +379,7 @@ impl<'a> StorageView<'a> {
 }
 
 impl Storage {
-    /// Cache sets are called after their place among those of the machine.
+    /// Names a cache set by its index on the machine, such as `cache0`.
     pub(crate) fn cache_set_name(&self, id: u64) -> String {
         let place = self.cache_sets.iter().position(|set| set.id == id);
         format!("cache{}", place.unwrap_or(0))
