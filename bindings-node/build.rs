@@ -1,4 +1,4 @@
-//! Tells the linker about Node's symbols.
+//! Configures the linker for a Node.js addon.
 
 fn main() {
     napi_build::setup();

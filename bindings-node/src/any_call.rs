@@ -6,7 +6,7 @@ use sdk_transport::{Error, ResponseLog};
 use serde::{Deserialize, de::DeserializeOwned};
 use serde_json::{Map, Value, json};
 
-use crate::call::{Answer, answer, read};
+use crate::call::{Answer, read, to_json_result};
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -16,7 +16,7 @@ struct Call {
     content: Option<Value>,
 }
 
-fn parts<T: DeserializeOwned + Default>(
+fn parse_raw_request<T: DeserializeOwned + Default>(
     arguments: Map<String, Value>,
 ) -> Result<(Method, String, T), Error> {
     let Call {
@@ -36,11 +36,11 @@ pub(crate) async fn maas(
     arguments: Map<String, Value>,
     log: &ResponseLog,
 ) -> Answer {
-    let (method, path, content) = parts::<AnyCall>(arguments)?;
+    let (method, path, content) = parse_raw_request::<AnyCall>(arguments)?;
     let (query, body) = content.into_parts()?;
     let response = client.call(method, &path, &query, body).await?;
     let head = log.last();
-    answer(&json!({
+    to_json_result(&json!({
         "status": response.status().as_u16(),
         "headers": head.as_ref().map(|head| &head.headers),
         "attempts": head.as_ref().map_or(1, |head| head.attempts),
@@ -61,11 +61,11 @@ pub(crate) async fn palette(
     client: &palette_client::Client,
     arguments: Map<String, Value>,
 ) -> Answer {
-    let (method, path, Content { query, body }) = parts(arguments)?;
+    let (method, path, Content { query, body }) = parse_raw_request(arguments)?;
     let query: Vec<_> = query
         .pairs()
         .iter()
         .map(|(name, value)| (name.as_str(), value.as_str()))
         .collect();
-    answer(&client.call(method, &path, &query, body).await?)
+    to_json_result(&client.call(method, &path, &query, body).await?)
 }

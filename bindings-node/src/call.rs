@@ -27,7 +27,7 @@ use tracing::instrument::WithSubscriber;
 /// Approximate size, in bytes, of each chunk of list items passed to JavaScript.
 ///
 /// A single string would double the memory use, and V8 limits strings to 512 MiB.
-const PIECE: usize = 1 << 20;
+const CHUNK_BYTES: usize = 1 << 20;
 
 /// The extra information that the TypeScript layer requests for a call.
 #[napi(object)]
@@ -49,7 +49,7 @@ pub struct Wanted {
 pub struct CallHandle {
     token: CancellationToken,
     wanted: Wanted,
-    told: Shared<Vec<String>>,
+    messages: Shared<Vec<String>>,
     elements: Shared<VecDeque<Box<str>>>,
     interrupt: OnceLock<Interrupt>,
 }
@@ -85,7 +85,7 @@ impl CallHandle {
     /// Takes the messages queued since the last call, in order, as JSON strings.
     #[napi]
     pub fn take_told(&self) -> Vec<String> {
-        std::mem::take(&mut self.told.lock())
+        std::mem::take(&mut self.messages.lock())
     }
 
     /// Takes the next chunk of a list result as a JSON array, or returns `None` at the end.
@@ -93,7 +93,7 @@ impl CallHandle {
     pub fn take_elements(&self) -> Option<String> {
         let mut elements = self.elements.lock();
         let mut text = String::new();
-        while text.len() < PIECE
+        while text.len() < CHUNK_BYTES
             && let Some(element) = elements.pop_front()
         {
             text.push(if text.is_empty() { '[' } else { ',' });
@@ -105,13 +105,13 @@ impl CallHandle {
 
 impl CallHandle {
     /// Returns the log in which the call records its changes. If the call is interrupted, `interrupted` describes them.
-    pub(crate) fn note(
+    pub(crate) fn track_changes(
         &self,
         interrupted: impl Fn(&ChangeLog) -> Option<Error> + Send + Sync + 'static,
     ) -> ChangeLog {
         let changes = ChangeLog::default();
-        let noted = changes.clone();
-        let _ = self.interrupt.set(Box::new(move || interrupted(&noted)));
+        let log = changes.clone();
+        let _ = self.interrupt.set(Box::new(move || interrupted(&log)));
         changes
     }
 }
@@ -138,15 +138,15 @@ pub(crate) type Listener = Arc<ThreadsafeFunction<String, (), String, Status, fa
 
 /// Sends messages to JavaScript during a call.
 #[derive(Clone)]
-pub(crate) struct Tell {
-    told: Shared<Vec<String>>,
+pub(crate) struct MessageSender {
+    messages: Shared<Vec<String>>,
     listener: Listener,
 }
 
-impl Tell {
+impl MessageSender {
     pub(crate) fn tell<T: Serialize>(&self, kind: &str, value: &T) {
         if let Ok(value) = serde_json::to_string(value) {
-            self.told.lock().push(format!("{{\"{kind}\":{value}}}"));
+            self.messages.lock().push(format!("{{\"{kind}\":{value}}}"));
             self.listener
                 .call(String::new(), ThreadsafeFunctionCallMode::NonBlocking);
         }
@@ -157,24 +157,24 @@ impl Tell {
 pub(crate) type Answer = Result<String, Error>;
 
 /// The arguments and options of one call, as the native module receives them.
-pub(crate) struct Asked {
+pub(crate) struct CallContext {
     /// The arguments as JSON text.
     pub(crate) arguments: String,
     /// The per-call options as JSON text.
     pub(crate) options: String,
     pub(crate) wanted: Wanted,
-    pub(crate) tell: Tell,
+    pub(crate) tell: MessageSender,
     elements: Shared<VecDeque<Box<str>>>,
 }
 
-impl Asked {
+impl CallContext {
     /// Reads the arguments.
     pub(crate) fn read<T: DeserializeOwned>(&self) -> Result<T, Error> {
         read(&self.arguments)
     }
 
     /// Passes the items of a list to JavaScript, separately from the rest of the result.
-    pub(crate) fn hand_over(&self, elements: Vec<Box<str>>) {
+    pub(crate) fn queue_items(&self, elements: Vec<Box<str>>) {
         *self.elements.lock() = elements.into();
     }
 }
@@ -200,7 +200,7 @@ pub(crate) fn environment(json: &str) -> Result<Environment, Error> {
 }
 
 /// Serializes a value as the result of a call.
-pub(crate) fn answer<T: Serialize>(value: &T) -> Answer {
+pub(crate) fn to_json_result<T: Serialize>(value: &T) -> Answer {
     serde_json::to_string(value).map_err(|error| Error::new(ErrorKind::Internal, error.to_string()))
 }
 
@@ -229,17 +229,17 @@ pub(crate) fn start<'env, F, R>(
     operation: F,
 ) -> napi::Result<PromiseRaw<'env, String>>
 where
-    F: FnOnce(Asked) -> R + Send + 'static,
+    F: FnOnce(CallContext) -> R + Send + 'static,
     R: Future<Output = Answer> + Send + 'static,
 {
     let (token, environment) = (handle.token.clone(), environment_token(env)?);
-    let tell = Tell {
-        told: handle.told.clone(),
+    let tell = MessageSender {
+        messages: handle.messages.clone(),
         listener,
     };
     let records = handle.wanted.records.is_some().then(|| tell.clone());
     let warnings = tell.clone();
-    let asked = Asked {
+    let context = CallContext {
         arguments,
         options,
         wanted: handle.wanted.clone(),
@@ -252,7 +252,7 @@ where
                 biased;
                 () = token.cancelled() => Err(Error::new(ErrorKind::Cancelled, "the call was cancelled")),
                 () = environment.cancelled() => Err(Error::new(ErrorKind::Cancelled, "the calling thread has ended")),
-                answer = operation(asked) => answer,
+                answer = operation(context) => answer,
             }
         };
         let call = warning::heard(move |message| warnings.tell("warning", &message), call);

@@ -15,7 +15,10 @@ use serde_json::{Map, Value, json};
 
 use crate::{
     any_call,
-    call::{self, Answer, Asked, CallHandle, Listener, answer, envelope, error_json, read, start},
+    call::{
+        self, Answer, CallContext, CallHandle, Listener, envelope, error_json, read, start,
+        to_json_result,
+    },
     settings,
     testbed::NativeTestbed,
 };
@@ -27,7 +30,7 @@ pub(crate) enum Client {
 }
 
 /// Evaluates an expression with the inner client, whether it is a MAAS or a Palette client.
-macro_rules! each {
+macro_rules! map_client {
     ($self:expr, $client:ident => $same:expr) => {
         match $self {
             Client::Maas($client) => Client::Maas($same),
@@ -80,7 +83,7 @@ impl NativeClient {
                 Client::Maas(client) => client.base_url(),
                 Client::Palette(client) => client.base_url(),
             };
-            let url = answer(&url.as_str());
+            let url = to_json_result(&url.as_str());
             *self.lock() = Some(client);
             url
         }))
@@ -112,7 +115,9 @@ impl NativeClient {
     pub fn for_handle(&self) -> Self {
         let client = self.lock().clone();
         Self {
-            client: Mutex::new(client.map(|client| each!(client, client => client.for_handle()))),
+            client: Mutex::new(
+                client.map(|client| map_client!(client, client => client.for_handle())),
+            ),
             closed: Arc::clone(&self.closed),
         }
     }
@@ -136,18 +141,19 @@ impl NativeClient {
             let called = name.clone();
             match client {
                 Client::Maas(client) => {
-                    let log =
-                        handle.note(move |log| interrupted::<maas_client::Client>(&called, log));
+                    let log = handle
+                        .track_changes(move |log| interrupted::<maas_client::Client>(&called, log));
                     Client::Maas(client.with_change_log(log))
                 }
                 Client::Palette(client) => {
-                    let log =
-                        handle.note(move |log| interrupted::<palette_client::Client>(&called, log));
+                    let log = handle.track_changes(move |log| {
+                        interrupted::<palette_client::Client>(&called, log)
+                    });
                     Client::Palette(client.with_change_log(log))
                 }
             }
         });
-        let operate = move |asked| async move { carry_out(client?, &name, &asked).await };
+        let operate = move |context| async move { run_call(client?, &name, &context).await };
         start(env, arguments, options, handle, listener, operate)
     }
 }
@@ -177,10 +183,10 @@ fn configure(
     authorities: Option<&str>,
 ) -> Result<Client, Error> {
     let mut options = CallArgs::from(options);
-    let url = take(&mut options, "url")?;
-    // A user can log in with a password; a key that is `undefined` by mistake comes as `null`.
+    let url = take_string_option(&mut options, "url")?;
+    // Omitting the key allows password login. A key that is accidentally `undefined` arrives as `null`.
     let guest = !options.values().contains_key("apiKey");
-    let key = take(&mut options, "apiKey")?;
+    let key = take_string_option(&mut options, "apiKey")?;
     let given = match (url, key) {
         (Some(url), None) if guest => Some((url, None)),
         (Some(url), Some(key)) => Some((url, Some(key))),
@@ -221,7 +227,7 @@ fn configure(
             Some((url, None)) => Palette::builder(url),
             None => ClientBuilder::from_env()?,
         };
-        let builder = match take(&mut options, "project")? {
+        let builder = match take_string_option(&mut options, "project")? {
             Some(project) => builder.project(project),
             None => builder,
         };
@@ -235,7 +241,7 @@ fn configure(
     })
 }
 
-fn take(options: &mut CallArgs, name: &str) -> Result<Option<String>, Error> {
+fn take_string_option(options: &mut CallArgs, name: &str) -> Result<Option<String>, Error> {
     match options.remove(name) {
         None | Some(Value::Null) => Ok(None),
         Some(Value::String(text)) => Ok(Some(text)),
@@ -245,20 +251,20 @@ fn take(options: &mut CallArgs, name: &str) -> Result<Option<String>, Error> {
 }
 
 /// Runs one call with its per-call options.
-async fn carry_out(mut client: Client, name: &str, asked: &Asked) -> Answer {
-    let mut arguments: Map<String, Value> = asked.read()?;
-    let looks = asked.wanted.looks.is_some();
+async fn run_call(mut client: Client, name: &str, context: &CallContext) -> Answer {
+    let mut arguments: Map<String, Value> = context.read()?;
+    let looks = context.wanted.looks.is_some();
     if looks {
-        arguments.extend(settings::wait(&asked.options)?);
-    } else if let Some(timeout) = settings::timeout(&asked.options)? {
-        client = each!(client, client => client.with_timeout(timeout));
+        arguments.extend(settings::wait(&context.options)?);
+    } else if let Some(timeout) = settings::timeout(&context.options)? {
+        client = map_client!(client, client => client.with_timeout(timeout));
     }
     let log = ResponseLog::default();
-    let is_any = name == "Client.call";
-    if is_any || asked.wanted.heads.is_some() {
-        client = each!(client, client => client.with_response_log(log.clone()));
+    let is_raw_call = name == "Client.call";
+    if is_raw_call || context.wanted.heads.is_some() {
+        client = map_client!(client, client => client.with_response_log(log.clone()));
     }
-    let answer = if is_any {
+    let answer = if is_raw_call {
         let arguments = arguments.into_iter();
         let arguments = arguments
             .map(|(name, value)| (name, unmarked(value)))
@@ -278,20 +284,20 @@ async fn carry_out(mut client: Client, name: &str, asked: &Asked) -> Answer {
         };
         settings::durations(definition, &mut arguments)?;
         let mut given = CallArgs::from(arguments);
-        given.page.clone_from(&asked.wanted.page);
+        given.page.clone_from(&context.wanted.page);
         if looks {
-            let tell = asked.tell.clone();
+            let tell = context.tell.clone();
             given.progress = Some(Arc::new(move |look| tell.tell("progress", look)));
         }
-        let answered = match client {
+        let response = match client {
             Client::Maas(client) => definition::invoke(client, name, given).await,
             Client::Palette(client) => definition::invoke(client, name, given).await,
         };
-        answered.and_then(|answered| text(answered, asked))
+        response.and_then(|response| response_to_json(response, context))
     };
-    let heads = asked.wanted.heads.map(|_| log.all());
+    let heads = context.wanted.heads.map(|_| log.all());
     for head in heads.into_iter().flatten() {
-        asked.tell.tell(
+        context.tell.tell(
             "head",
             &json!({
                 "operation": head.operation,
@@ -306,17 +312,17 @@ async fn carry_out(mut client: Client, name: &str, asked: &Asked) -> Answer {
 }
 
 /// Converts a response to JSON text. List items are passed separately.
-fn text(answered: definition::Answer, asked: &Asked) -> Answer {
-    match answered {
+fn response_to_json(response: definition::Answer, context: &CallContext) -> Answer {
+    match response {
         definition::Answer::Value(text) => Ok(text),
         definition::Answer::Elements {
             items,
             unreadable,
             next,
         } => {
-            asked.hand_over(items);
+            context.queue_items(items);
             let unreadable: Vec<Value> = unreadable.iter().map(error_json).collect();
-            answer(&json!({ "unreadable": unreadable, "next": next }))
+            to_json_result(&json!({ "unreadable": unreadable, "next": next }))
         }
     }
 }

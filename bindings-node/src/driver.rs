@@ -17,7 +17,7 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 
 use crate::{
-    call::{self, Asked, CallHandle, Listener, answer, envelope, read, start},
+    call::{self, CallContext, CallHandle, Listener, envelope, read, start, to_json_result},
     client::{Client, NativeClient},
 };
 
@@ -147,8 +147,8 @@ impl NativeDriver {
         #[napi(ts_arg_type = "(nothing: string) => void")] listener: Listener,
     ) -> napi::Result<PromiseRaw<'env, String>> {
         let driver = self.driver();
-        let ask = move |asked: Asked| async move {
-            let (driver, arguments) = (driver?, asked.read()?);
+        let ask = move |context: CallContext| async move {
+            let (driver, arguments) = (driver?, context.read()?);
             let environment = call::environment(&environment)?;
             environment.during(driver.ask(&name, arguments)).await
         };
@@ -171,7 +171,7 @@ fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
 #[napi]
 #[derive(Default)]
 pub struct NativeOperation {
-    begun: Mutex<Option<(HookedOperation, Environment)>>,
+    prepared: Mutex<Option<(HookedOperation, Environment)>>,
     answers: Mutex<HookReplies>,
     left: Mutex<Option<Box<dyn Fn() -> Remainder + Send + Sync>>>,
 }
@@ -210,7 +210,7 @@ impl NativeOperation {
         envelope(begin().map(|(operation, environment)| {
             *lock(&self.left) = Some(Box::new(operation.operation().remainder_handle()));
             *lock(&self.answers) = operation.answers();
-            *lock(&self.begun) = Some((operation, environment));
+            *lock(&self.prepared) = Some((operation, environment));
             "null".to_owned()
         }))
     }
@@ -230,28 +230,28 @@ impl NativeOperation {
         handle: &CallHandle,
         #[napi(ts_arg_type = "(nothing: string) => void")] listener: Listener,
     ) -> napi::Result<PromiseRaw<'env, String>> {
-        let begun = lock(&self.begun).take();
+        let prepared = lock(&self.prepared).take();
         start(
             env,
             String::new(),
             options,
             handle,
             listener,
-            move |asked| async move {
-                let (mut operation, environment) = begun
+            move |context| async move {
+                let (mut operation, environment) = prepared
                     .ok_or_else(|| Error::invalid_input("the operation has already started"))?;
-                let carry_out = async {
-                    while let Some(told) = operation.next().await {
-                        match told {
-                            OperationItem::Event(event) => asked.tell.tell("event", &event),
+                let forward_events = async {
+                    while let Some(item) = operation.next().await {
+                        match item {
+                            OperationItem::Event(event) => context.tell.tell("event", &event),
                             OperationItem::Question(question) => {
-                                asked.tell.tell("question", &question);
+                                context.tell.tell("question", &question);
                             }
                         }
                     }
                     operation.finish().await
                 };
-                environment.during(carry_out).await
+                environment.during(forward_events).await
             },
         )
     }
@@ -315,5 +315,5 @@ pub fn cluster_api(name: String, arguments: String) -> String {
 )]
 pub fn in_words(kind: String, value: String) -> String {
     let words = read::<Value>(&value).and_then(|value| ffi::format_value(&kind, value));
-    envelope(words.and_then(|words| answer(&words)))
+    envelope(words.and_then(|words| to_json_result(&words)))
 }

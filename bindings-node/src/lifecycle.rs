@@ -35,7 +35,7 @@ fn call(function: &str, arguments: &[String]) -> Answer {
         ("admit", [request, world]) => {
             let admitted =
                 lifecycle_core::admit(&read("request", request)?, &read("world", world)?);
-            canonical(&admitted.map_err(refused)?)
+            canonical(&admitted.map_err(refusal_to_error)?)
         }
         ("decide", [world]) => canonical(&lifecycle_core::decide(&read("world", world)?)),
         ("preview", [world, request, options]) => {
@@ -56,7 +56,7 @@ fn call(function: &str, arguments: &[String]) -> Answer {
     }
 }
 
-fn refused(refusal: Refusal) -> Error {
+fn refusal_to_error(refusal: Refusal) -> Error {
     let error = Error::refused(refusal.code.as_str(), refusal.message)
         .with_details(serde_json::Value::Object(
             refusal.args.into_iter().collect(),
@@ -75,7 +75,7 @@ fn read<T: DeserializeOwned>(name: &str, json: &str) -> Result<T, Error> {
         let value = serde_json::from_str(json).ok();
         value
             .and_then(|value| unknown_field::<T>(&value))
-            .map_or(error, refused)
+            .map_or(error, refusal_to_error)
     })
 }
 

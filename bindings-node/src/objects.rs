@@ -3,7 +3,7 @@
 use napi_derive::napi;
 use sdk_transport::definition;
 
-use crate::call::{answer, envelope, read};
+use crate::call::{envelope, read, to_json_result};
 
 /// Extracts a handle's key from an argument, which is either the key or an object. Returns a JSON envelope.
 #[napi]
@@ -19,7 +19,7 @@ pub fn key_of(api: String, class: String, name: String, given: String) -> String
             definition::key_of::<palette_client::Client>(&class, &name, given)
         }
     });
-    envelope(key.and_then(|key| answer(&key)))
+    envelope(key.and_then(|key| to_json_result(&key)))
 }
 
 /// Returns the response type of each API call and the types of its fields, as JSON text.

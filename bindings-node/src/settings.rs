@@ -114,12 +114,12 @@ pub(crate) fn wait(options: &str) -> Result<impl Iterator<Item = (String, Value)
 }
 
 /// Normalizes a name so that its `snake_case` and `camelCase` forms compare equal.
-fn letters(name: &str) -> String {
+fn normalize_name(name: &str) -> String {
     name.replace('_', "").to_lowercase()
 }
 
 /// A number of seconds above this threshold (over two hours) was probably meant as milliseconds.
-const UNLIKELY: f64 = 10_000.0;
+const SUSPICIOUS_SECONDS: f64 = 10_000.0;
 
 /// Converts the durations in a call's options to seconds, which the call definition uses.
 ///
@@ -134,7 +134,7 @@ pub(crate) fn durations(
     for Field { name, .. } in definition.fields().filter(is_duration) {
         let in_milliseconds = format!("{name}_ms");
         let is_misspelt = |given: &&String| {
-            **given != in_milliseconds && letters(given) == letters(&in_milliseconds)
+            **given != in_milliseconds && normalize_name(given) == normalize_name(&in_milliseconds)
         };
         if let Some(misspelt) = given.keys().find(is_misspelt) {
             return Err(input::unknown(misspelt, &[in_milliseconds.as_str()]));
@@ -157,7 +157,7 @@ pub(crate) fn durations(
                 )));
             };
             given.insert((*name).to_owned(), json!(time / 1000.0));
-        } else if let Some(seconds) = seconds.filter(|seconds| *seconds >= UNLIKELY) {
+        } else if let Some(seconds) = seconds.filter(|seconds| *seconds >= SUSPICIOUS_SECONDS) {
             let what = format!(
                 "`{name}` is in seconds, so {seconds} means {:.1} hours",
                 seconds / 3600.0

@@ -11,7 +11,7 @@ use testbed::{Fault, Testbed, TestbedBuilder};
 use tokio::sync::Mutex;
 
 use crate::{
-    call::{Asked, CallHandle, Listener, answer, start},
+    call::{CallContext, CallHandle, Listener, start, to_json_result},
     settings,
 };
 
@@ -52,7 +52,7 @@ impl StartOptions {
 }
 
 /// The valid field names of a fault. They are checked here because serde ignores unknown fields in this type.
-const FAULT: [&str; 16] = [
+const FAULT_FIELDS: [&str; 16] = [
     "method",
     "path",
     "kind",
@@ -135,11 +135,11 @@ impl NativeTestbed {
         #[napi(ts_arg_type = "(nothing: string) => void")] listener: Listener,
     ) -> napi::Result<PromiseRaw<'env, String>> {
         let running = Arc::clone(&self.running);
-        let operate = move |asked: Asked| async move {
-            settings::timeout(&asked.options)?;
+        let operate = move |context: CallContext| async move {
+            settings::timeout(&context.options)?;
             let mut running = running.lock().await;
             if operation == "start" {
-                let options: StartOptions = asked.read()?;
+                let options: StartOptions = context.read()?;
                 let testbed =
                     options.builder()?.start().await.map_err(|error| {
                         Error::invalid_input(error.to_string()).with_source(error)
@@ -156,51 +156,56 @@ impl NativeTestbed {
                     "caPem": testbed.ca_pem(),
                 });
                 *running = Some(testbed);
-                return answer(&urls);
+                return to_json_result(&urls);
             }
             if operation == "stop" {
                 if let Some(testbed) = running.take() {
                     testbed.stop().await;
                 }
-                return answer(&());
+                return to_json_result(&());
             }
-            let testbed = running.as_ref().ok_or_else(stopped)?;
+            let testbed = running.as_ref().ok_or_else(not_running_error)?;
             match operation.as_str() {
                 "clock.advance" => {
-                    testbed.clock().advance(milliseconds(&asked)?).await;
-                    answer(&())
+                    testbed.clock().advance(milliseconds(&context)?).await;
+                    to_json_result(&())
                 }
                 "environment" => {
                     let variables = testbed.environment().map_err(|error| {
                         Error::invalid_input(error.to_string()).with_source(error)
                     })?;
-                    answer(&variables)
+                    to_json_result(&variables)
                 }
-                "leftovers" => answer(&testbed.leftovers()),
+                "leftovers" => to_json_result(&testbed.leftovers()),
                 "machine.disks" => {
-                    let Hostname { hostname } = asked.read()?;
-                    answer(&testbed.region().disks(&hostname).map_err(refused)?)
+                    let Hostname { hostname } = context.read()?;
+                    to_json_result(&testbed.region().disks(&hostname).map_err(region_error)?)
                 }
                 "machine.fill_disks" => {
-                    let Hostname { hostname } = asked.read()?;
-                    answer(&testbed.region().fill_disks(&hostname).map_err(refused)?)
+                    let Hostname { hostname } = context.read()?;
+                    to_json_result(
+                        &testbed
+                            .region()
+                            .fill_disks(&hostname)
+                            .map_err(region_error)?,
+                    )
                 }
                 "machine.set_serial" => {
-                    let Serial { hostname, serial } = asked.read()?;
-                    answer(
+                    let Serial { hostname, serial } = context.read()?;
+                    to_json_result(
                         &testbed
                             .region()
                             .set_serial(&hostname, &serial)
-                            .map_err(refused)?,
+                            .map_err(region_error)?,
                     )
                 }
-                "history" => answer(&testbed.history().requests()),
-                "reset" => answer(&testbed.reset()),
-                "fault.order" => answer(&testbed.faults().order(fault(&asked)?)),
-                "fault.clear" => answer(&testbed.faults().clear()),
+                "history" => to_json_result(&testbed.history().requests()),
+                "reset" => to_json_result(&testbed.reset()),
+                "fault.order" => to_json_result(&testbed.faults().order(parse_fault(&context)?)),
+                "fault.clear" => to_json_result(&testbed.faults().clear()),
                 "machine.fail_next_deploy" => {
-                    let FailNextDeploy { hostname, reason } = asked.read()?;
-                    answer(&testbed.region().fail_next_deploy(&hostname, &reason))
+                    let FailNextDeploy { hostname, reason } = context.read()?;
+                    to_json_result(&testbed.region().fail_next_deploy(&hostname, &reason))
                 }
                 "machine.fail_test" => {
                     let FailTest {
@@ -208,34 +213,41 @@ impl NativeTestbed {
                         script,
                         output,
                         times,
-                    } = asked.read()?;
+                    } = context.read()?;
                     let region = testbed.region();
-                    answer(&region.fail_test(&hostname, &script, &output, times))
+                    to_json_result(&region.fail_test(&hostname, &script, &output, times))
                 }
                 "machine.pass_tests" => {
-                    let Hostname { hostname } = asked.read()?;
-                    answer(&testbed.region().pass_tests(&hostname))
+                    let Hostname { hostname } = context.read()?;
+                    to_json_result(&testbed.region().pass_tests(&hostname))
                 }
-                "gateway.offer_upgrade" => answer(&testbed.palette().offer_gateway_upgrade()),
+                "gateway.offer_upgrade" => {
+                    to_json_result(&testbed.palette().offer_gateway_upgrade())
+                }
                 "machine.slow_deploy" => {
                     let Slow {
                         hostname,
                         milliseconds,
-                    } = asked.read()?;
+                    } = context.read()?;
                     let lasts = Duration::from_millis(milliseconds);
-                    answer(&testbed.region().slow_deploy(&hostname, lasts))
+                    to_json_result(&testbed.region().slow_deploy(&hostname, lasts))
                 }
                 "machine.slow_start" => {
                     let Slow {
                         hostname,
                         milliseconds,
-                    } = asked.read()?;
+                    } = context.read()?;
                     let lasts = Duration::from_millis(milliseconds);
-                    answer(&testbed.region().slow_start(&hostname, lasts))
+                    to_json_result(&testbed.region().slow_start(&hostname, lasts))
                 }
                 "machine.shut_down" => {
-                    let Hostname { hostname } = asked.read()?;
-                    answer(&testbed.region().shut_down(&hostname).map_err(refused)?)
+                    let Hostname { hostname } = context.read()?;
+                    to_json_result(
+                        &testbed
+                            .region()
+                            .shut_down(&hostname)
+                            .map_err(region_error)?,
+                    )
                 }
                 _ => Err(unknown(&operation)),
             }
@@ -265,8 +277,8 @@ impl NativeTestbed {
 impl NativeTestbed {
     /// Returns the simulated clock in the form that clients use for waiting.
     pub(crate) fn client_clock(&self) -> Result<Clock, Error> {
-        let running = self.running.try_lock().map_err(|_| stopped())?;
-        let clock = running.as_ref().ok_or_else(stopped)?.clock();
+        let running = self.running.try_lock().map_err(|_| not_running_error())?;
+        let clock = running.as_ref().ok_or_else(not_running_error)?.clock();
         let sleeping = clock.clone();
         Ok(Clock::new(
             move || clock.now(),
@@ -277,21 +289,21 @@ impl NativeTestbed {
         ))
     }
 
-    fn with_clock<T>(&self, look: impl FnOnce(&testbed::SimClock) -> T) -> napi::Result<T> {
-        let refuse = || napi::Error::from_reason(stopped().to_string());
+    fn with_clock<T>(&self, action: impl FnOnce(&testbed::SimClock) -> T) -> napi::Result<T> {
+        let refuse = || napi::Error::from_reason(not_running_error().to_string());
         let running = self.running.try_lock().map_err(|_| refuse())?;
         let testbed = running.as_ref().ok_or_else(refuse)?;
-        Ok(look(&testbed.clock()))
+        Ok(action(&testbed.clock()))
     }
 }
 
-fn stopped() -> Error {
+fn not_running_error() -> Error {
     Error::invalid_input("the testbed is not running")
         .with_hint("start it with `await testbed.start()`")
 }
 
 /// Converts a simulator error, such as an unknown hostname, to an invalid input error.
-fn refused(error: testbed::maas::RegionError) -> Error {
+fn region_error(error: testbed::maas::RegionError) -> Error {
     Error::invalid_input(error.message)
 }
 
@@ -302,21 +314,24 @@ fn unknown(operation: &str) -> Error {
     )
 }
 
-fn fault(asked: &Asked) -> Result<Fault, Error> {
-    let given: serde_json::Map<String, serde_json::Value> = asked.read()?;
-    match given.keys().find(|name| !FAULT.contains(&name.as_str())) {
-        Some(name) => Err(input::unknown(name, &FAULT)),
-        None => asked.read(),
+fn parse_fault(context: &CallContext) -> Result<Fault, Error> {
+    let given: serde_json::Map<String, serde_json::Value> = context.read()?;
+    match given
+        .keys()
+        .find(|name| !FAULT_FIELDS.contains(&name.as_str()))
+    {
+        Some(name) => Err(input::unknown(name, &FAULT_FIELDS)),
+        None => context.read(),
     }
 }
 
-fn milliseconds(asked: &Asked) -> Result<Duration, Error> {
+fn milliseconds(context: &CallContext) -> Result<Duration, Error> {
     #[derive(Deserialize)]
     #[serde(deny_unknown_fields)]
     struct Milliseconds {
         ms: u64,
     }
-    asked
+    context
         .read::<Milliseconds>()
         .map(|Milliseconds { ms }| Duration::from_millis(ms))
 }

@@ -22,7 +22,7 @@ use crate::{
     data::IntoPython,
     error::raise,
     logging,
-    runtime::{runtime, visit_python},
+    runtime::{enter_python, runtime},
 };
 
 /// How often a blocking call checks for Ctrl-C.
@@ -37,10 +37,10 @@ type Post = dyn Fn(Job) + Send + Sync;
 pub(crate) struct Progress(Arc<Mutex<Option<Arc<Post>>>>);
 
 impl Progress {
-    pub(crate) fn tell(&self, callback: &Arc<Py<PyAny>>, look: &sdk_transport::WaitProgress) {
-        let (callback, look) = (Arc::clone(callback), look.clone());
+    pub(crate) fn tell(&self, callback: &Arc<Py<PyAny>>, report: &sdk_transport::WaitProgress) {
+        let (callback, report) = (Arc::clone(callback), report.clone());
         self.post_job(Box::new(move |py| {
-            let answer = callback.call1(py, (WaitProgress::from(look),))?;
+            let answer = callback.call1(py, (WaitProgress::from(report),))?;
             let is_awaitable = answer.bind(py).hasattr("__await__")?;
             Ok(is_awaitable.then_some(answer))
         }));
@@ -84,13 +84,13 @@ pub(crate) struct WaitProgress {
 }
 
 impl From<sdk_transport::WaitProgress> for WaitProgress {
-    fn from(look: sdk_transport::WaitProgress) -> Self {
+    fn from(report: sdk_transport::WaitProgress) -> Self {
         Self {
-            subject: look.subject,
-            state: look.state,
-            changed: look.changed,
-            looks: look.looks,
-            elapsed: look.elapsed.as_secs_f64(),
+            subject: report.subject,
+            state: report.state,
+            changed: report.changed,
+            looks: report.looks,
+            elapsed: report.elapsed.as_secs_f64(),
         }
     }
 }
@@ -106,20 +106,20 @@ impl WaitProgress {
 }
 
 /// A deferred conversion of a result to Python, which runs on the caller's thread.
-pub(crate) type Answer = Box<dyn FnOnce(Python<'_>) -> PyResult<Py<PyAny>> + Send>;
+pub(crate) type DeferredResult = Box<dyn FnOnce(Python<'_>) -> PyResult<Py<PyAny>> + Send>;
 
 /// Interrupts a call, and returns an error that describes the changes it has made, if any.
 type Interrupt = Box<dyn Fn() -> Option<Error> + Send + Sync>;
 
-/// What a blocking caller receives. One channel carries both, so the result follows all jobs and cannot be missed.
+/// A message to a blocking caller. Jobs and the result share one channel, so the result always arrives last.
 enum Message {
     Job(Job),
-    Ended(Result<Answer, Error>),
+    Ended(Result<DeferredResult, Error>),
 }
 
 /// A call that is ready to run but has not started.
 pub(crate) struct Prepared {
-    future: BoxFuture<'static, Result<Answer, Error>>,
+    future: BoxFuture<'static, Result<DeferredResult, Error>>,
     progress: Progress,
     interrupt: Interrupt,
 }
@@ -137,16 +137,16 @@ impl Prepared {
         F: Future<Output = Result<T, Error>> + Send + 'static,
     {
         let call = Self::new(progress, future);
-        let logged = logging::told(py, logger, &call.progress, call.future)?;
+        let logged = logging::forward_traces(py, logger, &call.progress, call.future)?;
         Ok(Self {
-            future: warned(&call.progress, logged),
+            future: forward_warnings(&call.progress, logged),
             progress: call.progress,
             interrupt: call.interrupt,
         })
     }
 
     /// Tracks the call's changes in `changes`. If the call is interrupted, `interrupted` describes them to the caller.
-    pub(crate) fn noting(
+    pub(crate) fn with_change_tracking(
         self,
         changes: ChangeLog,
         interrupted: impl Fn(&ChangeLog) -> Option<Error> + Send + Sync + 'static,
@@ -173,7 +173,10 @@ impl Prepared {
     {
         let future = async move {
             let value = future.await?;
-            Ok(Box::new(move |py: Python<'_>| value.into_python(py).map(Bound::unbind)) as Answer)
+            Ok(
+                Box::new(move |py: Python<'_>| value.into_python(py).map(Bound::unbind))
+                    as DeferredResult,
+            )
         };
         Self {
             future: Box::pin(future),
@@ -193,7 +196,7 @@ impl Prepared {
         let (future, interrupt) = (self.future, self.interrupt);
         let run = |job: Job| match job(py)? {
             None => Ok(()),
-            Some(awaitable) => Err(cannot_await(py, &awaitable)),
+            Some(awaitable) => Err(awaitable_callback_error(py, &awaitable)),
         };
         let interrupted = |error: PyErr| {
             let left = interrupt().map(|left| left.to_string());
@@ -217,7 +220,7 @@ impl Prepared {
                 Ok(Message::Job(job)) => run(job).map_err(interrupted)?,
                 Ok(Message::Ended(ended)) => return answer(py, ended),
                 Err(RecvTimeoutError::Timeout) => py.check_signals().map_err(interrupted)?,
-                Err(RecvTimeoutError::Disconnected) => return Err(no_result()),
+                Err(RecvTimeoutError::Disconnected) => return Err(missing_result_error()),
             }
         }
     }
@@ -246,7 +249,7 @@ pub(crate) fn done(py: Python<'_>, value: Py<PyAny>) -> PyResult<Py<PyAny>> {
 }
 
 /// Builds the error for a callback that returns an awaitable during a blocking call, which has no event loop.
-fn cannot_await(py: Python<'_>, awaitable: &Py<PyAny>) -> PyErr {
+fn awaitable_callback_error(py: Python<'_>, awaitable: &Py<PyAny>) -> PyErr {
     // Otherwise Python would also warn that it was never awaited.
     let _ = awaitable.call_method0(py, "close");
     raise(
@@ -258,16 +261,18 @@ fn cannot_await(py: Python<'_>, awaitable: &Py<PyAny>) -> PyErr {
 }
 
 /// Turns a panic into a result, so that the caller does not wait forever.
-async fn catch_panic(call: BoxFuture<'static, Result<Answer, Error>>) -> Result<Answer, Error> {
+async fn catch_panic(
+    call: BoxFuture<'static, Result<DeferredResult, Error>>,
+) -> Result<DeferredResult, Error> {
     let ended = AssertUnwindSafe(call).catch_unwind().await;
-    ended.unwrap_or_else(|_| Ok(Box::new(|_| Err(no_result()))))
+    ended.unwrap_or_else(|_| Ok(Box::new(|_| Err(missing_result_error()))))
 }
 
-fn no_result() -> PyErr {
+fn missing_result_error() -> PyErr {
     PyRuntimeError::new_err("the call ended without a result")
 }
 
-fn answer(py: Python<'_>, ended: Result<Answer, Error>) -> PyResult<Py<PyAny>> {
+fn answer(py: Python<'_>, ended: Result<DeferredResult, Error>) -> PyResult<Py<PyAny>> {
     match ended {
         Ok(answer) => answer(py),
         Err(error) => Err(raise(&error)),
@@ -275,7 +280,7 @@ fn answer(py: Python<'_>, ended: Result<Answer, Error>) -> PyResult<Py<PyAny>> {
 }
 
 /// Forwards the call's warnings to Python on the caller's thread. If warnings are configured as errors, the call ends.
-fn warned<T: Send + 'static>(
+fn forward_warnings<T: Send + 'static>(
     progress: &Progress,
     call: BoxFuture<'static, T>,
 ) -> BoxFuture<'static, T> {
@@ -341,7 +346,7 @@ impl AwaitedCall {
             return Err(PyRuntimeError::new_err("the call has already started"));
         };
         let post: Arc<Post> = Arc::new(move |job| {
-            visit_python(|py| {
+            enter_python(|py| {
                 // The event loop may be closed.
                 let _ = Py::new(py, AwaitedJob(Mutex::new(Some(job))))
                     .and_then(|job| post.call1(py, (job,)));

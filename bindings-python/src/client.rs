@@ -20,14 +20,14 @@ use tokio::sync::watch;
 
 use crate::{
     call::{Prepared, Progress},
-    data::{IntoPython, argument, arguments, from_value, plain_data, seconds, text, type_name},
+    data::{IntoPython, argument, arguments, from_value, python_to_json, seconds, text, type_name},
     elsewhere,
     error::raise,
     list::new_list,
-    model::Part,
+    model::JsonSlice,
     pages::Pages,
     response::{Response, ResponseLog},
-    runtime::Connected,
+    runtime::ProcessLocal,
     secret::Secret,
     testbed::{self, TestbedClock},
 };
@@ -39,7 +39,7 @@ pub(crate) enum Server {
 }
 
 /// Evaluates an expression with the inner client, whether it is a MAAS or a Palette client.
-macro_rules! either {
+macro_rules! with_client {
     ($server:expr, $client:ident => $done:expr) => {
         match $server {
             Server::Maas($client) => $done,
@@ -48,8 +48,8 @@ macro_rules! either {
     };
 }
 
-/// Like `either!`, for an expression that returns a new client of the same type.
-macro_rules! changed {
+/// Like `with_client!`, for an expression that returns a new client of the same type.
+macro_rules! map_client {
     ($server:expr, $client:ident => $done:expr) => {
         match $server {
             Server::Maas($client) => Server::Maas($done),
@@ -61,7 +61,7 @@ macro_rules! changed {
 /// A connection to a MAAS or Palette server. Calls block, or return coroutines if `awaited` is set.
 #[pyclass(frozen, module = "palette_maas._native")]
 pub(crate) struct Client {
-    server: Connected<Server>,
+    server: ProcessLocal<Server>,
     is_maas: bool,
     awaited: bool,
     /// Whether the client is closed. Shared with all clients derived from this client.
@@ -72,14 +72,14 @@ impl Client {
     fn open(server: Server, awaited: bool) -> Self {
         Self {
             is_maas: matches!(server, Server::Maas(_)),
-            server: Connected::new("client", server),
+            server: ProcessLocal::new("client", server),
             awaited,
             closed: Arc::default(),
         }
     }
 
     /// Creates a derived client for the same server. Closing either client closes both.
-    fn view(&self, server: Server) -> Self {
+    fn derive_client(&self, server: Server) -> Self {
         Self {
             closed: Arc::clone(&self.closed),
             ..Self::open(server, self.awaited)
@@ -96,12 +96,12 @@ impl Client {
         })
     }
 
-    fn timed(&self, timeout: Option<&Bound<'_, PyAny>>) -> PyResult<Server> {
+    fn server_with_timeout(&self, timeout: Option<&Bound<'_, PyAny>>) -> PyResult<Server> {
         let server = self.server()?;
         Ok(match timeout {
             Some(timeout) => {
                 let timeout = seconds("timeout", timeout)?;
-                changed!(server, client => client.with_timeout(timeout))
+                map_client!(server, client => client.with_timeout(timeout))
             }
             None => server,
         })
@@ -109,7 +109,7 @@ impl Client {
 
     /// Runs the named API method, or returns a coroutine for it. `call` records its changes in the log that it
     /// receives.
-    pub(crate) fn carry_out<T, F>(
+    pub(crate) fn run_call<T, F>(
         &self,
         py: Python<'_>,
         name: &str,
@@ -139,7 +139,8 @@ impl Client {
             let (interrupted, changes) = (interrupted.clone(), changes.clone());
             move || interrupted(&changes)
         });
-        let call = Prepared::logged(py, logger, progress, call)?.noting(changes, interrupted);
+        let call = Prepared::logged(py, logger, progress, call)?
+            .with_change_tracking(changes, interrupted);
         if self.awaited {
             call.coroutine(py)
         } else {
@@ -191,13 +192,13 @@ fn is_one_request<A: Api>(name: &str) -> bool {
 }
 
 /// A response and its type, before conversion to Python.
-struct Answered(Type, Answer);
+struct TypedResponse(Type, Answer);
 
-impl IntoPython for Answered {
+impl IntoPython for TypedResponse {
     fn into_python(self, py: Python<'_>) -> PyResult<Bound<'_, PyAny>> {
         match self.1 {
             Answer::Value(text) => {
-                let value = Part::from(text.into_boxed_str()).read(py, &self.0)?;
+                let value = JsonSlice::from(text.into_boxed_str()).read(py, &self.0)?;
                 match self.0.required().0 {
                     Type::Secret | Type::Secrets if !value.is_none() => {
                         Ok(Bound::new(py, Secret::new(value.unbind()))?.into_any())
@@ -338,7 +339,7 @@ impl Client {
     /// The base URL of the API.
     #[getter]
     fn base_url(&self) -> PyResult<String> {
-        Ok(either!(self.server()?, client => client.base_url().to_string()))
+        Ok(with_client!(self.server()?, client => client.base_url().to_string()))
     }
 
     /// Calls an API method by name, such as `MachineHandle.deploy`.
@@ -369,20 +370,20 @@ impl Client {
             let (progress, callback) = (progress.clone(), Arc::new(callback.unbind()));
             given.progress = Some(Arc::new(move |look| progress.tell(&callback, look)));
         }
-        let server = self.timed(timeout)?;
-        let kind =
-            either!(&server, client => answer(client, &name)).map_err(|error| raise(&error))?;
+        let server = self.server_with_timeout(timeout)?;
+        let kind = with_client!(&server, client => response_type(client, &name))
+            .map_err(|error| raise(&error))?;
         let (called, caller) = (name.clone(), server.clone());
-        self.carry_out(py, &called, &server, progress, |changes| async move {
-            let answer = either!(caller, client => invoke(client.with_change_log(changes), &name, given).await)?;
-            Ok(Answered(kind, answer))
+        self.run_call(py, &called, &server, progress, |changes| async move {
+            let answer = with_client!(caller, client => invoke(client.with_change_log(changes), &name, given).await)?;
+            Ok(TypedResponse(kind, answer))
         })
     }
 
     /// Returns a copy of the client for one handle, which resolves the handle's name only once.
     fn for_handle(&self) -> PyResult<Self> {
-        let server = changed!(self.server()?, client => client.for_handle());
-        Ok(self.view(server))
+        let server = map_client!(self.server()?, client => client.for_handle());
+        Ok(self.derive_client(server))
     }
 
     /// Extracts a handle's key from an argument, which is either the key itself or the object that has the key.
@@ -410,8 +411,8 @@ impl Client {
     /// Suggests the correct call if a related class, rather than this class, has the method.
     fn elsewhere(&self, class: &str, function: &str) -> Option<String> {
         match self.is_maas {
-            true => elsewhere::of_class::<maas_client::Client>(class, function),
-            false => elsewhere::of_class::<palette_client::Client>(class, function),
+            true => elsewhere::suggest_for_class::<maas_client::Client>(class, function),
+            false => elsewhere::suggest_for_class::<palette_client::Client>(class, function),
         }
     }
 
@@ -424,15 +425,15 @@ impl Client {
         timeout: Option<&Bound<'_, PyAny>>,
     ) -> PyResult<Pages> {
         let given = CallArgs::from(self::arguments(arguments)?);
-        let server = slf.get().timed(timeout)?;
-        let kind =
-            either!(&server, client => answer(client, &name)).map_err(|error| raise(&error))?;
-        let asked = server.clone();
+        let server = slf.get().server_with_timeout(timeout)?;
+        let kind = with_client!(&server, client => response_type(client, &name))
+            .map_err(|error| raise(&error))?;
+        let pager_server = server.clone();
         let pager = move |page| {
-            let (server, name, mut given) = (asked.clone(), name.clone(), given.clone());
+            let (server, name, mut given) = (pager_server.clone(), name.clone(), given.clone());
             given.page = page;
             async move {
-                match either!(server, client => invoke(client, &name, given).await)? {
+                match with_client!(server, client => invoke(client, &name, given).await)? {
                     Answer::Elements {
                         items,
                         unreadable,
@@ -470,13 +471,13 @@ impl Client {
         timeout: Option<&Bound<'_, PyAny>>,
     ) -> PyResult<Py<PyAny>> {
         let (method, path) = (text("method", method)?, text("path", path)?);
-        let Value::Object(mut content) = plain_data(content, "")? else {
+        let Value::Object(mut content) = python_to_json(content, "")? else {
             return Err(raise(&Error::invalid_input(
                 "arguments must be passed by keyword",
             )));
         };
         content.retain(|_, value| !value.is_null());
-        let server = self.timed(timeout)?;
+        let server = self.server_with_timeout(timeout)?;
         let method = Method::from_bytes(method.as_bytes()).map_err(|_| {
             raise(
                 &Error::invalid_input("`method` must be an HTTP method, such as GET")
@@ -497,7 +498,7 @@ impl Client {
                     Ok(Response::new(answer, &log))
                 };
                 let call = |changes| async move { call(changes).await.map_err(named) };
-                self.carry_out(py, "Client.call", &server, Progress::default(), call)
+                self.run_call(py, "Client.call", &server, Progress::default(), call)
             }
             Server::Palette(client) => {
                 let call = |changes| async move {
@@ -510,7 +511,7 @@ impl Client {
                     let client = client.with_change_log(changes);
                     client.call(method, &path, &query, content.body).await
                 };
-                self.carry_out(py, "Client.call", &server, Progress::default(), call)
+                self.run_call(py, "Client.call", &server, Progress::default(), call)
             }
         }
     }
@@ -518,8 +519,8 @@ impl Client {
     /// Returns a client that records the status and headers of each response in `log`.
     fn with_response_log(&self, log: &Bound<'_, ResponseLog>) -> PyResult<Self> {
         let log = &log.get().0;
-        let server = changed!(self.server()?, client => client.with_response_log(log.clone()));
-        Ok(self.view(server))
+        let server = map_client!(self.server()?, client => client.with_response_log(log.clone()));
+        Ok(self.derive_client(server))
     }
 
     /// Returns a Palette client scoped to a project, or to the tenant if no project is given.
@@ -530,7 +531,7 @@ impl Client {
             (Server::Palette(client), None) => Server::Palette(client.tenant()),
             (maas, _) => maas,
         };
-        Ok(self.view(server))
+        Ok(self.derive_client(server))
     }
 
     /// Closes the client's connections.
@@ -548,6 +549,6 @@ struct JsonCall {
     body: Option<Value>,
 }
 
-fn answer<A: Api>(_: &A, name: &str) -> Result<Type, Error> {
+fn response_type<A: Api>(_: &A, name: &str) -> Result<Type, Error> {
     Ok(find::<A>(name)?.1.definition.answer)
 }

@@ -32,12 +32,15 @@ impl IntoPython for () {
 
 impl IntoPython for Value {
     fn into_python(self, py: Python<'_>) -> PyResult<Bound<'_, PyAny>> {
-        plain(py, &self)
+        to_python(py, &self)
     }
 }
 
 /// Converts a value to Python dicts, lists, strings and numbers.
-pub(crate) fn plain<'py, T: Serialize>(py: Python<'py>, value: &T) -> PyResult<Bound<'py, PyAny>> {
+pub(crate) fn to_python<'py, T: Serialize>(
+    py: Python<'py>,
+    value: &T,
+) -> PyResult<Bound<'py, PyAny>> {
     Ok(pythonize::pythonize(py, value)?)
 }
 
@@ -63,17 +66,17 @@ impl Unsaid {
 }
 
 /// Maximum nesting depth of user input. The limit also catches cyclic values.
-const DEEPEST: usize = 100;
+const MAX_DEPTH: usize = 100;
 
 /// Converts a Python value to JSON without coercing types. `place` names the value in errors.
 ///
 /// Bytes become `{"base64": …}`, timestamps become strings, and durations become seconds.
-pub(crate) fn plain_data(value: &Bound<'_, PyAny>, place: &str) -> PyResult<Value> {
-    data(value, place, 0, Model::whole)
+pub(crate) fn python_to_json(value: &Bound<'_, PyAny>, place: &str) -> PyResult<Value> {
+    convert_to_json(value, place, 0, Model::whole)
 }
 
-/// Like `plain_data`, but converts models with the `model` function.
-fn data(
+/// Like `python_to_json`, but converts models with the `model` function.
+fn convert_to_json(
     value: &Bound<'_, PyAny>,
     place: &str,
     depth: usize,
@@ -87,7 +90,7 @@ fn data(
         };
         raise(&Error::invalid_input(format!("{place}{what}")))
     };
-    if depth > DEEPEST {
+    if depth > MAX_DEPTH {
         return Err(refuse("the value is nested too deeply or contains itself"));
     }
     if value.is_none() {
@@ -114,7 +117,7 @@ fn data(
         return model(found.get());
     }
     if let Ok(secret) = value.cast::<Secret>() {
-        return data(secret.get().value(value.py()), place, depth + 1, model);
+        return convert_to_json(secret.get().value(value.py()), place, depth + 1, model);
     }
     if let Ok(mapping) = value.cast::<PyMapping>() {
         let mut object = Map::new();
@@ -134,17 +137,17 @@ fn data(
             } else {
                 format!("{place}.{name}")
             };
-            let value = data(&value, &within, depth + 1, model)?;
+            let value = convert_to_json(&value, &within, depth + 1, model)?;
             object.insert(name, value);
         }
         return Ok(object.into());
     }
-    // Lists, sets, generators: whatever can be gone through.
+    // Accept any iterable, such as a list, set or generator.
     if let Ok(elements) = value.try_iter() {
         let mut list = Vec::new();
         for (index, element) in elements.enumerate() {
             let within = format!("{place}[{index}]");
-            list.push(data(&element?, &within, depth + 1, model)?);
+            list.push(convert_to_json(&element?, &within, depth + 1, model)?);
         }
         return Ok(list.into());
     }
@@ -156,7 +159,7 @@ fn data(
         return Ok(seconds.into());
     }
     if value.hasattr("__fspath__")? {
-        return data(&value.call_method0("__fspath__")?, place, depth + 1, model);
+        return convert_to_json(&value.call_method0("__fspath__")?, place, depth + 1, model);
     }
     // This includes other numeric types, such as NumPy's.
     if let Ok(number) = value.extract::<i64>() {
@@ -194,7 +197,7 @@ pub(crate) fn type_name(value: &Bound<'_, PyAny>) -> String {
 
 /// Converts one call argument to JSON, replacing models with references to them.
 pub(crate) fn argument(value: &Bound<'_, PyAny>, name: &str) -> PyResult<Value> {
-    data(value, name, 0, Model::reference)
+    convert_to_json(value, name, 0, Model::reference)
 }
 
 /// Converts all keyword arguments to JSON, as `argument` does.
@@ -213,7 +216,7 @@ pub(crate) fn from_python<T: DeserializeOwned>(
     value: &Bound<'_, PyAny>,
     quoting: Quoting,
 ) -> PyResult<T> {
-    from_value(root, plain_data(value, root)?, quoting).map_err(|error| raise(&error))
+    from_value(root, python_to_json(value, root)?, quoting).map_err(|error| raise(&error))
 }
 
 /// Like `from_python`, for a value that is already JSON.

@@ -16,9 +16,9 @@ use tokio::sync::{Mutex, watch};
 use crate::{
     call::{Prepared, Progress},
     client::{Client, Server},
-    data::{IntoPython, from_python, plain, plain_data, text},
+    data::{IntoPython, from_python, python_to_json, text, to_python},
     error::raise,
-    runtime::Connected,
+    runtime::ProcessLocal,
     secret::Secret,
 };
 
@@ -32,7 +32,7 @@ impl IntoPython for Json {
     fn into_python(self, py: Python<'_>) -> PyResult<Bound<'_, PyAny>> {
         let value: Value = serde_json::from_str(&self.0)
             .map_err(|error| raise(&Error::decode(error.to_string())))?;
-        plain(py, &value)
+        to_python(py, &value)
     }
 }
 
@@ -47,15 +47,17 @@ impl IntoPython for palette_client::Kubeconfig {
 impl IntoPython for Option<OperationItem> {
     fn into_python(self, py: Python<'_>) -> PyResult<Bound<'_, PyAny>> {
         match self {
-            Some(OperationItem::Question(question)) => plain(py, &json!({ "question": question })),
-            Some(OperationItem::Event(event)) => plain(py, &event),
+            Some(OperationItem::Question(question)) => {
+                to_python(py, &json!({ "question": question }))
+            }
+            Some(OperationItem::Event(event)) => to_python(py, &event),
             None => Ok(py.None().into_bound(py)),
         }
     }
 }
 
 /// Runs the call, or returns a coroutine for it.
-fn carry_out<T: IntoPython + Send + 'static>(
+fn run_call<T: IntoPython + Send + 'static>(
     py: Python<'_>,
     awaited: bool,
     call: impl Future<Output = Result<T, Error>> + Send + 'static,
@@ -71,7 +73,7 @@ fn carry_out<T: IntoPython + Send + 'static>(
 /// A driver for MAAS and Palette, or for MAAS alone (machine pools). Methods return coroutines if `awaited` is set.
 #[pyclass(frozen, module = "palette_maas._native")]
 pub(crate) struct Driver {
-    driver: Connected<AnyDriver>,
+    driver: ProcessLocal<AnyDriver>,
     awaited: bool,
 }
 
@@ -102,7 +104,7 @@ impl Driver {
             (Server::Maas(maas), None) => {
                 let driver = AnyDriver::Pools(Box::new(PoolDriver::new(maas).watch(watch)));
                 return Ok(Self {
-                    driver: Connected::new("driver", driver),
+                    driver: ProcessLocal::new("driver", driver),
                     awaited,
                 });
             }
@@ -125,7 +127,7 @@ impl Driver {
             (_, None) => driver,
         };
         Ok(Self {
-            driver: Connected::new("driver", AnyDriver::Clusters(Box::new(driver))),
+            driver: ProcessLocal::new("driver", AnyDriver::Clusters(Box::new(driver))),
             awaited,
         })
     }
@@ -147,15 +149,15 @@ impl Driver {
         let driver = lifecycle_driver::Driver::cluster_api(management, maas);
         let driver = driver.map_err(|error| raise(&error))?.watch(watch);
         Ok(Self {
-            driver: Connected::new("driver", AnyDriver::ClusterApi(Box::new(driver))),
+            driver: ProcessLocal::new("driver", AnyDriver::ClusterApi(Box::new(driver))),
             awaited,
         })
     }
 
     /// Calls a driver method that returns a single result, such as `check` or `preview`, by name.
     fn ask(&self, py: Python<'_>, name: String, given: &Bound<'_, PyAny>) -> PyResult<Py<PyAny>> {
-        let (driver, given) = (self.driver()?, plain_data(given, "")?);
-        carry_out(py, self.awaited, async move {
+        let (driver, given) = (self.driver()?, python_to_json(given, "")?);
+        run_call(py, self.awaited, async move {
             driver.ask(&name, given).await.map(Json)
         })
     }
@@ -163,7 +165,7 @@ impl Driver {
     /// Returns the kubeconfig of the named cluster.
     fn kubeconfig(&self, py: Python<'_>, cluster: String) -> PyResult<Py<PyAny>> {
         let driver = self.driver()?;
-        carry_out(py, self.awaited, async move {
+        run_call(py, self.awaited, async move {
             driver.kubeconfig(&cluster).await
         })
     }
@@ -186,7 +188,7 @@ impl Driver {
             driver = driver.limited(&limits).map_err(|error| raise(&error))?;
         }
         let operation = driver
-            .start(name, plain_data(given, "")?, &hooks)
+            .start(name, python_to_json(given, "")?, &hooks)
             .map_err(|error| raise(&error))?;
         let left = Box::new(operation.operation().remainder_handle());
         let answers = operation.answers();
@@ -197,13 +199,13 @@ impl Driver {
         Ok(Operation {
             left,
             answers,
-            work: Connected::new("operation", Arc::new(Mutex::new(run))),
+            work: ProcessLocal::new("operation", Arc::new(Mutex::new(run))),
             stopped: watch::Sender::new(false),
         })
     }
 }
 
-type Work = Arc<Mutex<Run>>;
+type SharedRun = Arc<Mutex<Run>>;
 
 /// An operation, and then its outcome. Several threads or tasks may wait for the outcome.
 struct Run {
@@ -226,7 +228,7 @@ impl IntoPython for Outcome {
 /// result.
 #[pyclass(frozen, module = "palette_maas._native")]
 pub(crate) struct Operation {
-    work: Connected<Work>,
+    work: ProcessLocal<SharedRun>,
     answers: HookReplies,
     left: Box<dyn Fn() -> Remainder + Send + Sync>,
     /// Signals to a caller waiting for the next event that the operation was stopped.
@@ -234,7 +236,7 @@ pub(crate) struct Operation {
 }
 
 impl Operation {
-    fn work(&self) -> PyResult<Work> {
+    fn work(&self) -> PyResult<SharedRun> {
         let work = self.work.lock().map_err(|error| raise(&error))?;
         work.clone()
             .ok_or_else(|| raise(&Error::invalid_input("the operation was stopped")))
@@ -253,7 +255,7 @@ impl Operation {
     fn next(&self, py: Python<'_>, awaited: bool) -> PyResult<Py<PyAny>> {
         let work = self.work()?;
         let mut stopped = self.stopped.subscribe();
-        carry_out(py, awaited, async move {
+        run_call(py, awaited, async move {
             let next = async {
                 let mut work = work.lock().await;
                 match work.operation.as_mut() {
@@ -272,7 +274,7 @@ impl Operation {
     /// Runs the operation to completion and returns its result. Later calls return the same result.
     fn finish(&self, py: Python<'_>, awaited: bool) -> PyResult<Py<PyAny>> {
         let work = self.work()?;
-        carry_out(py, awaited, async move {
+        run_call(py, awaited, async move {
             let mut work = work.lock().await;
             // If this call is cancelled, the operation remains available for the next call.
             if let Some(operation) = work.operation.as_mut() {
@@ -291,7 +293,7 @@ impl Operation {
     /// Includes resources that may exist because the outcome of a request is unknown.
     #[getter]
     fn created<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
-        plain(py, &(self.left)().created)
+        to_python(py, &(self.left)().created)
     }
 
     /// Describes the resources that would be left behind if the operation stopped now. Empty if there are none.
@@ -330,7 +332,7 @@ pub(crate) fn read_document<'py>(
 /// Serializes the fields of a document to YAML.
 #[pyfunction]
 pub(crate) fn write_document(kind: &str, fields: &Bound<'_, PyAny>) -> PyResult<String> {
-    ffi::write_document(kind, &plain_data(fields, "")?).map_err(|error| raise(&error))
+    ffi::write_document(kind, &python_to_json(fields, "")?).map_err(|error| raise(&error))
 }
 
 /// Converts a document to Cluster API manifests, or manifests to a document. The result includes warnings.
@@ -340,7 +342,7 @@ pub(crate) fn cluster_api<'py>(
     name: &str,
     given: &Bound<'_, PyAny>,
 ) -> PyResult<Bound<'py, PyAny>> {
-    let given = plain_data(given, "")?;
+    let given = python_to_json(given, "")?;
     let answer = py
         .detach(|| ffi::cluster_api(name, given))
         .map_err(|error| raise(&error))?;
@@ -350,5 +352,5 @@ pub(crate) fn cluster_api<'py>(
 /// Formats a value of the named type for display, as Rust does. Returns `None` if the type has no text form.
 #[pyfunction]
 pub(crate) fn in_words(kind: &str, value: &Bound<'_, PyAny>) -> PyResult<Option<String>> {
-    ffi::format_value(kind, plain_data(value, "")?).map_err(|error| raise(&error))
+    ffi::format_value(kind, python_to_json(value, "")?).map_err(|error| raise(&error))
 }

@@ -4,24 +4,24 @@
 use sdk_transport::definition::{Api, Block, Definition, Record};
 
 /// Returns the syntax for calling this method on a related class that has it.
-pub(crate) fn of_class<A: Api>(class: &str, function: &str) -> Option<String> {
+pub(crate) fn suggest_for_class<A: Api>(class: &str, function: &str) -> Option<String> {
     let class = class.strip_prefix("Async").unwrap_or(class);
     let noun = A::BLOCKS.iter().find(|block| block.class == class)?.noun;
     let others = || A::BLOCKS.iter().filter(|block| block.class != class);
     let accessors = others().filter(|block| block.noun == noun && block.accessor.is_some());
-    written::<A>(accessors, function, |block| keys(block).join(", "))
+    format_call::<A>(accessors, function, |block| keys(block).join(", "))
 }
 
 /// Returns the syntax for calling this method on the handle of a model.
-pub(crate) fn of_object<A: Api>(record: &'static Record, function: &str) -> Option<String> {
+pub(crate) fn suggest_for_model<A: Api>(record: &'static Record, function: &str) -> Option<String> {
     let accessors = A::BLOCKS.iter().filter(|block| {
         matches!(block.keys, [key] if key.of.iter().any(|of| of().takes(record)))
             && block.accessor.is_some()
     });
-    written::<A>(accessors, function, |_| record.name.to_lowercase())
+    format_call::<A>(accessors, function, |_| record.name.to_lowercase())
 }
 
-fn written<'b, A: Api>(
+fn format_call<'b, A: Api>(
     mut accessors: impl Iterator<Item = &'b &'static Block<A>>,
     function: &str,
     keys: impl Fn(&Block<A>) -> String,
@@ -35,7 +35,7 @@ fn written<'b, A: Api>(
             keys if block.keys.is_empty() || keys.is_empty() => String::new(),
             keys => format!("({keys})"),
         };
-        let arguments = if takes_any(&call.definition) {
+        let arguments = if has_required_argument(&call.definition) {
             "…"
         } else {
             ""
@@ -50,6 +50,6 @@ fn keys<A>(block: &Block<A>) -> Vec<&'static str> {
 }
 
 /// Whether the call has any required argument.
-fn takes_any(call: &Definition) -> bool {
+fn has_required_argument(call: &Definition) -> bool {
     call.fields().any(|field| !field.kind.required().1)
 }

@@ -16,12 +16,12 @@ use serde::{Serialize, de::DeserializeOwned};
 use serde_json::Value;
 
 use crate::{
-    data::{from_python, plain, plain_data, text},
+    data::{from_python, python_to_json, text, to_python},
     error::raise,
 };
 
 /// The format of an engine function's arguments and results.
-trait Form {
+trait DataFormat {
     fn read<T: DeserializeOwned>(name: &str, value: &Bound<'_, PyAny>) -> PyResult<T>;
     fn write<T: Serialize>(py: Python<'_>, value: &T) -> PyResult<Py<PyAny>>;
 }
@@ -29,28 +29,28 @@ trait Form {
 /// Python dicts, lists, strings and integers.
 struct Values;
 
-impl Form for Values {
+impl DataFormat for Values {
     fn read<T: DeserializeOwned>(name: &str, value: &Bound<'_, PyAny>) -> PyResult<T> {
         from_python(name, value, Quoting::Plain).map_err(|error| {
-            let value = plain_data(value, name).ok();
-            unknown::<T>(value).unwrap_or(error)
+            let value = python_to_json(value, name).ok();
+            unknown_field_error::<T>(value).unwrap_or(error)
         })
     }
 
     fn write<T: Serialize>(py: Python<'_>, value: &T) -> PyResult<Py<PyAny>> {
-        plain(py, value).map(Bound::unbind)
+        to_python(py, value).map(Bound::unbind)
     }
 }
 
 /// JSON text. Output is canonical JSON.
 struct Json;
 
-impl Form for Json {
+impl DataFormat for Json {
     fn read<T: DeserializeOwned>(name: &str, value: &Bound<'_, PyAny>) -> PyResult<T> {
         let text = text(name, value)?;
         input::from_json(name, &text, Quoting::Plain).map_err(|error| {
             let value = serde_json::from_str(&text).ok();
-            unknown::<T>(value).unwrap_or_else(|| raise(&error))
+            unknown_field_error::<T>(value).unwrap_or_else(|| raise(&error))
         })
     }
 
@@ -63,13 +63,13 @@ impl Form for Json {
 
 /// Returns a `RefusedError` if the value has an unknown or unsupported field. Other invalid values raise
 /// `InvalidInputError`.
-fn unknown<T: DeserializeOwned>(value: Option<Value>) -> Option<PyErr> {
+fn unknown_field_error<T: DeserializeOwned>(value: Option<Value>) -> Option<PyErr> {
     let refusal = unknown_field::<T>(&value?)?;
-    Some(raise(&refused(&refusal)))
+    Some(raise(&refusal_to_error(&refusal)))
 }
 
 /// Converts an engine refusal to an error, in the same way as the other language bindings.
-fn refused(refusal: &Refusal) -> Error {
+fn refusal_to_error(refusal: &Refusal) -> Error {
     let error = Error::refused(refusal.code.as_str(), &refusal.message)
         .with_retry_after(refusal.retry_after_ms.map(Duration::from_millis))
         .with_details(refusal.args.clone().into_iter().collect());
@@ -104,7 +104,7 @@ fn run_interruptible<T: Send>(
 /// Calls one of the engine's short calls by name, and returns its result as JSON text.
 #[pyfunction]
 fn call_engine(py: Python<'_>, name: &str, arguments: &Bound<'_, PyAny>) -> PyResult<String> {
-    let arguments = plain_data(arguments, "")?
+    let arguments = python_to_json(arguments, "")?
         .as_object()
         .cloned()
         .unwrap_or_default();
@@ -156,7 +156,7 @@ functions! {
     /// Checks whether a request is allowed in the cluster's current state (`world`).
     ///
     /// Raises `RefusedError` if it is not. `code` gives the reason (`E_…`), and `details` has the related data.
-    fn admit, admit_json(request: Request, world: World) = |_| lifecycle_core::admit(&request, &world).map_err(|refusal| refused(&refusal));
+    fn admit, admit_json(request: Request, world: World) = |_| lifecycle_core::admit(&request, &world).map_err(|refusal| refusal_to_error(&refusal));
     /// Returns the next actions for a cluster's current state (`world`), the reasons, and when to call again.
     fn decide, decide_json(world: World) = |_| Ok(lifecycle_core::decide(&world));
     /// Returns the step-by-step plan for a request, without running it.

@@ -3,7 +3,7 @@
 use pyo3::{prelude::*, types::PyList};
 use sdk_transport::{Error, definition::Type};
 
-use crate::{error::exception, model::Part};
+use crate::{error::exception, model::JsonSlice};
 
 /// Creates a list from items of one type, given as normalized JSON text. A model decodes its fields on access.
 pub(crate) fn new_list<'py>(
@@ -14,7 +14,7 @@ pub(crate) fn new_list<'py>(
 ) -> PyResult<Bound<'py, PyAny>> {
     let (models, errors) = (PyList::empty(py), PyList::empty(py));
     for item in items {
-        models.append(Part::from(item).read(py, &kind)?)?;
+        models.append(JsonSlice::from(item).read(py, &kind)?)?;
     }
     for error in unreadable {
         errors.append(exception(py, error)?)?;

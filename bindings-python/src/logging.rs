@@ -13,10 +13,10 @@ use tracing::instrument::WithSubscriber;
 
 use crate::call::Progress;
 
-/// The numbers of `logging`'s levels.
+/// The value of Python's `logging.DEBUG`.
 const DEBUG: u8 = 10;
 
-fn number(level: &str) -> u8 {
+fn python_level(level: &str) -> u8 {
     match level {
         "error" => 40,
         "warn" => 30,
@@ -28,7 +28,7 @@ fn number(level: &str) -> u8 {
 /// Forwards the call's traces to the named logger only. If the logger is disabled, the only cost is one level check.
 ///
 /// Records are logged on the caller's thread or event loop, never on a runtime thread.
-pub(crate) fn told<T: Send + 'static>(
+pub(crate) fn forward_traces<T: Send + 'static>(
     py: Python<'_>,
     logger: &str,
     progress: &Progress,
@@ -66,7 +66,7 @@ fn log(logger: &Bound<'_, PyAny>, record: &Record) -> PyResult<()> {
     // Skip the method and its decorator, to reach the caller's frame.
     keywords.set_item("stacklevel", 3)?;
     let arguments: Bound<'_, PyTuple> =
-        (number(record.level), "%s", record.to_string()).into_pyobject(py)?;
+        (python_level(record.level), "%s", record.to_string()).into_pyobject(py)?;
     logger.call_method("log", arguments, Some(&keywords))?;
     Ok(())
 }

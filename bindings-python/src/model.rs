@@ -29,23 +29,23 @@ use serde::{
 use serde_json::{Map, Value, value::RawValue};
 
 use crate::{
-    data::{datetime, plain, plain_data},
+    data::{datetime, python_to_json, to_python},
     elsewhere,
     error::raise,
-    places::Places,
+    places::FieldRanges,
 };
 
 /// A function that returns a model's field definitions.
-pub(crate) type Described = fn() -> &'static Record;
+pub(crate) type RecordFn = fn() -> &'static Record;
 
 /// A slice of a response's normalized JSON text that holds one value.
 #[derive(Clone)]
-pub(crate) struct Part {
+pub(crate) struct JsonSlice {
     text: Arc<Box<str>>,
     range: Range<usize>,
 }
 
-impl From<Box<str>> for Part {
+impl From<Box<str>> for JsonSlice {
     fn from(text: Box<str>) -> Self {
         Self {
             range: 0..text.len(),
@@ -54,13 +54,13 @@ impl From<Box<str>> for Part {
     }
 }
 
-impl Part {
+impl JsonSlice {
     pub(crate) fn text(&self) -> &str {
         self.text.get(self.range.clone()).unwrap_or_default()
     }
 
     /// Returns the part for a value nested in this part.
-    fn within(&self, inner: &RawValue) -> Self {
+    fn subslice(&self, inner: &RawValue) -> Self {
         let inner = inner.get();
         let start = inner.as_ptr() as usize - self.text.as_ptr() as usize;
         Self {
@@ -83,7 +83,7 @@ impl Part {
             Type::Optional(inner) | Type::Patch(inner) => self.read(py, inner),
             Type::Integer | Type::Count => match text.parse::<i64>() {
                 Ok(number) => number.into_bound_py_any(py),
-                Err(_) => plain(py, &self.value()?),
+                Err(_) => to_python(py, &self.value()?),
             },
             Type::Time => {
                 let time: Timestamp = serde_json::from_str(text).map_err(unreadable)?;
@@ -93,13 +93,15 @@ impl Part {
                 let list = PyList::empty(py);
                 let elements: Vec<&RawValue> = serde_json::from_str(text).map_err(unreadable)?;
                 for element in elements {
-                    list.append(self.within(element).read(py, inner)?)?;
+                    list.append(self.subslice(element).read(py, inner)?)?;
                 }
                 Ok(list.into_any())
             }
             Type::Map(inner) => {
                 let dict = PyDict::new(py);
-                self.each(|name, value| dict.set_item(name, self.within(value).read(py, inner)?))?;
+                self.for_each_field(|name, value| {
+                    dict.set_item(name, self.subslice(value).read(py, inner)?)
+                })?;
                 Ok(dict.into_any())
             }
             Type::Record(record) => self.clone().model(py, *record),
@@ -112,20 +114,20 @@ impl Part {
                     .or(records.last());
                 match found {
                     Some((_, record)) => self.clone().model(py, *record),
-                    None => plain(py, &self.value()?),
+                    None => to_python(py, &self.value()?),
                 }
             }
-            _ => plain(py, &self.value()?),
+            _ => to_python(py, &self.value()?),
         }
     }
 
-    fn model<'py>(self, py: Python<'py>, record: Described) -> PyResult<Bound<'py, PyAny>> {
+    fn model<'py>(self, py: Python<'py>, record: RecordFn) -> PyResult<Bound<'py, PyAny>> {
         let class = package(py, record().module)?.getattr(record().name)?;
         class.call1((Model::new(record, self),))
     }
 
-    /// Calls `see` for each field of a JSON object.
-    fn each(&self, see: impl FnMut(&str, &RawValue) -> PyResult<()>) -> PyResult<()> {
+    /// Calls `visit` for each field of a JSON object.
+    fn for_each_field(&self, visit: impl FnMut(&str, &RawValue) -> PyResult<()>) -> PyResult<()> {
         struct Fields<F>(F);
         impl<'de, F: FnMut(&str, &RawValue) -> PyResult<()>> Visitor<'de> for Fields<F> {
             type Value = PyResult<()>;
@@ -148,7 +150,7 @@ impl Part {
             }
         }
         serde_json::Deserializer::from_str(self.text())
-            .deserialize_map(Fields(see))
+            .deserialize_map(Fields(visit))
             .map_err(unreadable)?
     }
 }
@@ -207,15 +209,15 @@ pub(crate) fn generic(class: &Bound<'_, PyType>, item: &Bound<'_, PyAny>) -> PyR
 /// An immutable object from an API response. `palette_maas/_model.py` adds the pure-Python methods.
 #[pyclass(frozen, subclass, module = "palette_maas._native")]
 pub(crate) struct Model {
-    record: Described,
-    part: Part,
-    places: Mutex<Places>,
+    record: RecordFn,
+    part: JsonSlice,
+    places: Mutex<FieldRanges>,
     /// Cache of the list and model fields that have been converted, by field index.
     read: Mutex<Vec<(usize, Py<PyAny>)>>,
 }
 
 impl Model {
-    fn new(record: Described, part: Part) -> Self {
+    fn new(record: RecordFn, part: JsonSlice) -> Self {
         Self {
             record,
             part,
@@ -225,20 +227,20 @@ impl Model {
     }
 
     /// Returns the JSON text of the field at this index.
-    fn field(&self, index: usize) -> PyResult<Part> {
+    fn field(&self, index: usize) -> PyResult<JsonSlice> {
         let mut places = self.places.lock().unwrap_or_else(PoisonError::into_inner);
         let found = places.find(self.part.text(), (self.record)(), index)?;
         let start = self.part.range.start;
-        Ok(Part {
+        Ok(JsonSlice {
             text: Arc::clone(&self.part.text),
             range: start + found.start..start + found.end,
         })
     }
 
-    fn kept<'py>(&self, py: Python<'py>, index: usize) -> Option<Bound<'py, PyAny>> {
+    fn cached<'py>(&self, py: Python<'py>, index: usize) -> Option<Bound<'py, PyAny>> {
         let all = self.read.lock().unwrap_or_else(PoisonError::into_inner);
-        let (_, kept) = all.iter().find(|(place, _)| *place == index)?;
-        Some(kept.bind(py).clone())
+        let (_, cached) = all.iter().find(|(place, _)| *place == index)?;
+        Some(cached.bind(py).clone())
     }
 
     fn equals(this: &Bound<'_, Self>, other: &Bound<'_, Self>) -> PyResult<bool> {
@@ -292,7 +294,7 @@ impl Model {
 }
 
 /// Whether to cache a field of this type, because it is immutable and slow to convert.
-fn is_worth_keeping(kind: &Type) -> bool {
+fn should_cache(kind: &Type) -> bool {
     let is_model = |kind: &Type| matches!(kind.required().0, Type::Record(_) | Type::OneOf(_));
     match kind.required().0 {
         Type::List(inner) => is_model(inner),
@@ -320,11 +322,11 @@ impl Model {
             return Err(PyAttributeError::new_err(format!("unknown field {name}")));
         };
         let read = || self.field(index)?.read(py, &known[index].kind);
-        if !is_worth_keeping(&known[index].kind) {
+        if !should_cache(&known[index].kind) {
             return read();
         }
-        let value = match self.kept(py, index) {
-            Some(kept) => kept,
+        let value = match self.cached(py, index) {
+            Some(cached) => cached,
             None => {
                 let value = read()?;
                 let mut all = self.read.lock().unwrap_or_else(PoisonError::into_inner);
@@ -353,9 +355,9 @@ impl Model {
     fn _elsewhere(&self, function: &str) -> Option<String> {
         let record = (self.record)();
         if record.module.starts_with("maas") {
-            elsewhere::of_object::<maas_client::Client>(record, function)
+            elsewhere::suggest_for_model::<maas_client::Client>(record, function)
         } else {
-            elsewhere::of_object::<palette_client::Client>(record, function)
+            elsewhere::suggest_for_model::<palette_client::Client>(record, function)
         }
     }
 
@@ -373,9 +375,9 @@ impl Model {
     fn extra<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyDict>> {
         let known = (self.record)().fields;
         let extra = PyDict::new(py);
-        self.part.each(|name, value| {
+        self.part.for_each_field(|name, value| {
             if known.iter().all(|field| field.name != name) {
-                extra.set_item(name, plain(py, &self.part.within(value).value()?)?)?;
+                extra.set_item(name, to_python(py, &self.part.subslice(value).value()?)?)?;
             }
             Ok(())
         })?;
@@ -384,7 +386,7 @@ impl Model {
 
     /// Returns all fields as a JSON-serializable dict. Timestamps become strings and nested models become dicts.
     fn to_dict<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
-        plain(py, &self.part.value()?)
+        to_python(py, &self.part.value()?)
     }
 
     /// Returns all fields as JSON text.
@@ -398,13 +400,13 @@ impl Model {
         cls: &Bound<'py, PyType>,
         fields: &Bound<'py, PyAny>,
     ) -> PyResult<Bound<'py, PyAny>> {
-        Self::from_json(cls, &plain_data(fields, "")?.to_string())
+        Self::from_json(cls, &python_to_json(fields, "")?.to_string())
     }
 
     /// Creates a model from JSON text.
     #[classmethod]
     fn from_json<'py>(cls: &Bound<'py, PyType>, text: &str) -> PyResult<Bound<'py, PyAny>> {
-        let Some(record) = described(cls)? else {
+        let Some(record) = record_of_class(cls)? else {
             return Err(PyTypeError::new_err(format!(
                 "{} is not a model class",
                 cls.name()?
@@ -472,17 +474,17 @@ impl Model {
 }
 
 /// Returns the field definitions of a generated model class.
-fn described(class: &Bound<'_, PyType>) -> PyResult<Option<Described>> {
+fn record_of_class(class: &Bound<'_, PyType>) -> PyResult<Option<RecordFn>> {
     let (module, name) = (class.module()?.to_string(), class.name()?.to_string());
     Ok(if module.starts_with("palette_maas.maas.") {
-        search::<maas_client::Client>(&name)
+        find_record::<maas_client::Client>(&name)
     } else {
-        search::<palette_client::Client>(&name)
+        find_record::<palette_client::Client>(&name)
     })
 }
 
 /// Searches the response types of all calls for the named record.
-fn search<A: Api>(name: &str) -> Option<Described> {
+fn find_record<A: Api>(name: &str) -> Option<RecordFn> {
     let calls = A::BLOCKS.iter().flat_map(|block| block.calls);
     let mut open: Vec<Type> = calls.map(|entry| entry.definition.answer).collect();
     let mut seen = BTreeSet::new();
@@ -517,5 +519,5 @@ pub(crate) fn node_pool_options<'py>(
         serde_json::from_str(pool.get().part.text()).map_err(unreadable)?;
     let mut options = CallArgs::new();
     options.put("options", &pool.to_options());
-    plain(py, options.values())
+    to_python(py, options.values())
 }

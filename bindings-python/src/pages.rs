@@ -12,16 +12,16 @@ use crate::{
     client::{Client, Server},
     data::IntoPython,
     list::new_list,
-    runtime::Connected,
+    runtime::ProcessLocal,
 };
 
 /// Maximum number of items passed to Python in one batch.
-const CHUNK: usize = 1000;
+const MAX_BATCH_ITEMS: usize = 1000;
 
-struct Asked {
+struct Cursor {
     chunks: ReadyChunks<Pager<Box<str>>>,
     /// An error that occurred after the last batch, to be raised next.
-    failed: Option<Error>,
+    pending_error: Option<Error>,
 }
 
 /// A cursor over a paginated list. `next` returns the next batch of items, or `None` at the end.
@@ -30,7 +30,7 @@ pub(crate) struct Pages {
     client: Py<Client>,
     server: Server,
     kind: Type,
-    asked: Connected<Arc<Mutex<Asked>>>,
+    cursor: ProcessLocal<Arc<Mutex<Cursor>>>,
 }
 
 impl Pages {
@@ -40,15 +40,15 @@ impl Pages {
         kind: Type,
         pager: Pager<Box<str>>,
     ) -> Self {
-        let asked = Asked {
-            chunks: pager.ready_chunks(CHUNK),
-            failed: None,
+        let cursor = Cursor {
+            chunks: pager.ready_chunks(MAX_BATCH_ITEMS),
+            pending_error: None,
         };
         Self {
             client,
             server,
             kind,
-            asked: Connected::new("list", Arc::new(Mutex::new(asked))),
+            cursor: ProcessLocal::new("list", Arc::new(Mutex::new(cursor))),
         }
     }
 }
@@ -72,9 +72,9 @@ impl IntoPython for Option<Chunk> {
     }
 }
 
-impl Asked {
+impl Cursor {
     async fn next(&mut self) -> Result<Option<Vec<Result<Box<str>, Error>>>, Error> {
-        if let Some(error) = self.failed.take() {
+        if let Some(error) = self.pending_error.take() {
             return Err(error);
         }
         let Some(mut found) = self.chunks.next().await else {
@@ -83,9 +83,9 @@ impl Asked {
         // An item that cannot be decoded does not affect the others.
         let is_fatal = |item: &Result<_, Error>| matches!(item, Err(error) if error.kind() != ErrorKind::Decode);
         if let Some(at) = found.iter().position(is_fatal) {
-            self.failed = found.split_off(at).into_iter().find_map(Result::err);
+            self.pending_error = found.split_off(at).into_iter().find_map(Result::err);
             if found.is_empty() {
-                return self.failed.take().map_or(Ok(None), Err);
+                return self.pending_error.take().map_or(Ok(None), Err);
             }
         }
         Ok(Some(found))
@@ -95,8 +95,8 @@ impl Asked {
 #[pymethods]
 impl Pages {
     fn next(&self, py: Python<'_>) -> PyResult<Py<PyAny>> {
-        let asked = self
-            .asked
+        let cursor = self
+            .cursor
             .lock()
             .map_err(|error| crate::error::raise(&error))?
             .clone();
@@ -104,8 +104,8 @@ impl Pages {
             return Ok(py.None());
         };
         let next = async move {
-            match asked {
-                Some(asked) => Ok(asked
+            match cursor {
+                Some(cursor) => Ok(cursor
                     .lock()
                     .await
                     .next()
@@ -115,6 +115,6 @@ impl Pages {
             }
         };
         let client = self.client.get();
-        client.carry_out(py, "", &self.server, Progress::default(), |_| next)
+        client.run_call(py, "", &self.server, Progress::default(), |_| next)
     }
 }

@@ -13,14 +13,14 @@ use crate::model::unreadable;
 /// Short fields come first in the text. Reading a machine's name therefore scans a few hundred bytes instead of many
 /// thousands.
 #[derive(Default)]
-pub(crate) struct Places {
+pub(crate) struct FieldRanges {
     /// Byte ranges by field index. The range is empty for fields that have not been scanned yet.
-    found: Box<[(u32, u32)]>,
+    ranges: Box<[(u32, u32)]>,
     /// The byte offset of the next field to scan.
     next: usize,
 }
 
-impl Places {
+impl FieldRanges {
     /// Returns the byte range of a field's value. The model's text contains every field of the record.
     pub(crate) fn find(
         &mut self,
@@ -28,21 +28,21 @@ impl Places {
         record: &Record,
         wanted: usize,
     ) -> PyResult<Range<usize>> {
-        if self.found.is_empty() {
-            self.found = vec![(0, 0); record.fields.len()].into();
+        if self.ranges.is_empty() {
+            self.ranges = vec![(0, 0); record.fields.len()].into();
         }
-        while self.found[wanted] == (0, 0) {
-            // After the brace or the comma before the name, and after the colon behind it.
+        while self.ranges[wanted] == (0, 0) {
+            // Skip the brace or comma before the name, and the colon after it.
             let name = value(text, self.next + 1)?;
             let field = value(text, name.end + 1)?;
             self.next = field.end;
             // The name of a field needs no escaping.
             if let Some(place) = record.place(&text[name.start + 1..name.end - 1]) {
                 let short = |at: usize| u32::try_from(at).unwrap_or_default();
-                self.found[place] = (short(field.start), short(field.end));
+                self.ranges[place] = (short(field.start), short(field.end));
             }
         }
-        let (start, end) = self.found[wanted];
+        let (start, end) = self.ranges[wanted];
         Ok(start as usize..end as usize)
     }
 }

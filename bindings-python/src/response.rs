@@ -6,7 +6,7 @@ use bytes::Bytes;
 use pyo3::{prelude::*, types::PyBytes};
 
 use crate::{
-    data::{IntoPython, plain},
+    data::{IntoPython, to_python},
     error::raise,
 };
 
@@ -50,7 +50,7 @@ impl ResponseMeta {
     /// The response headers, with lowercase names.
     #[getter]
     fn headers<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
-        plain(py, &self.headers)
+        to_python(py, &self.headers)
     }
 
     /// Number of attempts up to and including this response.
@@ -146,7 +146,7 @@ impl Response {
     /// The response headers, with lowercase names and with secrets redacted.
     #[getter]
     fn headers<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
-        plain(py, &self.headers)
+        to_python(py, &self.headers)
     }
 
     /// Number of attempts that the request took.
@@ -173,7 +173,7 @@ impl Response {
                 "the response body is not valid JSON: {error}"
             )))
         })?;
-        plain(py, &value)
+        to_python(py, &value)
     }
 
     fn __repr__(&self) -> String {

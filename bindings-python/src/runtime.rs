@@ -20,28 +20,28 @@ use tokio::runtime::{Builder, Runtime};
 struct Process {
     id: u32,
     runtime: Result<Runtime, String>,
-    visits: Visits,
+    python_threads: PythonThreads,
     child: OnceLock<Box<Process>>,
 }
 
 /// Counts the runtime threads that are running Python code. Such a thread would crash the process during interpreter
 /// shutdown.
 #[derive(Default)]
-struct Visits {
-    now: AtomicUsize,
-    are_over: AtomicBool,
+struct PythonThreads {
+    active: AtomicUsize,
+    is_shutting_down: AtomicBool,
 }
 
 /// A guard that decrements the count when a runtime thread leaves Python, even after a panic.
-struct Visit<'a>(&'a Visits);
+struct PythonThreadGuard<'a>(&'a PythonThreads);
 
-impl Drop for Visit<'_> {
+impl Drop for PythonThreadGuard<'_> {
     fn drop(&mut self) {
-        self.0.now.fetch_sub(1, Ordering::SeqCst);
+        self.0.active.fetch_sub(1, Ordering::SeqCst);
     }
 }
 
-static FIRST: OnceLock<Box<Process>> = OnceLock::new();
+static ROOT_PROCESS: OnceLock<Box<Process>> = OnceLock::new();
 
 impl Process {
     fn start() -> Box<Self> {
@@ -54,13 +54,13 @@ impl Process {
         Box::new(Self {
             id: std::process::id(),
             runtime,
-            visits: Visits::default(),
+            python_threads: PythonThreads::default(),
             child: OnceLock::new(),
         })
     }
 
-    fn this() -> &'static Self {
-        let mut process = FIRST.get_or_init(Self::start);
+    fn current() -> &'static Self {
+        let mut process = ROOT_PROCESS.get_or_init(Self::start);
         while process.id != std::process::id() {
             process = process.child.get_or_init(Self::start);
         }
@@ -69,11 +69,11 @@ impl Process {
 }
 
 /// Runs Python code from a runtime thread, unless the interpreter is shutting down.
-pub(crate) fn visit_python(act: impl FnOnce(Python<'_>)) {
-    let visits = &Process::this().visits;
-    visits.now.fetch_add(1, Ordering::SeqCst);
-    let _visit = Visit(visits);
-    if !visits.are_over.load(Ordering::SeqCst) {
+pub(crate) fn enter_python(act: impl FnOnce(Python<'_>)) {
+    let python_threads = &Process::current().python_threads;
+    python_threads.active.fetch_add(1, Ordering::SeqCst);
+    let _guard = PythonThreadGuard(python_threads);
+    if !python_threads.is_shutting_down.load(Ordering::SeqCst) {
         Python::attach(act);
     }
 }
@@ -82,15 +82,18 @@ pub(crate) fn visit_python(act: impl FnOnce(Python<'_>)) {
 #[pyfunction]
 pub(crate) fn end_visits(py: Python<'_>) {
     // A process that made no call has no such threads.
-    let mut process = FIRST.get();
+    let mut process = ROOT_PROCESS.get();
     while let Some(other) = process.filter(|process| process.id != std::process::id()) {
         process = other.child.get();
     }
     let Some(process) = process else { return };
-    process.visits.are_over.store(true, Ordering::SeqCst);
+    process
+        .python_threads
+        .is_shutting_down
+        .store(true, Ordering::SeqCst);
     py.detach(|| {
         for _ in 0..1000 {
-            if process.visits.now.load(Ordering::SeqCst) == 0 {
+            if process.python_threads.active.load(Ordering::SeqCst) == 0 {
                 break;
             }
             sleep(Duration::from_millis(1));
@@ -100,43 +103,43 @@ pub(crate) fn end_visits(py: Python<'_>) {
 
 /// The runtime of this process.
 pub(crate) fn runtime() -> PyResult<&'static Runtime> {
-    Process::this()
+    Process::current()
         .runtime
         .as_ref()
         .map_err(|error| PyRuntimeError::new_err(format!("cannot start threads: {error}")))
 }
 
 /// Holds a value with open connections, which only the process that created it can use.
-pub(crate) struct Connected<T> {
-    what: &'static str,
-    made_in: u32,
+pub(crate) struct ProcessLocal<T> {
+    description: &'static str,
+    owner_pid: u32,
     value: Mutex<Option<T>>,
 }
 
-impl<T> Connected<T> {
-    pub(crate) fn new(what: &'static str, value: T) -> Self {
+impl<T> ProcessLocal<T> {
+    pub(crate) fn new(description: &'static str, value: T) -> Self {
         Self {
-            what,
-            made_in: std::process::id(),
+            description,
+            owner_pid: std::process::id(),
             value: Mutex::new(Some(value)),
         }
     }
 
-    fn is_ours(&self) -> bool {
-        self.made_in == std::process::id()
+    fn is_owner_process(&self) -> bool {
+        self.owner_pid == std::process::id()
     }
 
     /// Locks the value, which is `None` after `take`. Fails in a forked child, where the connection threads do not
     /// exist.
     pub(crate) fn lock(&self) -> Result<MutexGuard<'_, Option<T>>, Error> {
-        if self.is_ours() {
+        if self.is_owner_process() {
             return Ok(self.value.lock().unwrap_or_else(PoisonError::into_inner));
         }
         Err(Error::new(
             ErrorKind::InvalidInput,
             format!(
                 "this {} was created in another process and cannot be used after a fork",
-                self.what
+                self.description
             ),
         )
         .with_hint("create it in the child process, or start processes with the `spawn` method"))
@@ -148,10 +151,10 @@ impl<T> Connected<T> {
     }
 }
 
-impl<T> Drop for Connected<T> {
+impl<T> Drop for ProcessLocal<T> {
     /// Leaks the value in a forked child. Closing connections there could deadlock on a lock held by a parent thread.
     fn drop(&mut self) {
-        if !self.is_ours() {
+        if !self.is_owner_process() {
             let value = self.value.get_mut().unwrap_or_else(PoisonError::into_inner);
             std::mem::forget(value.take());
         }

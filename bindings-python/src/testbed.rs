@@ -16,13 +16,13 @@ use testbed::{Fault, SimClock};
 
 use crate::{
     call::{Prepared, Progress, done},
-    data::{datetime, from_python, plain, seconds, text, type_name},
+    data::{datetime, from_python, seconds, text, to_python, type_name},
     error::raise,
-    runtime::{Connected, runtime},
+    runtime::{ProcessLocal, runtime},
 };
 
 /// The valid field names of a fault. They are checked here because serde ignores unknown fields in this type.
-const FAULT: [&str; 16] = [
+const FAULT_FIELDS: [&str; 16] = [
     "method",
     "path",
     "kind",
@@ -100,7 +100,7 @@ fn start(py: Python<'_>, options: Option<&Bound<'_, PyDict>>) -> PyResult<Testbe
         .detach(|| runtime.block_on(builder.start()))
         .map_err(|error| raise(&Error::invalid_input(error.to_string())))?;
     Ok(Testbed {
-        running: Connected::new("testbed", running),
+        running: ProcessLocal::new("testbed", running),
     })
 }
 
@@ -120,7 +120,7 @@ fn timestamp(time: &Bound<'_, PyAny>) -> PyResult<Timestamp> {
 }
 
 /// Converts a simulator error, such as an unknown hostname, to an invalid input error.
-fn refused(error: testbed::maas::RegionError) -> PyErr {
+fn region_error(error: testbed::maas::RegionError) -> PyErr {
     raise(&Error::invalid_input(error.message))
 }
 
@@ -142,20 +142,20 @@ fn refused(error: testbed::maas::RegionError) -> PyErr {
 /// ```
 #[pyclass(frozen, module = "palette_maas.testbed")]
 pub(crate) struct Testbed {
-    running: Connected<testbed::Testbed>,
+    running: ProcessLocal<testbed::Testbed>,
 }
 
 impl Testbed {
-    fn with<T>(&self, look: impl FnOnce(&testbed::Testbed) -> T) -> PyResult<T> {
+    fn with_running<T>(&self, action: impl FnOnce(&testbed::Testbed) -> T) -> PyResult<T> {
         match &*self.running.lock().map_err(|error| raise(&error))? {
-            Some(running) => Ok(look(running)),
+            Some(running) => Ok(action(running)),
             None => Err(raise(
                 &Error::invalid_input("the testbed is stopped").with_hint("start a new testbed"),
             )),
         }
     }
 
-    fn ending(&self) -> Prepared {
+    fn prepare_stop(&self) -> Prepared {
         let running = self.running.take();
         Prepared::new::<(), _>(Progress::default(), async move {
             if let Some(running) = running {
@@ -171,54 +171,54 @@ impl Testbed {
     /// The URL of the simulated MAAS region.
     #[getter]
     fn maas_url(&self) -> PyResult<String> {
-        self.with(testbed::Testbed::maas_url)
+        self.with_running(testbed::Testbed::maas_url)
     }
 
     /// The MAAS API key of the `admin` user.
     #[getter]
     fn maas_api_key(&self) -> PyResult<String> {
-        self.with(|running| running.maas_api_key().to_owned())
+        self.with_running(|running| running.maas_api_key().to_owned())
     }
 
     /// The MAAS API key of `user1`, a non-admin user.
     #[getter]
     fn maas_user_api_key(&self) -> PyResult<String> {
-        self.with(|running| running.maas_user_api_key().to_owned())
+        self.with_running(|running| running.maas_user_api_key().to_owned())
     }
 
     /// The URL of the simulated Palette API.
     #[getter]
     fn palette_url(&self) -> PyResult<String> {
-        self.with(testbed::Testbed::palette_url)
+        self.with_running(testbed::Testbed::palette_url)
     }
 
     /// The Palette API key, which is sent in the `ApiKey` header.
     #[getter]
     fn palette_api_key(&self) -> PyResult<String> {
-        self.with(testbed::Testbed::palette_api_key)
+        self.with_running(testbed::Testbed::palette_api_key)
     }
 
     /// The simulated Palette users, one per role. Each has a `role`, `email`, `password` and `api_key`.
     #[getter]
     fn palette_users<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
-        plain(py, &self.with(testbed::Testbed::palette_users)?)
+        to_python(py, &self.with_running(testbed::Testbed::palette_users)?)
     }
 
     /// The UID of the simulated Palette project, `Default`.
     #[getter]
     fn palette_project_uid(&self) -> PyResult<String> {
-        self.with(testbed::Testbed::palette_project_uid)
+        self.with_running(testbed::Testbed::palette_project_uid)
     }
 
     /// The UID of the simulated private cloud gateway.
     #[getter]
     fn palette_gateway_uid(&self) -> PyResult<String> {
-        self.with(testbed::Testbed::palette_gateway_uid)
+        self.with_running(testbed::Testbed::palette_gateway_uid)
     }
 
     /// Returns the environment variables that point other processes to these servers and their simulated clock.
     fn _environment<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyDict>> {
-        let variables = self.with(testbed::Testbed::environment)?;
+        let variables = self.with_running(testbed::Testbed::environment)?;
         variables
             .map_err(|error| raise(&Error::invalid_input(error.to_string())))?
             .into_py_dict(py)
@@ -227,13 +227,13 @@ impl Testbed {
     /// The testbed's CA certificate in PEM format, if the testbed serves HTTPS.
     #[getter]
     fn ca_pem(&self) -> PyResult<Option<String>> {
-        self.with(|running| running.ca_pem().map(str::to_owned))
+        self.with_running(|running| running.ca_pem().map(str::to_owned))
     }
 
     /// The simulated clock. Pass it to your clients so that they wait in simulated time.
     #[getter]
     fn clock(&self) -> PyResult<TestbedClock> {
-        self.with(|running| TestbedClock(running.clock()))
+        self.with_running(|running| TestbedClock(running.clock()))
     }
 
     /// Injects a fault into future requests that match `method` and `path`, and returns the fault's ID.
@@ -257,17 +257,17 @@ impl Testbed {
         let fault = fault.unwrap_or(&empty);
         for name in fault.keys() {
             let name = text("fault", &name)?;
-            if !FAULT.contains(&name.as_str()) {
-                return Err(raise(&input::unknown(&name, &FAULT)));
+            if !FAULT_FIELDS.contains(&name.as_str()) {
+                return Err(raise(&input::unknown(&name, &FAULT_FIELDS)));
             }
         }
         let fault: Fault = from_python("", fault, Quoting::Never)?;
-        self.with(|running| running.faults().order(fault))
+        self.with_running(|running| running.faults().order(fault))
     }
 
     /// Removes all injected faults.
     fn clear_faults(&self) -> PyResult<()> {
-        self.with(|running| running.faults().clear())
+        self.with_running(|running| running.faults().clear())
     }
 
     /// Returns the requests that the servers received, oldest first, with credentials removed.
@@ -275,7 +275,10 @@ impl Testbed {
     /// Each entry has `method`, `path`, `query`, `headers`, `body`, `status`, `fault`, `power_cut` and the arrival
     /// times. `power_cut` is the hostname of the running machine that the request powered off without a shutdown.
     fn history<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
-        plain(py, &self.with(|running| running.history().requests())?)
+        to_python(
+            py,
+            &self.with_running(|running| running.history().requests())?,
+        )
     }
 
     /// Makes the machine's next deployment fail with the given reason.
@@ -286,7 +289,7 @@ impl Testbed {
     ) -> PyResult<()> {
         let hostname = text("hostname", hostname)?;
         let reason = text("reason", reason)?;
-        self.with(|running| running.region().fail_next_deploy(&hostname, &reason))
+        self.with_running(|running| running.region().fail_next_deploy(&hostname, &reason))
     }
 
     /// Makes a MAAS testing script fail on the machine, with `output` as the end of its output.
@@ -304,7 +307,7 @@ impl Testbed {
         let script = text("script", script)?;
         let output = output.map(|it| text("output", it)).transpose()?;
         let output = output.unwrap_or_default();
-        self.with(|running| {
+        self.with_running(|running| {
             running
                 .region()
                 .fail_test(&hostname, &script, &output, times);
@@ -314,33 +317,33 @@ impl Testbed {
     /// Makes all testing scripts pass again on the machine.
     fn pass_tests(&self, hostname: &Bound<'_, PyAny>) -> PyResult<()> {
         let hostname = text("hostname", hostname)?;
-        self.with(|running| running.region().pass_tests(&hostname))
+        self.with_running(|running| running.region().pass_tests(&hostname))
     }
 
     /// Sets the duration of the machine's future deployments, in simulated seconds or as a timedelta.
     fn slow_deploy(&self, hostname: &Bound<'_, PyAny>, lasts: &Bound<'_, PyAny>) -> PyResult<()> {
         let hostname = text("hostname", hostname)?;
         let lasts = seconds("lasts", lasts)?;
-        self.with(|running| running.region().slow_deploy(&hostname, lasts))
+        self.with_running(|running| running.region().slow_deploy(&hostname, lasts))
     }
 
     /// Sets how long the machine takes to boot after each power-on, in simulated seconds or as a timedelta.
     fn slow_start(&self, hostname: &Bound<'_, PyAny>, lasts: &Bound<'_, PyAny>) -> PyResult<()> {
         let hostname = text("hostname", hostname)?;
         let lasts = seconds("lasts", lasts)?;
-        self.with(|running| running.region().slow_start(&hostname, lasts))
+        self.with_running(|running| running.region().slow_start(&hostname, lasts))
     }
 
     /// Shuts the machine down from its operating system, as `ssh … poweroff` would.
     fn shut_down(&self, hostname: &Bound<'_, PyAny>) -> PyResult<()> {
         let hostname = text("hostname", hostname)?;
-        let outcome = self.with(|running| running.region().shut_down(&hostname))?;
-        outcome.map_err(refused)
+        let outcome = self.with_running(|running| running.region().shut_down(&hostname))?;
+        outcome.map_err(region_error)
     }
 
     /// Makes Palette offer a gateway upgrade, as it does after a new Palette release.
     fn offer_gateway_upgrade(&self) -> PyResult<()> {
-        self.with(|running| running.palette().offer_gateway_upgrade())
+        self.with_running(|running| running.palette().offer_gateway_upgrade())
     }
 
     /// Returns the machine's physical disks, including disks deleted from MAAS, and whether their data survived.
@@ -355,37 +358,37 @@ impl Testbed {
         hostname: &Bound<'_, PyAny>,
     ) -> PyResult<Bound<'py, PyAny>> {
         let hostname = text("hostname", hostname)?;
-        let disks = self.with(|running| running.region().disks(&hostname))?;
-        plain(py, &disks.map_err(refused)?)
+        let disks = self.with_running(|running| running.region().disks(&hostname))?;
+        to_python(py, &disks.map_err(region_error)?)
     }
 
     /// Writes new data to all of the machine's disks. `disks()` then reports whether this data survives.
     fn fill_disks(&self, hostname: &Bound<'_, PyAny>) -> PyResult<()> {
         let hostname = text("hostname", hostname)?;
-        let disks = self.with(|running| running.region().fill_disks(&hostname))?;
-        disks.map(drop).map_err(refused)
+        let disks = self.with_running(|running| running.region().fill_disks(&hostname))?;
+        disks.map(drop).map_err(region_error)
     }
 
     /// Sets the machine's serial number. Each of its disks gets one too: `serial`, a dash and the disk's name.
     fn set_serial(&self, hostname: &Bound<'_, PyAny>, serial: &Bound<'_, PyAny>) -> PyResult<()> {
         let (hostname, serial) = (text("hostname", hostname)?, text("serial", serial)?);
-        let disks = self.with(|running| running.region().set_serial(&hostname, &serial))?;
-        disks.map(drop).map_err(refused)
+        let disks = self.with_running(|running| running.region().set_serial(&hostname, &serial))?;
+        disks.map(drop).map_err(region_error)
     }
 
     /// Lists the resources that were created or allocated since the start and have not been cleaned up.
     fn leftovers<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
-        plain(py, &self.with(testbed::Testbed::leftovers)?)
+        to_python(py, &self.with_running(testbed::Testbed::leftovers)?)
     }
 
     /// Resets the simulator to its initial state.
     fn reset(&self) -> PyResult<()> {
-        self.with(testbed::Testbed::reset)
+        self.with_running(testbed::Testbed::reset)
     }
 
     /// Stops the servers. Has no effect if they are already stopped.
     fn stop(&self, py: Python<'_>) -> PyResult<()> {
-        self.ending().block(py).map(drop)
+        self.prepare_stop().block(py).map(drop)
     }
 
     /// Raises `AttributeError` with a suggestion, such as `fail_next_deploy` for `fail_deployment`.
@@ -411,14 +414,15 @@ impl Testbed {
 
     #[pyo3(signature = (*_error))]
     fn __aexit__(&self, py: Python<'_>, _error: &Bound<'_, PyTuple>) -> PyResult<Py<PyAny>> {
-        self.ending().coroutine(py)
+        self.prepare_stop().coroutine(py)
     }
 
     fn __repr__(&self) -> String {
-        self.with(testbed::Testbed::palette_url).map_or_else(
-            |_| "Testbed(stopped)".to_owned(),
-            |url| format!("Testbed('{url}')"),
-        )
+        self.with_running(testbed::Testbed::palette_url)
+            .map_or_else(
+                |_| "Testbed(stopped)".to_owned(),
+                |url| format!("Testbed('{url}')"),
+            )
     }
 }
 
@@ -478,19 +482,23 @@ impl TestbedClock {
     }
 }
 
-static ENVIRONMENT: Mutex<Option<SimClock>> = Mutex::new(None);
+static ENVIRONMENT_CLOCK: Mutex<Option<SimClock>> = Mutex::new(None);
 
 /// Sets the clock for clients created with `from_env()`. Pass `None` to use real time.
 #[pyfunction]
 #[pyo3(signature = (clock))]
 fn set_environment_clock(clock: Option<&Bound<'_, TestbedClock>>) {
     let clock = clock.map(|clock| clock.get().0.clone());
-    *ENVIRONMENT.lock().unwrap_or_else(PoisonError::into_inner) = clock;
+    *ENVIRONMENT_CLOCK
+        .lock()
+        .unwrap_or_else(PoisonError::into_inner) = clock;
 }
 
 /// Returns the clock for clients created with `from_env()`, if one is set.
 pub(crate) fn environment_clock() -> Option<Clock> {
-    let clock = ENVIRONMENT.lock().unwrap_or_else(PoisonError::into_inner);
+    let clock = ENVIRONMENT_CLOCK
+        .lock()
+        .unwrap_or_else(PoisonError::into_inner);
     clock.clone().map(|clock| TestbedClock(clock).clock())
 }
 
