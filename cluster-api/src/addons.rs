@@ -42,7 +42,7 @@ pub(crate) fn objects(document: &ClusterDocument, options: &Options) -> (Vec<Val
             findings.push(Finding::new(Code::Invalid, path, message).hint(hint));
             continue;
         }
-        for part in parts(text) {
+        for part in split_into_parts(text) {
             if part.len() > MAX_PART_BYTES {
                 let message = format!(
                     "an object in `addons[{index}]` is too large for a ConfigMap: {} bytes, maximum {MAX_PART_BYTES}",
@@ -129,7 +129,7 @@ fn json_length(text: &str) -> usize {
 }
 
 /// Splits multi-document YAML at document boundaries, into parts that are small enough for `kubectl apply`.
-fn parts(text: &str) -> Vec<&str> {
+fn split_into_parts(text: &str) -> Vec<&str> {
     let mut cuts = vec![0];
     let mut offset = 0;
     for line in text.split_inclusive('\n') {

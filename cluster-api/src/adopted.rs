@@ -8,14 +8,14 @@ use serde_json::{Map, Value};
 
 use crate::names::{POOL_LABEL, hash};
 use crate::objects::{kind_of, name_of, text};
-use crate::read::in_use;
+use crate::read::adopted_objects;
 use crate::{Options, generate_objects};
 
 /// Annotation in which `kubectl` stores the last applied configuration.
 const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 
 /// An existing object of the cluster.
-pub(crate) struct InUse {
+pub(crate) struct AdoptedObject {
     /// The object as it exists.
     pub(crate) existing: Value,
     /// The object as generated from the imported document.
@@ -30,7 +30,7 @@ pub(crate) fn role(object: &Value, all: &[Value]) -> String {
     let is_template = kind_of(object).ends_with("Template");
     let mut owners = all.iter().filter(|_| is_template).filter(|owner| {
         let is_owner = ["KubeadmControlPlane", "MachineDeployment"].contains(&kind_of(owner));
-        is_owner && refers(&owner["spec"], kind_of(object), name)
+        is_owner && has_reference(&owner["spec"], kind_of(object), name)
     });
     let owner = owners.next().map(|owner| {
         let pool = text(
@@ -42,11 +42,13 @@ pub(crate) fn role(object: &Value, all: &[Value]) -> String {
     format!("{} {}", kind_of(object), owner.as_deref().unwrap_or(name))
 }
 
-fn refers(spec: &Value, kind: &str, name: &str) -> bool {
+fn has_reference(spec: &Value, kind: &str, name: &str) -> bool {
     match spec {
         Value::Object(fields) => {
             (text(spec, "/kind") == Some(kind) && text(spec, "/name") == Some(name))
-                || fields.values().any(|value| refers(value, kind, name))
+                || fields
+                    .values()
+                    .any(|value| has_reference(value, kind, name))
         }
         _ => false,
     }
@@ -59,7 +61,7 @@ pub(crate) fn objects(document: &ClusterDocument, options: &Options) -> Option<V
         namespace: options.namespace.clone(),
         ..Options::default()
     };
-    let current = in_use(&options.earlier, &plain)?;
+    let current = adopted_objects(&options.earlier, &plain)?;
     let desired = generate_objects(document, &plain);
     let mut names = BTreeMap::new();
     let mut objects = Vec::with_capacity(desired.len());
@@ -69,7 +71,7 @@ pub(crate) fn objects(document: &ClusterDocument, options: &Options) -> Option<V
             objects.push(object.clone());
             continue;
         };
-        let kept = same.with(object);
+        let kept = same.merged_with(object);
         let named = |object: &Value| (kind_of(object).to_owned(), name_of(object).to_owned());
         names.insert(named(object), name_of(&kept).to_owned());
         objects.push(kept);
@@ -80,9 +82,9 @@ pub(crate) fn objects(document: &ClusterDocument, options: &Options) -> Option<V
     Some(objects)
 }
 
-impl InUse {
+impl AdoptedObject {
     /// Returns the existing object with the document's changes merged in.
-    fn with(&self, desired: &Value) -> Value {
+    fn merged_with(&self, desired: &Value) -> Value {
         let part = |object: &Value, at: &str| object.pointer(at).cloned().unwrap_or_default();
         let merged = |at: &str| {
             let parts = [&self.generated, &self.existing, desired].map(|object| part(object, at));

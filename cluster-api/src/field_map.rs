@@ -4,7 +4,7 @@
 use serde::Serialize;
 use serde_json::{Value, json};
 
-use crate::pools::VIRTUAL;
+use crate::pools::LXD_KEY;
 
 /// A document field and its slash-separated path in a Kubernetes object.
 type Row = (&'static str, &'static str);
@@ -58,7 +58,7 @@ pub fn name_in_document(path: &str) -> Option<&'static str> {
         .iter()
         .chain(POOL_FIELDS)
         .chain(WORKER_FIELDS);
-    let mut rows = rows.chain(&[("on_vm_hosts", VIRTUAL)]);
+    let mut rows = rows.chain(&[("on_vm_hosts", LXD_KEY)]);
     let row = rows.find(|(_, own)| format!("{path}/").starts_with(&format!("{own}/")));
     row.map(|(field, _)| *field)
 }

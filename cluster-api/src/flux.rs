@@ -7,7 +7,7 @@ pub(crate) const SUBSTITUTE_ANNOTATION: &str = "kustomize.toolkit.fluxcd.io/subs
 
 /// Disables Flux substitution for an object that contains `${…}` or `$$`. Otherwise `postBuild` would blank or reject
 /// the variables in addon scripts.
-pub(crate) fn unchanged(mut object: Value) -> Value {
+pub(crate) fn disable_substitution(mut object: Value) -> Value {
     let text = object.to_string();
     if (text.contains("${") || text.contains("$$"))
         && let Some(metadata) = object["metadata"].as_object_mut()
@@ -20,7 +20,7 @@ pub(crate) fn unchanged(mut object: Value) -> Value {
 }
 
 /// Returns whether substitution is disabled for the object, so that `${…}` in it is literal text.
-pub(crate) fn is_unchanged(object: &Value) -> bool {
+pub(crate) fn is_substitution_disabled(object: &Value) -> bool {
     let annotation = object["metadata"]["annotations"].get(SUBSTITUTE_ANNOTATION);
     annotation.is_some_and(|value| value == "disabled")
 }

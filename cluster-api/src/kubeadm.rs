@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 use crate::names::fields;
 
 /// The taint that keeps workloads off a control plane.
-pub(crate) const OWN_TAINT: &str = "node-role.kubernetes.io/control-plane";
+pub(crate) const CONTROL_PLANE_TAINT: &str = "node-role.kubernetes.io/control-plane";
 /// The kubelet argument that sets a node's labels at registration.
 pub(crate) const NODE_LABELS: &str = "node-labels";
 /// The controller manager argument that sets the size of each node's pod CIDR block.
@@ -34,8 +34,11 @@ pub(crate) fn control_plane_config(
     document: &ClusterDocument,
     pool: &ControlPlaneDocument,
 ) -> Value {
-    let own = json!({"key": OWN_TAINT, "effect": "NoSchedule"});
-    let others = pool.taints.iter().filter(|taint| taint.key != OWN_TAINT);
+    let own = json!({"key": CONTROL_PLANE_TAINT, "effect": "NoSchedule"});
+    let others = pool
+        .taints
+        .iter()
+        .filter(|taint| taint.key != CONTROL_PLANE_TAINT);
     let mut taints: Vec<Value> = others.map(taint).collect();
     let taints = match (pool.allow_workloads, taints.is_empty()) {
         // kubeadm adds the control plane taint by default.

@@ -156,7 +156,10 @@ pub fn manifests(document: &ClusterDocument, options: &Options) -> Result<Manife
     // The Cluster stays last.
     let index = objects.len().saturating_sub(1);
     objects.splice(index..index, addons);
-    let objects = objects.into_iter().map(flux::unchanged).collect();
+    let objects = objects
+        .into_iter()
+        .map(flux::disable_substitution)
+        .collect();
     Ok(Manifests { objects, warnings })
 }
 

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use lifecycle_core::{Code, Finding};
 use serde_json::Value;
 
-use crate::flux::is_unchanged;
+use crate::flux::is_substitution_disabled;
 
 /// Returns the string at a JSON pointer in an object.
 pub(crate) fn text<'v>(object: &'v Value, pointer: &str) -> Option<&'v str> {
@@ -27,7 +27,7 @@ fn group_of(object: &Value) -> &str {
 }
 
 /// Returns all objects, flattening any `List` such as `kubectl get -o yaml` prints.
-pub(crate) fn all(objects: &[Value]) -> Vec<&Value> {
+pub(crate) fn flatten_lists(objects: &[Value]) -> Vec<&Value> {
     let each = objects.iter().flat_map(|object| {
         match object.pointer("/items").and_then(Value::as_array) {
             Some(items) if kind_of(object).ends_with("List") => items.iter().collect(),
@@ -44,7 +44,7 @@ pub(crate) fn find<'v>(objects: &[&'v Value], kind: &str, name: &str) -> Option<
 }
 
 /// Reports Cluster API objects with an unsupported API version. Convert `v1beta1` objects before calling this.
-pub(crate) fn outdated(objects: &[&Value]) -> Vec<Finding> {
+pub(crate) fn check_api_versions(objects: &[&Value]) -> Vec<Finding> {
     let is_old = |object: &&&Value| {
         let group = group_of(object);
         group.ends_with("cluster.x-k8s.io")
@@ -71,9 +71,12 @@ pub(crate) fn display_name(object: &Value) -> String {
 }
 
 /// Reports unsubstituted template variables, except in scripts and data.
-pub(crate) fn variables(objects: &[&Value]) -> Option<Finding> {
+pub(crate) fn check_unsubstituted_variables(objects: &[&Value]) -> Option<Finding> {
     let mut names = BTreeSet::new();
-    for object in objects.iter().filter(|object| !is_unchanged(object)) {
+    for object in objects
+        .iter()
+        .filter(|object| !is_substitution_disabled(object))
+    {
         collect(object, &mut names);
     }
     if names.is_empty() {
@@ -101,7 +104,7 @@ fn collect(value: &Value, names: &mut BTreeSet<String>) {
         "status",
     ];
     match value {
-        Value::String(text) => names.extend(in_text(text)),
+        Value::String(text) => names.extend(variable_names(text)),
         Value::Array(items) => items.iter().for_each(|item| collect(item, names)),
         Value::Object(fields) => {
             let fields = fields
@@ -114,7 +117,7 @@ fn collect(value: &Value, names: &mut BTreeSet<String>) {
 }
 
 /// Returns the variable names in `${NAME}` and `${NAME:=default}` expressions.
-fn in_text(text: &str) -> impl Iterator<Item = String> {
+fn variable_names(text: &str) -> impl Iterator<Item = String> {
     let starts = text.split("${").skip(1);
     let names = starts.filter_map(|rest| rest.split_once('}').map(|(name, _)| name.trim()));
     let word = |name: &str| {

@@ -13,7 +13,7 @@ use crate::kubeadm::{control_plane_config, worker_config};
 use crate::names::{
     BOOTSTRAP, CLUSTER, CONTROL_PLANE, INFRASTRUCTURE, POOL_LABEL, fields, name, object, reference,
 };
-use crate::objects::{all, find};
+use crate::objects::{find, flatten_lists};
 use crate::zones::zone_sizes;
 use crate::{Options, field_map, stable_names};
 
@@ -26,7 +26,7 @@ pub(crate) const MAX_SIZE: &str = "cluster.x-k8s.io/cluster-api-autoscaler-node-
 const HEALTH_TIMEOUT_S: u32 = 3600;
 
 /// Key of the virtual machine settings in a MaasMachineTemplate.
-pub(crate) const VIRTUAL: &str = "lxd";
+pub(crate) const LXD_KEY: &str = "lxd";
 
 /// Pool name used in the names of the control plane's Cluster API objects, whatever `control_plane.name` says. The name
 /// is fixed so that renaming the pool keeps the same KubeadmControlPlane, which a running cluster cannot replace.
@@ -71,7 +71,10 @@ pub(crate) fn control_plane(document: &ClusterDocument, options: &Options) -> Ve
             "kubeadmConfigSpec",
             Some(control_plane_config(document, pool)),
         ),
-        ("rollout", Some(rolling(&json!({ "maxSurge": surge })))),
+        (
+            "rollout",
+            Some(rolling_update_strategy(&json!({ "maxSurge": surge }))),
+        ),
     ]);
     let mut control_plane = object(
         CONTROL_PLANE,
@@ -144,7 +147,7 @@ pub(crate) fn workers(
         group["spec"]["selector"] = json!({});
         group["metadata"]["labels"] = json!({ POOL_LABEL: pool.name });
         if let Some((min, max)) = bounds {
-            let mut annotations = capacity(pool);
+            let mut annotations = capacity_annotations(pool);
             annotations.insert(MIN_SIZE.to_owned(), json!(min.to_string()));
             annotations.insert(MAX_SIZE.to_owned(), json!(max.to_string()));
             group["metadata"]["annotations"] = annotations.into();
@@ -175,7 +178,7 @@ pub(crate) fn workers(
 }
 
 /// Returns the capacity annotations that let the autoscaler scale a pool or zone up from zero nodes.
-fn capacity(pool: &WorkerPoolDocument) -> Map<String, Value> {
+fn capacity_annotations(pool: &WorkerPoolDocument) -> Map<String, Value> {
     let WorkerPoolDocument {
         machines,
         labels,
@@ -222,7 +225,7 @@ fn machine_template(
     if on_vm_hosts {
         let disk = machines.of_nodes(on_vm_hosts).min_disk_gb;
         // Set `autoStart` explicitly: the API server would default it, and templates are immutable.
-        machine[VIRTUAL] =
+        machine[LXD_KEY] =
             json!({"enabled": true, "vmConfig": {"diskSize": disk, "autoStart": true}});
     }
     let spec = json!({"template": {"spec": machine}});
@@ -265,7 +268,7 @@ fn deletion(then: OnDrainDeadline, deadline_s: u32) -> Option<Value> {
     )
 }
 
-fn rolling(numbers: &Value) -> Value {
+fn rolling_update_strategy(numbers: &Value) -> Value {
     json!({"strategy": {"type": "RollingUpdate", "rollingUpdate": numbers}})
 }
 
@@ -280,13 +283,16 @@ fn rollout(pool: &WorkerPoolDocument) -> Value {
         Strategy::Custom {
             max_surge,
             max_unavailable,
-        } => (share(max_surge), share(max_unavailable)),
+        } => (
+            count_or_percent(max_surge),
+            count_or_percent(max_unavailable),
+        ),
     };
-    rolling(&json!({"maxSurge": surge, "maxUnavailable": unavailable}))
+    rolling_update_strategy(&json!({"maxSurge": surge, "maxUnavailable": unavailable}))
 }
 
 /// Converts a count to a JSON number, or a percentage to a string.
-fn share(pct: Pct) -> Value {
+fn count_or_percent(pct: Pct) -> Value {
     match pct {
         Pct::Count(nodes) => json!(nodes),
         Pct::Percent(_) => json!(pct.to_string()),
@@ -304,7 +310,7 @@ fn health_check(
     let kind = "MachineHealthCheck";
     let own_name = name(&[&document.name, pool]);
     let is_never = matches!(max_unhealthy, Pct::Count(0) | Pct::Percent(0));
-    if is_never && find(&all(&options.earlier), kind, &own_name).is_none() {
+    if is_never && find(&flatten_lists(&options.earlier), kind, &own_name).is_none() {
         return None;
     }
     let unhealthy_conditions = ["False", "Unknown"].map(
@@ -314,7 +320,7 @@ fn health_check(
         "clusterName": document.name,
         "selector": {"matchLabels": {POOL_LABEL: pool}},
         "checks": {"nodeStartupTimeoutSeconds": HEALTH_TIMEOUT_S, "unhealthyNodeConditions": unhealthy_conditions},
-        "remediation": {"triggerIf": {"unhealthyLessThanOrEqualTo": share(max_unhealthy)}},
+        "remediation": {"triggerIf": {"unhealthyLessThanOrEqualTo": count_or_percent(max_unhealthy)}},
     });
     Some(object(CLUSTER, kind, &own_name, options, &spec))
 }

@@ -7,12 +7,15 @@ use lifecycle_core::spec::{ClusterDocument, is_synchronised};
 use lifecycle_core::{Code, Finding, Pct};
 use serde_json::{Map, Value, json};
 
-use crate::adopted::{InUse, role};
+use crate::adopted::{AdoptedObject, role};
 use crate::cluster::DESCRIPTION;
 use crate::differences::{unsupported_fields, unsupported_object};
-use crate::kubeadm::{DEFAULT_USER, NODE_LABELS, NODE_MASK, OWN_TAINT};
+use crate::kubeadm::{CONTROL_PLANE_TAINT, DEFAULT_USER, NODE_LABELS, NODE_MASK};
 use crate::names::{POOL_LABEL, TAGS_ANNOTATION};
-use crate::objects::{all, display_name, find, kind_of, name_of, outdated, text, variables};
+use crate::objects::{
+    check_api_versions, check_unsubstituted_variables, display_name, find, flatten_lists, kind_of,
+    name_of, text,
+};
 use crate::pools::{MAX_SIZE, MIN_SIZE};
 use crate::{Options, Refused, addons, field_map, generate_objects, v1beta1};
 
@@ -37,14 +40,17 @@ pub struct Described {
 /// - an object has an API version older than `v1beta1`;
 /// - the cluster is defined only by a ClusterClass.
 pub fn document(objects: &[Value]) -> Result<Described, Refused> {
-    let objects: Vec<Value> = all(objects).into_iter().map(v1beta1::current).collect();
+    let objects: Vec<Value> = flatten_lists(objects)
+        .into_iter()
+        .map(v1beta1::to_v1beta2)
+        .collect();
     let objects: Vec<&Value> = objects.iter().collect();
-    let mut findings = outdated(&objects);
-    findings.extend(variables(&objects));
+    let mut findings = check_api_versions(&objects);
+    findings.extend(check_unsubstituted_variables(&objects));
     if !findings.is_empty() {
         return Err(Refused { findings });
     }
-    let read = Read::of(&objects)?;
+    let read = ClusterObjects::of(&objects)?;
     let fields = read.fields();
     let document = ClusterDocument::read(&Node::from_json(&fields)).map_err(|located| Refused {
         findings: located.into_iter().map(|located| located.item).collect(),
@@ -54,7 +60,7 @@ pub fn document(objects: &[Value]) -> Result<Described, Refused> {
 }
 
 /// The objects of one cluster, grouped by role.
-struct Read<'v> {
+struct ClusterObjects<'v> {
     objects: &'v [&'v Value],
     cluster: &'v Value,
     infrastructure: &'v Value,
@@ -66,10 +72,10 @@ struct Read<'v> {
 /// The MachineDeployments of one pool.
 struct Pool<'v> {
     name: String,
-    groups: Vec<Group<'v>>,
+    groups: Vec<DeploymentObjects<'v>>,
 }
 
-struct Group<'v> {
+struct DeploymentObjects<'v> {
     deployment: &'v Value,
     machines: &'v Value,
     kubeadm: &'v Value,
@@ -113,7 +119,7 @@ impl<'v> Lookup<'v> {
     }
 }
 
-impl<'v> Read<'v> {
+impl<'v> ClusterObjects<'v> {
     fn of(objects: &'v [&'v Value]) -> Result<Self, Refused> {
         let refused = |findings| Refused { findings };
         let clusters: Vec<&Value> = objects
@@ -185,7 +191,7 @@ impl<'v> Read<'v> {
             let (Some(machines), Some(kubeadm)) = (machines, kubeadm) else {
                 continue;
             };
-            let group = Group {
+            let group = DeploymentObjects {
                 deployment,
                 machines,
                 kubeadm,
@@ -302,7 +308,7 @@ impl<'v> Read<'v> {
         let object = self.control_plane;
         let registration = settings.pointer("/initConfiguration/nodeRegistration");
         let registration = registration.unwrap_or(&Value::Null);
-        let is_own = |taint: &&Value| text(taint, "/key") == Some(OWN_TAINT);
+        let is_own = |taint: &&Value| text(taint, "/key") == Some(CONTROL_PLANE_TAINT);
         let taints = registration.get("taints").and_then(Value::as_array);
         let allows = taints.is_some_and(|taints| !taints.iter().any(|taint| is_own(&taint)));
         let others = taints.into_iter().flatten().filter(|taint| !is_own(taint));
@@ -343,7 +349,7 @@ impl<'v> Read<'v> {
             ),
         ]);
         read_template_settings(self.machines, &mut fields);
-        drain(
+        read_drain_settings(
             &mut fields,
             object.pointer("/spec/machineTemplate/spec/deletion"),
         );
@@ -356,9 +362,13 @@ impl<'v> Read<'v> {
         };
         let machine = first.deployment.pointer("/spec/template/spec");
         let machine = machine.unwrap_or(&Value::Null);
-        let zones: Vec<&Value> = pool.groups.iter().filter_map(Group::zone).collect();
+        let zones: Vec<&Value> = pool
+            .groups
+            .iter()
+            .filter_map(DeploymentObjects::zone)
+            .collect();
         let zones = (!zones.is_empty()).then(|| json!(zones));
-        let sum = |of: &dyn Fn(&Group<'_>) -> Option<u64>| {
+        let sum = |of: &dyn Fn(&DeploymentObjects<'_>) -> Option<u64>| {
             pool.groups.iter().map(of).sum::<Option<u64>>()
         };
         let min = sum(&|group| group.bound(MIN_SIZE));
@@ -386,11 +396,11 @@ impl<'v> Read<'v> {
         ]);
         field_map::read(first.deployment, field_map::WORKER_FIELDS, &mut fields);
         read_template_settings(first.machines, &mut fields);
-        rollout(
+        read_rollout_settings(
             &mut fields,
             first.deployment.pointer("/spec/rollout/strategy"),
         );
-        drain(&mut fields, machine.get("deletion"));
+        read_drain_settings(&mut fields, machine.get("deletion"));
         fields
     }
 
@@ -499,10 +509,13 @@ impl<'v> Read<'v> {
 }
 
 /// Returns the objects of an existing cluster, unless they were generated from a document.
-pub(crate) fn in_use(objects: &[Value], options: &Options) -> Option<Vec<InUse>> {
-    let objects: Vec<Value> = all(objects).into_iter().map(v1beta1::current).collect();
+pub(crate) fn adopted_objects(objects: &[Value], options: &Options) -> Option<Vec<AdoptedObject>> {
+    let objects: Vec<Value> = flatten_lists(objects)
+        .into_iter()
+        .map(v1beta1::to_v1beta2)
+        .collect();
     let objects: Vec<&Value> = objects.iter().collect();
-    let read = Read::of(&objects).ok()?;
+    let read = ClusterObjects::of(&objects).ok()?;
     if label(read.control_plane, POOL_LABEL).is_some() {
         return None;
     }
@@ -511,7 +524,7 @@ pub(crate) fn in_use(objects: &[Value], options: &Options) -> Option<Vec<InUse>>
     let pairs = read.pairs(&document, &all_generated).into_iter();
     let in_use = pairs.filter_map(|(existing, generated)| {
         let generated = generated?;
-        Some(InUse {
+        Some(AdoptedObject {
             existing: existing.clone(),
             generated: generated.clone(),
             role: role(generated, &all_generated),
@@ -520,7 +533,7 @@ pub(crate) fn in_use(objects: &[Value], options: &Options) -> Option<Vec<InUse>>
     Some(in_use.collect())
 }
 
-impl<'v> Group<'v> {
+impl<'v> DeploymentObjects<'v> {
     /// Returns the failure domain of the machine template, or else of the MachineDeployment.
     fn zone(&self) -> Option<&'v Value> {
         let template_zone = self.machines.pointer("/spec/template/spec/failureDomain");
@@ -624,7 +637,7 @@ fn labels(registration: &Value, from_machines: Option<&Value>) -> Value {
     Value::Object(all.into_iter().collect::<Map<_, _>>())
 }
 
-fn drain(fields: &mut Value, deletion: Option<&Value>) {
+fn read_drain_settings(fields: &mut Value, deletion: Option<&Value>) {
     let seconds = deletion.and_then(|deletion| deletion.get("nodeDrainTimeoutSeconds"));
     if let Some(seconds) = seconds
         .and_then(Value::as_u64)
@@ -636,7 +649,7 @@ fn drain(fields: &mut Value, deletion: Option<&Value>) {
 }
 
 /// Returns the `max_parallel` that a custom surge and unavailable limit require.
-fn parallel(surge: &Value, unavailable: &Value, size: u32) -> u32 {
+fn required_max_parallel(surge: &Value, unavailable: &Value, size: u32) -> u32 {
     let share = |value: &Value| match count(value) {
         Some(count) => Some(Pct::Count(u32::try_from(count).unwrap_or(u32::MAX))),
         None => value.as_str().and_then(|text| text.parse::<Pct>().ok()),
@@ -647,7 +660,7 @@ fn parallel(surge: &Value, unavailable: &Value, size: u32) -> u32 {
     surge.max(unavailable).max(1)
 }
 
-fn rollout(fields: &mut Value, strategy: Option<&Value>) {
+fn read_rollout_settings(fields: &mut Value, strategy: Option<&Value>) {
     let Some(strategy) = strategy else { return };
     if text(strategy, "/type") == Some("OnDelete") {
         fields["skip_update"] = json!(true);
@@ -666,7 +679,7 @@ fn rollout(fields: &mut Value, strategy: Option<&Value>) {
             let size = fields["size"]
                 .as_u64()
                 .and_then(|size| u32::try_from(size).ok());
-            let parallel = parallel(&surge, &unavailable, size.unwrap_or(1));
+            let parallel = required_max_parallel(&surge, &unavailable, size.unwrap_or(1));
             (json!({ "custom": custom }), parallel.into())
         }
     };

@@ -9,7 +9,7 @@ use serde_json::Value;
 
 use crate::Options;
 use crate::names::{POOL_LABEL, template_name};
-use crate::objects::{all, find, kind_of, name_of, text};
+use crate::objects::{find, flatten_lists, kind_of, name_of, text};
 
 /// Paths at which pools refer to their templates.
 const REFERENCES: [&str; 3] = [
@@ -26,7 +26,7 @@ pub(crate) fn template(
     spec: Value,
     options: &Options,
 ) -> (String, Value) {
-    let objects = all(&options.earlier);
+    let objects = flatten_lists(&options.earlier);
     let used = templates_in_use(&objects, kind, cluster, pool);
     // Prefer a template that is in use to the templates of earlier changes.
     let others = objects.iter().copied().filter(|it| kind_of(it) == kind);
@@ -69,7 +69,7 @@ fn templates_in_use<'v>(
 
 /// Rewrites an object's spec to match the text of the existing object wherever both are equivalent.
 pub(crate) fn object(mut object: Value, options: &Options) -> Value {
-    let objects = all(&options.earlier);
+    let objects = flatten_lists(&options.earlier);
     let earlier = find(&objects, kind_of(&object), name_of(&object));
     if let Some(earlier) = earlier.and_then(|it| it.get("spec")) {
         object["spec"] = keep_existing_form(&object["spec"], earlier);

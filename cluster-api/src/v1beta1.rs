@@ -17,7 +17,7 @@ const ARGUMENTS: [&str; 6] = [
 ];
 
 /// Converts a `v1beta1` Cluster API object to `v1beta2`, and returns any other object unchanged.
-pub(crate) fn current(object: &Value) -> Value {
+pub(crate) fn to_v1beta2(object: &Value) -> Value {
     let mut object = object.clone();
     let version = text(&object, "/apiVersion").unwrap_or_default();
     let Some(group) = version.strip_suffix("cluster.x-k8s.io/v1beta1") else {
@@ -27,19 +27,19 @@ pub(crate) fn current(object: &Value) -> Value {
         return object;
     }
     object["apiVersion"] = format!("{group}cluster.x-k8s.io/v1beta2").into();
-    references(&mut object);
+    convert_references(&mut object);
     match kind_of(&object) {
-        "KubeadmControlPlane" => control_plane(&mut object),
-        "MachineDeployment" => machine_deployment(&mut object),
-        "MachineHealthCheck" => health_check(&mut object),
-        "KubeadmConfigTemplate" => kubeadm(object.pointer_mut("/spec/template/spec")),
+        "KubeadmControlPlane" => convert_control_plane(&mut object),
+        "MachineDeployment" => convert_machine_deployment(&mut object),
+        "MachineHealthCheck" => convert_health_check(&mut object),
+        "KubeadmConfigTemplate" => convert_kubeadm_args(object.pointer_mut("/spec/template/spec")),
         _ => {}
     }
     object
 }
 
 /// Reduces object references to an API group, kind and name.
-fn references(value: &mut Value) {
+fn convert_references(value: &mut Value) {
     match value {
         Value::Object(fields) => {
             for (name, field) in fields.iter_mut() {
@@ -51,15 +51,15 @@ fn references(value: &mut Value) {
                     reference.retain(|part, _| part == "kind" || part == "name");
                     reference.insert("apiGroup".to_owned(), group.into());
                 }
-                references(field);
+                convert_references(field);
             }
         }
-        Value::Array(items) => items.iter_mut().for_each(references),
+        Value::Array(items) => items.iter_mut().for_each(convert_references),
         _ => {}
     }
 }
 
-fn control_plane(object: &mut Value) {
+fn convert_control_plane(object: &mut Value) {
     move_field(object, "/spec/rolloutStrategy", "/spec/rollout/strategy");
     let template = "/spec/machineTemplate";
     let reference = format!("{template}/infrastructureRef");
@@ -68,19 +68,19 @@ fn control_plane(object: &mut Value) {
         &reference,
         &format!("{template}/spec/infrastructureRef"),
     );
-    deletion(object, template, &format!("{template}/spec"));
-    kubeadm(object.pointer_mut("/spec/kubeadmConfigSpec"));
+    convert_deletion_timeouts(object, template, &format!("{template}/spec"));
+    convert_kubeadm_args(object.pointer_mut("/spec/kubeadmConfigSpec"));
 }
 
-fn machine_deployment(object: &mut Value) {
+fn convert_machine_deployment(object: &mut Value) {
     let machine = "/spec/template/spec";
     move_field(object, "/spec/strategy", "/spec/rollout/strategy");
     let ready = format!("{machine}/minReadySeconds");
     move_field(object, "/spec/minReadySeconds", &ready);
-    deletion(object, machine, machine);
+    convert_deletion_timeouts(object, machine, machine);
 }
 
-fn deletion(object: &mut Value, from: &str, to: &str) {
+fn convert_deletion_timeouts(object: &mut Value, from: &str, to: &str) {
     for name in [
         "nodeDrainTimeout",
         "nodeVolumeDetachTimeout",
@@ -91,7 +91,7 @@ fn deletion(object: &mut Value, from: &str, to: &str) {
     }
 }
 
-fn health_check(object: &mut Value) {
+fn convert_health_check(object: &mut Value) {
     let limit = "/spec/remediation/triggerIf/unhealthyLessThanOrEqualTo";
     move_field(object, "/spec/maxUnhealthy", limit);
     let startup = "/spec/checks/nodeStartupTimeoutSeconds";
@@ -104,7 +104,7 @@ fn health_check(object: &mut Value) {
     }
 }
 
-fn kubeadm(settings: Option<&mut Value>) {
+fn convert_kubeadm_args(settings: Option<&mut Value>) {
     let Some(settings) = settings else { return };
     for target in ARGUMENTS {
         if let Some(arguments) = settings.pointer_mut(target)

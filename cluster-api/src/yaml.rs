@@ -36,14 +36,14 @@ pub fn yaml_of(value: &impl Serialize) -> serde_json::Result<String> {
     let mut text = Vec::new();
     value.serialize(&mut Serializer::with_formatter(
         &mut text,
-        Layout::default(),
+        YamlFormatter::default(),
     ))?;
     String::from_utf8(text).map_err(serde_json::Error::custom)
 }
 
 /// The token that precedes the next value on its line.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
-enum Before {
+enum PrecedingToken {
     #[default]
     Nothing,
     Dash,
@@ -51,33 +51,33 @@ enum Before {
 }
 
 /// A sequence or mapping that is still being written.
-struct Open {
+struct OpenCollection {
     /// Column at which its entries start.
     column: usize,
     is_empty: bool,
 }
 
 #[derive(Default)]
-struct Layout {
-    open: Vec<Open>,
-    before: Before,
-    is_name: bool,
+struct YamlFormatter {
+    open: Vec<OpenCollection>,
+    before: PrecedingToken,
+    is_key: bool,
     /// The string that is currently being collected.
     text: Option<String>,
 }
 
-impl Layout {
+impl YamlFormatter {
     fn column(&self) -> usize {
         self.open.last().map_or(0, |open| open.column)
     }
 
     fn begin(&mut self, column_below_name: usize) {
         let column = match self.before {
-            Before::Nothing => 0,
-            Before::Dash => self.column() + 2,
-            Before::Name => self.column() + column_below_name,
+            PrecedingToken::Nothing => 0,
+            PrecedingToken::Dash => self.column() + 2,
+            PrecedingToken::Name => self.column() + column_below_name,
         };
-        self.open.push(Open {
+        self.open.push(OpenCollection {
             column,
             is_empty: true,
         });
@@ -85,7 +85,7 @@ impl Layout {
 
     fn end<W: ?Sized + Write>(&mut self, to: &mut W, empty: &str) -> Result<()> {
         match self.open.pop() {
-            Some(Open { is_empty: true, .. }) => self.value(to, empty),
+            Some(OpenCollection { is_empty: true, .. }) => self.value(to, empty),
             _ => Ok(()),
         }
     }
@@ -98,8 +98,8 @@ impl Layout {
             .last_mut()
             .is_some_and(|open| std::mem::take(&mut open.is_empty));
         match self.before {
-            Before::Dash if is_first => return Ok(()),
-            Before::Name if is_first => to.write_all(b"\n")?,
+            PrecedingToken::Dash if is_first => return Ok(()),
+            PrecedingToken::Name if is_first => to.write_all(b"\n")?,
             _ => {}
         }
         write!(to, "{:column$}", "")
@@ -107,7 +107,11 @@ impl Layout {
 
     /// Writes a scalar and ends the line.
     fn value<W: ?Sized + Write>(&mut self, to: &mut W, value: &str) -> Result<()> {
-        let space = if self.before == Before::Name { " " } else { "" };
+        let space = if self.before == PrecedingToken::Name {
+            " "
+        } else {
+            ""
+        };
         writeln!(to, "{space}{value}")
     }
 
@@ -132,7 +136,7 @@ macro_rules! numbers {
     };
 }
 
-impl Formatter for Layout {
+impl Formatter for YamlFormatter {
     numbers!(
         write_bool: bool, write_i8: i8, write_i16: i16, write_i32: i32, write_i64: i64, write_i128: i128,
         write_u8: u8, write_u16: u16, write_u32: u32, write_u64: u64, write_u128: u128, write_f32: f32, write_f64: f64,
@@ -170,7 +174,7 @@ impl Formatter for Layout {
 
     fn end_string<W: ?Sized + Write>(&mut self, to: &mut W) -> Result<()> {
         let text = self.text.take().unwrap_or_default();
-        if self.is_name {
+        if self.is_key {
             let name = scalar(&text);
             if name.len() < MAX_KEY_LENGTH {
                 return write!(to, "{name}:");
@@ -190,7 +194,7 @@ impl Formatter for Layout {
 
     fn begin_array_value<W: ?Sized + Write>(&mut self, to: &mut W, _: bool) -> Result<()> {
         self.entry(to)?;
-        self.before = Before::Dash;
+        self.before = PrecedingToken::Dash;
         to.write_all(b"- ")
     }
 
@@ -204,13 +208,13 @@ impl Formatter for Layout {
     }
 
     fn begin_object_key<W: ?Sized + Write>(&mut self, to: &mut W, _: bool) -> Result<()> {
-        self.is_name = true;
+        self.is_key = true;
         self.entry(to)
     }
 
     fn end_object_key<W: ?Sized + Write>(&mut self, _: &mut W) -> Result<()> {
-        self.is_name = false;
-        self.before = Before::Name;
+        self.is_key = false;
+        self.before = PrecedingToken::Name;
         Ok(())
     }
 
@@ -282,7 +286,7 @@ fn is_special(c: char) -> bool {
 
 /// Formats a string on one line, with quotes unless every parser reads it as a string without them.
 fn scalar(text: &str) -> String {
-    if is_bare(text) {
+    if is_safe_unquoted(text) {
         return text.to_owned();
     }
     let mut quoted = String::from("\"");
@@ -301,7 +305,7 @@ fn scalar(text: &str) -> String {
 }
 
 /// Returns whether a string is safe without quotes: no parser reads it as syntax, a number, a boolean or a timestamp.
-fn is_bare(text: &str) -> bool {
+fn is_safe_unquoted(text: &str) -> bool {
     const WORDS: [&str; 9] = ["y", "n", "yes", "no", "on", "off", "true", "false", "null"];
     let is_allowed = |c: char| c.is_alphanumeric() || " .-_/:@+=%()".contains(c);
     // These characters never occur in a YAML number or timestamp.

@@ -1,11 +1,11 @@
-//! Documents to begin with.
+//! Shared test documents and helpers.
 
 use cluster_api::{Manifests, Options};
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::spec::tree::Node;
 use serde_json::{Value, json};
 
-/// A document that says little and leaves nothing out: one control-plane node, one worker.
+/// Returns a minimal document that causes no warnings: one control plane node and one worker.
 pub(crate) fn fields() -> Value {
     let machines = json!({"resource_pool": "default", "min_cpu": 4, "min_memory_mib": 8192});
     json!({
@@ -18,8 +18,8 @@ pub(crate) fn fields() -> Value {
     })
 }
 
-/// The document with other values at these places; `null` removes one.
-pub(crate) fn with(changes: &[(&str, Value)]) -> ClusterDocument {
+/// Returns the minimal document with new values at the given JSON pointers. `null` unsets a field.
+pub(crate) fn document_with(changes: &[(&str, Value)]) -> ClusterDocument {
     let mut fields = fields();
     for (pointer, value) in changes {
         let (parent, name) = pointer.rsplit_once('/').unwrap();
@@ -36,7 +36,7 @@ pub(crate) fn manifests(document: &ClusterDocument) -> Manifests {
     cluster_api::manifests(document, &Options::new()).unwrap_or_else(|error| panic!("{error}"))
 }
 
-/// The objects of a kind.
+/// Returns the objects of the given kind.
 pub(crate) fn of_kind<'m>(manifests: &'m Manifests, kind: &str) -> Vec<&'m Value> {
     let objects = manifests.objects.iter();
     objects.filter(|object| object["kind"] == kind).collect()

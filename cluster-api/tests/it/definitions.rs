@@ -1,4 +1,4 @@
-//! Objects against the definitions of their kinds, and against what webhooks refuse.
+//! Validation of generated objects against their schemas and the admission webhooks' rules.
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
@@ -17,7 +17,7 @@ static DEFINITIONS: LazyLock<BTreeMap<String, (String, Validator)>> = LazyLock::
     described.chain([addons()]).collect()
 });
 
-/// Written by what Cluster API's documentation says of a ClusterResourceSet.
+/// Returns a ClusterResourceSet schema, based on the Cluster API documentation.
 fn addons() -> (String, (String, Validator)) {
     let resource = json!({
         "type": "object", "additionalProperties": false, "required": ["kind", "name"],
@@ -38,8 +38,8 @@ fn addons() -> (String, (String, Validator)) {
     )
 }
 
-/// Everything for which an API server or a webhook would refuse the objects, or a controller wait for ever.
-pub(crate) fn faults(objects: &[Value]) -> Vec<String> {
+/// Returns the problems that would make the API server or a webhook reject the objects, or a controller wait forever.
+pub(crate) fn validation_errors(objects: &[Value]) -> Vec<String> {
     let mut faults = Vec::new();
     let mut names = Vec::new();
     for object in objects {
@@ -106,7 +106,7 @@ pub(crate) fn faults(objects: &[Value]) -> Vec<String> {
     faults
 }
 
-/// Every `{kind, name}` within a value, but for the object's own.
+/// Calls `found` for each `{kind, name}` reference in a value.
 fn references(value: &Value, found: &mut impl FnMut(&str, &str)) {
     match value {
         Value::Object(fields) => {
@@ -140,17 +140,17 @@ fn is_label_value(value: &str) -> bool {
 }
 
 #[test]
-fn fields_that_no_definition_has_are_found() {
-    let mut objects = crate::common::manifests(&crate::common::with(&[])).objects;
-    assert_eq!(faults(&objects), [""; 0]);
+fn schema_validation_reports_unknown_fields() {
+    let mut objects = crate::common::manifests(&crate::common::document_with(&[])).objects;
+    assert_eq!(validation_errors(&objects), [""; 0]);
     objects[0]["spec"]["dnsDomian"] = json!("lab.test");
-    let found = faults(&objects);
+    let found = validation_errors(&objects);
     assert!(found[0].contains("dnsDomian"), "{found:?}");
 }
 
 #[test]
 fn stored_documents_generate_only_described_fields() {
     for objects in crate::common::stored_manifests() {
-        assert_eq!(faults(&objects), [""; 0]);
+        assert_eq!(validation_errors(&objects), [""; 0]);
     }
 }

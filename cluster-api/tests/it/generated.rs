@@ -1,4 +1,4 @@
-//! Documents of every kind that manifests can hold: each becomes valid manifests, and comes back as it was.
+//! Property tests: random documents generate valid manifests, and importing those restores the document.
 
 use cluster_api::{document, to_yaml};
 use lifecycle_core::spec::ClusterDocument;
@@ -10,10 +10,10 @@ use proptest::sample::{select, subsequence};
 use serde_json::{Map, Value, json};
 
 use crate::common::manifests;
-use crate::definitions::faults;
+use crate::definitions::validation_errors;
 
-/// Texts that YAML or a careless writer would take for something else.
-fn awkward() -> impl Strategy<Value = String> {
+/// Generates strings that YAML parsers misread unless they are quoted or escaped.
+fn ambiguous_strings() -> impl Strategy<Value = String> {
     let words = [
         "yes",
         "1.30",
@@ -45,8 +45,8 @@ fn awkward() -> impl Strategy<Value = String> {
     prop_oneof![select(words.to_vec()).prop_map(str::to_owned), "\\PC{1,20}"]
 }
 
-/// Values of labels.
-fn value() -> impl Strategy<Value = String> {
+/// Generates label values.
+fn label_value() -> impl Strategy<Value = String> {
     let words = [
         "yes", "1.30", "0x1F", "null", "012", "1_000", "1e3", "on", "", "a-b",
     ];
@@ -61,7 +61,7 @@ fn labels() -> impl Strategy<Value = Value> {
         "node-role.kubernetes.io/worker",
         "topology.kubernetes.io/region",
     ];
-    btree_map(select(keys.to_vec()), value(), 0..4).prop_map(|labels| json!(labels))
+    btree_map(select(keys.to_vec()), label_value(), 0..4).prop_map(|labels| json!(labels))
 }
 
 fn taints() -> impl Strategy<Value = Value> {
@@ -73,7 +73,7 @@ fn taints() -> impl Strategy<Value = Value> {
         }
         taint
     };
-    (keys, option::of(value()))
+    (keys, option::of(label_value()))
         .prop_map(move |(keys, value)| keys.into_iter().map(|key| taint(key, &value)).collect())
 }
 
@@ -90,7 +90,7 @@ fn machines() -> impl Strategy<Value = Value> {
     )
 }
 
-/// How long a drain may take, and what happens then.
+/// Generates the drain deadline settings.
 fn drain() -> impl Strategy<Value = Value> {
     prop_oneof![
         Just(json!({})),
@@ -99,7 +99,7 @@ fn drain() -> impl Strategy<Value = Value> {
     ]
 }
 
-/// How machines are replaced; of a pool of this size.
+/// Generates rolling update settings for a pool of the given size.
 fn rollout(size: u32) -> impl Strategy<Value = Value> {
     let custom = |surge: Value, unavailable: Value, parallel: u32| {
         json!({
@@ -132,19 +132,19 @@ fn size() -> impl Strategy<Value = Value> {
     ]
 }
 
-fn joined(parts: &[Value]) -> Value {
+fn merge_objects(parts: &[Value]) -> Value {
     let fields = parts.iter().filter_map(Value::as_object).flatten();
     let fields = fields.map(|(name, value)| (name.clone(), value.clone()));
     Value::Object(fields.collect::<Map<_, _>>())
 }
 
-/// Servers, or virtual machines with disks of some size.
-fn kind() -> impl Strategy<Value = Option<u32>> {
+/// Generates a VM disk size in GB, or `None` for bare metal.
+fn vm_disk_size() -> impl Strategy<Value = Option<u32>> {
     option::weighted(0.3, 1..500_u32)
 }
 
-/// The same pool of virtual machines, if they have disks.
-fn of_kind(mut pool: Value, disk: Option<u32>) -> Value {
+/// Turns the pool into a VM pool if a disk size is given.
+fn with_vm_disk(mut pool: Value, disk: Option<u32>) -> Value {
     if let Some(disk) = disk {
         pool["on_vm_hosts"] = json!(true);
         pool["machines"]["min_disk_gb"] = json!(disk);
@@ -161,13 +161,13 @@ fn worker() -> impl Strategy<Value = Value> {
             .and_then(|size| u32::try_from(size).ok());
         (rollout(nodes.unwrap_or_default()), Just(size))
     });
-    (machines(), drain(), sized, others, kind()).prop_map(
+    (machines(), drain(), sized, others, vm_disk_size()).prop_map(
         |(machines, drain, (rollout, size), (labels, taints, unhealthy, interval), disk)| {
             let own = json!({
                 "machines": machines, "labels": labels, "taints": taints, "max_unhealthy": unhealthy,
                 "node_repave_interval_s": interval,
             });
-            of_kind(joined(&[own, drain, rollout, size]), disk)
+            with_vm_disk(merge_objects(&[own, drain, rollout, size]), disk)
         },
     )
 }
@@ -180,18 +180,18 @@ fn control_plane() -> impl Strategy<Value = Value> {
             (5, "expand_first"),
         ][..],
     );
-    (machines(), drain(), sizes, labels(), taints(), any::<bool>(), kind()).prop_map(
+    (machines(), drain(), sizes, labels(), taints(), any::<bool>(), vm_disk_size()).prop_map(
         |(machines, drain, (size, rule), labels, taints, allows, disk)| {
             let own = json!({
                 "size": size, "machines": machines, "rolling_update": rule, "labels": labels, "taints": taints,
                 "allow_workloads": allows,
             });
-            of_kind(joined(&[own, drain]), disk)
+            with_vm_disk(merge_objects(&[own, drain]), disk)
         },
     )
 }
 
-fn size_of(document: &Value) -> u64 {
+fn control_plane_size(document: &Value) -> u64 {
     document["control_plane"]["size"].as_u64().unwrap_or(0)
 }
 
@@ -206,10 +206,10 @@ fn documents() -> impl Strategy<Value = ClusterDocument> {
         0..=3,
     );
     let name = "[a-z]([a-z0-9-]{0,61}[a-z0-9])?";
-    let addon = (awkward(), awkward()).prop_map(|(a, b)| format!("a{a}\nb{b}"));
+    let addon = (ambiguous_strings(), ambiguous_strings()).prop_map(|(a, b)| format!("a{a}\nb{b}"));
     let texts = (
-        option::of(awkward()),
-        vec(awkward(), 0..3),
+        option::of(ambiguous_strings()),
+        vec(ambiguous_strings(), 0..3),
         vec(addon, 0..3),
         vec(Just("ssh-ed25519 AAAA: #no"), 0..2),
         vec(Just("ntp.ubuntu.com"), 0..2),
@@ -232,7 +232,7 @@ fn documents() -> impl Strategy<Value = ClusterDocument> {
                 "network": network, "control_plane": control_plane, "workers": workers, "addons": addons,
             });
             if fields["control_plane"]["on_vm_hosts"].is_null() {
-                fields["vm_hosts"] = json!(size_of(&fields) > 1);
+                fields["vm_hosts"] = json!(control_plane_size(&fields) > 1);
             }
             if let Some(description) = description {
                 fields["description"] = json!(description);
@@ -246,16 +246,16 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 60, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn every_document_becomes_valid_manifests_and_comes_back(wanted in documents()) {
+    fn documents_round_trip_through_valid_manifests(wanted in documents()) {
         let manifests = manifests(&wanted);
-        prop_assert_eq!(faults(&manifests.objects), Vec::<String>::new());
+        prop_assert_eq!(validation_errors(&manifests.objects), Vec::<String>::new());
         let read = document(&manifests.objects).unwrap();
         prop_assert_eq!(&read.warnings, &[]);
         prop_assert_eq!(&read.document, &wanted);
     }
 
     #[test]
-    fn texts_come_back_from_yaml_as_they_were(texts in vec(awkward(), 1..5)) {
+    fn ambiguous_strings_round_trip_through_yaml(texts in vec(ambiguous_strings(), 1..5)) {
         let object = json!({"list": texts, "nested": [[1, texts], {"a": texts[0], "b": {}, "c": []}], texts[0].clone(): true});
         let yaml = to_yaml(&[object.clone(), object.clone()]);
         prop_assert_eq!(crate::yaml::read(&yaml), vec![object.clone(), object], "{}", yaml);

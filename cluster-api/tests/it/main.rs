@@ -1,4 +1,4 @@
-//! The tests of this crate, in one program.
+//! Integration tests, built as one binary.
 
 #![allow(clippy::unwrap_used, clippy::expect_used)]
 

@@ -1,17 +1,17 @@
-//! Pools: over zones, scaled by an autoscaler, and with their addons in parts.
+//! Tests of zone distribution, autoscaler annotations and addon packaging.
 
 use cluster_api::{Options, document, zone_sizes};
 use serde_json::{Value, json};
 
-use crate::common::{manifests, of_kind, with};
+use crate::common::{document_with, manifests, of_kind};
 
-/// The nodes of each zone.
-fn nodes(size: u32, zones: &[&str]) -> Vec<(String, u64)> {
+/// Returns the replica count of each zone's MachineDeployment.
+fn replicas_by_zone(size: u32, zones: &[&str]) -> Vec<(String, u64)> {
     let changes = [
         ("/workers/0/size", json!(size)),
         ("/workers/0/machines/availability_zones", json!(zones)),
     ];
-    let manifests = manifests(&with(&changes));
+    let manifests = manifests(&document_with(&changes));
     let mut nodes: Vec<(String, u64)> = of_kind(&manifests, "MachineDeployment")
         .into_iter()
         .map(|group| {
@@ -28,11 +28,11 @@ fn nodes(size: u32, zones: &[&str]) -> Vec<(String, u64)> {
 }
 
 #[test]
-fn one_node_more_changes_one_zone_only() {
+fn adding_a_node_changes_only_one_zone() {
     for size in 0..12 {
         let (before, after) = (
-            nodes(size, &["a", "b", "c"]),
-            nodes(size + 1, &["a", "b", "c"]),
+            replicas_by_zone(size, &["a", "b", "c"]),
+            replicas_by_zone(size + 1, &["a", "b", "c"]),
         );
         let changed = before
             .iter()
@@ -45,7 +45,7 @@ fn one_node_more_changes_one_zone_only() {
         );
         assert_eq!(
             after,
-            nodes(size + 1, &["c", "a", "b"]),
+            replicas_by_zone(size + 1, &["c", "a", "b"]),
             "the order of zones says nothing"
         );
     }
@@ -53,19 +53,22 @@ fn one_node_more_changes_one_zone_only() {
 }
 
 #[test]
-fn a_second_zone_keeps_the_machines_of_the_first() {
-    assert_eq!(nodes(2, &["a"])[0].0, nodes(4, &["a", "b"])[0].0);
+fn adding_a_zone_keeps_the_existing_machine_deployment() {
+    assert_eq!(
+        replicas_by_zone(2, &["a"])[0].0,
+        replicas_by_zone(4, &["a", "b"])[0].0
+    );
 }
 
 #[test]
-fn an_autoscaler_finds_its_bounds_and_keeps_its_number() {
+fn autoscaled_pool_has_size_annotations_and_no_replicas() {
     let bounds = [
         ("/workers/0/size", json!(2)),
         ("/workers/0/min_size", json!(2)),
         ("/workers/0/max_size", json!(7)),
         ("/workers/0/machines/availability_zones", json!(["a", "b"])),
     ];
-    let manifests = manifests(&with(&bounds));
+    let manifests = manifests(&document_with(&bounds));
     let groups = of_kind(&manifests, "MachineDeployment");
     let most = "cluster.x-k8s.io/cluster-api-autoscaler-node-group-max-size";
     let most: Vec<&Value> = groups
@@ -80,9 +83,9 @@ fn an_autoscaler_finds_its_bounds_and_keeps_its_number() {
     );
 }
 
-/// Without them it takes a new node for one to which no pod with a selector or a toleration goes.
+/// Without these annotations, the autoscaler assumes that a new node has no labels or taints.
 #[test]
-fn an_autoscaler_knows_the_nodes_of_a_pool_that_has_none() {
+fn empty_autoscaled_pool_has_capacity_annotations() {
     let taints = json!([
         {"key": "gpu", "value": "yes", "effect": "NoSchedule"},
         {"key": "dear", "effect": "NoExecute"},
@@ -93,7 +96,7 @@ fn an_autoscaler_knows_the_nodes_of_a_pool_that_has_none() {
         ("/workers/0/max_size", json!(4)),
     ];
     let known = |changes: &[(&str, Value)]| {
-        let manifests = manifests(&with(changes));
+        let manifests = manifests(&document_with(changes));
         let annotations = &of_kind(&manifests, "MachineDeployment")[0]["metadata"]["annotations"];
         let names = ["cpu", "memory", "ephemeral-disk", "labels", "taints"];
         names.map(|name| {
@@ -127,9 +130,9 @@ fn an_autoscaler_knows_the_nodes_of_a_pool_that_has_none() {
 }
 
 #[test]
-fn flux_leaves_texts_with_variables_as_they_are() {
+fn flux_substitution_is_disabled_for_objects_with_variables() {
     let script = "kind: ConfigMap\napiVersion: v1\nmetadata: {name: cni}\ndata: {run: 'echo ${NODE_IP:-none}'}\n";
-    let wanted = with(&[
+    let wanted = document_with(&[
         ("/addons/0", json!(script)),
         ("/description", json!("made by $$ of ${TEAM}")),
     ]);
@@ -145,7 +148,7 @@ fn flux_leaves_texts_with_variables_as_they_are() {
 }
 
 #[test]
-fn large_addons_come_in_parts_that_kubectl_can_apply() {
+fn large_addons_are_split_to_fit_kubectl_apply() {
     let object = |index: usize, length: usize| {
         format!(
             "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: part-{index}\ndata:\n  text: {}\n",
@@ -154,28 +157,28 @@ fn large_addons_come_in_parts_that_kubectl_can_apply() {
     };
     let objects: Vec<String> = (0..12).map(|index| object(index, 60_000)).collect();
     let addon = objects.join("---\n");
-    let wanted = with(&[("/addons/0", json!(addon))]);
+    let wanted = document_with(&[("/addons/0", json!(addon))]);
     let written = manifests(&wanted);
     let parts = of_kind(&written, "ConfigMap");
     assert!(parts.len() > 2);
-    // `kubectl apply` keeps each in an annotation, which takes 256 KiB.
+    // `kubectl apply` copies each object into an annotation of at most 256 KiB.
     assert!(parts.iter().all(|part| part.to_string().len() < 262_144));
     assert_eq!(document(&written.objects).unwrap().document, wanted);
 
-    let large = manifests(&with(&[("/addons/0", json!(object(0, 400_000)))]));
+    let large = manifests(&document_with(&[("/addons/0", json!(object(0, 400_000)))]));
     assert!(large.warnings[0].hint.contains("--server-side"));
-    let too_large = with(&[("/addons/0", json!(object(0, 1_100_000)))]);
+    let too_large = document_with(&[("/addons/0", json!(object(0, 1_100_000)))]);
     let refused = cluster_api::manifests(&too_large, &Options::new()).unwrap_err();
     assert_eq!(refused.findings[0].path, "/addons/0");
 }
 
 #[test]
-fn addons_with_secrets_are_held_by_secrets() {
+fn addons_containing_secrets_are_stored_in_secrets() {
     let addon = "apiVersion: v1\nkind: Secret\nmetadata: {name: pull}\n";
-    let written = manifests(&with(&[("/addons/0", json!(addon))]));
+    let written = manifests(&document_with(&[("/addons/0", json!(addon))]));
     let secret = of_kind(&written, "Secret")[0];
     assert_eq!(secret["type"], "addons.cluster.x-k8s.io/resource-set");
-    // As an API server sends it.
+    // The API server returns base64 `data` instead of `stringData`.
     let mut objects = written.objects.clone();
     let held = objects
         .iter_mut()
@@ -186,7 +189,7 @@ fn addons_with_secrets_are_held_by_secrets() {
     assert_eq!(document(&objects).unwrap().document.addons, [addon]);
 
     let kind_of = |addon: &str| {
-        let written = manifests(&with(&[("/addons/0", json!(addon))]));
+        let written = manifests(&document_with(&[("/addons/0", json!(addon))]));
         let set = of_kind(&written, "ClusterResourceSet")[0];
         set["spec"]["resources"][0]["kind"]
             .as_str()

@@ -1,14 +1,14 @@
-//! Manifests that people wrote, and what an API server sends.
+//! Import of handwritten manifests and of objects exported from an API server.
 
 use cluster_api::{Options, document};
 use lifecycle_core::Strategy;
 use lifecycle_core::spec::ClusterDocument;
 use serde_json::{Value, json};
 
-use crate::common::{manifests, with};
+use crate::common::{document_with, manifests};
 
-/// A cluster with names, settings and kinds that this crate would not write.
-fn by_hand() -> Vec<Value> {
+/// Returns manifests with names, settings and kinds that this crate would not generate.
+fn handwritten_manifests() -> Vec<Value> {
     let reference = |group: &str, kind: &str, name: &str| json!({"apiGroup": format!("{group}.cluster.x-k8s.io"), "kind": kind, "name": name});
     let machines = |name: &str, spec: Value| {
         json!({
@@ -74,8 +74,8 @@ fn by_hand() -> Vec<Value> {
 }
 
 #[test]
-fn what_people_wrote_becomes_a_document_and_the_rest_is_named() {
-    let read = document(&by_hand()).unwrap();
+fn handwritten_manifests_import_with_warnings_for_unsupported_fields() {
+    let read = document(&handwritten_manifests()).unwrap();
     let found = &read.document;
     assert_eq!((found.name.as_str(), found.control_plane.size), ("hand", 3));
     assert_eq!(found.control_plane.machines.availability_zones, ["a"]);
@@ -114,11 +114,11 @@ fn what_people_wrote_becomes_a_document_and_the_rest_is_named() {
     assert_eq!(left, expected);
 }
 
-/// A document changes what others wrote, and nothing else of it.
+/// Applying a document to handwritten manifests changes only the edited fields.
 #[test]
-fn manifests_of_others_stay_but_for_what_a_document_changes() {
-    let given = by_hand();
-    let mut there = document(&given).unwrap().document;
+fn adopted_manifests_keep_unedited_fields() {
+    let given = handwritten_manifests();
+    let mut imported = document(&given).unwrap().document;
     let written = |document: &ClusterDocument| {
         let options = Options::new().earlier(given.clone());
         let manifests = cluster_api::manifests(document, &options).unwrap();
@@ -129,17 +129,17 @@ fn manifests_of_others_stay_but_for_what_a_document_changes() {
         let found = objects.find(|it| it["kind"] == kind && it["metadata"]["name"] == name);
         found.cloned().unwrap_or_else(|| panic!("no {kind} {name}"))
     };
-    for object in written(&there) {
+    for object in written(&imported) {
         let name = object["metadata"]["name"].as_str().unwrap();
         let same = find(&given, object["kind"].as_str().unwrap(), name);
         assert_eq!(object["spec"], same["spec"]);
         assert_eq!(object["metadata"]["labels"], same["metadata"]["labels"]);
     }
 
-    there.workers[0].machines.min_cpu = 9;
-    there.kubernetes_version = Some("1.33.6".parse().unwrap());
-    there.control_plane.size = 5;
-    let changed = written(&there);
+    imported.workers[0].machines.min_cpu = 9;
+    imported.kubernetes_version = Some("1.33.6".parse().unwrap());
+    imported.control_plane.size = 5;
+    let changed = written(&imported);
     let control_plane = find(&changed, "KubeadmControlPlane", "hand-cp");
     let mut expected = find(&given, "KubeadmControlPlane", "hand-cp");
     expected["spec"]["version"] = json!("v1.33.6");
@@ -157,17 +157,17 @@ fn manifests_of_others_stay_but_for_what_a_document_changes() {
     assert_eq!(machines["spec"], expected["spec"]);
 }
 
-/// What the provider makes on VM hosts, and servers that become such.
+/// Covers the provider's LXD settings for both VM hosts and VMs.
 #[test]
-fn virtual_machines_and_their_hosts_are_read_and_written() {
-    let mut given = by_hand();
+fn vm_and_vm_host_settings_are_imported_and_generated() {
+    let mut given = handwritten_manifests();
     given[1]["spec"]["lxdConfig"] = json!({"enabled": true, "storageBackend": "zfs", "storageSize": "50", "skipNetworkUpdate": true});
     let virtual_machine = json!({"enabled": true, "vmConfig": {"diskSize": 80, "autoStart": true}});
     given[4]["spec"]["template"]["spec"]["lxd"] = virtual_machine.clone();
     let read = document(&given).unwrap();
     assert!(read.document.vm_hosts);
     let pool = &read.document.workers[0];
-    // The provider takes the larger one of two sizes.
+    // The provider uses the larger of `minDiskSize` and `diskSize`.
     assert_eq!((pool.on_vm_hosts, pool.machines.min_disk_gb), (true, 100));
     let named: Vec<String> = read.warnings.iter().map(ToString::to_string).collect();
     assert!(
@@ -184,8 +184,8 @@ fn virtual_machines_and_their_hosts_are_read_and_written() {
 }
 
 #[test]
-fn what_an_api_server_adds_is_no_news() {
-    let wanted = with(&[]);
+fn import_ignores_fields_added_by_the_api_server() {
+    let wanted = document_with(&[]);
     let mut objects = manifests(&wanted).objects;
     for object in &mut objects {
         object["metadata"]["uid"] = json!("0d80e426");
@@ -205,11 +205,11 @@ fn what_an_api_server_adds_is_no_news() {
 }
 
 #[test]
-fn what_is_no_whole_cluster_is_refused() {
+fn import_rejects_incomplete_or_unsupported_manifests() {
     let refused = |objects: &[Value]| document(objects).unwrap_err().to_string();
     assert!(refused(&[]).contains("no Cluster"));
     let without = |kind: &str| -> Vec<Value> {
-        by_hand()
+        handwritten_manifests()
             .into_iter()
             .filter(|object| object["kind"] != kind)
             .collect()
@@ -220,11 +220,11 @@ fn what_is_no_whole_cluster_is_refused() {
     );
     assert!(refused(&without("KubeadmConfigTemplate")).contains("KubeadmConfigTemplate md"));
 
-    let mut twice = by_hand();
+    let mut twice = handwritten_manifests();
     twice.push(json!({"apiVersion": "cluster.x-k8s.io/v1beta2", "kind": "Cluster", "metadata": {"name": "other"}}));
     assert!(refused(&twice).contains("more than one Cluster: hand, other"));
 
-    let mut old = by_hand();
+    let mut old = handwritten_manifests();
     old[3]["apiVersion"] = json!("controlplane.cluster.x-k8s.io/v1alpha4");
     assert!(refused(&old).contains("only v1beta1 and v1beta2 are supported"));
 
@@ -234,7 +234,7 @@ fn what_is_no_whole_cluster_is_refused() {
     });
     assert!(refused(&[topology]).contains("Cluster lab uses ClusterClass maas"));
 
-    let mut template = by_hand();
+    let mut template = handwritten_manifests();
     template[3]["spec"]["replicas"] = json!("${CONTROL_PLANE_MACHINE_COUNT}");
     template[1]["spec"]["dnsDomain"] = json!("${DNS_DOMAIN:=maas}");
     assert!(
@@ -243,9 +243,9 @@ fn what_is_no_whole_cluster_is_refused() {
     );
 }
 
-/// As Cluster API's own conversion has it: `internal/api` of v1.13.
+/// The expected values follow the conversion in `internal/api` of Cluster API v1.13.
 #[test]
-fn manifests_in_v1beta1_mean_what_they_meant() {
+fn v1beta1_manifests_keep_their_settings_on_import() {
     let reference = |group: &str, kind: &str, name: &str| json!({"apiVersion": format!("{group}.cluster.x-k8s.io/v1beta1"), "kind": kind, "name": name, "namespace": "default"});
     let node =
         json!({"name": "{{ v1.local_hostname }}", "kubeletExtraArgs": {"node-labels": "tier=gpu"}});
@@ -308,7 +308,7 @@ fn manifests_in_v1beta1_mean_what_they_meant() {
         ),
         (3600, 30, 2)
     );
-    // v1beta2 refuses a namespace in a reference.
+    // v1beta2 rejects a namespace in a reference.
     let again = cluster_api::manifests(&read, &Options::default().earlier(given)).unwrap();
     let again = again
         .objects
@@ -318,7 +318,7 @@ fn manifests_in_v1beta1_mean_what_they_meant() {
         again.unwrap()["spec"]["template"]["spec"]["infrastructureRef"],
         json!({"apiGroup": "infrastructure.cluster.x-k8s.io", "kind": "MaasMachineTemplate", "name": "md"})
     );
-    // Nobody asked for health checks, and none are written.
+    // The input has no health checks, so none are generated.
     let written = cluster_api::manifests(&read, &Options::default()).unwrap();
     assert!(
         written

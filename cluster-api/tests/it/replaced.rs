@@ -1,4 +1,4 @@
-//! What replaces machines: the document's fields say the same as the manifests, and what is in use keeps its machines.
+//! Machine replacement: `rebuilds` agrees with the manifests, and cosmetic changes replace no machines.
 
 use std::collections::BTreeSet;
 
@@ -6,7 +6,7 @@ use cluster_api::{Manifests, Options};
 use lifecycle_core::spec::{ClusterDocument, rebuilds};
 use serde_json::{Value, json};
 
-use crate::common::{manifests, of_kind, with};
+use crate::common::{document_with, manifests, of_kind};
 
 const KEY: &str = "ssh-ed25519 AAAA";
 
@@ -34,12 +34,12 @@ fn document(changes: &[(&str, Value)]) -> ClusterDocument {
         ("/control_plane/labels", json!({"tier": "a"})),
     ];
     all.extend(changes.iter().cloned());
-    with(&all)
+    document_with(&all)
 }
 
-/// The pools whose machines Cluster API replaces: for another version, zone, template or setting of kubeadm.
-fn replaced(before: &Manifests, after: &Manifests) -> BTreeSet<String> {
-    let made_from = |manifests: &Manifests| {
+/// Returns the pools whose machines Cluster API replaces because the version, zone, template or kubeadm config changed.
+fn replaced_pools(before: &Manifests, after: &Manifests) -> BTreeSet<String> {
+    let machine_inputs = |manifests: &Manifests| {
         let control_planes = of_kind(manifests, "KubeadmControlPlane").into_iter();
         let control_planes = control_planes.map(|it| {
             let spec = &it["spec"];
@@ -56,21 +56,21 @@ fn replaced(before: &Manifests, after: &Manifests) -> BTreeSet<String> {
             (it, json!(parts.map(|part| &spec[part])))
         });
         let all = control_planes.chain(deployments);
-        all.map(|(it, made_from)| {
+        all.map(|(it, machine_inputs)| {
             let pool = it["metadata"]["labels"]["palette-maas/pool"]
                 .as_str()
                 .unwrap();
-            (pool.to_owned(), made_from.to_string())
+            (pool.to_owned(), machine_inputs.to_string())
         })
         .collect::<BTreeSet<_>>()
     };
-    let (before, after) = (made_from(before), made_from(after));
+    let (before, after) = (machine_inputs(before), machine_inputs(after));
     let differing = after.difference(&before);
     differing.map(|(pool, _)| pool.clone()).collect()
 }
 
 #[test]
-fn rebuilds_says_what_new_manifests_replace() {
+fn rebuilds_predicts_the_pools_that_manifests_replace() {
     let before = document(&[]);
     let machines = |field: &str, value: Value| {
         ["/control_plane", "/workers/0"]
@@ -125,19 +125,19 @@ fn rebuilds_says_what_new_manifests_replace() {
         let change: Vec<(&str, Value)> =
             change.iter().map(|(at, it)| (&**at, it.clone())).collect();
         let after = document(&change);
-        let said = rebuilds(&before, &after).into_iter();
-        let said = said.filter(|pool| pool.replaced).map(|pool| pool.pool);
-        let mut happens = replaced(&manifests(&before), &manifests(&after));
+        let predicted = rebuilds(&before, &after).into_iter();
+        let predicted = predicted.filter(|pool| pool.replaced).map(|pool| pool.pool);
+        let mut happens = replaced_pools(&manifests(&before), &manifests(&after));
         if change[0].0 == "/control_plane/name" {
-            // The label alone has changed.
+            // Renaming the control plane pool changes only a label.
             happens.clear();
         }
-        assert_eq!(said.collect::<BTreeSet<_>>(), happens, "{change:?}");
+        assert_eq!(predicted.collect::<BTreeSet<_>>(), happens, "{change:?}");
     }
 }
 
-/// The same document in other words, as [`document`] has it.
-fn respelled() -> ClusterDocument {
+/// Returns an equivalent of [`document`] with different list order, whitespace and SSH key comments.
+fn equivalent_document() -> ClusterDocument {
     let taints = json!([
         {"key": "dear", "effect": "NoSchedule"},
         {"key": "gpu", "value": "yes", "effect": "NoSchedule"},
@@ -158,33 +158,34 @@ fn respelled() -> ClusterDocument {
 }
 
 #[test]
-fn what_is_in_use_keeps_its_machines_whatever_the_spelling() {
+fn cosmetic_changes_replace_no_machines() {
     let in_use = manifests(&document(&[]));
     let options = Options::new().earlier(in_use.objects.clone());
-    let now = cluster_api::manifests(&respelled(), &options).unwrap();
+    let now = cluster_api::manifests(&equivalent_document(), &options).unwrap();
     assert_eq!(now.objects, in_use.objects);
 
-    // A change beside it replaces whom it would replace by itself.
-    let mut larger = respelled();
+    // Combined with cosmetic changes, a real change still replaces only its own pool.
+    let mut larger = equivalent_document();
     larger.workers[0].machines.min_cpu = 8;
     let now = cluster_api::manifests(&larger, &options).unwrap();
-    assert_eq!(replaced(&in_use, &now), ["w".to_owned()].into());
+    assert_eq!(replaced_pools(&in_use, &now), ["w".to_owned()].into());
     let templates = |manifests: &Manifests| -> Vec<Value> {
         let templates = of_kind(manifests, "KubeadmConfigTemplate").into_iter();
         templates.cloned().collect()
     };
     assert_eq!(templates(&now), templates(&in_use));
 
-    // Going back finds the earlier template, also in other words.
+    // Reverting to an equivalent document reuses the earlier template.
     let newer = manifests(&document(&[("/ssh_keys", json!([KEY]))]));
     let both = newer.objects.into_iter().chain(templates(&in_use));
-    let back = cluster_api::manifests(&respelled(), &Options::new().earlier(both)).unwrap();
+    let back =
+        cluster_api::manifests(&equivalent_document(), &Options::new().earlier(both)).unwrap();
     assert_eq!(templates(&back), templates(&in_use));
 }
 
-/// Somebody has named it, and the API server has filled in what it fills in.
+/// The existing template has a user-chosen name and a default that the API server added.
 #[test]
-fn a_template_with_a_name_of_its_own_keeps_it() {
+fn existing_template_keeps_its_custom_name() {
     let mut in_use = manifests(&document(&[])).objects;
     let text = serde_json::to_string(&in_use).unwrap();
     for object in &mut in_use {
@@ -199,7 +200,7 @@ fn a_template_with_a_name_of_its_own_keeps_it() {
                 object["spec"]["template"]["spec"]["format"] = json!("cloud-config");
             }
             let options = Options::new().earlier(objects);
-            let now = cluster_api::manifests(&respelled(), &options).unwrap();
+            let now = cluster_api::manifests(&equivalent_document(), &options).unwrap();
             let kubeadm = of_kind(&now, "KubeadmConfigTemplate");
             assert_eq!(kubeadm[0]["metadata"]["name"], "made-by-hand");
             let deployment = &of_kind(&now, "MachineDeployment")[0]["spec"]["template"]["spec"];

@@ -1,23 +1,23 @@
-//! Names of templates follow from their content, in this release as in every other one.
+//! Template names depend only on the content, and are stable across releases.
 
 use cluster_api::Options;
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::spec::tree::Node;
 use serde_json::{Value, json};
 
-use crate::common::{manifests, of_kind, with};
+use crate::common::{document_with, manifests, of_kind};
 
 fn names(changes: &[(&str, Value)]) -> Vec<String> {
-    let manifests = manifests(&with(changes));
+    let manifests = manifests(&document_with(changes));
     let templates = ["MaasMachineTemplate", "KubeadmConfigTemplate"];
     let templates = templates.iter().flat_map(|kind| of_kind(&manifests, kind));
     let name = |template: &Value| template["metadata"]["name"].as_str().map(str::to_owned);
     templates.filter_map(name).collect()
 }
 
-/// If this test fails, an upgrade would replace every machine of every cluster. Let the templates say again what they said.
+/// If this test fails, an upgrade would replace every machine of every cluster. Restore the previous template content.
 #[test]
-fn the_same_document_has_the_same_templates_in_every_release() {
+fn template_names_are_stable_across_releases() {
     let least = [
         "edge-control-plane-cfea0503",
         "edge-w-cfea0503",
@@ -37,8 +37,8 @@ fn the_same_document_has_the_same_templates_in_every_release() {
     assert_eq!(everything[1..], ["edge-w-d745a85c", "edge-w-76853b7e"]);
 }
 
-/// What machines are made from, beside the version of Kubernetes: the names of the templates, and the settings of the control plane.
-fn made_from(document: &ClusterDocument) -> Option<Value> {
+/// Returns the template names and the control plane's kubeadm config. A change to either replaces machines.
+fn machine_inputs(document: &ClusterDocument) -> Option<Value> {
     let manifests = cluster_api::manifests(document, &Options::new()).ok()?;
     let templates = ["MaasMachineTemplate", "KubeadmConfigTemplate"];
     let templates = templates.iter().flat_map(|kind| of_kind(&manifests, kind));
@@ -48,20 +48,20 @@ fn made_from(document: &ClusterDocument) -> Option<Value> {
     Some(json!({"templates": names, "control_plane": settings}))
 }
 
-/// If this test fails, an upgrade would replace the machines of clusters that Argo, Flux or `kubectl` keep as they were written.
+/// If this test fails, an upgrade would replace the machines of clusters that are applied with Argo, Flux or `kubectl`.
 #[test]
-fn recorded_documents_have_the_templates_that_an_earlier_release_wrote() {
+fn stored_documents_generate_the_same_templates_as_earlier_releases() {
     let text = include_str!("../../../tests/fixtures/stored-revisions/revisions.json");
     let stored: Value = serde_json::from_str(text).unwrap();
     for stored in stored["clusters"].as_array().unwrap() {
         let document = ClusterDocument::read(&Node::from_json(&stored["document"])).unwrap();
-        let found = made_from(&document).unwrap_or_default();
+        let found = machine_inputs(&document).unwrap_or_default();
         assert_eq!(found, stored["manifests"], "{}", document.name);
     }
 }
 
 #[test]
-fn a_change_makes_a_new_template_and_going_back_finds_the_old_one() {
+fn image_change_renames_templates_and_revert_restores_the_names() {
     let image = [("/image", json!("custom/u-2404-0-k-1335-0"))];
     assert_ne!(names(&image)[0], names(&[])[0]);
     assert_ne!(names(&image)[1], names(&[])[1]);
@@ -77,7 +77,7 @@ fn a_change_makes_a_new_template_and_going_back_finds_the_old_one() {
 }
 
 #[test]
-fn what_changes_machines_in_place_makes_no_new_template() {
+fn in_place_changes_keep_template_names() {
     let in_place = [
         ("/workers/0/size", json!(5)),
         ("/workers/0/max_unhealthy", json!(1)),

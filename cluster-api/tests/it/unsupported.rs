@@ -1,12 +1,12 @@
-//! What is refused, and what is only left out.
+//! Errors and warnings for fields that Cluster API does not support.
 
 use cluster_api::{Options, manifests};
 use serde_json::{Value, json};
 
-use crate::common::with;
+use crate::common::document_with;
 
-/// The codes and places of what is said about a document with this change.
-fn said(changes: &[(&str, Value)]) -> Result<Vec<String>, Vec<String>> {
+/// Returns the code and path of each warning (`Ok`) or error (`Err`) for the changed document.
+fn finding_codes(changes: &[(&str, Value)]) -> Result<Vec<String>, Vec<String>> {
     let named = |findings: &[lifecycle_core::Finding]| -> Vec<String> {
         for finding in findings {
             assert!(
@@ -19,14 +19,14 @@ fn said(changes: &[(&str, Value)]) -> Result<Vec<String>, Vec<String>> {
             .map(|finding| format!("{} {}", finding.code, finding.path))
             .collect()
     };
-    match manifests(&with(changes), &Options::new()) {
+    match manifests(&document_with(changes), &Options::new()) {
         Ok(manifests) => Ok(named(&manifests.warnings)),
         Err(refused) => Err(named(&refused.findings)),
     }
 }
 
 #[test]
-fn other_machines_than_described_are_refused() {
+fn invalid_or_unsupported_fields_are_rejected() {
     let refused = [
         ("/image", Value::Null, "E_REQUIRED /image"),
         (
@@ -74,7 +74,7 @@ fn other_machines_than_described_are_refused() {
     ];
     for (path, value, expected) in refused {
         assert_eq!(
-            said(&[(path, value.clone())]),
+            finding_codes(&[(path, value.clone())]),
             Err(vec![expected.to_owned()]),
             "{path} {value}"
         );
@@ -82,7 +82,7 @@ fn other_machines_than_described_are_refused() {
 }
 
 #[test]
-fn several_mistakes_are_named_at_once() {
+fn multiple_errors_are_reported_together() {
     let both = [
         ("/image", Value::Null),
         ("/workers/0/machines/tags", json!(["a", "b"])),
@@ -91,11 +91,14 @@ fn several_mistakes_are_named_at_once() {
         "E_REQUIRED /image",
         "E_UNSUPPORTED /workers/0/machines/tags",
     ];
-    assert_eq!(said(&both), Err(expected.map(str::to_owned).to_vec()));
+    assert_eq!(
+        finding_codes(&both),
+        Err(expected.map(str::to_owned).to_vec())
+    );
 }
 
 #[test]
-fn what_is_only_left_out_is_a_warning() {
+fn ignored_fields_produce_warnings() {
     let warned = [
         ("/cluster_profile", json!({"name": "infra"})),
         (
@@ -115,30 +118,30 @@ fn what_is_only_left_out_is_a_warning() {
         ("/addons", json!([])),
     ];
     for (path, value) in warned {
-        let found = said(&[(path, value.clone())]).unwrap();
+        let found = finding_codes(&[(path, value.clone())]).unwrap();
         assert_eq!(found.len(), 1, "{path} {value}: {found:?}");
         assert!(
             found[0].starts_with(&format!("W_LEFT_OUT {path}")),
             "{found:?}"
         );
     }
-    assert_eq!(said(&[]), Ok(Vec::new()));
+    assert_eq!(finding_codes(&[]), Ok(Vec::new()));
 }
 
 /// The workarounds that the hints name remove the findings.
 #[test]
-fn a_tag_stands_for_what_the_provider_does_not_ask_for() {
+fn tag_and_contract_first_workarounds_clear_findings() {
     let marked = [
         ("/workers/0/machines/tags", json!(["large"])),
         ("/workers/0/machines/min_disk_gb", json!(100)),
         ("/workers/0/machines/arch", json!("arm64")),
     ];
-    assert_eq!(said(&marked), Ok(Vec::new()));
+    assert_eq!(finding_codes(&marked), Ok(Vec::new()));
     let contracting = [
         ("/workers/0/on_no_spare", json!("fallback_contract")),
         ("/workers/0/rolling_update", json!("contract_first")),
     ];
-    assert_eq!(said(&contracting), Ok(Vec::new()));
+    assert_eq!(finding_codes(&contracting), Ok(Vec::new()));
 }
 
 /// The changes that cause a finding, a part of its hint, and the changes that follow the hint.
@@ -171,7 +174,7 @@ fn hints_remove_their_findings() {
         let changes: Vec<_> = changes
             .map(|(pointer, value)| (pointer.as_str(), value.clone()))
             .collect();
-        manifests(&with(&changes), &Options::new())
+        manifests(&document_with(&changes), &Options::new())
             .map_or_else(|refused| refused.findings, |manifests| manifests.warnings)
     };
     for [mistake, hint, fix] in HINT_CASES {

@@ -1,4 +1,4 @@
-//! Manifests as text: what every YAML parser reads alike.
+//! Tests that all YAML parsers read the output identically.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
@@ -12,8 +12,8 @@ use saphyr_parser::{Event, Parser, ScalarStyle};
 use serde::Serialize;
 use serde_json::{Value, json};
 
-/// What readers of YAML take for a number, a date or something else, recorded from them.
-static NO_TEXTS: LazyLock<BTreeSet<&str>> = LazyLock::new(|| {
+/// Scalars that real YAML parsers were recorded to read as a number, a date or another non-string type.
+static NON_STRING_SCALARS: LazyLock<BTreeSet<&str>> = LazyLock::new(|| {
     let table = include_str!("../scalars/scalars.tsv");
     let texts = table.lines().skip(1).map(|line| line.split('\t').next());
     texts.flatten().collect()
@@ -43,9 +43,9 @@ fn json_of(yaml: &Yaml<'_>) -> Value {
     }
 }
 
-/// `kubectl` reads YAML 1.1, in which these are no texts, or not these.
+/// `kubectl` parses YAML 1.1, which would misread these strings without quotes.
 #[test]
-fn what_yaml_1_1_takes_for_something_else_has_quotes() {
+fn strings_that_are_ambiguous_in_yaml_1_1_are_quoted() {
     let others = [
         "y",
         "Y",
@@ -98,9 +98,9 @@ fn what_yaml_1_1_takes_for_something_else_has_quotes() {
         let yaml = to_yaml(&[json!({ "value": text })]);
         assert_eq!(yaml, format!("value: \"{text}\"\n"));
     }
-    for text in NO_TEXTS.iter() {
+    for text in NON_STRING_SCALARS.iter() {
         let yaml = to_yaml(&[json!({ "value": text, *text: [text] })]);
-        assert_eq!(bare(&yaml), ["value"], "{yaml}");
+        assert_eq!(unquoted_scalars(&yaml), ["value"], "{yaml}");
     }
     for text in [
         "a",
@@ -126,7 +126,7 @@ fn what_yaml_1_1_takes_for_something_else_has_quotes() {
 }
 
 #[test]
-fn several_lines_can_be_read_by_people() {
+fn multiline_strings_use_literal_blocks() {
     let script = "#cloud-config\nruncmd:\n- \"a: b\"\n\n  # yes\n";
     let yaml = to_yaml(&[json!({"data": {"addon-1.yaml": script}})]);
     let expected =
@@ -135,14 +135,14 @@ fn several_lines_can_be_read_by_people() {
     assert_eq!(read(&yaml)[0]["data"]["addon-1.yaml"], script);
 }
 
-/// The texts in a YAML text that have no quotes.
-fn bare(yaml: &str) -> Vec<String> {
+/// Returns the unquoted scalars in the YAML.
+fn unquoted_scalars(yaml: &str) -> Vec<String> {
     let events = Parser::new_from_str(yaml).map(|event| event.unwrap().0);
-    let bare = events.filter_map(|event| match event {
+    let unquoted_scalars = events.filter_map(|event| match event {
         Event::Scalar(text, ScalarStyle::Plain, ..) => Some(text.into_owned()),
         _ => None,
     });
-    bare.collect()
+    unquoted_scalars.collect()
 }
 
 #[test]
@@ -170,7 +170,7 @@ fn fields_keep_their_order() {
     assert_eq!(yaml_of(&by_number).unwrap(), "\"3\": true\n");
 }
 
-/// Texts that YAML, its readers or a careless writer would take for something else.
+/// Generates strings that YAML parsers misread unless they are quoted or escaped.
 fn texts() -> impl Strategy<Value = String> {
     let parts = [
         " ", "  ", "\n", "\n\n", "\t", "\r\n", "a", "é", "1", "0", ".", "-", "- ", "? ", ":", ": ",
@@ -180,10 +180,10 @@ fn texts() -> impl Strategy<Value = String> {
     ];
     let parts = vec(select(parts.to_vec()), 0..8);
     prop_oneof![
-        select(NO_TEXTS.iter().copied().collect::<Vec<_>>()).prop_map(str::to_owned),
+        select(NON_STRING_SCALARS.iter().copied().collect::<Vec<_>>()).prop_map(str::to_owned),
         parts.prop_map(|parts| parts.concat()),
         any::<String>(),
-        // Longer than the name that a reader looks for in front of a colon.
+        // Include strings that exceed YAML's length limit for implicit keys.
         (any::<char>(), 200..2000_usize)
             .prop_map(|(letter, length)| letter.to_string().repeat(length)),
     ]
@@ -205,11 +205,11 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 500, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn every_text_comes_back_from_every_place(value in values()) {
+    fn strings_round_trip_as_keys_and_nested_values(value in values()) {
         let yaml = yaml_of(&value).unwrap();
         prop_assert_eq!(read(&yaml), [value], "{}", yaml);
-        let taken_for_others: Vec<String> =
-            bare(&yaml).into_iter().filter(|text| NO_TEXTS.contains(&**text)).collect();
-        prop_assert_eq!(taken_for_others, [""; 0], "{}", yaml);
+        let misread: Vec<String> =
+            unquoted_scalars(&yaml).into_iter().filter(|text| NON_STRING_SCALARS.contains(&**text)).collect();
+        prop_assert_eq!(misread, [""; 0], "{}", yaml);
     }
 }
