@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::{env, fs, io};
 
 /// Example URLs, keys and file names, and their replacements in the tests.
-const REPLACED: &[(&str, &str)] = &[
+const REPLACEMENTS: &[(&str, &str)] = &[
     (
         r#"maas::Client::builder("http://maas.example:5240/MAAS").api_key("consumer:token:secret".parse()?).build()?"#,
         "maas::Client::from_env()?",
@@ -36,7 +36,7 @@ const REPLACED: &[(&str, &str)] = &[
 ];
 
 /// Pages for contributors, whose Rust blocks are fragments of this repository's source.
-const FRAGMENTS: &[&str] = &["adding-a-field", "adding-a-resource", "architecture"];
+const FRAGMENT_PAGES: &[&str] = &["adding-a-field", "adding-a-resource", "architecture"];
 
 fn main() -> Result<(), Box<dyn Error>> {
     let mut pages = vec![PathBuf::from("../README.md")];
@@ -48,7 +48,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     for page in pages {
         let name = page.file_stem().unwrap_or_default().to_string_lossy();
         let program = program(&fs::read_to_string(&page)?);
-        if program.is_empty() || FRAGMENTS.contains(&&*name) {
+        if program.is_empty() || FRAGMENT_PAGES.contains(&&*name) {
             continue;
         }
         let mut name = name.replace('-', "_").to_lowercase();
@@ -100,8 +100,8 @@ fn program(page: &str) -> String {
             format!("{block}\n")
         };
     }
-    for (written, tried) in REPLACED {
-        program = program.replace(written, tried);
+    for (original, replacement) in REPLACEMENTS {
+        program = program.replace(original, replacement);
     }
     program
 }

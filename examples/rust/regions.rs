@@ -1,6 +1,7 @@
-//! What is free in several MAAS regions, all asked at the same time: `regions FILE`. Each line of the file has a name, a URL and an API key.
+//! Queries several MAAS regions concurrently for free machines: `regions FILE`. Each line of the file has a name, a URL
+//! and an API key.
 //!
-//! A region that does not answer is named, and the others are shown all the same.
+//! If a region is unreachable, prints its error and still reports the other regions.
 
 use std::error::Error;
 
@@ -24,7 +25,7 @@ fn read(text: &str) -> Result<Vec<Region>, maas::Error> {
     regions.collect()
 }
 
-/// Machines and networks of one region, asked for at the same time, too.
+/// Summarizes one region, fetching its machines and subnets concurrently.
 async fn describe(region: &Region) -> Result<String, maas::Error> {
     let ready = MachineFilter::new().status(NodeStatus::Ready);
     let (machines, subnets) = tokio::try_join!(
@@ -39,10 +40,10 @@ async fn describe(region: &Region) -> Result<String, maas::Error> {
 }
 
 async fn report(regions: &[Region]) -> Vec<String> {
-    let answers = join_all(regions.iter().map(describe)).await;
+    let responses = join_all(regions.iter().map(describe)).await;
     let lines = regions
         .iter()
-        .zip(answers)
+        .zip(responses)
         .map(|(region, answer)| match answer {
             Ok(text) => format!("{}: {text}", region.name),
             Err(error) => format!("{}: {error}", region.name),
@@ -66,7 +67,7 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn a_region_that_is_away_does_not_hide_the_others() -> Result<(), Box<dyn Error>> {
+    async fn unreachable_region_does_not_hide_other_regions() -> Result<(), Box<dyn Error>> {
         let (lab, plant) =
             tokio::try_join!(Testbed::builder().start(), Testbed::builder().start())?;
         let line = |name, servers: &Testbed| {

@@ -1,5 +1,8 @@
-//! A command of your own with `clap`, here for machines of a team: `tool list --pool lab`, `tool deploy node01 --release jammy`, `tool release node01`.
-//! It finds MAAS by `MAAS_URL` and `MAAS_API_KEY`, and ends with the exit code 1 and the reason if something fails.
+//! A custom `clap` CLI that manages a team's machines.
+//!
+//! Usage: `tool list --pool lab`, `tool deploy node01 --release jammy`, `tool release node01`.
+//!
+//! Reads `MAAS_URL` and `MAAS_API_KEY`. On failure, prints the error and exits with status 1.
 
 use std::{process::ExitCode, time::Duration};
 
@@ -57,10 +60,10 @@ async fn run(task: Task, maas: &Client) -> Result<(), Error> {
             machine
                 .deploy(&DeployOptions::new().distro_series(release))
                 .await?;
-            let patience = WaitOptions::new()
+            let wait_options = WaitOptions::new()
                 .timeout(Duration::from_secs(minutes * 60))
                 .on_progress(|seen| eprintln!("{}", seen.state));
-            let machine = machine.wait_deployed(&patience).await?;
+            let machine = machine.wait_deployed(&wait_options).await?;
             println!("{} {}", machine.fqdn, machine.ip_addresses.join(" "));
         }
         Task::Release { hostname } => {
@@ -92,7 +95,7 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn a_machine_is_installed_and_given_back() -> Result<(), Box<dyn std::error::Error>> {
+    async fn list_deploy_and_release_commands_succeed() -> Result<(), Box<dyn std::error::Error>> {
         let servers = Testbed::builder()
             .speed(1000.0)
             .healthy(true)

@@ -1,5 +1,6 @@
-//! An HTTP service of your own with `axum`: `GET /machines` names what is free, `POST /machines/node01/deploy` installs a machine. It finds MAAS by
-//! `MAAS_URL` and `MAAS_API_KEY`, and asks nobody who he is: only this host reaches it.
+//! A custom `axum` service: `GET /machines` lists free machines, and `POST /machines/node01/deploy` deploys a machine.
+//!
+//! Reads `MAAS_URL` and `MAAS_API_KEY`. The service has no authentication, so it listens only on loopback.
 
 use axum::{
     Json, Router,
@@ -14,16 +15,16 @@ use palette_maas::{
 };
 use serde_json::{Value, json};
 
-/// A call that failed, as an answer.
-struct Failed(Error);
+/// A client error that converts to an HTTP response.
+struct ApiError(Error);
 
-impl From<Error> for Failed {
+impl From<Error> for ApiError {
     fn from(error: Error) -> Self {
         Self(error)
     }
 }
 
-impl IntoResponse for Failed {
+impl IntoResponse for ApiError {
     fn into_response(self) -> Response {
         let Self(error) = self;
         let status = match error.kind() {
@@ -37,26 +38,26 @@ impl IntoResponse for Failed {
     }
 }
 
-async fn free(State(maas): State<Client>) -> Result<Json<Vec<String>>, Failed> {
+async fn list_free_machines(State(maas): State<Client>) -> Result<Json<Vec<String>>, ApiError> {
     let ready = MachineFilter::new().status(NodeStatus::Ready);
     let machines = maas.machines().list(&ready).await?;
     let names = machines.into_iter().map(|machine| machine.hostname);
     Ok(Json(names.collect()))
 }
 
-/// Answers as soon as MAAS has begun: an installation takes longer than people wait for an answer.
+/// Responds as soon as MAAS starts the deployment, which takes too long to await in an HTTP request.
 async fn deploy(
     State(maas): State<Client>,
     Path(name): Path<String>,
-) -> Result<(StatusCode, Json<Value>), Failed> {
+) -> Result<(StatusCode, Json<Value>), ApiError> {
     let machine = maas.machine(name).deploy(&DeployOptions::new()).await?;
-    let begun = json!({"name": machine.hostname, "status": machine.status_name});
-    Ok((StatusCode::ACCEPTED, Json(begun)))
+    let body = json!({"name": machine.hostname, "status": machine.status_name});
+    Ok((StatusCode::ACCEPTED, Json(body)))
 }
 
 fn service(maas: Client) -> Router {
     Router::new()
-        .route("/machines", get(free))
+        .route("/machines", get(list_free_machines))
         .route("/machines/{name}/deploy", post(deploy))
         .with_state(maas)
 }
@@ -75,11 +76,12 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn a_machine_is_found_and_installed() -> Result<(), Box<dyn std::error::Error>> {
+    async fn list_and_deploy_handlers_return_the_expected_statuses()
+    -> Result<(), Box<dyn std::error::Error>> {
         let servers = Testbed::builder().start().await?;
         let maas = Client::builder(servers.maas_url()).api_key(servers.maas_api_key().parse()?);
         let maas = State(maas.build()?);
-        let answer = free(maas.clone()).await.into_response();
+        let answer = list_free_machines(maas.clone()).await.into_response();
         assert_eq!(answer.status(), StatusCode::OK);
         for (name, status) in [
             ("node01", StatusCode::ACCEPTED),

@@ -4,7 +4,7 @@ mod table;
 
 pub use table::{end, table};
 
-/// The Rust examples are compiled and run, beside `cluster.yaml`.
+/// Runs the README's Rust examples as doctests, in the folder that has `cluster.yaml`.
 #[cfg(doctest)]
 #[doc = include_str!("../../palette-maas/README.md")]
 struct Readme;

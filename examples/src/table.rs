@@ -1,4 +1,4 @@
-//! What became of each call to a real server, for `maas-live` and `palette-live`.
+//! The table of call results that `maas-live` and `palette-live` print.
 
 use lifecycle_driver::doctor::{Calls, Made};
 

@@ -1,1 +1,1 @@
-//! Tests that span crates: house rules, recordings, contract, shared cases.
+//! Cross-crate tests: workspace conventions, recordings, API contracts and shared cases.

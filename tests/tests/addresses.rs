@@ -5,7 +5,7 @@
 use std::{fs, path::Path, process::Command};
 
 #[test]
-fn no_tracked_file_names_an_address_that_is_not_ours() {
+fn tracked_files_do_not_link_to_unowned_addresses() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
     let hosts = [
         "github.com/",

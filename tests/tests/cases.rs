@@ -61,7 +61,7 @@ impl Default for Settings {
 #[derive(Deserialize)]
 #[serde(untagged)]
 enum Exchanges {
-    /// `"refused"`.
+    /// The string `"refused"`: the server refuses connections.
     Refused(String),
     Listed(Vec<Exchange>),
 }
@@ -122,12 +122,12 @@ struct Expect {
     error: Option<Map<String, Value>>,
 }
 
-fn tests() -> PathBuf {
+fn tests_dir() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).to_owned()
 }
 
 fn cases() -> Vec<(String, Case)> {
-    let mut paths: Vec<_> = std::fs::read_dir(tests().join("cases"))
+    let mut paths: Vec<_> = std::fs::read_dir(tests_dir().join("cases"))
         .unwrap()
         .map(|entry| entry.unwrap().path())
         .filter(|path| {
@@ -164,7 +164,7 @@ impl Reply {
                 body.into_bytes(),
             );
         };
-        let path = tests().join(format!("recordings/maas-3.7.3/{recording}.json"));
+        let path = tests_dir().join(format!("recordings/maas-3.7.3/{recording}.json"));
         let recorded: Value = serde_json::from_slice(&std::fs::read(&path).unwrap()).unwrap();
         let response = &recorded["response"];
         let headers = ["content-type", "retry-after"]
@@ -189,10 +189,10 @@ impl Reply {
     }
 }
 
-/// Answers the expected requests in order and keeps what was wrong with those that came.
+/// A mock server that responds to the expected requests in order, and records mismatches.
 struct Server {
     origin: String,
-    open: Arc<Mutex<VecDeque<Exchange>>>,
+    pending: Arc<Mutex<VecDeque<Exchange>>>,
     faults: Arc<Mutex<Vec<String>>>,
     task: JoinHandle<()>,
 }
@@ -201,33 +201,36 @@ impl Server {
     async fn start(exchanges: &[Exchange]) -> Self {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let origin = format!("http://{}", listener.local_addr().unwrap());
-        let open: VecDeque<_> = exchanges
+        let pending: VecDeque<_> = exchanges
             .iter()
             .flat_map(|exchange| std::iter::repeat_n(exchange.clone(), exchange.times))
             .collect();
-        let (open, faults) = (Arc::new(Mutex::new(open)), Arc::new(Mutex::new(Vec::new())));
-        let (expected, wrong, own) = (Arc::clone(&open), Arc::clone(&faults), origin.clone());
+        let (pending, faults) = (
+            Arc::new(Mutex::new(pending)),
+            Arc::new(Mutex::new(Vec::new())),
+        );
+        let (expected, wrong, own) = (Arc::clone(&pending), Arc::clone(&faults), origin.clone());
         let task = tokio::spawn(async move {
             while let Ok((stream, _)) = listener.accept().await {
                 let (expected, wrong, own) =
                     (Arc::clone(&expected), Arc::clone(&wrong), own.clone());
-                tokio::spawn(async move { answer(stream, &expected, &wrong, &own).await });
+                tokio::spawn(async move { serve_request(stream, &expected, &wrong, &own).await });
             }
         });
         Self {
             origin,
-            open,
+            pending,
             faults,
             task,
         }
     }
 }
 
-/// The exchange that a request begins. Calls that not every version knows ask for it; that is expected everywhere.
-fn next(sent: &Sent, open: &mut VecDeque<Exchange>) -> Option<Exchange> {
+/// Returns the next expected exchange. Version requests are always allowed, because version-dependent calls send them.
+fn next_exchange(sent: &Sent, pending: &mut VecDeque<Exchange>) -> Option<Exchange> {
     let of_version = |sent: &Sent| sent.path.ends_with("/version/");
-    if !of_version(sent) || open.front().is_some_and(|next| of_version(&next.expect)) {
-        return open.pop_front();
+    if !of_version(sent) || pending.front().is_some_and(|next| of_version(&next.expect)) {
+        return pending.pop_front();
     }
     let body = json!({"version": "3.7.3", "subversion": "", "capabilities": []});
     Some(Exchange {
@@ -240,17 +243,17 @@ fn next(sent: &Sent, open: &mut VecDeque<Exchange>) -> Option<Exchange> {
     })
 }
 
-/// One request on one connection, which is closed after it.
-async fn answer(
+/// Serves one request, then closes the connection.
+async fn serve_request(
     mut stream: TcpStream,
-    open: &Mutex<VecDeque<Exchange>>,
+    pending: &Mutex<VecDeque<Exchange>>,
     faults: &Mutex<Vec<String>>,
     origin: &str,
 ) {
     let Some((sent, authorization)) = read_request(&mut stream).await else {
         return;
     };
-    let next = next(&sent, &mut open.lock().unwrap());
+    let next = next_exchange(&sent, &mut pending.lock().unwrap());
     let Some(exchange) = next else {
         faults
             .lock()
@@ -340,8 +343,8 @@ async fn read_request(stream: &mut TcpStream) -> Option<(Sent, String)> {
     Some((sent, header("authorization")))
 }
 
-/// The class and function of a call as users write it: `machines.list` is `Machines.list`.
-fn function(name: &str) -> String {
+/// Converts a user-facing call name to its class and method: `machines.list` becomes `Machines.list`.
+fn qualified_method_name(name: &str) -> String {
     let (accessor, function) = name
         .split_once('.')
         .map_or((None, name), |(accessor, function)| {
@@ -367,7 +370,7 @@ async fn call(maas: &Client, name: &str, args: Map<String, Value>) -> Result<Val
         return any_call(maas, args).await;
     }
     Ok(
-        match invoke(maas.clone(), &function(name), args.into()).await? {
+        match invoke(maas.clone(), &qualified_method_name(name), args.into()).await? {
             Answer::Value(text) => serde_json::from_str(&text).unwrap(),
             Answer::Elements { items, .. } => items
                 .iter()
@@ -406,8 +409,8 @@ fn refused(refusal: Refusal) -> Error {
     }
 }
 
-/// The result of a function of the engine as canonical JSON.
-fn engine(name: &str, args: &Map<String, Value>) -> Result<String, Error> {
+/// Calls an engine function, and returns its result as canonical JSON.
+fn call_engine(name: &str, args: &Map<String, Value>) -> Result<String, Error> {
     fn read<T: DeserializeOwned>(args: &Map<String, Value>, name: &str) -> Result<T, Error> {
         let value = &args[name];
         serde_json::from_value(value.clone()).map_err(|error| {
@@ -449,14 +452,14 @@ fn engine(name: &str, args: &Map<String, Value>) -> Result<String, Error> {
     Ok(written.unwrap())
 }
 
-fn contains(found: &Value, expected: &Value, path: &str) {
+fn assert_contains(found: &Value, expected: &Value, path: &str) {
     match expected {
         Value::Object(fields) => {
             for (name, field) in fields {
                 let found = found
                     .get(name)
                     .unwrap_or_else(|| panic!("{path}.{name} is missing"));
-                contains(found, field, &format!("{path}.{name}"));
+                assert_contains(found, field, &format!("{path}.{name}"));
             }
         }
         Value::Array(elements) => {
@@ -466,14 +469,14 @@ fn contains(found: &Value, expected: &Value, path: &str) {
                 "{path}: {found}"
             );
             for (index, element) in elements.iter().enumerate() {
-                contains(&found[index], element, &format!("{path}[{index}]"));
+                assert_contains(&found[index], element, &format!("{path}[{index}]"));
             }
         }
         _ => assert_eq!(found, expected, "{path}"),
     }
 }
 
-fn judge_error(error: &Error, mut expected: Map<String, Value>) {
+fn assert_error(error: &Error, mut expected: Map<String, Value>) {
     let texts = match expected.remove("message_contains") {
         Some(Value::Array(texts)) => texts,
         Some(text) => vec![text],
@@ -496,7 +499,7 @@ fn judge_error(error: &Error, mut expected: Map<String, Value>) {
         "fields": error.fields(),
         "details": error.details(),
     });
-    contains(&found, &Value::Object(expected), "error");
+    assert_contains(&found, &Value::Object(expected), "error");
     let mut printed = format!("{error} {error:?}");
     let mut source = std::error::Error::source(error);
     while let Some(cause) = source {
@@ -508,9 +511,9 @@ fn judge_error(error: &Error, mut expected: Map<String, Value>) {
     }
 }
 
-fn judge(expect: Expect, result: Result<Value, Error>) {
+fn assert_outcome(expect: Expect, result: Result<Value, Error>) {
     match (expect.error, result) {
-        (Some(expected), Err(error)) => judge_error(&error, expected),
+        (Some(expected), Err(error)) => assert_error(&error, expected),
         (Some(expected), Ok(found)) => panic!("it must fail with {expected:?}, and gave {found}"),
         (None, Err(error)) => panic!("{error}"),
         (None, Ok(found)) => {
@@ -521,7 +524,7 @@ fn judge(expect: Expect, result: Result<Value, Error>) {
                 assert_eq!(found, Value::Null);
             }
             if let Some(expected) = expect.contains {
-                contains(&found, &expected, "$");
+                assert_contains(&found, &expected, "$");
             }
             if let Some(length) = expect.length {
                 assert_eq!(found.as_array().map(Vec::len), Some(length));
@@ -532,13 +535,13 @@ fn judge(expect: Expect, result: Result<Value, Error>) {
 
 async fn run(case: Case) {
     if case.call.starts_with("lifecycle.") {
-        // The text is what is compared, so it must also be what canonical JSON is.
-        let result = engine(&case.call, &case.args).map(|text| {
+        // Results are compared as text, so they must be canonical JSON.
+        let result = call_engine(&case.call, &case.args).map(|text| {
             let value: Value = serde_json::from_str(&text).unwrap();
             assert_eq!(value.to_string(), text, "not canonical");
             value
         });
-        return judge(case.expect, result);
+        return assert_outcome(case.expect, result);
     }
     let (exchanges, refused) = match case.server {
         Exchanges::Refused(word) => {
@@ -580,18 +583,18 @@ async fn run(case: Case) {
             "headers": head.headers,
             "attempts": head.attempts,
         });
-        contains(&found, expected, "response");
+        assert_contains(&found, expected, "response");
     }
-    judge(case.expect, result);
+    assert_outcome(case.expect, result);
     assert!(
-        server.open.lock().unwrap().is_empty(),
+        server.pending.lock().unwrap().is_empty(),
         "expected requests did not come"
     );
     server.task.abort();
 }
 
 #[tokio::test]
-async fn every_case() {
+async fn all_shared_cases_pass() {
     let mut failed = Vec::new();
     let mut count = 0;
     for (file, case) in cases() {
@@ -616,7 +619,7 @@ async fn every_case() {
 }
 
 #[test]
-fn an_unknown_key_is_refused_wherever_it_stands() {
+fn case_parser_rejects_unknown_keys_at_every_level() {
     let case = json!({
         "name": "n", "call": "maas.zone.list", "client": {"max_attempts": 1},
         "server": [{"expect": {"method": "GET", "path": "/"}, "reply": {"status": 200}}],
@@ -638,7 +641,7 @@ fn an_unknown_key_is_refused_wherever_it_stands() {
 }
 
 #[test]
-fn names_are_unique_and_there_are_enough() {
+fn cases_have_unique_names_and_cover_the_error_kinds() {
     let cases = cases();
     let mut names: Vec<_> = cases.iter().map(|(_, case)| case.name.as_str()).collect();
     names.sort_unstable();
@@ -646,12 +649,12 @@ fn names_are_unique_and_there_are_enough() {
         assert_ne!(pair[0], pair[1]);
     }
     assert!(names.len() >= 60, "{} cases", names.len());
-    // Each kind of error that a client of MAAS can meet at its default settings is met.
-    let met: Vec<_> = cases
+    // The cases must cover every error kind that a MAAS client with default settings can return.
+    let covered: Vec<_> = cases
         .iter()
         .filter_map(|(_, case)| case.expect.error.as_ref()?.get("code")?.as_str())
         .collect();
-    let elsewhere = [
+    let exempt_kinds = [
         ErrorKind::Scope,
         ErrorKind::TooLarge,
         ErrorKind::Tls,
@@ -663,8 +666,8 @@ fn names_are_unique_and_there_are_enough() {
     ];
     for kind in ErrorKind::ALL
         .iter()
-        .filter(|kind| !elsewhere.contains(kind))
+        .filter(|kind| !exempt_kinds.contains(kind))
     {
-        assert!(met.contains(&kind.code()), "no case ends with {kind}");
+        assert!(covered.contains(&kind.code()), "no case ends with {kind}");
     }
 }

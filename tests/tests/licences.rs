@@ -1,11 +1,11 @@
-//! `THIRD-PARTY.txt` names what the packages contain.
+//! Checks that `THIRD-PARTY.txt` lists every bundled dependency.
 
 #![allow(clippy::unwrap_used)]
 
 use std::{collections::BTreeSet, fs, path::Path, process::Command};
 
-/// `name version` of everything from a registry that the workspace's own crates are built from for this platform.
-fn contained(root: &Path, target: &str) -> BTreeSet<String> {
+/// Returns `name version` for each registry dependency of the workspace on the target platform.
+fn registry_dependencies(root: &Path, target: &str) -> BTreeSet<String> {
     let arguments = "tree --workspace --locked --edges normal --prefix none --format {p} --target";
     let output = Command::new(env!("CARGO"))
         .args(arguments.split(' '))
@@ -24,11 +24,11 @@ fn contained(root: &Path, target: &str) -> BTreeSet<String> {
 }
 
 #[test]
-fn the_licences_of_all_libraries_are_there() {
+fn third_party_notices_list_every_dependency() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
     let read = |path: &str| fs::read_to_string(root.join(path)).unwrap();
-    let told = read("THIRD-PARTY.txt");
-    let named: BTreeSet<String> = told
+    let notices = read("THIRD-PARTY.txt");
+    let named: BTreeSet<String> = notices
         .lines()
         .filter_map(|line| line.strip_prefix("  "))
         .map(|line| line.splitn(3, ' ').take(2).collect::<Vec<_>>().join(" "))
@@ -38,7 +38,7 @@ fn the_licences_of_all_libraries_are_there() {
     let targets = targets.split(']').next().unwrap().split('"').skip(1);
     let missing: BTreeSet<String> = targets
         .step_by(2)
-        .flat_map(|target| contained(&root, target))
+        .flat_map(|target| registry_dependencies(&root, target))
         .filter(|library| !named.contains(library))
         .collect();
     assert!(

@@ -1,4 +1,4 @@
-//! `docs/engine.md` explains every rule that an explanation may name, and leads to its code.
+//! Checks that `docs/engine.md` documents every engine rule, and links to its code.
 
 #![allow(clippy::unwrap_used)]
 
@@ -19,7 +19,7 @@ fn page() -> String {
     fs::read_to_string(root().join("docs/engine.md")).unwrap()
 }
 
-/// Whether a text is the name of a rule, as explanations give it.
+/// Returns whether the text is a rule ID, such as `CP-1`.
 fn is_rule(text: &str) -> bool {
     let numbered = |rest: &str| !rest.is_empty() && rest.bytes().all(|b| b.is_ascii_digit());
     let section = |rest: &str| {
@@ -39,7 +39,7 @@ fn is_rule(text: &str) -> bool {
             .any(|group| text.starts_with(group))
 }
 
-/// The rules that explanations name.
+/// Returns the rule IDs that the engine's explanations can cite.
 fn rules() -> BTreeSet<String> {
     let source = fs::read_to_string(root().join("lifecycle-core/src/planner/rule.rs")).unwrap();
     let literals = source.split('"').filter(|text| is_rule(text));
@@ -49,7 +49,7 @@ fn rules() -> BTreeSet<String> {
 }
 
 #[test]
-fn the_page_has_every_rule_and_invariant() {
+fn engine_docs_cover_every_rule_and_invariant() {
     let page = page();
     let mut named = rules();
     named.extend((1..=13).map(|k| format!("CP-{k}")));
@@ -64,7 +64,7 @@ fn the_page_has_every_rule_and_invariant() {
 }
 
 #[test]
-fn the_page_leads_to_files_that_exist() {
+fn engine_docs_link_to_existing_files() {
     let page = page();
     let links = page.split("](../").skip(1);
     for link in links.map(|rest| rest.split(')').next().unwrap()) {
@@ -73,7 +73,7 @@ fn the_page_leads_to_files_that_exist() {
 }
 
 #[test]
-fn the_engines_own_tables_name_every_file() {
+fn engine_module_tables_list_every_file() {
     for part in ["fleet", "planner", "planner/engine"] {
         let folder = root().join("lifecycle-core/src").join(part);
         let text = fs::read_to_string(folder.join("mod.rs")).unwrap();

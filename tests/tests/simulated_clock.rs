@@ -1,4 +1,4 @@
-//! Clients that are made from the environment of simulated servers wait in simulated time.
+//! Clients created from a testbed's environment variables wait in simulated time.
 
 #![allow(clippy::unwrap_used)]
 
@@ -9,7 +9,7 @@ use palette_client::ClientBuilder;
 use testbed::Testbed;
 
 #[tokio::test]
-async fn a_client_from_the_environment_follows_the_clock() {
+async fn client_from_testbed_environment_uses_the_simulated_clock() {
     let testbed = Testbed::builder()
         .start_time("2020-01-01T00:00:00Z".parse().unwrap())
         .paused(true)

@@ -1,11 +1,11 @@
-//! The code that `docs/adding-a-resource.md` shows is the code of the tree.
+//! Checks that the code samples in `docs/adding-a-resource.md` match the source.
 
 #![allow(clippy::unwrap_used)]
 
 use std::path::Path;
 
 #[test]
-fn the_walk_through_shows_the_real_code() {
+fn walkthrough_code_samples_match_the_source() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
     let read = |path: &str| std::fs::read_to_string(root.join(path)).unwrap();
     let page = read("docs/adding-a-resource.md");

@@ -1,4 +1,4 @@
-//! What the crates of the workspace may depend on: each other, the Rust version, lints.
+//! Checks the workspace's dependency layering, minimum Rust version and lints.
 
 #![allow(clippy::unwrap_used, clippy::expect_used)]
 
@@ -11,7 +11,8 @@ use std::{
 
 use cargo_metadata::{DependencyKind, Metadata, MetadataCommand};
 
-/// Which members a member may use, for shipping. A new crate is a line here and in the drawing of `docs/architecture.md`.
+/// Allowed non-dev dependencies between workspace members. Add a new crate here and to the diagram in
+/// `docs/architecture.md`.
 const DEPENDENCIES: &[(&str, &[&str])] = &[
     ("call-definitions", &[]),
     ("untrusted-text", &[]),
@@ -105,8 +106,8 @@ const DEPENDENCIES: &[(&str, &[&str])] = &[
     ("palette-maas-tests", &[]),
 ];
 
-/// All crates that the engine may use; the attributes of `call-definitions` are gone when it runs.
-const CORE_USES: &[&str] = &[
+/// Allowed dependencies of the engine. `call-definitions` is used only at compile time.
+const ENGINE_DEPENDENCIES: &[&str] = &[
     "call-definitions",
     "untrusted-text",
     "serde",
@@ -134,7 +135,7 @@ fn metadata() -> Metadata {
 }
 
 #[test]
-fn crates_depend_only_on_those_below_them() {
+fn crates_depend_only_on_lower_layers() {
     let metadata = metadata();
     let dependencies: BTreeMap<_, _> = DEPENDENCIES.iter().copied().collect();
     let members: BTreeSet<_> = metadata
@@ -161,9 +162,9 @@ fn crates_depend_only_on_those_below_them() {
     }
 }
 
-/// Compiling each choice of features takes minutes; `make prove` does that.
+/// Checks only the source text. Compiling every feature combination takes minutes, so `make prove` does that.
 #[test]
-fn each_feature_that_brings_a_crate_shows_its_module() {
+fn each_feature_reexports_its_optional_crate() {
     let metadata = metadata();
     let packages = metadata.workspace_packages();
     let whole = packages.iter().find(|it| it.name == "palette-maas");
@@ -181,7 +182,7 @@ fn each_feature_that_brings_a_crate_shows_its_module() {
 }
 
 /// The only parts of the driver that may import a back end other than their own.
-const ABOVE_BACK_ENDS: &[&str] = &[
+const CROSS_BACK_END_MODULES: &[&str] = &[
     // Checks the assumptions that the Palette back end makes.
     "doctor.rs",
     "any",
@@ -204,13 +205,13 @@ fn sources(folder: &Path) -> Vec<PathBuf> {
 }
 
 #[test]
-fn back_ends_of_the_driver_know_nothing_of_each_other() {
+fn driver_back_ends_do_not_import_each_other() {
     const BACK_ENDS: [&str; 3] = ["palette", "cluster_api", "pools"];
     let folder = root().join("lifecycle-driver/src");
     let mut checked = 0;
     for file in sources(&folder) {
         let name = file.strip_prefix(&folder).unwrap();
-        if ABOVE_BACK_ENDS.iter().any(|it| name.starts_with(it)) {
+        if CROSS_BACK_END_MODULES.iter().any(|it| name.starts_with(it)) {
             continue;
         }
         let text = fs::read_to_string(&file).unwrap();
@@ -224,7 +225,7 @@ fn back_ends_of_the_driver_know_nothing_of_each_other() {
 }
 
 #[test]
-fn no_test_lies_where_cargo_looks_for_none() {
+fn crates_with_tests_disabled_contain_no_unit_tests() {
     for package in metadata().workspace_packages() {
         let folder = package.manifest_path.with_file_name("src");
         let mut targets = package.targets.iter();
@@ -240,7 +241,7 @@ fn no_test_lies_where_cargo_looks_for_none() {
 }
 
 #[test]
-fn the_engine_has_no_io() {
+fn engine_has_no_io_dependencies() {
     let metadata = metadata();
     let core = metadata
         .workspace_packages()
@@ -253,7 +254,7 @@ fn the_engine_has_no_io() {
         .filter(|dependency| dependency.kind == DependencyKind::Normal)
     {
         assert!(
-            CORE_USES.contains(&dependency.name.as_str()),
+            ENGINE_DEPENDENCIES.contains(&dependency.name.as_str()),
             "the engine must not use {}",
             dependency.name
         );
@@ -261,7 +262,7 @@ fn the_engine_has_no_io() {
 }
 
 #[test]
-fn the_engine_alone_brings_few_crates() {
+fn engine_only_build_has_few_dependencies() {
     let options = "tree --locked -p palette-maas --no-default-features --features lifecycle -e normal,build --prefix none";
     let tree = Command::new(env!("CARGO"))
         .args(options.split(' '))
@@ -277,7 +278,7 @@ fn the_engine_alone_brings_few_crates() {
 }
 
 #[test]
-fn clients_stay_usable_alone() {
+fn clients_do_not_depend_on_the_engine_testbed_bindings_or_openssl() {
     let metadata = metadata();
     let resolve = metadata.resolve.as_ref().unwrap();
     for name in ["maas-client", "palette-client"] {
@@ -327,7 +328,7 @@ fn clients_stay_usable_alone() {
 
 /// A workspace build unifies the members' features, but a crate that is installed alone has only its own.
 #[test]
-fn who_records_requests_asks_for_that_feature() {
+fn crates_that_import_record_enable_its_feature() {
     for package in metadata().workspace_packages() {
         let folder = package.manifest_path.parent().unwrap().as_std_path();
         let names = |file: &PathBuf| {
@@ -371,7 +372,7 @@ fn the_testbed_is_a_path_only_dev_dependency() {
 }
 
 #[test]
-fn waiting_threads_are_kept_in_no_table_of_the_process() {
+fn tokio_parking_lot_feature_is_disabled_for_fork_safety() {
     let metadata = metadata();
     let tokio = &metadata
         .packages
@@ -415,7 +416,7 @@ fn every_dependency_builds_with_the_stated_rust_version() {
 }
 
 #[test]
-fn the_bindings_repeat_the_lints_of_the_workspace() {
+fn binding_lints_match_the_workspace_lints() {
     let read = |path: PathBuf| -> BTreeMap<String, String> {
         let mut section = String::new();
         let mut lints = BTreeMap::new();
@@ -437,7 +438,7 @@ fn the_bindings_repeat_the_lints_of_the_workspace() {
     };
     let mut expected = read(root().join("Cargo.toml"));
     assert_eq!(expected["lints.rust.unsafe_code"], "\"forbid\"");
-    // The macros of pyo3 and napi write `unsafe`; nobody else may.
+    // The macros of pyo3 and napi generate `unsafe`, which is forbidden in all other crates.
     expected.insert("lints.rust.unsafe_code".to_owned(), "\"deny\"".to_owned());
     for binding in ["bindings-python", "bindings-node"] {
         let manifest = root().join(binding).join("Cargo.toml");

@@ -1,6 +1,8 @@
-//! Sets up a private cloud gateway: asks what Palette's installer asks, but offers what MAAS has, writes `gateway.yaml`, and checks it.
+//! Sets up a private cloud gateway. Prompts like Palette's installer, with choices from MAAS, then writes and checks
+//! `gateway.yaml`.
 //!
-//! With `--document` nothing is asked. `MAAS_URL`, `MAAS_API_KEY`, `PALETTE_URL` and `PALETTE_API_KEY` say where; without them the servers are simulated.
+//! `--document` skips the prompts. Reads `MAAS_URL`, `MAAS_API_KEY`, `PALETTE_URL` and `PALETTE_API_KEY`, and uses the
+//! simulator if they are not set.
 
 use std::io::{self, BufRead, Write};
 use std::path::PathBuf;
@@ -29,7 +31,7 @@ struct Arguments {
 }
 
 /// Prompts in the terminal. `<` goes back, and an empty line accepts the default in brackets.
-fn ask(question: &GatewayQuestion) -> Result<Reply, Error> {
+fn prompt(question: &GatewayQuestion) -> Result<Reply, Error> {
     println!("\n{}\n  {}", question.text, question.explanation);
     for problem in &question.problems {
         println!("  ! {problem}");
@@ -38,11 +40,11 @@ fn ask(question: &GatewayQuestion) -> Result<Reply, Error> {
         println!(
             "  {}) {}  {}",
             number + 1,
-            shown(&choice.value),
+            display_value(&choice.value),
             choice.detail
         );
     }
-    print!("[{}] > ", shown(&question.proposal));
+    print!("[{}] > ", display_value(&question.proposal));
     let mut line = String::new();
     let read = io::stdout()
         .flush()
@@ -78,12 +80,16 @@ fn ask(question: &GatewayQuestion) -> Result<Reply, Error> {
     }))
 }
 
-fn shown(value: &Value) -> String {
+fn display_value(value: &Value) -> String {
     match value {
         Value::Null => String::new(),
         Value::Bool(value) => if *value { "y" } else { "n" }.to_owned(),
         Value::String(text) => text.clone(),
-        Value::Array(items) => items.iter().map(shown).collect::<Vec<_>>().join(", "),
+        Value::Array(items) => items
+            .iter()
+            .map(display_value)
+            .collect::<Vec<_>>()
+            .join(", "),
         other => other.to_string(),
     }
 }
@@ -138,7 +144,7 @@ async fn run() -> Result<(), Box<dyn std::error::Error>> {
     let path = match arguments.document {
         Some(path) => path,
         None => {
-            let answers = |question| async move { ask(&question) };
+            let answers = |question| async move { prompt(&question) };
             let document = driver.guide_gateway(answers).await?;
             std::fs::write(&arguments.write, write(&document)?)?;
             println!("\nwritten to {}", arguments.write.display());

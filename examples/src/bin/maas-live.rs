@@ -1,7 +1,7 @@
-//! Makes the main calls of the MAAS client against any region, cleans up, and prints what became of each.
+//! Tests the main MAAS client calls against a region, cleans up, and prints each result.
 //!
-//! `MAAS_URL` and `MAAS_API_KEY` say where. Only machines that are named are touched: `--machine node01`, or the first Ready one
-//! `--with-tag spare`. Without either, no machine is changed. Everything else that it makes is called `palette-maas-live-…`.
+//! Reads `MAAS_URL` and `MAAS_API_KEY`. Changes a machine only if you select it with `--machine node01` or `--with-tag
+//! spare` (the first Ready match). Temporary resources are named `palette-maas-live-…`.
 
 use std::{process::ExitCode, time::Duration};
 
@@ -30,7 +30,7 @@ struct Arguments {
     network: String,
 }
 
-async fn small_things(maas: &Client, name: &str, table: &mut Calls) {
+async fn test_zones_pools_and_domains(maas: &Client, name: &str, table: &mut Calls) {
     let zones = maas.zones();
     if let Some(zone) = table
         .make("zones.create", zones.create(name, &CreateZone::new()))
@@ -63,7 +63,7 @@ async fn small_things(maas: &Client, name: &str, table: &mut Calls) {
     }
 }
 
-async fn network(maas: &Client, name: &str, network: &str, table: &mut Calls) {
+async fn test_networking(maas: &Client, name: &str, network: &str, table: &mut Calls) {
     let fabrics = maas.fabrics();
     let options = FabricOptions::new().name(name);
     let Some(fabric) = table.make("fabrics.create", fabrics.create(&options)).await else {
@@ -114,7 +114,7 @@ async fn network(maas: &Client, name: &str, network: &str, table: &mut Calls) {
 }
 
 /// Returns the machine that the arguments allow the test to deploy, if any.
-async fn chosen(maas: &Client, arguments: &Arguments) -> Result<Option<Machine>, Error> {
+async fn select_machine(maas: &Client, arguments: &Arguments) -> Result<Option<Machine>, Error> {
     if let Some(name) = &arguments.machine {
         return maas.machines().find(name).await.map(Some);
     }
@@ -133,7 +133,7 @@ async fn chosen(maas: &Client, arguments: &Arguments) -> Result<Option<Machine>,
         .next())
 }
 
-async fn machine(
+async fn test_machine(
     maas: &Client,
     name: &str,
     machine: &Machine,
@@ -207,14 +207,14 @@ async fn run(arguments: &Arguments) -> Result<Calls, Error> {
         user.username
     );
     if user.is_superuser {
-        small_things(&maas, &name, &mut table).await;
-        network(&maas, &name, &arguments.network, &mut table).await;
+        test_zones_pools_and_domains(&maas, &name, &mut table).await;
+        test_networking(&maas, &name, &arguments.network, &mut table).await;
     } else {
         println!("skipping create and delete calls: the user is not an admin");
     }
-    match chosen(&maas, arguments).await? {
+    match select_machine(&maas, arguments).await? {
         Some(found) if found.status == NodeStatus::Ready => {
-            machine(&maas, &name, &found, arguments.series.as_ref(), &mut table).await;
+            test_machine(&maas, &name, &found, arguments.series.as_ref(), &mut table).await;
         }
         Some(found) => println!("skipping {}: it is {}", found.hostname, found.status_name),
         None => println!("skipping machine calls: pass --machine to test them"),

@@ -1,4 +1,4 @@
-//! The program `cluster-lifecycle` as its users meet it: run as a process, judged by what it prints and how it ends.
+//! Runs `cluster-lifecycle` as a subprocess, and checks its output and exit status.
 #![allow(clippy::unwrap_used)]
 
 use std::io::{BufRead, BufReader, Read};
@@ -8,7 +8,7 @@ use std::time::{Duration, Instant};
 use serde_json::Value;
 use testbed::{Fault, FaultKind, Testbed};
 
-pub(crate) const NAMES: [&str; 8] = [
+pub(crate) const CONNECTION_VARIABLES: [&str; 8] = [
     "MAAS_URL",
     "MAAS_API_URL",
     "MAAS_API_KEY",
@@ -19,7 +19,7 @@ pub(crate) const NAMES: [&str; 8] = [
     "PALETTE_PROJECT",
 ];
 
-/// The program with none of its variables set and no terminal.
+/// Builds the command without connection variables and without a terminal.
 fn program(arguments: &[&str]) -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_cluster-lifecycle"));
     command
@@ -27,7 +27,7 @@ fn program(arguments: &[&str]) -> Command {
         .stdin(Stdio::null())
         .stdout(Stdio::piped())
         .stderr(Stdio::piped());
-    for name in NAMES {
+    for name in CONNECTION_VARIABLES {
         command.env_remove(name);
     }
     command
@@ -37,21 +37,21 @@ fn text(bytes: &[u8]) -> String {
     String::from_utf8_lossy(bytes).into_owned()
 }
 
-fn code(output: &Output) -> Option<i32> {
+fn exit_code(output: &Output) -> Option<i32> {
     output.status.code()
 }
 
-/// Ends the process, whatever the test does.
-struct Running(Child);
+/// Kills the child process on drop, even if the test panics.
+struct ChildGuard(Child);
 
-impl Drop for Running {
+impl Drop for ChildGuard {
     fn drop(&mut self) {
         let _ = self.0.kill();
         let _ = self.0.wait();
     }
 }
 
-fn pointed_at(testbed: &Testbed, arguments: &[&str]) -> Command {
+fn command_for_testbed(testbed: &Testbed, arguments: &[&str]) -> Command {
     let mut command = program(arguments);
     command
         .env("MAAS_URL", testbed.maas_url())
@@ -62,7 +62,7 @@ fn pointed_at(testbed: &Testbed, arguments: &[&str]) -> Command {
     command
 }
 
-/// Requests that change something. A search and a check are POSTs that only read.
+/// Returns the write requests. Search and validation POSTs count as reads.
 fn changes(testbed: &Testbed) -> Vec<String> {
     testbed
         .history()
@@ -77,19 +77,19 @@ fn changes(testbed: &Testbed) -> Vec<String> {
 }
 
 #[test]
-fn the_whole_life_runs_within_a_minute_and_says_what_matters() {
-    let begun = Instant::now();
-    // A proxy that leads nowhere must not matter for servers on loopback.
+fn demo_finishes_within_a_minute_and_reports_each_stage() {
+    let started = Instant::now();
+    // An unreachable proxy must not affect loopback connections.
     let output = program(&[])
         .env("HTTP_PROXY", "http://127.0.0.1:9")
         .output()
         .unwrap();
     let (out, err) = (text(&output.stdout), text(&output.stderr));
-    assert_eq!(code(&output), Some(0), "{out}\n{err}");
+    assert_eq!(exit_code(&output), Some(0), "{out}\n{err}");
     assert!(
-        begun.elapsed() < Duration::from_secs(60),
+        started.elapsed() < Duration::from_secs(60),
         "{:?}",
-        begun.elapsed()
+        started.elapsed()
     );
     for needle in [
         "39 machines",
@@ -123,10 +123,15 @@ fn the_whole_life_runs_within_a_minute_and_says_what_matters() {
 }
 
 #[test]
-fn json_output_is_nothing_but_json_lines() {
+fn json_output_contains_only_json_lines() {
     let output = program(&["--json"]).output().unwrap();
     let out = text(&output.stdout);
-    assert_eq!(code(&output), Some(0), "{out}\n{}", text(&output.stderr));
+    assert_eq!(
+        exit_code(&output),
+        Some(0),
+        "{out}\n{}",
+        text(&output.stderr)
+    );
     let lines: Vec<Value> = out
         .lines()
         .map(|line| serde_json::from_str(line).unwrap_or_else(|error| panic!("{error}: {line}")))
@@ -158,14 +163,14 @@ fn json_output_is_nothing_but_json_lines() {
 }
 
 #[test]
-fn some_but_not_all_addresses_name_the_missing_ones() {
+fn incomplete_environment_reports_the_missing_variables() {
     let output = program(&[])
         .env("MAAS_API_URL", "http://127.0.0.1:1/MAAS")
         .env("SPECTROCLOUD_APIKEY", "k")
         .output()
         .unwrap();
     let err = text(&output.stderr);
-    assert_eq!(code(&output), Some(2), "{err}");
+    assert_eq!(exit_code(&output), Some(2), "{err}");
     assert!(
         err.contains("MAAS_API_KEY") && err.contains("PALETTE_URL"),
         "{err}"
@@ -177,7 +182,7 @@ fn some_but_not_all_addresses_name_the_missing_ones() {
 }
 
 #[test]
-fn what_cannot_be_used_of_the_environment_is_wrong_usage_by_name() {
+fn invalid_environment_variable_is_named_in_a_usage_error() {
     for (name, value) in [
         ("MAAS_API_KEY", "only:two"),
         ("MAAS_URL", "http://"),
@@ -192,7 +197,7 @@ fn what_cannot_be_used_of_the_environment_is_wrong_usage_by_name() {
             .output()
             .unwrap();
         let (out, err) = (text(&output.stdout), text(&output.stderr));
-        assert_eq!(code(&output), Some(2), "{name}: {out}\n{err}");
+        assert_eq!(exit_code(&output), Some(2), "{name}: {out}\n{err}");
         assert!(err.contains(&format!("{name}: ")), "{err}");
         let last: Value = serde_json::from_str(out.lines().last().unwrap()).unwrap();
         assert_eq!(last["kind"], "ended");
@@ -202,9 +207,9 @@ fn what_cannot_be_used_of_the_environment_is_wrong_usage_by_name() {
 
 #[cfg(unix)]
 #[test]
-fn ctrl_c_right_after_the_start_is_130() {
+fn ctrl_c_at_startup_exits_with_130() {
     for (arguments, after_ms) in [(&[][..], 150), (&["--json"], 200)] {
-        let mut child = Running(program(arguments).spawn().unwrap());
+        let mut child = ChildGuard(program(arguments).spawn().unwrap());
         std::thread::sleep(Duration::from_millis(after_ms));
         let killed = Command::new("kill")
             .args(["-INT", &child.0.id().to_string()])
@@ -216,9 +221,9 @@ fn ctrl_c_right_after_the_start_is_130() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_cloud_account_gets_the_endpoint_in_its_own_form() {
+async fn cloud_account_endpoint_omits_the_api_path() {
     let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
-    let output = pointed_at(&testbed, &["--dry-run"])
+    let output = command_for_testbed(&testbed, &["--dry-run"])
         .env(
             "MAAS_URL",
             format!("{}/api/2.0/", testbed.maas_url().trim_end_matches('/')),
@@ -226,7 +231,12 @@ async fn a_cloud_account_gets_the_endpoint_in_its_own_form() {
         .output()
         .unwrap();
     let out = text(&output.stdout);
-    assert_eq!(code(&output), Some(0), "{out}\n{}", text(&output.stderr));
+    assert_eq!(
+        exit_code(&output),
+        Some(0),
+        "{out}\n{}",
+        text(&output.stderr)
+    );
     let wanted = format!(
         "\"apiEndpoint\": \"{}\"",
         testbed.maas_url().trim_end_matches('/')
@@ -235,11 +245,11 @@ async fn a_cloud_account_gets_the_endpoint_in_its_own_form() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn without_a_terminal_real_servers_are_not_touched() {
+async fn real_apis_require_the_yes_flag_without_a_terminal() {
     let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
-    let output = pointed_at(&testbed, &[]).output().unwrap();
+    let output = command_for_testbed(&testbed, &[]).output().unwrap();
     let err = text(&output.stderr);
-    assert_eq!(code(&output), Some(2), "{err}");
+    assert_eq!(exit_code(&output), Some(2), "{err}");
     assert!(
         err.contains("--yes") && err.contains(&testbed.maas_url()),
         "{err}"
@@ -248,11 +258,13 @@ async fn without_a_terminal_real_servers_are_not_touched() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_dry_run_prints_every_call_and_changes_nothing() {
+async fn dry_run_prints_write_requests_without_sending_them() {
     let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
-    let output = pointed_at(&testbed, &["--dry-run"]).output().unwrap();
+    let output = command_for_testbed(&testbed, &["--dry-run"])
+        .output()
+        .unwrap();
     let (out, err) = (text(&output.stdout), text(&output.stderr));
-    assert_eq!(code(&output), Some(0), "{out}\n{err}");
+    assert_eq!(exit_code(&output), Some(0), "{out}\n{err}");
     for call in [
         "POST ",
         "/v1/cloudaccounts/maas",
@@ -279,7 +291,7 @@ async fn a_dry_run_prints_every_call_and_changes_nothing() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn with_yes_it_works_on_the_given_servers_and_a_failure_names_what_exists() {
+async fn failed_run_with_yes_flag_lists_remaining_resources() {
     let testbed = Testbed::builder().speed(1000.0).start().await.unwrap();
     let refuse = FaultKind::Status {
         status: 400,
@@ -291,12 +303,12 @@ async fn with_yes_it_works_on_the_given_servers_and_a_failure_names_what_exists(
     testbed
         .faults()
         .order(Fault::new("POST", "/v1/spectroclusters/maas", refuse));
-    let output = pointed_at(&testbed, &["--yes"])
+    let output = command_for_testbed(&testbed, &["--yes"])
         .env("RUST_LOG", "trace")
         .output()
         .unwrap();
     let (out, err) = (text(&output.stdout), text(&output.stderr));
-    assert_eq!(code(&output), Some(1), "{out}");
+    assert_eq!(exit_code(&output), Some(1), "{out}");
     for needle in [
         "REAL, from the environment",
         &testbed.maas_url(),
@@ -322,7 +334,7 @@ async fn with_yes_it_works_on_the_given_servers_and_a_failure_names_what_exists(
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn json_names_what_exists_and_how_to_remove_it() {
+async fn json_output_lists_remaining_resources_with_removal_steps() {
     let testbed = Testbed::builder().speed(1000.0).start().await.unwrap();
     let refuse = FaultKind::Status {
         status: 400,
@@ -332,7 +344,9 @@ async fn json_names_what_exists_and_how_to_remove_it() {
     testbed
         .faults()
         .order(Fault::new("POST", "/v1/spectroclusters/maas", refuse));
-    let output = pointed_at(&testbed, &["--yes", "--json"]).output().unwrap();
+    let output = command_for_testbed(&testbed, &["--yes", "--json"])
+        .output()
+        .unwrap();
     let lines = json_lines(&output);
     let exists = lines.iter().find(|line| line["kind"] == "exists").unwrap();
     let account = &exists["resources"][0];
@@ -349,7 +363,7 @@ async fn json_names_what_exists_and_how_to_remove_it() {
 
 #[cfg(unix)]
 #[tokio::test(flavor = "multi_thread")]
-async fn what_may_exist_is_named_too() {
+async fn remaining_resources_include_unconfirmed_creations() {
     let testbed = Testbed::builder().speed(1000.0).start().await.unwrap();
     let unavailable = FaultKind::Status {
         status: 504,
@@ -358,7 +372,7 @@ async fn what_may_exist_is_named_too() {
     };
     let fault = Fault::new("POST", "/v1/spectroclusters/maas", unavailable);
     testbed.faults().order(fault);
-    let mut child = Running(pointed_at(&testbed, &["--yes"]).spawn().unwrap());
+    let mut child = ChildGuard(command_for_testbed(&testbed, &["--yes"]).spawn().unwrap());
     let mut lines = BufReader::new(child.0.stdout.take().unwrap()).lines();
     while !lines
         .next()
@@ -379,7 +393,7 @@ async fn what_may_exist_is_named_too() {
     }
 }
 
-/// Standard output as JSON lines, of which the last one tells the exit code.
+/// Parses stdout as JSON lines, and asserts that the last line reports the exit status.
 fn json_lines(output: &Output) -> Vec<Value> {
     let out = text(&output.stdout);
     let lines: Vec<Value> = out
@@ -388,13 +402,13 @@ fn json_lines(output: &Output) -> Vec<Value> {
         .collect();
     let last = lines.last().unwrap_or_else(|| panic!("nothing was told"));
     assert_eq!(last["kind"], "ended", "{out}");
-    assert_eq!(last["exit_code"].as_i64(), code(output).map(i64::from));
+    assert_eq!(last["exit_code"].as_i64(), exit_code(output).map(i64::from));
     assert!(lines.iter().all(|line| line["kind"].is_string()), "{out}");
     lines
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn json_stays_json_however_it_ends() {
+async fn json_output_is_valid_on_success_and_failure() {
     let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let broken = folder.path().join("broken.yaml");
@@ -412,11 +426,15 @@ async fn json_stays_json_however_it_ends() {
         (&["--json", "--yes"], Some(("MAAS_API_KEY", refused)), 1),
         (&["--json", "--yes"], Some(("PALETTE_URL", dead)), 1),
     ] {
-        let output = pointed_at(&testbed, arguments)
+        let output = command_for_testbed(&testbed, arguments)
             .envs(variable)
             .output()
             .unwrap();
-        assert_eq!(code(&output), Some(expected), "{arguments:?} {variable:?}");
+        assert_eq!(
+            exit_code(&output),
+            Some(expected),
+            "{arguments:?} {variable:?}"
+        );
         json_lines(&output);
         assert_eq!(changes(&testbed), Vec::<String>::new(), "{arguments:?}");
     }
@@ -433,12 +451,16 @@ fn interrupt(child: &Child) {
 
 #[cfg(unix)]
 #[tokio::test(flavor = "multi_thread")]
-async fn ctrl_c_in_a_dry_run_is_130_and_nothing_was_changed() {
+async fn ctrl_c_during_dry_run_exits_with_130_without_changes() {
     let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
     testbed
         .faults()
         .order(Fault::new("GET", "/v1/*", FaultKind::Delay { ms: 60_000 }));
-    let mut child = Running(pointed_at(&testbed, &["--dry-run"]).spawn().unwrap());
+    let mut child = ChildGuard(
+        command_for_testbed(&testbed, &["--dry-run"])
+            .spawn()
+            .unwrap(),
+    );
     let mut lines = BufReader::new(child.0.stdout.take().unwrap()).lines();
     while !lines.next().unwrap().unwrap().contains("Preflight") {}
     interrupt(&child.0);
@@ -451,9 +473,9 @@ async fn ctrl_c_in_a_dry_run_is_130_and_nothing_was_changed() {
     assert_eq!(changes(&testbed), Vec::<String>::new());
 }
 
-/// The program on a terminal of its own, and the terminal's other end.
+/// Spawns the command on a pseudo-terminal. Returns the process and the terminal's master side.
 #[cfg(unix)]
-fn on_a_terminal(mut command: Command) -> (Running, std::fs::File) {
+fn spawn_on_pty(mut command: Command) -> (ChildGuard, std::fs::File) {
     use rustix::pty::{OpenptFlags, grantpt, openpt, ptsname, unlockpt};
     let ours = openpt(OpenptFlags::RDWR | OpenptFlags::NOCTTY).unwrap();
     grantpt(&ours).unwrap();
@@ -472,11 +494,11 @@ fn on_a_terminal(mut command: Command) -> (Running, std::fs::File) {
         .stdout(Stdio::piped())
         .spawn()
         .unwrap();
-    (Running(child), ours.into())
+    (ChildGuard(child), ours.into())
 }
 
 #[cfg(unix)]
-fn until_it_asks(terminal: &mut std::fs::File) -> String {
+fn read_until_prompt(terminal: &mut std::fs::File) -> String {
     let mut asked = Vec::new();
     while !text(&asked).contains("[y/N]") {
         let mut piece = [0; 256];
@@ -488,11 +510,11 @@ fn until_it_asks(terminal: &mut std::fs::File) -> String {
 
 #[cfg(unix)]
 #[tokio::test(flavor = "multi_thread")]
-async fn before_real_servers_are_changed_it_asks_and_ctrl_c_there_is_130() {
+async fn interrupting_or_declining_the_confirmation_changes_nothing() {
     use std::io::Write;
     let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
-    let (mut child, mut terminal) = on_a_terminal(pointed_at(&testbed, &[]));
-    let asked = until_it_asks(&mut terminal);
+    let (mut child, mut terminal) = spawn_on_pty(command_for_testbed(&testbed, &[]));
+    let asked = read_until_prompt(&mut terminal);
     assert!(
         asked.contains(&testbed.maas_url()) && asked.contains(&testbed.palette_url()),
         "{asked}"
@@ -504,15 +526,15 @@ async fn before_real_servers_are_changed_it_asks_and_ctrl_c_there_is_130() {
     stdout.read_to_string(&mut out).unwrap();
     assert!(out.contains("Stopped. Nothing was changed."), "{out}");
 
-    let (mut child, mut terminal) = on_a_terminal(pointed_at(&testbed, &[]));
-    until_it_asks(&mut terminal);
+    let (mut child, mut terminal) = spawn_on_pty(command_for_testbed(&testbed, &[]));
+    read_until_prompt(&mut terminal);
     terminal.write_all(b"n\n").unwrap();
     assert_eq!(child.0.wait().unwrap().code(), Some(2), "no is no");
     assert_eq!(changes(&testbed), Vec::<String>::new());
 }
 
 #[test]
-fn five_mistakes_in_a_document_are_five_findings() {
+fn all_document_errors_are_reported_together() {
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("broken.yaml");
     let good = include_str!("../../cluster.yaml");
@@ -534,12 +556,12 @@ fn five_mistakes_in_a_document_are_five_findings() {
         .output()
         .unwrap();
     let err = text(&output.stderr);
-    assert_eq!(code(&output), Some(2), "{err}");
+    assert_eq!(exit_code(&output), Some(2), "{err}");
     let findings: Vec<&str> = err
         .lines()
         .filter(|line| line.contains("broken.yaml:") && line.contains(": E_"))
         .collect();
-    // The misspelt domain is two: an unknown field, and a field that is missing.
+    // The misspelt `domain` causes two findings: an unknown field and a missing field.
     assert!(findings.len() >= 5, "{err}");
     for needle in [
         "domian",
@@ -553,17 +575,20 @@ fn five_mistakes_in_a_document_are_five_findings() {
 }
 
 #[test]
-fn a_document_that_is_not_there_is_wrong_usage() {
+fn missing_document_or_zero_speed_is_a_usage_error() {
     let output = program(&["--document", "/nowhere/cluster.yaml"])
         .output()
         .unwrap();
-    assert_eq!(code(&output), Some(2));
+    assert_eq!(exit_code(&output), Some(2));
     assert!(text(&output.stderr).contains("/nowhere/cluster.yaml"));
-    assert_eq!(code(&program(&["--speed", "0"]).output().unwrap()), Some(2));
+    assert_eq!(
+        exit_code(&program(&["--speed", "0"]).output().unwrap()),
+        Some(2)
+    );
 }
 
 #[test]
-fn dead_servers_are_named() {
+fn connection_error_names_the_unreachable_address() {
     let output = program(&["--yes"])
         .env("MAAS_URL", "http://127.0.0.1:9/MAAS")
         .env("MAAS_API_KEY", "a:b:c")
@@ -572,7 +597,7 @@ fn dead_servers_are_named() {
         .output()
         .unwrap();
     let all = format!("{}{}", text(&output.stdout), text(&output.stderr));
-    assert_eq!(code(&output), Some(1), "{all}");
+    assert_eq!(exit_code(&output), Some(1), "{all}");
     assert!(
         all.contains("CONNECT") && all.contains("127.0.0.1:9"),
         "{all}"
@@ -581,8 +606,8 @@ fn dead_servers_are_named() {
 
 #[cfg(unix)]
 #[test]
-fn ctrl_c_lists_what_exists_and_how_to_remove_it() {
-    let mut child = Running(program(&["--speed", "200"]).spawn().unwrap());
+fn ctrl_c_lists_remaining_resources_with_removal_steps() {
+    let mut child = ChildGuard(program(&["--speed", "200"]).spawn().unwrap());
     let mut lines = BufReader::new(child.0.stdout.take().unwrap()).lines();
     // Wait until the cluster exists.
     let mut seen = String::new();

@@ -1,4 +1,4 @@
-//! `gateway-setup` from the first question to a gateway that runs, on simulated servers.
+//! Runs `gateway-setup` against the simulator, from the first prompt to a running gateway.
 
 #![allow(clippy::unwrap_used)]
 
@@ -24,9 +24,9 @@ fn run(answers: &str, arguments: &[&str], folder: &std::path::Path) -> String {
 }
 
 #[test]
-fn answers_become_a_document_and_the_document_a_gateway() {
+fn guided_setup_writes_a_document_and_installs_the_gateway() {
     let folder = tempfile::tempdir().unwrap();
-    // An empty line takes what is proposed.
+    // An empty line accepts the default.
     let answers = format!("\n\n\nedge-gateway\n{}", "\n".repeat(15));
     let printed = run(&answers, &["--install"], folder.path());
     assert!(printed.contains("matching machines"), "{printed}");

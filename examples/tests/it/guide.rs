@@ -11,7 +11,7 @@ fn variable(name: &str) -> String {
     environment::text(name).unwrap()
 }
 
-/// A file that an example writes.
+/// Returns a temporary path for a file that an example writes.
 fn file(name: &str) -> &'static str {
     format!("{}/{name}", env!("CARGO_TARGET_TMPDIR")).leak()
 }
@@ -21,7 +21,7 @@ macro_rules! page {
     ($name:ident, $examples:block) => {
         #[tokio::test]
         async fn $name() -> Result<(), Box<dyn Error>> {
-            // That page has time limits of 40 minutes, which are two seconds then.
+            // The `machines` page has 40-minute timeouts, which last about two seconds at this speed.
             let speed = if stringify!($name) == "machines" { 1000.0 } else { 2000.0 };
             let servers = Testbed::builder().speed(speed).healthy(true).start().await?;
             let variables = servers.environment()?.into_iter();

@@ -1,4 +1,4 @@
-//! `maas-live` against a simulated region: every call succeeds, and nothing is left.
+//! Runs `maas-live` against a simulated region.
 
 #![allow(clippy::unwrap_used)]
 
@@ -7,7 +7,7 @@ use std::process::Command;
 use testbed::Testbed;
 
 #[tokio::test(flavor = "multi_thread")]
-async fn every_call_succeeds_and_nothing_is_left() {
+async fn all_calls_succeed_and_leave_no_resources() {
     let testbed = Testbed::builder().speed(1000.0).start().await.unwrap();
     let (url, key) = (testbed.maas_url(), testbed.maas_api_key());
     let run = tokio::task::spawn_blocking(move || {

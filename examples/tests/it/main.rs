@@ -1,4 +1,4 @@
-//! The tests of the example programs, as one program.
+//! Tests of the example programs, built as one binary.
 
 #![allow(clippy::unwrap_used, clippy::expect_used)]
 
@@ -8,7 +8,7 @@ mod guide;
 mod maas_live;
 mod palette_live;
 
-// The programs to copy bring tests of their own.
+// The sample programs contain their own tests.
 #[path = "../../rust/recorded_answers.rs"]
 mod recorded_answers;
 #[allow(dead_code)]
@@ -21,7 +21,7 @@ mod tool;
 #[path = "../../rust/web_service.rs"]
 mod web_service;
 
-// What `palette-live` writes is read as the project's own recordings are.
+// Parse `palette-live` recordings with the same code as the project's recordings.
 #[allow(dead_code, unreachable_pub)]
 #[path = "../../../tests/tests/rollouts/change.rs"]
 mod change;

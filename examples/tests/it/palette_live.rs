@@ -1,4 +1,4 @@
-//! `palette-live` against a simulated Palette: what it changes, what it puts back, and what it writes down.
+//! Runs `palette-live` against the simulator, and checks that it changes, restores and records a cluster.
 
 #![allow(clippy::unwrap_used)]
 
@@ -12,7 +12,7 @@ use lifecycle_driver::{Driver, UpdateOptions};
 use palette_client::{Client, ClientBuilder, MachineFilter};
 use testbed::{Fault, FaultKind, Testbed, maas::Timings};
 
-use crate::recording::{Counts, Recording, What};
+use crate::recording::{Counts, Phase, Recording};
 
 const CLUSTER: &str = "
 schema_version: 1
@@ -31,7 +31,7 @@ workers:
     labels: {lab.test/tier: gold}
 ";
 
-/// Servers with a running cluster.
+/// A testbed with a running cluster.
 struct Tenant {
     testbed: Testbed,
     palette: Client,
@@ -83,7 +83,7 @@ impl Tenant {
         run.await.unwrap()
     }
 
-    /// Requests that changed something, or tried to.
+    /// Returns the write requests, including failed ones.
     fn changes(&self) -> Vec<String> {
         let reads = ["/search", "/validate/repave", "/dashboard/clusterprofiles"];
         let requests = self.testbed.history().requests().into_iter();
@@ -99,8 +99,8 @@ impl Tenant {
         cluster.unwrap().cloud_config_uid().unwrap().to_owned()
     }
 
-    /// Everything of the tenant that nobody else is to know.
-    async fn private(&self) -> Vec<String> {
+    /// Returns the tenant's keys, names, addresses and UIDs, which must not appear in a recording.
+    async fn private_values(&self) -> Vec<String> {
         let cluster = self.palette.clusters().find("throw-away").await.unwrap();
         let config_uid = self.config_uid().await;
         let mut private = vec![
@@ -134,7 +134,7 @@ fn text(bytes: &[u8]) -> String {
     String::from_utf8_lossy(bytes).into_owned()
 }
 
-/// Reads a recording as the project's own are read.
+/// Parses a recording, and asserts that it has correct counts and no private values.
 fn recording(file: &Path, private: &[String]) -> Recording {
     let text = std::fs::read_to_string(file).unwrap();
     for secret in private {
@@ -146,13 +146,13 @@ fn recording(file: &Path, private: &[String]) -> Recording {
     recording
 }
 
-fn happened(recording: &Recording, what: What) -> usize {
+fn count_events(recording: &Recording, what: Phase) -> usize {
     let events = recording.events.iter();
     events.filter(|event| event.what == what).count()
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn it_reads_only_and_goes_on_after_a_refusal() {
+async fn default_run_is_read_only_and_continues_after_a_403() {
     let tenant = Tenant::new().await;
     let output = tenant.run(&[]).await;
     let printed = text(&output.stdout);
@@ -181,10 +181,10 @@ async fn it_reads_only_and_goes_on_after_a_refusal() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn it_changes_the_named_cluster_only_and_restores_it() {
+async fn only_the_named_cluster_is_changed_and_then_restored() {
     let tenant = Tenant::new().await;
     let before = tenant.driver.describe("throw-away").await.unwrap();
-    let mut private = tenant.private().await;
+    let mut private = tenant.private_values().await;
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("rollout.json");
     let record = file.to_str().unwrap();
@@ -198,9 +198,9 @@ async fn it_changes_the_named_cluster_only_and_restores_it() {
         let recording = recording(&of(step), private);
         recording.result.replaced.len()
     };
-    private.extend(tenant.private().await);
+    private.extend(tenant.private_values().await);
     let grown = recording(&of("grow"), &private);
-    assert_eq!(happened(&grown, What::Ready), 1, "{grown:?}");
+    assert_eq!(count_events(&grown, Phase::Ready), 1, "{grown:?}");
     for step in ["grow", "label", "shrink"] {
         assert_eq!(replaced(step, &private), 0, "{step}");
     }
@@ -211,7 +211,7 @@ async fn it_changes_the_named_cluster_only_and_restores_it() {
         .await;
     let printed = text(&output.stdout);
     assert!(output.status.success(), "{printed}");
-    private.extend(tenant.private().await);
+    private.extend(tenant.private_values().await);
     for step in ["replace", "replace-again"] {
         assert_eq!(replaced(step, &private), 3, "{step}");
     }
@@ -226,7 +226,7 @@ async fn it_changes_the_named_cluster_only_and_restores_it() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn after_an_error_it_restores_the_cluster() {
+async fn cluster_is_restored_after_an_error() {
     let tenant = Tenant::new().await;
     let before = tenant.driver.describe("throw-away").await.unwrap();
     let refused = FaultKind::Status {
@@ -236,7 +236,7 @@ async fn after_an_error_it_restores_the_cluster() {
     };
     let fault = Fault::new("PUT", "/v1/cloudconfigs/*", refused)
         .after(1)
-        // The first refusal is looked into.
+        // Reject twice, because the first rejection alone does not end the update.
         .times(2);
     tenant.testbed.faults().order(fault);
     let output = tenant.run(&["--cluster", "throw-away"]).await;
@@ -273,7 +273,7 @@ async fn ctrl_c_restores_the_cluster_and_ends_a_recording() {
         .unwrap()
         .contains("gold (pool): updating")
     {}
-    // It says so before it does it.
+    // The progress line is printed before the request is sent.
     while tenant.changes().is_empty() {
         tokio::time::sleep(Duration::from_millis(5)).await;
     }
@@ -283,7 +283,7 @@ async fn ctrl_c_restores_the_cluster_and_ends_a_recording() {
     let after = tenant.driver.describe("throw-away").await.unwrap();
     assert_eq!(after, before, "{rest:#?}");
 
-    // At this speed it takes a minute to put a cluster back.
+    // At this speed, restoring the cluster takes a minute.
     tenant.testbed.clock().set_speed(20.0).unwrap();
     let program = tenant.program(&["--cluster", "throw-away"]).spawn();
     let mut program = program.unwrap();
@@ -294,12 +294,12 @@ async fn ctrl_c_restores_the_cluster_and_ends_a_recording() {
     }
     let rest: Vec<String> = lines.map(Result::unwrap).collect();
     assert_eq!(program.wait().unwrap().code(), Some(130), "{rest:#?}");
-    let is_told =
+    let reports_original_state =
         |line: &String| line.contains("was not restored. Originally, the pool gold had size 2");
-    assert!(rest.iter().any(is_told), "{rest:#?}");
+    assert!(rest.iter().any(reports_original_state), "{rest:#?}");
     tenant.testbed.clock().set_speed(1000.0).unwrap();
-    let put_back = tenant.driver.update(&before, &UpdateOptions::new());
-    put_back.await.unwrap();
+    let restore = tenant.driver.update(&before, &UpdateOptions::new());
+    restore.await.unwrap();
 
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("watched.json");
@@ -319,11 +319,11 @@ async fn ctrl_c_restores_the_cluster_and_ends_a_recording() {
     interrupt(&program);
     assert!(program.wait().unwrap().success());
     assert_eq!(tenant.changes().len(), sent + 1, "it reads only");
-    let watched = recording(&file, &tenant.private().await);
+    let watched = recording(&file, &tenant.private_values().await);
     assert_eq!(
         (
             watched.start.pools["workers"],
-            happened(&watched, What::Ready)
+            count_events(&watched, Phase::Ready)
         ),
         (2, 1)
     );
@@ -331,7 +331,7 @@ async fn ctrl_c_restores_the_cluster_and_ends_a_recording() {
 }
 
 #[test]
-fn what_is_missing_or_wrong_has_a_name_and_no_key_is_printed() {
+fn configuration_errors_name_the_variable_and_hide_the_key() {
     let right = [
         ("PALETTE_URL", "http://127.0.0.1:9"),
         ("PALETTE_API_KEY", "dear-key"),
@@ -353,7 +353,7 @@ fn what_is_missing_or_wrong_has_a_name_and_no_key_is_printed() {
     ];
     for (arguments, variables, expected) in cases {
         let mut program = Command::new(env!("CARGO_BIN_EXE_palette-live"));
-        for name in crate::cluster_lifecycle::NAMES {
+        for name in crate::cluster_lifecycle::CONNECTION_VARIABLES {
             program.env_remove(name);
         }
         let variables = variables.iter().copied();

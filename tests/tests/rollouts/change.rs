@@ -1,4 +1,4 @@
-//! Changes of a cluster's pools, to be carried out and to be previewed.
+//! Pool changes that the tests apply and preview.
 
 use std::collections::BTreeMap;
 
@@ -6,23 +6,23 @@ use lifecycle_core::{Pct, Strategy};
 
 use crate::recording::{CONTROL_PLANE, Start};
 
-/// A pool as a change leaves it.
+/// The desired state of a pool.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Target {
     pub size: u32,
-    /// Whether its nodes are to be made from something else.
-    pub is_rolled: bool,
+    /// Whether the machine template changes, which replaces the nodes.
+    pub replaces_nodes: bool,
     pub strategy: Strategy,
 }
 
-/// The pools by their names.
+/// Desired pool states, by pool name.
 pub type Change = BTreeMap<String, Target>;
 
-/// Nothing changes.
-pub fn none(start: &Start) -> Change {
+/// Returns a change that keeps every pool as it is.
+pub fn no_change(start: &Start) -> Change {
     let target = |size| Target {
         size,
-        is_rolled: false,
+        replaces_nodes: false,
         strategy: Strategy::ExpandFirst,
     };
     let pools = start
@@ -31,12 +31,12 @@ pub fn none(start: &Start) -> Change {
     pools.collect()
 }
 
-/// The change that a recording is about, as far as it can be said of pools.
-pub fn recorded(file: &str, start: &Start) -> Change {
-    let mut change = none(start);
-    let mut pool = |name: &str, size: Option<u32>, is_rolled: bool| {
+/// Returns the pool changes of the named recording.
+pub fn recorded_change(file: &str, start: &Start) -> Change {
+    let mut change = no_change(start);
+    let mut pool = |name: &str, size: Option<u32>, replaces_nodes: bool| {
         let pool = change.get_mut(name).unwrap();
-        (pool.size, pool.is_rolled) = (size.unwrap_or(pool.size), is_rolled);
+        (pool.size, pool.replaces_nodes) = (size.unwrap_or(pool.size), replaces_nodes);
     };
     match file {
         "01-create" => {
@@ -67,29 +67,30 @@ pub fn recorded(file: &str, start: &Start) -> Change {
     change
 }
 
-/// Numbers that look random, the same for each seed.
-pub struct Dice(pub u64);
+/// A seeded pseudo-random number generator.
+pub struct SeededRng(pub u64);
 
-impl Dice {
-    /// A number below `sides`.
-    fn roll(&mut self, sides: u32) -> u32 {
+impl SeededRng {
+    /// Returns a random number below `limit`.
+    fn next_below(&mut self, limit: u32) -> u32 {
         let mixed = self.0.wrapping_mul(6_364_136_223_846_793_005);
         self.0 = mixed.wrapping_add(1_442_695_040_888_963_407);
-        u32::try_from(self.0 >> 33).unwrap() % sides
+        u32::try_from(self.0 >> 33).unwrap() % limit
     }
 
-    /// Other sizes, templates and strategies. A control plane never shrinks in Palette, and its strategies are two.
+    /// Picks random sizes, templates and strategies. In Palette, a control plane cannot shrink or use a custom
+    /// strategy.
     pub fn change(&mut self, start: &Start) -> Change {
-        let mut change = none(start);
+        let mut change = no_change(start);
         for (name, pool) in &mut change {
-            pool.is_rolled = self.roll(2) == 0;
+            pool.replaces_nodes = self.next_below(2) == 0;
             let is_control_plane = name == CONTROL_PLANE;
             pool.size = match is_control_plane {
-                true => pool.size.max([1, 3][self.roll(2) as usize]),
-                false => 1 + self.roll(5),
+                true => pool.size.max([1, 3][self.next_below(2) as usize]),
+                false => 1 + self.next_below(5),
             };
-            let count = |dice: &mut Self| Pct::Count(dice.roll(3));
-            pool.strategy = match self.roll(3) {
+            let count = |rng: &mut Self| Pct::Count(rng.next_below(3));
+            pool.strategy = match self.next_below(3) {
                 0 if pool.size >= 3 || !is_control_plane => Strategy::ContractFirst,
                 1 if !is_control_plane => match (count(self), count(self)) {
                     (Pct::Count(0), Pct::Count(0)) => Strategy::ExpandFirst,

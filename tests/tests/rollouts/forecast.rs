@@ -1,4 +1,4 @@
-//! What the preview says of a change of a cluster that Palette carries out.
+//! Previews of changes to Palette-managed clusters.
 
 use std::collections::BTreeMap;
 
@@ -7,15 +7,15 @@ use lifecycle_core::{
     PoolSpec, Power, PreviewOptions, Request, Role, Tri, Verb, World, preview,
 };
 
-use crate::change::{Change, none};
-use crate::recording::{CONTROL_PLANE, Counts, Event, Outline, Start, What, name};
-use crate::stage::APART_MS;
+use crate::change::{Change, no_change};
+use crate::recording::{CONTROL_PLANE, Counts, Event, Outline, Phase, Start, name};
+use crate::stage::ORDER_TOLERANCE_MS;
 
 const NOW_MS: i64 = 1_770_000_000_000;
 const CLUSTER: &str = "example";
 
-/// The name of a pool where `control_plane` is none.
-fn in_plan(pool: &str) -> &str {
+/// Converts a recording's pool name for use in plans, where `control_plane` is not a valid name.
+fn plan_pool_name(pool: &str) -> &str {
     if pool == CONTROL_PLANE {
         "control-plane"
     } else {
@@ -23,19 +23,19 @@ fn in_plan(pool: &str) -> &str {
     }
 }
 
-/// The cluster with these pools.
+/// Builds a cluster spec with the given pools.
 fn spec(change: &Change, managed_by: ManagedBy) -> ClusterSpec {
     let mut spec = ClusterSpec::new(CLUSTER);
     spec.managed_by = managed_by;
     for (name, target) in change {
         let pool = if name == CONTROL_PLANE {
-            PoolSpec::control_plane(in_plan(name), target.size)
+            PoolSpec::control_plane(plan_pool_name(name), target.size)
         } else {
             // The recordings replace several nodes at once only with a custom strategy.
             let is_custom = matches!(target.strategy, lifecycle_core::Strategy::Custom { .. });
             PoolSpec::worker(name, target.size).max_parallel(if is_custom { 2 } else { 1 })
         };
-        let revision = if target.is_rolled { "new" } else { "old" };
+        let revision = if target.replaces_nodes { "new" } else { "old" };
         let pool = pool.revision(revision).strategy(target.strategy);
         spec = if name == CONTROL_PLANE {
             spec.control_plane(pool)
@@ -46,11 +46,11 @@ fn spec(change: &Change, managed_by: ManagedBy) -> ClusterSpec {
     spec
 }
 
-/// A running cluster, unless it is yet to be created, and some free machines.
+/// Builds a world with `free` spare machines, and a running cluster if `start` has a control plane.
 fn world(start: &Start, free: u32, managed_by: ManagedBy) -> World {
     let mut world = World::new(NOW_MS);
     let timings = &mut world.policy.timings;
-    // As in the simulated servers of these tests.
+    // Use the same timings as the testbed in these tests.
     (timings.deploy.p50_s, timings.release.p50_s) = (300, 180);
     let machine = |id: String| Machine::ready(id, "default", 16, 65_536, 500);
     let machines = (1..=free).map(|k| machine(format!("free-{k}")));
@@ -61,7 +61,7 @@ fn world(start: &Start, free: u32, managed_by: ManagedBy) -> World {
     for (pool, size) in start.sizes() {
         for number in 1..=size {
             let id = name(pool, number);
-            let mut node = Node::new(CLUSTER, in_plan(pool), &id);
+            let mut node = Node::new(CLUSTER, plan_pool_name(pool), &id);
             node.system_id = Some(id.clone());
             node.revision = Some("old".to_owned());
             node.created_ms = NOW_MS - 86_400_000 + i64::from(number);
@@ -73,7 +73,7 @@ fn world(start: &Start, free: u32, managed_by: ManagedBy) -> World {
                 power: Power::On,
                 owner: Some(Owner {
                     cluster: CLUSTER.to_owned(),
-                    pool: Some(in_plan(pool).to_owned()),
+                    pool: Some(plan_pool_name(pool).to_owned()),
                     node: Some(id.clone()),
                 }),
                 ..machine(id)
@@ -87,17 +87,20 @@ fn world(start: &Start, free: u32, managed_by: ManagedBy) -> World {
         ..ClusterObs::default()
     };
     world.observed.clusters.insert(CLUSTER.to_owned(), seen);
-    world.desired.clusters.push(spec(&none(start), managed_by));
+    world
+        .desired
+        .clusters
+        .push(spec(&no_change(start), managed_by));
     world
 }
 
 /// The plan for a change or deletion of a cluster, with the given number of free machines.
 pub fn plan(start: &Start, change: Option<&Change>, free: u32) -> Plan {
-    plan_by(None, ManagedBy::Palette, start, change, free)
+    plan_with_planner(None, ManagedBy::Palette, start, change, free)
 }
 
-/// The same by the rules of a planner, for a cluster that somebody else may manage.
-pub fn plan_by(
+/// Like `plan`, with an explicit planner and cluster manager.
+pub fn plan_with_planner(
     planner: Option<Planner>,
     managed_by: ManagedBy,
     start: &Start,
@@ -116,7 +119,7 @@ pub fn plan_by(
     preview(&world(start, free, managed_by), Some(&request), &options)
 }
 
-/// What a plan says, in the terms of the recordings.
+/// Converts a plan to an outline that can be compared with a recording.
 pub fn outline(plan: &Plan) -> Outline {
     let mut events = Vec::new();
     let mut replaced = Vec::new();
@@ -133,10 +136,10 @@ pub fn outline(plan: &Plan) -> Outline {
             };
             let machine = action.node().unwrap_or_default().to_owned();
             let what = match action.verb {
-                Verb::Deploy { .. } => What::Deploying,
+                Verb::Deploy { .. } => Phase::Deploying,
                 // A node that was drained is released later.
                 Verb::Release { .. } if drains => continue,
-                Verb::Drain { .. } | Verb::Release { .. } => What::Deleting,
+                Verb::Drain { .. } | Verb::Release { .. } => Phase::Deleting,
                 _ => panic!("{} is none of Palette's", action.id),
             };
             if let Verb::Drain { .. } = action.verb {
@@ -146,7 +149,7 @@ pub fn outline(plan: &Plan) -> Outline {
                 t_ms: step.at_ms,
                 what,
                 pool: pool.to_owned(),
-                // Each of those that nobody can name is another one.
+                // Give each unnamed machine a unique name.
                 machine: if machine.is_empty() {
                     format!("{}", events.len())
                 } else {
@@ -172,5 +175,5 @@ pub fn outline(plan: &Plan) -> Outline {
         most_machines: by_pool(&plan.peak_machines),
         least_ready: by_pool(&plan.min_available),
     };
-    Outline::of(&events, counts, APART_MS)
+    Outline::of(&events, counts, ORDER_TOLERANCE_MS)
 }

@@ -1,5 +1,4 @@
-//! Rollouts of clusters that Palette carries out, held against [recordings](../../recordings/cluster-api/README.md) of Cluster API's real
-//! controllers.
+//! Compares Palette rollouts with [recordings](../../recordings/cluster-api/README.md) of real Cluster API controllers.
 
 #![allow(clippy::unwrap_used, unreachable_pub)]
 
@@ -8,18 +7,18 @@ mod forecast;
 mod recording;
 mod stage;
 
-use change::{Dice, recorded};
+use change::{SeededRng, recorded_change};
 use lifecycle_core::{Code, ManagedBy, Planner, Verb};
 use palette_client::{ProfileOptions, ProfilesOptions};
-use recording::{Counts, Course, Outline, Recording, Start, What};
-use stage::{APART_MS, Stage};
+use recording::{Counts, Outline, Phase, Recording, RolloutSummary, Start};
+use stage::{ORDER_TOLERANCE_MS, SimulatedCluster};
 
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
-/// Makes the change that a recording is about, and lets it be carried out.
-async fn play(stage: &mut Stage, file: &str, start: &Start) {
-    let change = recorded(file, start);
+/// Applies a recording's change to the simulator, and runs it to completion.
+async fn replay_recording(stage: &mut SimulatedCluster, file: &str, start: &Start) {
+    let change = recorded_change(file, start);
     let region = stage.testbed.region();
     match file {
         "01-create" => stage.create(&change).await,
@@ -50,7 +49,7 @@ async fn play(stage: &mut Stage, file: &str, start: &Start) {
             while stage
                 .events
                 .last()
-                .is_none_or(|event| event.what != What::Deploying)
+                .is_none_or(|event| event.what != Phase::Deploying)
             {
                 stage.step().await;
             }
@@ -79,11 +78,11 @@ async fn play(stage: &mut Stage, file: &str, start: &Start) {
         }
         _ => stage.change(&change).await,
     }
-    stage.play().await;
+    stage.run_until_idle().await;
 }
 
 #[test]
-fn recordings_are_counted_as_their_controllers_were() {
+fn counts_computed_from_events_match_the_recorded_results() {
     for (file, recording) in Recording::all() {
         let counted = Counts::of(&recording.start, &recording.events);
         assert_eq!(counted, recording.result, "{file}");
@@ -91,14 +90,14 @@ fn recordings_are_counted_as_their_controllers_were() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn the_simulated_palette_does_what_cluster_api_did() {
+async fn simulated_palette_matches_cluster_api_recordings() {
     let mut wrong = Vec::new();
     for (file, recording) in Recording::all() {
-        let mut stage = Stage::set(&recording.start).await;
-        play(&mut stage, &file, &recording.start).await;
-        let played = Course::of(&recording.start, &stage.events);
-        if played != recording.course() {
-            let recorded = recording.course();
+        let mut stage = SimulatedCluster::start_with(&recording.start).await;
+        replay_recording(&mut stage, &file, &recording.start).await;
+        let played = RolloutSummary::of(&recording.start, &stage.events);
+        if played != recording.summary() {
+            let recorded = recording.summary();
             wrong.push(format!(
                 "{file}: {}\n{played:#?}\nrecorded: {recorded:#?}",
                 recording.about
@@ -110,22 +109,22 @@ async fn the_simulated_palette_does_what_cluster_api_did() {
 }
 
 #[test]
-fn the_preview_says_what_cluster_api_did() {
+fn previews_match_cluster_api_recordings() {
     for (file, recording) in Recording::all() {
         let start = &recording.start;
-        let change = Some(recorded(&file, start)).filter(|_| file != "16-delete");
-        let is_spare = |free: u32| forecast::plan(start, change.as_ref(), free);
-        let plan = is_spare(if file == "01-create" { 5 } else { 2 });
+        let change = Some(recorded_change(&file, start)).filter(|_| file != "16-delete");
+        let plan_with_spares = |free: u32| forecast::plan(start, change.as_ref(), free);
+        let plan = plan_with_spares(if file == "01-create" { 5 } else { 2 });
         assert!(plan.feasible, "{file}: {plan}");
         let mut recorded = Outline::of(&recording.events, recording.result, 2000);
         let planned = forecast::outline(&plan);
         if change.is_none() || start.control_plane == 0 {
-            // That a cluster has too few nodes while it comes or goes is no news.
+            // Ignore availability while the cluster is being created or deleted.
             recorded.least_ready.clone_from(&planned.least_ready);
         }
         assert_eq!(planned, recorded, "{file}: {plan}");
         if file == "10-no-spare" {
-            let stuck = is_spare(0);
+            let stuck = plan_with_spares(0);
             let codes: Vec<Code> = stuck.blockers.iter().map(|blocker| blocker.code).collect();
             assert_eq!(
                 (stuck.feasible, codes),
@@ -136,18 +135,19 @@ fn the_preview_says_what_cluster_api_did() {
     }
 }
 
-/// A cluster of the engine's as Cluster API would change it, and one of Palette's when somebody asks for Cluster API's rules by name.
+/// Selecting the Cluster API planner explicitly gives the same plan for every `managed_by` value.
 #[test]
 fn cluster_api_rollouts_do_not_depend_on_the_cluster_manager() {
     for (file, recording) in Recording::all() {
         let start = &recording.start;
-        let change = Some(recorded(&file, start)).filter(|_| file != "16-delete");
+        let change = Some(recorded_change(&file, start)).filter(|_| file != "16-delete");
         let free = if file == "01-create" { 5 } else { 2 };
         let expected = forecast::plan(start, change.as_ref(), free);
         for managed_by in [ManagedBy::Engine, ManagedBy::Palette, ManagedBy::ClusterApi] {
             let planner = Some(Planner::ClusterApi);
-            let mut plan = forecast::plan_by(planner, managed_by, start, change.as_ref(), free);
-            // Of a cluster of its own the engine also says which machines it takes, as since the first release.
+            let mut plan =
+                forecast::plan_with_planner(planner, managed_by, start, change.as_ref(), free);
+            // Plans for engine-managed clusters also list the allocated machines, as they have since the first release.
             if managed_by == ManagedBy::Engine {
                 let actions = plan.steps.iter_mut().map(|step| &mut step.actions);
                 let mut taken = 0;
@@ -168,9 +168,9 @@ fn cluster_api_rollouts_do_not_depend_on_the_cluster_manager() {
     }
 }
 
-/// Changes that nobody recorded: what is previewed is what the simulated Palette then does.
+/// Covers changes for which there is no recording.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn previews_come_true() {
+async fn previews_of_random_changes_match_the_simulated_palette() {
     let changes = if std::env::var_os("PROVE").is_some() {
         400
     } else {
@@ -181,17 +181,17 @@ async fn previews_come_true() {
         control_plane: 1,
         pools: sizes.into(),
     };
-    let mut stage = Stage::set(&start).await;
-    let mut dice = Dice(372);
+    let mut stage = SimulatedCluster::start_with(&start).await;
+    let mut rng = SeededRng(372);
     for number in 0..changes {
-        let change = dice.change(&start);
+        let change = rng.change(&start);
         let plan = forecast::plan(&start, Some(&change), 10);
         assert!(plan.feasible, "{number}: {change:#?}\n{plan}");
-        stage.begin();
+        stage.reset_history();
         stage.change(&change).await;
-        stage.play().await;
+        stage.run_until_idle().await;
         let counts = Counts::of(&start, &stage.events);
-        let played = Outline::of(&stage.events, counts, APART_MS);
+        let played = Outline::of(&stage.events, counts, ORDER_TOLERANCE_MS);
         assert_eq!(
             forecast::outline(&plan),
             played,

@@ -1,4 +1,4 @@
-//! What happens to the machines of a cluster, and what the recordings of Cluster API say of it.
+//! Recordings of Cluster API machine events, and summaries for comparing rollouts.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -10,13 +10,13 @@ use serde::Deserialize;
 
 use crate::change::Change;
 
-/// The name that the recordings give to the control plane among the pools.
+/// The control plane's pool name in recordings.
 pub const CONTROL_PLANE: &str = "control_plane";
 
-/// What happens to a machine. Of what happens in the same instant, this is the order.
+/// Machine phases, in the sort order of simultaneous events.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum What {
+pub enum Phase {
     Failed,
     Ready,
     Gone,
@@ -29,12 +29,12 @@ pub enum What {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
 pub struct Event {
     pub t_ms: i64,
-    pub what: What,
+    pub what: Phase,
     pub pool: String,
     pub machine: String,
 }
 
-/// The machines of each pool before a change.
+/// Pool sizes before a change.
 #[derive(Clone, Debug, Deserialize)]
 pub struct Start {
     pub control_plane: u32,
@@ -42,7 +42,7 @@ pub struct Start {
 }
 
 impl Start {
-    /// What a change leaves.
+    /// Returns the pool sizes after a change.
     pub fn after(change: &Change) -> Self {
         let sizes = change
             .iter()
@@ -61,44 +61,44 @@ impl Start {
     }
 }
 
-/// The counts that a rollout is judged by.
+/// Summary counts for comparing rollouts.
 #[derive(Debug, PartialEq, Eq, Deserialize)]
 pub struct Counts {
-    /// Machines that went, in order, from pools that did not shrink.
+    /// Removed machines, in order, excluding pools that scaled down.
     pub replaced: Vec<String>,
     pub most_machines: BTreeMap<String, u32>,
     pub least_ready: BTreeMap<String, u32>,
 }
 
 impl Counts {
-    /// Counts what happened to machines of which those of the start are numbered first.
+    /// Computes the counts from events. The initial machines must have the lowest numbers.
     pub fn of(start: &Start, events: &[Event]) -> Self {
-        let mut there = BTreeMap::<&str, BTreeSet<String>>::new();
+        let mut existing = BTreeMap::<&str, BTreeSet<String>>::new();
         for (pool, size) in start.sizes() {
-            there.insert(pool, (1..=size).map(|k| name(pool, k)).collect());
+            existing.insert(pool, (1..=size).map(|k| name(pool, k)).collect());
         }
         let count = |machines: &BTreeSet<String>| u32::try_from(machines.len()).unwrap();
         let counts = |of: &BTreeMap<&str, BTreeSet<String>>| -> BTreeMap<String, u32> {
             let counted = of.iter().map(|(pool, it)| ((*pool).to_owned(), count(it)));
             counted.collect()
         };
-        let mut ready = there.clone();
-        let (mut most_machines, mut least_ready) = (counts(&there), counts(&ready));
+        let mut ready = existing.clone();
+        let (mut most_machines, mut least_ready) = (counts(&existing), counts(&ready));
         let mut gone = Vec::new();
         for event in events {
             let (pool, machine) = (event.pool.as_str(), event.machine.clone());
             match event.what {
-                What::Created => there.get_mut(pool).unwrap().insert(machine),
-                What::Ready => ready.get_mut(pool).unwrap().insert(machine),
-                What::Deleting => ready.get_mut(pool).unwrap().remove(&machine),
-                What::Gone => {
+                Phase::Created => existing.get_mut(pool).unwrap().insert(machine),
+                Phase::Ready => ready.get_mut(pool).unwrap().insert(machine),
+                Phase::Deleting => ready.get_mut(pool).unwrap().remove(&machine),
+                Phase::Gone => {
                     gone.push((pool, machine.clone()));
-                    there.get_mut(pool).unwrap().remove(&machine)
+                    existing.get_mut(pool).unwrap().remove(&machine)
                 }
-                What::Failed | What::Cordoned | What::Deploying => false,
+                Phase::Failed | Phase::Cordoned | Phase::Deploying => false,
             };
             for (pool, most) in &mut most_machines {
-                *most = (*most).max(count(&there[pool.as_str()]));
+                *most = (*most).max(count(&existing[pool.as_str()]));
             }
             for (pool, least) in &mut least_ready {
                 *least = (*least).min(count(&ready[pool.as_str()]));
@@ -106,7 +106,7 @@ impl Counts {
         }
         let shrank = |pool: &str| {
             let before = start.sizes().find(|(name, _)| *name == pool);
-            before.is_some_and(|(_, size)| size > count(&there[pool]))
+            before.is_some_and(|(_, size)| size > count(&existing[pool]))
         };
         let replaced = gone.into_iter().filter(|(pool, _)| !shrank(pool));
         Self {
@@ -125,21 +125,21 @@ pub fn name(pool: &str, number: u32) -> String {
     )
 }
 
-/// What two rollouts of the same change have in common: everything that is neither chance nor a matter of speed.
+/// The parts of a rollout that depend on neither chance nor timing.
 #[derive(Debug, PartialEq, Eq)]
-pub struct Course {
-    /// What happened in each pool, to machines that were there before or to new ones.
-    moves: BTreeMap<String, Vec<String>>,
-    /// Machines of other pools that were ready or gone when the first machine of this one began to move.
+pub struct RolloutSummary {
+    /// Each pool's sequence of phases, marked as belonging to an old or a new machine.
+    transitions: BTreeMap<String, Vec<String>>,
+    /// Number of `Ready` and `Gone` events in other pools before each pool's first event.
     after: BTreeMap<String, usize>,
-    /// Old machines of the control plane that went: which of the workers goes first is chance.
+    /// Replaced control plane machines, in order. Workers are omitted because their order is random.
     control_plane: Vec<String>,
     replaced: BTreeMap<String, usize>,
     most_machines: BTreeMap<String, u32>,
     least_ready: BTreeMap<String, u32>,
 }
 
-impl Course {
+impl RolloutSummary {
     pub fn of(start: &Start, events: &[Event]) -> Self {
         let counts = Counts::of(start, events);
         let old: BTreeSet<String> = start
@@ -154,12 +154,13 @@ impl Course {
         for machine in &counts.replaced {
             *replaced.entry(pool_of(machine)).or_default() += 1;
         }
-        let mut moves = BTreeMap::<String, Vec<String>>::new();
+        let mut transitions = BTreeMap::<String, Vec<String>>::new();
         let mut after = BTreeMap::new();
-        // There is a Machine object before there is a machine, and not everybody shows it; cordoned is what follows from deleted.
-        let told = |event: &&Event| !matches!(event.what, What::Created | What::Cordoned);
-        for event in events.iter().filter(told) {
-            let settled = |what: What| matches!(what, What::Ready | What::Gone);
+        // Skip `Created`, which precedes allocation and is not always visible, and `Cordoned`, which `Deleting`
+        // implies.
+        let is_compared = |event: &&Event| !matches!(event.what, Phase::Created | Phase::Cordoned);
+        for event in events.iter().filter(is_compared) {
+            let settled = |what: Phase| matches!(what, Phase::Ready | Phase::Gone);
             let others = events.iter().take_while(|other| *other != event);
             let others = others.filter(|it| it.pool != event.pool && settled(it.what));
             after.entry(event.pool.clone()).or_insert(others.count());
@@ -169,11 +170,14 @@ impl Course {
                 "new"
             };
             let text = format!("{age} {:?}", event.what);
-            moves.entry(event.pool.clone()).or_default().push(text);
+            transitions
+                .entry(event.pool.clone())
+                .or_default()
+                .push(text);
         }
         let is_old = |machine: &&String| machine.starts_with("cp-") && old.contains(*machine);
         Self {
-            moves,
+            transitions,
             after,
             control_plane: counts.replaced.iter().filter(is_old).cloned().collect(),
             replaced,
@@ -183,45 +187,46 @@ impl Course {
     }
 }
 
-/// What a plan can tell of a rollout: which machines begin to come and to go, in which order, and the counts.
+/// The parts of a rollout that a plan predicts: the order in which deployments and deletions start, and the counts.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Outline {
-    /// What began in each pool: `+` for a new machine, `-` for one that goes.
-    moves: BTreeMap<String, String>,
-    /// What had begun in other pools before this one.
+    /// Each pool's sequence of actions: `+` for a deployment and `-` for a deletion.
+    transitions: BTreeMap<String, String>,
+    /// Number of actions that started in other pools before each pool's first action.
     after: BTreeMap<String, usize>,
-    /// Old machines of the control plane that were replaced: which of the workers goes first is chance.
+    /// Replaced control plane machines, in order. Workers are omitted because their order is random.
     control_plane: Vec<String>,
     most_machines: BTreeMap<String, u32>,
-    /// Nothing of a cluster that is created or deleted meanwhile.
+    /// Minimum ready nodes per pool. Not meaningful while a cluster is being created or deleted.
     pub least_ready: BTreeMap<String, u32>,
 }
 
 impl Outline {
-    /// What begins within `apart_ms` may swap places.
-    pub fn of(events: &[Event], counts: Counts, apart_ms: i64) -> Self {
+    /// Builds the outline, ignoring the order of events that start within `tolerance_ms` of each other.
+    pub fn of(events: &[Event], counts: Counts, tolerance_ms: i64) -> Self {
         let mut begun = BTreeSet::new();
         let begins = |event: &&Event| {
-            let is_move = matches!(event.what, What::Deploying | What::Deleting);
+            let is_move = matches!(event.what, Phase::Deploying | Phase::Deleting);
             is_move && begun.insert((event.pool.clone(), event.machine.clone(), event.what))
         };
         let events: Vec<&Event> = events.iter().filter(begins).collect();
-        let (mut moves, mut after) = (BTreeMap::<_, Vec<(i64, char)>>::new(), BTreeMap::new());
+        let (mut transitions, mut after) =
+            (BTreeMap::<_, Vec<(i64, char)>>::new(), BTreeMap::new());
         for event in &events {
-            let sign = if event.what == What::Deploying {
+            let sign = if event.what == Phase::Deploying {
                 '+'
             } else {
                 '-'
             };
-            let pool = moves.entry(event.pool.clone()).or_default();
+            let pool = transitions.entry(event.pool.clone()).or_default();
             pool.push((event.t_ms, sign));
             let is_earlier =
-                |it: &&&Event| it.pool != event.pool && it.t_ms + apart_ms < event.t_ms;
+                |it: &&&Event| it.pool != event.pool && it.t_ms + tolerance_ms < event.t_ms;
             let earlier = events.iter().filter(is_earlier).count();
             after.entry(event.pool.clone()).or_insert(earlier);
         }
-        let in_order = |moves: Vec<(i64, char)>| -> String {
-            let groups = moves.chunk_by(|one, next| next.0 - one.0 <= apart_ms);
+        let in_order = |transitions: Vec<(i64, char)>| -> String {
+            let groups = transitions.chunk_by(|one, next| next.0 - one.0 <= tolerance_ms);
             let signs = groups.map(|group| group.iter().map(|(_, sign)| *sign).collect());
             let sorted = signs.map(|mut signs: Vec<char>| {
                 signs.sort_unstable();
@@ -229,13 +234,13 @@ impl Outline {
             });
             sorted.flatten().collect()
         };
-        let moves = moves
+        let transitions = transitions
             .into_iter()
-            .map(|(pool, moves)| (pool, in_order(moves)));
-        let moves = moves.collect();
+            .map(|(pool, transitions)| (pool, in_order(transitions)));
+        let transitions = transitions.collect();
         let replaced = counts.replaced.into_iter();
         Self {
-            moves,
+            transitions,
             after,
             control_plane: replaced
                 .filter(|machine| machine.starts_with("cp-"))
@@ -246,7 +251,7 @@ impl Outline {
     }
 }
 
-/// A change of a cluster that Cluster API's real controllers carried out.
+/// A rollout recorded from real Cluster API controllers.
 #[derive(Debug, Deserialize)]
 pub struct Recording {
     pub about: String,
@@ -256,7 +261,7 @@ pub struct Recording {
 }
 
 impl Recording {
-    /// All of them by the names of their files.
+    /// Loads all recordings, keyed by file stem.
     pub fn all() -> BTreeMap<String, Self> {
         let folder: PathBuf = Path::new(env!("CARGO_MANIFEST_DIR")).join("recordings/cluster-api");
         let files = fs::read_dir(folder)
@@ -273,7 +278,7 @@ impl Recording {
         files.map(read).collect()
     }
 
-    pub fn course(&self) -> Course {
-        Course::of(&self.start, &self.events)
+    pub fn summary(&self) -> RolloutSummary {
+        RolloutSummary::of(&self.start, &self.events)
     }
 }

@@ -1,4 +1,4 @@
-//! A cluster of the simulated Palette, whose machines are watched as a user can: through Palette's API.
+//! A simulated Palette cluster whose machines are observed through Palette's API.
 
 use std::{collections::BTreeMap, time::Duration};
 
@@ -9,42 +9,43 @@ use palette_client::{
 };
 use testbed::{Testbed, maas::Timings};
 
-use crate::change::{Change, Target, none};
-use crate::recording::{CONTROL_PLANE, Event, Start, What, name};
+use crate::change::{Change, Target, no_change};
+use crate::recording::{CONTROL_PLANE, Event, Phase, Start, name};
 
-/// How often machines are looked at: nothing that happens to one takes less.
-const STEP: Duration = Duration::from_secs(50);
+/// Poll interval. No machine phase is shorter.
+const POLL_INTERVAL: Duration = Duration::from_secs(50);
 /// Palette may pick up one change a poll later than another. All other events are further apart.
-pub const APART_MS: i64 = 101_000;
-/// Nothing lasts longer, so that a cluster in which nothing happened for so long is at rest.
-const REST_MS: i64 = 600_000;
+pub const ORDER_TOLERANCE_MS: i64 = 101_000;
+/// A cluster with no events for this long is idle, because no machine phase lasts longer.
+const IDLE_AFTER_MS: i64 = 600_000;
 
-/// A machine as it was last seen.
-struct Seen {
+/// The last observed state of a machine.
+struct ObservedMachine {
     pool: String,
     name: String,
-    what: What,
+    what: Phase,
 }
 
-pub struct Stage {
+pub struct SimulatedCluster {
     pub testbed: Testbed,
     pub palette: Client,
     pub uid: String,
     pub config: String,
     pools: Vec<String>,
-    machines: BTreeMap<String, Seen>,
-    numbers: BTreeMap<String, u32>,
+    machines: BTreeMap<String, ObservedMachine>,
+    machine_counts: BTreeMap<String, u32>,
     /// How often the template of each pool has changed.
     templates: BTreeMap<String, u32>,
-    /// Machines whose deployment failed and that went, by pool: to Cluster API the next ones are the same Machines.
+    /// Pool and name of machines removed after a failed deployment. Replacements reuse the name, as Cluster API keeps
+    /// the Machine.
     failed: Vec<(String, String)>,
-    began_ms: i64,
+    started_ms: i64,
     pub events: Vec<Event>,
 }
 
-impl Stage {
-    /// Servers whose clock stands still, and a cluster that runs with these pools; without machines it is yet to be created.
-    pub async fn set(start: &Start) -> Self {
+impl SimulatedCluster {
+    /// Starts a paused testbed. If `start` has a control plane, also creates a running cluster with its pools.
+    pub async fn start_with(start: &Start) -> Self {
         let mut timings = Timings::default();
         (timings.deploy, timings.release) = (Duration::from_secs(300), Duration::from_secs(180));
         timings.spread = 0.0;
@@ -82,18 +83,18 @@ impl Stage {
             config: String::new(),
             pools: start.sizes().map(|(pool, _)| pool.to_owned()).collect(),
             machines: BTreeMap::new(),
-            numbers: BTreeMap::new(),
+            machine_counts: BTreeMap::new(),
             templates: BTreeMap::new(),
             failed: Vec::new(),
-            began_ms: 0,
+            started_ms: 0,
             events: Vec::new(),
         };
-        stage.begin();
+        stage.reset_history();
         if start.control_plane > 0 {
-            stage.create(&none(start)).await;
-            stage.play().await;
+            stage.create(&no_change(start)).await;
+            stage.run_until_idle().await;
         }
-        stage.begin();
+        stage.reset_history();
         stage
     }
 
@@ -129,7 +130,7 @@ impl Stage {
             .1
     }
 
-    /// A pool as it is to be. Every machine fits every template.
+    /// Builds the node pool options for a target. Every machine meets the constraints of every template.
     pub fn pool(&mut self, name: &str, target: &Target) -> NodePoolOptions {
         let pool = if name == CONTROL_PLANE {
             NodePoolOptions::control_plane_pool("control-plane", target.size, "default")
@@ -137,7 +138,7 @@ impl Stage {
             NodePoolOptions::worker_pool(name, target.size, "default")
         };
         let template = self.templates.entry(name.to_owned()).or_default();
-        *template += u32::from(target.is_rolled);
+        *template += u32::from(target.replaces_nodes);
         let pool = pool.min_cpu(1).min_memory_mib(1024 + *template);
         match target.strategy {
             Strategy::ExpandFirst => pool.update_strategy(UpdateStrategyType::ExpandFirst),
@@ -152,7 +153,7 @@ impl Stage {
         }
     }
 
-    /// Replaces the description of every pool.
+    /// Updates every pool to its target.
     pub async fn change(&mut self, change: &Change) {
         for (name, target) in change {
             let pool = self.pool(name, target);
@@ -160,7 +161,7 @@ impl Stage {
         }
     }
 
-    /// Replaces the description of a pool.
+    /// Replaces the configuration of a pool.
     pub async fn update(&self, pool: &NodePoolOptions) {
         let handle = self
             .palette
@@ -176,35 +177,35 @@ impl Stage {
     }
 
     /// Clears the history, and renumbers the machines from the oldest.
-    pub fn begin(&mut self) {
-        self.numbers.clear();
-        let mut machines: Vec<&mut Seen> = self.machines.values_mut().collect();
+    pub fn reset_history(&mut self) {
+        self.machine_counts.clear();
+        let mut machines: Vec<&mut ObservedMachine> = self.machines.values_mut().collect();
         machines.sort_by_key(|seen| (seen.name.len(), seen.name.clone()));
         for seen in machines {
-            let number = self.numbers.entry(seen.pool.clone()).or_default();
+            let number = self.machine_counts.entry(seen.pool.clone()).or_default();
             *number += 1;
             seen.name = name(&seen.pool, *number);
         }
-        self.began_ms = self.testbed.clock().now_millis();
+        self.started_ms = self.testbed.clock().now_millis();
         self.events.clear();
     }
 
-    /// Lets time pass until nothing happens any more.
-    pub async fn play(&mut self) {
-        let mut rests_ms = self.now_ms() + REST_MS;
-        while self.now_ms() < rests_ms {
+    /// Advances the clock until the cluster is idle.
+    pub async fn run_until_idle(&mut self) {
+        let mut idle_at_ms = self.now_ms() + IDLE_AFTER_MS;
+        while self.now_ms() < idle_at_ms {
             self.step().await;
             let last_ms = self.events.last().map_or(0, |event| event.t_ms);
-            rests_ms = rests_ms.max(last_ms + REST_MS);
+            idle_at_ms = idle_at_ms.max(last_ms + IDLE_AFTER_MS);
         }
     }
 
     fn now_ms(&self) -> i64 {
-        self.testbed.clock().now_millis() - self.began_ms
+        self.testbed.clock().now_millis() - self.started_ms
     }
 
-    /// What Palette shows of the machines: pool, uid, and what has become of each.
-    async fn look(&self) -> Vec<(String, String, What)> {
+    /// Returns the pool, UID and phase of each machine in Palette.
+    async fn poll_machines(&self) -> Vec<(String, String, Phase)> {
         let mut all = Vec::new();
         for pool in &self.pools {
             let name = if pool == CONTROL_PLANE {
@@ -221,11 +222,13 @@ impl Stage {
             machines.sort_by_key(|machine| machine.metadata.creation_timestamp);
             all.extend(machines.into_iter().map(|machine| {
                 let what = match machine.status.instance_state {
-                    Some(MachineState::Deleting) => What::Deleting,
-                    Some(MachineState::Failed) => What::Failed,
-                    Some(MachineState::Running) if machine.status.ready => What::Ready,
-                    Some(MachineState::Provisioning | MachineState::Provisioned) => What::Deploying,
-                    _ => What::Created,
+                    Some(MachineState::Deleting) => Phase::Deleting,
+                    Some(MachineState::Failed) => Phase::Failed,
+                    Some(MachineState::Running) if machine.status.ready => Phase::Ready,
+                    Some(MachineState::Provisioning | MachineState::Provisioned) => {
+                        Phase::Deploying
+                    }
+                    _ => Phase::Created,
                 };
                 (pool.clone(), machine.metadata.uid, what)
             }));
@@ -233,35 +236,35 @@ impl Stage {
         all
     }
 
-    /// Lets a little time pass, and writes down what has happened to machines.
+    /// Advances the clock by one poll interval, and records the machine events.
     pub async fn step(&mut self) {
-        self.testbed.clock().advance(STEP).await;
-        let machines = self.look().await;
+        self.testbed.clock().advance(POLL_INTERVAL).await;
+        let machines = self.poll_machines().await;
         let mut events = Vec::new();
-        let is_there = |uid: &String| machines.iter().any(|(_, known, _)| known == uid);
+        let exists = |uid: &String| machines.iter().any(|(_, known, _)| known == uid);
         let known: Vec<String> = self.machines.keys().cloned().collect();
-        for uid in known.into_iter().filter(|uid| !is_there(uid)) {
+        for uid in known.into_iter().filter(|uid| !exists(uid)) {
             let seen = self.machines.remove(&uid).unwrap();
-            if seen.what == What::Failed {
+            if seen.what == Phase::Failed {
                 self.failed.push((seen.pool, seen.name));
             } else {
-                events.push((What::Gone, seen.pool, seen.name));
+                events.push((Phase::Gone, seen.pool, seen.name));
             }
         }
         for (pool, uid, what) in machines {
             let seen = self.machines.entry(uid).or_insert_with(|| {
                 let failed = self.failed.iter().position(|(known, _)| *known == pool);
                 let new_name = || {
-                    let number = self.numbers.entry(pool.clone()).or_default();
+                    let number = self.machine_counts.entry(pool.clone()).or_default();
                     *number += 1;
-                    events.push((What::Created, pool.clone(), name(&pool, *number)));
+                    events.push((Phase::Created, pool.clone(), name(&pool, *number)));
                     name(&pool, *number)
                 };
                 let name = failed.map_or_else(new_name, |at| self.failed.remove(at).1);
-                let (pool, what) = (pool.clone(), What::Created);
-                Seen { pool, name, what }
+                let (pool, what) = (pool.clone(), Phase::Created);
+                ObservedMachine { pool, name, what }
             });
-            if what != seen.what && seen.what != What::Failed {
+            if what != seen.what && seen.what != Phase::Failed {
                 seen.what = what;
                 events.push((what, pool, seen.name.clone()));
             }

@@ -1,4 +1,4 @@
-//! A server that says everything back to the client that it was told, in every shape of answer.
+//! A mock transport that echoes each request in many response formats.
 
 use std::{
     collections::VecDeque,
@@ -12,26 +12,26 @@ use http::{HeaderValue, Response};
 use sdk_transport::{BodyStream, Transport, TransportError, TransportErrorKind};
 use serde_json::{Value, json};
 
-/// One way of answering.
+/// A kind of response or transport failure.
 #[derive(Clone, Debug)]
-pub(crate) enum Shape {
-    /// The status and how the body is written.
-    Answer(u16, Body),
+pub(crate) enum ResponseShape {
+    /// An HTTP response with this status and body format.
+    Http(u16, Body),
     /// The connection fails.
     Fails(TransportErrorKind),
-    /// A success whose body breaks off.
-    BreaksOff,
+    /// A 200 response whose body stream fails partway.
+    BrokenBody,
 }
 
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Body {
     Text,
-    /// The text straddles the place where messages are cut.
-    LateText(usize),
+    /// Text after this many padding bytes, so that it crosses a truncation limit.
+    PaddedText(usize),
     JsonText,
-    /// `{"field": ["…"]}`, also in the place of a field's name; Python's escapes.
+    /// A MAAS form error (`{"field": ["…"]}`) with Python's escaping. The request is also echoed as a field name.
     MaasForm,
-    /// Go's escapes.
+    /// A Palette error with Go's JSON escaping.
     PaletteError,
     /// Fields of wrong types within a list and an object.
     WrongTypes,
@@ -39,26 +39,26 @@ pub(crate) enum Body {
     Html,
     Base64(usize),
     Empty,
-    /// This text.
+    /// A fixed body that does not echo the request.
     Fixed(&'static str),
 }
 
-/// Answers in one shape, or in several in turn.
+/// Returns the given responses in order, and repeats the last one.
 pub(crate) struct Echo {
-    shapes: Mutex<VecDeque<Shape>>,
-    /// How many answers held the mark.
+    shapes: Mutex<VecDeque<ResponseShape>>,
+    /// Number of echoed requests that contained the marker.
     pub(crate) marked: AtomicUsize,
 }
 
 impl Echo {
-    pub(crate) fn new(shapes: impl Into<VecDeque<Shape>>) -> Self {
+    pub(crate) fn new(shapes: impl Into<VecDeque<ResponseShape>>) -> Self {
         Self {
             shapes: Mutex::new(shapes.into()),
             marked: AtomicUsize::new(0),
         }
     }
 
-    fn next(&self) -> Shape {
+    fn next(&self) -> ResponseShape {
         let mut shapes = self.shapes.lock().unwrap();
         match shapes.len() {
             1 => shapes[0].clone(),
@@ -84,40 +84,41 @@ impl Transport for Echo {
         &self,
         request: http::Request<Bytes>,
     ) -> Result<Response<BodyStream>, TransportError> {
-        // What the client asks beside the call itself uses up no answer of a row.
-        let beside = request.uri().path().ends_with("/version/")
+        // Auxiliary version and event requests do not consume a response from the sequence.
+        let is_auxiliary = request.uri().path().ends_with("/version/")
             || request
                 .uri()
                 .query()
                 .is_some_and(|query| query.contains("level=DEBUG"));
-        if beside && self.shapes.lock().unwrap().len() > 1 {
+        if is_auxiliary && self.shapes.lock().unwrap().len() > 1 {
             let mut refused = Response::new(Box::pin(futures_util::stream::empty()) as BodyStream);
             *refused.status_mut() = http::StatusCode::FORBIDDEN;
             return Ok(refused);
         }
-        let (told, values) = told(&request);
+        let (told, values) = dump_request(&request);
         if told.contains(super::MARK) {
             self.marked.fetch_add(1, Ordering::Relaxed);
         }
         let broken =
             |kind| TransportError::new(kind, told.clone()).with_source(Cause(told.clone()));
         let (status, pieces) = match self.next() {
-            Shape::Fails(kind) => return Err(broken(kind)),
-            Shape::BreaksOff => (
+            ResponseShape::Fails(kind) => return Err(broken(kind)),
+            ResponseShape::BrokenBody => (
                 200,
                 vec![
                     Ok(Bytes::from(format!("[\"{told}"))),
                     Err(broken(TransportErrorKind::Broken)),
                 ],
             ),
-            Shape::Answer(status, body) => {
-                (status, vec![Ok(Bytes::from(write(body, &told, &values)))])
-            }
+            ResponseShape::Http(status, body) => (
+                status,
+                vec![Ok(Bytes::from(render_body(body, &told, &values)))],
+            ),
         };
         let body: BodyStream = Box::pin(futures_util::stream::iter(pieces));
         let mut response = Response::new(body);
         *response.status_mut() = http::StatusCode::from_u16(status).unwrap();
-        // Without line breaks, which no header has.
+        // Escape line breaks, which are invalid in headers.
         let line = json!(told).to_string();
         for name in [
             "location",
@@ -133,8 +134,8 @@ impl Transport for Echo {
     }
 }
 
-/// Method, address, headers and body, as they came and unpacked; and the unpacked values alone.
-fn told(request: &http::Request<Bytes>) -> (String, String) {
+/// Returns the whole request as text, both raw and decoded, and separately only its decoded values.
+fn dump_request(request: &http::Request<Bytes>) -> (String, String) {
     let mut told = format!("{} {}", request.method(), request.uri());
     let mut values = String::new();
     for (name, value) in request.headers() {
@@ -150,12 +151,12 @@ fn told(request: &http::Request<Bytes>) -> (String, String) {
     };
     unpack(request.uri().query().unwrap_or_default());
     match serde_json::from_str(&body) {
-        Ok(value) => strings(&value, &mut values),
+        Ok(value) => collect_strings(&value, &mut values),
         Err(_) => unpack(&body),
     }
     for (_, value) in fields {
         match serde_json::from_str(&value) {
-            Ok(json) => strings(&json, &mut values),
+            Ok(json) => collect_strings(&json, &mut values),
             Err(_) => values.push_str(&format!("{value}\n")),
         }
         if let Ok(bytes) = STANDARD.decode(&value) {
@@ -166,16 +167,18 @@ fn told(request: &http::Request<Bytes>) -> (String, String) {
     (told, values)
 }
 
-fn strings(value: &Value, told: &mut String) {
+fn collect_strings(value: &Value, told: &mut String) {
     match value {
         Value::String(text) => told.push_str(&format!("{text}\n")),
-        Value::Array(items) => items.iter().for_each(|item| strings(item, told)),
-        Value::Object(fields) => fields.values().for_each(|field| strings(field, told)),
+        Value::Array(items) => items.iter().for_each(|item| collect_strings(item, told)),
+        Value::Object(fields) => fields
+            .values()
+            .for_each(|field| collect_strings(field, told)),
         _ => {}
     }
 }
 
-fn unicode(json: &str, escape: impl Fn(char) -> bool) -> String {
+fn escape_unicode(json: &str, escape: impl Fn(char) -> bool) -> String {
     let mut text = String::with_capacity(json.len());
     for c in json.chars() {
         if escape(c) {
@@ -187,19 +190,19 @@ fn unicode(json: &str, escape: impl Fn(char) -> bool) -> String {
     text
 }
 
-fn write(body: Body, told: &str, values: &str) -> String {
+fn render_body(body: Body, told: &str, values: &str) -> String {
     match body {
         Body::Text => told.to_owned(),
-        Body::LateText(before) => format!("{}{told}", "x".repeat(before)),
+        Body::PaddedText(before) => format!("{}{told}", "x".repeat(before)),
         Body::JsonText => json!(told).to_string(),
         Body::MaasForm => {
             let form = json!({"field": [told, {"inner": told}], told: [told], "__all__": told});
-            unicode(&form.to_string(), |c| !c.is_ascii())
+            escape_unicode(&form.to_string(), |c| !c.is_ascii())
         }
         Body::PaletteError => {
             let error =
                 json!({"code": told, "message": told, "ref": told, "details": {"told": told}});
-            unicode(&error.to_string(), |c| "<>&".contains(c))
+            escape_unicode(&error.to_string(), |c| "<>&".contains(c))
         }
         Body::WrongTypes => {
             json!([told, {"items": told, "id": told, "system_id": [told], "status": told,
@@ -229,12 +232,12 @@ fn write(body: Body, told: &str, values: &str) -> String {
     }
 }
 
-/// Every shape that a failing server may give its answer.
-pub(crate) fn shapes() -> Vec<Shape> {
+/// Returns all failure responses to test.
+pub(crate) fn shapes() -> Vec<ResponseShape> {
     let bodies = [
         Body::Text,
-        Body::LateText(90),
-        Body::LateText(480),
+        Body::PaddedText(90),
+        Body::PaddedText(480),
         Body::JsonText,
         Body::MaasForm,
         Body::PaletteError,
@@ -244,10 +247,10 @@ pub(crate) fn shapes() -> Vec<Shape> {
         Body::Base64(2),
         Body::Empty,
     ];
-    // Where stored bodies are cut.
-    let mut shapes = vec![Shape::Answer(400, Body::LateText(64 * 1024 - 30))];
+    // Cross the size limit for stored response bodies.
+    let mut shapes = vec![ResponseShape::Http(400, Body::PaddedText(64 * 1024 - 30))];
     for body in bodies {
-        shapes.extend([302, 400, 500].map(|status| Shape::Answer(status, body)));
+        shapes.extend([302, 400, 500].map(|status| ResponseShape::Http(status, body)));
     }
     for status in [
         300, 301, 303, 307, 308, 401, 403, 404, 405, 408, 409, 410, 413, 414, 415, 422, 429, 501,
@@ -255,7 +258,7 @@ pub(crate) fn shapes() -> Vec<Shape> {
     ] {
         shapes.extend(
             [Body::Text, Body::MaasForm, Body::PaletteError]
-                .map(|body| Shape::Answer(status, body)),
+                .map(|body| ResponseShape::Http(status, body)),
         );
     }
     for body in [
@@ -265,7 +268,7 @@ pub(crate) fn shapes() -> Vec<Shape> {
         Body::TruncatedJson,
         Body::Html,
     ] {
-        shapes.push(Shape::Answer(200, body));
+        shapes.push(ResponseShape::Http(200, body));
     }
     shapes.extend(
         [
@@ -274,8 +277,8 @@ pub(crate) fn shapes() -> Vec<Shape> {
             TransportErrorKind::Broken,
             TransportErrorKind::Refused,
         ]
-        .map(Shape::Fails),
+        .map(ResponseShape::Fails),
     );
-    shapes.push(Shape::BreaksOff);
+    shapes.push(ResponseShape::BrokenBody);
     shapes
 }

@@ -1,4 +1,4 @@
-//! The MAAS client.
+//! Secret redaction in the MAAS client.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -20,11 +20,14 @@ use maas_client::{
 mod any_answer;
 
 use super::{
-    MARK, TRACES, clock,
-    echo::{Body, Echo, Shape, shapes},
+    MARK, TRACES, assert_marker_echoed, clock,
+    echo::{Body, Echo, ResponseShape, shapes},
     password,
-    shown::{search, search_debug, search_error, search_log, search_value},
-    told_back, user_data,
+    shown::{
+        assert_debug_redacted, assert_error_redacted, assert_log_redacted, assert_no_secret,
+        assert_value_redacted,
+    },
+    user_data,
 };
 
 fn key() -> ApiKey {
@@ -68,8 +71,8 @@ fn wait() -> WaitOptions {
     WaitOptions::new().timeout(Duration::from_secs(30))
 }
 
-/// Makes every call and returns the errors; unreadable elements of lists are among them.
-pub(crate) async fn everything(maas: &Client) -> Vec<Error> {
+/// Makes the main calls, and returns their errors, including errors for undecodable list items.
+pub(crate) async fn collect_call_errors(maas: &Client) -> Vec<Error> {
     let mut errors = Vec::new();
     macro_rules! send {
         ($($call:expr),* $(,)?) => { $(errors.extend($call.await.err());)* };
@@ -143,7 +146,7 @@ pub(crate) async fn everything(maas: &Client) -> Vec<Error> {
 }
 
 #[tokio::test]
-async fn no_call_and_no_failure_shows_a_secret() {
+async fn failed_calls_do_not_leak_secrets() {
     let traces = TRACES.clone();
     let mut tried = BTreeSet::new();
     let shapes = shapes();
@@ -152,46 +155,46 @@ async fn no_call_and_no_failure_shows_a_secret() {
         let echo = Arc::new(Echo::new([shape.clone()]));
         let log = ResponseLog::default();
         let maas = client(echo.clone()).with_response_log(log.clone());
-        for error in everything(&maas).await {
+        for error in collect_call_errors(&maas).await {
             let operation = error.operation().unwrap().to_owned();
-            search_error(&error, &format!("{operation} after {shape:?}"));
+            assert_error_redacted(&error, &format!("{operation} after {shape:?}"));
             tried.insert(operation);
         }
-        // The others take turns with the shapes: all with all would take minutes.
+        // Test each remaining call with only one response shape, because all combinations would take minutes.
         let others = operations(maas_client::CALLS).skip(turn).step_by(count);
         for (call, _) in others.filter(|(call, _)| !tried.contains(call.name)) {
             let (name, arguments) = any_answer::sampled(call);
             if let Err(error) = invoke(maas.clone(), &name, CallArgs::from(arguments)).await {
-                search_error(&error, &format!("{name} after {shape:?}"));
+                assert_error_redacted(&error, &format!("{name} after {shape:?}"));
             }
         }
-        search_log(&log, &format!("the log after {shape:?}"));
-        told_back(&echo, &format!("{shape:?}"));
+        assert_log_redacted(&log, &format!("the log after {shape:?}"));
+        assert_marker_echoed(&echo, &format!("{shape:?}"));
     }
-    search(&traces.text(), "a trace");
+    assert_no_secret(&traces.text(), "a trace");
 }
 
 #[tokio::test]
-async fn a_waiter_tells_no_secret() {
+async fn wait_progress_and_errors_do_not_leak_secrets() {
     let machine = |status: u8, text: &str| {
         let machine = serde_json::json!({"system_id": "p77gwg", "status": status, "status_name": text,
             "status_message": text});
-        Shape::Answer(200, Body::Fixed(machine.to_string().leak()))
+        ResponseShape::Http(200, Body::Fixed(machine.to_string().leak()))
     };
     let said = format!("bad power_pass {}, key {MARK}~secret", password());
     for last in [
         machine(11, &said),
-        Shape::Answer(503, Body::Text),
-        Shape::Answer(404, Body::Text),
+        ResponseShape::Http(503, Body::Text),
+        ResponseShape::Http(404, Body::Text),
         machine(9, &said),
     ] {
         let shapes = [
-            Shape::Answer(400, Body::Text),
+            ResponseShape::Http(400, Body::Text),
             machine(9, &said),
-            Shape::Answer(502, Body::Text),
-            Shape::Answer(502, Body::Text),
-            Shape::Answer(502, Body::Text),
-            Shape::Answer(502, Body::Text),
+            ResponseShape::Http(502, Body::Text),
+            ResponseShape::Http(502, Body::Text),
+            ResponseShape::Http(502, Body::Text),
+            ResponseShape::Http(502, Body::Text),
             last,
         ];
         let maas = client(Arc::new(Echo::new(shapes)));
@@ -201,25 +204,25 @@ async fn a_waiter_tells_no_secret() {
         let listener = told.clone();
         let options = wait().on_progress(move |look| listener.lock().unwrap().push(look.clone()));
         let error = machine.wait_deployed(&options).await.unwrap_err();
-        search_error(&error, "a wait");
+        assert_error_redacted(&error, "a wait");
         let told = told.lock().unwrap();
         assert!(
             told.iter().any(|look| look.state.contains("UNAVAILABLE")),
             "{told:?}"
         );
-        search_value(&*told, "progress");
-        search_debug(&options, "the options of a wait");
+        assert_value_redacted(&*told, "progress");
+        assert_debug_redacted(&options, "the options of a wait");
     }
 }
 
 #[tokio::test]
-async fn a_reason_out_of_the_events_tells_no_secret() {
+async fn failure_reason_from_events_is_redacted() {
     let failed = serde_json::json!({"system_id": "p77gwg", "status": 11, "status_name": "Failed deployment"});
     let events = serde_json::json!({"count": 1, "events": [{"id": 1, "level": "ERROR", "type": "x",
         "description": format!("token {MARK}.token refused"), "node": "p77gwg"}]});
     let maas = client(Arc::new(Echo::new([
-        Shape::Answer(200, Body::Fixed(failed.to_string().leak())),
-        Shape::Answer(200, Body::Fixed(events.to_string().leak())),
+        ResponseShape::Http(200, Body::Fixed(failed.to_string().leak())),
+        ResponseShape::Http(200, Body::Fixed(events.to_string().leak())),
     ])));
     let error = maas
         .machine("p77gwg")
@@ -227,57 +230,57 @@ async fn a_reason_out_of_the_events_tells_no_secret() {
         .await
         .unwrap_err();
     assert!(error.to_string().contains("refused"), "{error}");
-    search_error(&error, "the reason of a wait");
+    assert_error_redacted(&error, "the reason of a wait");
 }
 
 #[tokio::test]
-async fn what_is_secret_prints_as_stars() {
+async fn secrets_are_masked_in_debug_and_serialized_output() {
     let parameters = serde_json::json!({"power_pass": password(), "power_address": password(), "deep": {"a": MARK}});
-    let echo = Arc::new(Echo::new([Shape::Answer(
+    let echo = Arc::new(Echo::new([ResponseShape::Http(
         200,
         Body::Fixed(parameters.to_string().leak()),
     )]));
     let maas = client(echo);
     let read = maas.machine("p77gwg").power_parameters().await.unwrap();
     assert_eq!(read.expose("power_pass"), Some(password().as_str()));
-    search_value(&read, "power parameters");
-    search_debug(&deploy(), "DeployOptions");
-    search_debug(&power_on(), "PowerOnOptions");
-    search_debug(&update(), "MachineUpdate");
+    assert_value_redacted(&read, "power parameters");
+    assert_debug_redacted(&deploy(), "DeployOptions");
+    assert_debug_redacted(&power_on(), "PowerOnOptions");
+    assert_debug_redacted(&update(), "MachineUpdate");
     let mut given = CallArgs::new();
     given.put("options", &deploy());
-    search_debug(&given, "what was given");
+    assert_debug_redacted(&given, "what was given");
     let fields = Fields::new().with("power_pass", password());
-    search_debug(&fields, "fields");
-    search_debug(&RequestBody::Form(fields), "a form");
-    search_debug(&key(), "the key");
-    search_debug(&maas, "the client");
-    search_debug(&maas.machine("p77gwg"), "a handle");
+    assert_debug_redacted(&fields, "fields");
+    assert_debug_redacted(&RequestBody::Form(fields), "a form");
+    assert_debug_redacted(&key(), "the key");
+    assert_debug_redacted(&maas, "the client");
+    assert_debug_redacted(&maas.machine("p77gwg"), "a handle");
     let userinfo = format!("http://user:{MARK}@maas.invalid:1/MAAS?key={MARK}");
     let builder = builder(&userinfo).proxy(userinfo.clone());
-    search_debug(&builder, "the builder");
-    search_error(&builder.build().unwrap_err(), "building");
+    assert_debug_redacted(&builder, "the builder");
+    assert_error_redacted(&builder.build().unwrap_err(), "building");
 }
 
 #[tokio::test]
-async fn a_secret_answer_that_cannot_be_read_is_not_quoted() {
+async fn undecodable_secret_response_is_not_quoted_in_the_error() {
     for body in [
         serde_json::json!(password()),
         serde_json::json!([password()]),
         serde_json::json!({"power_pass": password()}).to_string()[..30].into(),
     ] {
         let text = body.to_string();
-        let maas = client(Arc::new(Echo::new([Shape::Answer(
+        let maas = client(Arc::new(Echo::new([ResponseShape::Http(
             200,
             Body::Fixed(text.leak()),
         )])));
         let error = maas.machine("p77gwg").power_parameters().await.unwrap_err();
-        search_error(&error, "unreadable power parameters");
+        assert_error_redacted(&error, "unreadable power parameters");
     }
 }
 
 #[test]
-fn a_malformed_key_is_not_repeated() {
+fn malformed_api_key_is_not_quoted_in_the_error() {
     for text in [
         MARK.to_owned(),
         format!("{MARK}:{MARK}"),
@@ -285,6 +288,6 @@ fn a_malformed_key_is_not_repeated() {
         format!("{MARK}:{MARK}:{MARK} x"),
         format!("{MARK}:{MARK}:{MARK}:{MARK}"),
     ] {
-        search_error(&text.parse::<ApiKey>().unwrap_err(), "a malformed key");
+        assert_error_redacted(&text.parse::<ApiKey>().unwrap_err(), "a malformed key");
     }
 }

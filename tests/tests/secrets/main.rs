@@ -1,5 +1,7 @@
-//! A marked secret goes through every call and every kind of failure of both clients, against servers that say
-//! everything back. Then all that a user or a log may come to see is searched for the mark.
+//! Checks that neither client leaks secrets.
+//!
+//! The tests send marked secrets through every call and failure mode, to servers that echo each request. They then
+//! search all errors, logs and traces for the marker.
 #![allow(clippy::unwrap_used)]
 
 mod echo;
@@ -20,12 +22,12 @@ use shown::Traces;
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
-/// It stands in every secret here. Letters and digits alone: nothing that escapes text changes it.
+/// Marker contained in every test secret. It is alphanumeric, so escaping never changes it.
 const MARK: &str = "Zq7MarkK4w";
 
 static TRACES: LazyLock<Traces> = LazyLock::new(Traces::record);
 
-/// Characters that JSON, HTML, forms, Python and Go write in their own ways, between two marks.
+/// Returns two markers around characters that JSON, HTML, forms, Python and Go escape differently.
 fn password() -> String {
     format!("{MARK}\"ä<&>' \\+%/={MARK}")
 }
@@ -34,13 +36,13 @@ fn user_data() -> String {
     format!("#cloud-config\n# \"{MARK}\"\nruncmd:\n- join --token '{MARK}' & <wait>\n- {MARK}\n")
 }
 
-/// Time that jumps instead of passing, so that no retry waits.
+/// Returns a manual clock, so that retries do not wait in real time.
 fn clock() -> Clock {
     Clock::manual(Timestamp::from_second(1_795_341_310).unwrap())
 }
 
-/// The mark must have been told back, or nothing was shown.
-fn told_back(echo: &echo::Echo, about: &str) {
+/// Asserts that the server echoed the marker. Otherwise the test would prove nothing.
+fn assert_marker_echoed(echo: &echo::Echo, about: &str) {
     assert!(
         echo.marked.load(Ordering::Relaxed) > 0,
         "{about} was told no secret"
@@ -48,23 +50,23 @@ fn told_back(echo: &echo::Echo, about: &str) {
 }
 
 #[test]
-fn the_search_finds_what_it_looks_for() {
+fn leak_check_detects_plain_and_base64_markers() {
     use base64::{Engine, engine::general_purpose::STANDARD};
     let mut hidden = vec![format!("a{MARK}b"), password(), user_data()];
     for before in ["", "a", "ab", "abc"] {
         hidden.push(STANDARD.encode(format!("{before}{MARK}!")));
     }
     for text in hidden {
-        let found = std::panic::catch_unwind(|| shown::search(&text, "this"));
+        let found = std::panic::catch_unwind(|| shown::assert_no_secret(&text, "this"));
         assert!(found.is_err(), "{text}");
     }
 }
 
 #[test]
-fn the_traces_are_recorded() {
+fn trace_capture_includes_retries_and_failures() {
     let traces = TRACES.clone();
     tokio::runtime::Runtime::new().unwrap().block_on(async {
-        let echo = Arc::new(echo::Echo::new([echo::Shape::Answer(
+        let echo = Arc::new(echo::Echo::new([echo::ResponseShape::Http(
             502,
             echo::Body::Text,
         )]));

@@ -1,4 +1,4 @@
-//! The Palette client.
+//! Secret redaction in the Palette client.
 
 use std::{
     collections::BTreeSet,
@@ -14,11 +14,13 @@ use palette_client::{
 use serde_json::{Value, json};
 
 use super::{
-    MARK, TRACES, clock,
-    echo::{Body, Echo, Shape, shapes},
+    MARK, TRACES, assert_marker_echoed, clock,
+    echo::{Body, Echo, ResponseShape, shapes},
     operations::exercises,
-    shown::{search, search_debug, search_error, search_log, search_value},
-    told_back,
+    shown::{
+        assert_debug_redacted, assert_error_redacted, assert_log_redacted, assert_no_secret,
+        assert_value_redacted,
+    },
 };
 
 const PROJECT: &str = "6650d1cb0e5a3e2f4b7f0a11";
@@ -60,7 +62,7 @@ fn wait() -> WaitOptions {
     WaitOptions::new().timeout(Duration::from_secs(60))
 }
 
-/// The input of a call, with the secret where it takes one.
+/// Replaces the secret placeholders in a call's input with a marked key.
 fn with_secret(mut given: Value) -> Value {
     match &mut given {
         Value::Object(fields) => {
@@ -80,7 +82,7 @@ fn with_secret(mut given: Value) -> Value {
 }
 
 /// Makes every call and returns the errors.
-pub(crate) async fn everything(palette: &Client) -> Vec<Error> {
+pub(crate) async fn collect_call_errors(palette: &Client) -> Vec<Error> {
     let mut errors = Vec::new();
     for exercise in exercises() {
         if let Value::Object(given) = with_secret(exercise.everything) {
@@ -112,53 +114,53 @@ pub(crate) async fn everything(palette: &Client) -> Vec<Error> {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn no_call_and_no_failure_shows_a_secret() {
+async fn failed_calls_do_not_leak_secrets() {
     let traces = TRACES.clone();
     let shapes = shapes();
-    // The longest test of all: in two halves, side by side.
+    // This is the slowest test, so run its two halves in parallel.
     let halves = shapes.chunks(shapes.len().div_ceil(2));
     let halves: Vec<_> = halves
-        .map(|half| tokio::spawn(try_everything(half.to_vec())))
+        .map(|half| tokio::spawn(check_all_calls(half.to_vec())))
         .collect();
     let mut tried = BTreeSet::new();
     for half in halves {
         tried.extend(half.await.unwrap());
     }
-    search(&traces.text(), "a trace");
+    assert_no_secret(&traces.text(), "a trace");
     for (call, _) in operations(palette_client::CALLS) {
         assert!(tried.contains(call.name), "{} is not tried here", call.name);
     }
 }
 
-/// Makes every call against a server that answers so; returns the operations that failed, and told no secret.
-async fn try_everything(shapes: Vec<Shape>) -> BTreeSet<String> {
+/// Makes every call with each response shape, and asserts that no secret leaks. Returns the operations that failed.
+async fn check_all_calls(shapes: Vec<ResponseShape>) -> BTreeSet<String> {
     let mut tried = BTreeSet::new();
     for shape in shapes {
         let echo = Arc::new(Echo::new([shape.clone()]));
         let log = ResponseLog::default();
         let palette = client(echo.clone()).with_response_log(log.clone());
-        for error in everything(&palette).await {
+        for error in collect_call_errors(&palette).await {
             let operation = error.operation().unwrap_or_default().to_owned();
-            search_error(&error, &format!("{operation} after {shape:?}"));
+            assert_error_redacted(&error, &format!("{operation} after {shape:?}"));
             tried.insert(operation);
         }
-        search_log(&log, &format!("the log after {shape:?}"));
-        told_back(&echo, &format!("{shape:?}"));
+        assert_log_redacted(&log, &format!("the log after {shape:?}"));
+        assert_marker_echoed(&echo, &format!("{shape:?}"));
     }
     tried
 }
 
 #[tokio::test]
-async fn a_waiter_tells_no_secret() {
+async fn wait_progress_and_errors_do_not_leak_secrets() {
     let cluster = |state: &str| {
         let said = format!("the account's key {} is refused", account_key());
         let cluster = json!({"metadata": {"name": "c1", "uid": PROJECT}, "status": {"state": state,
             "conditions": [{"type": "CloudInfrastructureReady", "status": "False", "message": said}]}});
-        Shape::Answer(200, Body::Fixed(cluster.to_string().leak()))
+        ResponseShape::Http(200, Body::Fixed(cluster.to_string().leak()))
     };
     for state in ["Error", "Deleting", "Provisioning"] {
         let shapes = [
-            Shape::Answer(400, Body::PaletteError),
+            ResponseShape::Http(400, Body::PaletteError),
             cluster("Provisioning"),
             cluster(state),
         ];
@@ -177,41 +179,41 @@ async fn a_waiter_tells_no_secret() {
             .await
             .unwrap_err();
         assert!(error.message().contains("is refused"), "{error}");
-        search_error(&error, "a wait");
-        search_value(&*told.lock().unwrap(), "progress");
+        assert_error_redacted(&error, "a wait");
+        assert_value_redacted(&*told.lock().unwrap(), "progress");
     }
 }
 
 #[tokio::test]
-async fn what_is_secret_prints_as_stars() {
+async fn secrets_are_masked_in_debug_and_serialized_output() {
     let account_sent = json!({"metadata": {"name": "lab"}, "spec": {"apiEndpoint": "http://m", "apiKey": account_key()}});
-    let palette = client(Arc::new(Echo::new([Shape::Answer(
+    let palette = client(Arc::new(Echo::new([ResponseShape::Http(
         200,
         Body::Fixed(account_sent.to_string().leak()),
     )])));
     let read = palette.cloud_account("x").get().await.unwrap();
     assert_eq!(read.spec.api_key.as_ref().unwrap().expose(), account_key());
-    search_value(&read, "a cloud account");
+    assert_value_redacted(&read, "a cloud account");
 
     let config = format!("users:\n- token: {MARK}\n");
-    let palette = client(Arc::new(Echo::new([Shape::Answer(
+    let palette = client(Arc::new(Echo::new([ResponseShape::Http(
         200,
         Body::Fixed(config.leak()),
     )])));
     let config = palette.cluster("x").admin_kubeconfig().await.unwrap();
     assert!(config.expose().contains(MARK));
-    search_debug(&config, "a kubeconfig");
-    search(&config.to_string(), "a kubeconfig");
+    assert_debug_redacted(&config, "a kubeconfig");
+    assert_no_secret(&config.to_string(), "a kubeconfig");
 
-    search_debug(&credentials(), "credentials");
-    search_debug(&account(), "an account");
-    search_debug(&palette, "the client");
-    search_debug(&palette.cloud_account("x"), "a handle");
+    assert_debug_redacted(&credentials(), "credentials");
+    assert_debug_redacted(&account(), "an account");
+    assert_debug_redacted(&palette, "the client");
+    assert_debug_redacted(&palette.cloud_account("x"), "a handle");
     let userinfo = format!("http://user:{MARK}@palette.invalid:1/?key={MARK}");
     let builder = builder(&userinfo).proxy(userinfo.clone());
-    search_debug(&builder, "the builder");
-    search_error(&builder.build().unwrap_err(), "building");
-    search_error(
+    assert_debug_redacted(&builder, "the builder");
+    assert_error_redacted(&builder.build().unwrap_err(), "building");
+    assert_error_redacted(
         &Client::builder("http://h")
             .api_key(format!("{MARK} x"))
             .build()
@@ -221,14 +223,14 @@ async fn what_is_secret_prints_as_stars() {
 }
 
 #[tokio::test]
-async fn a_secret_answer_that_cannot_be_read_is_not_quoted() {
+async fn undecodable_secret_response_is_not_quoted_in_the_error() {
     for key in [json!([MARK]), json!({"a": MARK})] {
         let account = json!({"metadata": {"name": "lab"}, "spec": {"apiKey": key}});
-        let palette = client(Arc::new(Echo::new([Shape::Answer(
+        let palette = client(Arc::new(Echo::new([ResponseShape::Http(
             200,
             Body::Fixed(account.to_string().leak()),
         )])));
         let error = palette.cloud_account("x").get().await.unwrap_err();
-        search_error(&error, "an unreadable account");
+        assert_error_redacted(&error, "an unreadable account");
     }
 }

@@ -1,4 +1,4 @@
-//! Everything that a user or a log may come to see, and the search in it.
+//! Assertions that errors, logs, values and traces contain no secret.
 
 use std::{
     fmt::Debug,
@@ -13,9 +13,9 @@ use serde::Serialize;
 
 use super::MARK;
 
-/// Fails if the mark is in the text: plain, or in base64 wherever it begins.
-pub(crate) fn search(text: &str, about: &str) {
-    for needle in needles() {
+/// Panics if the text contains the marker, either plain or in base64 at any alignment.
+pub(crate) fn assert_no_secret(text: &str, about: &str) {
+    for needle in marker_encodings() {
         if let Some(at) = memmem::find(text.as_bytes(), needle.as_bytes()) {
             let from = text.floor(at.saturating_sub(160));
             let to = text.floor((at + 160).min(text.len()));
@@ -37,19 +37,19 @@ impl Floor for str {
     }
 }
 
-fn needles() -> Vec<String> {
-    let mut needles = vec![MARK.to_owned()];
+fn marker_encodings() -> Vec<String> {
+    let mut marker_encodings = vec![MARK.to_owned()];
     for before in 0..3 {
         let text = STANDARD.encode(format!("{}{MARK}", "\0".repeat(before)));
-        // Characters that hold bits of neighbours are left out.
-        needles
+        // Omit the base64 characters that depend on adjacent bytes.
+        marker_encodings
             .push(text[before + usize::from(before > 0)..(before + MARK.len()) * 8 / 6].to_owned());
     }
-    needles
+    marker_encodings
 }
 
-/// All that can be read off an error.
-pub(crate) fn search_error(error: &Error, about: &str) {
+/// Checks an error's formatted output, its accessors and its source chain.
+pub(crate) fn assert_error_redacted(error: &Error, about: &str) {
     let mut text = format!(
         "{error}\n{error:?}\n{error:#?}\n{:?}\n{:?}\n{:?}\n{:?}\n{:?}\n{}\n{:?}\n{:?}\n",
         error.message(),
@@ -66,28 +66,28 @@ pub(crate) fn search_error(error: &Error, about: &str) {
         text.push_str(&format!("{below}\n{below:?}\n{below:#?}\n"));
         cause = below.source();
     }
-    search(&text, about);
+    assert_no_secret(&text, about);
 }
 
-pub(crate) fn search_log(log: &ResponseLog, about: &str) {
-    search(&format!("{log:?} {log:#?} {:?}", log.last()), about);
+pub(crate) fn assert_log_redacted(log: &ResponseLog, about: &str) {
+    assert_no_secret(&format!("{log:?} {log:#?} {:?}", log.last()), about);
 }
 
-pub(crate) fn search_value(value: &(impl Debug + Serialize), about: &str) {
-    search_debug(value, about);
-    search(&serde_json::to_string(value).unwrap(), about);
+pub(crate) fn assert_value_redacted(value: &(impl Debug + Serialize), about: &str) {
+    assert_debug_redacted(value, about);
+    assert_no_secret(&serde_json::to_string(value).unwrap(), about);
 }
 
-pub(crate) fn search_debug(value: &impl Debug, about: &str) {
-    search(&format!("{value:?}\n{value:#?}"), about);
+pub(crate) fn assert_debug_redacted(value: &impl Debug, about: &str) {
+    assert_no_secret(&format!("{value:?}\n{value:#?}"), about);
 }
 
-/// What `tracing` and `log` record at their finest level.
+/// Captured `tracing` and `log` output at trace level.
 #[derive(Clone, Default)]
 pub(crate) struct Traces(Arc<Mutex<Vec<u8>>>);
 
 impl Traces {
-    /// Records from now on, in all threads.
+    /// Starts capturing in all threads.
     pub(crate) fn record() -> Self {
         let traces = Self::default();
         let writer = traces.clone();

@@ -1,4 +1,4 @@
-//! The same with the real transport: a server on loopback that says everything back, or breaks off while it does.
+//! Secret redaction with the real HTTP transport, against a loopback server that echoes requests or disconnects.
 
 use tokio::{
     io::{AsyncReadExt, AsyncWriteExt},
@@ -7,29 +7,29 @@ use tokio::{
 
 use super::{
     MARK, TRACES, maas, palette,
-    shown::{search, search_error},
+    shown::{assert_error_redacted, assert_no_secret},
 };
 
 #[derive(Clone, Copy, Debug)]
-enum End {
-    /// The whole answer with this status.
-    Whole(u16),
-    /// The head, and half of the body.
-    HalfABody(u16),
-    /// No HTTP.
-    Nonsense,
-    /// Nothing.
+enum ServerBehavior {
+    /// A complete response with this status.
+    Complete(u16),
+    /// The headers and half of the body.
+    TruncatedBody(u16),
+    /// Bytes that are not an HTTP response.
+    InvalidHttp,
+    /// The connection closes without a response.
     Closed,
 }
 
-async fn answer(mut stream: TcpStream, end: End) -> std::io::Result<()> {
-    let mut heard = Vec::new();
+async fn answer(mut stream: TcpStream, end: ServerBehavior) -> std::io::Result<()> {
+    let mut received = Vec::new();
     let mut piece = [0; 65_536];
-    // Long enough for a request to arrive whole over loopback; a server that says back less of it does no harm.
+    // Read the whole request. If the client disconnects early, echoing only a part is harmless.
     let mut read = stream.read(&mut piece).await?;
     while read > 0 {
-        heard.extend_from_slice(&piece[..read]);
-        let text = String::from_utf8_lossy(&heard).to_ascii_lowercase();
+        received.extend_from_slice(&piece[..read]);
+        let text = String::from_utf8_lossy(&received).to_ascii_lowercase();
         let length = text
             .split_once("content-length: ")
             .and_then(|(_, rest)| rest.split("\r\n").next()?.parse().ok())
@@ -42,12 +42,17 @@ async fn answer(mut stream: TcpStream, end: End) -> std::io::Result<()> {
         }
         read = stream.read(&mut piece).await?;
     }
-    let line: String = String::from_utf8_lossy(&heard).replace(['\r', '\n'], " ");
+    let line: String = String::from_utf8_lossy(&received).replace(['\r', '\n'], " ");
     let (head, body) = match end {
-        End::Closed => return Ok(()),
-        End::Nonsense => (String::new(), heard.as_slice()),
-        End::Whole(status) => (head(status, heard.len(), &line), heard.as_slice()),
-        End::HalfABody(status) => (head(status, heard.len(), &line), &heard[..heard.len() / 2]),
+        ServerBehavior::Closed => return Ok(()),
+        ServerBehavior::InvalidHttp => (String::new(), received.as_slice()),
+        ServerBehavior::Complete(status) => {
+            (head(status, received.len(), &line), received.as_slice())
+        }
+        ServerBehavior::TruncatedBody(status) => (
+            head(status, received.len(), &line),
+            &received[..received.len() / 2],
+        ),
     };
     stream.write_all(head.as_bytes()).await?;
     stream.write_all(body).await?;
@@ -61,7 +66,7 @@ fn head(status: u16, length: usize, told: &str) -> String {
     )
 }
 
-async fn server(end: End) -> (String, tokio::task::JoinHandle<()>) {
+async fn server(end: ServerBehavior) -> (String, tokio::task::JoinHandle<()>) {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let address = listener.local_addr().unwrap();
     let task = tokio::spawn(async move {
@@ -73,44 +78,44 @@ async fn server(end: End) -> (String, tokio::task::JoinHandle<()>) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn no_connection_shows_a_secret() {
+async fn http_transport_errors_do_not_leak_secrets() {
     let traces = TRACES.clone();
     for end in [
-        End::Whole(200),
-        End::Whole(302),
-        End::Whole(401),
-        End::Whole(500),
-        End::HalfABody(200),
-        End::HalfABody(500),
-        End::Nonsense,
-        End::Closed,
+        ServerBehavior::Complete(200),
+        ServerBehavior::Complete(302),
+        ServerBehavior::Complete(401),
+        ServerBehavior::Complete(500),
+        ServerBehavior::TruncatedBody(200),
+        ServerBehavior::TruncatedBody(500),
+        ServerBehavior::InvalidHttp,
+        ServerBehavior::Closed,
     ] {
         let (url, task) = server(end).await;
         let client = maas::builder(&format!("{url}/MAAS")).build().unwrap();
-        let mut errors = maas::everything(&client).await;
+        let mut errors = maas::collect_call_errors(&client).await;
         let client = palette::builder(&url).build().unwrap();
-        errors.extend(palette::everything(&client).await);
+        errors.extend(palette::collect_call_errors(&client).await);
         assert!(errors.len() > 30, "{end:?}: {} errors", errors.len());
         for error in errors {
-            search_error(&error, &format!("{end:?}"));
+            assert_error_redacted(&error, &format!("{end:?}"));
         }
         task.abort();
     }
-    // Nobody listens any more.
-    let (url, task) = server(End::Closed).await;
+    // Stop the server, so that connections are refused.
+    let (url, task) = server(ServerBehavior::Closed).await;
     task.abort();
     let _ = task.await;
     let client = maas::builder(&format!("{url}/MAAS")).build().unwrap();
-    for error in maas::everything(&client).await {
-        search_error(&error, "a refused connection");
+    for error in maas::collect_call_errors(&client).await {
+        assert_error_redacted(&error, "a refused connection");
     }
-    search(&traces.text(), "a trace");
-    // Through a proxy whose address has a password and that is not there.
+    assert_no_secret(&traces.text(), "a trace");
+    // Use an unreachable proxy whose URL contains a password.
     let proxy = format!("http://user:{MARK}@{}", url.trim_start_matches("http://"));
     let client = maas::builder("http://maas.invalid/MAAS")
         .proxy(proxy)
         .build()
         .unwrap();
-    search_error(&client.version().await.unwrap_err(), "a proxy");
-    search(&traces.text(), "a trace");
+    assert_error_redacted(&client.version().await.unwrap_err(), "a proxy");
+    assert_no_secret(&traces.text(), "a trace");
 }

@@ -1,4 +1,4 @@
-//! `--dry-run`: questions are asked, and what would change something is shown instead of sent.
+//! `--dry-run`: sends read requests, and prints write requests instead of sending them.
 
 use std::sync::{Mutex, PoisonError};
 
@@ -14,33 +14,41 @@ use serde_json::{Value, json};
 
 use crate::Stop;
 use crate::servers::Servers;
-use crate::show::Show;
-use crate::story::{self, Script};
+use crate::show::Reporter;
+use crate::story::{self, ClusterInput};
 
-/// The uid of whatever a call would have created.
+/// Placeholder UID for a resource that a request would have created.
 const NEW_UID: &str = "UID-OF-WHAT-IS-CREATED";
 
-/// A transport that asks Palette's questions through a client that does send, and holds back what would change something.
+/// A transport that forwards read requests to Palette, and records write requests without sending them.
 pub(crate) struct DryRun {
-    asking: palette_client::Client,
+    read_client: palette_client::Client,
     redactor: Redactor,
-    held: Mutex<Vec<Value>>,
+    intercepted: Mutex<Vec<Value>>,
 }
 
 impl DryRun {
-    pub(crate) fn new(asking: palette_client::Client, redactor: Redactor) -> Self {
+    pub(crate) fn new(read_client: palette_client::Client, redactor: Redactor) -> Self {
         Self {
-            asking,
+            read_client,
             redactor,
-            held: Mutex::new(Vec::new()),
+            intercepted: Mutex::new(Vec::new()),
         }
     }
 
     fn take(&self) -> Vec<Value> {
-        std::mem::take(&mut *self.held.lock().unwrap_or_else(PoisonError::into_inner))
+        std::mem::take(
+            &mut *self
+                .intercepted
+                .lock()
+                .unwrap_or_else(PoisonError::into_inner),
+        )
     }
 
-    async fn ask(&self, request: Request<Bytes>) -> Result<Response<BodyStream>, TransportError> {
+    async fn forward(
+        &self,
+        request: Request<Bytes>,
+    ) -> Result<Response<BodyStream>, TransportError> {
         let uri = request.uri();
         let pairs: Vec<(String, String)> =
             url::form_urlencoded::parse(uri.query().unwrap_or_default().as_bytes())
@@ -56,13 +64,13 @@ impl DryRun {
             .find("/v1/")
             .map_or(uri.path(), |start| &uri.path()[start..]);
         match self
-            .asking
+            .read_client
             .call(request.method().clone(), path, &query, body)
             .await
         {
-            Ok(Value::Null) => Ok(answer(StatusCode::NO_CONTENT, String::new())),
-            Ok(value) => Ok(answer(StatusCode::OK, value.to_string())),
-            Err(error) => refusal(&error),
+            Ok(Value::Null) => Ok(build_response(StatusCode::NO_CONTENT, String::new())),
+            Ok(value) => Ok(build_response(StatusCode::OK, value.to_string())),
+            Err(error) => error_to_response(&error),
         }
     }
 }
@@ -70,8 +78,8 @@ impl DryRun {
 #[async_trait]
 impl Transport for DryRun {
     async fn send(&self, request: Request<Bytes>) -> Result<Response<BodyStream>, TransportError> {
-        if is_question(&request) {
-            return self.ask(request).await;
+        if is_read_only(&request) {
+            return self.forward(request).await;
         }
         let path = request
             .uri()
@@ -85,31 +93,36 @@ impl Transport for DryRun {
             "server": "Palette", "method": request.method().as_str(), "path": self.redactor.clean(path),
             "body": serde_json::from_str(&body).unwrap_or(Value::Null),
         });
-        self.held
+        self.intercepted
             .lock()
             .unwrap_or_else(PoisonError::into_inner)
             .push(call);
         Ok(match *request.method() {
-            Method::POST => answer(StatusCode::CREATED, json!({ "uid": NEW_UID }).to_string()),
-            _ => answer(StatusCode::NO_CONTENT, String::new()),
+            Method::POST => {
+                build_response(StatusCode::CREATED, json!({ "uid": NEW_UID }).to_string())
+            }
+            _ => build_response(StatusCode::NO_CONTENT, String::new()),
         })
     }
 }
 
-fn answer(status: StatusCode, body: String) -> Response<BodyStream> {
+fn build_response(status: StatusCode, body: String) -> Response<BodyStream> {
     let body: BodyStream = Box::pin(stream::iter([Ok(Bytes::from(body))]));
     let mut response = Response::new(body);
     *response.status_mut() = status;
     response
 }
 
-/// The server's own refusal again, or that there was none.
-fn refusal(error: &Error) -> Result<Response<BodyStream>, TransportError> {
+/// Converts a client error back to its HTTP response, or to a transport error if there was no response.
+fn error_to_response(error: &Error) -> Result<Response<BodyStream>, TransportError> {
     if let Some(status) = error
         .status()
         .and_then(|status| StatusCode::from_u16(status).ok())
     {
-        return Ok(answer(status, error.body().unwrap_or_default().to_owned()));
+        return Ok(build_response(
+            status,
+            error.body().unwrap_or_default().to_owned(),
+        ));
     }
     let kind = match error.kind() {
         ErrorKind::Connect => TransportErrorKind::Connect,
@@ -119,8 +132,8 @@ fn refusal(error: &Error) -> Result<Response<BodyStream>, TransportError> {
     Err(TransportError::new(kind, error.message()))
 }
 
-/// Reading, and those POSTs of Palette that only look something up or check it.
-fn is_question(request: &Request<Bytes>) -> bool {
+/// Returns whether the request is a GET, or a POST that only searches or validates.
+fn is_read_only(request: &Request<Bytes>) -> bool {
     if request.method() == Method::GET {
         return true;
     }
@@ -129,12 +142,12 @@ fn is_question(request: &Request<Bytes>) -> bool {
         operation.idempotent
             && operation.method == "POST"
             && request.method() == Method::POST
-            && fits(operation.path, path)
+            && matches_template(operation.path, path)
     })
 }
 
-/// Whether a path is one of the template's, under whatever prefix.
-fn fits(template: &str, path: &str) -> bool {
+/// Returns whether a path matches the template, ignoring any prefix.
+fn matches_template(template: &str, path: &str) -> bool {
     let wanted: Vec<&str> = template.split('/').rev().collect();
     let given: Vec<&str> = path.split('/').rev().collect();
     given.len() >= wanted.len()
@@ -144,24 +157,32 @@ fn fits(template: &str, path: &str) -> bool {
             .all(|(wanted, given)| wanted.starts_with('{') || wanted.is_empty() || wanted == given)
 }
 
-/// Every call of the whole story, in its order.
-pub(crate) async fn run(servers: &Servers, script: &Script, show: &Show) -> Result<(), Stop> {
+/// Prints the demo's write requests in order.
+pub(crate) async fn run(
+    servers: &Servers,
+    input: &ClusterInput,
+    show: &Reporter,
+) -> Result<(), Stop> {
     let shown = |title: &str, number: u8| {
-        show.chapter(number, title);
-        for call in servers.dry_run.iter().flat_map(|held| held.take()) {
+        show.stage_heading(number, title);
+        for call in servers
+            .dry_run
+            .iter()
+            .flat_map(|intercepted| intercepted.take())
+        {
             show.call(&call);
         }
     };
-    story::introduce(servers, script, show).await?;
-    story::preflight(servers, script, show).await?;
+    story::print_inputs(servers, input, show).await?;
+    story::preflight(servers, input, show).await?;
     servers
         .driver
-        .submit(&script.document, &script.positions)
+        .submit(&input.document, &input.positions)
         .await?;
     shown("Create: requests that would be sent", 3);
 
     let cluster = servers.palette.cluster(NEW_UID);
-    match script.next_version(servers).await? {
+    match input.next_version(servers).await? {
         None => show.fact(
             "upgrade",
             "skipped, because the profile has no newer version",
@@ -169,7 +190,7 @@ pub(crate) async fn run(servers: &Servers, script: &Script, show: &Show) -> Resu
         Some(next) => {
             let options = servers
                 .driver
-                .profile_options(&script.document, &next)
+                .profile_options(&input.document, &next)
                 .await?;
             cluster.update_profiles(&options).await?;
             cluster.approve_repave().await?;
@@ -177,7 +198,7 @@ pub(crate) async fn run(servers: &Servers, script: &Script, show: &Show) -> Resu
         }
     }
     cluster.delete().await?;
-    if let Some(account) = &script.document.cloud_account {
+    if let Some(account) = &input.document.cloud_account {
         let exists = servers
             .palette
             .cloud_accounts()
@@ -189,6 +210,6 @@ pub(crate) async fn run(servers: &Servers, script: &Script, show: &Show) -> Resu
         }
     }
     shown("Delete: requests that would be sent", 5);
-    show.good("dry_run", "Nothing was changed.");
+    show.success("dry_run", "Nothing was changed.");
     Ok(())
 }

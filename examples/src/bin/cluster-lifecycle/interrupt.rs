@@ -1,15 +1,15 @@
-//! Ctrl-C, listened to from the very beginning.
+//! Ctrl-C handling, installed at startup.
 
 use tokio::sync::watch;
 
 use crate::Stop;
 
-/// Whether Ctrl-C was pressed. One that came while nobody waited is not lost.
+/// Records whether Ctrl-C was pressed, even while no task was waiting for it.
 #[derive(Clone, Debug)]
 pub(crate) struct Interrupt(watch::Receiver<bool>);
 
 impl Interrupt {
-    /// Listens from this call on.
+    /// Installs the Ctrl-C handler immediately.
     pub(crate) fn listen() -> Self {
         let (sender, receiver) = watch::channel(false);
         let mut pressed = Box::pin(tokio::signal::ctrl_c());
@@ -19,21 +19,21 @@ impl Interrupt {
             if installed.is_none() && pressed.await.is_ok() {
                 let _ = sender.send(true);
             }
-            // A receiver must not take the sender's end for Ctrl-C.
+            // Keep the sender alive, so that receivers cannot mistake a closed channel for Ctrl-C.
             sender.closed().await;
         });
         Self(receiver)
     }
 
-    /// Ends at Ctrl-C.
+    /// Waits for Ctrl-C.
     pub(crate) async fn wait(&self) {
         if self.0.clone().wait_for(|pressed| *pressed).await.is_err() {
             std::future::pending::<()>().await;
         }
     }
 
-    /// The result of `work`, unless Ctrl-C comes first.
-    pub(crate) async fn or<T>(
+    /// Runs `work`, or returns `Stop::Interrupted` if Ctrl-C comes first.
+    pub(crate) async fn run_cancellable<T>(
         &self,
         work: impl Future<Output = Result<T, Stop>>,
     ) -> Result<T, Stop> {

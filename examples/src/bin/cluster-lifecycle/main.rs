@@ -1,4 +1,4 @@
-//! The life of a bare-metal cluster from its description to its deletion, against simulated servers or real ones.
+//! Demo that creates, upgrades and deletes a bare-metal cluster on the simulator, or on a real MAAS and Palette.
 
 mod dry_run;
 mod interrupt;
@@ -15,7 +15,7 @@ use tracing_subscriber::{filter::Targets, layer::SubscriberExt, util::Subscriber
 
 use crate::interrupt::Interrupt;
 use crate::servers::{Addresses, Servers};
-use crate::show::Show;
+use crate::show::Reporter;
 
 /// Check, create, upgrade and delete a bare-metal cluster
 ///
@@ -52,15 +52,15 @@ fn speed(text: &str) -> Result<f64, String> {
     }
 }
 
-/// Why the program ends otherwise than well.
+/// The reason for a nonzero exit status.
 #[derive(Debug)]
 pub(crate) enum Stop {
-    /// What the user gave cannot be used: exit 2.
+    /// Invalid user input: exit status 2.
     Usage(String),
-    /// It failed: exit 1.
+    /// An operation failed: exit status 1.
     Failed(sdk_transport::Error),
-    /// It failed for a reason that was shown already: exit 1.
-    Shown,
+    /// An operation failed, and the error was already printed: exit status 1.
+    AlreadyReported,
     /// Ctrl-C: exit 130.
     Interrupted,
 }
@@ -84,25 +84,25 @@ async fn main() -> ExitCode {
         .with(filter)
         .with(tracing_subscriber::fmt::layer().with_writer(std::io::stderr))
         .init();
-    let show = Show::new(arguments.json);
+    let show = Reporter::new(arguments.json);
     let (outcome, exit) = match run(&arguments, &show, &interrupt).await {
         Ok(()) => ("done", 0),
         Err(Stop::Usage(message)) => {
-            show.complain(&message);
+            show.print_error(&message);
             ("wrong_usage", 2)
         }
         Err(Stop::Failed(error)) => {
             show.failed(&error);
             ("failed", 1)
         }
-        Err(Stop::Shown) => ("failed", 1),
+        Err(Stop::AlreadyReported) => ("failed", 1),
         Err(Stop::Interrupted) => ("interrupted", 130),
     };
     show.ended(outcome, exit);
     ExitCode::from(exit)
 }
 
-async fn run(arguments: &Arguments, show: &Show, interrupt: &Interrupt) -> Result<(), Stop> {
+async fn run(arguments: &Arguments, show: &Reporter, interrupt: &Interrupt) -> Result<(), Stop> {
     let untouched = |stop| {
         if matches!(stop, Stop::Interrupted) {
             show.headline("Stopped. Nothing was changed.");
@@ -110,29 +110,33 @@ async fn run(arguments: &Arguments, show: &Show, interrupt: &Interrupt) -> Resul
         stop
     };
     let addresses = Addresses::from_env().map_err(Stop::Usage)?;
-    let document = story::Script::read(arguments.document.as_deref(), show)?;
+    let document = story::ClusterInput::read(arguments.document.as_deref(), show)?;
     if let Some(real) = &addresses
         && !arguments.dry_run
         && !arguments.yes
     {
-        let asked = interrupt.or(confirm(real, document.name())).await;
+        let asked = interrupt
+            .run_cancellable(confirm(real, document.name()))
+            .await;
         asked.map_err(untouched)?;
     }
     let servers = interrupt
-        .or(Servers::open(addresses, arguments, interrupt.clone()))
+        .run_cancellable(Servers::open(addresses, arguments, interrupt.clone()))
         .await
         .map_err(untouched)?;
     let result = if arguments.dry_run {
-        let run = interrupt.or(dry_run::run(&servers, &document, show)).await;
+        let run = interrupt
+            .run_cancellable(dry_run::run(&servers, &document, show))
+            .await;
         run.map_err(untouched)
     } else {
-        story::tell(&servers, &document, show).await
+        story::run_demo(&servers, &document, show).await
     };
     servers.close().await;
     result
 }
 
-/// Asks before real servers are changed.
+/// Prompts for confirmation before changing a real MAAS and Palette.
 async fn confirm(real: &Addresses, cluster: &str) -> Result<(), Stop> {
     let what = format!(
         "This creates, upgrades and deletes the cluster {cluster} on MAAS {} and Palette {}.",
@@ -149,11 +153,11 @@ async fn confirm(real: &Addresses, cluster: &str) -> Result<(), Stop> {
     }
 }
 
-/// Asks on the terminal; everything but yes is no.
+/// Prompts in the terminal. Returns `true` only for `y` or `yes`.
 pub(crate) async fn ask(question: &str) -> Result<bool, Stop> {
     eprint!("{question} [y/N] ");
     let (sender, asked) = tokio::sync::oneshot::channel();
-    // A thread of its own: the program can end while it waits for the answer.
+    // Read on a separate thread, so that the process can exit while it waits for input.
     std::thread::spawn(move || {
         let mut answer = String::new();
         let read = std::io::stderr()

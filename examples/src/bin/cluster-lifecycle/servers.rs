@@ -1,4 +1,4 @@
-//! The servers: a testbed of our own, or those that the environment names.
+//! Connections to the MAAS and Palette in the environment variables, or to a local testbed.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -14,10 +14,10 @@ use crate::{Arguments, Stop};
 
 const APPLICATION: &str = concat!("cluster-lifecycle/", env!("CARGO_PKG_VERSION"));
 
-/// Simulated seconds per second if nothing else is asked for: the whole life takes about ten seconds.
-const SPEED: f64 = 1000.0;
+/// Default simulated seconds per real second. At this speed, the demo takes about ten seconds.
+const DEFAULT_SPEED: f64 = 1000.0;
 
-/// Addresses and keys of two servers.
+/// URLs and API keys of MAAS and Palette.
 #[derive(Clone, Debug)]
 pub(crate) struct Addresses {
     pub(crate) maas_url: String,
@@ -28,10 +28,11 @@ pub(crate) struct Addresses {
 }
 
 impl Addresses {
-    /// Those of the environment; none if none of the four is set.
+    /// Reads the URLs and API keys from the environment. Returns `None` if none of the four variables is set.
     ///
     /// # Errors
-    /// Some are set and some are not: the missing ones by name.
+    ///
+    /// Names the variables that are missing or invalid.
     pub(crate) fn from_env() -> Result<Option<Self>, String> {
         let first = |names: &[&str]| {
             names.iter().find_map(|name| {
@@ -80,7 +81,7 @@ impl Addresses {
         }
     }
 
-    /// Whether clients can be made of them; nothing is sent.
+    /// Validates the URLs and keys by building clients, without sending a request.
     fn check(&self) -> Result<(), String> {
         let named = |names: &[&str], error: &Error| {
             let name = names
@@ -121,7 +122,7 @@ impl Addresses {
         if let Some(project) = &self.project {
             builder = builder.project(project);
         }
-        // The limits are per second of the server's time, which runs faster in a simulation.
+        // Rate limits are measured in server time, which runs faster in the simulator.
         if simulated {
             builder.no_rate_limits()
         } else {
@@ -129,7 +130,7 @@ impl Addresses {
         }
     }
 
-    /// Cuts the keys out of what is shown.
+    /// Returns a redactor that removes the API keys from output.
     fn redactor(&self) -> Redactor {
         let redactor = Redactor::new();
         let key = self.maas_api_key.expose();
@@ -150,7 +151,7 @@ impl Addresses {
     }
 }
 
-/// Two servers and the driver over them.
+/// The MAAS and Palette clients, and the driver that uses them.
 pub(crate) struct Servers {
     pub(crate) addresses: Addresses,
     pub(crate) testbed: Option<Testbed>,
@@ -159,24 +160,25 @@ pub(crate) struct Servers {
     pub(crate) maas: maas_client::Client,
     pub(crate) palette: palette_client::Client,
     pub(crate) driver: Driver,
-    /// Whether an approval is asked for: these are real servers, and nobody has said `--yes`.
-    pub(crate) asks: bool,
-    /// The calls of a dry run.
+    /// Whether to prompt for approval: true for real APIs without `--yes`.
+    pub(crate) should_prompt: bool,
+    /// The transport that records write requests during a dry run.
     pub(crate) dry_run: Option<Arc<DryRun>>,
     pub(crate) interrupt: Interrupt,
 }
 
-/// MAAS's address in the form that a cloud account has: `http://10.11.12.13:5240/MAAS`, however the user wrote it.
+/// Normalizes the MAAS URL to the form that a cloud account uses: `http://10.11.12.13:5240/MAAS`.
 fn endpoint(maas: &maas_client::Client) -> String {
     let base = maas.base_url().as_str().trim_end_matches('/');
     base.strip_suffix("/api/2.0").unwrap_or(base).to_owned()
 }
 
 impl Servers {
-    /// Those of `addresses`, or else a testbed that is started here.
+    /// Creates clients for `addresses`, or starts a testbed if there are none.
     ///
     /// # Errors
-    /// What cannot be used of the addresses, or why no testbed could be started.
+    ///
+    /// Fails if an argument, URL or key is invalid, or if the testbed cannot start.
     pub(crate) async fn open(
         addresses: Option<Addresses>,
         arguments: &Arguments,
@@ -187,7 +189,7 @@ impl Servers {
                 "--speed applies only to the simulator".to_owned(),
             ));
         }
-        let speed = arguments.speed.unwrap_or(SPEED);
+        let speed = arguments.speed.unwrap_or(DEFAULT_SPEED);
         let testbed = match &addresses {
             Some(_) => None,
             None => Some(
@@ -233,7 +235,7 @@ impl Servers {
         let mut palette = addresses.palette(&clock, testbed.is_some()).build()?;
         let mut dry_run = None;
         if arguments.dry_run {
-            // The driver changes nothing in MAAS by itself: that is Palette's business.
+            // Only Palette requests are intercepted, because the driver never writes to MAAS directly.
             let held = Arc::new(DryRun::new(palette, addresses.redactor()));
             palette = addresses
                 .palette(&clock, testbed.is_some())
@@ -246,7 +248,7 @@ impl Servers {
             .interval(Duration::from_secs(20));
         Ok(Self {
             addresses,
-            asks: testbed.is_none() && !arguments.yes,
+            should_prompt: testbed.is_none() && !arguments.yes,
             testbed,
             speed,
             clock,
@@ -263,7 +265,7 @@ impl Servers {
         self.clock.now().as_millisecond()
     }
 
-    /// Stops what was started.
+    /// Stops the testbed, if one was started.
     pub(crate) async fn close(self) {
         if let Some(testbed) = self.testbed {
             testbed.stop().await;

@@ -1,4 +1,4 @@
-//! What the user sees: a terminal with a progress bar, plain lines when piped, or JSON lines.
+//! Output formats: a terminal with a progress bar, plain lines when piped, or JSON lines.
 
 use std::io::Write;
 use std::sync::{Mutex, PoisonError};
@@ -22,8 +22,8 @@ enum Mode {
     Json,
 }
 
-/// Where everything that the user sees goes through.
-pub(crate) struct Show {
+/// Prints all user-facing output.
+pub(crate) struct Reporter {
     mode: Mode,
     term: Term,
     bar: Mutex<Option<Bar>>,
@@ -36,7 +36,7 @@ struct Bar {
     nodes: String,
 }
 
-impl Show {
+impl Reporter {
     pub(crate) fn new(json: bool) -> Self {
         let term = Term::stdout();
         let mode = match (json, term.is_term()) {
@@ -51,8 +51,8 @@ impl Show {
         }
     }
 
-    /// A new part of the story.
-    pub(crate) fn chapter(&self, number: u8, title: &str) {
+    /// Prints the heading of a demo stage.
+    pub(crate) fn stage_heading(&self, number: u8, title: &str) {
         if self.mode == Mode::Json {
             return self.json(&json!({ "kind": "chapter", "number": number, "title": title }));
         }
@@ -64,7 +64,7 @@ impl Show {
         ));
     }
 
-    /// One fact, with its name for readers of JSON.
+    /// Prints a labelled value.
     pub(crate) fn fact(&self, name: &str, text: &str) {
         if self.mode == Mode::Json {
             return self.json(&json!({ "kind": "fact", "name": name, "text": text }));
@@ -72,23 +72,23 @@ impl Show {
         self.line(&format!("   {:<14} {text}", style(name).dim()));
     }
 
-    /// Something that went well.
-    pub(crate) fn good(&self, name: &str, text: &str) {
+    /// Prints a success message.
+    pub(crate) fn success(&self, name: &str, text: &str) {
         if self.mode == Mode::Json {
             return self.json(&json!({ "kind": "done", "name": name, "text": text }));
         }
         self.line(&format!("   {} {text}", style("✓").green()));
     }
 
-    /// Something that is not right, without being the end.
-    pub(crate) fn bad(&self, name: &str, text: &str) {
+    /// Prints a non-fatal problem.
+    pub(crate) fn failure(&self, name: &str, text: &str) {
         if self.mode == Mode::Json {
             return self.json(&json!({ "kind": "problem", "name": name, "text": text }));
         }
         self.line(&format!("   {} {text}", style("✗").red()));
     }
 
-    /// A row of the preflight table, with its findings below.
+    /// Prints a row of the preflight table, followed by its findings.
     pub(crate) fn check(&self, check: &Check, file: &str) {
         if self.mode == Mode::Json {
             return self.tagged("check", check);
@@ -109,7 +109,7 @@ impl Show {
         }
     }
 
-    /// A finding, with its place in the document.
+    /// Prints a finding and its position in the document.
     pub(crate) fn problem(&self, problem: &Problem, file: &str) {
         if self.mode == Mode::Json {
             return self.tagged("problem", problem);
@@ -137,7 +137,8 @@ impl Show {
         }
     }
 
-    /// A plan, before it is carried out. JSON has every action, people see those that touch a machine, `in_words`.
+    /// Prints a plan. JSON output has every action; text output uses `in_words`, which has only the actions on
+    /// machines.
     pub(crate) fn plan(&self, plan: &Plan, in_words: &Plan) {
         if self.mode == Mode::Json {
             return self.tagged("plan", plan);
@@ -152,7 +153,7 @@ impl Show {
         }
     }
 
-    /// The plan beside what happened.
+    /// Prints the planned and observed figures side by side.
     pub(crate) fn comparison(&self, comparison: &Comparison) {
         if self.mode == Mode::Json {
             return self.tagged("comparison", comparison);
@@ -196,7 +197,7 @@ impl Show {
             self.line(&format!("   {name:width$}  {planned:>10}  {observed:>10}"));
         }
         if !comparison.differences.iter().any(Difference::is_worse) {
-            self.good("comparison", "as planned or better");
+            self.success("comparison", "as planned or better");
         }
         for difference in &comparison.differences {
             let mark = if difference.is_worse() {
@@ -208,14 +209,14 @@ impl Show {
         }
     }
 
-    /// An empty line.
-    pub(crate) fn gap(&self) {
+    /// Prints an empty line.
+    pub(crate) fn blank_line(&self) {
         if self.mode != Mode::Json {
             self.line("");
         }
     }
 
-    /// A line that stands out.
+    /// Prints a bold line.
     pub(crate) fn headline(&self, text: &str) {
         if self.mode == Mode::Json {
             return self.json(&json!({ "kind": "headline", "text": text }));
@@ -224,7 +225,7 @@ impl Show {
         self.line(&format!("{}", style(text).bold()));
     }
 
-    /// A request that the rules refused, as they should.
+    /// Prints the expected rejection of a force delete.
     pub(crate) fn refused(&self, error: &Error) {
         if self.mode == Mode::Json {
             return self.tagged("refused", &json!({ "code": error.code(), "message": error.message(), "hint": error.hint(), "details": error.details() }));
@@ -246,8 +247,8 @@ impl Show {
         }
     }
 
-    /// The mistakes of a document.
-    pub(crate) fn mistakes(&self, error: &DocumentError) {
+    /// Prints a document's validation errors.
+    pub(crate) fn document_errors(&self, error: &DocumentError) {
         if self.mode == Mode::Json {
             for finding in error.findings() {
                 self.tagged("mistake", finding);
@@ -256,7 +257,7 @@ impl Show {
         let _ = writeln!(std::io::stderr(), "{error}");
     }
 
-    /// A call that would change something.
+    /// Prints a write request that a dry run intercepted.
     pub(crate) fn call(&self, call: &Value) {
         if self.mode == Mode::Json {
             return self.tagged("call", call);
@@ -275,8 +276,8 @@ impl Show {
         }
     }
 
-    /// Puts the progress bar up.
-    pub(crate) fn begin(&self, now_ms: i64) {
+    /// Shows the progress bar.
+    pub(crate) fn start_progress(&self, now_ms: i64) {
         let bar = if self.mode == Mode::Terminal {
             ProgressBar::with_draw_target(
                 Some(100),
@@ -300,14 +301,14 @@ impl Show {
         });
     }
 
-    /// Takes it down.
-    pub(crate) fn end(&self) {
+    /// Removes the progress bar.
+    pub(crate) fn clear_progress(&self) {
         if let Some(bar) = self.lock().take() {
             bar.bar.finish_and_clear();
         }
     }
 
-    /// An event of the driver.
+    /// Prints a driver event, and updates the progress bar.
     pub(crate) fn event(&self, event: &Event) {
         if self.mode == Mode::Json {
             return self.json(event);
@@ -344,13 +345,13 @@ impl Show {
         ));
         let running = bar.bar.clone();
         drop(guard);
-        if let Some(text) = sentence(&event.kind) {
+        if let Some(text) = format_event(&event.kind) {
             let line = format!("   {:>7}  {text}", style(stamp).dim());
-            running.suspend(|| self.passing(&line));
+            running.suspend(|| self.truncated_line(&line));
         }
     }
 
-    /// What exists, and how to remove it.
+    /// Lists the created resources and how to remove them.
     pub(crate) fn created(&self, created: &Created) {
         if self.mode == Mode::Json {
             let resources: Vec<Value> = created
@@ -372,26 +373,26 @@ impl Show {
         }
     }
 
-    /// The reason of the failure.
+    /// Removes the progress bar, and prints the error.
     pub(crate) fn failed(&self, error: &Error) {
-        self.end();
+        self.clear_progress();
         if self.mode == Mode::Json {
             self.json(
                 &json!({ "kind": "failed", "code": error.code(), "message": error.to_string() }),
             );
         }
-        self.complain(&error.to_string());
+        self.print_error(&error.to_string());
     }
 
-    /// The last event of JSON output, however the program ends.
+    /// Prints the final JSON event, on both success and failure.
     pub(crate) fn ended(&self, outcome: &str, exit_code: u8) {
         if self.mode == Mode::Json {
             self.json(&json!({ "kind": "ended", "outcome": outcome, "exit_code": exit_code }));
         }
     }
 
-    /// A message beside the output.
-    pub(crate) fn complain(&self, message: &str) {
+    /// Prints a message to stderr, and also as an event in JSON mode.
+    pub(crate) fn print_error(&self, message: &str) {
         if self.mode == Mode::Json {
             self.json(&json!({ "kind": "message", "text": message }));
         }
@@ -411,8 +412,8 @@ impl Show {
         let _ = writeln!(std::io::stdout(), "{text}");
     }
 
-    /// A line that is cut at the terminal's edge: one of many that pass by.
-    fn passing(&self, text: &str) {
+    /// Prints a progress line, truncated to the terminal width.
+    fn truncated_line(&self, text: &str) {
         let width = self.width();
         if measure_text_width(text) > width {
             self.line(&truncate_str(text, width, "…"));
@@ -441,7 +442,7 @@ impl Show {
 }
 
 /// Formats an event as a coloured line. Returns `None` for events that only advance the progress bar.
-fn sentence(kind: &EventKind) -> Option<String> {
+fn format_event(kind: &EventKind) -> Option<String> {
     match kind {
         EventKind::Progress { .. } => return None,
         EventKind::Condition { status, .. } if status != "True" => return None,

@@ -16,26 +16,29 @@ use testbed::SimClock;
 
 use crate::Stop;
 use crate::servers::Servers;
-use crate::show::Show;
+use crate::show::Reporter;
 
-/// The document that the program carries with it.
-const BUILT_IN: &str = include_str!("../../../cluster.yaml");
+/// The default document, embedded in the binary.
+const DEFAULT_DOCUMENT: &str = include_str!("../../../cluster.yaml");
 
-/// So long after its beginning a deletion can surely not be forced yet: the rule asks for 15 minutes.
-const STILL_EARLY_MS: i64 = 10 * 60_000;
+/// A force delete is certain to be rejected this soon after a deletion starts, because the minimum wait is 15 minutes.
+const EARLY_FORCE_WINDOW_MS: i64 = 10 * 60_000;
 
-/// What is to be built.
-pub(crate) struct Script {
+/// The cluster document and its source location.
+pub(crate) struct ClusterInput {
     pub(crate) file: String,
     pub(crate) document: ClusterDocument,
     pub(crate) positions: Positions,
 }
 
-impl Script {
-    /// Reads the document; every mistake of it is shown.
-    pub(crate) fn read(path: Option<&Path>, show: &Show) -> Result<Self, Stop> {
+impl ClusterInput {
+    /// Reads the document, and prints all validation errors.
+    pub(crate) fn read(path: Option<&Path>, show: &Reporter) -> Result<Self, Stop> {
         let (file, text) = match path {
-            None => ("examples/cluster.yaml".to_owned(), BUILT_IN.to_owned()),
+            None => (
+                "examples/cluster.yaml".to_owned(),
+                DEFAULT_DOCUMENT.to_owned(),
+            ),
             Some(path) => {
                 let file = path.display().to_string();
                 let text = std::fs::read_to_string(path)
@@ -51,7 +54,7 @@ impl Script {
             }),
             Err(error) => {
                 let error = error.in_file(&file);
-                show.mistakes(&error);
+                show.document_errors(&error);
                 let count = error.findings().len();
                 let s = if count == 1 { "" } else { "s" };
                 Err(Stop::Usage(format!("{file} has {count} error{s}")))
@@ -63,7 +66,7 @@ impl Script {
         &self.document.name
     }
 
-    /// The same cluster on the next version of its profile; none if there is no newer one.
+    /// Returns the document with the next version of its cluster profile, or `None` if there is no newer version.
     pub(crate) async fn next_version(
         &self,
         servers: &Servers,
@@ -96,13 +99,13 @@ impl Script {
             versions.extend(
                 std::iter::once(own)
                     .chain(others)
-                    .map(|(version, uid)| (numbers(&version), version, uid)),
+                    .map(|(version, uid)| (version_parts(&version), version, uid)),
             );
         }
         versions.sort();
         let Some((_, next, uid)) = versions
             .into_iter()
-            .find(|(numbers_of, ..)| *numbers_of > numbers(version))
+            .find(|(numbers_of, ..)| *numbers_of > version_parts(version))
         else {
             return Ok(None);
         };
@@ -126,55 +129,66 @@ impl Script {
     }
 }
 
-fn numbers(version: &str) -> Vec<u64> {
+fn version_parts(version: &str) -> Vec<u64> {
     version
         .split('.')
         .filter_map(|part| part.parse().ok())
         .collect()
 }
 
-/// The whole story.
-pub(crate) async fn tell(servers: &Servers, script: &Script, show: &Show) -> Result<(), Stop> {
-    let story = Story {
+/// Runs all stages. After a failure or Ctrl-C, lists the remaining resources.
+pub(crate) async fn run_demo(
+    servers: &Servers,
+    input: &ClusterInput,
+    show: &Reporter,
+) -> Result<(), Stop> {
+    let story = Demo {
         servers,
         show,
         created: Mutex::new(Created::default()),
     };
-    let (begun, begun_ms) = (Instant::now(), servers.now_ms());
-    let result = story.all(script).await;
-    show.end();
+    let (started, started_ms) = (Instant::now(), servers.now_ms());
+    let result = story.all(input).await;
+    show.clear_progress();
     match result {
         Ok(()) => {
             let simulated = match &servers.testbed {
                 Some(_) => {
-                    let passed = u32::try_from((servers.now_ms() - begun_ms) / 1000).unwrap_or(0);
+                    let passed = u32::try_from((servers.now_ms() - started_ms) / 1000).unwrap_or(0);
                     format!(", {} of simulated time", duration_text(passed))
                 }
                 None => String::new(),
             };
-            show.gap();
-            show.good(
+            show.blank_line();
+            show.success(
                 "finished",
-                &format!("Done in {:.0} s{simulated}.", begun.elapsed().as_secs_f64()),
+                &format!(
+                    "Done in {:.0} s{simulated}.",
+                    started.elapsed().as_secs_f64()
+                ),
             );
             Ok(())
         }
         Err(Stop::Interrupted) => {
-            story.what_exists("Stopped").await;
+            story.report_remaining_resources("Stopped").await;
             Err(Stop::Interrupted)
         }
         Err(Stop::Failed(error)) => {
             show.failed(&error);
-            story.what_exists("Failed").await;
-            Err(Stop::Shown)
+            story.report_remaining_resources("Failed").await;
+            Err(Stop::AlreadyReported)
         }
         Err(stop) => Err(stop),
     }
 }
 
-/// Part 1: the servers, their machines, the document.
-pub(crate) async fn introduce(servers: &Servers, script: &Script, show: &Show) -> Result<(), Stop> {
-    show.chapter(1, "Input");
+/// Stage 1: prints the API URLs, the machine inventory and a summary of the document.
+pub(crate) async fn print_inputs(
+    servers: &Servers,
+    input: &ClusterInput,
+    show: &Reporter,
+) -> Result<(), Stop> {
+    show.stage_heading(1, "Input");
     let addresses = &servers.addresses;
     let project = addresses
         .project
@@ -194,7 +208,7 @@ pub(crate) async fn introduce(servers: &Servers, script: &Script, show: &Show) -
     if servers.testbed.is_some() {
         show.fact("machines", &inventory(servers).await?);
     }
-    let document = &script.document;
+    let document = &input.document;
     let mut pools = vec![format!("control plane {}", document.control_plane.size)];
     pools.extend(
         document
@@ -206,7 +220,7 @@ pub(crate) async fn introduce(servers: &Servers, script: &Script, show: &Show) -
         "document",
         &format!(
             "{}: cluster {}, {}",
-            script.file,
+            input.file,
             document.name,
             pools.join(", ")
         ),
@@ -214,7 +228,7 @@ pub(crate) async fn introduce(servers: &Servers, script: &Script, show: &Show) -
     Ok(())
 }
 
-/// What the region was filled with.
+/// Summarizes the machines of the simulated region.
 async fn inventory(servers: &Servers) -> Result<String, Stop> {
     #[derive(Deserialize)]
     struct Brief {
@@ -237,15 +251,19 @@ async fn inventory(servers: &Servers) -> Result<String, Stop> {
     ))
 }
 
-/// Part 2: everything that can be known before.
-pub(crate) async fn preflight(servers: &Servers, script: &Script, show: &Show) -> Result<(), Stop> {
-    show.chapter(2, "Preflight");
+/// Stage 2: runs the preflight checks.
+pub(crate) async fn preflight(
+    servers: &Servers,
+    input: &ClusterInput,
+    show: &Reporter,
+) -> Result<(), Stop> {
+    show.stage_heading(2, "Preflight");
     let preflight = servers
         .driver
-        .preflight(&script.document, &script.positions)
+        .preflight(&input.document, &input.positions)
         .await;
     for check in &preflight.checks {
-        show.check(check, &script.file);
+        show.check(check, &input.file);
     }
     if preflight.ok {
         return Ok(());
@@ -260,16 +278,16 @@ pub(crate) async fn preflight(servers: &Servers, script: &Script, show: &Show) -
     if !warnings.is_empty() {
         found = format!("{found} and {}", counted(warnings.len(), "warning"));
     }
-    show.complain(&format!("the preflight found {found}; nothing was changed"));
-    Err(Stop::Shown)
+    show.print_error(&format!("the preflight found {found}; nothing was changed"));
+    Err(Stop::AlreadyReported)
 }
 
-/// Which pools are rolled, in which order and how.
-fn order(document: &ClusterDocument, plan: &Plan) -> String {
+/// Describes the order and strategy of the pools' rolling updates.
+fn describe_update_order(document: &ClusterDocument, plan: &Plan) -> String {
     let actions = plan.steps.iter().flat_map(|step| &step.actions);
     let renewed: BTreeSet<&str> = actions
         .filter(|action| matches!(action.verb, Verb::Deploy { .. }))
-        // Ids read "cluster/pool/node/verb".
+        // Action IDs have the form "cluster/pool/node/verb".
         .filter_map(|action| action.id.split('/').nth(1))
         .collect();
     let control_plane = &document.control_plane;
@@ -305,49 +323,49 @@ fn order(document: &ClusterDocument, plan: &Plan) -> String {
     rolled.join(", then ")
 }
 
-struct Story<'a> {
+struct Demo<'a> {
     servers: &'a Servers,
-    show: &'a Show,
+    show: &'a Reporter,
     created: Mutex<Created>,
 }
 
-impl Story<'_> {
-    async fn all(&self, script: &Script) -> Result<(), Stop> {
+impl Demo<'_> {
+    async fn all(&self, input: &ClusterInput) -> Result<(), Stop> {
         self.servers
             .interrupt
-            .or(introduce(self.servers, script, self.show))
+            .run_cancellable(print_inputs(self.servers, input, self.show))
             .await?;
         self.servers
             .interrupt
-            .or(preflight(self.servers, script, self.show))
+            .run_cancellable(preflight(self.servers, input, self.show))
             .await?;
-        self.create(script).await?;
-        self.roll(script).await?;
-        self.delete(script).await
+        self.create(input).await?;
+        self.upgrade(input).await?;
+        self.delete(input).await
     }
 
-    async fn create(&self, script: &Script) -> Result<(), Stop> {
-        self.show.chapter(3, "Create");
+    async fn create(&self, input: &ClusterInput) -> Result<(), Stop> {
+        self.show.stage_heading(3, "Create");
         let operation = self
             .servers
             .driver
-            .create(&script.document, &script.positions);
+            .create(&input.document, &input.positions);
         let cluster = self.watch(operation, None).await?;
         let text = format!(
             "{} is running and healthy after {}",
             cluster.name,
             duration_text(cluster.duration_s)
         );
-        self.show.good("created", &text);
+        self.show.success("created", &text);
         Ok(())
     }
 
-    async fn roll(&self, script: &Script) -> Result<(), Stop> {
-        self.show.chapter(4, "Plan and upgrade");
+    async fn upgrade(&self, input: &ClusterInput) -> Result<(), Stop> {
+        self.show.stage_heading(4, "Plan and upgrade");
         let Some(next) = self
             .servers
             .interrupt
-            .or(script.next_version(self.servers))
+            .run_cancellable(input.next_version(self.servers))
             .await?
         else {
             self.show.fact(
@@ -360,26 +378,32 @@ impl Story<'_> {
         let preview = self
             .servers
             .interrupt
-            .or(async { Ok(driver.preview(&next).await?) })
+            .run_cancellable(async { Ok(driver.preview(&next).await?) })
             .await?;
         for change in &preview.changes {
             self.show.fact("change", &change.to_string());
         }
         if !preview.changes.is_empty() {
-            self.show.fact("order", &order(&next, &preview.plan));
+            self.show
+                .fact("order", &describe_update_order(&next, &preview.plan));
         }
         let words = self.servers.driver.plan_in_words(&preview.plan);
         let words = self
             .servers
             .interrupt
-            .or(async { words.await.map_err(Stop::from) })
+            .run_cancellable(async { words.await.map_err(Stop::from) })
             .await?;
         self.show.plan(&preview.plan, &words);
-        self.show.gap();
-        if self.servers.asks && preview.needs_approval {
+        self.show.blank_line();
+        if self.servers.should_prompt && preview.needs_approval {
             let nodes = preview.replaces.join(", ");
             let question = format!("Palette will replace the nodes {nodes}. Approve?");
-            if !self.servers.interrupt.or(crate::ask(&question)).await? {
+            if !self
+                .servers
+                .interrupt
+                .run_cancellable(crate::ask(&question))
+                .await?
+            {
                 self.show
                     .fact("upgrade", "skipped, because it was not approved");
                 return Ok(());
@@ -391,11 +415,11 @@ impl Story<'_> {
         Ok(())
     }
 
-    async fn delete(&self, script: &Script) -> Result<(), Stop> {
-        self.show.chapter(5, "Delete");
-        let operation = self.servers.driver.delete(script.name());
-        // Nothing is forced on servers that this program did not start.
-        let forced = self.servers.testbed.as_ref().map(|_| script.name());
+    async fn delete(&self, input: &ClusterInput) -> Result<(), Stop> {
+        self.show.stage_heading(5, "Delete");
+        let operation = self.servers.driver.delete(input.name());
+        // Try a force delete only on the demo's own simulator.
+        let forced = self.servers.testbed.as_ref().map(|_| input.name());
         let gone = self.watch(operation, forced).await?;
         for machine in &gone.machines {
             self.show.fact(
@@ -411,7 +435,7 @@ impl Story<'_> {
         }
         let mut left: Vec<String> = gone.leftovers.iter().map(ToString::to_string).collect();
         if let Some(testbed) = &self.servers.testbed {
-            // The testbed keeps its own account of what was not there at the start.
+            // The testbed independently tracks the resources created since it started.
             left.extend(
                 testbed.leftovers().into_iter().map(|left| {
                     format!("{} {} ({}): {}", left.kind, left.name, left.id, left.detail)
@@ -423,27 +447,28 @@ impl Story<'_> {
                 "Nothing is left over: the cluster is deleted, and all {} machines are released.",
                 gone.machines.len()
             );
-            self.show.good("leftovers", &text);
+            self.show.success("leftovers", &text);
             return Ok(());
         }
         for left in left {
-            self.show.bad("leftover", &left);
+            self.show.failure("leftover", &left);
         }
-        Err(Stop::Shown)
+        Err(Stop::AlreadyReported)
     }
 
-    /// Shows an operation until it ends. `forced` names the cluster whose early force delete is tried, and refused, once it is being deleted.
+    /// Prints an operation's events until it ends. If `forced` names a cluster, also demonstrates that an early force
+    /// delete is rejected.
     async fn watch<T>(
         &self,
         mut operation: Operation<T>,
         mut forced: Option<&str>,
     ) -> Result<T, Stop> {
-        let begun_ms = self.servers.now_ms();
-        self.show.begin(begun_ms);
+        let started_ms = self.servers.now_ms();
+        self.show.start_progress(started_ms);
         // At full speed, the simulator would finish the deletion before the force delete is tried.
         let hold = || {
             let testbed = self.servers.testbed.as_ref()?;
-            Some(StandingClock::new(testbed.clock()))
+            Some(ClockPauseGuard::new(testbed.clock()))
         };
         let mut held = forced.and_then(|_| hold());
         let mut listed = Created::default();
@@ -451,20 +476,21 @@ impl Story<'_> {
             let event = tokio::select! {
                 event = operation.next() => event,
                 () = self.servers.interrupt.wait() => {
-                    self.note(&mut listed, operation.created());
+                    self.track_resources(&mut listed, operation.created());
                     return Err(Stop::Interrupted);
                 }
             };
-            self.note(&mut listed, operation.created());
+            self.track_resources(&mut listed, operation.created());
             let Some(event) = event else { break };
             self.show.event(&event);
             match &event.kind {
                 EventKind::State { state, .. } if state == "Deleting" => {
                     drop(held.take());
                     if let Some(name) = forced.take() {
-                        let _standing = hold();
-                        if self.servers.now_ms().saturating_sub(begun_ms) < STILL_EARLY_MS {
-                            self.force_early(name).await?;
+                        let _pause = hold();
+                        if self.servers.now_ms().saturating_sub(started_ms) < EARLY_FORCE_WINDOW_MS
+                        {
+                            self.try_early_force_delete(name).await?;
                         }
                     }
                 }
@@ -474,11 +500,11 @@ impl Story<'_> {
             }
         }
         drop(held);
-        self.show.end();
+        self.show.clear_progress();
         Ok(operation.finish().await?)
     }
 
-    async fn force_early(&self, name: &str) -> Result<(), Stop> {
+    async fn try_early_force_delete(&self, name: &str) -> Result<(), Stop> {
         let attempt = self
             .servers
             .driver
@@ -486,16 +512,16 @@ impl Story<'_> {
         match self
             .servers
             .interrupt
-            .or(async { Ok(attempt.await) })
+            .run_cancellable(async { Ok(attempt.await) })
             .await?
         {
             Err(error) if error.code() == "E_FORCE_TOO_EARLY" => {
                 self.show.refused(&error);
                 Ok(())
             }
-            // It was quicker than we: there is nothing to force any more.
+            // The deletion finished before the force delete arrived.
             Err(error) if matches!(error.code(), "NOT_FOUND" | "E_DELETED") => Ok(()),
-            // It only shows a refusal: the deletion goes on without it.
+            // The force delete is only a demonstration, so a transient error must not stop the deletion.
             Err(error)
                 if error.is_retryable()
                     || matches!(
@@ -508,7 +534,7 @@ impl Story<'_> {
                     ) =>
             {
                 self.show
-                    .complain(&format!("could not try an early force delete: {error}"));
+                    .print_error(&format!("could not try an early force delete: {error}"));
                 Ok(())
             }
             Err(error) => Err(error.into()),
@@ -519,8 +545,8 @@ impl Story<'_> {
         }
     }
 
-    /// Takes over what an operation lists now. What it no longer lists, it has removed; what it never listed stays.
-    fn note(&self, listed: &mut Created, created: Created) {
+    /// Replaces an operation's previous resource list with its current one. Resources that it never listed are kept.
+    fn track_resources(&self, listed: &mut Created, created: Created) {
         let mut all = self
             .created
             .lock()
@@ -534,8 +560,8 @@ impl Story<'_> {
         *listed = created;
     }
 
-    /// The list of what exists by now, read back if the servers still answer.
-    async fn what_exists(&self, why: &str) {
+    /// Prints the remaining resources, refreshed from the APIs if they are reachable.
+    async fn report_remaining_resources(&self, why: &str) {
         let known = self
             .created
             .lock()
@@ -548,7 +574,7 @@ impl Story<'_> {
         .await;
         let (exists, doubt) = match read_back {
             Ok(Ok(mut exists)) => {
-                // What was asked for and is not found may still appear.
+                // A resource that was requested but not found may still appear later.
                 for resource in known.resources() {
                     if resource.uid.is_none() && exists.get(resource.kind).is_none() {
                         exists.put(resource.clone());
@@ -574,21 +600,21 @@ impl Story<'_> {
     }
 }
 
-/// A simulated clock that stands still until this is dropped, and never for long: clients wait on it before they try again.
-struct StandingClock {
+/// Pauses the simulated clock until dropped. The pause has a time limit, because client retries wait on this clock.
+struct ClockPauseGuard {
     clock: SimClock,
     end: tokio::task::JoinHandle<()>,
 }
 
-impl StandingClock {
-    const LONGEST: Duration = Duration::from_secs(3);
+impl ClockPauseGuard {
+    const MAX_PAUSE: Duration = Duration::from_secs(3);
 
     fn new(clock: SimClock) -> Self {
         clock.pause();
         let end = tokio::spawn({
             let clock = clock.clone();
             async move {
-                tokio::time::sleep(Self::LONGEST).await;
+                tokio::time::sleep(Self::MAX_PAUSE).await;
                 clock.resume();
             }
         });
@@ -596,7 +622,7 @@ impl StandingClock {
     }
 }
 
-impl Drop for StandingClock {
+impl Drop for ClockPauseGuard {
     fn drop(&mut self) {
         self.end.abort();
         self.clock.resume();

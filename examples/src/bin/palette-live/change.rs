@@ -1,4 +1,4 @@
-//! What a user does to a cluster, done to one that may be changed, and put back.
+//! Applies typical changes to a test cluster, then restores it.
 
 use std::ffi::OsStr;
 use std::path::PathBuf;
@@ -14,11 +14,11 @@ use palette_client::{Client, ClusterState, Error, ErrorKind};
 
 use crate::record::Recorder;
 
-/// Put on the nodes for a moment.
+/// Temporary node label.
 const LABEL: &str = "palette-maas-live";
 
-/// The cluster that may be changed, and how.
-pub(crate) struct Trial {
+/// The cluster under test, and the test options.
+pub(crate) struct ChangeTest {
     pub(crate) driver: Driver,
     pub(crate) palette: Client,
     pub(crate) cluster: String,
@@ -27,14 +27,14 @@ pub(crate) struct Trial {
 }
 
 /// The cluster before it is changed.
-struct Before {
+struct OriginalState {
     uid: String,
     document: ClusterDocument,
-    /// The place of the worker pool that is changed.
+    /// Index of the worker pool to change.
     pool: usize,
 }
 
-/// One change, and the cluster as it leaves it.
+/// One change, and the document that applies it.
 struct Step {
     name: &'static str,
     about: &'static str,
@@ -44,16 +44,16 @@ struct Step {
 /// Completes at the next Ctrl-C.
 type Interrupt = Pin<Box<dyn Future<Output = ()> + Send>>;
 
-/// Listens from this call on. From then on Ctrl-C does not end the program by itself.
+/// Installs the Ctrl-C handler immediately. After this call, Ctrl-C no longer terminates the process.
 fn listen() -> Interrupt {
     let mut interrupt: Interrupt = Box::pin(tokio::signal::ctrl_c().map(drop).fuse());
-    // The first poll listens.
+    // The first poll installs the handler.
     let _ = interrupt.as_mut().now_or_never();
     interrupt
 }
 
-/// The result of `work`, unless Ctrl-C comes first: then it stops where it is.
-async fn unless<T>(
+/// Runs `work`, and cancels it on Ctrl-C.
+async fn run_cancellable<T>(
     interrupt: &mut Interrupt,
     work: impl Future<Output = Result<T, Error>>,
 ) -> Result<T, Error> {
@@ -63,8 +63,8 @@ async fn unless<T>(
     }
 }
 
-impl Trial {
-    /// Makes the changes one after the other. Whatever happens, the cluster is put back as it was; `false` if Ctrl-C was pressed.
+impl ChangeTest {
+    /// Applies the changes in order, and restores the cluster even after a failure. Returns `false` after Ctrl-C.
     pub(crate) async fn run(&self, table: &mut Calls) -> bool {
         let Some(before) = table.make("cluster.describe", self.before()).await else {
             return true;
@@ -74,7 +74,8 @@ impl Trial {
         for step in before.steps(self.may_replace_nodes) {
             println!("{}", step.about);
             let change = async {
-                let changed = unless(&mut interrupt, self.change(&before.uid, &step)).await;
+                let changed =
+                    run_cancellable(&mut interrupt, self.change(&before.uid, &step)).await;
                 changed.inspect_err(|error| stopped = Some(error.kind()))
             };
             if table.make(step.name, change).await.is_none() {
@@ -87,21 +88,24 @@ impl Trial {
         let name = &self.cluster;
         let mut interrupt = listen();
         println!("restoring {name}; press Ctrl-C to keep its current state");
-        let put_back = unless(&mut interrupt, self.put_back(&before));
-        if table.make("restore", put_back).await.is_none() {
-            println!("{name} was not restored. Originally, {}", before.in_words());
+        let restore = run_cancellable(&mut interrupt, self.restore(&before));
+        if table.make("restore", restore).await.is_none() {
+            println!(
+                "{name} was not restored. Originally, {}",
+                before.describe_settings()
+            );
         }
         kind != ErrorKind::Cancelled
     }
 
-    async fn put_back(&self, before: &Before) -> Result<UpdatedCluster, Error> {
-        // Palette may still carry out a call that was stopped.
+    async fn restore(&self, before: &OriginalState) -> Result<UpdatedCluster, Error> {
+        // Palette may still process a cancelled request.
         self.palette.clock().sleep(Duration::from_secs(10)).await;
         self.update(&before.uid, &before.document).await
     }
 
-    /// The cluster as it is, if it can be changed and put back.
-    async fn before(&self) -> Result<Before, Error> {
+    /// Reads the cluster's current state. Fails if the cluster cannot be safely changed and restored.
+    async fn before(&self) -> Result<OriginalState, Error> {
         let refused = |why: &str| Error::invalid_input(format!("{} {why}", self.cluster));
         let found = self.palette.clusters().find(&self.cluster).await?;
         let gateways = self.palette.gateways().list().await?;
@@ -124,7 +128,7 @@ impl Trial {
         let Some(pool) = pools.position(|pool| pool.bounds().is_none()) else {
             return Err(refused("has no worker pool without an autoscaler"));
         };
-        Ok(Before {
+        Ok(OriginalState {
             uid: found.metadata.uid,
             document,
             pool,
@@ -139,7 +143,7 @@ impl Trial {
             );
             return Err(Error::refused(APPROVAL_NEEDED, message));
         }
-        let Some(file) = self.file_of(step) else {
+        let Some(file) = self.recording_path(step) else {
             return self.update(uid, &step.document).await;
         };
         let mut recorder = Recorder::begin(&self.palette, uid, Some(file), step.about).await?;
@@ -148,7 +152,7 @@ impl Trial {
             let recording = pin!(recorder.follow(|_| ()));
             match select(update, recording).await {
                 Either::Left((updated, _)) => updated?,
-                // The cluster is gone, which the update will say.
+                // The cluster was deleted. The update reports that error.
                 Either::Right(((), update)) => update.await?,
             }
         };
@@ -156,8 +160,8 @@ impl Trial {
         Ok(updated)
     }
 
-    /// Each change is a recording: `rollout.json` becomes `rollout-grow.json`.
-    fn file_of(&self, step: &Step) -> Option<PathBuf> {
+    /// Returns the recording file for a step: `rollout.json` becomes `rollout-grow.json`.
+    fn recording_path(&self, step: &Step) -> Option<PathBuf> {
         let file = self.record.as_ref()?;
         let part = |part: Option<&OsStr>| part.unwrap_or_default().to_string_lossy().into_owned();
         let (stem, ending) = (part(file.file_stem()), part(file.extension()));
@@ -185,8 +189,8 @@ impl Trial {
     }
 }
 
-impl Before {
-    /// The changes in their order. The last one leaves the cluster as it was.
+impl OriginalState {
+    /// Returns the changes in order. The last change restores the original document.
     fn steps(&self, may_replace_nodes: bool) -> Vec<Step> {
         let changed = |from: &ClusterDocument, change: &dyn Fn(&mut WorkerPoolDocument)| {
             let mut document = from.clone();
@@ -197,7 +201,7 @@ impl Before {
         let labelled = changed(&grown, &|pool| {
             pool.labels.insert(LABEL.to_owned(), "true".to_owned());
         });
-        // Palette makes new machines for any other requirement, also for one that the same machines meet.
+        // Palette replaces nodes after any constraint change, even if the current machines still match.
         let replaced = changed(&labelled, &|pool| {
             let memory_mib = &mut pool.machines.min_memory_mib;
             *memory_mib = match *memory_mib {
@@ -240,8 +244,8 @@ impl Before {
         steps
     }
 
-    /// What is changed, as it was.
-    fn in_words(&self) -> String {
+    /// Describes the original values of the settings that the test changes.
+    fn describe_settings(&self) -> String {
         let pool = &self.document.workers[self.pool];
         format!(
             "the pool {} had size {}, required {} MiB of memory, and its nodes had no label {LABEL}",

@@ -1,6 +1,6 @@
-//! Makes the calls that the driver reads with against any Palette, and prints what became of each.
+//! Tests the driver's read calls against a Palette instance, and prints each result.
 //!
-//! `PALETTE_URL`, `PALETTE_API_KEY` and perhaps `PALETTE_PROJECT` say where. Nothing is changed, unless `--cluster` names a cluster for it.
+//! Reads `PALETTE_URL`, `PALETTE_API_KEY` and optionally `PALETTE_PROJECT`. Read-only unless you pass `--cluster`.
 
 mod change;
 mod record;
@@ -13,7 +13,7 @@ use lifecycle_driver::Driver;
 use lifecycle_driver::doctor::{Calls, read_palette};
 use palette_client::{Client, ClientBuilder, Error};
 
-use crate::change::Trial;
+use crate::change::ChangeTest;
 use crate::record::Recorder;
 
 /// Test the main API calls against the Palette in `PALETTE_URL` and `PALETTE_API_KEY`. Read-only without `--cluster`.
@@ -38,7 +38,7 @@ struct Arguments {
 }
 
 /// Prefixes an error with its subject.
-fn about(subject: &str, error: &Error) -> Error {
+fn with_subject(subject: &str, error: &Error) -> Error {
     let named = Error::invalid_input(format!("{subject}: {}", error.message()));
     match error.hint() {
         Some(hint) => named.with_hint(hint),
@@ -49,12 +49,13 @@ fn about(subject: &str, error: &Error) -> Error {
 /// Creates the Palette client, and a MAAS client if a cluster will be changed.
 fn clients(arguments: &Arguments) -> Result<(Client, Option<maas_client::Client>), Error> {
     let palette = ClientBuilder::from_env()?.build();
-    let palette = palette.map_err(|error| about("PALETTE_URL or PALETTE_API_KEY", &error))?;
+    let palette =
+        palette.map_err(|error| with_subject("PALETTE_URL or PALETTE_API_KEY", &error))?;
     if arguments.cluster.is_none() {
         return Ok((palette, None));
     }
     let maas = maas_client::Client::from_env();
-    let maas = maas.map_err(|error| about("--cluster also needs MAAS", &error))?;
+    let maas = maas.map_err(|error| with_subject("--cluster also needs MAAS", &error))?;
     Ok((palette, Some(maas)))
 }
 
@@ -72,14 +73,14 @@ async fn watch(palette: &Client, name: &str, record: Option<PathBuf>) -> Result<
 }
 
 /// Runs the requested changes or recording. Returns `false` after Ctrl-C.
-async fn go_on(
+async fn change_or_watch(
     arguments: Arguments,
     palette: Client,
     maas: Option<maas_client::Client>,
     table: &mut Calls,
 ) -> bool {
     if let (Some(cluster), Some(maas)) = (arguments.cluster, maas) {
-        let trial = Trial {
+        let trial = ChangeTest {
             driver: Driver::new(maas, palette.clone()),
             palette,
             cluster,
@@ -113,10 +114,10 @@ async fn main() -> ExitCode {
         println!("finished testing the cluster {cluster}");
     }
     let is_found = read.is_some() || name.is_none() && !table.is_cut_off();
-    let is_finished = !is_found || go_on(arguments, palette, maas, &mut table).await;
-    let is_well = examples::end(&table);
+    let is_finished = !is_found || change_or_watch(arguments, palette, maas, &mut table).await;
+    let all_succeeded = examples::end(&table);
     match is_finished {
-        true => ExitCode::from(u8::from(!is_well)),
+        true => ExitCode::from(u8::from(!all_succeeded)),
         false => ExitCode::from(130),
     }
 }

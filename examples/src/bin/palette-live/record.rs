@@ -1,4 +1,4 @@
-//! Writes down what happens to the nodes of a cluster, in the form of `tests/recordings/cluster-api`, without names, addresses and uids.
+//! Records a cluster's node events in the format of `tests/recordings/cluster-api`, without names, addresses or UIDs.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
@@ -11,17 +11,17 @@ use palette_client::{
 use serde::Serialize;
 use serde_json::{Value, json};
 
-/// Short beside everything that happens to a machine, and far below Palette's rate limits.
+/// Poll interval: shorter than any machine phase, and well within Palette's rate limits.
 const INTERVAL: Duration = Duration::from_secs(10);
-/// How often nodes are looked for that are still on their way after a change: for ten minutes.
-const LAST_POLLS: u32 = 60;
-/// The control plane among the pools of a recording.
+/// Maximum number of polls for nodes to settle after a change (ten minutes).
+const MAX_SETTLE_POLLS: u32 = 60;
+/// The control plane's pool name in recordings.
 const CONTROL_PLANE: &str = "control_plane";
 
-/// What happens to a machine, in the order of its life.
+/// Machine phases, in lifecycle order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "snake_case")]
-enum What {
+enum Phase {
     Created,
     Deploying,
     Failed,
@@ -31,15 +31,15 @@ enum What {
     Gone,
 }
 
-/// The order in which recordings have what was seen at the same moment.
-const AT_ONCE: [What; 7] = [
-    What::Failed,
-    What::Ready,
-    What::Gone,
-    What::Deleting,
-    What::Cordoned,
-    What::Created,
-    What::Deploying,
+/// Sort order of events that are observed in the same poll.
+const SIMULTANEOUS_EVENT_ORDER: [Phase; 7] = [
+    Phase::Failed,
+    Phase::Ready,
+    Phase::Gone,
+    Phase::Deleting,
+    Phase::Cordoned,
+    Phase::Created,
+    Phase::Deploying,
 ];
 
 #[derive(Debug, Serialize)]
@@ -47,33 +47,33 @@ struct Event {
     t_ms: i64,
     machine: String,
     pool: String,
-    what: What,
+    what: Phase,
 }
 
-/// A machine as it was last seen. Its name and its pool's are those of the recording.
+/// The last observed state of a machine. `name` and `pool` are anonymized.
 #[derive(Clone, Debug)]
-struct Seen {
+struct ObservedMachine {
     name: String,
     pool: String,
     hostname: String,
-    what: What,
+    what: Phase,
 }
 
-/// What has happened between two polls.
+/// Phase changes between two polls.
 #[derive(Default)]
-struct News {
-    /// What must have happened to machines that were last seen before it and now after it.
-    missed: Vec<(What, Seen)>,
-    seen: Vec<(What, Seen)>,
+struct PhaseChanges {
+    /// Inferred phases that started and ended between the polls.
+    missed: Vec<(Phase, ObservedMachine)>,
+    seen: Vec<(Phase, ObservedMachine)>,
 }
 
-impl News {
-    /// Adds what is seen now of a machine.
-    fn add(&mut self, what: What, before: &Seen) {
+impl PhaseChanges {
+    /// Records a machine's new phase, and the preceding phase if polling missed it.
+    fn add(&mut self, what: Phase, before: &ObservedMachine) {
         let missed = match what {
-            What::Failed | What::Ready | What::Cordoned => What::Deploying,
-            What::Gone => What::Deleting,
-            _ => What::Created,
+            Phase::Failed | Phase::Ready | Phase::Cordoned => Phase::Deploying,
+            Phase::Gone => Phase::Deleting,
+            _ => Phase::Created,
         };
         if before.what < missed {
             self.missed.push((missed, before.clone()));
@@ -81,8 +81,10 @@ impl News {
         self.seen.push((what, before.clone()));
     }
 
-    fn in_order(mut self) -> Vec<(What, Seen)> {
-        let place = |(what, _): &(What, Seen)| AT_ONCE.iter().position(|it| it == what);
+    fn in_order(mut self) -> Vec<(Phase, ObservedMachine)> {
+        let place = |(what, _): &(Phase, ObservedMachine)| {
+            SIMULTANEOUS_EVENT_ORDER.iter().position(|it| it == what)
+        };
         self.missed.sort_by_key(place);
         self.seen.sort_by_key(place);
         self.missed.append(&mut self.seen);
@@ -90,16 +92,16 @@ impl News {
     }
 }
 
-/// What a cluster is to consist of.
+/// The desired state of a cluster.
 #[derive(Clone, Debug, Default)]
-struct Shape {
+struct DesiredState {
     pools: Vec<NodePool>,
     /// The profiles' uids, and their packs with versions and values.
     software: Vec<String>,
     is_deleted: bool,
 }
 
-/// Follows the nodes of one cluster.
+/// Records the node events of one cluster.
 #[derive(Debug)]
 pub(crate) struct Recorder {
     palette: Client,
@@ -107,22 +109,22 @@ pub(crate) struct Recorder {
     config_uid: String,
     file: Option<PathBuf>,
     about: String,
-    began_ms: i64,
-    /// The recording's name of each pool.
+    started_ms: i64,
+    /// Anonymized pool names, by real name.
     pools: BTreeMap<String, String>,
-    /// How many machines each pool has had, by the recording's name.
-    numbers: BTreeMap<String, u32>,
-    /// The same at the beginning.
+    /// Number of machines seen so far, by anonymized pool name.
+    machine_counts: BTreeMap<String, u32>,
+    /// Initial number of machines, by anonymized pool name.
     start: BTreeMap<String, u32>,
-    /// By uid.
-    machines: BTreeMap<String, Seen>,
-    before: Shape,
-    now: Shape,
+    /// Observed machines, by UID.
+    machines: BTreeMap<String, ObservedMachine>,
+    before: DesiredState,
+    now: DesiredState,
     events: Vec<Event>,
 }
 
 impl Recorder {
-    /// Begins with the cluster as it is now, and writes that to the file, if there is one.
+    /// Captures the cluster's initial state, and writes it to `file` if given.
     pub(crate) async fn begin(
         palette: &Client,
         cluster_uid: &str,
@@ -139,44 +141,45 @@ impl Recorder {
             config_uid: config_uid.to_owned(),
             file,
             about: about.to_owned(),
-            began_ms: palette.clock().now().as_millisecond(),
+            started_ms: palette.clock().now().as_millisecond(),
             pools: BTreeMap::new(),
-            numbers: BTreeMap::new(),
+            machine_counts: BTreeMap::new(),
             start: BTreeMap::new(),
             machines: BTreeMap::new(),
-            before: Shape::default(),
-            now: Shape::default(),
+            before: DesiredState::default(),
+            now: DesiredState::default(),
             events: Vec::new(),
         };
         recorder.poll().await?;
         recorder.events.clear();
-        recorder.start.clone_from(&recorder.numbers);
+        recorder.start.clone_from(&recorder.machine_counts);
         recorder.before.clone_from(&recorder.now);
         recorder.write()?;
         Ok(recorder)
     }
 
-    /// Follows the cluster until it is gone. `tell` gets a line for people about everything that happens.
-    pub(crate) async fn follow(&mut self, mut tell: impl FnMut(String)) {
+    /// Polls until the cluster is deleted. Calls `on_event` with a readable line for each event.
+    pub(crate) async fn follow(&mut self, mut on_event: impl FnMut(String)) {
         while !self.now.is_deleted {
             self.palette.clock().sleep(INTERVAL).await;
             let polled = self.poll().await;
             match polled.and_then(|lines| self.write().map(|()| lines)) {
-                Ok(lines) => lines.into_iter().for_each(&mut tell),
+                Ok(lines) => lines.into_iter().for_each(&mut on_event),
                 Err(error) => println!("! {error}; trying again"),
             }
         }
     }
 
-    /// Follows the cluster until none of its nodes is on its way any more.
+    /// Polls until all nodes are ready or cordoned, for at most ten minutes.
     ///
     /// # Errors
-    /// The last recording cannot be written.
+    ///
+    /// Fails if the recording cannot be written.
     pub(crate) async fn finish(&mut self) -> Result<(), Error> {
-        for _ in 0..LAST_POLLS {
+        for _ in 0..MAX_SETTLE_POLLS {
             let is_read = self.poll().await.is_ok();
             let mut machines = self.machines.values();
-            if is_read && machines.all(|seen| matches!(seen.what, What::Ready | What::Cordoned)) {
+            if is_read && machines.all(|seen| matches!(seen.what, Phase::Ready | Phase::Cordoned)) {
                 break;
             }
             self.palette.clock().sleep(INTERVAL).await;
@@ -184,61 +187,61 @@ impl Recorder {
         self.write()
     }
 
-    /// Notes what has happened since the last time, and says it for people. An error notes nothing.
+    /// Records the events since the last poll, and returns them as readable lines. A failed poll records nothing.
     async fn poll(&mut self) -> Result<Vec<String>, Error> {
-        let (shape, machines) = self.read().await?;
-        let t_ms = self.palette.clock().now().as_millisecond() - self.began_ms;
-        self.now = shape;
-        let is_there = |uid: &str| machines.iter().any(|(_, it)| it.metadata.uid == uid);
-        let mut news = News::default();
+        let (desired, machines) = self.read().await?;
+        let t_ms = self.palette.clock().now().as_millisecond() - self.started_ms;
+        self.now = desired;
+        let exists = |uid: &str| machines.iter().any(|(_, it)| it.metadata.uid == uid);
+        let mut phase_changes = PhaseChanges::default();
         self.machines.retain(|uid, seen| {
-            let stays = is_there(uid);
+            let stays = exists(uid);
             if !stays {
-                news.add(What::Gone, seen);
+                phase_changes.add(Phase::Gone, seen);
             }
             stays
         });
         for (pool, machine) in machines {
-            let pool = self.name_of(&pool);
-            let what = what(&machine);
+            let pool = self.anonymized_pool_name(&pool);
+            let what = phase_of(&machine);
             let seen = self
                 .machines
                 .entry(machine.metadata.uid)
                 .or_insert_with(|| {
-                    let number = self.numbers.entry(pool.clone()).or_default();
+                    let number = self.machine_counts.entry(pool.clone()).or_default();
                     *number += 1;
                     let name = machine_name(&pool, *number);
-                    let seen = Seen {
+                    let seen = ObservedMachine {
                         name,
                         pool,
                         hostname: machine.spec.hostname.clone(),
-                        what: What::Created,
+                        what: Phase::Created,
                     };
-                    let is_missed = what > What::Deploying;
+                    let is_missed = what > Phase::Deploying;
                     let created = if is_missed {
-                        &mut news.missed
+                        &mut phase_changes.missed
                     } else {
-                        &mut news.seen
+                        &mut phase_changes.seen
                     };
-                    created.push((What::Created, seen.clone()));
+                    created.push((Phase::Created, seen.clone()));
                     seen
                 });
             seen.hostname = machine.spec.hostname;
-            // A node that is not ready for a while is no event of a recording.
-            if what > seen.what || (seen.what, what) == (What::Failed, What::Deploying) {
-                news.add(what, seen);
+            // Recordings ignore nodes that are temporarily not ready.
+            if what > seen.what || (seen.what, what) == (Phase::Failed, Phase::Deploying) {
+                phase_changes.add(what, seen);
                 seen.what = what;
             }
         }
-        let news = news.in_order();
-        let lines = news.iter().map(|(what, seen)| {
+        let phase_changes = phase_changes.in_order();
+        let lines = phase_changes.iter().map(|(what, seen)| {
             let seconds = t_ms / 1000;
             let (name, hostname) = (&seen.name, &seen.hostname);
             format!("{seconds:>6} s  {name} ({hostname}): {what:?}")
         });
         let lines = lines.collect();
         self.events
-            .extend(news.into_iter().map(|(what, seen)| Event {
+            .extend(phase_changes.into_iter().map(|(what, seen)| Event {
                 t_ms,
                 machine: seen.name,
                 pool: seen.pool,
@@ -247,16 +250,16 @@ impl Recorder {
         Ok(lines)
     }
 
-    /// What the cluster is to consist of, and its machines with their pools, the oldest first.
-    async fn read(&self) -> Result<(Shape, Vec<(String, Machine)>), Error> {
-        let cluster = if_there(self.palette.cluster(&self.cluster_uid).get().await)?;
+    /// Returns the cluster's desired state, and each pool's machines, oldest first.
+    async fn read(&self) -> Result<(DesiredState, Vec<(String, Machine)>), Error> {
+        let cluster = ignore_not_found(self.palette.cluster(&self.cluster_uid).get().await)?;
         let cluster = cluster.filter(|it| it.state() != Some(&ClusterState::Deleted));
         let Some(cluster) = cluster else {
-            let shape = Shape {
+            let desired = DesiredState {
                 is_deleted: true,
                 ..self.now.clone()
             };
-            return Ok((shape, Vec::new()));
+            return Ok((desired, Vec::new()));
         };
         let software = cluster.spec.profiles.iter().flat_map(|profile| {
             let packs = profile.packs.iter();
@@ -264,27 +267,27 @@ impl Recorder {
             std::iter::once(profile.uid.clone()).chain(packs)
         });
         let config = self.palette.cloud_config(&self.config_uid);
-        let pools = if_there(config.node_pools().await)?.unwrap_or_default();
+        let pools = ignore_not_found(config.node_pools().await)?.unwrap_or_default();
         let mut machines = Vec::new();
         for pool in &pools {
             let listed = config.node_pool(&pool.name);
             // A pool can vanish between two calls.
-            let listed = if_there(all(listed.machines(&MachineFilter::default())).await)?;
+            let listed = ignore_not_found(all(listed.machines(&MachineFilter::default())).await)?;
             let mut listed = listed.unwrap_or_default();
             listed.retain(|it| it.status.instance_state != Some(MachineState::Deleted));
             listed.sort_by_key(|machine| machine.metadata.creation_timestamp);
             machines.extend(listed.into_iter().map(|it| (pool.name.clone(), it)));
         }
-        let shape = Shape {
+        let desired = DesiredState {
             software: software.collect(),
             pools,
             is_deleted: false,
         };
-        Ok((shape, machines))
+        Ok((desired, machines))
     }
 
-    /// The recording's name of a pool.
-    fn name_of(&mut self, pool: &str) -> String {
+    /// Returns the anonymized name of a pool, assigning one on first use.
+    fn anonymized_pool_name(&mut self, pool: &str) -> String {
         if let Some(name) = self.pools.get(pool) {
             return name.clone();
         }
@@ -304,11 +307,11 @@ impl Recorder {
         let Some(file) = self.file.clone() else {
             return Ok(());
         };
-        // A pool without machines has a name, too.
+        // Assign names to empty pools too.
         for pool in self.now.pools.clone() {
-            self.name_of(&pool.name);
+            self.anonymized_pool_name(&pool.name);
         }
-        // As text at once, so that the fields stay in their order.
+        // Serialize directly to text to preserve the field order.
         let events = self.events.iter().map(serde_json::to_string);
         let events: Vec<String> = events
             .map(|event| event.map(|event| format!("\n  {event}")))
@@ -329,7 +332,7 @@ impl Recorder {
             .map_err(|error| Error::invalid_input(format!("{}: {error}", file.display())))
     }
 
-    /// The machines of each pool at the beginning, also of those that came later.
+    /// Returns the initial size of each pool, which is 0 for pools that were added later.
     fn sizes(&self) -> BTreeMap<&str, u32> {
         let pools = self.pools.values().map(String::as_str);
         let pools = pools.chain([CONTROL_PLANE]);
@@ -338,9 +341,9 @@ impl Recorder {
             .collect()
     }
 
-    /// The counts by which recordings are compared.
+    /// Returns the summary counts that tests use to compare recordings.
     fn result(&self, start: &BTreeMap<&str, u32>) -> Value {
-        let mut there = start.clone();
+        let mut current = start.clone();
         let names = |(pool, size): (&&str, &u32)| -> BTreeSet<String> {
             (1..=*size)
                 .map(|number| machine_name(pool, number))
@@ -352,21 +355,21 @@ impl Recorder {
         let mut gone = Vec::new();
         for event in &self.events {
             let pool = event.pool.as_str();
-            let count = there.entry(pool).or_default();
+            let count = current.entry(pool).or_default();
             let ready = ready.entry(pool).or_default();
             match event.what {
-                What::Created => *count += 1,
-                What::Gone => {
+                Phase::Created => *count += 1,
+                Phase::Gone => {
                     *count = count.saturating_sub(1);
                     gone.push((pool, event.machine.as_str()));
                 }
-                What::Ready => {
+                Phase::Ready => {
                     ready.insert(event.machine.clone());
                 }
-                What::Deleting => {
+                Phase::Deleting => {
                     ready.remove(&event.machine);
                 }
-                What::Deploying | What::Failed | What::Cordoned => {}
+                Phase::Deploying | Phase::Failed | Phase::Cordoned => {}
             }
             let (most, least) = (
                 most.entry(pool).or_default(),
@@ -375,13 +378,13 @@ impl Recorder {
             *most = (*most).max(*count);
             *least = (*least).min(u32::try_from(ready.len()).unwrap_or(u32::MAX));
         }
-        // What goes from a pool that shrinks is not replaced.
-        gone.retain(|(pool, _)| there[pool] >= start[pool]);
+        // Machines removed by a scale-down do not count as replaced.
+        gone.retain(|(pool, _)| current[pool] >= start[pool]);
         let replaced: Vec<&str> = gone.into_iter().map(|(_, machine)| machine).collect();
         json!({"replaced": replaced, "most_machines": most, "least_ready": least})
     }
 
-    /// In what the cluster that was asked for differs from the one before, and how its pools are rolled.
+    /// Describes the changes to the desired state, and each pool's update strategy.
     fn change(&self) -> String {
         let mut changes = Vec::new();
         if self.now.is_deleted {
@@ -391,7 +394,8 @@ impl Recorder {
             changes.push("profiles or packs changed".to_owned());
         }
         for (pool, name) in &self.pools {
-            let find = |shape: &Shape| shape.pools.iter().find(|it| it.name == *pool).cloned();
+            let find =
+                |desired: &DesiredState| desired.pools.iter().find(|it| it.name == *pool).cloned();
             changes.push(match (find(&self.before), find(&self.now)) {
                 (Some(before), Some(now)) => format!("{name}: {}", difference(&before, &now)),
                 (None, Some(now)) => format!("{name}: new, size {}", now.size),
@@ -407,7 +411,7 @@ fn machine_name(pool: &str, number: u32) -> String {
     format!("{pool}-{number}")
 }
 
-/// In what a pool differs from before, and how its nodes are replaced.
+/// Describes a pool's changes and its update strategy.
 fn difference(before: &NodePool, now: &NodePool) -> String {
     let machines = |pool: &NodePool| {
         let pool = pool.to_options();
@@ -438,28 +442,28 @@ fn difference(before: &NodePool, now: &NodePool) -> String {
     parts.join(", ")
 }
 
-fn what(machine: &Machine) -> What {
+fn phase_of(machine: &Machine) -> Phase {
     let maintenance = machine.status.maintenance_status.as_ref();
     let is_cordoned = maintenance.is_some_and(|it| it.action == "cordon" && it.state != "Failed");
     match machine.status.instance_state {
-        Some(MachineState::Deleting) => What::Deleting,
-        Some(MachineState::Failed) => What::Failed,
-        Some(MachineState::Running) if machine.status.ready && is_cordoned => What::Cordoned,
-        Some(MachineState::Running) if machine.status.ready => What::Ready,
+        Some(MachineState::Deleting) => Phase::Deleting,
+        Some(MachineState::Failed) => Phase::Failed,
+        Some(MachineState::Running) if machine.status.ready && is_cordoned => Phase::Cordoned,
+        Some(MachineState::Running) if machine.status.ready => Phase::Ready,
         Some(MachineState::Provisioning | MachineState::Provisioned | MachineState::Running) => {
-            What::Deploying
+            Phase::Deploying
         }
-        _ => What::Created,
+        _ => Phase::Created,
     }
 }
 
-/// All elements of a list; one that cannot be read is the error of the call.
+/// Collects all items of a list. Fails if any item cannot be decoded.
 async fn all<T: Send + 'static>(pager: Pager<T>) -> Result<Vec<T>, Error> {
     pager.collect_all().await?.complete()
 }
 
-/// What was found, or nothing if it is not there.
-fn if_there<T>(found: Result<T, Error>) -> Result<Option<T>, Error> {
+/// Converts a `NotFound` error to `None`.
+fn ignore_not_found<T>(found: Result<T, Error>) -> Result<Option<T>, Error> {
     match found {
         Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
         found => found.map(Some),
