@@ -3,10 +3,10 @@
 use sdk_transport::{Error, url::parse_base};
 use url::Url;
 
-/// The base of the API, ending with `/api/2.0/`.
+/// Returns the API base URL, which ends with `/api/2.0/`.
 ///
-/// `/MAAS`, `/MAAS/` and `/MAAS/api/2.0/` mean the same, and so does what the browser shows (`/MAAS/r/machines`). A bare
-/// host means `/MAAS`, where every MAAS serves. A path before it, as behind a proxy, is kept.
+/// `/MAAS`, `/MAAS/`, `/MAAS/api/2.0/` and web UI paths such as `/MAAS/r/machines` are equivalent. A bare host defaults
+/// to `/MAAS`. A proxy's path prefix is preserved.
 pub(crate) fn api_base(text: &str) -> Result<Url, Error> {
     let without_fragment = text.split('#').next().unwrap_or_default();
     let mut url = parse_base(without_fragment)?;
@@ -52,7 +52,7 @@ pub(crate) fn api_base(text: &str) -> Result<Url, Error> {
     Ok(url)
 }
 
-/// The URL to configure, made of the target of a redirect.
+/// Suggests which URL to configure, based on the target of a redirect.
 pub(crate) fn redirect_hint(target: &str) -> String {
     if let Some((base, _)) = target.split_once("/api/2.0/")
         && base.starts_with("http")
@@ -73,7 +73,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_users_write_leads_to_the_api() {
+    fn url_variants_normalize_to_api_base() {
         for (text, expected) in [
             ("http://h:5240/MAAS", "http://h:5240/MAAS/api/2.0/"),
             ("http://h:5240/MAAS/", "http://h:5240/MAAS/api/2.0/"),
@@ -102,7 +102,7 @@ mod tests {
     }
 
     #[test]
-    fn other_apis_are_refused() {
+    fn unsupported_api_urls_are_rejected() {
         for (text, part) in [
             ("http://h/MAAS/api/1.0/", "`1.0`"),
             ("http://h/MAAS/api/3.0", "`3.0`"),
@@ -116,7 +116,7 @@ mod tests {
     }
 
     #[test]
-    fn a_redirect_says_what_to_configure() {
+    fn redirect_hint_suggests_url_to_configure() {
         for (target, part) in [
             (
                 "https://maas.example.com:5443/MAAS/api/2.0/zones/",

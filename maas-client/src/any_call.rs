@@ -61,7 +61,7 @@ mod tests {
     }
 
     #[test]
-    fn a_form_or_another_body() {
+    fn raw_call_accepts_either_form_or_body() {
         assert_eq!(parts("{}").unwrap(), (Fields::new(), None));
         assert_eq!(
             parts(r#"{"query": {"op": "x"}, "form": {"a": [1, "b"]}}"#).unwrap(),

@@ -86,8 +86,8 @@ impl fmt::Debug for ApiKey {
     }
 }
 
-/// A key as MAAS hands it out: `consumer:token:secret`; `None` if a part is missing.
-pub(crate) fn joined(token: &BTreeMap<String, String>) -> Option<Secret> {
+/// Formats a token response as `consumer:token:secret`. Returns `None` if a part is missing.
+pub(crate) fn format_api_key(token: &BTreeMap<String, String>) -> Option<Secret> {
     let part = |name: &str| token.get(name).map(String::as_str);
     let (consumer, key, secret) = (
         part("consumer_key")?,
@@ -140,7 +140,7 @@ impl Client {
         };
         let token: BTreeMap<String, String> =
             serde_json::from_slice(&answer.map_err(explained)?).unwrap_or_default();
-        let key = joined(&token).ok_or_else(|| {
+        let key = format_api_key(&token).ok_or_else(|| {
             Error::decode("the MAAS response does not contain a complete API key")
                 .with_operation("api_key.log_in")
         })?;
@@ -173,7 +173,7 @@ impl ApiKeys {
     /// Creates an API key and returns it as `consumer:token:secret`. You can pass the result to the client builder.
     pub async fn create(&self, name: Option<&str>) -> Result<Secret, Error> {
         let token = self.make(name).await?;
-        joined(&token).ok_or_else(|| {
+        format_api_key(&token).ok_or_else(|| {
             Error::decode("the MAAS response does not contain a complete API key")
                 .with_operation("api_key.create")
         })
@@ -208,14 +208,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_key_is_read_with_white_space_around_it() {
+    fn api_key_parsing_trims_whitespace() {
         let key: ApiKey = " abc:def:ghi\r\n".parse().unwrap();
         assert_eq!(key, ApiKey::new("abc", "def", "ghi").unwrap());
         assert_eq!(format!("{key:?}"), "***");
     }
 
     #[test]
-    fn each_fault_has_its_own_message_and_none_repeats_the_key() {
+    fn malformed_key_errors_are_specific_and_omit_the_key() {
         let mut messages = Vec::new();
         for text in [
             "",

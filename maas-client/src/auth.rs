@@ -1,4 +1,4 @@
-//! Signing: OAuth 1.0 with PLAINTEXT, afresh for each attempt, corrected by the server's clock.
+//! OAuth 1.0 PLAINTEXT signing. Each attempt is signed again, with a timestamp that is corrected for clock skew.
 
 use std::num::NonZeroU64;
 use std::sync::atomic::{AtomicI64, Ordering};
@@ -12,7 +12,7 @@ use sdk_transport::{
 
 use crate::{ApiKey, address, failure, request::Anonymous};
 
-/// MAAS as the sending loop sees it.
+/// MAAS-specific request signing and error classification for the HTTP client.
 #[derive(Debug)]
 pub(crate) struct Maas {
     key: Option<ApiKey>,
@@ -34,8 +34,8 @@ impl Maas {
         self.clock.now().as_second()
     }
 
-    /// Learns by how much the server's clock differs.
-    fn correct(&self, response: &Response<Bytes>) -> Option<i64> {
+    /// Records and returns the clock skew, based on the server time in the response.
+    fn update_skew(&self, response: &Response<Bytes>) -> Option<i64> {
         let text = String::from_utf8_lossy(response.body());
         let server = server_time(&text).or_else(|| date(response.headers()))?;
         let skew = server.saturating_sub(self.now());
@@ -78,7 +78,7 @@ impl Service for Maas {
                 "MAAS rejected the request's timestamp",
             );
             failure.keep_body = false;
-            if let Some(skew) = self.correct(response) {
+            if let Some(skew) = self.update_skew(response) {
                 failure.retry = Retryability::Mended;
                 failure.hint = Some(format!(
                     "synchronize the clocks: this host and the MAAS server differ by {}s",
@@ -99,7 +99,7 @@ impl Service for Maas {
     }
 }
 
-/// The header's value, with a new nonce each time. The consumer of a MAAS key has no secret.
+/// Builds the `Authorization` header with a new nonce. MAAS API keys have no consumer secret.
 fn authorization(key: &ApiKey, timestamp: i64) -> String {
     let [consumer, token, secret] = [&key.consumer, &key.token, &key.secret].map(Secret::expose);
     // The crate has no clock of its own, and would panic without a timestamp.
@@ -109,7 +109,7 @@ fn authorization(key: &ApiKey, timestamp: i64) -> String {
         oauth::PLAINTEXT,
     )
     .timestamp(timestamp.unwrap_or(NonZeroU64::MIN))
-    // PLAINTEXT signs neither method nor address.
+    // PLAINTEXT signs neither the method nor the URL.
     .get("", &())
 }
 
@@ -139,8 +139,8 @@ mod tests {
 
     use super::*;
 
-    /// Reads the header as RFC 5849 says, without the library that wrote it.
-    fn unquote(header: &str) -> BTreeMap<String, String> {
+    /// Parses the header according to RFC 5849, independently of the signing library.
+    fn parse_oauth_header(header: &str) -> BTreeMap<String, String> {
         header
             .strip_prefix("OAuth ")
             .unwrap()
@@ -159,13 +159,13 @@ mod tests {
 
     proptest! {
         #[test]
-        fn the_header_says_what_the_key_is(
+        fn authorization_header_contains_key_and_timestamp(
             consumer in "[A-Za-z0-9._~-]{1,20}", token in "[A-Za-z0-9._~-]{1,20}", secret in "[A-Za-z0-9._~-]{1,40}",
             timestamp in 1_i64..4_000_000_000,
         ) {
             let key = ApiKey::new(&consumer, &token, &secret).unwrap();
-            let mut said = unquote(&authorization(&key, timestamp));
-            let nonce = said.remove("oauth_nonce").unwrap();
+            let mut parameters = parse_oauth_header(&authorization(&key, timestamp));
+            let nonce = parameters.remove("oauth_nonce").unwrap();
             prop_assert!(nonce.len() >= 8);
             let expected = [
                 ("oauth_consumer_key", consumer),
@@ -174,32 +174,32 @@ mod tests {
                 ("oauth_signature", format!("&{secret}")),
                 ("oauth_timestamp", timestamp.to_string()),
             ];
-            prop_assert_eq!(said, expected.map(|(name, value)| (name.to_owned(), value)).into());
+            prop_assert_eq!(parameters, expected.map(|(name, value)| (name.to_owned(), value)).into());
         }
     }
 
     #[test]
-    fn no_nonce_comes_twice() {
+    fn nonces_are_unique() {
         let key = ApiKey::new("consumer", "token", "secret").unwrap();
         let nonces: std::collections::BTreeSet<_> = (0..1000)
-            .map(|_| unquote(&authorization(&key, 7))["oauth_nonce"].clone())
+            .map(|_| parse_oauth_header(&authorization(&key, 7))["oauth_nonce"].clone())
             .collect();
         assert_eq!(nonces.len(), 1000);
     }
 
     #[test]
-    fn a_clock_that_was_never_set_still_signs() {
+    fn non_positive_timestamp_is_clamped_to_one() {
         let key = ApiKey::new("consumer", "token", "secret").unwrap();
         for timestamp in [0, -1, i64::MIN] {
             assert_eq!(
-                unquote(&authorization(&key, timestamp))["oauth_timestamp"],
+                parse_oauth_header(&authorization(&key, timestamp))["oauth_timestamp"],
                 "1"
             );
         }
     }
 
     #[test]
-    fn the_servers_time_is_read() {
+    fn server_time_is_parsed_from_body_and_date_header() {
         let text = "Authorization Error: 'Expired timestamp: given 1795340910 and now 1795341310 has a greater difference than threshold 300'";
         assert_eq!(server_time(text), Some(1_795_341_310));
         let mut headers = HeaderMap::new();

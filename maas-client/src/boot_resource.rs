@@ -151,7 +151,7 @@ pub struct BootResourceFilter {
 }
 
 /// Optional settings for a new image.
-#[options(finish = without_system)]
+#[options(finish = strip_custom_prefix)]
 pub struct CreateBootResource {
     /// The display title of the image.
     pub title: Option<String>,
@@ -169,8 +169,12 @@ pub struct CreateBootResource {
     pub content: Option<UserData>,
 }
 
-/// MAAS keeps images of users without `custom/`. Up to 3.7 it cuts that off itself; since then it cannot deploy an image that is called so.
-fn without_system(_: &Map<String, Value>, body: &mut Map<String, Value>) -> Result<(), Problem> {
+/// Strips `custom/`, because MAAS stores custom images without it. MAAS 3.7 and earlier strip the prefix themselves.
+/// Later versions cannot deploy an image whose stored name has it.
+fn strip_custom_prefix(
+    _: &Map<String, Value>,
+    body: &mut Map<String, Value>,
+) -> Result<(), Problem> {
     if let Some(Value::String(name)) = body.get_mut("name")
         && let Some(short) = name.strip_prefix("custom/")
     {

@@ -35,14 +35,14 @@ use crate::{
     failure::is_gone,
     feed::Feed,
     form::Fields,
-    machine::{Explained, Machine, Reserving, Watched},
+    machine::{Machine, NoMatchCache, ReservedTagCache, WatchState},
     missing_nodes,
     node_names::{self, SYSTEM_ID, looks_like_system_id},
     request::{self, Anonymous, Body, build},
     version,
 };
 
-/// The operation's name of a path that the user spells out.
+/// The operation name for raw requests to a caller-supplied path.
 pub(crate) const ANY_CALL: &str = "call";
 
 /// An async client for one MAAS server.
@@ -70,21 +70,21 @@ pub(crate) const ANY_CALL: &str = "call";
 pub struct Client {
     http: HttpClient,
     base: Arc<Url>,
-    /// The server's version, once something depended on it.
+    /// The MAAS version, fetched on first use.
     version: Arc<OnceLock<Option<(u32, u32)>>>,
     feed: Arc<Feed>,
     watches: Arc<Watches>,
-    explained: Arc<Explained>,
-    reserving: Arc<Reserving>,
+    no_match_cache: Arc<NoMatchCache>,
+    reserved_tags: Arc<ReservedTagCache>,
     remembered: NameCache,
     for_people: bool,
 }
 
-/// The watches between two polls, by the name that their next page has.
+/// The state of each watch between polls, keyed by its next-page token.
 #[derive(Debug, Default)]
 struct Watches {
     last: AtomicU64,
-    between: Mutex<HashMap<String, Watched>>,
+    by_token: Mutex<HashMap<String, WatchState>>,
 }
 
 impl Client {
@@ -201,7 +201,7 @@ impl Client {
         query: &Fields,
         body: Option<Body>,
     ) -> Result<Response<Bytes>, Error> {
-        // A `resource_uri` does not know of a proxy's path before `/MAAS`.
+        // A `resource_uri` does not include a proxy's path prefix.
         let path = match path.split_once("/api/2.0/") {
             Some((before, after)) if before.starts_with('/') => after,
             _ => path.trim_start_matches('/'),
@@ -230,7 +230,7 @@ impl Client {
         self.redact(text)
     }
 
-    /// Sends a log-in, which lies outside of the API, without credentials.
+    /// Sends an unsigned login request. The login endpoint is outside the API base path.
     pub(crate) async fn authenticate(&self, form: Fields) -> Result<Bytes, Error> {
         let outside = self
             .base
@@ -273,7 +273,7 @@ impl Client {
             version::check(&limits, server)
                 .and_then(|()| several.map_or(Ok(()), |name| version::check_several(name, server)))
                 .map_err(|error| error.with_operation(definition.name))?;
-            version::warn_of_last(definition.name, &limits, server);
+            version::warn_of_upcoming_removal(definition.name, &limits, server);
         }
         for secret in request.secrets.drain(..) {
             self.http.learn_secret(&secret);
@@ -292,19 +292,19 @@ impl Client {
         definition: &'static Definition,
         given: CallArgs,
     ) -> Result<Option<(HttpClient, Call, Result<Response<Bytes>, Error>)>, Error> {
-        let mut asked = NameResolver::new(self, definition, given).await?;
+        let mut resolver = NameResolver::new(self, definition, given).await?;
         loop {
-            let Some((http, call)) = self.prepare(definition, asked.take()).await? else {
+            let Some((http, call)) = self.prepare(definition, resolver.take()).await? else {
                 return Ok(None);
             };
             let answer = http.execute(&call).await;
-            if asked.is_named(self, &answer).await? {
+            if resolver.is_named(self, &answer).await? {
                 continue;
             }
             let answer = match answer {
                 // Deleting an object that does not exist is not an error.
                 Err(error) if call.request.method() != Method::DELETE => {
-                    Err(asked.explained(self, error).await)
+                    Err(resolver.explained(self, error).await)
                 }
                 answer => answer,
             };
@@ -319,13 +319,13 @@ impl Client {
         given: CallArgs,
         read: impl Fn(usize, &[u8]) -> Result<T, Error> + Send + Sync,
     ) -> Result<List<T>, Error> {
-        let mut asked = NameResolver::new(self, definition, given).await?;
+        let mut resolver = NameResolver::new(self, definition, given).await?;
         loop {
-            let Some((http, call)) = self.prepare(definition, asked.take()).await? else {
+            let Some((http, call)) = self.prepare(definition, resolver.take()).await? else {
                 return Ok(List::default());
             };
             let answer = http.elements_with(&call, &read).await;
-            if asked.is_named(self, &answer).await? {
+            if resolver.is_named(self, &answer).await? {
                 continue;
             }
             return match answer {
@@ -333,7 +333,7 @@ impl Client {
                 Err(error) if error.message().starts_with("PartitionTable matching query") => {
                     Ok(List::default())
                 }
-                Err(error) => Err(asked.explained(self, error).await),
+                Err(error) => Err(resolver.explained(self, error).await),
                 answer => answer,
             };
         }
@@ -366,7 +366,7 @@ impl Client {
         let (http, call, answer) = match self.execute(definition, given).await {
             Ok(Some(sent)) => sent,
             Ok(None) => return read(b"[]"),
-            // Nothing is called so.
+            // The name matches no object, so there is nothing to delete.
             Err(error) if operation.method == "DELETE" && is_gone(&error) => {
                 return read(b"false");
             }
@@ -379,7 +379,7 @@ impl Client {
                 Bytes::from_static(b"false")
             }
             (Err(error), Some(wanted)) if matches!(error.status(), Some(400 | 404 | 409)) => {
-                match self.already(&http, &call, wanted).await {
+                match self.get_if_in_requested_state(&http, &call, wanted).await {
                     Some(object) => object,
                     None => return Err(error),
                 }
@@ -387,14 +387,14 @@ impl Client {
             (answer, _) => answer?.into_body(),
         };
         if matches!(definition.answer, Type::Secrets) {
-            // A later error may quote them.
+            // Register the secrets for redaction, because a later error may quote them.
             self.learn_secrets(&serde_json::from_slice(&body).unwrap_or_default());
         }
-        let meant = match operation.answer {
-            Some(meant) => part(&body, meant).map(|part| part.unwrap_or(b"null")),
+        let selected = match operation.answer {
+            Some(selected) => part(&body, selected).map(|part| part.unwrap_or(b"null")),
             None => Ok(&body[..]),
         };
-        meant
+        selected
             .and_then(read)
             .map_err(|error| http.unreadable(definition.name, &error))
     }
@@ -424,14 +424,20 @@ impl Client {
 
     /// Returns the target of a rejected call if it is already in the requested state, such as `locked=true`, marked as
     /// unchanged.
-    async fn already(&self, http: &HttpClient, call: &Call, wanted: &str) -> Option<Bytes> {
+    async fn get_if_in_requested_state(
+        &self,
+        http: &HttpClient,
+        call: &Call,
+        wanted: &str,
+    ) -> Option<Bytes> {
         let (place, values) = wanted.split_once('=')?;
         let uri = call.request.uri().to_string();
         let url = uri.split('?').next()?;
         let path = url.strip_prefix(self.base.as_str())?;
-        let look = build(&self.base, &Method::GET, path, &Fields::new(), None).ok()?;
-        let look = Call::new(call.operation.clone(), call.template.clone(), look).idempotent(true);
-        let answer = http.execute(&look).await.ok()?;
+        let get_request = build(&self.base, &Method::GET, path, &Fields::new(), None).ok()?;
+        let get_request =
+            Call::new(call.operation.clone(), call.template.clone(), get_request).idempotent(true);
+        let answer = http.execute(&get_request).await.ok()?;
         let mut object: Value = serde_json::from_slice(answer.body()).ok()?;
         let found = object.pointer(&format!("/{place}"));
         let found = match found {
@@ -451,7 +457,7 @@ impl Client {
         if let Some(known) = self.version.get() {
             return *known;
         }
-        // Boxed, because asking for the version is a call as well.
+        // Boxed because of recursion: the version request also goes through `prepare`.
         let answer = Box::pin(self.version()).await;
         if answer.as_ref().is_err_and(Error::is_retryable) {
             return None;
@@ -460,7 +466,7 @@ impl Client {
         *self.version.get_or_init(|| version)
     }
 
-    /// For responses that are not JSON.
+    /// Sends a call whose response is not JSON.
     pub(crate) async fn bytes(
         &self,
         definition: &'static Definition,
@@ -481,7 +487,7 @@ impl Client {
         self.execute_list(definition, given, read).await
     }
 
-    /// The same with a type of the caller's choice.
+    /// Like `elements`, but deserializes into a type that the caller chooses.
     pub(crate) async fn elements_as<T: DeserializeOwned + Send>(
         &self,
         definition: &'static Definition,
@@ -491,7 +497,7 @@ impl Client {
         self.execute_list(definition, given, read).await
     }
 
-    /// For responses without content.
+    /// Sends a call and discards the response body.
     pub(crate) async fn done(
         &self,
         definition: &'static Definition,
@@ -513,62 +519,62 @@ impl Client {
         &self.feed
     }
 
-    pub(crate) fn explained(&self) -> &Explained {
-        &self.explained
+    pub(crate) fn no_match_cache(&self) -> &NoMatchCache {
+        &self.no_match_cache
     }
 
-    pub(crate) fn reserving(&self) -> &Reserving {
-        &self.reserving
+    pub(crate) fn reserved_tags(&self) -> &ReservedTagCache {
+        &self.reserved_tags
     }
 
     /// Records a machine that is left behind if the call is interrupted.
-    pub(crate) fn begins(&self, machine: &Machine) {
-        self.http.begins(&known_as(machine));
+    pub(crate) fn track_pending(&self, machine: &Machine) {
+        self.http.begins(&machine_label(machine));
     }
 
     /// Records that the machine needs no cleanup if the call is interrupted.
-    pub(crate) fn ended(&self, machine: &Machine) {
-        self.http.ended(&known_as(machine));
+    pub(crate) fn clear_pending(&self, machine: &Machine) {
+        self.http.ended(&machine_label(machine));
     }
 
-    /// Keeps what a watch knows until its next poll; the name leads to it.
-    pub(crate) fn keep_watch(&self, watched: Watched) -> String {
+    /// Stores the state of a watch until its next poll, and returns the token to retrieve it.
+    pub(crate) fn store_watch(&self, watched: WatchState) -> String {
         let name = self
             .watches
             .last
             .fetch_add(1, Ordering::Relaxed)
             .to_string();
-        let mut between = self
+        let mut by_token = self
             .watches
-            .between
+            .by_token
             .lock()
             .unwrap_or_else(PoisonError::into_inner);
-        between.insert(name.clone(), watched);
+        by_token.insert(name.clone(), watched);
         name
     }
 
-    pub(crate) fn take_watch(&self, name: &str) -> Option<Watched> {
-        let mut between = self
+    pub(crate) fn take_watch(&self, name: &str) -> Option<WatchState> {
+        let mut by_token = self
             .watches
-            .between
+            .by_token
             .lock()
             .unwrap_or_else(PoisonError::into_inner);
-        between.remove(name)
+        by_token.remove(name)
     }
 
-    /// A waiter that cuts out what this client knows of secrets.
+    /// Creates a waiter that redacts this client's secrets.
     pub(crate) fn waiter<'a>(&'a self, options: &'a WaitOptions, subject: String) -> Waiter<'a> {
         self.http.waiter(options, subject)
     }
 
-    /// Cuts the secret out of everything that is stored or printed from now on.
+    /// Redacts the secret from everything that is stored or printed from now on.
     pub(crate) fn learn_secret(&self, secret: &sdk_transport::Secret) {
         self.http.learn_secret(secret);
     }
 }
 
-/// `node03 (p77gwg)`
-fn known_as(machine: &Machine) -> String {
+/// Formats a machine as `node03 (p77gwg)`.
+fn machine_label(machine: &Machine) -> String {
     format!("{} ({})", machine.hostname, machine.system_id)
 }
 
@@ -581,7 +587,7 @@ impl Api for Client {
                 self.done(call, given).await?;
                 Answer::of(&())
             }
-            // In clear: the other side hides them again.
+            // Return the secrets unmasked. The caller masks them again.
             Type::Secrets => {
                 let raw = self.raw(call, given).await?;
                 Ok(Answer::Value(raw.get().to_owned()))
@@ -780,8 +786,8 @@ impl ClientBuilder {
             version: Arc::default(),
             feed: Arc::default(),
             watches: Arc::default(),
-            explained: Arc::default(),
-            reserving: Arc::default(),
+            no_match_cache: Arc::default(),
+            reserved_tags: Arc::default(),
             remembered: NameCache::default(),
             for_people: false,
         })
@@ -813,7 +819,7 @@ mod tests {
     }
 
     #[test]
-    fn the_environment_is_read_under_both_names() {
+    fn url_is_read_from_either_environment_variable() {
         for name in ["MAAS_URL", "MAAS_API_URL"] {
             let client = from(&[
                 (name, "http://h:5240/MAAS"),
@@ -825,7 +831,7 @@ mod tests {
     }
 
     #[test]
-    fn a_missing_or_malformed_variable_is_named() {
+    fn error_names_missing_or_malformed_variable() {
         for (pairs, part) in [
             (
                 &[("MAAS_URL", "http://h/MAAS")][..],

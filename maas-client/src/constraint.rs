@@ -90,13 +90,13 @@ fn conditions(given: &Map<String, Value>, _: &mut Map<String, Value>) -> Result<
     Ok(())
 }
 
-/// Without the characters that the grammar needs for itself.
-fn is_plain(text: &str) -> bool {
+/// Whether the text is non-empty and has no characters that the constraint syntax reserves.
+fn is_valid_token(text: &str) -> bool {
     !text.is_empty() && !text.contains([':', ';', ',', '=', '(', ')', ' '])
 }
 
-fn checked(what: &str, text: &str) -> Result<String, String> {
-    if is_plain(text) {
+fn validate_token(what: &str, text: &str) -> Result<String, String> {
+    if is_valid_token(text) {
         return Ok(text.to_owned());
     }
     Err(format!(
@@ -104,19 +104,19 @@ fn checked(what: &str, text: &str) -> Result<String, String> {
     ))
 }
 
-fn disk(value: &Value) -> Result<String, String> {
+fn format_disk(value: &Value) -> Result<String, String> {
     let size = value["min_size_gb"].as_f64().unwrap_or_default();
     if size <= 0.0 {
         return Err("has a disk without `min_size_gb`".to_owned());
     }
     let label = match value["label"].as_str() {
-        Some(label) => format!("{}:", checked("label", label)?),
+        Some(label) => format!("{}:", validate_token("label", label)?),
         None => String::new(),
     };
     let tags = value["tags"].as_array().into_iter().flatten();
     let tags = tags
         .filter_map(Value::as_str)
-        .map(|tag| checked("tag", tag))
+        .map(|tag| validate_token("tag", tag))
         .collect::<Result<Vec<_>, _>>()?;
     let tags = if tags.is_empty() {
         String::new()
@@ -126,10 +126,10 @@ fn disk(value: &Value) -> Result<String, String> {
     Ok(format!("{label}{size}{tags}"))
 }
 
-fn interface(value: &Value) -> Result<String, String> {
-    let label = checked("label", value["label"].as_str().unwrap_or_default())?;
+fn format_interface(value: &Value) -> Result<String, String> {
+    let label = validate_token("label", value["label"].as_str().unwrap_or_default())?;
     let mut conditions = Vec::new();
-    // In the order of the fields, which a map does not keep.
+    // List the fields in declaration order, which a map does not preserve.
     let fields = [
         "name",
         "space",
@@ -151,7 +151,7 @@ fn interface(value: &Value) -> Result<String, String> {
         };
         // The colons of an IPv6 address are not label separators.
         if !matches!(name, "ip" | "subnet" | "subnet_cidr") {
-            checked(name, &text)?;
+            validate_token(name, &text)?;
         }
         conditions.push(format!("{name}={text}"));
     }
@@ -161,7 +161,7 @@ fn interface(value: &Value) -> Result<String, String> {
     Ok(format!("{label}:{}", conditions.join(",")))
 }
 
-fn joined(
+fn format_list(
     list: &Value,
     separator: &str,
     one: fn(&Value) -> Result<String, String>,
@@ -173,17 +173,17 @@ fn joined(
         .join(separator))
 }
 
-/// `root:50(ssd),data:400`
+/// Formats disk constraints, such as `root:50(ssd),data:400`.
 pub(crate) fn disks(list: &Value) -> Result<String, String> {
-    joined(list, ",", disk)
+    format_list(list, ",", format_disk)
 }
 
-/// `nic0:space=dmz;nic1:fabric=lab`
+/// Formats interface constraints, such as `nic0:space=dmz;nic1:fabric=lab`.
 pub(crate) fn interfaces(list: &Value) -> Result<String, String> {
-    joined(list, ";", interface)
+    format_list(list, ";", format_interface)
 }
 
-fn given<T: sdk_transport::definition::ToArg>(value: &T) -> Value {
+fn to_wire_value<T: sdk_transport::definition::ToArg>(value: &T) -> Value {
     let mut value = value.give().unwrap_or_default();
     if let Some(speed) = value.get_mut("min_link_speed").map(Value::take) {
         value["link_speed"] = speed;
@@ -196,17 +196,17 @@ fn given<T: sdk_transport::definition::ToArg>(value: &T) -> Value {
 
 impl fmt::Display for DiskConstraint {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&disk(&given(self)).unwrap_or_else(|problem| problem))
+        f.write_str(&format_disk(&to_wire_value(self)).unwrap_or_else(|problem| problem))
     }
 }
 
 impl fmt::Display for InterfaceConstraint {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&interface(&given(self)).unwrap_or_else(|problem| problem))
+        f.write_str(&format_interface(&to_wire_value(self)).unwrap_or_else(|problem| problem))
     }
 }
 
-fn unreadable(text: &str, like: &str) -> Error {
+fn parse_error(text: &str, like: &str) -> Error {
     Error::invalid_input(format!(
         "invalid constraint `{text}`: expected a value such as `{like}`"
     ))
@@ -217,7 +217,7 @@ impl FromStr for DiskConstraint {
     type Err = Error;
 
     fn from_str(text: &str) -> Result<Self, Error> {
-        let wrong = || unreadable(text, "root:50(ssd)");
+        let wrong = || parse_error(text, "root:50(ssd)");
         let (label, rest) = match text.split_once(':') {
             Some((label, rest)) => (Some(label), rest),
             None => (None, text),
@@ -242,7 +242,7 @@ impl FromStr for InterfaceConstraint {
     type Err = Error;
 
     fn from_str(text: &str) -> Result<Self, Error> {
-        let wrong = || unreadable(text, "nic0:space=dmz");
+        let wrong = || parse_error(text, "nic0:space=dmz");
         let (label, rest) = text.split_once(':').ok_or_else(wrong)?;
         let mut pairs = rest
             .split(',')
@@ -278,7 +278,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_printed_is_read_back() {
+    fn constraints_round_trip_and_invalid_syntax_is_rejected() {
         for text in ["50", "root:50", "root:50(ssd)", "data:400.5(ssd,nvme)"] {
             assert_eq!(text.parse::<DiskConstraint>().unwrap().to_string(), text);
         }

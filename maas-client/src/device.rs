@@ -118,7 +118,7 @@ impl Devices {
         options: &UpdateDevice,
     ) -> Result<Device, Error> {
         let mut options = options.clone();
-        // `DeviceForm` in MAAS's source takes the parent's number for its system id where none is given, and does not find it.
+        // If `parent` is omitted, MAAS's `DeviceForm` uses the parent's numeric ID as a system ID and fails to find it.
         if options.parent.is_keep() {
             let parent = self.get(system_id).await?.parent;
             let parent = parent.and_then(|parent| parent.system_id);

@@ -130,7 +130,8 @@ impl DhcpSnippets {
         options: &UpdateDhcpSnippet,
     ) -> Result<DhcpSnippet, Error> {
         let (mut options, present) = (options.clone(), self.get(dhcp_snippet).await?);
-        // `DHCPSnippetForm` in MAAS's source takes the number of the present text for a new one if none is given, and clears neither node nor subnet.
+        // If `value` is omitted, MAAS's `DHCPSnippetForm` stores the ID of the current text as the new text. It also
+        // cannot clear the node or subnet.
         options.value.get_or_insert(present.value);
         let leaves_node = is_cleared(&options.node, String::as_str);
         let leaves_subnet = is_cleared(&options.subnet, Key::as_str);

@@ -46,13 +46,13 @@ impl DiskIdentity {
     ///
     /// Returns `None` if the values do not identify one disk, such as a model alone or a kernel path like `/dev/sdb`.
     pub fn new(model: Option<&str>, serial: Option<&str>, id_path: Option<&str>) -> Option<Self> {
-        let serial = serial.and_then(plain);
+        let serial = serial.and_then(normalize);
         // Some controllers report `0000` or `-` for a disk without a serial number.
         let serial = serial.filter(|text| text.contains(|c: char| c.is_alphanumeric() && c != '0'));
-        let id_path = id_path.and_then(lasting);
+        let id_path = id_path.and_then(persistent_path);
         (serial.is_some() || id_path.is_some()).then(|| Self {
             serial,
-            model: model.and_then(plain),
+            model: model.and_then(normalize),
             id_path,
         })
     }
@@ -72,13 +72,13 @@ impl DiskIdentity {
     /// They do if the serial number, the WWN or, failing those, the path matches, and no value that both have differs.
     /// Whitespace and case are ignored.
     pub fn is_same(&self, other: &Self) -> bool {
-        let models = both(self.model.as_deref(), other.model.as_deref());
-        let serials = both(self.serial.as_deref(), other.serial.as_deref());
-        let numbers = both(self.wwn(), other.wwn());
+        let models = equal_if_present(self.model.as_deref(), other.model.as_deref());
+        let serials = equal_if_present(self.serial.as_deref(), other.serial.as_deref());
+        let numbers = equal_if_present(self.wwn(), other.wwn());
         if [models, serials, numbers].contains(&Some(false)) {
             return false;
         }
-        let paths = || both(self.id_path.as_deref(), other.id_path.as_deref());
+        let paths = || equal_if_present(self.id_path.as_deref(), other.id_path.as_deref());
         serials.or(numbers).or_else(paths) == Some(true)
     }
 
@@ -104,13 +104,13 @@ impl DiskIdentity {
     }
 }
 
-/// Whether two values are the same, if both are there.
-fn both(one: Option<&str>, other: Option<&str>) -> Option<bool> {
+/// Compares two values. Returns `None` if either is missing.
+fn equal_if_present(one: Option<&str>, other: Option<&str>) -> Option<bool> {
     Some(one? == other?)
 }
 
-/// A text as all tools write it: udev puts `_` in the place of spaces, and some fill with spaces in front.
-fn plain(text: &str) -> Option<String> {
+/// Normalizes an identifier across tools: udev replaces spaces with `_`, and some tools pad with leading spaces.
+fn normalize(text: &str) -> Option<String> {
     let is_space = |c: char| c.is_whitespace() || c == '_';
     let words = text.split(is_space).filter(|word| !word.is_empty());
     let text = words.collect::<Vec<_>>().join("_").to_lowercase();
@@ -119,12 +119,12 @@ fn plain(text: &str) -> Option<String> {
 
 /// Compares two hardware identifiers, ignoring formatting differences between tools.
 pub(crate) fn is_same_text(one: &str, other: &str) -> bool {
-    plain(one) == plain(other)
+    normalize(one) == normalize(other)
 }
 
-/// A path that stays with the disk. Others contain the kernel's name, or what is written on the disk.
-fn lasting(path: &str) -> Option<String> {
-    let path = plain(path)?;
+/// Returns the normalized path if it is persistent. Other paths depend on the kernel device name or the disk contents.
+fn persistent_path(path: &str) -> Option<String> {
+    let path = normalize(path)?;
     let is_name = !path.contains('/') && path.contains('-');
     let path = if is_name {
         format!("{BY_ID}{path}")
@@ -150,9 +150,9 @@ impl BlockDevice {
     /// Whether the installer could confuse the two disks. It finds disks by model and serial number if MAAS has both,
     /// and some controllers report the same values for all disks.
     pub(crate) fn looks_like(&self, other: &Self) -> bool {
-        let text = |text: &Option<String>| text.as_deref().and_then(plain);
+        let text = |text: &Option<String>| text.as_deref().and_then(normalize);
         let is_same = |one: &Option<String>, other: &Option<String>| {
-            both(text(one).as_deref(), text(other).as_deref()) == Some(true)
+            equal_if_present(text(one).as_deref(), text(other).as_deref()) == Some(true)
         };
         self.id != other.id
             && is_same(&self.model, &other.model)
@@ -202,7 +202,7 @@ mod tests {
     }
 
     #[test]
-    fn a_disk_is_the_same_however_a_tool_writes_it() {
+    fn disk_identity_ignores_formatting_differences() {
         let disk = identity(
             "Samsung SSD 860",
             "  S4EV-1",
@@ -229,7 +229,7 @@ mod tests {
         for (model, serial, id_path) in [
             ("Samsung SSD 860", "S4EV-2", ""),
             ("Intel", "S4EV-1", ""),
-            // One storage system gives all its volumes one serial number.
+            // A storage array may report the same serial number for all its volumes.
             ("", "S4EV-1", "/dev/disk/by-id/wwn-0x5000c5003d66aabc"),
             ("", "", "/dev/disk/by-path/pci-0000:00:1f.2-ata-1"),
         ] {
@@ -243,7 +243,7 @@ mod tests {
     }
 
     #[test]
-    fn a_name_is_no_identity() {
+    fn device_names_and_placeholders_are_not_identities() {
         for (model, serial, id_path) in [
             ("QEMU HARDDISK", "", "/dev/sdb"),
             ("", " ", "/dev/disk/by-label/data"),
@@ -257,7 +257,7 @@ mod tests {
     }
 
     #[test]
-    fn disks_that_cannot_be_told_apart_are_refused() {
+    fn ambiguous_disk_identity_is_rejected() {
         let disk = |name: &str, serial: &str| BlockDevice {
             name: name.to_owned(),
             serial: Some(serial.to_owned()),

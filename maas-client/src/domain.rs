@@ -39,7 +39,7 @@ pub struct CreateDomain {
 }
 
 /// The fields to update on a domain.
-#[options(finish = takes_no_server_away)]
+#[options(finish = reject_clearing_forwarders)]
 pub struct UpdateDomain {
     /// The new name of the domain.
     pub name: Option<String>,
@@ -53,7 +53,7 @@ pub struct UpdateDomain {
 }
 
 /// `DomainForm` in MAAS's source fails on an empty list, and only ever adds servers.
-fn takes_no_server_away(
+fn reject_clearing_forwarders(
     _: &Map<String, Value>,
     body: &mut Map<String, Value>,
 ) -> Result<(), Problem> {

@@ -78,7 +78,8 @@ impl Fabrics {
 /// # Ok(())
 /// # }
 /// ```
-// Without definitions it is for Rust alone: in a shell `fabric get` means `fabrics get`, which calls of a `fabric` would end.
+// This handle has no call definitions, so it is Rust-only. In the CLI, `fabric get` is an alias of `fabrics get`, and
+// defining calls on `fabric` would break that alias.
 #[derive(Clone, Debug)]
 pub struct FabricHandle {
     client: Client,

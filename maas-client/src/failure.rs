@@ -9,17 +9,17 @@ use serde_json::Value;
 
 use crate::client::ANY_CALL;
 
-/// Reads an unsuccessful answer. Rules of a real MAAS:
+/// Classifies an error response, based on this behaviour of a real MAAS:
 ///
-/// * a refused form is a JSON object of lists, everything else is one sentence of text;
-/// * a 409 of the database comes as HTML with `Retry-After`, a 409 of a machine's state as text without;
-/// * a 401 may print the token's secret.
+/// * Form validation errors are a JSON object of lists. Other errors are plain text.
+/// * A database conflict is an HTML 409 with `Retry-After`. A machine state conflict is a text 409 without it.
+/// * A 401 body may contain the token secret.
 pub(crate) fn classify(call: &Call, response: &Response<Bytes>) -> Failure {
-    let body = Said::read(response);
+    let body = ErrorBody::read(response);
     let status = response.status();
-    let asked_to_wait = response.headers().contains_key(header::RETRY_AFTER);
+    let has_retry_after = response.headers().contains_key(header::RETRY_AFTER);
     match status.as_u16() {
-        400 => refused(&body),
+        400 => bad_request(&body),
         401 => unauthorized(&body),
         403 => forbidden(call, &body),
         404 => not_found(call, response.headers(), &body),
@@ -30,24 +30,24 @@ pub(crate) fn classify(call: &Call, response: &Response<Bytes>) -> Failure {
                 call.request.method()
             ),
         ),
-        409 => conflict(&body, asked_to_wait),
-        410 => hinted(
+        409 => conflict(&body, has_retry_after),
+        410 => with_hint(
             body.failure(ErrorKind::Gone, "MAAS no longer provides this endpoint"),
             "check the MAAS release notes for a replacement",
         ),
-        413 => hinted(
+        413 => with_hint(
             body.failure(ErrorKind::BadRequest, "the request is too large"),
             "keep the request under 10 MiB",
         ),
-        414 => hinted(
+        414 => with_hint(
             body.failure(ErrorKind::BadRequest, "the request URL is too long"),
             "pass fewer values per call; the limit is about 250 system IDs",
         ),
-        429 => retried(
+        429 => with_retry(
             body.failure(ErrorKind::RateLimited, "too many requests"),
             Retryability::NotCarriedOut,
         ),
-        503 if asked_to_wait => retried(
+        503 if has_retry_after => with_retry(
             body.failure(ErrorKind::Unavailable, "MAAS is temporarily unavailable"),
             Retryability::NotCarriedOut,
         ),
@@ -55,13 +55,13 @@ pub(crate) fn classify(call: &Call, response: &Response<Bytes>) -> Failure {
             let mut failure =
                 body.failure(ErrorKind::Unavailable, "MAAS is temporarily unavailable");
             // MAAS itself returns 503 only when a rack controller is unavailable. Any other 503 comes from a proxy.
-            let is_of_maas = body.text().contains("rack controller");
-            if call.idempotent && !is_of_maas {
+            let is_from_maas = body.text().contains("rack controller");
+            if call.idempotent && !is_from_maas {
                 failure.retry = Retryability::Unknown;
             }
             failure
         }
-        502 | 504 => retried(
+        502 | 504 => with_retry(
             body.failure(
                 ErrorKind::Unavailable,
                 "a proxy received no response from MAAS",
@@ -81,32 +81,32 @@ pub(crate) const URL_HINT: &str =
 
 const ADMINISTRATOR_HINT: &str = "use an administrator's API key";
 
-/// The longest message; the whole text stays in the error's body.
-const LONGEST_MESSAGE: usize = 500;
+/// Maximum message length, in characters. The error's body keeps the full text.
+const MAX_MESSAGE_CHARS: usize = 500;
 
-/// The text on one line and not too long.
-fn sentence(text: &str) -> String {
+/// Collapses the text to one line and truncates it.
+fn single_line(text: &str) -> String {
     let line = text.split_whitespace().collect::<Vec<_>>().join(" ");
-    match line.char_indices().nth(LONGEST_MESSAGE) {
+    match line.char_indices().nth(MAX_MESSAGE_CHARS) {
         Some((end, _)) => format!("{}…", &line[..end]),
         None => line.trim_end_matches('.').to_owned(),
     }
 }
 
 /// The parsed body of an error response.
-enum Said {
-    Nothing,
+enum ErrorBody {
+    Empty,
     Text(String),
     Html(Option<String>),
     Form(BTreeMap<String, Vec<String>>),
 }
 
-impl Said {
+impl ErrorBody {
     fn read(response: &Response<Bytes>) -> Self {
         let text = String::from_utf8_lossy(response.body());
         let text = text.trim();
         if text.is_empty() {
-            return Self::Nothing;
+            return Self::Empty;
         }
         if text.starts_with('<') {
             return Self::Html(web_page::title(text));
@@ -133,17 +133,17 @@ impl Said {
         matches!(self, Self::Html(_))
     }
 
-    /// A failure in the server's words, or in these if it has none.
+    /// Builds a failure with the message from MAAS, or with `otherwise` if there is none.
     fn failure(&self, kind: ErrorKind, otherwise: &str) -> Failure {
         let message = match self {
-            Self::Nothing | Self::Html(None) => otherwise.to_owned(),
+            Self::Empty | Self::Html(None) => otherwise.to_owned(),
             Self::Html(Some(title)) => format!("{otherwise}: {title}"),
-            Self::Text(text) => sentence(text),
+            Self::Text(text) => single_line(text),
             Self::Form(fields) => {
                 let reported: Vec<_> = fields
                     .iter()
                     .map(|(field, messages)| {
-                        let messages = sentence(&messages.join(" "));
+                        let messages = single_line(&messages.join(" "));
                         if field == "__all__" {
                             messages
                         } else {
@@ -174,41 +174,45 @@ fn messages(said: Value) -> Vec<String> {
     }
 }
 
-fn hinted(mut failure: Failure, hint: &str) -> Failure {
+fn with_hint(mut failure: Failure, hint: &str) -> Failure {
     failure.hint = Some(hint.to_owned());
     failure
 }
 
-fn retried(mut failure: Failure, retry: Retryability) -> Failure {
+fn with_retry(mut failure: Failure, retry: Retryability) -> Failure {
     failure.retry = retry;
     failure
 }
 
 /// Whether the message says that another object already has the name, MAC address or IP address.
-fn is_taken(message: &str) -> bool {
+fn is_duplicate(message: &str) -> bool {
     ["already exists", "already in use", "already been added"]
         .iter()
         .any(|part| message.contains(part))
 }
 
-fn refused(body: &Said) -> Failure {
-    if let Said::Form(fields) = body {
+fn bad_request(body: &ErrorBody) -> Failure {
+    if let ErrorBody::Form(fields) = body {
         if fields.is_empty() {
             return body.failure(
                 ErrorKind::BadRequest,
                 "MAAS could not parse the request body",
             );
         }
-        if fields.values().flatten().any(|message| is_taken(message)) {
+        if fields
+            .values()
+            .flatten()
+            .any(|message| is_duplicate(message))
+        {
             return body.failure(ErrorKind::AlreadyExists, "the object already exists");
         }
     }
-    if is_taken(body.text()) {
+    if is_duplicate(body.text()) {
         return body.failure(ErrorKind::AlreadyExists, "the object already exists");
     }
     let failure = body.failure(ErrorKind::BadRequest, "MAAS rejected the request");
     if body.text().starts_with("Unrecognised signature") {
-        return hinted(
+        return with_hint(
             failure,
             "check that your MAAS version supports this operation and that an API key is set",
         );
@@ -217,7 +221,7 @@ fn refused(body: &Said) -> Failure {
 }
 
 /// Reports only the reason, because the rest of the response may contain the key.
-fn unauthorized(body: &Said) -> Failure {
+fn unauthorized(body: &ErrorBody) -> Failure {
     let text = body.text();
     let (message, hint) = if text.contains("Nonce already used") {
         let mut failure = Failure::new(
@@ -253,39 +257,39 @@ fn unauthorized(body: &Said) -> Failure {
             "copy the complete key again from the MAAS web UI",
         )
     };
-    let mut failure = hinted(Failure::new(ErrorKind::Unauthorized, message), hint);
+    let mut failure = with_hint(Failure::new(ErrorKind::Unauthorized, message), hint);
     failure.keep_body = false;
     failure
 }
 
-fn forbidden(call: &Call, body: &Said) -> Failure {
+fn forbidden(call: &Call, body: &ErrorBody) -> Failure {
     let failure = body.failure(ErrorKind::Forbidden, "permission denied");
     match body {
-        Said::Nothing if call.operation.ends_with(".mark_broken") => hinted(
+        ErrorBody::Empty if call.operation.ends_with(".mark_broken") => with_hint(
             failure,
             "allocate the machine first, because only its owner can mark it as broken",
         ),
-        Said::Nothing if call.request.uri().path().contains("/machines/") => hinted(
+        ErrorBody::Empty if call.request.uri().path().contains("/machines/") => with_hint(
             failure,
             "unlock the machine if it is locked, or use the API key of its owner or an administrator",
         ),
-        Said::Nothing => hinted(failure, ADMINISTRATOR_HINT),
-        Said::Text(text) if text.contains("reserved for admin") => {
-            hinted(failure, ADMINISTRATOR_HINT)
+        ErrorBody::Empty => with_hint(failure, ADMINISTRATOR_HINT),
+        ErrorBody::Text(text) if text.contains("reserved for admin") => {
+            with_hint(failure, ADMINISTRATOR_HINT)
         }
         _ => failure,
     }
 }
 
-fn not_found(call: &Call, headers: &HeaderMap, body: &Said) -> Failure {
+fn not_found(call: &Call, headers: &HeaderMap, body: &ErrorBody) -> Failure {
     // MAAS responds with 404 to an address that another machine uses.
-    if is_taken(body.text()) {
+    if is_duplicate(body.text()) {
         return body.failure(ErrorKind::AlreadyExists, "the object already exists");
     }
     let text = body.text();
     let is_endpoint = text.starts_with(NO_ENDPOINT);
-    // A list or the version is always there, unlike a path that the user spells out; MAAS's own words are
-    // `No Zone matches the given query.`
+    // List and version endpoints always exist, unlike a caller-supplied path. MAAS reports a missing object as `No Zone
+    // matches the given query.`
     let names_object = ["No ", "File not found"]
         .iter()
         .any(|said| text.starts_with(said));
@@ -293,24 +297,24 @@ fn not_found(call: &Call, headers: &HeaderMap, body: &Said) -> Failure {
         && call.operation != ANY_CALL
         && !call.template.contains('{');
     // A 404 from MAAS has a plain-text body, which may be empty.
-    let is_of_maas = match body {
-        Said::Text(text) => text != "404 page not found",
-        Said::Nothing => headers.contains_key(header::CONTENT_TYPE),
-        Said::Html(_) | Said::Form(_) => false,
+    let is_from_maas = match body {
+        ErrorBody::Text(text) => text != "404 page not found",
+        ErrorBody::Empty => headers.contains_key(header::CONTENT_TYPE),
+        ErrorBody::Html(_) | ErrorBody::Form(_) => false,
     };
-    if !is_of_maas || always_there && !is_endpoint && !names_object {
+    if !is_from_maas || always_there && !is_endpoint && !names_object {
         let url = call.request.uri().to_string();
         let server = url.split("/api/2.0").next().unwrap_or_default();
         let message = body.failure(ErrorKind::NotFound, "").message;
         let said = message.trim_start_matches(": ");
         let separator = if said.is_empty() { "" } else { ": " };
         let message = format!("{NO_MAAS}{server}{separator}{said}");
-        return hinted(Failure::new(ErrorKind::NotFound, message), URL_HINT);
+        return with_hint(Failure::new(ErrorKind::NotFound, message), URL_HINT);
     }
     let failure = body.failure(ErrorKind::NotFound, "object not found");
     match is_endpoint {
-        true if call.request.uri().path().ends_with('/') => hinted(failure, URL_HINT),
-        true => hinted(failure, "add a trailing slash to the path"),
+        true if call.request.uri().path().ends_with('/') => with_hint(failure, URL_HINT),
+        true => with_hint(failure, "add a trailing slash to the path"),
         false => failure,
     }
 }
@@ -330,10 +334,10 @@ pub fn is_gone(error: &Error) -> bool {
     error.kind() == ErrorKind::NotFound && !is_path
 }
 
-fn conflict(body: &Said, asked_to_wait: bool) -> Failure {
-    // Older servers give the page without `Retry-After`.
-    if asked_to_wait || body.is_html() {
-        return retried(
+fn conflict(body: &ErrorBody, has_retry_after: bool) -> Failure {
+    // Older MAAS versions send the HTML page without `Retry-After`.
+    if has_retry_after || body.is_html() {
+        return with_retry(
             body.failure(
                 ErrorKind::Unavailable,
                 "the MAAS database is busy with conflicting changes",
@@ -353,7 +357,7 @@ fn conflict(body: &Said, asked_to_wait: bool) -> Failure {
         if let Some(end) = failure.message.find(" (resolved to ") {
             failure.message.truncate(end);
         }
-        return hinted(failure, "relax the constraints, or add a matching machine");
+        return with_hint(failure, "relax the constraints, or add a matching machine");
     }
     body.failure(
         ErrorKind::StateConflict,
@@ -361,10 +365,11 @@ fn conflict(body: &Said, asked_to_wait: bool) -> Failure {
     )
 }
 
-/// A 500 is text of an exception. Its transaction was rolled back, and some are the caller's own doing.
-fn server_error(body: &Said) -> Failure {
+/// Classifies a 500, whose body is an exception message. MAAS has rolled back the transaction, and the cause may be
+/// invalid input.
+fn server_error(body: &ErrorBody) -> Failure {
     let text = body.text();
-    let kind = if is_taken(text) {
+    let kind = if is_duplicate(text) {
         ErrorKind::AlreadyExists
     } else if text.ends_with("matching query does not exist.") {
         ErrorKind::NotFound
@@ -395,7 +400,7 @@ fn server_error(body: &Said) -> Failure {
         ),
     ] {
         if text.contains(part) {
-            return hinted(failure, hint);
+            return with_hint(failure, hint);
         }
     }
     failure

@@ -1,7 +1,7 @@
-//! What changed: one cheap request for all waiters.
+//! A feed of status changes that serves all waiters with one cheap request.
 //!
-//! To read a machine costs the server some 100 ms, to read events 10 ms, however many machines they are about. Every change
-//! of a status is an event. It is not a promise, so a waiter reads the machine itself now and then ([`FULL_POLL`]).
+//! Reading a machine costs MAAS about 100 ms. Querying events costs 10 ms for any number of machines. Status changes
+//! produce events, but MAAS does not guarantee it, so waiters also read the machine every [`FULL_POLL_INTERVAL`].
 
 use std::{collections::HashMap, time::Duration};
 
@@ -12,70 +12,76 @@ use tokio::sync::Mutex;
 use crate::{Client, EventFilter};
 
 /// How long all waiters share one response.
-const FRESH: Duration = Duration::from_secs(4);
-/// After so long without an event a machine is read all the same.
-pub(crate) const FULL_POLL: Duration = Duration::from_secs(120);
-/// The most events that the server sends at once.
-const MOST: u32 = 1000;
+const CACHE_TTL: Duration = Duration::from_secs(4);
+/// The interval at which a machine is read again even without an event.
+pub(crate) const FULL_POLL_INTERVAL: Duration = Duration::from_secs(120);
+/// Maximum number of events in one response.
+const MAX_EVENTS_PER_PAGE: u32 = 1000;
 
 #[derive(Debug, Default)]
-pub(crate) struct Feed(Mutex<Option<Seen>>);
+pub(crate) struct Feed(Mutex<Option<FeedState>>);
 
 #[derive(Debug)]
-struct Seen {
+struct FeedState {
     newest: i64,
     at: Timestamp,
-    /// The latest change of each node, by system id.
+    /// The ID of each node's latest status change event, by system ID.
     changes: HashMap<String, i64>,
 }
 
 impl Feed {
-    /// The number of the newest event, and what `choose` takes from the latest change of each node.
+    /// Refreshes the feed if it is stale, then calls `choose` with the newest event ID and each node's latest change.
     async fn latest<T>(
         &self,
         client: &Client,
         choose: impl FnOnce(i64, &HashMap<String, i64>) -> T,
     ) -> Result<T, Error> {
-        let mut seen = self.0.lock().await;
+        let mut state = self.0.lock().await;
         let now = client.clock().now();
         let filter = EventFilter::new().level("DEBUG");
-        let seen = match &mut *seen {
-            Some(seen) => {
-                let mut is_fresh = client.clock().since(seen.at) < FRESH;
+        let state = match &mut *state {
+            Some(state) => {
+                let mut is_fresh = client.clock().since(state.at) < CACHE_TTL;
                 while !is_fresh {
-                    let before = seen.newest;
+                    let before = state.newest;
                     let page = client
                         .events()
-                        .query(&filter.clone().after(seen.newest).limit(MOST))
+                        .query(
+                            &filter
+                                .clone()
+                                .after(state.newest)
+                                .limit(MAX_EVENTS_PER_PAGE),
+                        )
                         .await?;
                     for event in page.events.iter().rev() {
-                        seen.newest = seen.newest.max(event.id);
+                        state.newest = state.newest.max(event.id);
                         if event.kind == "Node changed status" {
-                            seen.changes.insert(event.node.clone(), event.id);
+                            state.changes.insert(event.node.clone(), event.id);
                         }
                     }
-                    // More of them wait if this is all that fits.
-                    is_fresh = page.events.len() < MOST as usize || seen.newest == before;
-                    seen.at = now;
+                    // A full page means that more events may be pending.
+                    is_fresh =
+                        page.events.len() < MAX_EVENTS_PER_PAGE as usize || state.newest == before;
+                    state.at = now;
                 }
-                seen
+                state
             }
             none => {
                 let page = client.events().query(&filter.limit(1)).await?;
                 let newest = page.events.first().map_or(0, |event| event.id);
-                none.insert(Seen {
+                none.insert(FeedState {
                     newest,
                     at: now,
                     changes: HashMap::new(),
                 })
             }
         };
-        Ok(choose(seen.newest, &seen.changes))
+        Ok(choose(state.newest, &state.changes))
     }
 }
 
 impl Client {
-    /// The latest change of a node's status; 0 if there was none since the client began to listen.
+    /// Returns the ID of a node's latest status change event, or 0 if there was none since the feed started.
     pub(crate) async fn last_change(&self, system_id: &str) -> Result<i64, Error> {
         let choose = |_, changes: &HashMap<String, i64>| changes.get(system_id).copied();
         Ok(self.feed().latest(self, choose).await?.unwrap_or_default())

@@ -11,7 +11,7 @@ use sdk_transport::{
 
 use crate::{Controller, Device, Machine, Subnet, Vlan, form::CommaList};
 
-/// A MAC address as MAAS spells it, from any spelling: `52-54-00-12-34-56`, `5254.0012.3456`, capitals.
+/// Normalizes a MAC address to the MAAS format. Accepts `52-54-00-12-34-56`, `5254.0012.3456` and uppercase digits.
 pub(crate) fn mac_address(text: &str) -> String {
     let digits: Vec<char> = text
         .chars()

@@ -10,10 +10,10 @@ use serde_json::{Map, Value};
 
 use crate::{
     Client, MachineFilter,
-    node_names::{found, looks_like_system_id},
+    node_names::{list_matching_nodes, looks_like_system_id},
 };
 
-/// Names that no node has as its system id.
+/// Names that are not the system ID of any node.
 #[derive(Debug, Default)]
 pub(crate) struct Missing {
     /// Each unknown ID, with the system ID of the node that has it as a hostname.
@@ -25,12 +25,12 @@ impl Missing {
     pub(crate) async fn among(client: &Client, names: &BTreeSet<&str>) -> Result<Self, Error> {
         let by_id = |names| MachineFilter::new().system_id(names);
         let all: Vec<String> = names.iter().map(|&name| name.to_owned()).collect();
-        let known = found(client, &all, by_id).await?;
+        let known = list_matching_nodes(client, &all, by_id).await?;
         let known: BTreeSet<&str> = known.iter().map(|node| &*node.system_id).collect();
         let missing = names.difference(&known).map(|&name| name.to_owned());
         let missing: Vec<String> = missing.collect();
         let by_name = |names| MachineFilter::new().hostname(names);
-        let named = found(client, &missing, by_name).await?;
+        let named = list_matching_nodes(client, &missing, by_name).await?;
         let names = missing.into_iter().map(|name| {
             let node = named.iter().find(|node| node.hostname == name);
             (name, node.map(|node| node.system_id.clone()))
@@ -44,7 +44,7 @@ impl Missing {
     }
 
     /// Omits names that may be the system ID of a deleted node.
-    pub(crate) fn without_former(mut self) -> Self {
+    pub(crate) fn without_possibly_deleted(mut self) -> Self {
         self.names
             .retain(|name, node| node.is_some() || !looks_like_system_id(name));
         self
@@ -58,7 +58,7 @@ impl Missing {
         self.names.keys().map(String::as_str).collect()
     }
 
-    /// The error that names them; `None` if there are none.
+    /// Builds an error that lists the missing nodes, or returns `None` if there are none.
     pub(crate) fn error(&self) -> Option<Error> {
         if self.names.is_empty() {
             return None;
@@ -84,7 +84,7 @@ impl Missing {
     }
 }
 
-/// The system ids of the nodes that a call is about, as far as they are a list.
+/// Returns the system IDs in the list arguments of a call.
 pub(crate) fn named(definition: &Definition, given: &Map<String, Value>) -> BTreeSet<String> {
     let lists = definition.arguments.iter().filter(|argument| {
         let is_node = argument
@@ -108,7 +108,7 @@ pub(crate) fn is_cause_of(error: &Error) -> bool {
         .any(|said| said.contains("invalid system ids"))
 }
 
-/// The same error with the names of the nodes that are not there.
+/// Adds a hint that lists the missing nodes to the error.
 pub(crate) async fn explain(client: &Client, named: &BTreeSet<String>, error: Error) -> Error {
     let names = named.iter().map(String::as_str).collect();
     // If this lookup fails, the error keeps the message from MAAS.

@@ -10,11 +10,11 @@ use serde::Deserialize;
 
 use crate::{Client, Machine, MachineFilter};
 
-/// The key of all nodes.
+/// The field that identifies nodes of every type.
 pub(crate) const SYSTEM_ID: &str = "system_id";
 
 /// Maximum number of nodes in one request. Longer URLs are rejected.
-const AT_ONCE: usize = 250;
+const MAX_NODES_PER_REQUEST: usize = 250;
 
 /// The names of a node.
 #[derive(Deserialize)]
@@ -30,17 +30,20 @@ fn host_of(name: &str) -> &str {
 }
 
 /// Whether `name` is this hostname or FQDN. As in DNS, the domain may have any case and a final dot.
-fn is_called(hostname: &str, fqdn: &str, name: &str) -> bool {
+fn matches_name(hostname: &str, fqdn: &str, name: &str) -> bool {
     let is_fqdn = || fqdn.eq_ignore_ascii_case(name.strip_suffix('.').unwrap_or(name));
     hostname == name || hostname == host_of(name) && is_fqdn()
 }
 
 /// The characters of a system ID. `z` is included because users type `zzzzzz` for a nonexistent ID.
-const IDS_HAVE: &str = "34678abcdefghkmnpqrstwxyz";
+const SYSTEM_ID_ALPHABET: &str = "34678abcdefghkmnpqrstwxyz";
 
 /// Whether the text has the format of a six-character system ID.
 pub(crate) fn looks_like_system_id(name: &str) -> bool {
-    name.len() == 6 && name.chars().all(|letter| IDS_HAVE.contains(letter))
+    name.len() == 6
+        && name
+            .chars()
+            .all(|letter| SYSTEM_ID_ALPHABET.contains(letter))
 }
 
 /// Also accepts `node-UUID`, the system ID of a machine that was added before MAAS 2.0.
@@ -51,14 +54,14 @@ fn may_be_system_id(name: &str) -> bool {
             .is_some_and(|uuid| uuid.len() == 36)
 }
 
-/// The nodes that the filter lets through for these names.
-pub(crate) async fn found(
+/// Lists the nodes that match a filter built from these names, in batches.
+pub(crate) async fn list_matching_nodes(
     client: &Client,
     names: &[String],
     filter: impl Fn(Vec<String>) -> MachineFilter,
 ) -> Result<Vec<Node>, Error> {
     let mut found = Vec::new();
-    for some in names.chunks(AT_ONCE) {
+    for some in names.chunks(MAX_NODES_PER_REQUEST) {
         let filter = filter(some.to_vec());
         let nodes = client.nodes().list_as::<Node>(&filter).await?;
         found.extend(nodes.complete()?);
@@ -69,11 +72,12 @@ pub(crate) async fn found(
 /// Looks up nodes by hostname, with or without the domain.
 pub(crate) async fn look_up(client: &Client, names: &[String]) -> Result<Vec<Named>, Error> {
     let hosts = Vec::from_iter(names.iter().map(|name| host_of(name).to_owned()));
-    let nodes = found(client, &hosts, |hosts| MachineFilter::new().hostname(hosts)).await?;
+    let nodes =
+        list_matching_nodes(client, &hosts, |hosts| MachineFilter::new().hostname(hosts)).await?;
     let named = nodes.iter().flat_map(|node| {
         let names = names
             .iter()
-            .filter(|name| is_called(&node.hostname, &node.fqdn, name));
+            .filter(|name| matches_name(&node.hostname, &node.fqdn, name));
         names.map(|name| Named {
             name: name.clone(),
             key: node.system_id.as_str().into(),
@@ -96,10 +100,10 @@ pub async fn find_machines(
     let hosts = Vec::from_iter(names.iter().map(|name| host_of(name).to_owned()));
     let ids = Vec::from_iter(names.iter().filter(|name| may_be_system_id(name)).cloned());
     let mut machines = Vec::new();
-    for hosts in hosts.chunks(AT_ONCE) {
+    for hosts in hosts.chunks(MAX_NODES_PER_REQUEST) {
         machines.extend(list(MachineFilter::new().hostname(hosts.to_vec())).await?);
     }
-    for ids in ids.chunks(AT_ONCE) {
+    for ids in ids.chunks(MAX_NODES_PER_REQUEST) {
         machines.extend(list(MachineFilter::new().system_id(ids.to_vec())).await?);
     }
     machines.sort_by(|a, b| a.system_id.cmp(&b.system_id));
@@ -117,7 +121,7 @@ fn select_machine<'a>(machines: &'a [Machine], name: &str) -> Result<Option<&'a 
     let named = Vec::from_iter(
         machines
             .iter()
-            .filter(|it| is_called(&it.hostname, &it.fqdn, name)),
+            .filter(|it| matches_name(&it.hostname, &it.fqdn, name)),
     );
     match *named {
         [] | [_] => Ok(named.first().copied()),

@@ -44,7 +44,7 @@ pub struct CreateOidcProvider {
     pub scopes: Option<String>,
 }
 
-/// MAAS has no defaults, and fails without one of these.
+/// Fills in defaults, because MAAS has none and fails if any of these fields is missing.
 fn complete(_: &Map<String, Value>, body: &mut Map<String, Value>) -> Result<(), Problem> {
     for (name, default) in [
         ("enabled", false.into()),

@@ -68,7 +68,7 @@ impl Partitions {
     /// [`NotFound`](crate::ErrorKind::NotFound) if the device does not exist.
     pub async fn list(&self) -> Result<List<Partition>, Error> {
         match self.read_all().await {
-            // `PartitionsHandler.read` in MAAS's source fails on a device that was never divided.
+            // MAAS's `PartitionsHandler.read` fails on a device that has never been partitioned.
             Err(error) if error.message().starts_with("PartitionTable ") => Ok(List::default()),
             answer => answer,
         }

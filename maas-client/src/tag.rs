@@ -117,13 +117,13 @@ impl Tags {
         let update = self.change_nodes(tag, options).await?;
         let (add, remove) = (distinct(&options.add), distinct(&options.remove));
         let mut missing = Missing::default();
-        // MAAS counts those that it knows.
+        // MAAS counts only existing nodes, so a lower count means that some may be missing.
         if update.added < add.len() as u64 {
             missing.extend(Missing::among(&self.client, &add).await?);
         }
         if update.removed < remove.len() as u64 {
             let removed = Missing::among(&self.client, &remove).await?;
-            missing.extend(removed.without_former());
+            missing.extend(removed.without_possibly_deleted());
         }
         let Some(error) = missing.error() else {
             return Ok(update);

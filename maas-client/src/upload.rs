@@ -18,11 +18,11 @@ use crate::{
     MachineFilter, UserData,
 };
 
-/// The size of a part, in bytes; the server takes at most 10 MiB at once.
-const PART: usize = 4 * 1024 * 1024;
+/// The chunk size in bytes. MAAS accepts at most 10 MiB per request.
+const CHUNK_BYTES: usize = 4 * 1024 * 1024;
 
 /// Maximum number of attempts that make no progress.
-const IN_VAIN: u32 = 3;
+const MAX_STALLED_ATTEMPTS: u32 = 3;
 
 /// Optional settings for uploading a custom image.
 #[options]
@@ -36,7 +36,7 @@ pub struct UploadOptions {
     pub base_image: Option<String>,
 }
 
-fn unreadable(error: &std::io::Error) -> Error {
+fn read_error(error: &std::io::Error) -> Error {
     Error::invalid_input(format!("cannot read the image: {error}"))
 }
 
@@ -53,20 +53,21 @@ fn open_image(path: &Path) -> std::io::Result<File> {
 }
 
 /// Reads until the part is full or the content ends.
-fn fill(content: &mut impl Read, part: &mut Vec<u8>) -> Result<(), Error> {
+fn read_chunk(content: &mut impl Read, part: &mut Vec<u8>) -> Result<(), Error> {
     part.clear();
     content
-        .take(PART as u64)
+        .take(CHUNK_BYTES as u64)
         .read_to_end(part)
         .map(drop)
-        .map_err(|error| unreadable(&error))
+        .map_err(|error| read_error(&error))
 }
 
 /// The SHA-256 in hexadecimal digits, and the size in bytes.
-fn measure(content: &mut impl Read) -> Result<(String, u64), Error> {
-    let (mut hash, mut size, mut part) = (Context::new(&SHA256), 0, Vec::with_capacity(PART));
+fn sha256_and_size(content: &mut impl Read) -> Result<(String, u64), Error> {
+    let (mut hash, mut size, mut part) =
+        (Context::new(&SHA256), 0, Vec::with_capacity(CHUNK_BYTES));
     loop {
-        fill(content, &mut part)?;
+        read_chunk(content, &mut part)?;
         if part.is_empty() {
             break;
         }
@@ -78,22 +79,22 @@ fn measure(content: &mut impl Read) -> Result<(String, u64), Error> {
 
 pub(crate) fn hexadecimal(hash: &Digest) -> String {
     hash.as_ref().iter().fold(String::new(), |mut text, byte| {
-        // Writing to a text cannot fail.
+        // Writing to a `String` cannot fail.
         let _ = write!(text, "{byte:02x}");
         text
     })
 }
 
 /// The unfinished file of an image with this content.
-fn unfinished<'a>(image: &'a BootResource, sha256: &str) -> Option<&'a BootResourceFile> {
+fn incomplete_file<'a>(image: &'a BootResource, sha256: &str) -> Option<&'a BootResourceFile> {
     let files = image.sets.values().flat_map(|set| set.files.values());
     files
         .into_iter()
         .find(|file| !file.complete && file.sha256 == sha256)
 }
 
-/// Whether something else is in a file than what was sent of it: `BootResourceFileUploadHandler` in MAAS's source.
-fn is_shared(error: &Error) -> bool {
+/// Whether MAAS's `BootResourceFileUploadHandler` found other data in the file than this upload sent.
+fn is_content_mismatch(error: &Error) -> bool {
     let words = ["Too much data received", "does not match given SHA256"];
     error.kind() == ErrorKind::BadRequest && words.iter().any(|it| error.message().contains(it))
 }
@@ -101,21 +102,21 @@ fn is_shared(error: &Error) -> bool {
 /// The meaning of a file's `progress` value.
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum Progress {
-    /// The size of the file, in sizes of what has arrived: before MAAS 3.5.
+    /// The file size divided by the bytes received. Used before MAAS 3.5.
     Inverse,
     /// A percentage across the copies on all region controllers. An upload goes to one of them.
     Copies(usize),
 }
 
 impl Progress {
-    /// How many bytes of a file the server has.
+    /// Returns the number of bytes that MAAS has received.
     #[allow(
         clippy::cast_possible_truncation,
         clippy::cast_sign_loss,
         clippy::cast_precision_loss,
         reason = "a fraction with 53 bits tells the byte of files up to a petabyte"
     )]
-    fn arrived(self, file: &BootResourceFile) -> u64 {
+    fn received_bytes(self, file: &BootResourceFile) -> u64 {
         let (progress, size) = (file.progress.unwrap_or_default(), file.size as f64);
         let bytes = match self {
             _ if progress <= 0.0 => 0.0,
@@ -186,8 +187,8 @@ impl BootResources {
         mut content: impl Read + Seek + Send,
         options: &UploadOptions,
     ) -> Result<BootResource, Error> {
-        let (sha256, size) = measure(&mut content)?;
-        let image = match self.uploaded(name, architecture, &sha256).await? {
+        let (sha256, size) = sha256_and_size(&mut content)?;
+        let image = match self.find_uploaded(name, architecture, &sha256).await? {
             Some(image) => image,
             None => {
                 let mut wanted = CreateBootResource::new().sha256(&sha256).size(size);
@@ -198,11 +199,11 @@ impl BootResources {
             }
         };
         let progress = self.progress().await?;
-        let mut part = Vec::with_capacity(PART);
+        let mut part = Vec::with_capacity(CHUNK_BYTES);
         let mut image = image;
-        let (mut most, mut in_vain, mut refused) = (0, 0, None::<Error>);
-        while let Some(file) = unfinished(&image, &sha256) {
-            let start = progress.arrived(file);
+        let (mut max_offset, mut stalled_attempts, mut refused) = (0, 0, None::<Error>);
+        while let Some(file) = incomplete_file(&image, &sha256) {
+            let start = progress.received_bytes(file);
             if start == size && progress != Progress::Copies(1) {
                 // The other region controllers fetch their copies by themselves.
                 break;
@@ -214,9 +215,13 @@ impl BootResources {
                     "delete this image and upload it again; another image has the same content",
                 ));
             }
-            in_vain = if start > most { 0 } else { in_vain + 1 };
-            most = most.max(start);
-            if in_vain > IN_VAIN {
+            stalled_attempts = if start > max_offset {
+                0
+            } else {
+                stalled_attempts + 1
+            };
+            max_offset = max_offset.max(start);
+            if stalled_attempts > MAX_STALLED_ATTEMPTS {
                 let message =
                     format!("the upload stalled: MAAS has received {start} of {size} bytes");
                 return Err(Error::new(ErrorKind::ServerError, message)
@@ -231,9 +236,9 @@ impl BootResources {
             };
             content
                 .seek(SeekFrom::Start(start))
-                .map_err(|error| unreadable(&error))?;
+                .map_err(|error| read_error(&error))?;
             loop {
-                fill(&mut content, &mut part)?;
+                read_chunk(&mut content, &mut part)?;
                 if part.is_empty() {
                     break;
                 }
@@ -246,7 +251,7 @@ impl BootResources {
                     Err(error) if error.kind() == ErrorKind::OutcomeUnknown => break,
                     // Since MAAS 3.8, images with the same content share a file. MAAS appends the duplicate and then
                     // deletes the file, which empties all of them until the content is sent again.
-                    Err(error) if is_shared(&error) => {
+                    Err(error) if is_content_mismatch(&error) => {
                         refused = Some(error);
                         break;
                     }
@@ -272,8 +277,8 @@ impl BootResources {
         Ok(Progress::Copies(count.max(1)))
     }
 
-    /// The image of this name and content, complete or not.
-    async fn uploaded(
+    /// Finds the uploaded image with this name and checksum, even if it is incomplete.
+    async fn find_uploaded(
         &self,
         name: &str,
         architecture: &str,
@@ -300,8 +305,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn hash_and_size_are_those_of_the_content() {
-        let (sha256, size) = measure(&mut &b"abc"[..]).unwrap();
+    fn sha256_and_size_match_content() {
+        let (sha256, size) = sha256_and_size(&mut &b"abc"[..]).unwrap();
         assert_eq!(size, 3);
         assert_eq!(
             sha256,
@@ -310,7 +315,7 @@ mod tests {
     }
 
     #[test]
-    fn the_progress_tells_the_byte() {
+    fn upload_progress_converts_to_exact_byte_offset() {
         let size = 12_345_678_901_u64;
         let file = |progress| BootResourceFile {
             size,
@@ -323,10 +328,10 @@ mod tests {
             for copies in [1, 3] {
                 let progress = file(100.0 * share / f64::from(copies));
                 let copies = Progress::Copies(copies as usize);
-                assert_eq!(copies.arrived(&progress), part);
+                assert_eq!(copies.received_bytes(&progress), part);
             }
             let inverse = if part == 0 { 0.0 } else { 1.0 / share };
-            assert_eq!(Progress::Inverse.arrived(&file(inverse)), part);
+            assert_eq!(Progress::Inverse.received_bytes(&file(inverse)), part);
         }
     }
 }

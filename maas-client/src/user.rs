@@ -39,7 +39,7 @@ pub struct CreateUser {
     pub is_superuser: bool,
 }
 
-/// The one call whose booleans are only numbers.
+/// Sends `is_superuser` as 0 or 1. This is the only endpoint that requires numeric booleans.
 fn flag_as_number(_: &Map<String, Value>, body: &mut Map<String, Value>) -> Result<(), Problem> {
     if let Some(flag) = body.get_mut("is_superuser") {
         *flag = u8::from(*flag == true).into();

@@ -36,10 +36,10 @@ fn major_minor(text: &str) -> Option<(u32, u32)> {
 }
 
 /// Filters for which older MAAS versions use only the last of several values.
-const ONE_VALUE: &[&str] = &["architecture", "pool", "status", "zone"];
+const SINGLE_VALUE_FILTERS: &[&str] = &["architecture", "pool", "status", "zone"];
 
-/// The first version that takes several values of them.
-const SEVERAL_VALUES: &str = "3.3";
+/// The first MAAS version that accepts several values for these filters.
+const MULTI_VALUE_MIN_VERSION: &str = "3.3";
 
 /// Returns the first such filter that has several values.
 pub(crate) fn several_values(
@@ -53,17 +53,17 @@ pub(crate) fn several_values(
         let values = given.get(**name).and_then(Value::as_array);
         values.is_some_and(|values| values.len() > 1)
     };
-    ONE_VALUE.iter().find(is_several).copied()
+    SINGLE_VALUE_FILTERS.iter().find(is_several).copied()
 }
 
 /// Rejects several values for a filter if MAAS would use only one.
 pub(crate) fn check_several(name: &str, server: (u32, u32)) -> Result<(), Error> {
-    if major_minor(SEVERAL_VALUES) <= Some(server) {
+    if major_minor(MULTI_VALUE_MIN_VERSION) <= Some(server) {
         return Ok(());
     }
     let (major, minor) = server;
     let message = format!(
-        "passing several values for {} requires MAAS {SEVERAL_VALUES} or later, but the server runs {major}.{minor}",
+        "passing several values for {} requires MAAS {MULTI_VALUE_MIN_VERSION} or later, but the server runs {major}.{minor}",
         Suggestion::argument(name)
     );
     Err(Error::new(ErrorKind::ServerTooOld, message).with_hint("make one call for each value"))
@@ -102,8 +102,8 @@ pub(crate) fn check(limits: &[Limit], server: (u32, u32)) -> Result<(), Error> {
 /// The warnings that have already been emitted.
 static WARNED: Mutex<BTreeSet<String>> = Mutex::new(BTreeSet::new());
 
-/// Warns, once for each, of what the server's next version does not know any more.
-pub(crate) fn warn_of_last(call: &str, limits: &[Limit], server: (u32, u32)) {
+/// Warns once about each call or argument that the next MAAS version removes.
+pub(crate) fn warn_of_upcoming_removal(call: &str, limits: &[Limit], server: (u32, u32)) {
     for limit in limits {
         let Some(until) = limit
             .until
@@ -140,7 +140,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn numbers_of_a_version() {
+    fn major_and_minor_are_parsed_from_version() {
         let of = |text: &str| {
             Version {
                 version: text.into(),

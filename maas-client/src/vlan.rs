@@ -124,7 +124,7 @@ impl Vlans {
         if !takes_both || changed.primary_rack.is_none() {
             return Ok(changed);
         }
-        // MAAS makes the second controller the first one when that is taken away, although both were to go.
+        // When the primary rack controller is cleared, MAAS promotes the secondary, even if the request cleared both.
         let racks = UpdateVlan {
             primary_rack: Patch::Clear,
             secondary_rack: Patch::Clear,

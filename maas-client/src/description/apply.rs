@@ -9,29 +9,29 @@ use serde_json::{Map, json};
 
 use super::{
     MachineDescription,
-    seen::Seen,
-    settings::KERNEL_TAG,
+    seen::ChangeTracker,
+    settings::KERNEL_TAG_PREFIX,
     snapshot::Snapshot,
     step::{Difference, Step},
 };
 use crate::MachineHandle;
 
 /// Maximum number of apply rounds. If more are needed, MAAS accepts a step without applying it.
-const ROUNDS: usize = 3;
+const MAX_ROUNDS: usize = 3;
 
 /// Maximum number of times that the steps are replanned because another process changed the machine.
-const ROUNDS_WITH_OTHERS: usize = 20;
+const MAX_REPLANS: usize = 20;
 
 /// How a list of steps ended.
-enum Ended {
+enum StepsOutcome {
     Done,
     /// Another process changed the machine, so the remaining steps may no longer apply.
-    Overtaken,
+    ConcurrentChange,
     Failed(Error, Option<Box<Step>>),
 }
 
-/// Whether it is certain that the call with this error has changed nothing.
-fn is_sure(error: &Error) -> bool {
+/// Whether the failed request is certain to have changed nothing.
+fn had_no_effect(error: &Error) -> bool {
     !matches!(
         error.kind(),
         ErrorKind::OutcomeUnknown | ErrorKind::Timeout | ErrorKind::Transport | ErrorKind::Decode
@@ -49,7 +49,7 @@ impl MachineHandle {
         differences.map_err(|error| error.with_operation("machine.plan"))
     }
 
-    /// Carries out what `plan` shows. If a step fails, what was changed until then is put back.
+    /// Applies the steps that `plan` shows. If a step fails, rolls back the earlier steps.
     pub(super) async fn converge(
         &self,
         description: &MachineDescription,
@@ -57,49 +57,58 @@ impl MachineHandle {
     ) -> Result<(), Error> {
         let mut snapshot = Snapshot::read(&self.client, &self.system_id, description).await?;
         let before = snapshot.clone();
-        let mut seen = Seen::new(snapshot.machine());
-        let (mut rounds, mut overtaken) = (0, 0);
+        let mut seen = ChangeTracker::new(snapshot.machine());
+        let (mut rounds, mut replans) = (0, 0);
         loop {
             let steps = match snapshot.steps(description) {
                 Ok(steps) => steps,
-                Err(error) => return Err(self.give_up(error, &before, &mut seen, done).await),
+                Err(error) => {
+                    return Err(self
+                        .roll_back_and_report(error, &before, &mut seen, done)
+                        .await);
+                }
             };
             let Some(step) = steps.first() else {
                 return Ok(());
             };
-            if rounds == ROUNDS || overtaken == ROUNDS_WITH_OTHERS {
+            if rounds == MAX_ROUNDS || replans == MAX_REPLANS {
                 let message = format!(
                     "MAAS accepted the step `{}`, but the machine still does not match the description",
                     step.what
                 );
                 let mut error = Error::new(ErrorKind::ServerError, message);
-                if overtaken > 0 {
+                if replans > 0 {
                     error =
                         error.with_hint("check whether another process is changing this machine");
                 }
-                return Err(self.give_up(error, &before, &mut seen, done).await);
+                return Err(self
+                    .roll_back_and_report(error, &before, &mut seen, done)
+                    .await);
             }
-            snapshot.remember_what_goes(&steps);
-            match self.take(&mut snapshot, &mut seen, steps, done).await {
-                Ended::Done => rounds += 1,
-                Ended::Overtaken => overtaken += 1,
+            snapshot.record_deletions(&steps);
+            match self.run_steps(&mut snapshot, &mut seen, steps, done).await {
+                StepsOutcome::Done => rounds += 1,
+                StepsOutcome::ConcurrentChange => replans += 1,
                 // Another process may just have made the same change.
-                Ended::Failed(error, _)
-                    if is_sure(&error) && self.is_overtaken(&mut seen).await =>
+                StepsOutcome::Failed(error, _)
+                    if had_no_effect(&error) && self.has_concurrent_change(&mut seen).await =>
                 {
-                    overtaken += 1;
+                    replans += 1;
                 }
-                Ended::Failed(error, None) if done.is_empty() => return Err(error),
-                Ended::Failed(error, step) => {
+                StepsOutcome::Failed(error, None) if done.is_empty() => return Err(error),
+                StepsOutcome::Failed(error, step) => {
                     let step = step.as_deref();
-                    if let Some(step) = step.filter(|_| !is_sure(&error)) {
-                        self.expect(&snapshot, description, step, &mut seen).await;
+                    if let Some(step) = step.filter(|_| !had_no_effect(&error)) {
+                        self.claim_possible_changes(&snapshot, description, step, &mut seen)
+                            .await;
                     }
                     let error = match step {
                         Some(step) => error.with_evidence("failed step", step.what.clone()),
                         None => error,
                     };
-                    return Err(self.give_up(error, &before, &mut seen, done).await);
+                    return Err(self
+                        .roll_back_and_report(error, &before, &mut seen, done)
+                        .await);
                 }
             }
             let mut next = Snapshot::read(&self.client, &self.system_id, description).await?;
@@ -110,70 +119,73 @@ impl MachineHandle {
     }
 
     /// Runs the steps until another process changes the machine, which is read again before each step.
-    async fn take(
+    async fn run_steps(
         &self,
         snapshot: &mut Snapshot,
-        seen: &mut Seen,
+        seen: &mut ChangeTracker,
         steps: Vec<Step>,
         done: &mut Vec<String>,
-    ) -> Ended {
+    ) -> StepsOutcome {
         for step in steps {
             match self.get().await {
-                Ok(now) if seen.compare(&now) => return Ended::Overtaken,
+                Ok(now) if seen.compare(&now) => return StepsOutcome::ConcurrentChange,
                 Ok(now) => snapshot.refresh_interfaces(&now),
-                Err(error) => return Ended::Failed(error, None),
+                Err(error) => return StepsOutcome::Failed(error, None),
             }
             match snapshot.execute(&self.client, &step).await {
                 Ok(written) => seen.write(written),
-                Err(error) => return Ended::Failed(error, Some(Box::new(step))),
+                Err(error) => return StepsOutcome::Failed(error, Some(Box::new(step))),
             }
             done.push(step.what);
         }
-        Ended::Done
+        StepsOutcome::Done
     }
 
-    async fn is_overtaken(&self, seen: &mut Seen) -> bool {
+    async fn has_concurrent_change(&self, seen: &mut ChangeTracker) -> bool {
         self.get().await.is_ok_and(|now| seen.compare(&now))
     }
 
     /// Attributes to this call whatever a step with an unknown outcome may have changed.
-    async fn expect(
+    async fn claim_possible_changes(
         &self,
         snapshot: &Snapshot,
         description: &MachineDescription,
         step: &Step,
-        seen: &mut Seen,
+        seen: &mut ChangeTracker,
     ) {
         if let Ok(now) = Snapshot::read(&self.client, &self.system_id, description).await {
-            let things = snapshot.things_of(step).into_iter();
-            seen.expect(things.chain(now.things_of(step)), now.machine());
+            let components = snapshot.affected_components(step).into_iter();
+            seen.claim_possible_changes(
+                components.chain(now.affected_components(step)),
+                now.machine(),
+            );
         }
     }
 
     /// Rolls back the applied steps, except where another process has made changes since, and reports what remains.
-    async fn give_up(
+    async fn roll_back_and_report(
         &self,
         error: Error,
         before: &Snapshot,
-        seen: &mut Seen,
+        seen: &mut ChangeTracker,
         done: &[String],
     ) -> Error {
-        if done.is_empty() && is_sure(&error) {
+        if done.is_empty() && had_no_effect(&error) {
             return error.with_details(json!({ "done": done, "put_back": [], "different": [] }));
         }
         let mut put_back = Vec::new();
-        let different = self.put_back(before, seen, &mut put_back).await;
+        let different = self.roll_back(before, seen, &mut put_back).await;
         let names = |different: &[Difference]| {
             let names: Vec<_> = different.iter().map(|it| it.name.as_str()).collect();
             names.join(", ")
         };
         let state = match &different {
-            Ok((own, theirs)) if own.is_empty() && theirs.is_empty() => {
+            Ok((own, external_changes)) if own.is_empty() && external_changes.is_empty() => {
                 "the previous configuration was restored".to_owned()
             }
-            Ok((own, theirs)) if own.is_empty() => format!(
+            Ok((own, external_changes)) if own.is_empty() => format!(
                 "the previous configuration was restored, except for changes by another process: {}",
-                names(theirs)
+                names(external_changes)
             ),
             Ok((own, _)) => format!("incomplete, could not restore {}", names(own)),
             Err(_) => format!(
@@ -185,35 +197,39 @@ impl MachineHandle {
                 }
             ),
         };
-        let (own, theirs) = different.unwrap_or_default();
-        let different: Vec<Value> = own.iter().chain(&theirs).map(|it| json!(it)).collect();
+        let (own, external_changes) = different.unwrap_or_default();
+        let different: Vec<Value> = own
+            .iter()
+            .chain(&external_changes)
+            .map(|it| json!(it))
+            .collect();
         error
             .with_evidence("rollback", state)
             .with_details(json!({ "done": done, "put_back": put_back, "different": different }))
     }
 
     /// Rolls back, and returns the remaining differences: those made by this call, and those made by other processes.
-    async fn put_back(
+    async fn roll_back(
         &self,
         before: &Snapshot,
-        seen: &mut Seen,
+        seen: &mut ChangeTracker,
         done: &mut Vec<String>,
     ) -> Result<(Vec<Difference>, Vec<Difference>), Error> {
-        let original = before.to_put_back();
+        let original = before.rollback_description();
         let (mut is_over, mut rounds) = (false, 0);
         loop {
             let mut now = Snapshot::read(&self.client, &self.system_id, &original).await?;
             seen.compare(now.machine());
-            let wanted = before.to_put_back_beside(&now, seen.theirs());
-            if is_over || rounds == ROUNDS_WITH_OTHERS {
+            let wanted = before.rollback_description_preserving(&now, seen.external_changes());
+            if is_over || rounds == MAX_REPLANS {
                 let own = now.differences(&wanted)?;
-                let mut theirs = now.differences(&original).unwrap_or_default();
-                theirs.retain(|it| own.iter().all(|own| own.name != it.name));
-                return Ok((own, theirs));
+                let mut external_changes = now.differences(&original).unwrap_or_default();
+                external_changes.retain(|it| own.iter().all(|own| own.name != it.name));
+                return Ok((own, external_changes));
             }
             let steps = now.steps(&wanted)?;
-            let ended = self.take(&mut now, seen, steps, done).await;
-            is_over = !matches!(ended, Ended::Overtaken);
+            let ended = self.run_steps(&mut now, seen, steps, done).await;
+            is_over = !matches!(ended, StepsOutcome::ConcurrentChange);
             rounds += 1;
         }
     }
@@ -293,7 +309,10 @@ impl MachineHandle {
         let mut description = snapshot.named_description();
         let tags = description.tags.get_or_insert_default();
         // The tag's name is meaningless, and another region would not have its kernel options.
-        if let Some(place) = tags.iter().position(|tag| tag.starts_with(KERNEL_TAG)) {
+        if let Some(place) = tags
+            .iter()
+            .position(|tag| tag.starts_with(KERNEL_TAG_PREFIX))
+        {
             let tag = self.client.tags().get(&tags.remove(place)).await?;
             description.kernel_opts = Some(tag.kernel_opts);
         }
@@ -310,7 +329,7 @@ impl MachineHandle {
 
 /// Removes nulls, empty strings, empty collections and `false`.
 fn drop_empty(value: &mut Value) {
-    let says_something = |value: &Value| match value {
+    let has_content = |value: &Value| match value {
         Value::Null | Value::Bool(false) => false,
         Value::String(text) => !text.is_empty(),
         Value::Array(values) => !values.is_empty(),
@@ -320,7 +339,7 @@ fn drop_empty(value: &mut Value) {
     match value {
         Value::Object(fields) => {
             fields.values_mut().for_each(drop_empty);
-            fields.retain(|_, value| says_something(value));
+            fields.retain(|_, value| has_content(value));
         }
         Value::Array(values) => values.iter_mut().for_each(drop_empty),
         _ => {}

@@ -41,13 +41,13 @@ pub struct Planned {
     pub message: Option<String>,
 }
 
-fn read(description: &Map<String, Value>) -> Result<MachineDescription, Error> {
+fn parse_description(description: &Map<String, Value>) -> Result<MachineDescription, Error> {
     serde_json::from_value(description.clone().into())
         .map_err(|error| Error::invalid_input(format!("invalid `description`: {error}")))
 }
 
 /// Requires a filter, so that a forgotten one cannot repartition every machine in the region.
-fn check_condition(
+fn require_filter_if_destructive(
     machines: &MachineFilter,
     description: &MachineDescription,
 ) -> Result<(), Error> {
@@ -85,7 +85,7 @@ impl Machines {
         machines: &MachineFilter,
         #[wire("description")] description: &Map<String, Value>,
     ) -> Result<Vec<Planned>, Error> {
-        let description = &read(description)?;
+        let description = &parse_description(description)?;
         let found = self.list(machines).await?.complete()?;
         let one = |machine: Machine| async move {
             let planned = self
@@ -120,8 +120,8 @@ impl Machines {
         #[wire("description")] description: &Map<String, Value>,
     ) -> Result<Vec<Applied>, Error> {
         let named = |error: Error| error.with_operation("machine.apply_each");
-        let description = &read(description).map_err(named)?;
-        check_condition(machines, description).map_err(named)?;
+        let description = &parse_description(description).map_err(named)?;
+        require_filter_if_destructive(machines, description).map_err(named)?;
         let found = self.list(machines).await?.complete()?;
         let one = |machine: Machine| async move {
             let mut steps = Vec::new();

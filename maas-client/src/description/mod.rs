@@ -294,13 +294,13 @@ fn describes_network(description: &MachineDescription) -> bool {
     description
         .interfaces
         .as_ref()
-        .is_some_and(|cards| !cards.is_empty())
+        .is_some_and(|nics| !nics.is_empty())
         || !description.bonds.is_empty()
         || !description.vlans.is_empty()
         || !description.bridges.is_empty()
 }
 
-fn stands_on_gone(name: &str, below: &str) -> Error {
+fn deleted_dependency_error(name: &str, below: &str) -> Error {
     Error::invalid_input(format!(
         "\"{name}\" depends on \"{below}\", which must be deleted to apply the description"
     ))
@@ -310,21 +310,21 @@ fn stands_on_gone(name: &str, below: &str) -> Error {
 impl MachineDescription {
     /// The links of all interfaces.
     fn links(&self) -> impl Iterator<Item = &LinkDescription> {
-        let cards = self.interfaces.iter().flatten().map(|card| &card.links);
+        let nics = self.interfaces.iter().flatten().map(|nic| &nic.links);
         let bonds = self.bonds.iter().map(|bond| &bond.links);
         let vlans = self.vlans.iter().map(|vlan| &vlan.links);
         let bridges = self.bridges.iter().map(|bridge| &bridge.links);
-        let links = cards.chain(bonds).chain(vlans).chain(bridges);
+        let links = nics.chain(bonds).chain(vlans).chain(bridges);
         links.flatten().flatten()
     }
 
     /// The lists of links of all interfaces.
     fn links_mut(&mut self) -> impl Iterator<Item = &mut Vec<LinkDescription>> {
-        let cards = self.interfaces.iter_mut().flatten();
-        let cards = cards.map(|card| &mut card.links);
+        let nics = self.interfaces.iter_mut().flatten();
+        let nics = nics.map(|nic| &mut nic.links);
         let bonds = self.bonds.iter_mut().map(|bond| &mut bond.links);
         let vlans = self.vlans.iter_mut().map(|vlan| &mut vlan.links);
         let bridges = self.bridges.iter_mut().map(|bridge| &mut bridge.links);
-        cards.chain(bonds).chain(vlans).chain(bridges).flatten()
+        nics.chain(bonds).chain(vlans).chain(bridges).flatten()
     }
 }

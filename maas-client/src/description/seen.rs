@@ -1,7 +1,7 @@
-//! What a machine looks like between two steps: by this other programs' changes are noticed.
+//! Detects changes that other processes make to a machine between steps.
 //!
-//! MAAS has no lock for a machine's layout, and the last one who writes wins. So the machine is read again right before each
-//! write, and compared with what it was after the last one.
+//! MAAS has no lock for a machine's configuration, so the last write wins. The machine is therefore read again before
+//! each write and compared with its state after the previous write.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,38 +9,38 @@ use crate::{Filesystem, Interface, LinkMode, Machine};
 
 /// A mutable part of a machine. IDs stay the same when names change.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Thing {
+pub(super) enum Component {
     Setting(&'static str),
     Tag(String),
     BootDisk,
-    /// A block device, by its number.
+    /// A block device, by ID.
     Device(i64),
     Partition(i64),
-    /// A RAID, a volume group or a bcache, which MAAS numbers together.
+    /// A RAID, volume group or bcache. These share one ID space in MAAS.
     Group(i64),
     Interface(i64),
 }
 
 /// The effect of a write, according to the response.
 #[derive(Debug, Default)]
-pub(super) struct Written {
+pub(super) struct WriteEffect {
     /// The written parts and their new state, or `None` if deleted.
-    pub(super) things: Vec<(Thing, Option<String>)>,
+    pub(super) components: Vec<(Component, Option<String>)>,
     /// The parts that MAAS changes as a side effect.
-    pub(super) around: BTreeSet<Thing>,
+    pub(super) side_effects: BTreeSet<Component>,
 }
 
-impl Written {
-    pub(super) fn one(thing: Thing, state: Option<String>) -> Self {
+impl WriteEffect {
+    pub(super) fn one(component: Component, state: Option<String>) -> Self {
         Self {
-            things: vec![(thing, state)],
-            around: BTreeSet::new(),
+            components: vec![(component, state)],
+            side_effects: BTreeSet::new(),
         }
     }
 }
 
 /// A fingerprint of a filesystem's configuration. A recreated filesystem has a new UUID.
-pub(super) fn of_filesystem(filesystem: Option<&Filesystem>) -> String {
+pub(super) fn filesystem_fingerprint(filesystem: Option<&Filesystem>) -> String {
     filesystem.map_or_else(String::new, |it| {
         let text = |text: &Option<String>| text.clone().unwrap_or_default();
         let parts = [&it.uuid, &it.label, &it.mount_point, &it.mount_options].map(text);
@@ -49,7 +49,7 @@ pub(super) fn of_filesystem(filesystem: Option<&Filesystem>) -> String {
 }
 
 /// A fingerprint of an interface's configuration.
-pub(super) fn of_interface(interface: &Interface) -> String {
+pub(super) fn interface_fingerprint(interface: &Interface) -> String {
     // MAAS lists links in no order, and brings interfaces without an address up by itself.
     let chosen = interface.links.iter();
     let chosen = chosen.filter(|link| link.mode != LinkMode::LinkUp);
@@ -59,8 +59,8 @@ pub(super) fn of_interface(interface: &Interface) -> String {
     format!("{vlan:?} {links:?} {mtu:?} {:?}", interface.parents)
 }
 
-/// The settings that a description is about, and the status, by which others take a machine.
-pub(super) fn of_settings(machine: &Machine) -> Vec<(Thing, String)> {
+/// Returns the settings that a description covers, and the status, which reveals an allocation by another process.
+pub(super) fn setting_values(machine: &Machine) -> Vec<(Component, String)> {
     let name = |name: Option<&String>| name.cloned().unwrap_or_default();
     let settings = [
         ("hostname", machine.hostname.clone()),
@@ -74,11 +74,11 @@ pub(super) fn of_settings(machine: &Machine) -> Vec<(Thing, String)> {
     ];
     settings
         .into_iter()
-        .map(|(setting, value)| (Thing::Setting(setting), value))
+        .map(|(setting, value)| (Component::Setting(setting), value))
         .collect()
 }
 
-fn of_machine(machine: &Machine) -> BTreeMap<Thing, String> {
+fn machine_fingerprints(machine: &Machine) -> BTreeMap<Component, String> {
     let devices = machine.blockdevice_set.iter();
     let partitions = devices.clone().flat_map(|device| &device.partitions);
     let groups = machine.volume_groups.iter().map(|group| group.id);
@@ -86,113 +86,122 @@ fn of_machine(machine: &Machine) -> BTreeMap<Thing, String> {
     let groups = groups.chain(machine.bcaches.iter().map(|bcache| bcache.id));
     let tags = machine.tag_names.iter();
     let boot_disk = machine.boot_disk.as_ref().map(|disk| disk.id.to_string());
-    of_settings(machine)
+    setting_values(machine)
         .into_iter()
-        .chain(tags.map(|tag| (Thing::Tag(tag.clone()), String::new())))
-        .chain(boot_disk.map(|disk| (Thing::BootDisk, disk)))
-        .chain(devices.map(|it| (Thing::Device(it.id), of_filesystem(it.filesystem.as_ref()))))
-        .chain(partitions.map(|it| {
+        .chain(tags.map(|tag| (Component::Tag(tag.clone()), String::new())))
+        .chain(boot_disk.map(|disk| (Component::BootDisk, disk)))
+        .chain(devices.map(|it| {
             (
-                Thing::Partition(it.id),
-                of_filesystem(it.filesystem.as_ref()),
+                Component::Device(it.id),
+                filesystem_fingerprint(it.filesystem.as_ref()),
             )
         }))
-        .chain(groups.map(|id| (Thing::Group(id), String::new())))
+        .chain(partitions.map(|it| {
+            (
+                Component::Partition(it.id),
+                filesystem_fingerprint(it.filesystem.as_ref()),
+            )
+        }))
+        .chain(groups.map(|id| (Component::Group(id), String::new())))
         .chain(
             machine
                 .interface_set
                 .iter()
-                .map(|it| (Thing::Interface(it.id), of_interface(it))),
+                .map(|it| (Component::Interface(it.id), interface_fingerprint(it))),
         )
         .collect()
 }
 
 /// The last observed state of a machine, and the changes that other processes have made since this call started.
 #[derive(Debug)]
-pub(super) struct Seen {
-    last: BTreeMap<Thing, String>,
-    around: BTreeSet<Thing>,
-    theirs: BTreeSet<Thing>,
+pub(super) struct ChangeTracker {
+    last: BTreeMap<Component, String>,
+    side_effects: BTreeSet<Component>,
+    external_changes: BTreeSet<Component>,
 }
 
-impl Seen {
+impl ChangeTracker {
     pub(super) fn new(machine: &Machine) -> Self {
         Self {
-            last: of_machine(machine),
-            around: BTreeSet::new(),
-            theirs: BTreeSet::new(),
+            last: machine_fingerprints(machine),
+            side_effects: BTreeSet::new(),
+            external_changes: BTreeSet::new(),
         }
     }
 
     /// Records a write by this call.
-    pub(super) fn write(&mut self, written: Written) {
-        for (thing, state) in written.things {
+    pub(super) fn write(&mut self, written: WriteEffect) {
+        for (component, state) in written.components {
             match state {
-                Some(state) => drop(self.last.insert(thing, state)),
-                None => drop(self.last.remove(&thing)),
+                Some(state) => drop(self.last.insert(component, state)),
+                None => drop(self.last.remove(&component)),
             }
         }
-        self.around.extend(written.around);
+        self.side_effects.extend(written.side_effects);
     }
 
     /// Compares the machine with its last state. Returns whether another process has changed it.
     pub(super) fn compare(&mut self, machine: &Machine) -> bool {
-        let now = of_machine(machine);
+        let now = machine_fingerprints(machine);
         let before = std::mem::replace(&mut self.last, now);
-        let around = std::mem::take(&mut self.around);
+        let side_effects = std::mem::take(&mut self.side_effects);
         let now = &self.last;
-        let differs = |thing: &&Thing| match (before.get(*thing), now.get(*thing)) {
-            (Some(before), Some(now)) => before != now && !around.contains(*thing),
+        let differs = |component: &&Component| match (before.get(*component), now.get(*component)) {
+            (Some(before), Some(now)) => before != now && !side_effects.contains(*component),
             _ => true,
         };
-        let changed: BTreeSet<Thing> = before
+        let changed: BTreeSet<Component> = before
             .keys()
             .chain(now.keys())
             .filter(differs)
             .cloned()
             .collect();
         let is_changed = !changed.is_empty();
-        self.theirs.extend(changed);
+        self.external_changes.extend(changed);
         is_changed
     }
 
     /// Attributes the next change of these parts to this call, whose write has an unknown outcome.
-    pub(super) fn expect(&mut self, things: impl IntoIterator<Item = Thing>, machine: &Machine) {
-        let now = of_machine(machine);
-        for thing in things {
-            match now.get(&thing) {
-                Some(state) => drop(self.last.insert(thing, state.clone())),
-                None => drop(self.last.remove(&thing)),
+    pub(super) fn claim_possible_changes(
+        &mut self,
+        components: impl IntoIterator<Item = Component>,
+        machine: &Machine,
+    ) {
+        let now = machine_fingerprints(machine);
+        for component in components {
+            match now.get(&component) {
+                Some(state) => drop(self.last.insert(component, state.clone())),
+                None => drop(self.last.remove(&component)),
             }
         }
     }
 
     /// The parts that other processes have changed.
-    pub(super) fn theirs(&self) -> &BTreeSet<Thing> {
-        &self.theirs
+    pub(super) fn external_changes(&self) -> &BTreeSet<Component> {
+        &self.external_changes
     }
 }
 
 /// A device or interface that depends on disks or NICs.
-pub(super) struct Carried {
-    /// The names of these.
+pub(super) struct Dependent {
+    /// The names of the backing disks or NICs.
     pub(super) by: BTreeSet<String>,
-    /// Whether others have changed it.
-    pub(super) is_theirs: bool,
+    /// Whether another process has changed the device or interface.
+    pub(super) changed_externally: bool,
 }
 
 /// The disks or NICs that other processes have changed. Those that back the same device count as one.
-pub(super) fn carriers_of_others(carried: &[Carried]) -> BTreeSet<String> {
-    let mut theirs = BTreeSet::new();
+pub(super) fn externally_changed_hardware(dependents: &[Dependent]) -> BTreeSet<String> {
+    let mut external_changes = BTreeSet::new();
     loop {
-        let count = theirs.len();
-        for it in carried {
-            if it.is_theirs || !it.by.is_disjoint(&theirs) {
-                theirs.extend(it.by.iter().cloned());
+        let count = external_changes.len();
+        for it in dependents {
+            if it.changed_externally || !it.by.is_disjoint(&external_changes) {
+                external_changes.extend(it.by.iter().cloned());
             }
         }
-        if theirs.len() == count {
-            return theirs;
+        if external_changes.len() == count {
+            return external_changes;
         }
     }
 }

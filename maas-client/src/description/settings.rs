@@ -1,4 +1,4 @@
-//! Names, places, tags, power and kernel options.
+//! Machine settings: hostname, domain, zone, resource pool, tags, power and kernel options.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,26 +7,29 @@ use sdk_transport::{Error, Patch, Suggestion, message};
 
 use super::{
     MachineDescription,
-    seen::Thing,
-    step::{Act, Difference, Step},
+    seen::Component,
+    step::{Action, Difference, Step},
 };
 use crate::{Client, Machine, MachineFilter, MachineUpdate, PowerParameters, upload::hexadecimal};
 
-/// The beginning of tags that hold kernel options.
-pub(super) const KERNEL_TAG: &str = "kernel-options-";
+/// The prefix of tags that hold kernel options.
+pub(super) const KERNEL_TAG_PREFIX: &str = "kernel-options-";
 
-/// The tag that holds these kernel options: the same options have the same one.
+/// Derives a tag name from kernel options, so that equal options share a tag.
 fn kernel_tag(options: &str) -> String {
     let hash = hexadecimal(&digest(&SHA256, options.as_bytes()));
-    format!("{KERNEL_TAG}{}", &hash[..16])
+    format!("{KERNEL_TAG_PREFIX}{}", &hash[..16])
 }
 
-/// The settings that a plain change of the machine sets: name, what it is, what it should be.
-fn settings(machine: &Machine, wanted: &MachineDescription) -> Vec<(&'static str, String, String)> {
+/// Returns the settings that a machine update must change, as (name, current value, desired value).
+fn changed_settings(
+    machine: &Machine,
+    wanted: &MachineDescription,
+) -> Vec<(&'static str, String, String)> {
     let domain = machine.domain.as_ref().map(|domain| domain.name.clone());
     let zone = machine.zone.as_ref().map(|zone| zone.name.clone());
     let pool = machine.pool.as_ref().map(|pool| pool.name.clone());
-    // A host's name may come with its domain.
+    // The hostname may include a domain.
     let full = wanted
         .hostname
         .as_deref()
@@ -68,23 +71,23 @@ pub(super) struct Region {
     zones: Option<Vec<String>>,
     pools: Option<Vec<String>>,
     domains: Option<Vec<String>>,
-    /// Whether another machine has the name.
+    /// Whether another machine has the desired hostname.
     hostname_is_taken: bool,
-    /// All tags, and whether MAAS gives them by a definition.
+    /// All tags, and whether each is automatic (has a definition).
     tags: BTreeMap<String, bool>,
-    /// The power parameters, if the description is about them.
+    /// The current power parameters. Read only if the description sets them.
     power: Option<PowerParameters>,
 }
 
 impl Region {
-    /// Reads what the description names and the machine does not have.
+    /// Reads the region objects that are needed to validate the requested changes.
     pub(super) async fn read(
         client: &Client,
         machine: &Machine,
         wanted: &MachineDescription,
     ) -> Result<Self, Error> {
         let mut region = Self::default();
-        for (name, _, should) in settings(machine, wanted) {
+        for (name, _, should) in changed_settings(machine, wanted) {
             match name {
                 "zone" => {
                     let zones = client.zones().list().await?.complete()?;
@@ -120,7 +123,7 @@ impl Region {
         Ok(region)
     }
 
-    /// The power parameters as they are.
+    /// The current power parameters.
     pub(super) fn power(&self) -> Option<&PowerParameters> {
         self.power.as_ref()
     }
@@ -166,7 +169,7 @@ fn check_hostname(name: &str) -> Result<(), Error> {
     )
 }
 
-/// The tags that a machine is to have.
+/// Returns the desired tags of a machine.
 fn wanted_tags(
     region: &Region,
     machine: &Machine,
@@ -181,7 +184,7 @@ fn wanted_tags(
             format!(" both contain \"{tag}\"")
         ]));
     }
-    let is_kernel = |tag: &String| tag.starts_with(KERNEL_TAG);
+    let is_kernel = |tag: &String| tag.starts_with(KERNEL_TAG_PREFIX);
     // MAAS reapplies automatic tags, which have a definition.
     let is_automatic = |tag: &String| region.tags.get(tag).copied().unwrap_or_default();
     if wanted.only && wanted.tags.is_some() {
@@ -212,7 +215,7 @@ fn wanted_tags(
 }
 
 /// Whether the machine already has the requested power parameters.
-fn has_power(region: &Region, wanted: &MachineDescription) -> bool {
+fn power_parameters_match(region: &Region, wanted: &MachineDescription) -> bool {
     let Some(wanted) = &wanted.power_parameters else {
         return true;
     };
@@ -221,7 +224,7 @@ fn has_power(region: &Region, wanted: &MachineDescription) -> bool {
     wanted.expose_all().iter().all(has)
 }
 
-/// The step to the settings that are described. MAAS takes all of them or none.
+/// Plans one step for all changed settings. MAAS applies them atomically.
 pub(super) fn steps(
     region: &Region,
     machine: &Machine,
@@ -229,7 +232,7 @@ pub(super) fn steps(
 ) -> Result<Vec<Step>, Error> {
     let mut steps = Vec::new();
     let (mut differences, mut update) = (Vec::new(), MachineUpdate::new());
-    for (name, is, should) in settings(machine, wanted) {
+    for (name, is, should) in changed_settings(machine, wanted) {
         region.check(name, &should)?;
         differences.push(Difference::new(name, Some(is), Some(should.clone())));
         match name {
@@ -243,7 +246,7 @@ pub(super) fn steps(
         }
     }
     let has_type = update.power_type.is_none();
-    if !has_power(region, wanted) {
+    if !power_parameters_match(region, wanted) {
         let power_type = wanted.power_type.as_ref().unwrap_or(&machine.power_type);
         update.power_type = Some(power_type.clone());
         update.power_parameters.clone_from(&wanted.power_parameters);
@@ -260,14 +263,14 @@ pub(super) fn steps(
         let names: Vec<_> = differences.iter().map(|it| it.name.clone()).collect();
         steps.push(Step {
             what: format!("set {}", names.join(", ")),
-            act: Act::Update(Box::new(update)),
+            action: Action::Update(Box::new(update)),
             differences,
         });
     }
     Ok(steps)
 }
 
-/// The steps to the tags that are described.
+/// Plans the steps that create, add and remove tags.
 pub(super) fn tag_steps(
     region: &Region,
     machine: &Machine,
@@ -277,16 +280,16 @@ pub(super) fn tag_steps(
     let has: BTreeSet<String> = machine.tag_names.iter().cloned().collect();
     let tags = wanted_tags(region, machine, wanted)?;
     let shown = |tags: &BTreeSet<String>| Some(tags.iter().cloned().collect::<Vec<_>>().join(", "));
-    let mut push = |what: String, act| {
+    let mut push = |what: String, action| {
         steps.push(Step {
             what,
-            act,
+            action,
             differences: vec![Difference::new("tags", shown(&has), shown(&tags))],
         });
     };
     for tag in tags.difference(&has) {
         if !region.tags.contains_key(tag) {
-            let kernel_opts = if tag.starts_with(KERNEL_TAG) {
+            let kernel_opts = if tag.starts_with(KERNEL_TAG_PREFIX) {
                 wanted.kernel_opts.clone()
             } else {
                 wanted.tag_kernel_opts.get(tag).cloned()
@@ -294,41 +297,41 @@ pub(super) fn tag_steps(
             let name = tag.clone();
             push(
                 format!("create tag {tag}"),
-                Act::CreateTag { name, kernel_opts },
+                Action::CreateTag { name, kernel_opts },
             );
         }
-        push(format!("add tag {tag}"), Act::AddTag(tag.clone()));
+        push(format!("add tag {tag}"), Action::AddTag(tag.clone()));
     }
     for tag in has.difference(&tags) {
-        push(format!("remove tag {tag}"), Act::RemoveTag(tag.clone()));
+        push(format!("remove tag {tag}"), Action::RemoveTag(tag.clone()));
     }
     Ok(steps)
 }
 
 /// Removes the settings that other processes have changed from a description, so that they are kept.
-pub(super) fn leave_to_others(
+pub(super) fn preserve_external_changes(
     wanted: &mut MachineDescription,
     now: &Machine,
-    theirs: &BTreeSet<Thing>,
+    external_changes: &BTreeSet<Component>,
 ) {
-    for thing in theirs {
-        match thing {
-            Thing::Setting("hostname") => wanted.hostname = None,
-            Thing::Setting("domain") => wanted.domain = None,
-            Thing::Setting("description") => wanted.description = None,
-            Thing::Setting("zone") => wanted.zone = None,
-            Thing::Setting("pool") => wanted.pool = None,
-            Thing::Setting("min_hwe_kernel") => wanted.min_hwe_kernel = None,
-            Thing::Setting("power_type") => {
+    for component in external_changes {
+        match component {
+            Component::Setting("hostname") => wanted.hostname = None,
+            Component::Setting("domain") => wanted.domain = None,
+            Component::Setting("description") => wanted.description = None,
+            Component::Setting("zone") => wanted.zone = None,
+            Component::Setting("pool") => wanted.pool = None,
+            Component::Setting("min_hwe_kernel") => wanted.min_hwe_kernel = None,
+            Component::Setting("power_type") => {
                 (wanted.power_type, wanted.power_parameters) = (None, None);
             }
-            Thing::Tag(tag) => {
+            Component::Tag(tag) => {
                 let tags = wanted.tags.get_or_insert_default();
                 tags.retain(|known| known != tag);
                 if now.tag_names.contains(tag) {
                     tags.push(tag.clone());
                 }
-                if tag.starts_with(KERNEL_TAG) {
+                if tag.starts_with(KERNEL_TAG_PREFIX) {
                     wanted.kernel_opts = None;
                 }
             }

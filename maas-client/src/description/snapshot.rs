@@ -1,4 +1,4 @@
-//! A machine and what the region knows, at one moment: all that a plan depends on.
+//! A snapshot of the machine and region state that a plan depends on.
 
 use std::collections::BTreeSet;
 
@@ -7,9 +7,9 @@ use sdk_transport::{Error, ErrorKind};
 use super::{
     MachineDescription, describes_network, describes_storage,
     network::Network,
-    seen::{Thing, Written, carriers_of_others, of_settings as settings_of},
-    settings::{self, KERNEL_TAG, Region},
-    step::{Act, Difference, Step, differences},
+    seen::{Component, WriteEffect, externally_changed_hardware, setting_values as settings_of},
+    settings::{self, KERNEL_TAG_PREFIX, Region},
+    step::{Action, Difference, Step, differences},
     storage::{self, Storage},
 };
 use crate::{Client, Machine, NodeStatus, UpdateTagNodes};
@@ -50,7 +50,7 @@ impl Snapshot {
         })
     }
 
-    /// Everything of a machine that can be described.
+    /// Reads the full configuration of a machine, including storage and network.
     pub(super) async fn whole(client: &Client, system_id: &str) -> Result<Self, Error> {
         let machine = client.machine(system_id).get().await?;
         let nothing = MachineDescription::new();
@@ -78,39 +78,39 @@ impl Snapshot {
     pub(super) fn named_description(&self) -> MachineDescription {
         let mut description = self.description();
         if let Some(network) = &self.network {
-            network.name_all(&mut description);
+            network.replace_ids_with_names(&mut description);
         }
         description
     }
 
     /// Like `description`, but with power parameters and explicitly empty text and kernel options, for a rollback.
-    pub(super) fn to_put_back(&self) -> MachineDescription {
+    pub(super) fn rollback_description(&self) -> MachineDescription {
         let mut description = self.description();
         description.power_parameters = self.region.power().cloned();
         description.description = Some(self.machine.description.clone());
         description.min_hwe_kernel = Some(self.machine.min_hwe_kernel.clone().unwrap_or_default());
-        let is_kernel = |tag: &String| tag.starts_with(KERNEL_TAG);
+        let is_kernel = |tag: &String| tag.starts_with(KERNEL_TAG_PREFIX);
         if !self.machine.tag_names.iter().any(is_kernel) {
             description.kernel_opts = Some(String::new());
         }
         description
     }
 
-    /// Like `to_put_back`, but keeps the parts that other processes changed, and everything on the same disks and NICs.
-    pub(super) fn to_put_back_beside(
+    /// Like `rollback_description`, but keeps the parts that other processes changed, and everything on the same disks and NICs.
+    pub(super) fn rollback_description_preserving(
         &self,
         now: &Self,
-        theirs: &BTreeSet<Thing>,
+        external_changes: &BTreeSet<Component>,
     ) -> MachineDescription {
-        let (mut wanted, mut is) = (self.to_put_back(), now.description());
-        settings::leave_to_others(&mut wanted, &now.machine, theirs);
+        let (mut wanted, mut is) = (self.rollback_description(), now.description());
+        settings::preserve_external_changes(&mut wanted, &now.machine, external_changes);
         if let (Some(before), Some(now)) = (&self.storage, &now.storage) {
-            let mut carried = before.carried(theirs);
-            carried.extend(now.carried(theirs));
-            let disks = carriers_of_others(&carried);
+            let mut dependents = before.dependents(external_changes);
+            dependents.extend(now.dependents(external_changes));
+            let disks = externally_changed_hardware(&dependents);
             before.retain(&mut wanted, |disk| !disks.contains(disk));
             now.retain(&mut is, |disk| disks.contains(disk));
-            let boots = if theirs.contains(&Thing::BootDisk) {
+            let boots = if external_changes.contains(&Component::BootDisk) {
                 now.boot_disk()
             } else {
                 before.boot_disk()
@@ -124,11 +124,11 @@ impl Snapshot {
             wanted.bcaches.append(&mut is.bcaches);
         }
         if let (Some(before), Some(now)) = (&self.network, &now.network) {
-            let mut carried = before.carried(theirs);
-            carried.extend(now.carried(theirs));
-            let cards = carriers_of_others(&carried);
-            before.retain(&mut wanted, |card| !cards.contains(card));
-            now.retain(&mut is, |card| cards.contains(card));
+            let mut dependents = before.dependents(external_changes);
+            dependents.extend(now.dependents(external_changes));
+            let nics = externally_changed_hardware(&dependents);
+            before.retain(&mut wanted, |nic| !nics.contains(nic));
+            now.retain(&mut is, |nic| nics.contains(nic));
             let all = wanted.interfaces.get_or_insert_default();
             all.append(is.interfaces.get_or_insert_default());
             wanted.bonds.append(&mut is.bonds);
@@ -150,41 +150,43 @@ impl Snapshot {
     }
 
     /// Records what these steps delete. After some have run, replanning may no longer be able to tell.
-    pub(super) fn remember_what_goes(&mut self, steps: &[Step]) {
+    pub(super) fn record_deletions(&mut self, steps: &[Step]) {
         let Some(storage) = &mut self.storage else {
             return;
         };
         for step in steps {
-            if let Act::Device(name, storage::Act::Delete) = &step.act {
+            if let Action::Device(name, storage::Action::Delete) = &step.action {
                 storage.mark_for_deletion(name);
             }
         }
     }
 
-    /// Remembers the same as an earlier one.
+    /// Copies the deletion marks of an earlier snapshot.
     pub(super) fn inherit_deletions(&mut self, earlier: Self) {
         if let (Some(storage), Some(earlier)) = (&mut self.storage, earlier.storage) {
             storage.inherit_deletions(earlier);
         }
     }
 
-    /// All that a step may have changed.
-    pub(super) fn things_of(&self, step: &Step) -> Vec<Thing> {
-        match &step.act {
-            Act::Update(_) => {
+    /// Returns the components that a step may have changed.
+    pub(super) fn affected_components(&self, step: &Step) -> Vec<Component> {
+        match &step.action {
+            Action::Update(_) => {
                 let settings = settings_of(&self.machine).into_iter();
                 let settings = settings.map(|(setting, _)| setting);
-                settings.filter(|setting| is_named(step, setting)).collect()
+                settings
+                    .filter(|setting| changes_setting(step, setting))
+                    .collect()
             }
-            Act::CreateTag { name: tag, .. } | Act::AddTag(tag) | Act::RemoveTag(tag) => {
-                vec![Thing::Tag(tag.clone())]
+            Action::CreateTag { name: tag, .. } | Action::AddTag(tag) | Action::RemoveTag(tag) => {
+                vec![Component::Tag(tag.clone())]
             }
-            Act::Device(_, storage::Act::BootFrom) => vec![Thing::BootDisk],
-            Act::Device(name, _) => {
+            Action::Device(_, storage::Action::BootFrom) => vec![Component::BootDisk],
+            Action::Device(name, _) => {
                 let storage = self.storage.as_ref();
                 storage.map(|it| it.device_stack(name)).unwrap_or_default()
             }
-            Act::Interface(name, _) => {
+            Action::Interface(name, _) => {
                 let network = self.network.as_ref();
                 network
                     .map(|it| it.affected_interfaces(name))
@@ -193,12 +195,13 @@ impl Snapshot {
         }
     }
 
-    /// The steps to what is described, in order; none if everything is so already. This alone decides what `plan` shows and
-    /// what `apply` does.
+    /// Returns the ordered steps that apply the description, or none if the machine is up to date. Both `plan` and
+    /// `apply` get their steps only from here.
     ///
     /// # Errors
-    /// [`InvalidInput`](ErrorKind::InvalidInput) for what MAAS would refuse, and for what would be lost without being
-    /// mentioned; [`StateConflict`](ErrorKind::StateConflict) if the machine's status forbids it.
+    /// [`InvalidInput`](ErrorKind::InvalidInput) if MAAS would reject a step, or if a device or interface that the
+    /// description omits would be deleted. [`StateConflict`](ErrorKind::StateConflict) if the machine's status forbids
+    /// a step.
     pub(super) fn steps(&self, description: &MachineDescription) -> Result<Vec<Step>, Error> {
         let mut steps = settings::steps(&self.region, &self.machine, description)?;
         if let Some(storage) = &self.storage {
@@ -207,7 +210,7 @@ impl Snapshot {
         if let Some(network) = &self.network {
             steps.extend(network.steps(description)?);
         }
-        // Tags come last: one that is created stays if something fails after it.
+        // Tags come last, because a rollback does not delete a newly created tag.
         steps.extend(settings::tag_steps(
             &self.region,
             &self.machine,
@@ -217,7 +220,7 @@ impl Snapshot {
         Ok(steps)
     }
 
-    /// The same as differences.
+    /// Returns the planned steps, grouped by the difference that they resolve.
     pub(super) fn differences(
         &self,
         description: &MachineDescription,
@@ -233,15 +236,15 @@ impl Snapshot {
     }
 
     fn check_status(&self, steps: &[Step]) -> Result<(), Error> {
-        use storage::Act::{Format, Mount, Unformat, Unmount};
+        use storage::Action::{Format, Mount, Unformat, Unmount};
         let status = &self.machine.status;
         for step in steps {
-            let (what, allowed): (_, &[NodeStatus]) = match &step.act {
-                Act::Device(_, Unmount | Unformat | Format(_) | Mount(_)) => {
+            let (what, allowed): (_, &[NodeStatus]) = match &step.action {
+                Action::Device(_, Unmount | Unformat | Format(_) | Mount(_)) => {
                     ("filesystems", &[NodeStatus::Ready, NodeStatus::Allocated])
                 }
-                Act::Device(..) => ("disks", &[NodeStatus::Ready]),
-                Act::Interface(..) => (
+                Action::Device(..) => ("disks", &[NodeStatus::Ready]),
+                Action::Interface(..) => (
                     "interfaces",
                     &[
                         NodeStatus::Ready,
@@ -270,56 +273,60 @@ impl Snapshot {
         Ok(())
     }
 
-    /// Makes one call.
-    pub(super) async fn execute(&mut self, client: &Client, step: &Step) -> Result<Written, Error> {
+    /// Sends the request for one step.
+    pub(super) async fn execute(
+        &mut self,
+        client: &Client,
+        step: &Step,
+    ) -> Result<WriteEffect, Error> {
         let system_id = self.machine.system_id.as_str();
-        let tagged = |tag: &String, state| Written::one(Thing::Tag(tag.clone()), state);
-        match &step.act {
-            Act::Update(update) => {
+        let tagged = |tag: &String, state| WriteEffect::one(Component::Tag(tag.clone()), state);
+        match &step.action {
+            Action::Update(update) => {
                 let changed = client.machine(system_id).update(update).await?;
                 let settings = settings_of(&changed).into_iter();
-                let settings = settings.filter(|(setting, _)| is_named(step, setting));
-                return Ok(Written {
-                    things: settings.map(|(it, state)| (it, Some(state))).collect(),
-                    ..Written::default()
+                let settings = settings.filter(|(setting, _)| changes_setting(step, setting));
+                return Ok(WriteEffect {
+                    components: settings.map(|(it, state)| (it, Some(state))).collect(),
+                    ..WriteEffect::default()
                 });
             }
-            Act::CreateTag { name, kernel_opts } => {
+            Action::CreateTag { name, kernel_opts } => {
                 let mut options = crate::CreateTag::new();
                 options.kernel_opts.clone_from(kernel_opts);
                 match client.tags().create(name, &options).await {
-                    // Another machine of the same description was faster.
+                    // A concurrent apply on another machine created the tag first.
                     Err(error) if error.kind() == ErrorKind::AlreadyExists => {}
                     made => drop(made?),
                 }
             }
-            Act::AddTag(tag) => {
+            Action::AddTag(tag) => {
                 let change = UpdateTagNodes::new().add(system_id);
                 client.tags().update_nodes(tag, &change).await?;
                 return Ok(tagged(tag, Some(String::new())));
             }
-            Act::RemoveTag(tag) => {
+            Action::RemoveTag(tag) => {
                 let change = UpdateTagNodes::new().remove(system_id);
                 client.tags().update_nodes(tag, &change).await?;
                 return Ok(tagged(tag, None));
             }
-            Act::Device(name, act) => {
+            Action::Device(name, action) => {
                 if let Some(storage) = &mut self.storage {
-                    return storage.execute(client, system_id, name, act).await;
+                    return storage.execute(client, system_id, name, action).await;
                 }
             }
-            Act::Interface(name, act) => {
+            Action::Interface(name, action) => {
                 if let Some(network) = &mut self.network {
-                    return network.execute(client, system_id, name, act).await;
+                    return network.execute(client, system_id, name, action).await;
                 }
             }
         }
-        Ok(Written::default())
+        Ok(WriteEffect::default())
     }
 }
 
 /// Whether a step lists this setting among its differences.
-fn is_named(step: &Step, thing: &Thing) -> bool {
+fn changes_setting(step: &Step, component: &Component) -> bool {
     let mut named = step.differences.iter();
-    matches!(thing, Thing::Setting(setting) if named.any(|it| it.name == *setting))
+    matches!(component, Component::Setting(setting) if named.any(|it| it.name == *setting))
 }

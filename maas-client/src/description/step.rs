@@ -39,18 +39,18 @@ impl Difference {
     }
 }
 
-/// One call.
+/// One API call in a plan.
 #[derive(Clone, Debug)]
 pub(super) struct Step {
     /// A description of the step.
     pub(super) what: String,
-    pub(super) act: Act,
+    pub(super) action: Action,
     /// The differences that it resolves. One difference can take several steps.
     pub(super) differences: Vec<Difference>,
 }
 
 #[derive(Clone, Debug)]
-pub(super) enum Act {
+pub(super) enum Action {
     Update(Box<MachineUpdate>),
     CreateTag {
         name: String,
@@ -58,10 +58,10 @@ pub(super) enum Act {
     },
     AddTag(String),
     RemoveTag(String),
-    /// With the name of the device.
-    Device(String, storage::Act),
-    /// With the name of the interface.
-    Interface(String, network::Act),
+    /// A change to the named storage device.
+    Device(String, storage::Action),
+    /// A change to the named interface.
+    Interface(String, network::Action),
 }
 
 /// Returns the differences that the steps resolve, without duplicates.
@@ -72,7 +72,7 @@ pub(super) fn differences(
 ) -> Vec<Difference> {
     let mut differences: Vec<Difference> = Vec::new();
     for step in steps {
-        let of_device = matches!(step.act, Act::Device(..));
+        let of_device = matches!(step.action, Action::Device(..));
         for mut change in step.differences {
             change.steps = vec![step.what.clone()];
             match differences

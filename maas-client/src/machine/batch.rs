@@ -21,37 +21,37 @@ use super::{
     MachineFilter, Machines, NodeStatus, ReleaseOptions,
     deployable::{DeployFacts as Facts, check},
     no_match::format_names,
-    watch::{Changed, IDS, Position},
+    watch::{Changed, EventCursor, MAX_IDS_PER_REQUEST},
 };
 
 /// The default timeout for one deployment.
-const USUAL: Duration = Duration::from_secs(3600);
+const DEFAULT_DEPLOY_TIMEOUT: Duration = Duration::from_secs(3600);
 /// Maximum delay between rounds. An idle round is cheap.
-const SLOWEST: Duration = Duration::from_secs(8);
+const MAX_POLL_DELAY: Duration = Duration::from_secs(8);
 /// Maximum age of a cached free machine before it is read again for allocation.
-const FRESH: Duration = Duration::from_secs(10);
-/// The note by which an operation knows its machines where the caller has named them for purposes of his own.
-const OPERATION: &str = "palette-maas.operation";
-/// More machines than are wanted are tried, by default.
-const SPARE: u32 = 2;
+const MAX_CANDIDATE_AGE: Duration = Duration::from_secs(10);
+/// The annotation that identifies an operation's machines when the caller sets a custom agent name.
+const OPERATION_ANNOTATION: &str = "palette-maas.operation";
+/// Default number of attempts beyond the requested machine count.
+const DEFAULT_EXTRA_ATTEMPTS: u32 = 2;
 
-/// A machine that is ours and is to be deployed.
-struct Active {
+/// A machine that this batch has allocated and is deploying.
+struct ActiveDeployment {
     machine: Machine,
     since: Timestamp,
-    /// Whether it was seen Deploying. Until then the order may have got lost.
-    began: bool,
+    /// Whether the machine has been observed as Deploying. Until then, the deploy request may have been lost.
+    seen_deploying: bool,
 }
 
 /// Why a machine is not deployed.
-enum Cause {
-    /// Its installation failed, or was stopped.
+enum FailureCause {
+    /// The deployment failed or was aborted.
     Failed,
     TimedOut,
-    /// MAAS would not begin.
-    Refused(Error),
+    /// MAAS rejected the deploy request.
+    Rejected(Error),
     /// Another process released or reallocated the machine.
-    Gone,
+    OwnershipLost,
 }
 
 struct Failure {
@@ -60,57 +60,57 @@ struct Failure {
 }
 
 /// The result of starting or abandoning a deployment.
-enum Begun {
-    Deploying(Active),
+enum AttemptOutcome {
+    Deploying(ActiveDeployment),
     Failed(Failure),
     /// Another process allocated the machine first.
-    Taken(String),
-    /// It was about to be given up, and is Deployed.
+    AllocatedElsewhere(String),
+    /// The machine became Deployed just before it would have been abandoned.
     Deployed(Machine),
     /// MAAS is temporarily unavailable.
-    Later(Machine, Error),
-    /// No other machine would do better.
-    Wrong(Error),
+    RetryLater(Machine, Error),
+    /// An error that trying another machine would not fix.
+    Fatal(Error),
 }
 
-/// One call's deployments.
+/// The state of all deployments that one call runs.
 pub(super) struct Batch<'a> {
     machines: &'a Machines,
     options: &'a DeployAny,
     wait: &'a WaitOptions,
     count: usize,
-    /// How to deploy each of them.
+    /// The deploy options for every machine.
     deployment: DeployOptions,
     /// Identifies the machines of this operation. MAAS clears it whenever a machine is released.
     agent_name: String,
     /// The annotation that marks the machines, if other callers may use the same agent name.
-    mark: Option<String>,
+    operation_id: Option<String>,
     ready: MachineFilter,
     facts: Option<Facts>,
-    position: Position,
+    position: EventCursor,
     /// Free machines, the smallest first.
     candidates: VecDeque<Machine>,
-    /// When they were read.
-    listed: Timestamp,
-    /// Machines that became free and were not looked at; all free ones if it is `None`.
+    /// When the candidates were listed.
+    listed_at: Timestamp,
+    /// Machines that may have become free since the last search. `None` means that all free machines must be listed.
     freed: Option<HashSet<String>>,
     /// The names of the machines that were tried, by system id. None is tried twice.
     tried: HashMap<String, String>,
-    active: Vec<Active>,
+    active: Vec<ActiveDeployment>,
     pub(super) deployed: Vec<Machine>,
     pub(super) skipped: Vec<DeployCheck>,
     failures: Vec<Failure>,
-    refusal: Option<Error>,
-    /// Since when there are too few free machines.
-    searching: Option<Timestamp>,
+    fatal_error: Option<Error>,
+    /// When the batch started waiting for a free machine.
+    searching_since: Option<Timestamp>,
     /// Whether no untried machine can become free. `None` until checked.
-    is_hopeless: Option<bool>,
+    candidates_exhausted: Option<bool>,
     /// The time of the last response.
-    answered: Timestamp,
+    last_response_at: Timestamp,
 }
 
 impl<'a> Batch<'a> {
-    /// Finds the free machines. Nothing is done with them yet.
+    /// Lists the candidate machines without allocating any.
     pub(super) async fn new(
         machines: &'a Machines,
         count: u32,
@@ -126,24 +126,25 @@ impl<'a> Batch<'a> {
         let mut ready = options.machines.clone();
         ready.status = Some(vec![NodeStatus::Ready]);
         let own = unique_name()?;
-        let (agent_name, mark) = match &options.deployment.agent_name {
-            // Older servers have no notes: then the caller's name has to do.
+        let (agent_name, operation_id) = match &options.deployment.agent_name {
+            // MAAS before 3.0 has no workload annotations, so only the agent name identifies the machines.
             Some(name) => {
-                let has_notes = client.known_version().await.is_none_or(|it| it >= (3, 0));
-                (name.clone(), has_notes.then_some(own))
+                let supports_annotations =
+                    client.known_version().await.is_none_or(|it| it >= (3, 0));
+                (name.clone(), supports_annotations.then_some(own))
             }
             None => (own, None),
         };
         let mut deployment = options.deployment.clone().agent_name(&agent_name);
-        // All of them are waited for together.
+        // The batch waits for all deployments together.
         deployment.wait = None;
-        // Before the list, so that nothing is missed in between.
-        let position = match Position::now(client).await {
+        // Read the event position before listing machines, so that no change is missed.
+        let position = match EventCursor::now(client).await {
             // Not every user may read events.
-            Err(error) if error.kind() == ErrorKind::Forbidden => Position::default(),
+            Err(error) if error.kind() == ErrorKind::Forbidden => EventCursor::default(),
             position => position?,
         };
-        let listed = client.clock().now();
+        let listed_at = client.clock().now();
         let candidates = machines.list(&ready).await?.into_items();
         // Without these facts, MAAS reports the same problems later.
         let facts = match &candidates[..] {
@@ -157,33 +158,33 @@ impl<'a> Batch<'a> {
             count: count as usize,
             deployment,
             agent_name,
-            mark,
+            operation_id,
             ready,
             facts,
             position,
             candidates: VecDeque::new(),
-            listed,
+            listed_at,
             freed: Some(HashSet::new()),
             tried: HashMap::new(),
             active: Vec::new(),
             deployed: Vec::new(),
             skipped: Vec::new(),
             failures: Vec::new(),
-            refusal: None,
-            searching: None,
-            is_hopeless: None,
-            answered: client.clock().now(),
+            fatal_error: None,
+            searching_since: None,
+            candidates_exhausted: None,
+            last_response_at: client.clock().now(),
         };
-        batch.offer(candidates);
+        batch.add_candidates(candidates);
         Ok(batch)
     }
 
     /// Deploys until enough machines are deployed or no candidates remain.
     pub(super) async fn run(self) -> (Self, Result<(), Error>) {
         let mut options = self.wait.clone();
-        // Each deployment has a limit of its own.
+        // Disable the overall timeout, because each deployment has its own.
         options.timeout = Some(Duration::from_secs(u64::from(u32::MAX)));
-        options.max_delay = options.max_delay.min(SLOWEST).max(options.min_delay);
+        options.max_delay = options.max_delay.min(MAX_POLL_DELAY).max(options.min_delay);
         let subject = match self.count {
             1 => "1 machine deployed".to_owned(),
             count => format!("{count} machines deployed"),
@@ -196,8 +197,8 @@ impl<'a> Batch<'a> {
         let mut batch = batch.into_inner();
         let ended = match ended {
             Ok(()) if batch.deployed.len() == batch.count => Ok(()),
-            Ok(()) => Err(batch.shortage().await),
-            Err(error) => Err(match &batch.under_way()[..] {
+            Ok(()) => Err(batch.shortage_error().await),
+            Err(error) => Err(match &batch.in_progress()[..] {
                 [] => error,
                 left => error.with_evidence(
                     "still allocated or deploying",
@@ -209,7 +210,7 @@ impl<'a> Batch<'a> {
     }
 
     /// The machines whose deployment has started but not finished.
-    fn under_way(&self) -> Vec<&str> {
+    fn in_progress(&self) -> Vec<&str> {
         let deployed = self.deployed.iter().map(|machine| &machine.system_id);
         let failed = self.failures.iter().map(|it| &it.diagnosis.system_id);
         let skipped = self.skipped.iter().map(|check| &check.system_id);
@@ -228,16 +229,19 @@ impl<'a> Batch<'a> {
 
     async fn poll(&mut self) -> Result<Observation<()>, Error> {
         let client = &self.machines.client;
-        let (now, silent) = (client.clock().now(), client.clock().since(self.answered));
+        let (now, silent) = (
+            client.clock().now(),
+            client.clock().since(self.last_response_at),
+        );
         match self.round().await {
-            Ok(()) => self.answered = now,
-            // A region that restarts loses no deployment.
+            Ok(()) => self.last_response_at = now,
+            // Deployments survive a MAAS restart, so keep polling after a transient error.
             Err(error) => {
-                let passes = is_passing(&error) && silent < self.limit();
+                let passes = is_transient_error(&error) && silent < self.deploy_timeout();
                 return Err(error.with_retryable(passes));
             }
         }
-        if self.deployed.len() == self.count || self.active.is_empty() && !self.may_go_on() {
+        if self.deployed.len() == self.count || self.active.is_empty() && !self.can_continue() {
             return Ok(Observation::Reached(()));
         }
         let mut state = format!("{} Deployed", self.deployed.len());
@@ -249,7 +253,7 @@ impl<'a> Batch<'a> {
                 state.push_str(&format!(", {count} {what}"));
             }
         }
-        if self.searching.is_some() && self.may_search() {
+        if self.searching_since.is_some() && self.may_search() {
             state.push_str(", waiting for a free machine");
         }
         Ok(Observation::Pending { state })
@@ -257,45 +261,47 @@ impl<'a> Batch<'a> {
 
     async fn round(&mut self) -> Result<(), Error> {
         let client = &self.machines.client;
-        let (changed, position) = match self.position.follow(client).await {
+        let (changed, position) = match self.position.next_changes(client).await {
             Err(error) if error.kind() == ErrorKind::Forbidden => {
                 (Changed::All, self.position.clone())
             }
             followed => followed?,
         };
-        self.see_to_active(&changed).await?;
+        self.poll_active(&changed).await?;
         match (changed, &mut self.freed) {
             (Changed::These(ids), Some(freed)) => freed.extend(ids),
             (Changed::All, freed) => *freed = None,
             (Changed::These(_), None) => {}
         }
         self.position = position;
-        self.begin().await?;
-        if self.open() > 0 {
+        self.start_deployments().await?;
+        if self.available_slots() > 0 {
             self.search().await?;
-            self.begin().await?;
+            self.start_deployments().await?;
         } else {
-            self.searching = None;
+            self.searching_since = None;
         }
         Ok(())
     }
 
-    fn limit(&self) -> Duration {
-        self.wait.timeout.unwrap_or(USUAL)
+    fn deploy_timeout(&self) -> Duration {
+        self.wait.timeout.unwrap_or(DEFAULT_DEPLOY_TIMEOUT)
     }
 
     /// The number of deployments that can start now.
-    fn open(&self) -> usize {
+    fn available_slots(&self) -> usize {
         let begun = self.deployed.len() + self.active.len();
         let attempts = self
             .options
             .attempts
-            .map_or(self.count + SPARE as usize, |it| it as usize);
+            .map_or(self.count + DEFAULT_EXTRA_ATTEMPTS as usize, |it| {
+                it as usize
+            });
         let at_once = self
             .options
             .at_once
             .map_or(self.count, |it| it.max(1) as usize);
-        if self.refusal.is_some() {
+        if self.fatal_error.is_some() {
             return 0;
         }
         self.count
@@ -304,23 +310,23 @@ impl<'a> Batch<'a> {
             .min(attempts.saturating_sub(begun + self.failures.len()))
     }
 
-    fn may_go_on(&self) -> bool {
-        self.open() > 0 && (!self.candidates.is_empty() || self.may_search())
+    fn can_continue(&self) -> bool {
+        self.available_slots() > 0 && (!self.candidates.is_empty() || self.may_search())
     }
 
     fn may_search(&self) -> bool {
         let longest = self.options.free_timeout.or(self.wait.timeout);
         let longest = longest.unwrap_or_default();
         let clock = self.machines.client.clock();
-        self.is_hopeless != Some(true)
+        self.candidates_exhausted != Some(true)
             && !longest.is_zero()
             && self
-                .searching
+                .searching_since
                 .is_none_or(|since| clock.since(since) < longest)
     }
 
-    /// Adds free machines to those that can be tried. Those that come back to a pool are left alone.
-    fn offer(&mut self, machines: Vec<Machine>) {
+    /// Adds free machines to the candidates. Skips machines that are reserved for a machine pool.
+    fn add_candidates(&mut self, machines: Vec<Machine>) {
         for machine in machines {
             match self.options.machines.reserving_tag(&machine) {
                 Some(tag) => {
@@ -343,29 +349,29 @@ impl<'a> Batch<'a> {
             return Ok(());
         }
         let clock = self.machines.client.clock();
-        self.searching.get_or_insert_with(|| clock.now());
+        self.searching_since.get_or_insert_with(|| clock.now());
         let mut found = Vec::new();
         match &self.freed {
             None => found = self.machines.list(&self.ready).await?.into_items(),
             Some(freed) => {
                 let freed: Vec<_> = freed.iter().cloned().collect();
-                for ids in freed.chunks(IDS) {
-                    let some = self.ready.clone().among(ids);
+                for ids in freed.chunks(MAX_IDS_PER_REQUEST) {
+                    let some = self.ready.clone().restrict_to_ids(ids);
                     found.extend(self.machines.list(&some).await?);
                 }
             }
         }
         self.freed = Some(HashSet::new());
         found.retain(|machine| !self.tried.contains_key(&machine.system_id));
-        if found.is_empty() && self.active.is_empty() && self.is_hopeless.is_none() {
-            self.is_hopeless = Some(!self.could_come().await?);
+        if found.is_empty() && self.active.is_empty() && self.candidates_exhausted.is_none() {
+            self.candidates_exhausted = Some(!self.has_untried_match().await?);
         }
-        self.offer(found);
+        self.add_candidates(found);
         Ok(())
     }
 
-    /// Whether there is a machine, in whatever state, that fits and was not tried.
-    async fn could_come(&self) -> Result<bool, Error> {
+    /// Whether any untried machine matches the filter, regardless of its status.
+    async fn has_untried_match(&self) -> Result<bool, Error> {
         #[derive(Deserialize)]
         struct Seen {
             system_id: String,
@@ -379,64 +385,71 @@ impl<'a> Batch<'a> {
     }
 
     /// Starts as many deployments as the limits allow.
-    async fn begin(&mut self) -> Result<(), Error> {
+    async fn start_deployments(&mut self) -> Result<(), Error> {
         loop {
             self.refresh().await?;
-            let chosen = self.choose();
+            let chosen = self.select_candidates();
             if chosen.is_empty() {
                 return Ok(());
             }
-            let begun = chosen.into_iter().map(|machine| self.begin_one(machine));
+            let begun = chosen
+                .into_iter()
+                .map(|machine| self.allocate_and_deploy(machine));
             let mut ended = Ok(());
             for one in join_all(begun).await {
-                if let Begun::Later(machine, error) = one {
+                if let AttemptOutcome::RetryLater(machine, error) = one {
                     self.tried.remove(&machine.system_id);
                     self.candidates.push_front(machine);
                     ended = Err(error);
                 } else {
-                    self.settle(one);
+                    self.record_outcome(one);
                 }
             }
             ended?;
         }
     }
 
-    /// Keeps what came of an attempt.
-    fn settle(&mut self, begun: Begun) {
+    /// Records the outcome of an attempt.
+    fn record_outcome(&mut self, begun: AttemptOutcome) {
         match begun {
-            Begun::Deploying(active) => self.active.push(active),
-            Begun::Deployed(machine) => self.deployed.push(machine),
-            Begun::Failed(failure) => self.failures.push(failure),
-            Begun::Taken(system_id) => {
+            AttemptOutcome::Deploying(active) => self.active.push(active),
+            AttemptOutcome::Deployed(machine) => self.deployed.push(machine),
+            AttemptOutcome::Failed(failure) => self.failures.push(failure),
+            AttemptOutcome::AllocatedElsewhere(system_id) => {
                 self.tried.remove(&system_id);
             }
-            Begun::Later(_, error) | Begun::Wrong(error) => self.refusal = Some(error),
+            AttemptOutcome::RetryLater(_, error) | AttemptOutcome::Fatal(error) => {
+                self.fatal_error = Some(error)
+            }
         }
     }
 
-    /// Reads the free machines again if that was some time ago: by now they may belong to a pool, or be divided otherwise.
+    /// Reads stale candidates again, because they may since have been reserved for a pool or repartitioned.
     async fn refresh(&mut self) -> Result<(), Error> {
         let clock = self.machines.client.clock();
-        if self.open() == 0 || self.candidates.is_empty() || clock.since(self.listed) < FRESH {
+        if self.available_slots() == 0
+            || self.candidates.is_empty()
+            || clock.since(self.listed_at) < MAX_CANDIDATE_AGE
+        {
             return Ok(());
         }
         let now = clock.now();
         let candidates = self.candidates.iter();
         let known: Vec<_> = candidates.map(|it| it.system_id.clone()).collect();
         let mut free = Vec::new();
-        for ids in known.chunks(IDS) {
-            let some = self.ready.clone().among(ids);
+        for ids in known.chunks(MAX_IDS_PER_REQUEST) {
+            let some = self.ready.clone().restrict_to_ids(ids);
             free.extend(self.machines.list(&some).await?);
         }
         self.candidates.clear();
-        self.listed = now;
-        self.offer(free);
+        self.listed_at = now;
+        self.add_candidates(free);
         Ok(())
     }
 
-    /// The next machines to try. Those that cannot be deployed are left alone.
-    fn choose(&mut self) -> Vec<Machine> {
-        let (open, mut chosen) = (self.open(), Vec::new());
+    /// Selects the next machines to try. Skips machines that fail the pre-deployment checks.
+    fn select_candidates(&mut self) -> Vec<Machine> {
+        let (open, mut chosen) = (self.available_slots(), Vec::new());
         while chosen.len() < open
             && let Some(candidate) = self.candidates.pop_front()
         {
@@ -453,88 +466,94 @@ impl<'a> Batch<'a> {
         chosen
     }
 
-    async fn begin_one(&self, candidate: Machine) -> Begun {
+    async fn allocate_and_deploy(&self, candidate: Machine) -> AttemptOutcome {
         let client = &self.machines.client;
         // From here on the machine may be allocated, even if the call is interrupted.
-        client.begins(&candidate);
+        client.track_pending(&candidate);
         // Never touch the machine until the allocation has succeeded.
         let machine = match self.allocate(&candidate.system_id).await {
             Ok(Some(machine)) => machine,
             nothing => {
-                client.ended(&candidate);
+                client.clear_pending(&candidate);
                 return match nothing {
-                    Err(error) if is_passing(&error) => Begun::Later(candidate, error),
-                    Err(error) => Begun::Wrong(error),
-                    Ok(_) => Begun::Taken(candidate.system_id),
+                    Err(error) if is_transient_error(&error) => {
+                        AttemptOutcome::RetryLater(candidate, error)
+                    }
+                    Err(error) => AttemptOutcome::Fatal(error),
+                    Ok(_) => AttemptOutcome::AllocatedElsewhere(candidate.system_id),
                 };
             }
         };
         if let Some(tag) = self.options.machines.reserving_tag(&machine) {
-            return match self.machines.give_back(&machine, tag).await {
+            return match self.machines.release_reserved(&machine, tag).await {
                 Ok(()) => {
-                    client.ended(&machine);
-                    Begun::Taken(machine.system_id)
+                    client.clear_pending(&machine);
+                    AttemptOutcome::AllocatedElsewhere(machine.system_id)
                 }
-                Err(error) => Begun::Wrong(error),
+                Err(error) => AttemptOutcome::Fatal(error),
             };
         }
-        if let Err(error) = self.note(&machine).await {
-            return self.refuse(machine, error).await;
+        if let Err(error) = self.annotate(&machine).await {
+            return self.release_after_fatal_error(machine, error).await;
         }
         let since = client.clock().now();
-        self.install(Active {
+        self.send_deploy(ActiveDeployment {
             machine,
             since,
-            began: false,
+            seen_deploying: false,
         })
         .await
     }
 
     /// Annotates a machine with its operation, if the agent name does not identify it.
-    async fn note(&self, machine: &Machine) -> Result<(), Error> {
-        let Some(mark) = &self.mark else {
+    async fn annotate(&self, machine: &Machine) -> Result<(), Error> {
+        let Some(operation_id) = &self.operation_id else {
             return Ok(());
         };
         let handle = self.machines.client.machine(&machine.system_id);
-        let note = BTreeMap::from([(OPERATION.to_owned(), mark.clone())]);
-        handle.set_workload_annotations(&note).await.map(drop)
+        let annotation = BTreeMap::from([(OPERATION_ANNOTATION.to_owned(), operation_id.clone())]);
+        handle.set_workload_annotations(&annotation).await.map(drop)
     }
 
     /// Returns the current state of the machines that this operation still owns, by system ID.
     ///
     /// `deploy` and `release` have no preconditions in MAAS, and processes often share a user. Releasing a machine
     /// clears its agent name and annotation, so its next owner is not mistaken for this operation.
-    async fn ours(&self, system_ids: &[String]) -> Result<HashMap<String, Machine>, Error> {
-        let mut ours = HashMap::new();
-        for ids in system_ids.chunks(IDS) {
-            let machines = self.under_our_name(ids).await?.into_iter();
-            let noted = machines.filter(|it| self.mark.is_none() || self.has_mark(it));
-            ours.extend(noted.map(|machine| (machine.system_id.clone(), machine)));
+    async fn owned_machines(
+        &self,
+        system_ids: &[String],
+    ) -> Result<HashMap<String, Machine>, Error> {
+        let mut owned_machines = HashMap::new();
+        for ids in system_ids.chunks(MAX_IDS_PER_REQUEST) {
+            let machines = self.list_by_agent_name(ids).await?.into_iter();
+            let annotated =
+                machines.filter(|it| self.operation_id.is_none() || self.has_own_annotation(it));
+            owned_machines.extend(annotated.map(|machine| (machine.system_id.clone(), machine)));
         }
-        Ok(ours)
+        Ok(owned_machines)
     }
 
-    /// The machine as it is now, if this operation still has it.
-    async fn if_ours(&self, machine: &Machine) -> Result<Option<Machine>, Error> {
+    /// Returns the current state of the machine, if this operation still owns it.
+    async fn get_if_owned(&self, machine: &Machine) -> Result<Option<Machine>, Error> {
         let ids = std::slice::from_ref(&machine.system_id);
-        Ok(self.ours(ids).await?.remove(&machine.system_id))
+        Ok(self.owned_machines(ids).await?.remove(&machine.system_id))
     }
 
-    async fn under_our_name(&self, system_ids: &[String]) -> Result<Vec<Machine>, Error> {
+    async fn list_by_agent_name(&self, system_ids: &[String]) -> Result<Vec<Machine>, Error> {
         let some = MachineFilter::new()
             .system_id(system_ids)
             .agent_name(&self.agent_name);
         self.machines.list(&some).await?.complete()
     }
 
-    fn has_mark(&self, machine: &Machine) -> bool {
-        machine.workload_annotations.get(OPERATION) == self.mark.as_ref()
+    fn has_own_annotation(&self, machine: &Machine) -> bool {
+        machine.workload_annotations.get(OPERATION_ANNOTATION) == self.operation_id.as_ref()
     }
 
-    /// Whether another operation of the same name has noted that the machine is its own.
-    fn is_of_another(&self, machine: &Machine) -> bool {
-        let note = machine.workload_annotations.get(OPERATION);
-        note.is_some() && note != self.mark.as_ref()
+    /// Whether another operation with the same agent name has annotated the machine as its own.
+    fn belongs_to_other_operation(&self, machine: &Machine) -> bool {
+        let annotation = machine.workload_annotations.get(OPERATION_ANNOTATION);
+        annotation.is_some() && annotation != self.operation_id.as_ref()
     }
 
     /// Allocates this machine. Returns `None` if another process allocated it first.
@@ -544,16 +563,21 @@ impl<'a> Batch<'a> {
             .agent_name(&self.agent_name);
         if self.options.deployment.agent_name.is_none() {
             // MAAS never returns an agent name. The event lets an adoption tell this one from another tool's.
-            wanted = wanted.comment(format!("{OPERATION}={}", self.agent_name));
+            wanted = wanted.comment(format!("{OPERATION_ANNOTATION}={}", self.agent_name));
         }
         for is_last in [false, true] {
             match self.machines.allocate_unchecked(&wanted).await {
                 Ok(machine) => return Ok(Some(machine)),
                 Err(error) if error.kind() == ErrorKind::NoMatchingMachine => return Ok(None),
                 Err(error) if error.kind() == ErrorKind::OutcomeUnknown => {
-                    let found = self.under_our_name(&[system_id.to_owned()]).await?.pop();
+                    let found = self
+                        .list_by_agent_name(&[system_id.to_owned()])
+                        .await?
+                        .pop();
                     if found.is_some() {
-                        return Ok(found.filter(|machine| !self.is_of_another(machine)));
+                        return Ok(
+                            found.filter(|machine| !self.belongs_to_other_operation(machine))
+                        );
                     }
                     if is_last {
                         return Err(error);
@@ -566,14 +590,14 @@ impl<'a> Batch<'a> {
     }
 
     /// Starts deploying an allocated machine.
-    async fn install(&self, active: Active) -> Begun {
+    async fn send_deploy(&self, active: ActiveDeployment) -> AttemptOutcome {
         let handle = self.machines.client.machine(&active.machine.system_id);
         let error = match handle.deploy(&self.deployment).await {
             Ok(machine) => {
-                let began = machine.status != NodeStatus::Allocated;
-                return Begun::Deploying(Active {
+                let seen_deploying = machine.status != NodeStatus::Allocated;
+                return AttemptOutcome::Deploying(ActiveDeployment {
                     machine,
-                    began,
+                    seen_deploying,
                     ..active
                 });
             }
@@ -588,22 +612,26 @@ impl<'a> Batch<'a> {
             ErrorKind::OutcomeUnknown
             | ErrorKind::Connect
             | ErrorKind::Transport
-            | ErrorKind::RateLimited => Begun::Deploying(active),
+            | ErrorKind::RateLimited => AttemptOutcome::Deploying(active),
             ErrorKind::StateConflict | ErrorKind::ServerError | ErrorKind::Unavailable => {
-                self.give_up(active.machine, Cause::Refused(error)).await
+                self.handle_failure(active.machine, FailureCause::Rejected(error))
+                    .await
             }
-            _ if is_own => self.give_up(active.machine, Cause::Refused(error)).await,
-            _ => self.refuse(active.machine, error).await,
+            _ if is_own => {
+                self.handle_failure(active.machine, FailureCause::Rejected(error))
+                    .await
+            }
+            _ => self.release_after_fatal_error(active.machine, error).await,
         }
     }
 
     /// Releases a machine after an error that any other machine would have caused too.
-    async fn refuse(&self, machine: Machine, error: Error) -> Begun {
+    async fn release_after_fatal_error(&self, machine: Machine, error: Error) -> AttemptOutcome {
         let client = &self.machines.client;
         let ids = std::slice::from_ref(&machine.system_id);
-        let released = match self.under_our_name(ids).await {
+        let released = match self.list_by_agent_name(ids).await {
             // The annotation itself may be what failed.
-            Ok(found) if found.iter().any(|it| !self.is_of_another(it)) => {
+            Ok(found) if found.iter().any(|it| !self.belongs_to_other_operation(it)) => {
                 let handle = client.machine(&machine.system_id);
                 handle.release(&ReleaseOptions::new()).await.map(drop)
             }
@@ -612,22 +640,24 @@ impl<'a> Batch<'a> {
         };
         if released.is_err() {
             let hint = format!("release {}, which is still allocated", machine.hostname);
-            return Begun::Wrong(error.with_hint(hint));
+            return AttemptOutcome::Fatal(error.with_hint(hint));
         }
-        client.ended(&machine);
-        Begun::Wrong(error)
+        client.clear_pending(&machine);
+        AttemptOutcome::Fatal(error)
     }
 
-    /// Reads the machines that may have got on, and sees to those that have ended.
-    async fn see_to_active(&mut self, changed: &Changed) -> Result<(), Error> {
+    /// Reads the machines whose status may have changed, and handles finished deployments.
+    async fn poll_active(&mut self, changed: &Changed) -> Result<(), Error> {
         let clock = self.machines.client.clock().clone();
-        let is_late = |active: &Active| clock.since(active.since) >= self.limit();
+        let is_late =
+            |active: &ActiveDeployment| clock.since(active.since) >= self.deploy_timeout();
         let has_changed = |machine: &Machine| match changed {
             Changed::All => true,
             Changed::These(ids) => ids.contains(&machine.system_id),
         };
-        let is_due =
-            |active: &&Active| is_late(active) || !active.began || has_changed(&active.machine);
+        let is_due = |active: &&ActiveDeployment| {
+            is_late(active) || !active.seen_deploying || has_changed(&active.machine)
+        };
         let active = self.active.iter().filter(is_due).map(|it| &it.machine);
         // While the last machines are deploying, another process may release and reallocate the first ones.
         let deployed = self.deployed.iter().filter(|it| has_changed(it));
@@ -635,10 +665,10 @@ impl<'a> Batch<'a> {
             .chain(deployed)
             .map(|machine| machine.system_id.clone())
             .collect();
-        let mut seen = self.ours(&due).await?;
+        let mut seen = self.owned_machines(&due).await?;
         let (mut lost, mut ended) = (Vec::new(), Vec::new());
         for machine in std::mem::take(&mut self.deployed) {
-            // The name stays while disks are erased for a release.
+            // MAAS keeps the agent name while it erases disks during a release.
             let is_left = |now: &Machine| {
                 matches!(
                     now.status,
@@ -647,7 +677,7 @@ impl<'a> Batch<'a> {
             };
             let is_gone = seen.get(&machine.system_id).is_none_or(is_left);
             if due.contains(&machine.system_id) && is_gone {
-                ended.push((machine, Cause::Gone));
+                ended.push((machine, FailureCause::OwnershipLost));
             } else {
                 self.deployed.push(machine);
             }
@@ -655,47 +685,53 @@ impl<'a> Batch<'a> {
         for mut active in std::mem::take(&mut self.active) {
             let Some(now) = seen.remove(&active.machine.system_id) else {
                 if due.contains(&active.machine.system_id) {
-                    ended.push((active.machine, Cause::Gone));
+                    ended.push((active.machine, FailureCause::OwnershipLost));
                 } else {
                     self.active.push(active);
                 }
                 continue;
             };
-            let is_late = clock.since(active.since) >= self.limit();
+            let is_late = clock.since(active.since) >= self.deploy_timeout();
             match now.status {
                 NodeStatus::Deployed => self.deployed.push(now),
-                NodeStatus::FailedDeployment => ended.push((now, Cause::Failed)),
-                NodeStatus::Allocated if active.began => ended.push((now, Cause::Failed)),
+                NodeStatus::FailedDeployment => ended.push((now, FailureCause::Failed)),
+                NodeStatus::Allocated if active.seen_deploying => {
+                    ended.push((now, FailureCause::Failed))
+                }
                 NodeStatus::Allocated | NodeStatus::Deploying | NodeStatus::Other(_) if is_late => {
-                    ended.push((now, Cause::TimedOut));
+                    ended.push((now, FailureCause::TimedOut));
                 }
                 NodeStatus::Allocated => lost.push(active),
                 NodeStatus::Deploying | NodeStatus::Other(_) => {
-                    active.began = true;
+                    active.seen_deploying = true;
                     self.active.push(active);
                 }
-                _ => ended.push((now, Cause::Gone)),
+                _ => ended.push((now, FailureCause::OwnershipLost)),
             }
         }
-        // First those that were read just now: finding out why others failed takes time.
-        let again = join_all(lost.into_iter().map(|active| self.install(active))).await;
+        // Resend lost deploy requests first, while their state is fresh, because diagnosing failures takes time.
+        let again = join_all(lost.into_iter().map(|active| self.send_deploy(active))).await;
         let given_up = ended
             .into_iter()
-            .map(|(machine, cause)| self.give_up(machine, cause));
+            .map(|(machine, cause)| self.handle_failure(machine, cause));
         let given_up = join_all(given_up).await;
         for one in again.into_iter().chain(given_up) {
-            self.settle(one);
+            self.record_outcome(one);
         }
         Ok(())
     }
 
     /// Diagnoses a failure and runs the `after_failure` action. An error in that action is added to the diagnosis.
-    async fn give_up(&self, mut machine: Machine, mut cause: Cause) -> Begun {
+    async fn handle_failure(
+        &self,
+        mut machine: Machine,
+        mut cause: FailureCause,
+    ) -> AttemptOutcome {
         let client = &self.machines.client;
         let handle = client.machine(&machine.system_id);
         let mut diagnosis = match cause {
-            // Whatever it does now is not this operation's affair.
-            Cause::Gone => Diagnosis {
+            // The machine no longer belongs to this operation, so do not diagnose it.
+            FailureCause::OwnershipLost => Diagnosis {
                 system_id: machine.system_id.clone(),
                 hostname: machine.hostname.clone(),
                 status_name: machine.status_name.clone(),
@@ -704,49 +740,53 @@ impl<'a> Batch<'a> {
             _ => handle.diagnosis(&machine).await,
         };
         let mut after = Ok(());
-        if !matches!(cause, Cause::Gone) {
-            match (self.if_ours(&machine).await, &cause) {
-                (Ok(Some(now)), Cause::Refused(_) | Cause::TimedOut)
+        if !matches!(cause, FailureCause::OwnershipLost) {
+            match (self.get_if_owned(&machine).await, &cause) {
+                (Ok(Some(now)), FailureCause::Rejected(_) | FailureCause::TimedOut)
                     if now.status == NodeStatus::Deployed =>
                 {
-                    return Begun::Deployed(now);
+                    return AttemptOutcome::Deployed(now);
                 }
-                // The server has done it all the same.
-                (Ok(Some(now)), Cause::Refused(_)) if now.status == NodeStatus::Deploying => {
-                    return Begun::Deploying(Active {
+                // MAAS started the deployment despite the error.
+                (Ok(Some(now)), FailureCause::Rejected(_))
+                    if now.status == NodeStatus::Deploying =>
+                {
+                    return AttemptOutcome::Deploying(ActiveDeployment {
                         machine: now,
                         since: client.clock().now(),
-                        began: true,
+                        seen_deploying: true,
                     });
                 }
                 // Another process has restarted the deployment and is waiting for it.
-                (Ok(Some(now)), Cause::Failed)
+                (Ok(Some(now)), FailureCause::Failed)
                     if matches!(now.status, NodeStatus::Deploying | NodeStatus::Deployed) =>
                 {
-                    cause = Cause::Gone;
+                    cause = FailureCause::OwnershipLost;
                 }
                 (Ok(Some(now)), _) => machine = now,
-                (Ok(None), _) => cause = Cause::Gone,
+                (Ok(None), _) => cause = FailureCause::OwnershipLost,
                 (Err(error), _) => after = Err(error),
             }
         }
         match &cause {
-            Cause::Failed if machine.status == NodeStatus::Allocated => {
+            FailureCause::Failed if machine.status == NodeStatus::Allocated => {
                 "the deployment was aborted".clone_into(&mut diagnosis.reason);
             }
-            Cause::Failed if diagnosis.reason.is_empty() && diagnosis.failed_scripts.is_empty() => {
+            FailureCause::Failed
+                if diagnosis.reason.is_empty() && diagnosis.failed_scripts.is_empty() =>
+            {
                 diagnosis.reason.clone_from(&machine.status_name);
             }
-            Cause::Failed => {}
-            Cause::TimedOut => {
+            FailureCause::Failed => {}
+            FailureCause::TimedOut => {
                 diagnosis.reason = format!(
                     "the deployment timed out after {}; last status: {}",
-                    format_duration(self.limit()),
+                    format_duration(self.deploy_timeout()),
                     machine.status_name
                 );
             }
-            Cause::Refused(error) => error.message().clone_into(&mut diagnosis.reason),
-            Cause::Gone => {
+            FailureCause::Rejected(error) => error.message().clone_into(&mut diagnosis.reason),
+            FailureCause::OwnershipLost => {
                 "another user or process released or reallocated the machine"
                     .clone_into(&mut diagnosis.reason);
             }
@@ -756,8 +796,8 @@ impl<'a> Batch<'a> {
         let after_failure = self.options.after_failure.clone().unwrap_or_default();
         after = match (after, &cause, after_failure) {
             (Err(error), ..) => Err(error),
-            (_, Cause::Gone, _) | (_, _, AfterFailure::Keep) => Ok(()),
-            (_, Cause::Failed, AfterFailure::MarkBroken) if is_broken => {
+            (_, FailureCause::OwnershipLost, _) | (_, _, AfterFailure::Keep) => Ok(()),
+            (_, FailureCause::Failed, AfterFailure::MarkBroken) if is_broken => {
                 handle.mark_broken(Some(&comment)).await.map(drop)
             }
             _ => {
@@ -766,21 +806,21 @@ impl<'a> Batch<'a> {
             }
         };
         match after {
-            Ok(()) => client.ended(&machine),
+            Ok(()) => client.clear_pending(&machine),
             Err(error) => {
                 diagnosis.reason = format!("{}; cleanup also failed: {error}", diagnosis.reason);
             }
         }
-        Begun::Failed(Failure {
+        AttemptOutcome::Failed(Failure {
             diagnosis,
-            timed_out: matches!(cause, Cause::TimedOut),
+            timed_out: matches!(cause, FailureCause::TimedOut),
         })
     }
 
     /// Builds the error that explains why too few machines were deployed.
-    async fn shortage(&mut self) -> Error {
-        if let Some(refusal) = self.refusal.take() {
-            return refusal;
+    async fn shortage_error(&mut self) -> Error {
+        if let Some(fatal_error) = self.fatal_error.take() {
+            return fatal_error;
         }
         let there = match self.count {
             1 => String::new(),
@@ -809,26 +849,30 @@ impl<'a> Batch<'a> {
             let reasons: Vec<_> = self.skipped.iter().map(reason).collect();
             let reasons = format_names(reasons.iter().map(String::as_str));
             let message = format!("{there}no other free machine can be deployed: {reasons}");
-            return Error::new(self.kind_of_skipped(), message);
+            return Error::new(self.error_kind_for_skipped(), message);
         }
         let waited = self.options.free_timeout.or(self.wait.timeout);
-        let message =
-            match waited.filter(|_| self.searching.is_some() && self.is_hopeless != Some(true)) {
-                Some(waited) => format!(
-                    "{there}no machine became free within {}",
-                    format_duration(waited)
-                ),
-                None => format!("{there}no available machine matches the constraints"),
-            };
+        let message = match waited
+            .filter(|_| self.searching_since.is_some() && self.candidates_exhausted != Some(true))
+        {
+            Some(waited) => format!(
+                "{there}no machine became free within {}",
+                format_duration(waited)
+            ),
+            None => format!("{there}no available machine matches the constraints"),
+        };
         let error = Error::new(ErrorKind::NoMatchingMachine, message);
         let named = match &self.options.deployment.agent_name {
             Some(name) => {
                 let own: Vec<_> = self.tried.values().map(String::as_str).collect();
-                self.machines.already_named(name, &own).await
+                self.machines.describe_agent_machines(name, &own).await
             }
             None => None,
         };
-        let strict = self.machines.why_none(self.options.machines.give()).await;
+        let strict = self
+            .machines
+            .explain_no_match(self.options.machines.give())
+            .await;
         let reasons: Vec<_> = named.into_iter().chain(strict).collect();
         error
             .with_evidence("reason", reasons.join("; "))
@@ -836,7 +880,7 @@ impl<'a> Batch<'a> {
     }
 
     /// A problem that affects every machine is an error in the arguments.
-    fn kind_of_skipped(&self) -> ErrorKind {
+    fn error_kind_for_skipped(&self) -> ErrorKind {
         let all = |codes: &[&str]| {
             let mut skipped = self.skipped.iter();
             skipped.all(|check| {
@@ -855,11 +899,11 @@ impl<'a> Batch<'a> {
 }
 
 /// Whether the error may be temporary. Retrying the request could be harmful, but polling again is not.
-pub(super) fn is_passing(error: &Error) -> bool {
+pub(super) fn is_transient_error(error: &Error) -> bool {
     error.is_retryable() || error.kind() == ErrorKind::Unavailable
 }
 
-/// A name that no other operation has. From the system's random numbers: a forked process must not repeat those of its parent.
+/// Generates a unique operation name. Uses OS randomness, so that a forked process cannot repeat its parent's names.
 fn unique_name() -> Result<String, Error> {
     let mut bytes = [0; 12];
     let drawn = SystemRandom::new().fill(&mut bytes);
@@ -872,7 +916,7 @@ fn unique_name() -> Result<String, Error> {
     Ok(format!("palette-maas-{}", URL_SAFE_NO_PAD.encode(bytes)))
 }
 
-/// `node09: nothing is mounted at …`
+/// Formats the fatal problems of a machine as `hostname: problem, problem`.
 fn reason(check: &DeployCheck) -> String {
     let fatal = check.problems.iter().filter(|problem| problem.fatal);
     let messages: Vec<_> = fatal.map(|problem| problem.message.as_str()).collect();

@@ -17,7 +17,7 @@ use super::{
     DeployOptions, Machine, MachineFilter, MachineUpdate, PowerOffOptions, PowerOnOptions,
     PowerParameters, PowerState, ReleaseOptions, StorageLayout, StorageLayoutOptions, TestOptions,
 };
-use crate::{Body, Fields, Zone, api_key::joined, interface::mac_address};
+use crate::{Body, Fields, Zone, api_key::format_api_key, interface::mac_address};
 
 /// Lists, allocates, enlists and deploys machines.
 ///
@@ -112,7 +112,7 @@ impl Machines {
             Err(error) => error,
         };
         Err(match (error.kind(), &options.agent_name) {
-            (ErrorKind::NoMatchingMachine, _) => match self.why_none(options.give()).await {
+            (ErrorKind::NoMatchingMachine, _) => match self.explain_no_match(options.give()).await {
                 Some(reason) => error.with_evidence("reason", reason),
                 None => error,
             },
@@ -509,7 +509,7 @@ impl MachineHandle {
     /// [`Forbidden`](ErrorKind::Forbidden) if the machine belongs to another user.
     pub async fn token(&self) -> Result<Option<Secret>, Error> {
         let token = self.read_token().await?.unwrap_or_default();
-        Ok(joined(&token))
+        Ok(format_api_key(&token))
     }
 
     #[get(
@@ -550,8 +550,8 @@ impl MachineHandle {
         }
         let begun = match options.keep_disks.as_deref() {
             None | Some([]) => self.begin_deployment(options).await,
-            // Rare, and larger than all the rest: it does not take room in every deployment.
-            Some(disks) => Box::pin(self.deploy_beside(disks, options)).await,
+            // Box this large, rarely used future so that it does not enlarge every deployment's future.
+            Some(disks) => Box::pin(self.deploy_keeping_disks(disks, options)).await,
         };
         begun.map_err(|error| error.with_operation("machine.deploy"))
     }
@@ -579,7 +579,7 @@ impl MachineHandle {
             return Ok(begun);
         }
         let released = Box::pin(self.wait_released(&WaitOptions::new())).await?;
-        // A virtual machine that MAAS has made for its user is gone then.
+        // MAAS deletes a virtual machine that it composed on demand when the machine is released.
         Ok(released.unwrap_or(begun))
     }
 
@@ -667,7 +667,7 @@ impl MachineHandle {
     ///
     /// # Errors
     /// [`StateConflict`](ErrorKind::StateConflict) if the machine has no owner.
-    // The same keys get the same values.
+    // Idempotent, because a retry sets the same keys to the same values.
     #[post("machines/{system_id}/", op = "set_owner_data", owner, idempotent)]
     pub async fn set_owner_data(&self, data: &BTreeMap<String, String>) -> Result<Machine, Error>;
 
@@ -677,7 +677,7 @@ impl MachineHandle {
     /// # Errors
     /// [`StateConflict`](ErrorKind::StateConflict) if the machine has no owner. [`ServerError`](ErrorKind::ServerError)
     /// if a key contains characters other than letters, digits, `.`, `-` and `_`.
-    // The same keys get the same values.
+    // Idempotent, because a retry sets the same keys to the same values.
     #[post(
         "machines/{system_id}/",
         op = "set_workload_annotations",

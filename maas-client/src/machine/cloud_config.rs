@@ -1,7 +1,8 @@
-//! Mistakes in the YAML of a cloud-config. For one of them cloud-init leaves out all of it: users, keys and packages.
+//! Finds YAML errors in a cloud-config. One error makes cloud-init ignore the whole file, including users, keys and
+//! packages.
 //!
-//! cloud-init reads with PyYAML, which knows YAML 1.1 and takes a tab only in comments and in quoted or block texts. Where the parser of this
-//! crate is stricter than that, nothing is reported.
+//! cloud-init uses PyYAML, which implements YAML 1.1 and allows tabs only in comments and in quoted or block scalars.
+//! Input that only this crate's stricter parser rejects is not reported.
 
 use std::{collections::HashMap, ops::Range};
 
@@ -9,32 +10,32 @@ use saphyr_parser::{Event, Parser, ScalarStyle, ScanError, Span, Tag};
 
 /// The top-level YAML type that cloud-init expects.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Top {
-    /// `#cloud-config`.
-    Names,
-    /// `#cloud-config-archive`.
+pub(super) enum RootType {
+    /// A mapping, for `#cloud-config`.
+    Mapping,
+    /// A list, for `#cloud-config-archive`.
     List,
 }
 
 /// An error and its line. It quotes no content, because a cloud-config can contain passwords.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) struct Mistake {
-    /// From 1.
+pub(super) struct YamlError {
+    /// The one-based line number.
     pub(super) line: usize,
     pub(super) what: &'static str,
 }
 
-const TAB: &str = "YAML requires spaces instead of tabs";
-const CONTROL: &str = "YAML does not allow control characters";
-const TEMPLATE: &str = "unexpanded template placeholder; replace it, or make `## template: jinja` the first line so that cloud-init expands it";
-const MERGE: &str = "unresolved Git merge conflict marker";
-const COLON: &str = "missing space after a colon";
-const QUOTE: &str = "unterminated quote";
-const TEXT_AT_TOP: &str = "expected a mapping such as `packages: [htop]`, found a string";
-const OTHER: &str = "invalid YAML; check the indentation, brackets and quotes";
+const TAB_ERROR: &str = "YAML requires spaces instead of tabs";
+const CONTROL_CHARACTER_ERROR: &str = "YAML does not allow control characters";
+const TEMPLATE_ERROR: &str = "unexpanded template placeholder; replace it, or make `## template: jinja` the first line so that cloud-init expands it";
+const MERGE_CONFLICT_ERROR: &str = "unresolved Git merge conflict marker";
+const COLON_ERROR: &str = "missing space after a colon";
+const QUOTE_ERROR: &str = "unterminated quote";
+const STRING_ROOT_ERROR: &str = "expected a mapping such as `packages: [htop]`, found a string";
+const GENERIC_ERROR: &str = "invalid YAML; check the indentation, brackets and quotes";
 
 /// Parser messages, and their explanations for users.
-const CAUSES: [(&str, &str); 7] = [
+const ERROR_EXPLANATIONS: [(&str, &str); 7] = [
     (
         "unknown escape character",
         "invalid escape sequence in double quotes; use single quotes",
@@ -43,7 +44,7 @@ const CAUSES: [(&str, &str); 7] = [
         "trailing content after",
         "unexpected text after a closing quote; quote the whole value",
     ),
-    ("quoted scalar", QUOTE),
+    ("quoted scalar", QUOTE_ERROR),
     (
         "unexpected character",
         "a value starts with a reserved character such as `@`, `%` or a backtick; quote the value",
@@ -56,10 +57,10 @@ const CAUSES: [(&str, &str); 7] = [
         "mapping values are not allowed",
         "unexpected colon; check the indentation, and quote values that contain a colon",
     ),
-    ("", OTHER),
+    ("", GENERIC_ERROR),
 ];
 /// Errors that this parser reports for input that PyYAML accepts.
-const STRICTER: [&str; 5] = [
+const ERRORS_PYYAML_ACCEPTS: [&str; 5] = [
     "invalid indentation",
     "invalid indentation in flow construct",
     "tab cannot be used as indentation",
@@ -69,9 +70,9 @@ const STRICTER: [&str; 5] = [
 /// The parser's error for a quoted string with outdented continuation lines, which PyYAML also accepts.
 const OUTDENTED_QUOTE: &str = "invalid indentation in quoted scalar";
 /// Maximum number of such strings to tolerate.
-const OUTDENTED_QUOTES: usize = 50;
-/// The types that PyYAML knows by name.
-const TYPES: [&str; 12] = [
+const MAX_OUTDENTED_QUOTES: usize = 50;
+/// The YAML type tags that PyYAML supports.
+const KNOWN_TAGS: [&str; 12] = [
     "null",
     "bool",
     "int",
@@ -87,39 +88,39 @@ const TYPES: [&str; 12] = [
 ];
 
 /// Returns the first error that would make cloud-init ignore all of `text`.
-pub(super) fn mistake(text: &str, top: Top) -> Option<Mistake> {
-    let mut letters: Vec<char> = text.chars().collect();
-    for _ in 0..OUTDENTED_QUOTES {
+pub(super) fn find_yaml_error(text: &str, top: RootType) -> Option<YamlError> {
+    let mut characters: Vec<char> = text.chars().collect();
+    for _ in 0..MAX_OUTDENTED_QUOTES {
         let mut reader = Reader::new(top);
-        let (index, what) = match reader.read(&letters) {
+        let (index, what) = match reader.read(&characters) {
             Ok(()) => (usize::MAX, None),
-            Err(Stop::Mistake(index, what)) => (index, Some(what)),
-            Err(Stop::Stricter(index)) => (index, None),
-            Err(Stop::OutdentedQuote(start)) => {
-                if let Some(end) = closing_quote(&letters, start) {
-                    let breaks = letters[start..end].iter_mut();
+            Err(StopReason::YamlError(index, what)) => (index, Some(what)),
+            Err(StopReason::Stricter(index)) => (index, None),
+            Err(StopReason::OutdentedQuote(start)) => {
+                if let Some(end) = closing_quote(&characters, start) {
+                    let breaks = characters[start..end].iter_mut();
                     breaks
-                        .filter(|letter| **letter == '\n')
-                        .for_each(|letter| *letter = ' ');
+                        .filter(|character| **character == '\n')
+                        .for_each(|character| *character = ' ');
                     continue;
                 }
-                (start, Some(QUOTE))
+                (start, Some(QUOTE_ERROR))
             }
         };
-        let odd = odd_character(&letters, &reader.texts, index);
+        let odd = find_invalid_character(&characters, &reader.scalar_spans, index);
         let line = |index: usize| 1 + text.chars().take(index).filter(|l| *l == '\n').count();
         if let Some((index, what)) = odd {
             let line = line(index);
-            return Some(Mistake { line, what });
+            return Some(YamlError { line, what });
         }
-        return what.map(|what| explained(text, line(index), what));
+        return what.map(|what| find_root_cause(text, line(index), what));
     }
     None
 }
 
-/// Why reading ended before the text did, with the index of the character.
-enum Stop {
-    Mistake(usize, &'static str),
+/// Why parsing stopped early, with the character index.
+enum StopReason {
+    YamlError(usize, &'static str),
     Stricter(usize),
     OutdentedQuote(usize),
 }
@@ -127,58 +128,58 @@ enum Stop {
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Kind {
     Text,
-    Nothing,
+    Null,
     List,
     Mapping,
 }
 
 /// An unfinished list or mapping.
-struct Open {
+struct OpenCollection {
     kind: Kind,
-    /// In a mapping: the name was read, its value was not.
-    has_name: bool,
-    /// The name is `<<`, whose value has to be a mapping, or several.
+    /// Whether a mapping key has been read and its value is still pending.
+    has_key: bool,
+    /// Whether the key is `<<`, whose value must be a mapping or a list of mappings.
     merges: bool,
 }
 
 struct Reader {
-    top: Top,
+    top: RootType,
     documents: usize,
-    open: Vec<Open>,
+    open: Vec<OpenCollection>,
     anchors: HashMap<usize, Kind>,
-    /// Quoted and block texts.
-    texts: Vec<Range<usize>>,
+    /// The spans of quoted and block scalars.
+    scalar_spans: Vec<Range<usize>>,
 }
 
 impl Reader {
-    fn new(top: Top) -> Self {
+    fn new(top: RootType) -> Self {
         Self {
             top,
             documents: 0,
             open: Vec::new(),
             anchors: HashMap::new(),
-            texts: Vec::new(),
+            scalar_spans: Vec::new(),
         }
     }
 
-    fn read(&mut self, letters: &[char]) -> Result<(), Stop> {
+    fn read(&mut self, characters: &[char]) -> Result<(), StopReason> {
         let mut read_to = 0;
-        for event in Parser::new_from_iter(letters.iter().copied()) {
-            let (event, span) = event.map_err(|error| stop(&error, read_to))?;
+        for event in Parser::new_from_iter(characters.iter().copied()) {
+            let (event, span) = event.map_err(|error| stop_reason(&error, read_to))?;
             read_to = span.end.index();
             if let Event::Scalar(_, style, ..) = event
                 && style != ScalarStyle::Plain
             {
-                self.texts.push(extent(letters, style, span));
+                self.scalar_spans.push(scalar_span(characters, style, span));
             }
-            if let Some(what) = self.on(&event) {
-                return Err(Stop::Mistake(span.start.index(), what));
+            if let Some(what) = self.handle_event(&event) {
+                return Err(StopReason::YamlError(span.start.index(), what));
             }
         }
         Ok(())
     }
 
-    fn on(&mut self, event: &Event<'_>) -> Option<&'static str> {
+    fn handle_event(&mut self, event: &Event<'_>) -> Option<&'static str> {
         let mut merges = false;
         let (kind, anchor, tag) = match event {
             Event::DocumentStart(_) => {
@@ -191,7 +192,7 @@ impl Reader {
             }
             Event::Alias(anchor) => {
                 let kind = self.anchors.get(anchor).copied().unwrap_or(Kind::Text);
-                return self.place(kind, false);
+                return self.add_value(kind, false);
             }
             Event::Scalar(text, style, anchor, tag) => {
                 let is_plain = *style == ScalarStyle::Plain && tag.is_none();
@@ -200,11 +201,7 @@ impl Reader {
                 }
                 merges = is_plain && text == "<<";
                 let is_nothing = is_plain && ["", "~", "null", "Null", "NULL"].contains(&&**text);
-                let kind = if is_nothing {
-                    Kind::Nothing
-                } else {
-                    Kind::Text
-                };
+                let kind = if is_nothing { Kind::Null } else { Kind::Text };
                 (kind, *anchor, tag)
             }
             Event::SequenceStart(anchor, tag) => (Kind::List, *anchor, tag),
@@ -217,11 +214,11 @@ impl Reader {
         if anchor > 0 {
             self.anchors.insert(anchor, kind);
         }
-        let mistake = self.place(kind, merges);
+        let mistake = self.add_value(kind, merges);
         if matches!(kind, Kind::List | Kind::Mapping) {
-            self.open.push(Open {
+            self.open.push(OpenCollection {
                 kind,
-                has_name: false,
+                has_key: false,
                 merges: false,
             });
         }
@@ -229,23 +226,25 @@ impl Reader {
     }
 
     /// Adds a value at the current position. Returns the reason if it is not allowed there.
-    fn place(&mut self, kind: Kind, merges: bool) -> Option<&'static str> {
-        let is_single = matches!(kind, Kind::Text | Kind::Nothing);
+    fn add_value(&mut self, kind: Kind, merges: bool) -> Option<&'static str> {
+        let is_single = matches!(kind, Kind::Text | Kind::Null);
         let Some(open) = self.open.last_mut() else {
             return match (self.top, kind) {
-                (_, Kind::Nothing) | (Top::Names, Kind::Mapping) | (Top::List, Kind::List) => None,
-                (Top::Names, Kind::List) => {
+                (_, Kind::Null)
+                | (RootType::Mapping, Kind::Mapping)
+                | (RootType::List, Kind::List) => None,
+                (RootType::Mapping, Kind::List) => {
                     Some("expected a mapping such as `packages: [htop]`, found a list")
                 }
-                (Top::Names, _) => Some(TEXT_AT_TOP),
-                (Top::List, _) => Some("a cloud-config archive must be a list"),
+                (RootType::Mapping, _) => Some(STRING_ROOT_ERROR),
+                (RootType::List, _) => Some("a cloud-config archive must be a list"),
             };
         };
         if open.kind == Kind::List {
             return None;
         }
-        open.has_name = !open.has_name;
-        if open.has_name {
+        open.has_key = !open.has_key;
+        if open.has_key {
             open.merges = merges;
             return (!is_single).then_some(
                 "expected a key, found a list or mapping; quote text that contains brackets or braces",
@@ -255,43 +254,45 @@ impl Reader {
     }
 }
 
-fn stop(error: &ScanError, read_to: usize) -> Stop {
+fn stop_reason(error: &ScanError, read_to: usize) -> StopReason {
     let (info, index) = (error.info(), error.marker().index());
     if info == OUTDENTED_QUOTE {
-        return Stop::OutdentedQuote(index);
+        return StopReason::OutdentedQuote(index);
     }
-    if STRICTER.contains(&info) {
-        return Stop::Stricter(read_to);
+    if ERRORS_PYYAML_ACCEPTS.contains(&info) {
+        return StopReason::Stricter(read_to);
     }
-    let cause = CAUSES.iter().find(|(part, _)| info.contains(part));
-    Stop::Mistake(index, cause.map_or(OTHER, |(_, what)| what))
+    let cause = ERROR_EXPLANATIONS
+        .iter()
+        .find(|(part, _)| info.contains(part));
+    StopReason::YamlError(index, cause.map_or(GENERIC_ERROR, |(_, what)| what))
 }
 
 fn is_known(tag: &Tag) -> bool {
     (tag.handle.is_empty() && tag.suffix == "!")
-        || tag.is_yaml_core_schema() && TYPES.contains(&tag.suffix.as_str())
+        || tag.is_yaml_core_schema() && KNOWN_TAGS.contains(&tag.suffix.as_str())
 }
 
 /// The span of a quoted or block scalar. The parser includes the whitespace after a closing quote.
-fn extent(letters: &[char], style: ScalarStyle, span: Span) -> Range<usize> {
-    let (start, end) = (span.start.index(), span.end.index().min(letters.len()));
+fn scalar_span(characters: &[char], style: ScalarStyle, span: Span) -> Range<usize> {
+    let (start, end) = (span.start.index(), span.end.index().min(characters.len()));
     if matches!(style, ScalarStyle::Literal | ScalarStyle::Folded) {
         return start..end;
     }
-    let quote = |letter: &char| matches!(letter, '\'' | '"');
-    let length = letters[start.min(end)..end].iter().rposition(quote);
+    let quote = |character: &char| matches!(character, '\'' | '"');
+    let length = characters[start.min(end)..end].iter().rposition(quote);
     start..start + length.unwrap_or_default()
 }
 
 /// The index of the closing quote of the string that starts at `start`.
-fn closing_quote(letters: &[char], start: usize) -> Option<usize> {
-    let quote = *letters.get(start)?;
+fn closing_quote(characters: &[char], start: usize) -> Option<usize> {
+    let quote = *characters.get(start)?;
     let mut index = start + 1;
     loop {
-        match *letters.get(index)? {
+        match *characters.get(index)? {
             '\\' if quote == '"' => index += 1,
-            letter if letter == quote => {
-                if quote == '"' || letters.get(index + 1) != Some(&quote) {
+            character if character == quote => {
+                if quote == '"' || characters.get(index + 1) != Some(&quote) {
                     return Some(index);
                 }
                 index += 1;
@@ -302,37 +303,42 @@ fn closing_quote(letters: &[char], start: usize) -> Option<usize> {
     }
 }
 
-/// The first character up to `end` that PyYAML does not take where it is.
-fn odd_character(
-    letters: &[char],
-    texts: &[Range<usize>],
+/// Finds the first character that PyYAML rejects: a control character, or a misplaced tab up to `end`.
+fn find_invalid_character(
+    characters: &[char],
+    scalar_spans: &[Range<usize>],
     end: usize,
 ) -> Option<(usize, &'static str)> {
     let (mut is_comment, mut before) = (false, '\n');
-    let mut texts = texts.iter().peekable();
-    for (index, &letter) in letters.iter().enumerate() {
-        while texts.next_if(|text| text.end <= index).is_some() {}
-        let is_text = texts.peek().is_some_and(|text| text.contains(&index));
-        match letter {
+    let mut scalar_spans = scalar_spans.iter().peekable();
+    for (index, &character) in characters.iter().enumerate() {
+        while scalar_spans.next_if(|text| text.end <= index).is_some() {}
+        let is_text = scalar_spans
+            .peek()
+            .is_some_and(|text| text.contains(&index));
+        match character {
             '\n' => is_comment = false,
             '#' if !is_text && before.is_whitespace() => is_comment = true,
-            '\t' if !is_text && !is_comment && index <= end => return Some((index, TAB)),
+            '\t' if !is_text && !is_comment && index <= end => return Some((index, TAB_ERROR)),
             '\t' | '\r' | '\u{85}' => {}
-            _ if letter.is_control() || matches!(letter, '\u{fffe}' | '\u{ffff}') => {
-                return Some((index, CONTROL));
+            _ if character.is_control() || matches!(character, '\u{fffe}' | '\u{ffff}') => {
+                return Some((index, CONTROL_CHARACTER_ERROR));
             }
             _ => {}
         }
-        before = letter;
+        before = character;
     }
     None
 }
 
 /// Finds the root cause of an error, which the parser often reports on a later line.
-fn explained(text: &str, line: usize, what: &'static str) -> Mistake {
+fn find_root_cause(text: &str, line: usize, what: &'static str) -> YamlError {
     let is_mark = |line: &str| line.starts_with("<<<<<<< ") || line.starts_with(">>>>>>> ");
     if let Some((_, line)) = text.lines().zip(1..).find(|(line, _)| is_mark(line)) {
-        return Mistake { line, what: MERGE };
+        return YamlError {
+            line,
+            what: MERGE_CONFLICT_ERROR,
+        };
     }
     let mut near: Vec<(&str, usize)> = text.lines().zip(1..).take(line).collect();
     near.retain(|(line, _)| !line.trim().is_empty() && !line.trim_start().starts_with('#'));
@@ -341,22 +347,25 @@ fn explained(text: &str, line: usize, what: &'static str) -> Mistake {
         near.find(|(line, _)| is_cause(line)).map(|(_, line)| *line)
     };
     if let Some(line) = find(|line| line.contains("{{") || line.contains("{%")) {
-        return Mistake {
+        return YamlError {
             line,
-            what: TEMPLATE,
+            what: TEMPLATE_ERROR,
         };
     }
     if let Some(line) = find(lacks_space) {
-        return Mistake { line, what: COLON };
+        return YamlError {
+            line,
+            what: COLON_ERROR,
+        };
     }
     let last = near.last().map_or(line, |(_, last)| line.min(*last));
-    Mistake { line: last, what }
+    YamlError { line: last, what }
 }
 
 /// Whether a line starts like `name:value`.
 fn lacks_space(line: &str) -> bool {
     let line = line.trim_start_matches([' ', '-']);
-    let is_part = |letter: char| letter.is_alphanumeric() || "_-.".contains(letter);
+    let is_part = |character: char| character.is_alphanumeric() || "_-.".contains(character);
     line.split_once(':').is_some_and(|(name, value)| {
         name.starts_with(char::is_alphabetic)
             && name.chars().all(is_part)

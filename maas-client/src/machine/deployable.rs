@@ -53,7 +53,7 @@ pub struct DeployFacts {
     images: Vec<BootResource>,
     /// The release that is deployed if none is named.
     default_series: String,
-    /// Free addresses of each subnet that gives them out.
+    /// The number of free IP addresses in each subnet that has auto-assign links.
     free: BTreeMap<i64, f64>,
 }
 
@@ -71,7 +71,7 @@ impl Problems {
 }
 
 /// The number in a kernel's name, e.g. 2204 of `hwe-22.04-edge`.
-fn kernel_age(kernel: &str) -> Option<u32> {
+fn kernel_release_number(kernel: &str) -> Option<u32> {
     let digits: String = kernel.chars().filter(char::is_ascii_digit).collect();
     digits.parse().ok()
 }
@@ -85,7 +85,12 @@ fn kernels_of<'a>(images: impl IntoIterator<Item = &'a BootResource>, arch: &str
     kernels.map(|(_, kernel)| kernel).collect()
 }
 
-fn image(machine: &Machine, options: &DeployOptions, facts: &DeployFacts, problems: &mut Problems) {
+fn check_image(
+    machine: &Machine,
+    options: &DeployOptions,
+    facts: &DeployFacts,
+    problems: &mut Problems,
+) {
     let series = options.distro_series.as_deref();
     let series = series.unwrap_or(&facts.default_series);
     let of_series = BootResource::named(&facts.images, series);
@@ -120,7 +125,8 @@ fn image(machine: &Machine, options: &DeployOptions, facts: &DeployFacts, proble
     // MAAS chooses the kernel if the name is not a specific kernel, such as `generic`.
     let is_kernel = |name: &&String| name.split('-').any(|part| ["ga", "hwe"].contains(&part));
     let named = options.hwe_kernel.as_ref().filter(is_kernel);
-    // Other systems are installed with a kernel of Ubuntu: of the release that their image names, or else of one that the region chooses.
+    // Other operating systems are installed with an Ubuntu kernel, from their base image or else a release that MAAS
+    // chooses.
     let base = fitting.iter().find_map(|image| image.base_image.as_deref());
     let offered = match base.filter(|base| !base.is_empty()) {
         _ if !kernels.is_empty() => kernels.clone(),
@@ -136,12 +142,15 @@ fn image(machine: &Machine, options: &DeployOptions, facts: &DeployFacts, proble
             format!("image \"{series}\" has no kernel \"{kernel}\"; available kernels: {offered}");
         problems.add(true, "kernel", message);
     }
-    let oldest = machine.min_hwe_kernel.as_deref().and_then(kernel_age);
+    let oldest = machine
+        .min_hwe_kernel
+        .as_deref()
+        .and_then(kernel_release_number);
     if let Some(oldest) = oldest
         && !kernels.is_empty()
         && kernels
             .iter()
-            .all(|kernel| kernel_age(kernel) < Some(oldest))
+            .all(|kernel| kernel_release_number(kernel) < Some(oldest))
     {
         let message = format!(
             "all kernels of image \"{series}\" are older than the machine's minimum kernel \"{}\"",
@@ -151,8 +160,8 @@ fn image(machine: &Machine, options: &DeployOptions, facts: &DeployFacts, proble
     }
 }
 
-/// The subnets whose addresses a machine gets at its deployment.
-fn automatic(machine: &Machine) -> impl Iterator<Item = i64> + use<'_> {
+/// Returns the subnets from which MAAS auto-assigns addresses during deployment.
+fn auto_assign_subnets(machine: &Machine) -> impl Iterator<Item = i64> + use<'_> {
     machine
         .interface_set
         .iter()
@@ -161,7 +170,7 @@ fn automatic(machine: &Machine) -> impl Iterator<Item = i64> + use<'_> {
         .filter_map(|link| Some(link.subnet.as_ref()?.id))
 }
 
-fn network(machine: &Machine, facts: &DeployFacts, problems: &mut Problems) {
+fn check_network(machine: &Machine, facts: &DeployFacts, problems: &mut Problems) {
     // An interface that is only brought up gets no address.
     let is_linked = |interface: &Interface| {
         let mut links = interface.links.iter();
@@ -185,7 +194,7 @@ fn network(machine: &Machine, facts: &DeployFacts, problems: &mut Problems) {
             "the boot interface is not connected to a VLAN",
         ),
     }
-    for subnet in automatic(machine).collect::<BTreeSet<_>>() {
+    for subnet in auto_assign_subnets(machine).collect::<BTreeSet<_>>() {
         if facts.free.get(&subnet).is_some_and(|free| *free < 1.0) {
             let message = format!("subnet {subnet} has no free IP addresses");
             problems.add(true, "addresses", message);
@@ -193,7 +202,7 @@ fn network(machine: &Machine, facts: &DeployFacts, problems: &mut Problems) {
     }
 }
 
-fn power(machine: &Machine, problems: &mut Problems) {
+fn check_power(machine: &Machine, problems: &mut Problems) {
     match machine.power_type.as_str() {
         "" => problems.add(
             true,
@@ -214,7 +223,7 @@ fn power(machine: &Machine, problems: &mut Problems) {
     }
 }
 
-fn state(machine: &Machine, facts: &DeployFacts, problems: &mut Problems) {
+fn check_state(machine: &Machine, facts: &DeployFacts, problems: &mut Problems) {
     let owner = machine.owner.as_deref();
     match machine.status {
         NodeStatus::Ready => {}
@@ -248,22 +257,25 @@ pub(super) fn check(
     facts: &DeployFacts,
 ) -> DeployCheck {
     let mut problems = Problems(Vec::new());
-    state(machine, facts, &mut problems);
-    power(machine, &mut problems);
-    image(machine, options, facts, &mut problems);
-    network(machine, facts, &mut problems);
-    // Without any disk a machine runs from memory, unasked.
+    check_state(machine, facts, &mut problems);
+    check_power(machine, &mut problems);
+    check_image(machine, options, facts, &mut problems);
+    check_network(machine, facts, &mut problems);
+    // MAAS always deploys a diskless machine in memory.
     let from_memory = options.ephemeral == Some(true) || machine.physicalblockdevice_set.is_empty();
     let series = options.distro_series.as_deref();
     let images = BootResource::named(&facts.images, series.unwrap_or(&facts.default_series));
-    // An image that is not there is a problem of its own.
+    // A missing image is reported separately.
     let (system, release) = images
         .first()
         .map_or(("ubuntu", ""), |image| image.system_and_release());
     if !from_memory {
-        let look_alikes = disk_layout::look_alikes(machine);
+        let indistinguishable_disks = disk_layout::indistinguishable_disks(machine);
         let problems_of_layout = disk_layout::problems(machine, system, release);
-        for found in problems_of_layout.into_iter().chain(look_alikes) {
+        for found in problems_of_layout
+            .into_iter()
+            .chain(indistinguishable_disks)
+        {
             problems.add(found.fatal, found.code, found.message);
         }
     }
@@ -306,7 +318,7 @@ impl DeployFacts {
         client: &Client,
         machines: impl IntoIterator<Item = &'a Machine>,
     ) -> Result<Self, Error> {
-        let subnets: BTreeSet<i64> = machines.into_iter().flat_map(automatic).collect();
+        let subnets: BTreeSet<i64> = machines.into_iter().flat_map(auto_assign_subnets).collect();
         let (resources, settings) = (client.boot_resources(), client.configuration());
         let all = Default::default();
         let (user, images, series) = tokio::try_join!(

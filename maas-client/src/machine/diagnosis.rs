@@ -11,14 +11,14 @@ use sdk_transport::{
 use super::{Machine, MachineHandle, NodeStatus, ScriptStatus};
 use crate::{Event, EventFilter, ResultType, ScriptResultFilter};
 
-/// How much of the end of a script's output is kept.
-const TAIL: usize = 2000;
+/// Maximum number of bytes to keep from the end of a script's output.
+const MAX_OUTPUT_BYTES: usize = 2000;
 /// The text that MAAS reports instead of a reason when an installation fails.
-const REFERENCE: &str = "refer to the installation log";
+const LOG_REFERENCE: &str = "refer to the installation log";
 /// The installer's log, as MAAS names it.
 const INSTALLATION_LOG: &str = "install.log";
 /// The number of final log lines that show a failure: the command, its exit code and its output.
-const LINES: usize = 5;
+const LOG_TAIL_LINES: usize = 5;
 
 /// A script that failed on a machine.
 #[model(key = "name")]
@@ -70,7 +70,7 @@ impl fmt::Display for Diagnosis {
                 format!(": {last}")
             };
             let line = format!("script {} failed ({exit}){last}", script.name);
-            // Scripts for disks run once for each of them.
+            // Storage scripts run once per disk, so skip duplicate lines.
             if !reported.contains(&line) {
                 reported.push(line);
             }
@@ -115,7 +115,7 @@ impl MachineHandle {
         };
         let mut logs = latest.results.into_iter();
         let log = logs.find(|result| result.name.ends_with(INSTALLATION_LOG));
-        let log = decoded(log.and_then(|log| log.output).as_deref());
+        let log = decode_output(log.and_then(|log| log.output).as_deref());
         Ok(self.client.redact(&log))
     }
 }
@@ -128,7 +128,7 @@ impl MachineHandle {
         let results = self.client.script_results(&self.system_id);
         let output = ScriptResultFilter::new().include_output(true);
         let (events, results) = (events.query(&latest).await, results.list(&output).await);
-        // Installers and BMCs print what they were given.
+        // Installers and BMCs may echo secrets from their input.
         let clean = |text: &str| self.client.redact(text);
         let mut events = events.unwrap_or_default().events;
         for event in &mut events {
@@ -146,13 +146,13 @@ impl MachineHandle {
             .filter(|set| current.contains(&Some(set.id)))
             .flat_map(|set| set.results)
             .filter(|result| {
-                // It counts as passed where it was sent before the end.
+                // MAAS marks the log as passed if it was uploaded before the deployment failed.
                 let is_log = result.name.ends_with(INSTALLATION_LOG);
                 let ended_badly = is_log && machine.status == NodeStatus::FailedDeployment;
                 (result.status.is_failed() || ended_badly) && !result.suppressed
             })
             .map(|result| FailedScript {
-                output: clean(&tail(&decoded(result.output.as_deref()))),
+                output: clean(&tail(&decode_output(result.output.as_deref()))),
                 name: result.name,
                 status: result.status,
                 exit_status: result.exit_status,
@@ -171,11 +171,11 @@ impl MachineHandle {
     }
 }
 
-/// The server's words, or what it refers to.
+/// Returns the reason from MAAS, or the last log lines if that reason only refers to the log.
 fn reason(reported: &str, failed: &[FailedScript]) -> String {
     let logs = failed.iter().map(|script| last_lines(&script.output));
     match logs.into_iter().find(|lines| !lines.is_empty()) {
-        Some(lines) if reported.contains(REFERENCE) => format!("Installation failed: {lines}"),
+        Some(lines) if reported.contains(LOG_REFERENCE) => format!("Installation failed: {lines}"),
         _ => reported.to_owned(),
     }
 }
@@ -183,18 +183,18 @@ fn reason(reported: &str, failed: &[FailedScript]) -> String {
 fn last_lines(text: &str) -> String {
     let lines = text.lines().map(str::trim).filter(|line| !line.is_empty());
     let lines: Vec<_> = lines.collect();
-    lines[lines.len().saturating_sub(LINES)..].join(" | ")
+    lines[lines.len().saturating_sub(LOG_TAIL_LINES)..].join(" | ")
 }
 
-/// A text that MAAS sent in base64.
-fn decoded(output: Option<&str>) -> String {
+/// Decodes base64 script output.
+fn decode_output(output: Option<&str>) -> String {
     let bytes = STANDARD.decode(output.unwrap_or_default());
     String::from_utf8_lossy(&bytes.unwrap_or_default()).into_owned()
 }
 
-/// The end of a text.
+/// Returns at most the last `MAX_OUTPUT_BYTES` bytes of the text.
 fn tail(text: &str) -> String {
-    let start = text.len().saturating_sub(TAIL);
+    let start = text.len().saturating_sub(MAX_OUTPUT_BYTES);
     let start = (start..text.len())
         .find(|at| text.is_char_boundary(*at))
         .unwrap_or(text.len());
@@ -215,7 +215,7 @@ mod tests {
         };
         let mut diagnosis = Diagnosis::default();
         assert_eq!(diagnosis.to_string(), "MAAS reported no reason");
-        // One disk after the other.
+        // The same script failed on two disks.
         diagnosis.failed_scripts = vec![script.clone(), script];
         assert_eq!(
             diagnosis.to_string(),
@@ -224,7 +224,7 @@ mod tests {
     }
 
     #[test]
-    fn the_installers_last_lines_stand_where_the_server_refers_to_them() {
+    fn reference_to_installation_log_is_replaced_by_its_last_lines() {
         let log = FailedScript {
             name: "/tmp/install.log".into(),
             exit_status: Some(1),
@@ -252,10 +252,10 @@ mod tests {
     }
 
     #[test]
-    fn only_the_end_is_kept() {
+    fn long_script_output_is_truncated_to_its_tail() {
         let long = format!("{}ü end", "x".repeat(3000));
-        let kept = tail(&decoded(Some(&STANDARD.encode(long))));
-        assert!(kept.len() <= TAIL && kept.ends_with("ü end"));
-        assert_eq!(decoded(Some("no base64!")), "");
+        let kept = tail(&decode_output(Some(&STANDARD.encode(long))));
+        assert!(kept.len() <= MAX_OUTPUT_BYTES && kept.ends_with("ü end"));
+        assert_eq!(decode_output(Some("no base64!")), "");
     }
 }

@@ -1,16 +1,17 @@
-//! What MAAS finds wrong with a machine's disks for the system that is to be installed.
+//! Checks whether MAAS accepts a machine's storage layout for an operating system.
 //!
-//! The rules are those of `Node.retrieve_storage_layout_issues` and `Node.storage_layout_issues` in MAAS's source.
+//! The rules follow `Node.retrieve_storage_layout_issues` and `Node.storage_layout_issues` in MAAS's source.
 
 use super::Machine;
 use crate::{BlockDevice, BlockDeviceType, Filesystem};
 
 const MIB: u64 = 1024 * 1024;
 
-/// The systems whose disks MAAS lays out. What other images need they bring themselves.
-const LAID_OUT: [&str; 3] = ["ubuntu", "centos", "rhel"];
+/// The operating systems whose storage MAAS configures. Other images bring their own layout.
+const SYSTEMS_WITH_MANAGED_STORAGE: [&str; 3] = ["ubuntu", "centos", "rhel"];
 
-/// The partitions of VMware ESXi's images, but for the last one; `None` where the size is the user's. The first one boots.
+/// The partition sizes of VMware ESXi layouts, except the last partition. `None` is a user-defined size. The first
+/// partition is bootable.
 const ESXI_LAYOUTS: [&[Option<u64>]; 3] = [
     &[
         Some(3 * MIB),
@@ -53,7 +54,7 @@ impl LayoutProblem {
     }
 }
 
-/// Every filesystem with the device that it is on. Of a device with partitions only these count.
+/// Returns each filesystem with its device. For a partitioned device, only the partitions' filesystems count.
 fn filesystems(machine: &Machine) -> impl Iterator<Item = (&BlockDevice, &Filesystem)> {
     machine.blockdevice_set.iter().flat_map(|device| {
         let whole = device
@@ -107,7 +108,7 @@ fn problems_for_esxi(machine: &Machine) -> Option<LayoutProblem> {
 }
 
 /// Finds disks that the installer cannot distinguish.
-pub(super) fn look_alikes(machine: &Machine) -> Option<LayoutProblem> {
+pub(super) fn indistinguishable_disks(machine: &Machine) -> Option<LayoutProblem> {
     let disks = &machine.physicalblockdevice_set;
     let has_double = |disk: &&BlockDevice| disks.iter().any(|other| disk.looks_like(other));
     let names: Vec<_> = disks
@@ -129,7 +130,7 @@ pub(super) fn problems(machine: &Machine, system: &str, release: &str) -> Vec<La
     if system == "esxi" {
         return problems_for_esxi(machine).into_iter().collect();
     }
-    if !LAID_OUT.contains(&system) {
+    if !SYSTEMS_WITH_MANAGED_STORAGE.contains(&system) {
         return Vec::new();
     }
     let mut problems = Vec::new();

@@ -11,12 +11,12 @@ use serde_json::{Map, Value};
 use super::{
     CommissionOptions, CreateMachine, Machine, MachineFilter, MachineUpdate, Machines, NodeStatus,
     PowerParameters,
-    power_address::{Likeness, PowerAddress},
+    power_address::{AddressMatch, PowerAddress},
 };
 use crate::{Domain, form::CommaList, interface::mac_address};
 
 /// The power parameters, of all power types, that select one of several machines behind a BMC.
-const NAMES_BEHIND_A_CONTROLLER: &[&str] = &[
+const MACHINE_SELECTOR_PARAMETERS: &[&str] = &[
     "blade_id",
     "instance_name",
     "lpar",
@@ -36,7 +36,7 @@ const NAMES_BEHIND_A_CONTROLLER: &[&str] = &[
 ];
 
 /// Placeholders that firmware reports for an unset serial number, in lowercase.
-const NO_SERIAL: &[&str] = &[
+const PLACEHOLDER_SERIALS: &[&str] = &[
     "",
     "0",
     "0123456789",
@@ -127,19 +127,19 @@ impl Machines {
         let user = self.client.whoami().await?;
         // The permissions of an identity provider's user depend on the resource pool.
         if user.is_no_administrator() {
-            return self.as_it_is(machine, &user.username).await;
+            return self.require_up_to_date(machine, &user.username).await;
         }
         // Each step's future holds several machines, so box it to keep the caller's stack small.
-        let found = match Box::pin(self.known(machine)).await? {
-            Some(found) => Box::pin(self.corrected(found, machine)).await?,
-            None => Box::pin(self.added(machine)).await?,
+        let found = match Box::pin(self.find_existing(machine)).await? {
+            Some(found) => Box::pin(self.update_to_match(found, machine)).await?,
+            None => Box::pin(self.create_or_find(machine)).await?,
         };
-        Box::pin(self.commissioned(found, machine, wait)).await
+        Box::pin(self.commission_if_needed(found, machine, wait)).await
     }
 }
 
-/// Whether commissioning is what a machine lacks. One with an operating system is in use, also after a test that failed.
-fn is_unfinished(machine: &Machine) -> bool {
+/// Whether the machine needs commissioning. A machine with an operating system is in use, even after a failed test.
+fn needs_commissioning(machine: &Machine) -> bool {
     !is_in_use(machine)
         && matches!(
             machine.status,
@@ -153,7 +153,7 @@ fn is_in_use(machine: &Machine) -> bool {
 }
 
 /// Whether the change may have been made anyway: by another process, or by MAAS before its response was lost.
-fn may_be_done(error: &Error) -> bool {
+fn may_have_succeeded(error: &Error) -> bool {
     matches!(
         error.kind(),
         ErrorKind::OutcomeUnknown
@@ -163,7 +163,7 @@ fn may_be_done(error: &Error) -> bool {
     )
 }
 
-/// `node05 (Deployed), node17 (New)`
+/// Formats machines as `node05 (Deployed), node17 (New)`.
 fn format_machines(machines: &[Machine]) -> String {
     let machines = machines
         .iter()
@@ -172,22 +172,22 @@ fn format_machines(machines: &[Machine]) -> String {
 }
 
 /// The result of looking up a machine by its BMC.
-enum Behind {
-    Nobody,
-    This(Box<Machine>),
+enum BmcLookup {
+    NoMatch,
+    Found(Box<Machine>),
     /// The addresses are similar, and the user must decide whether they are the same BMC.
-    Unclear(Error),
+    Ambiguous(Error),
 }
 
 impl EnsureMachine {
     /// The BMC address.
-    fn controller(&self) -> Option<PowerAddress> {
+    fn bmc_address(&self) -> Option<PowerAddress> {
         let parameters = self.power_parameters.as_ref()?;
         PowerAddress::read(parameters.expose("power_address")?)
     }
 
     /// Whether the requested hostname matches this machine.
-    fn has_name_of(&self, machine: &Machine) -> bool {
+    fn matches_hostname(&self, machine: &Machine) -> bool {
         let hostname = self.hostname.as_deref().unwrap_or_default();
         let (hostname, _) = hostname.split_once('.').unwrap_or((hostname, ""));
         hostname.eq_ignore_ascii_case(&machine.hostname)
@@ -195,21 +195,23 @@ impl EnsureMachine {
 
     /// Whether the MAC addresses are consistent with this machine, which has the same BMC or serial number. Those alone
     /// are not proof: inventory rows get copied, and blades share the serial number of their chassis.
-    fn may_have_cards_of(&self, machine: &Machine) -> bool {
-        let cards = &machine.interface_set;
-        let is_card = |mac: &String| {
+    fn has_compatible_macs(&self, machine: &Machine) -> bool {
+        let nics = &machine.interface_set;
+        let is_known_mac = |mac: &String| {
             let mac = mac_address(mac);
-            let mut known = cards.iter().filter_map(|card| card.mac_address.as_ref());
+            let mut known = nics.iter().filter_map(|nic| nic.mac_address.as_ref());
             known.any(|known| known.eq_ignore_ascii_case(&mac))
         };
         // Another process may have added it since the lookup by MAC address.
-        self.mac_addresses.is_empty() || cards.is_empty() || self.mac_addresses.iter().any(is_card)
+        self.mac_addresses.is_empty()
+            || nics.is_empty()
+            || self.mac_addresses.iter().any(is_known_mac)
     }
 
     /// Rejects a machine that was found only by its BMC or serial number and is in use under another hostname, because
     /// the inventory row may have been copied.
-    fn not_renamed(&self, found: Machine) -> Result<Machine, Error> {
-        if self.hostname.is_none() || self.has_name_of(&found) || !is_in_use(&found) {
+    fn reject_rename_if_in_use(&self, found: Machine) -> Result<Machine, Error> {
+        if self.hostname.is_none() || self.matches_hostname(&found) || !is_in_use(&found) {
             return Ok(found);
         }
         let names = format_machines(std::slice::from_ref(&found));
@@ -228,22 +230,26 @@ impl EnsureMachine {
 
     /// The temporary hostname of a machine without MAC addresses. Only MAC addresses and hostnames are unique in MAAS,
     /// so nothing else prevents two processes from adding the same machine.
-    fn lock(&self) -> Option<String> {
-        let controller = self.controller().filter(|_| self.mac_addresses.is_empty());
-        controller.map(|controller| controller.hostname())
+    fn temporary_hostname(&self) -> Option<String> {
+        let bmc_address = self.bmc_address().filter(|_| self.mac_addresses.is_empty());
+        bmc_address.map(|bmc_address| bmc_address.hostname())
     }
 }
 
 impl Machines {
     /// Returns the machine if it needs no change, for a user who is not an administrator.
-    async fn as_it_is(&self, machine: &EnsureMachine, username: &str) -> Result<Machine, Error> {
-        let missing = match self.with_card(machine).await? {
+    async fn require_up_to_date(
+        &self,
+        machine: &EnsureMachine,
+        username: &str,
+    ) -> Result<Machine, Error> {
+        let missing = match self.find_by_mac(machine).await? {
             None => "add the machine".to_owned(),
             Some(found) => {
-                let (_, names) = corrections(&found, machine);
+                let (_, names) = required_update(&found, machine);
                 if !names.is_empty() {
                     format!("update the machine's {}", names.join(", "))
-                } else if is_unfinished(&found) {
+                } else if needs_commissioning(&found) {
                     "commission the machine".to_owned()
                 } else {
                     return Ok(Machine {
@@ -262,18 +268,21 @@ impl Machines {
     }
 
     /// Adds the machine, unless another process adds it first.
-    async fn added(&self, machine: &EnsureMachine) -> Result<Machine, Error> {
-        let lock = machine.lock();
-        let error = match (self.create_so(machine, lock.as_deref()).await, &lock) {
+    async fn create_or_find(&self, machine: &EnsureMachine) -> Result<Machine, Error> {
+        let lock = machine.temporary_hostname();
+        let error = match (
+            self.create_uncommissioned(machine, lock.as_deref()).await,
+            &lock,
+        ) {
             (Ok(created), None) => return Ok(created),
-            (Ok(created), Some(_)) => return self.only_one(created, machine).await,
+            (Ok(created), Some(_)) => return self.deduplicate_and_rename(created, machine).await,
             (Err(error), _) => error,
         };
-        if !may_be_done(&error) {
+        if !may_have_succeeded(&error) {
             return Err(error);
         }
-        match (self.known(machine).await?, lock) {
-            (Some(found), _) => self.corrected(found, machine).await,
+        match (self.find_existing(machine).await?, lock) {
+            (Some(found), _) => self.update_to_match(found, machine).await,
             (None, Some(lock)) if error.kind() == ErrorKind::AlreadyExists => {
                 Err(error.with_hint(format!(
                     "pass the machine's MAC addresses, or rename {lock}: that hostname is needed temporarily to add a machine by its BMC address"
@@ -283,7 +292,7 @@ impl Machines {
         }
     }
 
-    async fn create_so(
+    async fn create_uncommissioned(
         &self,
         machine: &EnsureMachine,
         lock: Option<&str>,
@@ -306,15 +315,19 @@ impl Machines {
 
     /// Renames a machine from its temporary hostname to the requested one. If another process added the same machine
     /// earlier, its entry is kept.
-    async fn only_one(&self, created: Machine, wanted: &EnsureMachine) -> Result<Machine, Error> {
+    async fn deduplicate_and_rename(
+        &self,
+        created: Machine,
+        wanted: &EnsureMachine,
+    ) -> Result<Machine, Error> {
         let handle = self.client.machine(&created.system_id);
-        if let Some(found) = self.known(wanted).await?
+        if let Some(found) = self.find_existing(wanted).await?
             && found.system_id != created.system_id
         {
             handle.delete().await?;
-            return self.corrected(found, wanted).await;
+            return self.update_to_match(found, wanted).await;
         }
-        match self.corrected(created, wanted).await {
+        match self.update_to_match(created, wanted).await {
             // The rename failed, so the entry is not what was requested, and it holds no other data yet.
             Err(error)
                 if matches!(
@@ -332,31 +345,31 @@ impl Machines {
         }
     }
 
-    /// Has the machine commissioned if it needs that, and waits until it is Ready.
-    async fn commissioned(
+    /// Commissions the machine if necessary, and waits until it is Ready.
+    async fn commission_if_needed(
         &self,
         mut found: Machine,
         wanted: &EnsureMachine,
         wait: &WaitOptions,
     ) -> Result<Machine, Error> {
         let handle = self.client.machine(&found.system_id);
-        if is_unfinished(&found) {
+        if needs_commissioning(&found) {
             // Commissioning restarts the machine, even if it has come into use since.
             found = handle.get().await?;
         }
-        if is_unfinished(&found) {
+        if needs_commissioning(&found) {
             let mut options = CommissionOptions::new();
             options
                 .commissioning_scripts
                 .clone_from(&wanted.commissioning_scripts);
             options.testing_scripts.clone_from(&wanted.testing_scripts);
-            self.client.begins(&found);
+            self.client.track_pending(&found);
             let Err(error) = handle.commission(&options).await else {
                 return handle.wait_ready(wait).await;
             };
             // Another process may have done this first.
             found = handle.get().await?;
-            if is_unfinished(&found) {
+            if needs_commissioning(&found) {
                 return Err(error);
             }
         }
@@ -368,17 +381,21 @@ impl Machines {
         }
     }
 
-    /// The machine after what differs was corrected.
-    async fn corrected(&self, found: Machine, wanted: &EnsureMachine) -> Result<Machine, Error> {
+    /// Updates the settings that differ from the request, and returns the machine.
+    async fn update_to_match(
+        &self,
+        found: Machine,
+        wanted: &EnsureMachine,
+    ) -> Result<Machine, Error> {
         let handle = self.client.machine(&found.system_id);
-        let (mut update, mut names) = corrections(&found, wanted);
+        let (mut update, mut names) = required_update(&found, wanted);
         if let Some(parameters) = &wanted.power_parameters {
             let present = handle.power_parameters().await?;
             let differs = |(name, value): (&String, &Value)| {
                 let present = present.expose_all().get(name).map(text).unwrap_or_default();
                 let wanted = text(value);
                 wanted.trim() != present.trim()
-                    && !(name == "power_address" && is_one_controller(&wanted, &present))
+                    && !(name == "power_address" && is_same_bmc(&wanted, &present))
             };
             let differing = parameters.expose_all().iter().filter(|pair| differs(*pair));
             let before = names.len();
@@ -402,8 +419,8 @@ impl Machines {
         })
     }
 
-    /// The machine that has the MAC addresses.
-    async fn with_card(&self, machine: &EnsureMachine) -> Result<Option<Machine>, Error> {
+    /// Looks up the machine by its MAC addresses.
+    async fn find_by_mac(&self, machine: &EnsureMachine) -> Result<Option<Machine>, Error> {
         if machine.mac_addresses.is_empty() {
             return Ok(None);
         }
@@ -428,19 +445,19 @@ impl Machines {
     }
 
     /// Finds the machine by the first identifier that matches.
-    async fn known(&self, machine: &EnsureMachine) -> Result<Option<Machine>, Error> {
-        if let Some(found) = self.with_card(machine).await? {
+    async fn find_existing(&self, machine: &EnsureMachine) -> Result<Option<Machine>, Error> {
+        if let Some(found) = self.find_by_mac(machine).await? {
             return Ok(Some(found));
         }
-        let doubt = match self.behind_controller(machine).await? {
-            Behind::This(found) => return machine.not_renamed(*found).map(Some),
-            Behind::Unclear(error) => Some(error),
-            Behind::Nobody => None,
+        let ambiguity = match self.find_by_bmc(machine).await? {
+            BmcLookup::Found(found) => return machine.reject_rename_if_in_use(*found).map(Some),
+            BmcLookup::Ambiguous(error) => Some(error),
+            BmcLookup::NoMatch => None,
         };
-        if let Some(found) = self.with_serial(machine).await? {
-            return machine.not_renamed(found).map(Some);
+        if let Some(found) = self.find_by_serial(machine).await? {
+            return machine.reject_rename_if_in_use(found).map(Some);
         }
-        match doubt {
+        match ambiguity {
             // An unknown MAC address shows that this is a different machine.
             Some(error) if machine.mac_addresses.is_empty() => Err(error),
             _ => Ok(None),
@@ -448,10 +465,10 @@ impl Machines {
     }
 
     /// Looks up the machine by its BMC.
-    async fn behind_controller(&self, machine: &EnsureMachine) -> Result<Behind, Error> {
-        let (Some(address), Some(wanted)) = (machine.controller(), &machine.power_parameters)
+    async fn find_by_bmc(&self, machine: &EnsureMachine) -> Result<BmcLookup, Error> {
+        let (Some(address), Some(wanted)) = (machine.bmc_address(), &machine.power_parameters)
         else {
-            return Ok(Behind::Nobody);
+            return Ok(BmcLookup::NoMatch);
         };
         let all = self.power_parameters(None).await?;
         let (mut same, mut unclear) = (Vec::new(), Vec::new());
@@ -459,28 +476,28 @@ impl Machines {
         for (system_id, present) in all.expose_all() {
             let (likeness, is_named) = present
                 .as_object()
-                .map_or((Likeness::Other, false), |present| {
-                    behind(&address, present, wanted.expose_all())
+                .map_or((AddressMatch::Other, false), |present| {
+                    match_power_parameters(&address, present, wanted.expose_all())
                 });
             match likeness {
-                Likeness::Same => {
+                AddressMatch::Same => {
                     same.push(system_id.clone());
                     has_name_there = is_named;
                 }
-                Likeness::Unclear => unclear.push(system_id.clone()),
-                Likeness::Other => {}
+                AddressMatch::Ambiguous => unclear.push(system_id.clone()),
+                AddressMatch::Other => {}
             }
         }
         let is_certain = !same.is_empty();
         let ids = if is_certain { same } else { unclear };
         if ids.is_empty() {
-            return Ok(Behind::Nobody);
+            return Ok(BmcLookup::NoMatch);
         }
         let filter = MachineFilter::new().system_id(ids);
         let mut found = self.list(&filter).await?.complete()?;
         if found.len() > 1 {
             // Another process is adding the same machine, and will find that it already exists.
-            let lock = machine.lock();
+            let lock = machine.temporary_hostname();
             let is_lock =
                 |it: &Machine| it.status == NodeStatus::New && Some(&it.hostname) == lock.as_ref();
             found.retain(|it| !is_lock(it));
@@ -490,11 +507,11 @@ impl Machines {
             && found.len() == 1
             && let Some(only) = found.pop()
         {
-            let is_meant = machine.may_have_cards_of(&only)
-                || machine.has_name_of(&only)
+            let is_meant = machine.has_compatible_macs(&only)
+                || machine.matches_hostname(&only)
                 || has_name_there && machine.hostname.is_none();
             if is_meant {
-                return Ok(Behind::This(Box::new(only)));
+                return Ok(BmcLookup::Found(Box::new(only)));
             }
             return Err(Error::invalid_input(format!(
                 "`power_address` matches {names}, which has different MAC addresses"
@@ -503,8 +520,8 @@ impl Machines {
             .with_hint(message![format!("for a different machine, correct `power_address` or add an identifier such as `power_id`; if {} has a new NIC, set `hostname` to {} or omit ", only.hostname, only.hostname), Suggestion::argument("mac_addresses")]));
         }
         Ok(match (is_certain, found.len()) {
-            (_, 0) => Behind::Nobody,
-            (false, _) => Behind::Unclear(
+            (_, 0) => BmcLookup::NoMatch,
+            (false, _) => BmcLookup::Ambiguous(
                 Error::invalid_input(format!(
                     "`power_address` may refer to {names}: the addresses differ only in the port or domain"
                 ))
@@ -523,15 +540,19 @@ impl Machines {
         })
     }
 
-    /// Whether a machine with the serial number is the one that is wanted.
+    /// Whether a machine with a matching serial number is the requested machine.
     ///
     /// # Errors
-    /// If only somebody who knows the servers can tell.
-    async fn is_one_server(&self, found: &Machine, wanted: &EnsureMachine) -> Result<bool, Error> {
-        if wanted.has_name_of(found) {
+    /// Fails if the BMC address differs, because only the user can resolve that conflict.
+    async fn is_same_machine(
+        &self,
+        found: &Machine,
+        wanted: &EnsureMachine,
+    ) -> Result<bool, Error> {
+        if wanted.matches_hostname(found) {
             return Ok(true);
         }
-        if !wanted.may_have_cards_of(found) {
+        if !wanted.has_compatible_macs(found) {
             return Ok(false);
         }
         let present = self
@@ -540,10 +561,10 @@ impl Machines {
             .power_parameters()
             .await?;
         let present = present.expose("power_address").and_then(PowerAddress::read);
-        let (Some(present), Some(controller)) = (present, wanted.controller()) else {
+        let (Some(present), Some(bmc_address)) = (present, wanted.bmc_address()) else {
             return Ok(true);
         };
-        if present.likeness(&controller) != Likeness::Other {
+        if present.likeness(&bmc_address) != AddressMatch::Other {
             return Ok(true);
         }
         let names = format_machines(std::slice::from_ref(found));
@@ -557,10 +578,10 @@ impl Machines {
         )))
     }
 
-    /// The machine that has the serial number.
-    async fn with_serial(&self, machine: &EnsureMachine) -> Result<Option<Machine>, Error> {
+    /// Looks up the machine by its serial number.
+    async fn find_by_serial(&self, machine: &EnsureMachine) -> Result<Option<Machine>, Error> {
         let serial = machine.serial.as_deref().unwrap_or_default().trim();
-        if NO_SERIAL.contains(&&*serial.to_lowercase()) {
+        if PLACEHOLDER_SERIALS.contains(&&*serial.to_lowercase()) {
             return Ok(None);
         }
         let all = self.list_as::<Serial>(&MachineFilter::new()).await?;
@@ -573,11 +594,11 @@ impl Machines {
             [] => Ok(None),
             [one] => {
                 let found = self.get(&one.system_id).await?;
-                self.is_one_server(&found, machine)
+                self.is_same_machine(&found, machine)
                     .await
                     .map(|is_one| is_one.then_some(found))
             }
-            // Some makers give all their machines the same one.
+            // Some vendors give all their machines the same serial number.
             _ if !machine.mac_addresses.is_empty() => Ok(None),
             several => {
                 let names: Vec<_> = several.iter().map(|it| it.hostname.as_str()).collect();
@@ -595,45 +616,45 @@ impl Machines {
 
 /// Returns whether a machine's power parameters select the requested machine (the same BMC, and no conflicting
 /// identifier), and whether they contain an identifier.
-fn behind(
+fn match_power_parameters(
     address: &PowerAddress,
     present: &Map<String, Value>,
     wanted: &Map<String, Value>,
-) -> (Likeness, bool) {
+) -> (AddressMatch, bool) {
     let of = |parameters: &Map<String, Value>, name: &str| {
         let value = parameters.get(name).map(text);
         value.filter(|value| !value.is_empty())
     };
     let Some(there) = of(present, "power_address").and_then(|text| PowerAddress::read(&text))
     else {
-        return (Likeness::Other, false);
+        return (AddressMatch::Other, false);
     };
     let (mut likeness, mut is_named) = (address.likeness(&there), false);
-    for name in NAMES_BEHIND_A_CONTROLLER {
+    for name in MACHINE_SELECTOR_PARAMETERS {
         if let (Some(present), Some(wanted)) = (of(present, name), of(wanted, name)) {
             if !present.trim().eq_ignore_ascii_case(wanted.trim()) {
-                return (Likeness::Other, false);
+                return (AddressMatch::Other, false);
             }
-            // That address is the controller's own.
+            // `mac_address` identifies the BMC itself, not a machine behind it.
             is_named |= *name != "mac_address";
-            // The same name at the same host settles what its port leaves open.
-            if likeness == Likeness::Unclear {
-                likeness = Likeness::Same;
+            // A matching identifier resolves an ambiguous address match.
+            if likeness == AddressMatch::Ambiguous {
+                likeness = AddressMatch::Same;
             }
         }
     }
     (likeness, is_named)
 }
 
-/// Whether two spellings are one address.
-fn is_one_controller(one: &str, other: &str) -> bool {
+/// Whether two strings are the same BMC address.
+fn is_same_bmc(one: &str, other: &str) -> bool {
     match (PowerAddress::read(one), PowerAddress::read(other)) {
         (Some(one), Some(other)) => one == other,
         _ => false,
     }
 }
 
-/// A parameter as MAAS keeps it.
+/// Converts a power parameter to the string that MAAS stores.
 fn text(value: &Value) -> String {
     match value {
         Value::String(text) => text.clone(),
@@ -642,8 +663,8 @@ fn text(value: &Value) -> String {
     }
 }
 
-/// The change to what is wanted, as far as the machine itself shows it, with the names of what differs.
-fn corrections(found: &Machine, wanted: &EnsureMachine) -> (MachineUpdate, Vec<&'static str>) {
+/// Returns the update for the hostname, domain and power type, and the names of the fields that differ.
+fn required_update(found: &Machine, wanted: &EnsureMachine) -> (MachineUpdate, Vec<&'static str>) {
     let (mut update, mut names) = (MachineUpdate::new(), Vec::new());
     let given = wanted.hostname.as_deref().unwrap_or_default();
     let (hostname, domain) = given.split_once('.').unwrap_or((given, ""));
@@ -673,13 +694,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_test_that_failed_on_a_working_server_does_not_get_it_commissioned() {
+    fn deployed_machine_with_failed_tests_is_not_recommissioned() {
         let machine = |osystem: &str| Machine {
             status: NodeStatus::FailedTesting,
             osystem: osystem.to_owned(),
             ..Machine::default()
         };
-        assert!(is_unfinished(&machine("")));
-        assert!(!is_unfinished(&machine("ubuntu")));
+        assert!(needs_commissioning(&machine("")));
+        assert!(!needs_commissioning(&machine("ubuntu")));
     }
 }

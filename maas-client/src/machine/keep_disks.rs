@@ -10,7 +10,7 @@ use crate::{BlockDevice, CreateBlockDevice, Filesystem};
 
 impl MachineHandle {
     /// Deploys the machine while preserving the contents of some disks.
-    pub(super) async fn deploy_beside(
+    pub(super) async fn deploy_keeping_disks(
         &self,
         disks: &[String],
         options: &DeployOptions,
@@ -20,7 +20,7 @@ impl MachineHandle {
         if options.ephemeral == Some(true) {
             return self.begin_deployment(&options).await;
         }
-        let kept = kept(&self.get().await?, disks)?;
+        let kept = resolve_kept_disks(&self.get().await?, disks)?;
         self.forget_disks(&kept).await?;
         // MAAS would also deploy a machine that another process of the same user has since allocated. Only one
         // allocation can succeed.
@@ -33,10 +33,10 @@ impl MachineHandle {
             return Err(self.list_disks_again(&kept, error).await);
         }
         let error = match self.begin_deployment(&options).await {
-            Err(error) if is_refused(&error) => error,
+            Err(error) if had_no_effect(&error) => error,
             begun => return begun,
         };
-        // Only a free machine can have its disks back.
+        // Disks can be added back only after the machine is released.
         let released = match self.release(&ReleaseOptions::new()).await {
             Ok(_) => self.wait_released(&WaitOptions::new()).await.map(drop),
             Err(error) => Err(error),
@@ -122,17 +122,17 @@ impl MachineHandle {
 }
 
 /// Whether it is certain that no deployment has started.
-fn is_refused(error: &Error) -> bool {
+fn had_no_effect(error: &Error) -> bool {
     !matches!(
         error.kind(),
         ErrorKind::OutcomeUnknown | ErrorKind::Timeout | ErrorKind::Transport | ErrorKind::Decode
     )
 }
 
-/// The entries of these disks.
-fn kept(machine: &Machine, names: &[String]) -> Result<Vec<BlockDevice>, Error> {
+/// Finds the named disks and checks that they can be preserved.
+fn resolve_kept_disks(machine: &Machine, names: &[String]) -> Result<Vec<BlockDevice>, Error> {
     if machine.status != NodeStatus::Ready {
-        // That a machine was allocated first is the caller's doing, and no fault of the machine.
+        // Allocating the machine first is a caller error, not a machine failure.
         let kind = match machine.status {
             NodeStatus::Allocated => ErrorKind::InvalidInput,
             _ => ErrorKind::StateConflict,
@@ -194,7 +194,7 @@ fn check(machine: &Machine, disk: &BlockDevice) -> Result<(), Error> {
         .chain([(&disk.filesystem, &disk.used_for)])
         .filter_map(|(filesystem, used_for)| Some((filesystem.as_ref()?, used_for)));
     for (filesystem, used_for) in filesystems {
-        if is_for_the_system(filesystem) {
+        if is_root_or_boot(filesystem) {
             return Err(Error::invalid_input(message![
                 Suggestion::argument("keep_disks"),
                 format!(
@@ -204,7 +204,7 @@ fn check(machine: &Machine, disk: &BlockDevice) -> Result<(), Error> {
             ])
             .with_hint("move `/` and `/boot` to another disk first"));
         }
-        if is_part_of_more(filesystem) {
+        if is_composite_member(filesystem) {
             return Err(Error::invalid_input(message![
                 Suggestion::argument("keep_disks"),
                 format!(
@@ -235,13 +235,13 @@ fn check(machine: &Machine, disk: &BlockDevice) -> Result<(), Error> {
     Ok(())
 }
 
-fn is_for_the_system(filesystem: &Filesystem) -> bool {
+fn is_root_or_boot(filesystem: &Filesystem) -> bool {
     let place = filesystem.mount_point.as_deref().unwrap_or_default();
     place == "/" || place == "/boot" || place.starts_with("/boot/")
 }
 
 /// Whether the device belongs to a RAID, a volume group, a bcache or a datastore.
-fn is_part_of_more(filesystem: &Filesystem) -> bool {
+fn is_composite_member(filesystem: &Filesystem) -> bool {
     let kind = filesystem.fstype.as_str();
     ["raid", "lvm-pv", "bcache", "vmfs"]
         .iter()

@@ -1,4 +1,4 @@
-//! The parts of a MIME message, as cloud-init divides user data of several kinds.
+//! Splits MIME multipart user data as cloud-init does.
 
 use base64::{Engine, engine::general_purpose::STANDARD};
 
@@ -8,23 +8,23 @@ const MAX_DEPTH: usize = 10;
 /// Maximum number of parts. Later parts are skipped.
 const MAX_PARTS: usize = 100;
 
-/// A part that holds no others.
+/// A leaf part of a MIME message.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct Part {
-    /// In small letters, without parameters; empty if the part has none.
+    /// The lowercase content type without parameters. Empty if the header is missing.
     pub(super) content_type: String,
-    /// `None` for what is encoded in another way than base64.
+    /// The decoded content, or `None` for an unsupported transfer encoding.
     pub(super) content: Option<Vec<u8>>,
 }
 
 /// The parts of a message, in their order.
 pub(super) fn parts(message: &str) -> Vec<Part> {
     let mut parts = vec![];
-    divide(&message.replace("\r\n", "\n"), 0, &mut parts);
+    collect_parts(&message.replace("\r\n", "\n"), 0, &mut parts);
     parts
 }
 
-fn divide(message: &str, depth: usize, parts: &mut Vec<Part>) {
+fn collect_parts(message: &str, depth: usize, parts: &mut Vec<Part>) {
     if depth > MAX_DEPTH || parts.len() >= MAX_PARTS {
         return;
     }
@@ -43,7 +43,7 @@ fn divide(message: &str, depth: usize, parts: &mut Vec<Part>) {
             match rest.map(str::trim_end) {
                 Some(end @ ("" | "--")) => {
                     if let Some(inner) = inner.take() {
-                        divide(&inner, depth + 1, parts);
+                        collect_parts(&inner, depth + 1, parts);
                     }
                     if end == "--" {
                         return;
@@ -76,7 +76,7 @@ fn divide(message: &str, depth: usize, parts: &mut Vec<Part>) {
     });
 }
 
-/// The value of a header, which may go on in further lines.
+/// Returns the value of a header, joining folded lines.
 fn header(head: &str, name: &str) -> String {
     let head = head.replace("\n ", " ").replace("\n\t", " ");
     let value = head.lines().find_map(|line| {
@@ -100,7 +100,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_message_is_divided_into_its_innermost_parts() {
+    fn nested_multipart_message_is_split_into_leaf_parts() {
         let message = "From nobody\nContent-Type: multipart/mixed;\n boundary=\"==a==\"\nMIME-Version: 1.0\n\nignored\n\
             --==a==\nContent-Type: text/cloud-config; charset=\"us-ascii\"\n\npackages: [jq]\n\
             --==a==\r\nContent-Type: Multipart/Mixed; boundary=b\r\n\r\n\

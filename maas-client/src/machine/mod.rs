@@ -34,16 +34,16 @@ pub use model::{
     ConstraintMatches, DefaultGateways, Gateway, HardwareInfo, HugePages, Machine, NumaNode,
     PowerParameters,
 };
-pub(crate) use no_match::Explained;
+pub(crate) use no_match::NoMatchCache;
 pub use options::{
     AddChassisOptions, AllocateOptions, CloneOptions, CommissionOptions, CreateMachine,
     DeployOptions, MachineFilter, MachineUpdate, PowerOffOptions, PowerOnOptions, ReleaseOptions,
     StorageLayout, StorageLayoutOptions, TestOptions,
 };
-pub(crate) use reserved::Reserving;
+pub(crate) use reserved::ReservedTagCache;
 pub use reserved::{RESERVING_TAG, reserved_by};
 pub use status::{NodeStatus, PowerState, ScriptStatus};
 pub use user_data::UserData;
 pub use user_data_problems::{user_data_error, user_data_problems, user_data_size_error};
-pub(crate) use watch::Watched;
+pub(crate) use watch::WatchState;
 pub use watch::{ChangeKind, MachineChange};

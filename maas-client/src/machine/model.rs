@@ -443,7 +443,7 @@ impl<'de> Deserialize<'de> for PowerParameters {
         match Value::deserialize(deserializer)? {
             Value::Object(values) => Ok(Self(values)),
             Value::Null => Ok(Self::default()),
-            // An error of serde's own would repeat the value.
+            // serde's default error would include the value, which may be secret.
             _ => Err(serde::de::Error::custom("expected an object")),
         }
     }

@@ -15,15 +15,15 @@ use tokio::sync::Mutex;
 use super::{MachineFilter, Machines, NodeStatus, reserved_by};
 
 /// How long an explanation is cached, because callers often retry an allocation in a loop.
-const FRESH: Duration = Duration::from_secs(60);
+const CACHE_TTL: Duration = Duration::from_secs(60);
 /// Constraints that select specific machines.
-const NAMES: [&str; 3] = ["hostname", "system_id", "mac_address"];
+const IDENTITY_CONSTRAINTS: [&str; 3] = ["hostname", "system_id", "mac_address"];
 /// Maximum number of machines that a message lists.
-const NAMED: usize = 3;
+const MAX_LISTED_NAMES: usize = 3;
 
 /// The latest explanation, with its constraints.
 #[derive(Debug, Default)]
-pub(crate) struct Explained(Mutex<Option<(Value, Timestamp, Option<String>)>>);
+pub(crate) struct NoMatchCache(Mutex<Option<(Value, Timestamp, Option<String>)>>);
 
 #[derive(Deserialize)]
 struct Seen {
@@ -34,53 +34,55 @@ struct Seen {
 }
 
 /// Converts each constraint to its own filter. Constraints that only allocation supports are omitted.
-fn each_alone(conditions: &Value) -> BTreeMap<String, MachineFilter> {
-    let mut alone = BTreeMap::new();
-    for (name, value) in conditions.as_object().into_iter().flatten() {
+fn filter_per_constraint(constraints: &Value) -> BTreeMap<String, MachineFilter> {
+    let mut per_constraint = BTreeMap::new();
+    for (name, value) in constraints.as_object().into_iter().flatten() {
         let mut value = value.clone();
         if name == "hostname"
             && let Value::String(hostname) = &mut value
             && let Some(dot) = hostname.find('.')
         {
-            // A list knows the name without its domain.
+            // The `hostname` list filter takes no domain.
             hostname.truncate(dot);
         }
         let mut filter = MachineFilter::new();
         let is_condition = !["agent_name", "status", "extra"].contains(&name.as_str());
         if is_condition && filter.set(name, value).unwrap_or_default() {
-            alone.insert(name.clone(), filter);
+            per_constraint.insert(name.clone(), filter);
         }
     }
-    alone
+    per_constraint
 }
 
-/// `node01, node02, node03 and 4 others`
+/// Formats names as `node01, node02, node03 and 4 more`.
 pub(super) fn format_names<'a>(names: impl Iterator<Item = &'a str>) -> String {
     let names: Vec<_> = names.collect();
-    let shown = names[..names.len().min(NAMED)].join(", ");
-    match names.len().saturating_sub(NAMED) {
+    let shown = names[..names.len().min(MAX_LISTED_NAMES)].join(", ");
+    match names.len().saturating_sub(MAX_LISTED_NAMES) {
         0 => shown,
         others => format!("{shown} and {others} more"),
     }
 }
 
 /// Returns the machines that match all constraints.
-fn common<'a>(mut conditions: impl Iterator<Item = &'a BTreeSet<String>>) -> BTreeSet<String> {
-    let first = conditions.next().cloned().unwrap_or_default();
-    conditions.fold(first, |all, machines| &all & machines)
+fn intersect_all<'a>(
+    mut constraints: impl Iterator<Item = &'a BTreeSet<String>>,
+) -> BTreeSet<String> {
+    let first = constraints.next().cloned().unwrap_or_default();
+    constraints.fold(first, |all, machines| &all & machines)
 }
 
 /// Explains which constraint is too strict, given the Ready machines that match each one.
-fn too_strict(alone: &BTreeMap<String, BTreeSet<String>>) -> String {
+fn explain_strictest(per_constraint: &BTreeMap<String, BTreeSet<String>>) -> String {
     let named = |machines: &BTreeSet<String>| format_names(machines.iter().map(String::as_str));
-    let by_now = common(alone.values());
+    let by_now = intersect_all(per_constraint.values());
     if !by_now.is_empty() {
         return format!(
             "these machines have become available since the request: {}",
             named(&by_now)
         );
     }
-    let mut counted: Vec<_> = alone
+    let mut counted: Vec<_> = per_constraint
         .iter()
         .map(|(name, machines)| (machines.len(), name))
         .collect();
@@ -93,8 +95,11 @@ fn too_strict(alone: &BTreeMap<String, BTreeSet<String>>) -> String {
         [(_, name), ..] => name,
     };
     let without = counted.iter().map(|(_, left_out)| {
-        let others = alone.iter().filter(|(name, _)| name != left_out);
-        (common(others.map(|(_, machines)| machines)), left_out)
+        let others = per_constraint.iter().filter(|(name, _)| name != left_out);
+        (
+            intersect_all(others.map(|(_, machines)| machines)),
+            left_out,
+        )
     });
     let to_blame: Vec<_> = without
         .filter(|(machines, _)| !machines.is_empty())
@@ -125,24 +130,28 @@ fn too_strict(alone: &BTreeMap<String, BTreeSet<String>>) -> String {
 
 impl Machines {
     /// Explains why no free machine matches. Returns `None` if there are no constraints or the lookup fails.
-    pub(super) async fn why_none(&self, conditions: Option<Value>) -> Option<String> {
-        let conditions = conditions?;
+    pub(super) async fn explain_no_match(&self, constraints: Option<Value>) -> Option<String> {
+        let constraints = constraints?;
         let now = self.client.clock().now();
-        let mut explained = self.client.explained().0.lock().await;
-        if let Some((about, at, reason)) = &*explained
-            && *about == conditions
-            && self.client.clock().since(*at) < FRESH
+        let mut no_match_cache = self.client.no_match_cache().0.lock().await;
+        if let Some((about, at, reason)) = &*no_match_cache
+            && *about == constraints
+            && self.client.clock().since(*at) < CACHE_TTL
         {
             return reason.clone();
         }
-        let reason = self.explain(&conditions).await.unwrap_or_default();
-        *explained = Some((conditions, now, reason.clone()));
+        let reason = self.explain(&constraints).await.unwrap_or_default();
+        *no_match_cache = Some((constraints, now, reason.clone()));
         reason
     }
 
     /// Describes the machines, other than `own`, that already have this agent name. A restarted process may be
     /// requesting new machines while its previous run still holds the matching ones.
-    pub(super) async fn already_named(&self, agent_name: &str, own: &[&str]) -> Option<String> {
+    pub(super) async fn describe_agent_machines(
+        &self,
+        agent_name: &str,
+        own: &[&str],
+    ) -> Option<String> {
         let filter = MachineFilter::new().agent_name(agent_name);
         let named = self.list_as::<Seen>(&filter).await.ok()?;
         let others = named.iter().filter(|it| !own.contains(&&*it.hostname));
@@ -155,20 +164,20 @@ impl Machines {
         })
     }
 
-    async fn explain(&self, conditions: &Value) -> Result<Option<String>, Error> {
-        let strict = self.strictest(conditions).await?;
-        let named = match conditions["agent_name"].as_str() {
-            Some(name) => self.already_named(name, &[]).await,
+    async fn explain(&self, constraints: &Value) -> Result<Option<String>, Error> {
+        let strict = self.strictest(constraints).await?;
+        let named = match constraints["agent_name"].as_str() {
+            Some(name) => self.describe_agent_machines(name, &[]).await,
             None => None,
         };
         let reasons: Vec<_> = named.into_iter().chain(strict).collect();
         Ok((!reasons.is_empty()).then(|| reasons.join("; ")))
     }
 
-    async fn strictest(&self, conditions: &Value) -> Result<Option<String>, Error> {
-        let alone = each_alone(conditions);
-        for name in NAMES {
-            let Some(filter) = alone.get(name) else {
+    async fn strictest(&self, constraints: &Value) -> Result<Option<String>, Error> {
+        let per_constraint = filter_per_constraint(constraints);
+        for name in IDENTITY_CONSTRAINTS {
+            let Some(filter) = per_constraint.get(name) else {
                 continue;
             };
             let wanted = self.list_as::<Seen>(filter).await?;
@@ -186,13 +195,13 @@ impl Machines {
                 return Ok(Some(format_names(states.iter().map(String::as_str))));
             }
         }
-        if alone.is_empty() {
+        if per_constraint.is_empty() {
             return Ok(None);
         }
-        let tags = conditions["tags"].as_array().into_iter().flatten();
+        let tags = constraints["tags"].as_array().into_iter().flatten();
         let named: Vec<&str> = tags.filter_map(Value::as_str).collect();
         let named = &named;
-        let ready = alone.into_iter().map(|(name, filter)| async move {
+        let ready = per_constraint.into_iter().map(|(name, filter)| async move {
             let ready = filter.status(NodeStatus::Ready);
             let machines = self.list_as::<Seen>(&ready).await?.into_items();
             let names = machines
@@ -202,7 +211,7 @@ impl Machines {
             Ok::<_, Error>((name, names.collect::<BTreeSet<_>>()))
         });
         let ready = try_join_all(ready).await?.into_iter().collect();
-        Ok(Some(too_strict(&ready)))
+        Ok(Some(explain_strictest(&ready)))
     }
 }
 
@@ -210,9 +219,9 @@ impl Machines {
 mod tests {
     use super::*;
 
-    fn alone(conditions: &[(&str, &[&str])]) -> BTreeMap<String, BTreeSet<String>> {
+    fn per_constraint(constraints: &[(&str, &[&str])]) -> BTreeMap<String, BTreeSet<String>> {
         let names = |machines: &[&str]| machines.iter().map(|name| (*name).to_owned()).collect();
-        let pairs = conditions
+        let pairs = constraints
             .iter()
             .map(|(name, machines)| ((*name).to_owned(), names(machines)));
         pairs.collect()
@@ -220,27 +229,29 @@ mod tests {
 
     #[test]
     fn names_the_machines_that_match_without_each_constraint() {
-        let conditions = alone(&[
+        let constraints = per_constraint(&[
             ("tags", &["n1"]),
             ("zone", &["n2", "n3"]),
             ("pool", &["n1", "n2"]),
         ]);
         assert_eq!(
-            too_strict(&conditions),
+            explain_strictest(&constraints),
             "n2 would match without `tags`; n1 would match without `zone`; Ready machines that match each constraint: `tags` 1, `pool` 2, `zone` 2"
         );
     }
 
     #[test]
     fn names_the_strictest_constraint_if_dropping_one_is_not_enough() {
-        let conditions = alone(&[("tags", &[]), ("min_cpu", &[]), ("zone", &["n2"])]);
-        assert!(too_strict(&conditions).starts_with("`min_cpu` excludes the most machines; "));
+        let constraints = per_constraint(&[("tags", &[]), ("min_cpu", &[]), ("zone", &["n2"])]);
+        assert!(
+            explain_strictest(&constraints).starts_with("`min_cpu` excludes the most machines; ")
+        );
         assert_eq!(
-            too_strict(&alone(&[("tags", &["n1"]), ("zone", &["n1"])])),
+            explain_strictest(&per_constraint(&[("tags", &["n1"]), ("zone", &["n1"])])),
             "these machines have become available since the request: n1"
         );
         assert_eq!(
-            too_strict(&alone(&[("tags", &[])])),
+            explain_strictest(&per_constraint(&[("tags", &[])])),
             "no Ready machine matches `tags`"
         );
     }

@@ -2,14 +2,14 @@
 
 use std::net::{IpAddr, Ipv6Addr};
 
-/// The ports of SSH, HTTP, HTTPS and IPMI: an address that names one of them means the same as one that names none.
-const USUAL_PORTS: [u16; 4] = [22, 80, 443, 623];
+/// The default ports of SSH, HTTP, HTTPS and IPMI. Specifying one is equivalent to omitting the port.
+const DEFAULT_PORTS: [u16; 4] = [22, 80, 443, 623];
 
 /// A parsed BMC address, such as `2001:db8::a1`, `[2001:DB8::A1]:623`, `https://BMC5.lab.test./redfish/v1` or
 /// `qemu+ssh://ubuntu@10.0.0.9/system`.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct PowerAddress {
-    /// An IP address in its shortest form, or a name in small letters without a dot at its end.
+    /// A canonical IP address, or a lowercase hostname without a trailing dot.
     host: String,
     /// A non-default port, as in labs that have several BMCs at one address.
     port: Option<u16>,
@@ -17,10 +17,10 @@ pub(super) struct PowerAddress {
 
 /// Whether two addresses refer to the same BMC.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Likeness {
+pub(super) enum AddressMatch {
     Same,
     /// The addresses differ only in that one has a domain or a non-default port.
-    Unclear,
+    Ambiguous,
     Other,
 }
 
@@ -33,17 +33,17 @@ impl PowerAddress {
         let host = authority
             .rsplit_once('@')
             .map_or(authority, |(_, host)| host);
-        let (host, port) = divided(host.trim());
+        let (host, port) = split_host_port(host.trim());
         // A hypervisor on the region itself, such as `qemu:///system`, has no host.
         let host = if host.is_empty() { text } else { host };
         let host = host.trim_end_matches('.').to_lowercase();
         (!host.is_empty()).then(|| Self {
             host: ip(&host).map_or(host, |ip| ip.to_string()),
-            port: port.filter(|port| !USUAL_PORTS.contains(port)),
+            port: port.filter(|port| !DEFAULT_PORTS.contains(port)),
         })
     }
 
-    pub(super) fn likeness(&self, other: &Self) -> Likeness {
+    pub(super) fn likeness(&self, other: &Self) -> AddressMatch {
         let is_ip = |host: &str| host.parse::<IpAddr>().is_ok();
         let is_short_for = |short: &str, long: &str| {
             !short.contains(['.', ':'])
@@ -55,19 +55,19 @@ impl PowerAddress {
             && !is_short_for(&self.host, &other.host)
             && !is_short_for(&other.host, &self.host)
         {
-            return Likeness::Other;
+            return AddressMatch::Other;
         }
         match (self.port, other.port) {
-            (Some(one), Some(other)) if one != other => Likeness::Other,
-            (one, other) if one == other && is_one_host => Likeness::Same,
-            _ => Likeness::Unclear,
+            (Some(one), Some(other)) if one != other => AddressMatch::Other,
+            (one, other) if one == other && is_one_host => AddressMatch::Same,
+            _ => AddressMatch::Ambiguous,
         }
     }
 
     /// Derives a hostname from the address. Hostnames are unique in MAAS, so two processes cannot both add the machine.
     pub(super) fn hostname(&self) -> String {
         let host = match self.host.parse::<Ipv6Addr>() {
-            // Two colons would be two hyphens, which not every resolver takes.
+            // Expand `::`, which would become a double hyphen that some resolvers reject.
             Ok(ip) => ip.segments().map(|part| format!("{part:x}")).join("-"),
             Err(_) => self.host.clone(),
         };
@@ -81,7 +81,7 @@ impl PowerAddress {
 }
 
 /// Splits a host from its port. An IPv6 address without brackets has no port.
-fn divided(host: &str) -> (&str, Option<u16>) {
+fn split_host_port(host: &str) -> (&str, Option<u16>) {
     if let Some((ip, rest)) = host.strip_prefix('[').and_then(|rest| rest.split_once(']')) {
         return (
             ip,
@@ -97,7 +97,7 @@ fn divided(host: &str) -> (&str, Option<u16>) {
     }
 }
 
-/// The address in the one form that Rust prints; an IPv4 address within IPv6 is that IPv4 address.
+/// Parses an IP address, converting an IPv4-mapped IPv6 address to IPv4.
 fn ip(host: &str) -> Option<IpAddr> {
     host.parse().ok().map(|ip: IpAddr| ip.to_canonical())
 }
@@ -106,7 +106,7 @@ fn ip(host: &str) -> Option<IpAddr> {
 mod tests {
     use super::*;
 
-    fn likeness(one: &str, other: &str) -> Likeness {
+    fn likeness(one: &str, other: &str) -> AddressMatch {
         let read = |text| PowerAddress::read(text).unwrap();
         let likeness = read(one).likeness(&read(other));
         assert_eq!(read(other).likeness(&read(one)), likeness);
@@ -114,7 +114,7 @@ mod tests {
     }
 
     #[test]
-    fn spellings_of_one_address_are_the_same() {
+    fn equivalent_bmc_addresses_match() {
         for (one, other) in [
             ("2001:db8::a1", "2001:DB8::A1"),
             ("2001:db8::b1", "2001:0db8:0000:0000:0000:0000:0000:00b1"),
@@ -129,12 +129,12 @@ mod tests {
             ("10.0.0.9:6230", "10.0.0.9:6230"),
             ("qemu:///system", "QEMU:///system"),
         ] {
-            assert_eq!(likeness(one, other), Likeness::Same, "{one}, {other}");
+            assert_eq!(likeness(one, other), AddressMatch::Same, "{one}, {other}");
         }
     }
 
     #[test]
-    fn other_controllers_are_others_and_doubt_is_no_answer() {
+    fn different_and_ambiguous_bmc_addresses_do_not_match() {
         for (one, other) in [
             ("10.250.13.4", "10.250.13.40"),
             ("10.0.0.9:6230", "10.0.0.9:6231"),
@@ -143,20 +143,24 @@ mod tests {
             ("10", "10.0.0.9"),
             ("fe80::1%eth0", "fe80::1%eth1"),
         ] {
-            assert_eq!(likeness(one, other), Likeness::Other, "{one}, {other}");
+            assert_eq!(likeness(one, other), AddressMatch::Other, "{one}, {other}");
         }
         for (one, other) in [
             ("10.0.0.9", "10.0.0.9:6230"),
             ("bmc5", "BMC5.lab.test"),
             ("https://10.0.0.9:8443", "10.0.0.9"),
         ] {
-            assert_eq!(likeness(one, other), Likeness::Unclear, "{one}, {other}");
+            assert_eq!(
+                likeness(one, other),
+                AddressMatch::Ambiguous,
+                "{one}, {other}"
+            );
         }
         assert_eq!(PowerAddress::read("  "), None);
     }
 
     #[test]
-    fn one_controller_gives_one_host_name() {
+    fn hostname_is_derived_from_normalized_bmc_address() {
         for (address, name) in [
             ("10.250.13.4 ", "bmc-10-250-13-4"),
             ("[2001:DB8::A1]:623", "bmc-2001-db8-0-0-0-0-0-a1"),

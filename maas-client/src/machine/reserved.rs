@@ -40,15 +40,15 @@ pub fn reserved_by<'a>(tags: &'a [impl AsRef<str>], named: &[&str]) -> Option<&'
 /// The pool tags of machines that MAAS has returned. Later requests exclude them, so that a retry loop does not keep
 /// allocating a pool's machines.
 #[derive(Debug, Default)]
-pub(crate) struct Reserving(Mutex<BTreeSet<String>>);
+pub(crate) struct ReservedTagCache(Mutex<BTreeSet<String>>);
 
-impl Reserving {
+impl ReservedTagCache {
     fn tags(&self) -> MutexGuard<'_, BTreeSet<String>> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
-fn texts(tags: Option<&Vec<String>>) -> Vec<&str> {
+fn tag_strs(tags: Option<&Vec<String>>) -> Vec<&str> {
     tags.into_iter().flatten().map(String::as_str).collect()
 }
 
@@ -59,12 +59,12 @@ impl MachineFilter {
         if names.iter().any(|names| names.is_some()) {
             return None;
         }
-        reserved_by(&machine.tag_names, &texts(self.tags.as_ref()))
+        reserved_by(&machine.tag_names, &tag_strs(self.tags.as_ref()))
     }
 }
 
 impl DeployCheck {
-    /// The check of a machine that belongs to a pool.
+    /// Builds the failed check for a machine that is reserved for a pool.
     pub(super) fn reserved(machine: &Machine, tag: &str) -> Self {
         Self {
             system_id: machine.system_id.clone(),
@@ -89,10 +89,11 @@ impl DeployProblem {
 }
 
 impl Machines {
-    /// Allocates a machine that no pool waits for.
+    /// Allocates a machine that is not reserved for a machine pool.
     ///
-    /// MAAS chooses, and knows nothing of pools, so its answer is looked at. That costs nothing where there are no pools. Excluding
-    /// their tags from the start would: MAAS refuses a tag that does not exist, so they would have to be listed each time.
+    /// MAAS does not know about machine pools, so this checks the machine that MAAS returns. That needs no extra
+    /// request if there are no pools. Excluding pool tags up front would require listing tags every time, because MAAS
+    /// rejects unknown tags.
     pub(super) async fn allocate_unreserved(
         &self,
         options: &AllocateOptions,
@@ -100,8 +101,8 @@ impl Machines {
         if options.system_id.is_some() || options.hostname.is_some() {
             return self.allocate_unchecked(options).await;
         }
-        let named = texts(options.tags.as_ref());
-        let mut known = self.client.reserving().tags().clone();
+        let named = tag_strs(options.tags.as_ref());
+        let mut known = self.client.reserved_tags().tags().clone();
         loop {
             known.retain(|tag| !named.contains(&&**tag));
             let mut wanted = options.clone();
@@ -111,13 +112,13 @@ impl Machines {
             }
             let machine = match self.allocate_unchecked(&wanted).await {
                 Ok(machine) => machine,
-                // A pool that is gone has taken its tag with it.
+                // A cached tag was deleted along with its pool.
                 Err(error) if !known.is_empty() && error.fields().contains_key("not_tags") => {
-                    self.client.reserving().tags().clear();
+                    self.client.reserved_tags().tags().clear();
                     known.clear();
                     continue;
                 }
-                Err(error) if !known.is_empty() && is_none_free(&error) => {
+                Err(error) if !known.is_empty() && is_no_match(&error) => {
                     let tags: Vec<_> = known.iter().map(String::as_str).collect();
                     return Err(error.with_hint(format!(
                         "to use a machine that is reserved for a machine pool, select it by hostname or by its tag: {}",
@@ -130,7 +131,7 @@ impl Machines {
                 return Ok(machine);
             };
             if options.dry_run != Some(true) {
-                self.give_back(&machine, tag).await?;
+                self.release_reserved(&machine, tag).await?;
             }
             if known.contains(tag) {
                 return Err(Error::new(
@@ -142,12 +143,12 @@ impl Machines {
                 )
                 .with_operation("machine.allocate"));
             }
-            known = self.pools_tags(tag).await;
+            known = self.refresh_reserved_tags(tag).await;
         }
     }
 
     /// Releases a machine that is reserved for a pool. It has only just been allocated, so its disks are untouched.
-    pub(super) async fn give_back(&self, machine: &Machine, tag: &str) -> Result<(), Error> {
+    pub(super) async fn release_reserved(&self, machine: &Machine, tag: &str) -> Result<(), Error> {
         let comment = format!("reserved for a pool by its tag {tag}");
         let options = ReleaseOptions::new().comment(comment);
         let handle = self.client.machine(&machine.system_id);
@@ -160,19 +161,19 @@ impl Machines {
         })
     }
 
-    /// All tags that reserve machines, this one among them, for this request and the next ones.
-    async fn pools_tags(&self, seen: &str) -> BTreeSet<String> {
+    /// Lists all reservation tags, including `seen`, and caches them for later requests.
+    async fn refresh_reserved_tags(&self, seen: &str) -> BTreeSet<String> {
         let all = self.client.tags().list().await.unwrap_or_default();
         let names = all.into_items().into_iter().map(|tag| tag.name);
         let mut tags: BTreeSet<_> = names
             .filter(|name| name.starts_with(RESERVING_TAG))
             .collect();
         tags.insert(seen.to_owned());
-        self.client.reserving().tags().clone_from(&tags);
+        self.client.reserved_tags().tags().clone_from(&tags);
         tags
     }
 }
 
-fn is_none_free(error: &Error) -> bool {
+fn is_no_match(error: &Error) -> bool {
     error.kind() == ErrorKind::NoMatchingMachine
 }

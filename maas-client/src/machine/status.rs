@@ -3,7 +3,7 @@
 use sdk_transport::definition::open_enum;
 
 /// The lifecycle status of a machine.
-// The server sends the number (and a label beside it, which is not regular); filters take the name.
+// MAAS sends the number and an inconsistently formatted label. Filters take the name.
 #[open_enum]
 pub enum NodeStatus {
     /// The machine is enlisted but not yet commissioned.
@@ -166,7 +166,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn number_name_and_label_lead_to_the_same_status() {
+    fn status_parses_from_number_name_and_label() {
         assert_eq!(NodeStatus::ALL.len(), 23);
         for &status in NodeStatus::ALL {
             assert_eq!(NodeStatus::from_number(status.number()), status);
@@ -179,7 +179,7 @@ mod tests {
     }
 
     #[test]
-    fn a_wrong_name_lists_the_right_ones() {
+    fn unknown_status_error_lists_valid_names() {
         let error = serde_json::from_str::<NodeStatus>("\"redy\"")
             .unwrap_err()
             .to_string();

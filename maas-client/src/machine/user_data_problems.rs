@@ -6,12 +6,12 @@ use base64::{Engine, engine::general_purpose::STANDARD};
 use flate2::read::GzDecoder;
 
 use super::{
-    cloud_config::{Top, mistake},
+    cloud_config::{RootType, find_yaml_error},
     message_parts,
 };
 
 /// The lowercase prefixes of valid user data: the formats of cloud-init, Ignition and Windows.
-const BEGINNINGS: [&str; 12] = [
+const FORMAT_PREFIXES: [&str; 12] = [
     "#!",
     "#cloud-config",
     "#cloud-boothook",
@@ -25,13 +25,13 @@ const BEGINNINGS: [&str; 12] = [
     "rem cmd",
     "\u{1f}\u{8b}",
 ];
-/// cloud-init looks for a multipart message's version in so many bytes.
-const HEAD: usize = 4096;
+/// The number of leading bytes in which cloud-init searches for the `MIME-Version` header.
+const HEAD_BYTES: usize = 4096;
 /// Maximum size of decompressed data to inspect.
-const UNPACKED: u64 = 16 << 20;
+const MAX_DECOMPRESSED_BYTES: u64 = 16 << 20;
 
 /// Headers that must be at the very start, although cloud-init ignores leading whitespace when it detects the format.
-const FIRST: [(&str, &str); 5] = [
+const LEADING_WHITESPACE_ERRORS: [(&str, &str); 5] = [
     (
         "#!",
         "has whitespace before `#!`, so the script will not run; start the file with `#!`",
@@ -44,15 +44,15 @@ const FIRST: [(&str, &str); 5] = [
         "## template: jinja",
         "has whitespace before `## template: jinja`, so cloud-init will ignore it; start the file with that line",
     ),
-    ("content-type:", BEFORE_HEADERS),
-    ("mime-version:", BEFORE_HEADERS),
+    ("content-type:", WHITESPACE_BEFORE_MIME),
+    ("mime-version:", WHITESPACE_BEFORE_MIME),
 ];
 /// MAAS accepts requests of up to 10 MiB. 4 KiB are left for the other fields of a deployment.
 const MAX_ENCODED: usize = (10 << 20) - 4096;
 const MISPLACED_HEADER: &str = "has a misplaced `#cloud-config` line, so cloud-init will ignore it; make the first line exactly `#cloud-config`";
-const BEFORE_HEADERS: &str = "has whitespace before its first MIME header, so cloud-init will ignore it; start the file with that header";
+const WHITESPACE_BEFORE_MIME: &str = "has whitespace before its first MIME header, so cloud-init will ignore it; start the file with that header";
 /// Byte order marks, which Windows editors and shells add and cloud-init does not expect.
-const MARKS: [(&[u8], &str); 3] = [
+const BYTE_ORDER_MARKS: [(&[u8], &str); 3] = [
     (
         b"\xef\xbb\xbf",
         "starts with a byte order mark (BOM), so cloud-init will ignore it; save it as UTF-8 without a BOM",
@@ -69,27 +69,31 @@ const MARKS: [(&[u8], &str); 3] = [
 
 /// Returns the start of the data in lowercase, for format detection.
 fn head(data: &[u8]) -> String {
-    let head = data.iter().take(HEAD);
+    let head = data.iter().take(HEAD_BYTES);
     head.map(|byte| char::from(byte.to_ascii_lowercase()))
         .collect()
 }
 
 /// Whether the data has a format that is recognized at first boot.
-fn is_known(data: &[u8]) -> bool {
+fn has_known_format(data: &[u8]) -> bool {
     let head = head(data);
     let beginning = head.trim_start();
     beginning.is_empty()
-        || BEGINNINGS.iter().any(|known| beginning.starts_with(known))
+        || FORMAT_PREFIXES
+            .iter()
+            .any(|known| beginning.starts_with(known))
         || head.contains("mime-version:")
 }
 
 /// Returns the problem with data that cloud-init recognizes but cannot use.
-fn fault(data: &[u8]) -> Option<&'static str> {
+fn known_format_problem(data: &[u8]) -> Option<&'static str> {
     let head = head(data);
     let beginning = head.trim_start();
     let before = &head[..head.len() - beginning.len()];
     if !before.is_empty()
-        && let Some((_, fault)) = FIRST.iter().find(|(kind, _)| beginning.starts_with(kind))
+        && let Some((_, fault)) = LEADING_WHITESPACE_ERRORS
+            .iter()
+            .find(|(kind, _)| beginning.starts_with(kind))
     {
         return Some(fault);
     }
@@ -98,7 +102,7 @@ fn fault(data: &[u8]) -> Option<&'static str> {
             "has spaces before `#include`, so cloud-init will misread the URL; remove the spaces",
         );
     }
-    // The line of a template is cut off, and what follows is looked at in the same way.
+    // cloud-init removes the template header, then detects the format of the remainder.
     if let Some((_, script)) = beginning
         .strip_prefix("## template: jinja")
         .and_then(|rest| rest.split_once('\n'))
@@ -145,17 +149,19 @@ pub fn user_data_problems(data: impl AsRef<[u8]>) -> Vec<String> {
     if let Some(error) = user_data_size_error(data.as_ref()) {
         return vec![error];
     }
-    let data = unpacked(data.as_ref());
-    match doubt(&data) {
+    let data = decompress(data.as_ref());
+    match format_problem(&data) {
         Some(doubt) => vec![doubt.to_owned()],
-        None => mistakes(&data),
+        None => yaml_errors(&data),
     }
 }
 
-/// The data as cloud-init reads it; what cannot be unpacked stays as it is.
-fn unpacked(data: &[u8]) -> Cow<'_, [u8]> {
+/// Decompresses gzip data as cloud-init does. Other data is returned unchanged.
+fn decompress(data: &[u8]) -> Cow<'_, [u8]> {
     let mut inner = Vec::new();
-    let read = GzDecoder::new(data).take(UNPACKED).read_to_end(&mut inner);
+    let read = GzDecoder::new(data)
+        .take(MAX_DECOMPRESSED_BYTES)
+        .read_to_end(&mut inner);
     match read {
         Ok(length) if length > 0 => inner.into(),
         _ => data.into(),
@@ -163,12 +169,12 @@ fn unpacked(data: &[u8]) -> Cow<'_, [u8]> {
 }
 
 /// Returns the YAML errors in a cloud-config, or in each part of a multipart message.
-fn mistakes(data: &[u8]) -> Vec<String> {
+fn yaml_errors(data: &[u8]) -> Vec<String> {
     let Ok(text) = std::str::from_utf8(data) else {
         return vec![];
     };
     if !head(data).contains("mime-version:") {
-        let mistake = top(text, "").and_then(|top| mistake(text, top));
+        let mistake = expected_root_type(text, "").and_then(|top| find_yaml_error(text, top));
         let mistake = mistake.map(|mistake| {
             format!(
                 "has an error on line {}, so cloud-init will ignore all of it, including users and SSH keys: {}",
@@ -180,9 +186,9 @@ fn mistakes(data: &[u8]) -> Vec<String> {
     let parts = message_parts::parts(text).into_iter().zip(1..);
     parts
         .filter_map(|(part, number)| {
-            let content = unpacked(part.content.as_deref()?);
+            let content = decompress(part.content.as_deref()?);
             let text = std::str::from_utf8(&content).ok()?;
-            let mistake = mistake(text, top(text, &part.content_type)?)?;
+            let mistake = find_yaml_error(text, expected_root_type(text, &part.content_type)?)?;
             Some(format!(
                 "has an error on line {} of part {number}, so cloud-init will ignore that part: {}",
                 mistake.line, mistake.what
@@ -192,7 +198,7 @@ fn mistakes(data: &[u8]) -> Vec<String> {
 }
 
 /// Returns the required top-level YAML type, or `None` if the text is not YAML or is a template.
-fn top(text: &str, content_type: &str) -> Option<Top> {
+fn expected_root_type(text: &str, content_type: &str) -> Option<RootType> {
     let head = head(text.as_bytes());
     let mut beginning = head.trim_start();
     if let Some(template) = beginning.strip_prefix("## template: jinja") {
@@ -208,19 +214,22 @@ fn top(text: &str, content_type: &str) -> Option<Top> {
         return None;
     }
     if is("cloud-config-archive") {
-        return Some(Top::List);
+        return Some(RootType::List);
     }
-    is("cloud-config").then_some(Top::Names)
+    is("cloud-config").then_some(RootType::Mapping)
 }
 
 /// Why cloud-init would skip all of the data.
-fn doubt(data: &[u8]) -> Option<&'static str> {
+fn format_problem(data: &[u8]) -> Option<&'static str> {
     let text = data.trim_ascii();
-    if let Some((_, doubt)) = MARKS.iter().find(|(mark, _)| text.starts_with(mark)) {
+    if let Some((_, doubt)) = BYTE_ORDER_MARKS
+        .iter()
+        .find(|(mark, _)| text.starts_with(mark))
+    {
         return Some(doubt);
     }
-    if is_known(data) {
-        return fault(data);
+    if has_known_format(data) {
+        return known_format_problem(data);
     }
     if head(text).starts_with("content-type:") {
         return Some(
@@ -230,13 +239,13 @@ fn doubt(data: &[u8]) -> Option<&'static str> {
     if has_cloud_config_line(&String::from_utf8_lossy(text)) {
         return Some(MISPLACED_HEADER);
     }
-    if names_a_file(text) {
+    if looks_like_path(text) {
         return Some("looks like a file name; pass the contents of the file instead");
     }
     // The `base64` command wraps its output.
     let unwrapped = text.iter().copied().filter(|it| !it.is_ascii_whitespace());
     Some(match STANDARD.decode(Vec::from_iter(unwrapped)) {
-        Ok(inner) if is_known(&inner) => {
+        Ok(inner) if has_known_format(&inner) => {
             "is already base64-encoded, so cloud-init will ignore it; pass the decoded text"
         }
         _ => {
@@ -289,21 +298,21 @@ pub fn user_data_size_error(data: &[u8]) -> Option<String> {
     })
 }
 
-/// Whether a text is a path: there is such a file, or it ends like the name of one.
-fn names_a_file(text: &[u8]) -> bool {
-    const ENDINGS: [&str; 10] = [
+/// Whether the text looks like a path: the file exists, or the text has a known file extension.
+fn looks_like_path(text: &[u8]) -> bool {
+    const EXTENSIONS: [&str; 10] = [
         "yaml", "yml", "cfg", "conf", "txt", "sh", "py", "ps1", "json", "gz",
     ];
     let Some(name) = std::str::from_utf8(text)
         .ok()
-        .filter(|name| name.len() < HEAD && !name.contains(char::is_control))
+        .filter(|name| name.len() < HEAD_BYTES && !name.contains(char::is_control))
     else {
         return false;
     };
     let path = Path::new(name.strip_prefix('@').unwrap_or(name));
     let ending = path.extension().and_then(|ending| ending.to_str());
     let is_ending = |ending: &str| {
-        ENDINGS
+        EXTENSIONS
             .iter()
             .any(|known| ending.eq_ignore_ascii_case(known))
     };
@@ -315,7 +324,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn data_that_a_machine_would_skip_is_noticed() {
+    fn unrecognized_user_data_format_is_reported() {
         for known in [
             "#cloud-config\npackages: [htop]",
             "\n#cloud-config\npackages: [htop]",
@@ -330,29 +339,33 @@ mod tests {
             "#ps1_sysnative",
             "",
         ] {
-            assert_eq!(doubt(known.as_bytes()), None, "{known}");
+            assert_eq!(format_problem(known.as_bytes()), None, "{known}");
         }
-        assert_eq!(doubt(&[0x1f, 0x8b, 8, 0]), None);
+        assert_eq!(format_problem(&[0x1f, 0x8b, 8, 0]), None);
         let encoded = STANDARD.encode("#cloud-config\npackages: [htop]\n");
-        assert!(doubt(encoded.as_bytes()).unwrap().contains("base64"));
         assert!(
-            doubt(b"packages: [htop]")
+            format_problem(encoded.as_bytes())
+                .unwrap()
+                .contains("base64")
+        );
+        assert!(
+            format_problem(b"packages: [htop]")
                 .unwrap()
                 .contains("no recognized header")
         );
         assert!(
-            doubt(b"#cloud-init\npackages: [htop]")
+            format_problem(b"#cloud-init\npackages: [htop]")
                 .unwrap()
                 .contains("no recognized header")
         );
         let parts = b"Content-Type: multipart/mixed; boundary=x\n\n--x\n";
-        assert!(doubt(parts).unwrap().contains("MIME-Version"));
+        assert!(format_problem(parts).unwrap().contains("MIME-Version"));
     }
 
     /// cloud-init strips whitespace to detect the format, but passes on the original text. See `type_from_starts_with`,
     /// `ShellScriptPartHandler`, `BootHookPartHandler`, `detect_template` and `_do_include` in its source.
     #[test]
-    fn data_of_a_known_kind_that_fails_all_the_same_is_noticed() {
+    fn header_and_encoding_errors_are_reported() {
         for (wrong, part) in [
             ("\n#!/bin/bash\ntrue\n", "before `#!`"),
             ("    #!/bin/bash\n    true\n", "before `#!`"),
@@ -371,16 +384,20 @@ mod tests {
             ("@./first boot.SH\n", "file name"),
             ("Cargo.toml", "file name"),
         ] {
-            let doubt = doubt(wrong.as_bytes()).unwrap_or_else(|| panic!("{wrong:?}"));
+            let doubt = format_problem(wrong.as_bytes()).unwrap_or_else(|| panic!("{wrong:?}"));
             assert!(doubt.contains(part), "{wrong:?}: {doubt}");
         }
-        assert!(doubt(b"\xff\xfe#\0c\0").unwrap().contains("UTF-16"));
+        assert!(
+            format_problem(b"\xff\xfe#\0c\0")
+                .unwrap()
+                .contains("UTF-16")
+        );
         let latin1 = b"#cloud-config\nhostname: m\xfcller\n";
-        assert!(doubt(latin1).unwrap().contains("UTF-8"));
+        assert!(format_problem(latin1).unwrap().contains("UTF-8"));
     }
 
     #[test]
-    fn a_cloud_config_that_is_left_out_is_noticed_with_its_line() {
+    fn invalid_cloud_config_is_reported_with_line_number() {
         for (wrong, line, part) in [
             (
                 "users:\n  - name: ops\n    passwd:$6$abc\n    shell: /bin/sh\n",
@@ -430,9 +447,9 @@ mod tests {
         }
     }
 
-    /// PyYAML reads each of them, and some are no YAML 1.2.
+    /// PyYAML accepts all of these inputs, although some are not valid YAML 1.2.
     #[test]
-    fn a_cloud_config_that_cloud_init_reads_is_no_problem() {
+    fn cloud_config_accepted_by_cloud_init_passes_validation() {
         for right in [
             "",
             "---\nhostname: web\n...\n",

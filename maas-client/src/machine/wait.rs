@@ -15,12 +15,12 @@ use tokio::sync::Mutex;
 
 use super::{Diagnosis, Machine, MachineHandle, NodeStatus, PowerState};
 use crate::failure::is_gone;
-use crate::feed::FULL_POLL;
+use crate::feed::FULL_POLL_INTERVAL;
 
 /// The timeout for the slowest operations: erasing a large disk, and burn-in tests.
-const LONGEST: Duration = Duration::from_secs(2 * 24 * 3600);
+const SLOW_OPERATION_TIMEOUT: Duration = Duration::from_secs(2 * 24 * 3600);
 
-/// What a status means for a wait.
+/// Whether a status completes, continues or fails a wait.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Verdict {
     Reached,
@@ -39,7 +39,7 @@ impl MachineHandle {
     /// [`MachineHandle::get`].
     pub async fn wait_deployed(&self, options: &WaitOptions) -> Result<Machine, Error> {
         let began = AtomicBool::new(false);
-        self.wait("deployed", options, |status| deployed(status, &began))
+        self.wait("deployed", options, |status| deploy_verdict(status, &began))
             .await
     }
 
@@ -49,7 +49,7 @@ impl MachineHandle {
     /// The same errors as [`MachineHandle::wait_deployed`].
     pub async fn wait_ready(&self, options: &WaitOptions) -> Result<Machine, Error> {
         self.wait("ready", options, |status| {
-            arrived(status, NodeStatus::Ready)
+            status_verdict(status, NodeStatus::Ready)
         })
         .await
     }
@@ -62,8 +62,8 @@ impl MachineHandle {
     /// lines of output.
     pub async fn wait_tested(&self, options: &WaitOptions) -> Result<Machine, Error> {
         let mut options = options.clone();
-        options.timeout = options.timeout.or(Some(LONGEST));
-        self.wait("tested", &options, tested).await
+        options.timeout = options.timeout.or(Some(SLOW_OPERATION_TIMEOUT));
+        self.wait("tested", &options, test_verdict).await
     }
 
     /// Waits until the machine has been released. Returns `None` if the machine no longer exists, as happens to a VM
@@ -72,8 +72,8 @@ impl MachineHandle {
     /// # Errors
     /// The same errors as [`MachineHandle::wait_deployed`].
     pub async fn wait_released(&self, options: &WaitOptions) -> Result<Option<Machine>, Error> {
-        let erasing = |status| match released(status) {
-            // Zeros on a large disk take more than a day.
+        let erasing = |status| match release_verdict(status) {
+            // Zeroing a large disk can take more than a day, so continue below with a longer timeout.
             Verdict::Pending if status == NodeStatus::DiskErasing && options.timeout.is_none() => {
                 Verdict::Reached
             }
@@ -81,8 +81,8 @@ impl MachineHandle {
         };
         let seen = match self.wait("released", options, erasing).await {
             Ok(machine) if machine.status == NodeStatus::DiskErasing => {
-                let longer = options.clone().timeout(LONGEST);
-                self.wait("released", &longer, released).await
+                let longer = options.clone().timeout(SLOW_OPERATION_TIMEOUT);
+                self.wait("released", &longer, release_verdict).await
             }
             other => other,
         };
@@ -103,7 +103,7 @@ impl MachineHandle {
         status: NodeStatus,
         options: &WaitOptions,
     ) -> Result<Machine, Error> {
-        self.wait(status.name(), options, |now| arrived(now, status))
+        self.wait(status.name(), options, |now| status_verdict(now, status))
             .await
     }
 
@@ -135,7 +135,7 @@ impl MachineHandle {
         };
         let goal = format!("machine {} to be powered {state}", self.system_id);
         let waiter = self.client.waiter(options, subject).waiting_for(goal);
-        named(waiter.wait(poll)).await
+        with_wait_operation(waiter.wait(poll)).await
     }
 
     /// Fails if the power type is manual, because MAAS never learns the power state of such a machine.
@@ -154,7 +154,7 @@ impl MachineHandle {
 }
 
 /// The cached machine, and the last event before it was read.
-struct Seen {
+struct CachedMachine {
     machine: Machine,
     change: i64,
     at: Timestamp,
@@ -168,10 +168,10 @@ impl MachineHandle {
         verdict_on: impl Fn(NodeStatus) -> Verdict,
     ) -> Result<Machine, Error> {
         let subject = format!("machine {} {goal}", self.system_id);
-        // Polls are cheap, so there is no need to make them rare.
+        // Polls are cheap, so cap the backoff.
         let slowest = options.max_delay.min(Duration::from_secs(8));
         let options = options.clone().delays(options.min_delay, slowest);
-        let seen: Mutex<Option<Seen>> = Mutex::new(None);
+        let seen: Mutex<Option<CachedMachine>> = Mutex::new(None);
         let diagnosis: Mutex<Option<Diagnosis>> = Mutex::new(None);
         let poll = || async {
             let machine = self.poll(&seen).await?;
@@ -189,7 +189,7 @@ impl MachineHandle {
         };
         let goal = format!("machine {} to be {goal}", self.system_id);
         let waiter = self.client.waiter(&options, subject).waiting_for(goal);
-        let ended = named(waiter.wait(poll)).await;
+        let ended = with_wait_operation(waiter.wait(poll)).await;
         match (ended, diagnosis.into_inner()) {
             (Err(error), Some(found)) => Err(error
                 .with_evidence("cause", self.client.redact(&found.to_string()))
@@ -203,9 +203,9 @@ impl MachineHandle {
     }
 
     /// Returns the machine. It is read again only after a status change event, or when the cached copy is old.
-    async fn poll(&self, seen: &Mutex<Option<Seen>>) -> Result<Machine, Error> {
+    async fn poll(&self, seen: &Mutex<Option<CachedMachine>>) -> Result<Machine, Error> {
         let mut seen = seen.lock().await;
-        // The handle may have the machine's name; events have its id.
+        // The handle may hold a hostname, but events use the system ID.
         let system_id = seen
             .as_ref()
             .map_or(&self.system_id, |seen| &seen.machine.system_id);
@@ -213,7 +213,7 @@ impl MachineHandle {
         let change = self.client.last_change(system_id).await.ok();
         if let (Some(seen), Some(change)) = (&*seen, change)
             && seen.change == change
-            && self.client.clock().since(seen.at) < FULL_POLL
+            && self.client.clock().since(seen.at) < FULL_POLL_INTERVAL
         {
             return Ok(seen.machine.clone());
         }
@@ -227,7 +227,7 @@ impl MachineHandle {
             }
             _ => self.get().await?,
         };
-        *seen = Some(Seen {
+        *seen = Some(CachedMachine {
             machine: machine.clone(),
             change: change.unwrap_or_default(),
             at: self.client.clock().now(),
@@ -236,13 +236,13 @@ impl MachineHandle {
     }
 }
 
-async fn named<T>(wait: impl Future<Output = Result<T, Error>>) -> Result<T, Error> {
+async fn with_wait_operation<T>(wait: impl Future<Output = Result<T, Error>>) -> Result<T, Error> {
     wait.await
         .map_err(|error| error.with_operation("machine.wait"))
 }
 
-/// Allocated comes before a deployment, and after one that was aborted.
-fn deployed(status: NodeStatus, began: &AtomicBool) -> Verdict {
+/// Allocated means pending before the deployment starts, and aborted afterwards.
+fn deploy_verdict(status: NodeStatus, began: &AtomicBool) -> Verdict {
     match status {
         NodeStatus::Deployed => Verdict::Reached,
         NodeStatus::Deploying => {
@@ -255,8 +255,8 @@ fn deployed(status: NodeStatus, began: &AtomicBool) -> Verdict {
     }
 }
 
-/// New is where a machine ends that was never commissioned.
-fn released(status: NodeStatus) -> Verdict {
+/// A machine that was never commissioned returns to New instead of Ready.
+fn release_verdict(status: NodeStatus) -> Verdict {
     match status {
         NodeStatus::Ready | NodeStatus::New => Verdict::Reached,
         NodeStatus::FailedReleasing
@@ -267,22 +267,22 @@ fn released(status: NodeStatus) -> Verdict {
     }
 }
 
-fn tested(status: NodeStatus) -> Verdict {
+fn test_verdict(status: NodeStatus) -> Verdict {
     match status {
         NodeStatus::Testing | NodeStatus::Commissioning | NodeStatus::Other(_) => Verdict::Pending,
-        status if is_bad(status) => Verdict::Failed,
+        status if is_failure_status(status) => Verdict::Failed,
         _ => Verdict::Reached,
     }
 }
 
-fn is_bad(status: NodeStatus) -> bool {
+fn is_failure_status(status: NodeStatus) -> bool {
     status.is_failed() || matches!(status, NodeStatus::Broken | NodeStatus::Missing)
 }
 
-fn arrived(status: NodeStatus, wanted: NodeStatus) -> Verdict {
+fn status_verdict(status: NodeStatus, wanted: NodeStatus) -> Verdict {
     if status == wanted {
         Verdict::Reached
-    } else if is_bad(status) {
+    } else if is_failure_status(status) {
         Verdict::Failed
     } else {
         Verdict::Pending
@@ -294,14 +294,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_aborted_deployment_is_seen_as_such() {
+    fn return_to_allocated_counts_as_failed_deployment() {
         let began = AtomicBool::new(false);
         let verdicts = [
             NodeStatus::Allocated,
             NodeStatus::Deploying,
             NodeStatus::Allocated,
         ]
-        .map(|status| deployed(status, &began));
+        .map(|status| deploy_verdict(status, &began));
         assert_eq!(
             verdicts,
             [Verdict::Pending, Verdict::Pending, Verdict::Failed]
@@ -309,15 +309,18 @@ mod tests {
     }
 
     #[test]
-    fn every_wait_has_an_end_and_a_failure() {
+    fn wait_verdicts_detect_target_status_and_release_failures() {
         for &status in NodeStatus::ALL {
-            assert_eq!(arrived(status, status), Verdict::Reached);
+            assert_eq!(status_verdict(status, status), Verdict::Reached);
             let fatal = matches!(
                 status,
                 NodeStatus::FailedReleasing | NodeStatus::FailedDiskErasing
             );
-            assert!(!fatal || released(status) == Verdict::Failed, "{status}");
+            assert!(
+                !fatal || release_verdict(status) == Verdict::Failed,
+                "{status}"
+            );
         }
-        assert_eq!(released(NodeStatus::Deployed), Verdict::Pending);
+        assert_eq!(release_verdict(NodeStatus::Deployed), Verdict::Pending);
     }
 }

@@ -12,17 +12,17 @@ use sdk_transport::{
     definition::{calls, model, open_enum},
 };
 
-use super::{Machine, MachineFilter, Machines, batch::is_passing};
-use crate::{Client, feed::FULL_POLL};
+use super::{Machine, MachineFilter, Machines, batch::is_transient_error};
+use crate::{Client, feed::FULL_POLL_INTERVAL};
 
 /// The polling interval.
-const PACE: Duration = Duration::from_secs(5);
-/// After so many polls without a change the caller gets an empty page, so that it can stop.
-const PATIENCE: u32 = 6;
-/// A region that restarts is not there for some minutes.
-const RESTART: Duration = Duration::from_secs(15 * 60);
+const POLL_INTERVAL: Duration = Duration::from_secs(5);
+/// The number of polls without a change after which an empty page is returned, so that the caller can stop.
+const MAX_IDLE_POLLS: u32 = 6;
+/// How long transient errors are tolerated. A MAAS restart takes several minutes.
+const MAX_OUTAGE: Duration = Duration::from_secs(15 * 60);
 /// Maximum number of system IDs in one request.
-pub(super) const IDS: usize = 250;
+pub(super) const MAX_IDS_PER_REQUEST: usize = 250;
 
 /// The kind of change that a watch reports.
 #[open_enum]
@@ -53,20 +53,20 @@ pub struct MachineChange {
 
 /// A watcher's position in the event log. The default is before the first event.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Position {
+pub(super) struct EventCursor {
     event: i64,
     full_poll: Timestamp,
 }
 
 /// The machines to read again.
 pub(super) enum Changed {
-    /// Not every change of a machine is an event.
+    /// All machines, because some changes produce no event.
     All,
     /// The system IDs of the machines whose status changed.
     These(Vec<String>),
 }
 
-impl Position {
+impl EventCursor {
     /// Returns the current position. Machines that are read afterwards are at least as recent.
     pub(super) async fn now(client: &Client) -> Result<Self, Error> {
         let (event, _) = client.changed_since(i64::MAX).await?;
@@ -77,9 +77,9 @@ impl Position {
     }
 
     /// Returns the changes since this position, and the position to store after reading them.
-    pub(super) async fn follow(&self, client: &Client) -> Result<(Changed, Self), Error> {
+    pub(super) async fn next_changes(&self, client: &Client) -> Result<(Changed, Self), Error> {
         let (event, changed) = client.changed_since(self.event).await?;
-        let is_due = client.clock().since(self.full_poll) >= FULL_POLL;
+        let is_due = client.clock().since(self.full_poll) >= FULL_POLL_INTERVAL;
         let full_poll = if is_due {
             client.clock().now()
         } else {
@@ -96,12 +96,12 @@ impl Position {
 
 /// The state of a watch between polls.
 #[derive(Clone, Debug)]
-pub(crate) struct Watched {
-    position: Position,
+pub(crate) struct WatchState {
+    position: EventCursor,
     /// The machines that match the filter, each with its fingerprint and hostname.
     known: HashMap<String, (u64, String)>,
     /// The time of the last response.
-    answered: Timestamp,
+    last_response_at: Timestamp,
 }
 
 fn fingerprint(machine: &Machine) -> u64 {
@@ -112,12 +112,12 @@ fn fingerprint(machine: &Machine) -> u64 {
     hasher.finish()
 }
 
-impl Watched {
+impl WatchState {
     /// Compares machines with their last known state. `asked` are the requested IDs, which are absent if they no longer
     /// match the filter.
     fn compare(&mut self, machines: List<Machine>, asked: &HashSet<String>) -> Vec<MachineChange> {
         let mut changes = Vec::new();
-        // A machine that cannot be read is not gone.
+        // Do not report a machine as removed just because it could not be parsed.
         let mut gone = match machines.unreadable() {
             [] => asked.clone(),
             _ => HashSet::new(),
@@ -191,35 +191,39 @@ impl Machines {
                     let clock = self.client.clock();
                     let changes = match self.poll(filter, &mut watched).await {
                         Err(error)
-                            if is_passing(&error) && clock.since(watched.answered) < RESTART =>
+                            if is_transient_error(&error)
+                                && clock.since(watched.last_response_at) < MAX_OUTAGE =>
                         {
                             Vec::new()
                         }
                         seen => {
-                            watched.answered = clock.now();
+                            watched.last_response_at = clock.now();
                             seen?
                         }
                     };
                     polls += 1;
-                    if !changes.is_empty() || polls == PATIENCE {
+                    if !changes.is_empty() || polls == MAX_IDLE_POLLS {
                         break (changes, watched);
                     }
-                    self.client.clock().sleep(PACE).await;
+                    self.client.clock().sleep(POLL_INTERVAL).await;
                 }
             }
         };
         Ok(Page {
             items: changes.into_iter().map(Ok).collect(),
-            next: Some(self.client.keep_watch(watched)),
+            next: Some(self.client.store_watch(watched)),
         })
     }
 
-    async fn begin(&self, filter: &MachineFilter) -> Result<(Vec<MachineChange>, Watched), Error> {
-        // Before the list: what happens while it is read is reported twice rather than never.
-        let mut watched = Watched {
-            position: Position::now(&self.client).await?,
+    async fn begin(
+        &self,
+        filter: &MachineFilter,
+    ) -> Result<(Vec<MachineChange>, WatchState), Error> {
+        // Read the event position before listing, so that a concurrent change may be duplicated but is never missed.
+        let mut watched = WatchState {
+            position: EventCursor::now(&self.client).await?,
             known: HashMap::new(),
-            answered: self.client.clock().now(),
+            last_response_at: self.client.clock().now(),
         };
         let machines = self.list(filter).await?;
         let mut changes = watched.compare(machines, &HashSet::new());
@@ -232,9 +236,9 @@ impl Machines {
     async fn poll(
         &self,
         filter: &MachineFilter,
-        watched: &mut Watched,
+        watched: &mut WatchState,
     ) -> Result<Vec<MachineChange>, Error> {
-        let (changed, position) = watched.position.follow(&self.client).await?;
+        let (changed, position) = watched.position.next_changes(&self.client).await?;
         let changes = match changed {
             Changed::All => {
                 let known = watched.known.keys().cloned().collect();
@@ -242,8 +246,8 @@ impl Machines {
             }
             Changed::These(changed) => {
                 let mut changes = Vec::new();
-                for ids in changed.chunks(IDS) {
-                    let some = filter.clone().among(ids);
+                for ids in changed.chunks(MAX_IDS_PER_REQUEST) {
+                    let some = filter.clone().restrict_to_ids(ids);
                     let ids = some.system_id.iter().flatten().cloned().collect();
                     changes.extend(watched.compare(self.list(&some).await?, &ids));
                 }
@@ -257,7 +261,7 @@ impl Machines {
 
 impl MachineFilter {
     /// Restricts the filter to these machines.
-    pub(super) fn among(mut self, system_ids: &[String]) -> Self {
+    pub(super) fn restrict_to_ids(mut self, system_ids: &[String]) -> Self {
         // Keep the filter's own restriction to specific machines.
         let wanted = self.system_id.take();
         let is_wanted = |id: &&String| wanted.as_ref().is_none_or(|wanted| wanted.contains(id));

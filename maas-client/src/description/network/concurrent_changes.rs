@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use super::{Network, in_order};
+use super::{Network, sorted_by_id};
 use crate::{
     Interface, Machine,
     description::{
         MachineDescription,
-        seen::{Carried, Thing},
+        seen::{Component, Dependent},
     },
 };
 
@@ -24,18 +24,18 @@ impl Network {
     }
 
     /// Returns the other interfaces on the same NICs. MAAS changes their links, VLANs and MTUs as a side effect.
-    pub(super) fn interfaces_sharing_nics(&self, name: &str) -> BTreeSet<Thing> {
+    pub(super) fn interfaces_sharing_nics(&self, name: &str) -> BTreeSet<Component> {
         let nics = self.nics_below(name);
         let others = self
             .interfaces
             .iter()
             .filter(|other| other.name != name && !self.nics_below(&other.name).is_disjoint(&nics));
-        others.map(|other| Thing::Interface(other.id)).collect()
+        others.map(|other| Component::Interface(other.id)).collect()
     }
 
     /// Returns the named interface, and the interfaces that MAAS may change with it.
-    pub(in crate::description) fn affected_interfaces(&self, name: &str) -> Vec<Thing> {
-        let own = self.interface(name).map(|own| Thing::Interface(own.id));
+    pub(in crate::description) fn affected_interfaces(&self, name: &str) -> Vec<Component> {
+        let own = self.interface(name).map(|own| Component::Interface(own.id));
         self.interfaces_sharing_nics(name)
             .into_iter()
             .chain(own)
@@ -44,19 +44,22 @@ impl Network {
 
     /// Replaces the interfaces with those of a newer response.
     pub(in crate::description) fn refresh_interfaces(&mut self, machine: &Machine) {
-        self.interfaces = in_order(machine);
-        let numbers = self.interfaces.iter();
-        self.numbers
-            .extend(numbers.map(|interface| (interface.name.clone(), interface.id)));
+        self.interfaces = sorted_by_id(machine);
+        let interface_ids = self.interfaces.iter();
+        self.interface_ids
+            .extend(interface_ids.map(|interface| (interface.name.clone(), interface.id)));
     }
 
-    /// Returns the NICs of each interface, and whether the interface is in `things`.
-    pub(in crate::description) fn carried(&self, things: &BTreeSet<Thing>) -> Vec<Carried> {
-        let carried = |interface: &Interface| Carried {
+    /// Returns the NICs of each interface, and whether the interface is in `components`.
+    pub(in crate::description) fn dependents(
+        &self,
+        components: &BTreeSet<Component>,
+    ) -> Vec<Dependent> {
+        let dependents = |interface: &Interface| Dependent {
             by: self.nics_below(&interface.name),
-            is_theirs: things.contains(&Thing::Interface(interface.id)),
+            changed_externally: components.contains(&Component::Interface(interface.id)),
         };
-        self.interfaces.iter().map(carried).collect()
+        self.interfaces.iter().map(dependents).collect()
     }
 
     /// Removes from a description every interface that uses a NIC for which `keep` is false.

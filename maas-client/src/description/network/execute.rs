@@ -8,12 +8,12 @@ use super::{
 };
 use crate::{
     Client, CreateBond, CreateBridge, CreateVlanInterface, Interface, LinkOptions, UpdateInterface,
-    description::seen::{Thing, Written, of_interface},
+    description::seen::{Component, WriteEffect, interface_fingerprint},
 };
 
 /// A change to a network interface.
 #[derive(Clone, Debug)]
-pub(in crate::description) enum Act {
+pub(in crate::description) enum Action {
     Delete,
     /// Creates the interface, on the VLAN with this ID.
     Create(Kind, Option<i64>),
@@ -31,13 +31,13 @@ impl Network {
         client: &Client,
         system_id: &str,
         name: &str,
-        act: &Act,
-    ) -> Result<Written, Error> {
+        action: &Action,
+    ) -> Result<WriteEffect, Error> {
         let interfaces = client.interfaces(system_id);
-        let number = |name: &String| self.numbers.get(name).copied().unwrap_or_default();
-        if let Act::Create(kind, vlan) = act {
+        let number = |name: &String| self.interface_ids.get(name).copied().unwrap_or_default();
+        if let Action::Create(kind, vlan) = action {
             let made = match kind {
-                Kind::Card => {
+                Kind::Physical => {
                     return Err(Error::invalid_input(format!(
                         "physical interface \"{name}\" not found"
                     )));
@@ -61,38 +61,38 @@ impl Network {
                     interfaces.create_bridge(number(parent), &options).await?
                 }
             };
-            let below = kind.below().into_iter();
-            let around = below
+            let below = kind.parent_names().into_iter();
+            let side_effects = below
                 .flat_map(|parent| self.affected_interfaces(parent))
                 .collect();
-            self.numbers.insert(name.to_owned(), made.id);
-            return Ok(Written {
-                around,
+            self.interface_ids.insert(name.to_owned(), made.id);
+            return Ok(WriteEffect {
+                side_effects,
                 ..written(&made)
             });
         }
         let interface = number(&name.to_owned());
-        let around = self.interfaces_sharing_nics(name);
-        let changed = match act {
-            Act::Create(..) | Act::Delete => {
+        let side_effects = self.interfaces_sharing_nics(name);
+        let changed = match action {
+            Action::Create(..) | Action::Delete => {
                 interfaces.delete(interface).await?;
-                return Ok(Written {
-                    things: vec![(Thing::Interface(interface), None)],
-                    around,
+                return Ok(WriteEffect {
+                    components: vec![(Component::Interface(interface), None)],
+                    side_effects,
                 });
             }
-            Act::Vlan(vlan) => {
+            Action::Vlan(vlan) => {
                 let mut options = UpdateInterface::new();
                 options.vlan = Patch::Set(*vlan);
                 interfaces.update(interface, &options).await?
             }
-            Act::Mtu(mtu) => {
+            Action::Mtu(mtu) => {
                 let mut options = UpdateInterface::new();
                 options.mtu = Patch::Set(*mtu);
                 interfaces.update(interface, &options).await?
             }
-            Act::Unlink(link) => interfaces.unlink_subnet(interface, *link).await?,
-            Act::Link(address) => {
+            Action::Unlink(link) => interfaces.unlink_subnet(interface, *link).await?,
+            Action::Link(address) => {
                 let mut options = LinkOptions::new();
                 options.subnet = address.subnet;
                 options.ip_address.clone_from(&address.ip);
@@ -101,14 +101,14 @@ impl Network {
                     .await?
             }
         };
-        Ok(Written {
-            around,
+        Ok(WriteEffect {
+            side_effects,
             ..written(&changed)
         })
     }
 }
 
-fn written(interface: &Interface) -> Written {
-    let state = of_interface(interface);
-    Written::one(Thing::Interface(interface.id), Some(state))
+fn written(interface: &Interface) -> WriteEffect {
+    let state = interface_fingerprint(interface);
+    WriteEffect::one(Component::Interface(interface.id), Some(state))
 }

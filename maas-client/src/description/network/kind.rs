@@ -9,7 +9,7 @@ use crate::{BondMode, BridgeType, Interface, InterfaceType, LinkMode};
 /// The type of an interface, with the names of its parents.
 #[derive(Clone, Debug, PartialEq)]
 pub(in crate::description) enum Kind {
-    Card,
+    Physical,
     Bond {
         parents: BTreeSet<String>,
         mode: Option<BondMode>,
@@ -25,24 +25,24 @@ pub(in crate::description) enum Kind {
 }
 
 impl Kind {
-    pub(super) fn below(&self) -> Vec<&String> {
+    pub(super) fn parent_names(&self) -> Vec<&String> {
         match self {
-            Self::Card => Vec::new(),
+            Self::Physical => Vec::new(),
             Self::Bond { parents, .. } => parents.iter().collect(),
             Self::Vlan { parent, .. } | Self::Bridge { parent, .. } => vec![parent],
         }
     }
 
     /// Whether this existing interface satisfies the desired one.
-    pub(super) fn does_for(&self, wanted: &Self) -> bool {
+    pub(super) fn satisfies(&self, wanted: &Self) -> bool {
         match (self, wanted) {
             (
                 Self::Bond { parents, mode },
                 Self::Bond {
-                    parents: cards,
+                    parents: nics,
                     mode: should,
                 },
-            ) => parents == cards && (should.is_none() || mode == should),
+            ) => parents == nics && (should.is_none() || mode == should),
             (
                 Self::Bridge { parent, kind },
                 Self::Bridge {
@@ -55,15 +55,17 @@ impl Kind {
     }
 
     /// Whether the two cannot share a parent. A bond member can have no other child, and a bridge member only VLANs.
-    pub(super) fn excludes(&self, other: &Self) -> bool {
-        let (below, of_other) = (self.below(), other.below());
+    pub(super) fn conflicts_with(&self, other: &Self) -> bool {
+        let (below, of_other) = (self.parent_names(), other.parent_names());
         let is_bond = |kind: &Self| matches!(kind, Self::Bond { .. });
         below.iter().any(|it| of_other.contains(it))
-            && (is_bond(self) || is_bond(other) || self.takes_parents() && other.takes_parents())
+            && (is_bond(self)
+                || is_bond(other)
+                || self.uses_parents_exclusively() && other.uses_parents_exclusively())
     }
 
-    /// Whether it has the interface below for itself: a VLAN shares it with others.
-    pub(super) fn takes_parents(&self) -> bool {
+    /// Whether this interface uses its parents exclusively. A VLAN interface shares its parent.
+    pub(super) fn uses_parents_exclusively(&self) -> bool {
         matches!(self, Self::Bond { .. } | Self::Bridge { .. })
     }
 }
@@ -72,7 +74,7 @@ impl fmt::Display for Kind {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let list = |names: &BTreeSet<String>| names.iter().cloned().collect::<Vec<_>>().join(", ");
         match self {
-            Self::Card => f.write_str("physical interface"),
+            Self::Physical => f.write_str("physical interface"),
             Self::Bond { parents, mode } => {
                 write!(f, "bond of {}", list(parents))?;
                 mode.as_ref().map_or(Ok(()), |mode| write!(f, ", {mode}"))
@@ -111,7 +113,7 @@ pub(super) fn kind(interface: &Interface) -> Kind {
                     .unwrap_or_default(),
             ),
         },
-        _ => Kind::Card,
+        _ => Kind::Physical,
     }
 }
 
@@ -120,18 +122,18 @@ pub(super) fn kind(interface: &Interface) -> Kind {
 pub(in crate::description) struct Address {
     pub(super) mode: LinkMode,
     pub(super) subnet: Option<i64>,
-    /// The address itself, if it is a fixed one.
+    /// The IP address of a static link.
     pub(super) ip: Option<String>,
     /// Whether commissioning discovered the subnet. For DHCP, MAAS reports that subnet instead of the requested one,
     /// even across IP families.
-    pub(super) is_found: bool,
+    pub(super) is_discovered: bool,
 }
 
 impl Address {
     /// Whether this existing link satisfies the desired one.
-    pub(super) fn does_for(&self, wanted: &Self) -> bool {
+    pub(super) fn satisfies(&self, wanted: &Self) -> bool {
         self.mode == wanted.mode
-            && (wanted.subnet.is_none() || self.subnet == wanted.subnet || self.is_found)
+            && (wanted.subnet.is_none() || self.subnet == wanted.subnet || self.is_discovered)
             && (wanted.ip.is_none() || self.ip == wanted.ip)
     }
 }
@@ -149,7 +151,7 @@ impl fmt::Display for Address {
     }
 }
 
-/// The addresses that an interface has by choice, with the numbers of their links: one that is only up has none.
+/// Returns the address assignments of an interface with their link IDs. Omits `link_up` links, which have no address.
 pub(super) fn links(interface: &Interface) -> Vec<(Address, i64)> {
     let chosen = interface
         .links
@@ -162,10 +164,10 @@ pub(super) fn links(interface: &Interface) -> Vec<(Address, i64)> {
             .ip_address
             .clone()
             .filter(|_| link.mode == LinkMode::Static),
-        is_found: link.mode == LinkMode::Dhcp && !interface.discovered.is_empty(),
+        is_discovered: link.mode == LinkMode::Dhcp && !interface.discovered.is_empty(),
     };
     let mut links: Vec<_> = chosen.map(|link| (address(link), link.id)).collect();
-    // MAAS lists them in no order.
+    // MAAS returns links in no particular order.
     links.sort_by_key(|(_, number)| *number);
     links
 }

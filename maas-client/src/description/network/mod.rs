@@ -1,4 +1,4 @@
-//! Interfaces: as they are, as they should be, and the steps from one to the other.
+//! Network configuration: the current state, the desired state, and the steps between them.
 
 mod concurrent_changes;
 mod execute;
@@ -10,7 +10,7 @@ use std::{collections::BTreeMap, net::IpAddr};
 
 use sdk_transport::Error;
 
-pub(super) use self::execute::Act;
+pub(super) use self::execute::Action;
 use self::kind::{Address, Kind, kind, links};
 use self::steps::own_mtu;
 use super::{
@@ -19,22 +19,22 @@ use super::{
 };
 use crate::{Client, Interface, IpRangeType, LinkMode, Machine, Subnet, UsedAddressOptions, Vlan};
 
-/// The interfaces of a machine, and what they can be linked to.
+/// The interfaces of a machine, and the available subnets and VLANs.
 #[derive(Clone, Debug)]
 pub(super) struct Network {
     interfaces: Vec<Interface>,
     subnets: Vec<Subnet>,
     vlans: Vec<Vlan>,
-    /// Addresses that another machine has, with its name.
+    /// IP addresses that are in use elsewhere, with the hostname or user that holds each.
     taken: BTreeMap<IpAddr, String>,
-    /// Ranges from which DHCP gives out addresses.
+    /// The dynamic (DHCP) IP ranges.
     dynamic: Vec<(IpAddr, IpAddr)>,
-    /// The numbers of interfaces by name, those that were just made among them.
-    numbers: BTreeMap<String, i64>,
+    /// Interface IDs by name, including newly created interfaces.
+    interface_ids: BTreeMap<String, i64>,
 }
 
 /// The interfaces of a machine, oldest first, so that a selector with several matches is deterministic.
-fn in_order(machine: &Machine) -> Vec<Interface> {
+fn sorted_by_id(machine: &Machine) -> Vec<Interface> {
     let mut interfaces = machine.interface_set.clone();
     interfaces.sort_by_key(|interface| interface.id);
     interfaces
@@ -48,9 +48,9 @@ impl Network {
     ) -> Result<Self, Error> {
         let (subnets, fabrics) = (client.subnets(), client.fabrics());
         let (subnets, fabrics) = tokio::try_join!(subnets.list(), fabrics.list())?;
-        let numbers = machine.interface_set.iter();
+        let interface_ids = machine.interface_set.iter();
         let mut network = Self {
-            interfaces: in_order(machine),
+            interfaces: sorted_by_id(machine),
             subnets: subnets.complete()?,
             vlans: fabrics
                 .complete()?
@@ -59,7 +59,7 @@ impl Network {
                 .collect(),
             taken: BTreeMap::new(),
             dynamic: Vec::new(),
-            numbers: numbers
+            interface_ids: interface_ids
                 .map(|interface| (interface.name.clone(), interface.id))
                 .collect(),
         };
@@ -136,16 +136,16 @@ impl Network {
     }
 
     /// The MTU that was set explicitly, as opposed to one inherited from the VLAN or a child interface.
-    fn mtu_set(&self, is_it: impl Fn(&Interface) -> bool) -> Option<u32> {
+    fn explicit_mtu(&self, is_it: impl Fn(&Interface) -> bool) -> Option<u32> {
         let interface = self.interfaces.iter().find(|interface| is_it(interface));
         u32::try_from(own_mtu(interface?)?).ok()
     }
 
     /// Replaces region-specific IDs with VLAN tags and CIDRs, and omits settings that follow from the subnets.
-    pub(super) fn name_all(&self, description: &mut MachineDescription) {
-        let of_name = |name: &str| self.mtu_set(|interface| interface.name == name);
-        for card in description.interfaces.iter_mut().flatten() {
-            card.mtu = of_name(&card.name);
+    pub(super) fn replace_ids_with_names(&self, description: &mut MachineDescription) {
+        let of_name = |name: &str| self.explicit_mtu(|interface| interface.name == name);
+        for nic in description.interfaces.iter_mut().flatten() {
+            nic.mtu = of_name(&nic.name);
         }
         for bond in &mut description.bonds {
             bond.mtu = of_name(&bond.name);
@@ -155,18 +155,18 @@ impl Network {
         }
         for it in &mut description.vlans {
             let is_it = |interface: &Interface| matches!(kind(interface), Kind::Vlan { parent, vlan } if parent == it.parent && vlan == it.vlan);
-            it.mtu = self.mtu_set(is_it);
+            it.mtu = self.explicit_mtu(is_it);
         }
         let tag = |number: i64| {
             let vid = self.vlan(number).map(|vlan| vlan.vid);
             vid.filter(|vid| self.vlan(*vid).is_none())
                 .unwrap_or(number)
         };
-        for card in description.interfaces.iter_mut().flatten() {
-            let links = card.links.as_deref().unwrap_or_default();
+        for nic in description.interfaces.iter_mut().flatten() {
+            let links = nic.links.as_deref().unwrap_or_default();
             // The subnets determine the VLAN.
-            let is_said = links.iter().any(|link| link.subnet.is_some());
-            card.vlan = card.vlan.filter(|_| !is_said).map(tag);
+            let is_implied = links.iter().any(|link| link.subnet.is_some());
+            nic.vlan = nic.vlan.filter(|_| !is_implied).map(tag);
         }
         for vlan in &mut description.vlans {
             vlan.vlan = tag(vlan.vlan);
@@ -185,20 +185,21 @@ impl Network {
         }
     }
 
-    /// The subnet that leads back to an address, among those of an interface on this VLAN.
+    /// Returns the subnet to put in a description so that applying it reproduces this link.
     ///
-    /// Where DHCP found an address may be on another VLAN than the interface is now. It may also be of a family of which the
-    /// interface has another address: then DHCP is for the other family, as MAAS ends it otherwise.
-    fn subnet_described(
+    /// A discovered DHCP subnet may be on a different VLAN than the interface is now. It may also share its IP family
+    /// with another address of the interface. The DHCP link is then for the other family, or MAAS would have removed
+    /// it.
+    fn subnet_for_description(
         &self,
         address: &Address,
         all: &[(Address, i64)],
         vlan: Option<i64>,
     ) -> Option<i64> {
-        if !address.is_found {
+        if !address.is_discovered {
             return address.subnet;
         }
-        let others = all.iter().filter(|(other, _)| !other.is_found);
+        let others = all.iter().filter(|(other, _)| !other.is_discovered);
         let families: Vec<_> = others.map(|(other, _)| self.is_v6(other.subnet)).collect();
         let mut possible = self.subnets.iter().filter(|subnet| {
             subnet.vlan.as_ref().map(|vlan| vlan.id) == vlan
@@ -211,7 +212,7 @@ impl Network {
     }
 
     pub(super) fn describe(&self, description: &mut MachineDescription) {
-        let mut cards = Vec::new();
+        let mut nics = Vec::new();
         for interface in &self.interfaces {
             let name = interface.name.clone();
             let mtu = u32::try_from(interface.effective_mtu).ok();
@@ -220,14 +221,14 @@ impl Network {
             let addresses = links.iter().map(|(address, _)| LinkDescription {
                 mode: address.mode.clone(),
                 subnet: self
-                    .subnet_described(address, &links, vlan)
+                    .subnet_for_description(address, &links, vlan)
                     .map(|subnet| subnet.to_string()),
                 ip_address: address.ip.clone(),
                 ..LinkDescription::default()
             });
             let links = Some(addresses.collect());
             match kind(interface) {
-                Kind::Card => cards.push(InterfaceDescription {
+                Kind::Physical => nics.push(InterfaceDescription {
                     name,
                     vlan: interface.vlan.as_ref().map(|vlan| vlan.id),
                     mtu,
@@ -259,6 +260,6 @@ impl Network {
                 }),
             }
         }
-        description.interfaces = Some(cards);
+        description.interfaces = Some(nics);
     }
 }

@@ -1,18 +1,18 @@
-//! The steps from the interfaces that are there to those that are described.
+//! Plans the steps from the current interfaces to the desired interfaces.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use sdk_transport::Error;
 
 use super::{
-    Act, Network,
+    Action, Network,
     kind::{Address, Kind, kind, links},
-    wanted::Wanted,
+    wanted::DesiredInterface,
 };
 use crate::{
     Interface,
     description::{
-        MachineDescription, describes_network, stands_on_gone,
+        MachineDescription, deleted_dependency_error, describes_network,
         step::{self, Difference, Step},
     },
 };
@@ -21,96 +21,99 @@ use crate::{
 const DEFAULT_MTU: i64 = 1500;
 
 /// Plans the steps that make a machine's interfaces match a description.
-struct Change<'a> {
+struct Planner<'a> {
     network: &'a Network,
-    wanted: BTreeMap<&'a str, &'a Wanted>,
-    /// The VLAN that each interface is on in the end.
+    wanted: BTreeMap<&'a str, &'a DesiredInterface>,
+    /// The final VLAN of each interface.
     vlans: BTreeMap<String, Option<i64>>,
     /// The interfaces to delete.
-    gone: BTreeSet<&'a str>,
+    to_delete: BTreeSet<&'a str>,
     steps: Vec<Step>,
 }
 
 impl Network {
-    /// The steps to what is described, in order; none if everything is so already.
+    /// Returns the ordered steps that apply the description, or none if the interfaces are up to date.
     ///
     /// # Errors
-    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for what MAAS would refuse, and for interfaces that would be
-    /// lost without being mentioned.
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if MAAS would reject a step, or if an interface that
+    /// the description omits would be deleted.
     pub(in crate::description) fn steps(
         &self,
         description: &MachineDescription,
     ) -> Result<Vec<Step>, Error> {
         let wanted = self.wanted(description)?;
         let by_name: BTreeMap<_, _> = wanted.iter().map(|it| (it.name.as_str(), it)).collect();
-        let gone = self.gone(description, &by_name)?;
-        let mut change = Change {
+        let to_delete = self.to_delete(description, &by_name)?;
+        let mut change = Planner {
             network: self,
-            vlans: self.vlans_wanted(&wanted, &gone)?,
+            vlans: self.desired_vlans(&wanted, &to_delete)?,
             wanted: by_name,
-            gone,
+            to_delete,
             steps: Vec::new(),
         };
         check_parents(&wanted)?;
         self.check_mtus(&change.wanted)?;
         change.delete();
         for interface in &wanted {
-            change.make(interface);
+            change.create_and_configure(interface);
         }
         Ok(change.steps)
     }
 
     /// Returns the interfaces to delete: unwanted, mismatched or conflicting ones, and their children.
-    fn gone<'a>(
+    fn to_delete<'a>(
         &'a self,
         description: &MachineDescription,
-        wanted: &BTreeMap<&str, &Wanted>,
+        wanted: &BTreeMap<&str, &DesiredInterface>,
     ) -> Result<BTreeSet<&'a str>, Error> {
         let is_complete = description.only && describes_network(description);
         let is_unwanted = |name: &String| is_complete || description.remove.contains(name);
         let made: Vec<_> = self.interfaces.iter().map(|it| (it, kind(it))).collect();
-        let made = made.iter().filter(|(_, kind)| *kind != Kind::Card);
-        let mut gone: BTreeSet<&str> = BTreeSet::new();
+        let made = made.iter().filter(|(_, kind)| *kind != Kind::Physical);
+        let mut to_delete: BTreeSet<&str> = BTreeSet::new();
         for (interface, is) in made.clone() {
             let is_right = match wanted.get(interface.name.as_str()) {
-                Some(should) => is.does_for(&should.kind),
+                Some(should) => is.satisfies(&should.kind),
                 None => !is_unwanted(&interface.name),
             };
             let in_the_way = wanted
                 .values()
-                .any(|other| other.name != interface.name && other.kind.excludes(is));
+                .any(|other| other.name != interface.name && other.kind.conflicts_with(is));
             if !is_right || in_the_way {
-                gone.insert(&interface.name);
+                to_delete.insert(&interface.name);
             }
         }
         loop {
             let more: Vec<_> = made
                 .clone()
                 .filter(|(interface, is)| {
-                    !gone.contains(interface.name.as_str())
-                        && is.below().iter().any(|below| gone.contains(below.as_str()))
+                    !to_delete.contains(interface.name.as_str())
+                        && is
+                            .parent_names()
+                            .iter()
+                            .any(|below| to_delete.contains(below.as_str()))
                 })
                 .map(|(interface, _)| interface.name.as_str())
                 .collect();
             if more.is_empty() {
                 break;
             }
-            gone.extend(more);
+            to_delete.extend(more);
         }
         for interface in wanted.values() {
             let goes = |name: &&String| {
-                gone.contains(name.as_str()) && !wanted.contains_key(name.as_str())
+                to_delete.contains(name.as_str()) && !wanted.contains_key(name.as_str())
             };
-            if let Some(below) = interface.kind.below().into_iter().find(goes) {
-                return Err(stands_on_gone(&interface.name, below));
+            if let Some(below) = interface.kind.parent_names().into_iter().find(goes) {
+                return Err(deleted_dependency_error(&interface.name, below));
             }
         }
-        let lost: Vec<_> = gone
+        let lost: Vec<_> = to_delete
             .iter()
             .filter(|name| !wanted.contains_key(**name) && !is_unwanted(&(**name).to_owned()))
             .collect();
         if lost.is_empty() {
-            return Ok(gone);
+            return Ok(to_delete);
         }
         let list = |quote: char| {
             let names: Vec<_> = lost
@@ -130,10 +133,10 @@ impl Network {
     }
 
     /// The final VLAN of each interface. Members follow their bond or bridge.
-    fn vlans_wanted(
+    fn desired_vlans(
         &self,
-        wanted: &[Wanted],
-        gone: &BTreeSet<&str>,
+        wanted: &[DesiredInterface],
+        to_delete: &BTreeSet<&str>,
     ) -> Result<BTreeMap<String, Option<i64>>, Error> {
         let there = self
             .interfaces
@@ -143,12 +146,12 @@ impl Network {
         let mut chosen: BTreeSet<&str> = BTreeSet::new();
         for interface in wanted {
             let name = interface.name.as_str();
-            let parents = interface.kind.below();
+            let parents = interface.kind.parent_names();
             let of_parent = parents
                 .first()
                 .and_then(|parent| vlans.get(*parent).copied().flatten());
             let is = vlans.get(name).copied().flatten();
-            let vlan = match self.leaves_its_parts(interface) {
+            let vlan = match self.replaces_all_members(interface) {
                 true => interface.vlan.or(of_parent).or(is),
                 false => interface.vlan.or(is).or(of_parent),
             };
@@ -169,7 +172,7 @@ impl Network {
                     .map(|it| it.kind.clone());
                 let parent_kind = parent_kind.or_else(|| self.interface(parent).map(kind));
                 match (&interface.kind, parent_kind) {
-                    (Kind::Bond { .. }, Some(kind)) if kind != Kind::Card => {
+                    (Kind::Bond { .. }, Some(kind)) if kind != Kind::Physical => {
                         return refuse(format!(
                             "bond member \"{parent}\" is not a physical interface"
                         ));
@@ -204,7 +207,7 @@ impl Network {
                                 .iter()
                                 .find(|it| it.name == *parent)
                                 .map(|it| &it.kind),
-                            None | Some(Kind::Card)
+                            None | Some(Kind::Physical)
                         );
                     if is_fixed {
                         let number = |vlan: Option<i64>| {
@@ -222,7 +225,7 @@ impl Network {
                     .iter()
                     .find(|it| it.name == *parent)
                     .and_then(|it| it.links.as_ref());
-                if interface.kind.takes_parents()
+                if interface.kind.uses_parents_exclusively()
                     && has_links.is_some_and(|links| !links.is_empty())
                 {
                     return refuse(format!(
@@ -234,56 +237,58 @@ impl Network {
         // Members of an interface that is kept follow its VLAN.
         for interface in wanted {
             let name = interface.name.as_str();
-            let Some(whole) = self.whole(name, gone) else {
+            let Some(bond_or_bridge) = self.bond_or_bridge(name, to_delete) else {
                 continue;
             };
             let has_links = interface.links.as_ref().is_some_and(|it| !it.is_empty());
-            if has_links || vlans.get(name) != vlans.get(&whole.name) {
+            if has_links || vlans.get(name) != vlans.get(&bond_or_bridge.name) {
                 return Err(Error::invalid_input(format!(
                     "interface \"{name}\" is a member of \"{}\" and cannot have its own VLAN or IP address",
-                    whole.name
+                    bond_or_bridge.name
                 ))
-                .with_hint(format!("set the VLAN and links on \"{}\" instead", whole.name)));
+                .with_hint(format!("set the VLAN and links on \"{}\" instead", bond_or_bridge.name)));
             }
         }
         Ok(vlans)
     }
 
     /// Whether the interface gets different members. It then moves to their VLAN, unless it has an address elsewhere.
-    fn leaves_its_parts(&self, wanted: &Wanted) -> bool {
+    fn replaces_all_members(&self, wanted: &DesiredInterface) -> bool {
         self.interface(&wanted.name).is_some_and(|is| {
             let kind = kind(is);
-            let (before, below) = (kind.below(), wanted.kind.below());
+            let (before, below) = (kind.parent_names(), wanted.kind.parent_names());
             let stays =
                 wanted.links.is_none() && links(is).iter().any(|(it, _)| it.subnet.is_some());
-            kind.takes_parents() && !stays && !below.iter().any(|part| before.contains(part))
+            kind.uses_parents_exclusively()
+                && !stays
+                && !below.iter().any(|part| before.contains(part))
         })
     }
 
-    /// The bond or bridge that has this interface for itself, if it stays.
-    fn whole(&self, name: &str, gone: &BTreeSet<&str>) -> Option<&Interface> {
+    /// Returns the bond or bridge that this interface is a member of, unless it will be deleted.
+    fn bond_or_bridge(&self, name: &str, to_delete: &BTreeSet<&str>) -> Option<&Interface> {
         self.interfaces.iter().find(|other| {
             let is = kind(other);
-            !gone.contains(other.name.as_str())
-                && is.takes_parents()
-                && is.below().iter().any(|below| *below == name)
+            !to_delete.contains(other.name.as_str())
+                && is.uses_parents_exclusively()
+                && is.parent_names().iter().any(|below| *below == name)
         })
     }
 
     /// Whether an interface of this kind is a direct or indirect child of another.
-    fn stands_on(&self, kind: &Kind, other: &str) -> bool {
-        let below = kind.below();
+    fn depends_on(&self, kind: &Kind, other: &str) -> bool {
+        let below = kind.parent_names();
         below.iter().any(|name| *name == other)
             || below.iter().any(|name| {
                 let below = self.interface(name).map(self::kind);
-                below.is_some_and(|kind| self.stands_on(&kind, other))
+                below.is_some_and(|kind| self.depends_on(&kind, other))
             })
     }
 
     /// The MTU of an interface cannot exceed that of its parent.
-    fn check_mtus(&self, wanted: &BTreeMap<&str, &Wanted>) -> Result<(), Error> {
+    fn check_mtus(&self, wanted: &BTreeMap<&str, &DesiredInterface>) -> Result<(), Error> {
         for interface in wanted.values() {
-            for parent in interface.kind.below() {
+            for parent in interface.kind.parent_names() {
                 let below = wanted.get(parent.as_str()).and_then(|parent| parent.mtu);
                 if let (Some(mtu), Some(below)) = (interface.mtu, below)
                     && mtu > below
@@ -299,15 +304,15 @@ impl Network {
     }
 }
 
-impl Change<'_> {
-    fn push(&mut self, name: &str, what: String, act: Act) {
+impl Planner<'_> {
+    fn push(&mut self, name: &str, what: String, action: Action) {
         let is = self
             .network
             .interface(name)
-            .map(|it| Present(it).to_string());
+            .map(|it| InterfaceDisplay(it).to_string());
         let should = self.wanted.get(name).map(|wanted| {
             let vlan = self.vlans.get(name).copied().flatten();
-            shown(
+            format_interface(
                 &wanted.kind,
                 vlan,
                 wanted.mtu,
@@ -318,21 +323,25 @@ impl Change<'_> {
             let stays = self
                 .network
                 .interface(name)
-                .filter(|_| !self.gone.contains(name))?;
+                .filter(|_| !self.to_delete.contains(name))?;
             let vlan = self.vlans.get(name).copied().flatten();
-            Some(shown(&kind(stays), vlan, None, &[]))
+            Some(format_interface(&kind(stays), vlan, None, &[]))
         });
         self.steps.push(Step {
             what,
-            act: step::Act::Interface(name.to_owned(), act),
+            action: step::Action::Interface(name.to_owned(), action),
             differences: vec![Difference::new(name, is, should)],
         });
     }
 
     /// Records the effects of the last step on other interfaces.
-    fn also<'b>(&mut self, others: impl Iterator<Item = &'b Interface>, wanted: &str) {
+    fn record_side_effects<'b>(
+        &mut self,
+        others: impl Iterator<Item = &'b Interface>,
+        wanted: &str,
+    ) {
         let differences = others.map(|other| {
-            let is = Present(other).to_string();
+            let is = InterfaceDisplay(other).to_string();
             Difference::new(other.name.as_str(), Some(is), Some(wanted.to_owned()))
         });
         if let Some(step) = self.steps.last_mut() {
@@ -342,7 +351,7 @@ impl Change<'_> {
 
     /// Deletes the obsolete interfaces, children before their parents.
     fn delete(&mut self) {
-        let mut left = self.gone.clone();
+        let mut left = self.to_delete.clone();
         while let Some(name) = left.iter().copied().find(|name| {
             let stands_on_it = |other: &&str| {
                 let other = self.network.interface(other);
@@ -351,21 +360,21 @@ impl Change<'_> {
             !left.iter().any(stands_on_it)
         }) {
             left.remove(name);
-            self.push(name, format!("delete {name}"), Act::Delete);
+            self.push(name, format!("delete {name}"), Action::Delete);
         }
     }
 
     /// Moves the members of an interface to its VLAN, creates it, and configures it.
-    fn make(&mut self, wanted: &Wanted) {
+    fn create_and_configure(&mut self, wanted: &DesiredInterface) {
         let name = wanted.name.as_str();
         let is = self
             .network
             .interface(name)
-            .filter(|_| !self.gone.contains(name));
-        for parent in wanted.kind.below() {
-            let is_new = is.is_none() && wanted.kind.takes_parents();
+            .filter(|_| !self.to_delete.contains(name));
+        for parent in wanted.kind.parent_names() {
+            let is_new = is.is_none() && wanted.kind.uses_parents_exclusively();
             if is_new && !self.wanted.contains_key(parent.as_str()) {
-                self.follow(parent, name);
+                self.move_member_to_vlan(parent, name);
             }
         }
         let vlan = self.vlans.get(name).copied().flatten();
@@ -373,18 +382,18 @@ impl Change<'_> {
         let mut present: Vec<(Address, i64)> = is.map(links).unwrap_or_default();
         if is.is_none() {
             let what = format!("create {name}: {}", wanted.kind);
-            self.push(name, what, Act::Create(wanted.kind.clone(), vlan));
-            if wanted.kind.takes_parents() {
-                let parts = wanted.kind.below().into_iter();
+            self.push(name, what, Action::Create(wanted.kind.clone(), vlan));
+            if wanted.kind.uses_parents_exclusively() {
+                let parts = wanted.kind.parent_names().into_iter();
                 let parts = parts.filter_map(|part| self.network.interface(part));
                 let addressed = parts.filter(|part| !links(part).is_empty());
-                self.also(addressed, &format!("member of {name}, no IP address"));
+                self.record_side_effects(addressed, &format!("member of {name}, no IP address"));
             }
         } else if is.and_then(|is| is.vlan.as_ref()).map(|vlan| vlan.id) != vlan
             && let Some(vlan) = vlan
-            && self.network.whole(name, &self.gone).is_none()
+            && self.network.bond_or_bridge(name, &self.to_delete).is_none()
         {
-            // MAAS ends all links of an interface that changes its VLAN.
+            // MAAS removes all links of an interface when its VLAN changes.
             present.clear();
             self.put_on_vlan(
                 name,
@@ -405,17 +414,17 @@ impl Change<'_> {
             self.push(
                 name,
                 format!("set the MTU of {name} to {mtu}"),
-                Act::Mtu(mtu),
+                Action::Mtu(mtu),
             );
             // MAAS keeps the MTU of an interface at or below that of its parent.
             let mtu = i64::from(mtu);
             let related = self.network.interfaces.iter().filter(|other| {
                 own_mtu(other).is_none_or(|own| own < mtu)
-                    && self.network.stands_on(&wanted.kind, &other.name)
+                    && self.network.depends_on(&wanted.kind, &other.name)
                     || own_mtu(other).is_some_and(|own| own > mtu)
-                        && self.network.stands_on(&kind(other), name)
+                        && self.network.depends_on(&kind(other), name)
             });
-            self.also(related, &format!("MTU {mtu}, same as {name}"));
+            self.record_side_effects(related, &format!("MTU {mtu}, same as {name}"));
         }
         let old_links = old.map(|old| links(old).into_iter().map(|(address, _)| address).collect());
         let Some(addresses) = wanted.links.clone().or(old_links) else {
@@ -426,7 +435,7 @@ impl Change<'_> {
         in_order.sort_by_key(|(_, address)| (address.ip.is_none(), address.subnet.is_none()));
         let mut missing = BTreeMap::new();
         for (place, address) in in_order {
-            let does = |(is, _): &(Address, i64)| is.does_for(address);
+            let does = |(is, _): &(Address, i64)| is.satisfies(address);
             match present.iter().position(does) {
                 Some(found) => drop(present.remove(found)),
                 None => drop(missing.insert(place, address.clone())),
@@ -436,14 +445,14 @@ impl Change<'_> {
             self.push(
                 name,
                 format!("remove link from {name}: {address}"),
-                Act::Unlink(link),
+                Action::Unlink(link),
             );
         }
         for address in missing.into_values() {
             self.push(
                 name,
                 format!("add link to {name}: {address}"),
-                Act::Link(address),
+                Action::Link(address),
             );
         }
     }
@@ -455,10 +464,10 @@ impl Change<'_> {
         let own = own.or(of_vlan.map(|vlan| vlan.mtu)).unwrap_or(DEFAULT_MTU);
         let is_on_it = |other: &&String| {
             let is = self.network.interface(other);
-            let is = is.filter(|_| !self.gone.contains(other.as_str()));
+            let is = is.filter(|_| !self.to_delete.contains(other.as_str()));
             let wanted = self.wanted.get(other.as_str());
             let kind = wanted.map(|it| it.kind.clone()).or_else(|| is.map(kind));
-            kind.is_some_and(|kind| kind.below().iter().any(|below| *below == name))
+            kind.is_some_and(|kind| kind.parent_names().iter().any(|below| *below == name))
         };
         let above = self.vlans.keys().filter(is_on_it).map(|other| {
             let wanted = self.wanted.get(other.as_str()).and_then(|it| it.mtu);
@@ -469,27 +478,27 @@ impl Change<'_> {
         above.fold(own, i64::max)
     }
 
-    /// MAAS takes along what an interface is made of.
+    /// Moves an interface to a VLAN. MAAS also moves the members of a bond or bridge.
     fn put_on_vlan(&mut self, name: &str, kind: &Kind, vlan: i64, what: String) {
-        self.push(name, what, Act::Vlan(vlan));
-        if kind.takes_parents() {
-            let parts = kind.below().into_iter();
+        self.push(name, what, Action::Vlan(vlan));
+        if kind.uses_parents_exclusively() {
+            let parts = kind.parent_names().into_iter();
             let parts = parts.filter_map(|part| self.network.interface(part));
-            self.also(parts, &format!("on VLAN {vlan}, same as {name}"));
+            self.record_side_effects(parts, &format!("on VLAN {vlan}, same as {name}"));
         }
     }
 
-    /// An interface that is not described, and is to be a part of another one.
-    fn follow(&mut self, card: &str, whole: &str) {
-        let Some(is) = self.network.interface(card) else {
+    /// Moves a member that the description omits to the VLAN of its new bond or bridge.
+    fn move_member_to_vlan(&mut self, nic: &str, bond_or_bridge: &str) {
+        let Some(is) = self.network.interface(nic) else {
             return;
         };
-        let vlan = self.vlans.get(card).copied().flatten();
+        let vlan = self.vlans.get(nic).copied().flatten();
         if is.vlan.as_ref().map(|vlan| vlan.id) != vlan
             && let Some(vlan) = vlan
         {
-            let what = format!("move {card} to VLAN {vlan} to match {whole}");
-            self.put_on_vlan(card, &kind(is), vlan, what);
+            let what = format!("move {nic} to VLAN {vlan} to match {bond_or_bridge}");
+            self.put_on_vlan(nic, &kind(is), vlan, what);
         }
     }
 }
@@ -503,12 +512,12 @@ pub(super) fn own_mtu(interface: &Interface) -> Option<i64> {
 }
 
 /// Rejects interfaces that each need exclusive use of the same parent.
-fn check_parents(wanted: &[Wanted]) -> Result<(), Error> {
+fn check_parents(wanted: &[DesiredInterface]) -> Result<(), Error> {
     for (index, one) in wanted.iter().enumerate() {
         if let Some(other) = wanted
             .iter()
             .skip(index + 1)
-            .find(|it| it.kind.excludes(&one.kind))
+            .find(|it| it.kind.conflicts_with(&one.kind))
         {
             return Err(Error::invalid_input(format!(
                 "interfaces \"{}\" and \"{}\" cannot share the same parent interface",
@@ -519,10 +528,10 @@ fn check_parents(wanted: &[Wanted]) -> Result<(), Error> {
     Ok(())
 }
 
-/// An interface as it is, in words.
-struct Present<'a>(&'a Interface);
+/// Formats the current state of an interface.
+struct InterfaceDisplay<'a>(&'a Interface);
 
-impl std::fmt::Display for Present<'_> {
+impl std::fmt::Display for InterfaceDisplay<'_> {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         let links: Vec<_> = links(self.0)
             .into_iter()
@@ -530,11 +539,11 @@ impl std::fmt::Display for Present<'_> {
             .collect();
         let vlan = self.0.vlan.as_ref().map(|vlan| vlan.id);
         let mtu = u32::try_from(self.0.effective_mtu).ok();
-        f.write_str(&shown(&kind(self.0), vlan, mtu, &links))
+        f.write_str(&format_interface(&kind(self.0), vlan, mtu, &links))
     }
 }
 
-fn shown(kind: &Kind, vlan: Option<i64>, mtu: Option<u32>, links: &[Address]) -> String {
+fn format_interface(kind: &Kind, vlan: Option<i64>, mtu: Option<u32>, links: &[Address]) -> String {
     let mut text = kind.to_string();
     if let (Some(vlan), false) = (vlan, matches!(kind, Kind::Vlan { .. })) {
         text += &format!(" on VLAN {vlan}");

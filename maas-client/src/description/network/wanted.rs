@@ -20,7 +20,7 @@ use crate::{
 
 /// The desired state of an interface. Omitted settings stay unchanged.
 #[derive(Clone, Debug)]
-pub(super) struct Wanted {
+pub(super) struct DesiredInterface {
     pub(super) name: String,
     pub(super) kind: Kind,
     pub(super) vlan: Option<i64>,
@@ -77,7 +77,7 @@ impl Network {
                 mode: link.mode.clone(),
                 subnet: subnet.map(|subnet| subnet.id),
                 ip: link.ip_address.clone(),
-                is_found: false,
+                is_discovered: false,
             });
         }
         if !self.allows_dhcp(&addresses) {
@@ -89,7 +89,7 @@ impl Network {
         Ok((Some(addresses), vlan))
     }
 
-    /// MAAS ends DHCP as soon as there is another address of the same family, and gives it only once.
+    /// MAAS allows one DHCP link per interface, and removes it if another address has the same IP family.
     fn allows_dhcp(&self, addresses: &[Address]) -> bool {
         let family = |address: &Address| self.is_v6(address.subnet);
         let is_dhcp = |address: &&Address| address.mode == LinkMode::Dhcp;
@@ -101,7 +101,7 @@ impl Network {
         dhcp.next().is_none() && others.all(|other| own.is_some() && family(other) != own)
     }
 
-    /// Whether a subnet is one of IPv6, if it is known.
+    /// Whether a subnet is IPv6, or `None` if the subnet is unknown.
     pub(super) fn is_v6(&self, subnet: Option<i64>) -> Option<bool> {
         let mut subnets = self.subnets.iter();
         let subnet = subnets.find(|known| Some(known.id) == subnet);
@@ -129,19 +129,21 @@ impl Network {
         }
     }
 
-    /// The VLAN of this number in MAAS, else the one with this tag in the fabric of the interface.
-    fn named_vlan(
+    /// Finds a VLAN by ID, or else by VID, preferring the fabric of the interface.
+    fn resolve_vlan(
         &self,
         field: &str,
         given: i64,
         interface: &str,
-        described: Option<&Wanted>,
+        described: Option<&DesiredInterface>,
     ) -> Result<&Vlan, Error> {
         if let Some(found) = self.vlan(given) {
             return Ok(found);
         }
         let own = |name: &str| self.interface(name)?.vlan.as_ref().map(|vlan| vlan.id);
-        let below = described.map(|it| it.kind.below()).unwrap_or_default();
+        let below = described
+            .map(|it| it.kind.parent_names())
+            .unwrap_or_default();
         let beside = described
             .and_then(|it| it.vlan)
             .or_else(|| own(interface))
@@ -170,76 +172,78 @@ impl Network {
     }
 
     /// Selects the NIC for each entry, keyed by the name that other entries use for it.
-    pub(super) fn choose(
+    pub(super) fn select_nics(
         &self,
         wanted: &[InterfaceDescription],
     ) -> Result<BTreeMap<String, String>, Error> {
         let (mut taken, mut chosen) = (BTreeSet::new(), BTreeMap::new());
-        let has_condition = |card: &InterfaceDescription| {
-            card.mac_address.is_some() || card.min_link_speed.is_some()
-        };
+        let has_condition =
+            |nic: &InterfaceDescription| nic.mac_address.is_some() || nic.min_link_speed.is_some();
         // Match unique selectors first, so that a broader one cannot claim their NIC.
         let mut in_order: Vec<_> = wanted.iter().collect();
-        in_order.sort_by_key(|card| (has_condition(card), card.mac_address.is_none()));
-        for card in in_order {
-            let mac = card.mac_address.as_deref().map(mac_address);
+        in_order.sort_by_key(|nic| (has_condition(nic), nic.mac_address.is_none()));
+        for nic in in_order {
+            let mac = nic.mac_address.as_deref().map(mac_address);
             let fits = |found: &&Interface| {
                 found.kind == InterfaceType::Physical
                     && !taken.contains(&found.name)
-                    && (has_condition(card) || found.name == card.name)
+                    && (has_condition(nic) || found.name == nic.name)
                     && (mac.is_none() || found.mac_address == mac)
-                    && card
+                    && nic
                         .min_link_speed
                         .is_none_or(|speed| found.link_speed >= i64::from(speed))
             };
             let Some(found) = self.interfaces.iter().find(fits) else {
-                let cards = self
+                let nics = self
                     .interfaces
                     .iter()
                     .filter(|i| i.kind == InterfaceType::Physical);
-                let there: Vec<_> = cards
-                    .map(|card| {
-                        let mac = card.mac_address.as_deref().unwrap_or("no MAC address");
-                        format!("{} ({mac}, {} Mbit/s)", card.name, card.link_speed)
+                let there: Vec<_> = nics
+                    .map(|nic| {
+                        let mac = nic.mac_address.as_deref().unwrap_or("no MAC address");
+                        format!("{} ({mac}, {} Mbit/s)", nic.name, nic.link_speed)
                     })
                     .collect();
                 return Err(Error::invalid_input(format!(
                     "`interfaces`: no remaining physical interface matches \"{}\"",
-                    card.name
+                    nic.name
                 ))
                 .with_evidence("interfaces", there.join(", ")));
             };
             taken.insert(found.name.clone());
-            chosen.insert(card.name.clone(), found.name.clone());
+            chosen.insert(nic.name.clone(), found.name.clone());
         }
         Ok(chosen)
     }
 
-    /// The interfaces of a description in an order in which they can be made.
-    pub(super) fn wanted(&self, description: &MachineDescription) -> Result<Vec<Wanted>, Error> {
-        let cards = description.interfaces.as_deref().unwrap_or_default();
-        let chosen = self.choose(cards)?;
+    /// Returns the desired interfaces in creation order.
+    pub(super) fn wanted(
+        &self,
+        description: &MachineDescription,
+    ) -> Result<Vec<DesiredInterface>, Error> {
+        let nics = description.interfaces.as_deref().unwrap_or_default();
+        let chosen = self.select_nics(nics)?;
         let real = |name: &String| chosen.get(name).unwrap_or(name).clone();
         let is_exact = description.only;
         let mut wanted = Vec::new();
-        for card in cards {
-            let (links, vlan) = self.addresses(&card.name, card.links.as_ref(), is_exact)?;
-            let name = real(&card.name);
-            let own = match card.vlan {
-                Some(given) => Some(self.named_vlan("interfaces", given, &name, None)?.id),
+        for nic in nics {
+            let (links, vlan) = self.addresses(&nic.name, nic.links.as_ref(), is_exact)?;
+            let name = real(&nic.name);
+            let own = match nic.vlan {
+                Some(given) => Some(self.resolve_vlan("interfaces", given, &name, None)?.id),
                 None => None,
             };
-            wanted.push(Wanted {
+            wanted.push(DesiredInterface {
                 name,
-                kind: Kind::Card,
-                vlan: one_vlan(&card.name, own, vlan)?,
-                mtu: card.mtu,
+                kind: Kind::Physical,
+                vlan: consistent_vlan(&nic.name, own, vlan)?,
+                mtu: nic.mtu,
                 links,
             });
         }
         for bond in &description.bonds {
             let (links, vlan) = self.addresses(&bond.name, bond.links.as_ref(), is_exact)?;
-            wanted.push(Wanted {
+            wanted.push(DesiredInterface {
                 name: bond.name.clone(),
                 kind: Kind::Bond {
                     parents: bond.parents.iter().map(real).collect(),
@@ -253,11 +257,11 @@ impl Network {
         for vlan in &description.vlans {
             let parent = real(&vlan.parent);
             let below = wanted.iter().find(|other| other.name == parent);
-            let found = self.named_vlan("vlans", vlan.vlan, &parent, below)?;
+            let found = self.resolve_vlan("vlans", vlan.vlan, &parent, below)?;
             let name = format!("{parent}.{}", found.vid);
             let (links, of_links) = self.addresses(&name, vlan.links.as_ref(), is_exact)?;
-            one_vlan(&name, Some(found.id), of_links)?;
-            wanted.push(Wanted {
+            consistent_vlan(&name, Some(found.id), of_links)?;
+            wanted.push(DesiredInterface {
                 name,
                 kind: Kind::Vlan {
                     parent,
@@ -270,7 +274,7 @@ impl Network {
         }
         for bridge in &description.bridges {
             let (links, vlan) = self.addresses(&bridge.name, bridge.links.as_ref(), is_exact)?;
-            wanted.push(Wanted {
+            wanted.push(DesiredInterface {
                 name: bridge.name.clone(),
                 kind: Kind::Bridge {
                     parent: real(&bridge.parent),
@@ -281,11 +285,14 @@ impl Network {
                 links,
             });
         }
-        self.ordered(wanted)
+        self.sort_by_dependency(wanted)
     }
 
-    /// Each interface after those below it.
-    fn ordered(&self, mut wanted: Vec<Wanted>) -> Result<Vec<Wanted>, Error> {
+    /// Validates the interfaces and sorts each after its parents.
+    fn sort_by_dependency(
+        &self,
+        mut wanted: Vec<DesiredInterface>,
+    ) -> Result<Vec<DesiredInterface>, Error> {
         let mut names = BTreeSet::new();
         for interface in &wanted {
             if !names.insert(interface.name.clone()) {
@@ -295,8 +302,8 @@ impl Network {
                 )));
             }
             let there = self.interface(&interface.name).map(kind);
-            let is_card = there == Some(Kind::Card);
-            if is_card != (interface.kind == Kind::Card) && there.is_some() {
+            let is_card = there == Some(Kind::Physical);
+            if is_card != (interface.kind == Kind::Physical) && there.is_some() {
                 return Err(Error::invalid_input(format!(
                     "interface \"{}\" is described as a {}, but the machine's interface of that name has another type",
                     interface.name, interface.kind
@@ -307,7 +314,7 @@ impl Network {
             let is_known = |name: &&String| names.contains(*name) || self.interface(name).is_some();
             if let Some(missing) = interface
                 .kind
-                .below()
+                .parent_names()
                 .into_iter()
                 .find(|name| !is_known(name))
             {
@@ -317,10 +324,10 @@ impl Network {
                 )));
             }
         }
-        let mut ordered: Vec<Wanted> = Vec::new();
+        let mut ordered: Vec<DesiredInterface> = Vec::new();
         while !wanted.is_empty() {
-            let waits = |interface: &Wanted| {
-                let below = interface.kind.below();
+            let waits = |interface: &DesiredInterface| {
+                let below = interface.kind.parent_names();
                 wanted.iter().any(|other| below.contains(&&other.name))
             };
             let Some(next) = wanted.iter().position(|interface| !waits(interface)) else {
@@ -337,7 +344,11 @@ impl Network {
 }
 
 /// The VLAN of an interface, which must match that of its subnets.
-fn one_vlan(name: &str, own: Option<i64>, of_links: Option<i64>) -> Result<Option<i64>, Error> {
+fn consistent_vlan(
+    name: &str,
+    own: Option<i64>,
+    of_links: Option<i64>,
+) -> Result<Option<i64>, Error> {
     match (own, of_links) {
         (Some(own), Some(other)) if own != other => Err(Error::invalid_input(format!(
             "interface \"{name}\" is on VLAN {own}, but the subnets of its links are on VLAN {other}"

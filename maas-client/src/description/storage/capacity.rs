@@ -13,7 +13,7 @@ use crate::RaidLevel;
 /// Size of the RAID metadata on each member, in bytes.
 const RAID_HEADER: u64 = 128 * 1024;
 /// Maximum size of a partition in an MBR table, in bytes.
-const LARGEST_MBR: u64 = (((1 << 32) - 1) * 512 - 1024 * 1024) / ALIGNMENT * ALIGNMENT;
+const MAX_MBR_PARTITION_BYTES: u64 = (((1 << 32) - 1) * 512 - 1024 * 1024) / ALIGNMENT * ALIGNMENT;
 
 impl Storage {
     /// Returns the free space on a disk or in a volume group.
@@ -74,7 +74,7 @@ impl<'a> Capacity<'a> {
                 let table = self.storage.disks.iter().find(|found| found.name == *disk);
                 let table = table.and_then(|disk| disk.partition_table_type.as_deref());
                 let largest = if table == Some("MBR") {
-                    LARGEST_MBR
+                    MAX_MBR_PARTITION_BYTES
                 } else {
                     u64::MAX
                 };

@@ -1,4 +1,4 @@
-//! Which disk of the machine a description means.
+//! Matches the disk selectors of a description to the disks of a machine.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,33 +13,33 @@ use crate::{
 
 /// How specific a disk selector is. The most specific match first, so that a broad one cannot claim their disk.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum By {
-    /// By what `describe` has written.
+enum Selector {
+    /// By the `identity` that `describe` outputs.
     Identity,
-    /// By the kernel's name alone.
+    /// By kernel device name only.
     Name,
     /// By a serial number or a path that only one disk has.
-    Mark,
-    /// By size, model or tags, which several may have.
-    Condition,
+    UniqueId,
+    /// By size, model or tags, which can match several disks.
+    Attributes,
 }
 
-fn by(disk: &DiskDescription) -> By {
+fn selector_kind(disk: &DiskDescription) -> Selector {
     let has_condition = disk.model.is_some()
         || disk.min_size.is_some()
         || disk.max_size.is_some()
         || !disk.tags.is_empty();
     if disk.serial.is_some() || disk.id_path.is_some() {
-        By::Mark
+        Selector::UniqueId
     } else if has_condition {
-        By::Condition
+        Selector::Attributes
     } else {
-        By::Name
+        Selector::Name
     }
 }
 
 /// Whether a disk matches all selectors of an entry.
-fn fits(disk: &DiskDescription, found: &BlockDevice) -> bool {
+fn matches_selectors(disk: &DiskDescription, found: &BlockDevice) -> bool {
     let is_text = |wanted: &Option<String>, is: &Option<String>| {
         wanted
             .as_ref()
@@ -51,7 +51,7 @@ fn fits(disk: &DiskDescription, found: &BlockDevice) -> bool {
         let is_same = named.is_some_and(|named| is.is_some_and(|is| named.is_same(&is)));
         is_same || found.id_path.as_ref() == Some(wanted)
     };
-    (by(disk) != By::Name || found.name == disk.name)
+    (selector_kind(disk) != Selector::Name || found.name == disk.name)
         && is_text(&disk.model, &found.model)
         && is_text(&disk.serial, &found.serial)
         && disk.id_path.as_ref().is_none_or(has_path)
@@ -66,27 +66,28 @@ impl Storage {
         disks.filter(|disk| disk.kind == BlockDeviceType::Physical)
     }
 
-    /// The disk that each description means, by the name that others use for it.
+    /// Selects the disk for each entry, keyed by the name that other entries use for it.
     ///
     /// # Errors
-    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if there is none, and if several have what only one should have.
-    pub(super) fn choose(
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if no disk matches, or if a unique selector matches
+    /// several disks.
+    pub(super) fn select_disks(
         &self,
         wanted: &[DiskDescription],
     ) -> Result<BTreeMap<String, String>, Error> {
-        let known = self.known(wanted)?;
-        let by = |disk: &DiskDescription| match known.get(&disk.name) {
-            Some(_) => By::Identity,
-            None => by(disk),
+        let known = self.match_by_identity(wanted)?;
+        let selector_kind = |disk: &DiskDescription| match known.get(&disk.name) {
+            Some(_) => Selector::Identity,
+            None => selector_kind(disk),
         };
         let mut in_order: Vec<_> = wanted.iter().collect();
-        in_order.sort_by_key(|disk| by(disk));
+        in_order.sort_by_key(|disk| selector_kind(disk));
         let mut taken = BTreeSet::new();
         let mut chosen = BTreeMap::new();
         for disk in in_order {
             let is_known = |found: &BlockDevice| match known.get(&disk.name) {
                 Some(name) => found.name == *name,
-                None => fits(disk, found),
+                None => matches_selectors(disk, found),
             };
             let is_it = |found: &&BlockDevice| !taken.contains(&found.name) && is_known(found);
             let Some(found) = self.physical().find(is_it) else {
@@ -98,10 +99,10 @@ impl Storage {
                 ))
                 .with_evidence("disks", there.collect::<Vec<_>>().join(", ")));
             };
-            // Also if a description of another disk has taken the other one: the installer finds disks by the same marks.
+            // Reject a duplicate even if another entry has claimed it, because the installer uses the same identifiers.
             let mut others = self.physical().filter(|it| it.name != found.name);
-            if by(disk) == By::Mark
-                && let Some(other) = others.find(|it| fits(disk, it))
+            if selector_kind(disk) == Selector::UniqueId
+                && let Some(other) = others.find(|it| matches_selectors(disk, it))
             {
                 return Err(Error::invalid_input(format!(
                     "`disks`: both \"{}\" and \"{}\" match the entry \"{}\"",
@@ -115,8 +116,11 @@ impl Storage {
         Ok(chosen)
     }
 
-    /// The disks that are found by their identity. A machine without any of them is another one than was described.
-    fn known(&self, wanted: &[DiskDescription]) -> Result<BTreeMap<String, String>, Error> {
+    /// Matches disks by identity. If none match, the description is assumed to come from another machine.
+    fn match_by_identity(
+        &self,
+        wanted: &[DiskDescription],
+    ) -> Result<BTreeMap<String, String>, Error> {
         let disks: Vec<BlockDevice> = self.physical().cloned().collect();
         let (mut known, mut missing) = (BTreeMap::new(), None);
         for disk in wanted {
@@ -147,19 +151,20 @@ impl Storage {
         }
     }
 
-    /// The disks that a description finds by the kernel's name alone, each with what would find it for certain.
+    /// Returns a warning for each disk that is selected only by kernel device name, suggesting a stable selector.
     pub(in crate::description) fn found_by_name(
         &self,
         description: &MachineDescription,
     ) -> Result<Vec<String>, Error> {
-        // The only disk is always the same one.
+        // A single disk cannot be confused with another.
         if self.physical().nth(1).is_none() {
             return Ok(Vec::new());
         }
         let described = description.disks.as_deref().unwrap_or_default();
-        let known = self.known(described)?;
-        let is_sure =
-            |disk: &&DiskDescription| by(disk) != By::Name || known.contains_key(&disk.name);
+        let known = self.match_by_identity(described)?;
+        let is_sure = |disk: &&DiskDescription| {
+            selector_kind(disk) != Selector::Name || known.contains_key(&disk.name)
+        };
         let sure: BTreeSet<_> = described
             .iter()
             .filter(is_sure)
@@ -186,22 +191,25 @@ impl Storage {
             .chain(described.iter().map(|disk| disk.name.clone()));
         let named: BTreeSet<_> = named.filter(|name| !sure.contains(name)).collect();
         let found = self.physical().filter(|disk| named.contains(&disk.name));
-        Ok(found.map(|disk| self.instead(disk)).collect())
+        Ok(found.map(|disk| self.unstable_name_warning(disk)).collect())
     }
 
     /// Suggests a stable selector to use instead of a disk's name.
-    fn instead(&self, disk: &BlockDevice) -> String {
+    fn unstable_name_warning(&self, disk: &BlockDevice) -> String {
         let text = |text: &Option<String>| text.clone().filter(|text| !text.trim().is_empty());
-        let is_lasting = DiskIdentity::new(None, None, disk.id_path.as_deref()).is_some();
+        let is_persistent = DiskIdentity::new(None, None, disk.id_path.as_deref()).is_some();
         let serial = DiskIdentity::new(None, disk.serial.as_deref(), None);
         let only = |serial: &String| {
             let by_serial = DiskDescription::new().serial(serial);
-            self.physical().filter(|it| fits(&by_serial, it)).count() == 1
+            self.physical()
+                .filter(|it| matches_selectors(&by_serial, it))
+                .count()
+                == 1
         };
         let say = if let Some(serial) = text(&disk.serial).filter(|it| serial.is_some() && only(it))
         {
             format!("use `serial: {serial:?}`")
-        } else if let Some(path) = text(&disk.id_path).filter(|_| is_lasting) {
+        } else if let Some(path) = text(&disk.id_path).filter(|_| is_persistent) {
             format!("use `id_path: {path:?}`")
         } else {
             "select it by size or tags, because MAAS has no serial number or persistent path for it"

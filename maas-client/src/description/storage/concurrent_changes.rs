@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::{Storage, device::Device};
 use crate::description::{
     MachineDescription,
-    seen::{Carried, Thing},
+    seen::{Component, Dependent},
 };
 
 impl Storage {
@@ -14,7 +14,7 @@ impl Storage {
         let Some((name, device)) = self.devices.get_key_value(name) else {
             return BTreeSet::new();
         };
-        let below = device.kind.below();
+        let below = device.kind.parent_names();
         if below.is_empty() {
             return BTreeSet::from([name]);
         }
@@ -25,43 +25,51 @@ impl Storage {
     }
 
     /// Returns a device and all devices that it is built on.
-    pub(in crate::description) fn device_stack(&self, name: &str) -> Vec<Thing> {
+    pub(in crate::description) fn device_stack(&self, name: &str) -> Vec<Component> {
         let Some(device) = self.devices.get(name) else {
             return Vec::new();
         };
-        let below = device.kind.below().into_iter();
+        let below = device.kind.parent_names().into_iter();
         let below = below.flat_map(|below| self.device_stack(below));
-        device.things().into_iter().chain(below).collect()
+        device.components().into_iter().chain(below).collect()
     }
 
     /// Records that a device will be deleted.
     pub(in crate::description) fn mark_for_deletion(&mut self, name: &str) {
         let device = self.devices.get(name);
-        let things = device.map(Device::things).unwrap_or_default();
-        self.leaving.extend(things);
+        let components = device.map(Device::components).unwrap_or_default();
+        self.pending_deletions.extend(components);
     }
 
     /// Copies the deletion marks of an earlier snapshot.
     pub(in crate::description) fn inherit_deletions(&mut self, earlier: Self) {
-        self.leaving.extend(earlier.leaving);
+        self.pending_deletions.extend(earlier.pending_deletions);
     }
 
     pub(super) fn is_marked_for_deletion(&self, device: &Device) -> bool {
-        let things = device.things();
-        things.iter().any(|thing| self.leaving.contains(thing))
+        let components = device.components();
+        components
+            .iter()
+            .any(|component| self.pending_deletions.contains(component))
     }
 
     pub(in crate::description) fn boot_disk(&self) -> Option<&str> {
         self.boot_disk.as_deref()
     }
 
-    /// Returns the disks of each device, and whether the device is in `things`.
-    pub(in crate::description) fn carried(&self, things: &BTreeSet<Thing>) -> Vec<Carried> {
-        let carried = |(name, device): (&String, &Device)| Carried {
+    /// Returns the disks of each device, and whether the device is in `components`.
+    pub(in crate::description) fn dependents(
+        &self,
+        components: &BTreeSet<Component>,
+    ) -> Vec<Dependent> {
+        let dependents = |(name, device): (&String, &Device)| Dependent {
             by: self.disks_below(name).into_iter().cloned().collect(),
-            is_theirs: device.things().iter().any(|thing| things.contains(thing)),
+            changed_externally: device
+                .components()
+                .iter()
+                .any(|component| components.contains(component)),
         };
-        self.devices.iter().map(carried).collect()
+        self.devices.iter().map(dependents).collect()
     }
 
     /// Removes from a description every device that uses a disk for which `keep` is false.

@@ -4,10 +4,10 @@ use std::{collections::BTreeSet, fmt};
 
 use crate::{
     CacheMode, RaidLevel,
-    description::{FilesystemDescription, seen::Thing},
+    description::{FilesystemDescription, seen::Component},
 };
 
-/// MAAS cuts sizes to whole multiples of this.
+/// MAAS rounds sizes down to a multiple of this many bytes.
 pub(super) const ALIGNMENT: u64 = 4 * 1024 * 1024;
 
 /// The type of a device, with the names of its underlying devices.
@@ -16,9 +16,9 @@ pub(in crate::description) enum Kind {
     Disk,
     Partition {
         disk: String,
-        /// Its place on the disk, from 0.
+        /// The zero-based position on the disk.
         index: usize,
-        /// In bytes; `None` stands for all that is left.
+        /// The size in bytes, or `None` for all remaining space.
         size: Option<u64>,
         bootable: bool,
     },
@@ -32,7 +32,7 @@ pub(in crate::description) enum Kind {
     },
     Volume {
         group: String,
-        /// In bytes; `None` stands for all that is left.
+        /// The size in bytes, or `None` for all remaining space.
         size: Option<u64>,
     },
     CacheSet {
@@ -47,7 +47,7 @@ pub(in crate::description) enum Kind {
 
 impl Kind {
     /// The underlying devices.
-    pub(super) fn below(&self) -> Vec<&String> {
+    pub(super) fn parent_names(&self) -> Vec<&String> {
         match self {
             Self::Disk => Vec::new(),
             Self::Partition { disk, .. } => vec![disk],
@@ -62,11 +62,11 @@ impl Kind {
     }
 
     /// The devices that it uses exclusively. Volumes share a group, and bcaches share a cache set.
-    pub(super) fn takes(&self) -> Vec<&String> {
+    pub(super) fn exclusive_parents(&self) -> Vec<&String> {
         match self {
             Self::Volume { .. } => Vec::new(),
             Self::Bcache { backing, .. } => vec![backing],
-            kind => kind.below(),
+            kind => kind.parent_names(),
         }
     }
 }
@@ -75,7 +75,7 @@ fn names(names: &BTreeSet<String>) -> String {
     names.iter().cloned().collect::<Vec<_>>().join(", ")
 }
 
-/// A size in bytes, in words.
+/// Formats a byte count in MB or GB.
 pub(super) struct Bytes(pub(super) u64);
 
 impl fmt::Display for Bytes {
@@ -128,21 +128,21 @@ impl fmt::Display for Kind {
     }
 }
 
-/// A device as it is or should be.
+/// The current or desired state of a storage device.
 #[derive(Clone, Debug)]
 pub(in crate::description) struct Device {
     pub(super) kind: Kind,
     pub(super) filesystem: Option<FilesystemDescription>,
-    /// The number of the partition, RAID, group, cache set or bcache itself.
+    /// The ID of the partition, RAID, volume group, cache set or bcache itself.
     pub(super) id: i64,
-    /// The number of the block device that carries the filesystem or the partitions.
+    /// The ID of the block device that holds the filesystem or the partitions.
     pub(super) block_device: i64,
-    /// In bytes; 0 for what is not there yet.
+    /// The size in bytes, or 0 if the device does not exist yet.
     pub(super) size: u64,
 }
 
 impl Device {
-    /// A device that is not there yet.
+    /// Describes a device that does not exist yet.
     pub(super) fn new(kind: Kind, filesystem: Option<FilesystemDescription>) -> Self {
         Self {
             kind,
@@ -153,14 +153,14 @@ impl Device {
         }
     }
 
-    /// The things that the device is. MAAS keeps a cache as long as it is needed, without being told.
-    pub(super) fn things(&self) -> Vec<Thing> {
-        let device = Thing::Device(self.block_device);
+    /// Returns the tracked components of this device. A cache set has none, because MAAS keeps it while it is in use.
+    pub(super) fn components(&self) -> Vec<Component> {
+        let device = Component::Device(self.block_device);
         match self.kind {
             Kind::Disk | Kind::Volume { .. } => vec![device],
-            Kind::Partition { .. } => vec![Thing::Partition(self.id)],
-            Kind::VolumeGroup { .. } => vec![Thing::Group(self.id)],
-            Kind::Raid { .. } | Kind::Bcache { .. } => vec![Thing::Group(self.id), device],
+            Kind::Partition { .. } => vec![Component::Partition(self.id)],
+            Kind::VolumeGroup { .. } => vec![Component::Group(self.id)],
+            Kind::Raid { .. } | Kind::Bcache { .. } => vec![Component::Group(self.id), device],
             Kind::CacheSet { .. } => Vec::new(),
         }
     }

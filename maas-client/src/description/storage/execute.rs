@@ -13,14 +13,14 @@ use crate::{
     CreateVolumeGroup, Filesystem,
     description::{
         FilesystemDescription,
-        seen::{Thing, Written, of_filesystem},
+        seen::{Component, WriteEffect, filesystem_fingerprint},
     },
     filesystem::FormatOptions,
 };
 
 /// A change to a storage device.
 #[derive(Clone, Debug)]
-pub(in crate::description) enum Act {
+pub(in crate::description) enum Action {
     Unmount,
     Unformat,
     Delete,
@@ -37,18 +37,20 @@ impl Storage {
         client: &Client,
         system_id: &str,
         name: &str,
-        act: &Act,
-    ) -> Result<Written, Error> {
-        let around = |device: &Device| {
-            let below = device.kind.below().into_iter();
+        action: &Action,
+    ) -> Result<WriteEffect, Error> {
+        let side_effects = |device: &Device| {
+            let below = device.kind.parent_names().into_iter();
             below.flat_map(|below| self.device_stack(below)).collect()
         };
-        if let Act::Create(kind) = act {
+        if let Action::Create(kind) = action {
             let (device, filesystem) = self.create(client, system_id, name, kind).await?;
-            let things = device.things().into_iter();
-            let written = Written {
-                things: things.map(|it| state(it, filesystem.as_ref())).collect(),
-                around: around(&device),
+            let components = device.components().into_iter();
+            let written = WriteEffect {
+                components: components
+                    .map(|it| state(it, filesystem.as_ref()))
+                    .collect(),
+                side_effects: side_effects(&device),
             };
             self.devices.insert(name.to_owned(), device);
             return Ok(written);
@@ -61,7 +63,7 @@ impl Storage {
         let (id, carrier) = (device.id, device.block_device);
         let partitions = client.partitions(system_id, carrier);
         let devices = client.block_devices(system_id);
-        if let Act::Delete = act {
+        if let Action::Delete = action {
             match &device.kind {
                 Kind::Partition { .. } => partitions.delete(id).await?,
                 Kind::Raid { .. } => client.raids(system_id).delete(id).await?,
@@ -70,50 +72,57 @@ impl Storage {
                 Kind::Bcache { .. } => client.bcaches(system_id).delete(id).await?,
                 Kind::Disk | Kind::Volume { .. } => devices.delete(carrier).await?,
             };
-            let written = Written {
-                things: device.things().into_iter().map(|it| (it, None)).collect(),
-                around: around(device),
+            let written = WriteEffect {
+                components: device
+                    .components()
+                    .into_iter()
+                    .map(|it| (it, None))
+                    .collect(),
+                side_effects: side_effects(device),
             };
             self.devices.remove(name);
             return Ok(written);
         }
-        if let Act::BootFrom = act {
+        if let Action::BootFrom = action {
             devices.set_boot_disk(carrier).await?;
-            return Ok(Written::one(Thing::BootDisk, Some(carrier.to_string())));
+            return Ok(WriteEffect::one(
+                Component::BootDisk,
+                Some(carrier.to_string()),
+            ));
         }
-        let (thing, filesystem) = if matches!(device.kind, Kind::Partition { .. }) {
-            let changed = match act {
-                Act::Unmount => partitions.unmount(id).await?,
-                Act::Format(new) => {
+        let (component, filesystem) = if matches!(device.kind, Kind::Partition { .. }) {
+            let changed = match action {
+                Action::Unmount => partitions.unmount(id).await?,
+                Action::Format(new) => {
                     partitions
                         .format(id, &new.fstype, &format_options(new))
                         .await?
                 }
-                Act::Mount(at) => {
+                Action::Mount(at) => {
                     let options = at.mount_options.as_deref();
                     partitions.mount(id, mount_point(at), options).await?
                 }
                 _ => partitions.unformat(id).await?,
             };
-            (Thing::Partition(id), changed.filesystem)
+            (Component::Partition(id), changed.filesystem)
         } else {
-            let changed = match act {
-                Act::Unmount => devices.unmount(carrier).await?,
-                Act::Format(new) => {
+            let changed = match action {
+                Action::Unmount => devices.unmount(carrier).await?,
+                Action::Format(new) => {
                     devices
                         .format(carrier, &new.fstype, &format_options(new))
                         .await?
                 }
-                Act::Mount(at) => {
+                Action::Mount(at) => {
                     let options = at.mount_options.as_deref();
                     devices.mount(carrier, mount_point(at), options).await?
                 }
                 _ => devices.unformat(carrier).await?,
             };
-            (Thing::Device(carrier), changed.filesystem)
+            (Component::Device(carrier), changed.filesystem)
         };
-        let (thing, state) = state(thing, filesystem.as_ref());
-        Ok(Written::one(thing, state))
+        let (component, state) = state(component, filesystem.as_ref());
+        Ok(WriteEffect::one(component, state))
     }
 
     async fn create(
@@ -136,71 +145,71 @@ impl Storage {
                 let disk = self.devices.get(disk).map_or(0, |disk| disk.block_device);
                 let mut options = CreatePartition::new().bootable(*bootable);
                 options.size = *size;
-                let made = client.partitions(system_id, disk).create(&options).await?;
-                (made.id, disk)
+                let created = client.partitions(system_id, disk).create(&options).await?;
+                (created.id, disk)
             }
             Kind::Raid {
                 level,
                 devices,
                 spares,
             } => {
-                let (devices, spares) = (self.numbers(devices), self.numbers(spares));
+                let (devices, spares) = (self.device_ids(devices), self.device_ids(spares));
                 let mut options = CreateRaid::new().name(name);
                 options.block_devices = non_empty(devices.0);
                 options.partitions = non_empty(devices.1);
                 options.spare_devices = non_empty(spares.0);
                 options.spare_partitions = non_empty(spares.1);
-                let made = client
+                let created = client
                     .raids(system_id)
                     .create(level.clone(), &options)
                     .await?;
-                let carrier = made.virtual_device.unwrap_or_default();
+                let carrier = created.virtual_device.unwrap_or_default();
                 filesystem = carrier.filesystem;
-                (made.id, carrier.id)
+                (created.id, carrier.id)
             }
             Kind::VolumeGroup { devices } => {
-                let devices = self.numbers(devices);
+                let devices = self.device_ids(devices);
                 let mut options = CreateVolumeGroup::new();
                 options.block_devices = non_empty(devices.0);
                 options.partitions = non_empty(devices.1);
-                let made = client
+                let created = client
                     .volume_groups(system_id)
                     .create(name, &options)
                     .await?;
-                (made.id, 0)
+                (created.id, 0)
             }
             Kind::Volume { group, size } => {
                 let short = name.strip_prefix(&format!("{group}-")).unwrap_or(name);
                 let mut options = CreateLogicalVolume::new();
                 options.size = *size;
                 let groups = client.volume_groups(system_id);
-                let made = groups
+                let created = groups
                     .create_logical_volume(id(group), short, &options)
                     .await?;
-                (made.id, made.id)
+                (created.id, created.id)
             }
             Kind::CacheSet { device } => {
-                let (device, partition) = self.number(device);
+                let (device, partition) = self.device_id(device);
                 let mut options = CacheSetOptions::new();
                 options.cache_device = device;
                 options.cache_partition = partition;
-                let made = client.cache_sets(system_id).create(&options).await?;
-                (made.id, 0)
+                let created = client.cache_sets(system_id).create(&options).await?;
+                (created.id, 0)
             }
             Kind::Bcache {
                 backing,
                 cache,
                 mode,
             } => {
-                let (device, partition) = self.number(backing);
+                let (device, partition) = self.device_id(backing);
                 let mut options = BcacheOptions::new().name(name).cache_set(id(cache));
                 options.backing_device = device;
                 options.backing_partition = partition;
                 options.cache_mode = Some(mode.clone());
-                let made = client.bcaches(system_id).create(&options).await?;
-                let carrier = made.virtual_device.unwrap_or_default();
+                let created = client.bcaches(system_id).create(&options).await?;
+                let carrier = created.virtual_device.unwrap_or_default();
                 filesystem = carrier.filesystem;
-                (made.id, carrier.id)
+                (created.id, carrier.id)
             }
         };
         let device = Device {
@@ -212,7 +221,7 @@ impl Storage {
     }
 
     /// Returns a device's ID, as (block device ID, partition ID).
-    fn number(&self, name: &str) -> (Option<i64>, Option<i64>) {
+    fn device_id(&self, name: &str) -> (Option<i64>, Option<i64>) {
         match self.devices.get(name) {
             Some(device) if matches!(device.kind, Kind::Partition { .. }) => {
                 (None, Some(device.id))
@@ -223,11 +232,13 @@ impl Storage {
     }
 
     /// Returns the IDs of these devices, as (block device IDs, partition IDs).
-    fn numbers(&self, names: &BTreeSet<String>) -> (Vec<i64>, Vec<i64>) {
-        let numbers = || names.iter().map(|name| self.number(name));
+    fn device_ids(&self, names: &BTreeSet<String>) -> (Vec<i64>, Vec<i64>) {
+        let device_ids = || names.iter().map(|name| self.device_id(name));
         (
-            numbers().filter_map(|(device, _)| device).collect(),
-            numbers().filter_map(|(_, partition)| partition).collect(),
+            device_ids().filter_map(|(device, _)| device).collect(),
+            device_ids()
+                .filter_map(|(_, partition)| partition)
+                .collect(),
         )
     }
 }
@@ -243,14 +254,14 @@ fn mount_point(filesystem: &FilesystemDescription) -> &str {
 }
 
 /// Returns the state of a device with this filesystem. A group of devices has no filesystem of its own.
-fn state(thing: Thing, filesystem: Option<&Filesystem>) -> (Thing, Option<String>) {
-    let state = match thing {
-        Thing::Group(_) => String::new(),
-        _ => of_filesystem(filesystem),
+fn state(component: Component, filesystem: Option<&Filesystem>) -> (Component, Option<String>) {
+    let state = match component {
+        Component::Group(_) => String::new(),
+        _ => filesystem_fingerprint(filesystem),
     };
-    (thing, Some(state))
+    (component, Some(state))
 }
 
-fn non_empty(numbers: Vec<i64>) -> Option<Vec<i64>> {
-    Some(numbers).filter(|numbers| !numbers.is_empty())
+fn non_empty(device_ids: Vec<i64>) -> Option<Vec<i64>> {
+    Some(device_ids).filter(|device_ids| !device_ids.is_empty())
 }

@@ -1,4 +1,4 @@
-//! Disks and what is made of them: as they are, as they should be, and the steps from one to the other.
+//! Storage configuration: the current state, the desired state, and the steps between them.
 
 mod capacity;
 mod choice;
@@ -13,10 +13,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use sdk_transport::Error;
 
 use self::device::{ALIGNMENT, Device, Kind};
-pub(super) use self::execute::Act;
+pub(super) use self::execute::Action;
 use super::{
     BcacheDescription, DiskDescription, FilesystemDescription, MachineDescription,
-    PartitionDescription, RaidDescription, VolumeDescription, VolumeGroupDescription, seen::Thing,
+    PartitionDescription, RaidDescription, VolumeDescription, VolumeGroupDescription,
+    seen::Component,
 };
 use crate::{
     Bcache, BlockDevice, CacheSet, Client, Filesystem, Machine, Partition, Raid, StorageDevice,
@@ -24,7 +25,7 @@ use crate::{
 };
 
 /// Filesystem types that only mark a device as a member of another.
-const MEMBERSHIP: [&str; 7] = [
+const MEMBER_FSTYPES: [&str; 7] = [
     "lvm-pv",
     "raid",
     "raid-spare",
@@ -38,8 +39,8 @@ fn text(text: Option<&str>) -> Option<String> {
     text.filter(|text| !text.is_empty()).map(str::to_owned)
 }
 
-fn present(filesystem: Option<&Filesystem>) -> Option<FilesystemDescription> {
-    let filesystem = filesystem.filter(|found| !MEMBERSHIP.contains(&found.fstype.as_str()))?;
+fn describe_filesystem(filesystem: Option<&Filesystem>) -> Option<FilesystemDescription> {
+    let filesystem = filesystem.filter(|found| !MEMBER_FSTYPES.contains(&found.fstype.as_str()))?;
     Some(FilesystemDescription {
         fstype: filesystem.fstype.clone(),
         label: text(filesystem.label.as_deref()),
@@ -58,9 +59,9 @@ pub(super) struct Storage {
     /// The space that MAAS reserves on each disk, in bytes.
     reserved: u64,
     /// The mount points of special filesystems.
-    places: Vec<String>,
+    mount_points: Vec<String>,
     /// The devices that a partly applied plan deletes.
-    leaving: BTreeSet<Thing>,
+    pending_deletions: BTreeSet<Component>,
 }
 
 fn cache_name(device: &str) -> String {
@@ -68,7 +69,7 @@ fn cache_name(device: &str) -> String {
 }
 
 /// The space for the partition table and the firmware's boot partition.
-fn reserved(machine: &Machine) -> u64 {
+fn reserved_bytes(machine: &Machine) -> u64 {
     const MIB: u64 = 1024 * 1024;
     let is_uefi = machine.bios_boot_method.as_deref() == Some("uefi");
     let boot = match machine.architecture.split('/').next() {
@@ -80,7 +81,7 @@ fn reserved(machine: &Machine) -> u64 {
 }
 
 /// Sorts block devices and their partitions, which MAAS returns in no particular order.
-fn in_order(devices: &[BlockDevice]) -> Vec<BlockDevice> {
+fn sorted_by_id(devices: &[BlockDevice]) -> Vec<BlockDevice> {
     let mut devices = devices.to_vec();
     devices.sort_by_key(|device| device.id);
     for device in &mut devices {
@@ -91,13 +92,13 @@ fn in_order(devices: &[BlockDevice]) -> Vec<BlockDevice> {
 }
 
 /// Resolves the names of a device's members.
-struct Names<'a>(&'a [BlockDevice]);
+struct MemberNames<'a>(&'a [BlockDevice]);
 
-impl Names<'_> {
+impl MemberNames<'_> {
     fn of(&self, device: &StorageDevice) -> String {
         match device {
             StorageDevice::BlockDevice(device) => device.name.clone(),
-            // The number in its path may count one that MAAS makes for the boot loader.
+            // Use the position, because the number in the path may count a boot loader partition that MAAS adds.
             StorageDevice::Partition(partition) => self
                 .0
                 .iter()
@@ -122,7 +123,7 @@ impl Names<'_> {
 impl Storage {
     pub(super) async fn read(client: &Client, machine: &Machine) -> Result<Self, Error> {
         let system_id = machine.system_id.as_str();
-        // The machine itself names these without saying what they are made of.
+        // The machine response lists these devices without their members.
         let mut groups = Vec::new();
         if !machine.volume_groups.is_empty() {
             groups = client.volume_groups(system_id).list().await?.complete()?;
@@ -146,14 +147,14 @@ impl Storage {
         bcaches: &[Bcache],
         caches: &[CacheSet],
     ) -> Self {
-        let disks = in_order(&machine.blockdevice_set);
-        let names = Names(&disks);
+        let disks = sorted_by_id(&machine.blockdevice_set);
+        let names = MemberNames(&disks);
         let mut devices = BTreeMap::new();
         for disk in &disks {
             if disk.kind == crate::BlockDeviceType::Physical {
                 let device = Device {
                     kind: Kind::Disk,
-                    filesystem: present(disk.filesystem.as_ref()),
+                    filesystem: describe_filesystem(disk.filesystem.as_ref()),
                     id: disk.id,
                     block_device: disk.id,
                     size: disk.size,
@@ -169,7 +170,7 @@ impl Storage {
                 };
                 let device = Device {
                     kind,
-                    filesystem: present(partition.filesystem.as_ref()),
+                    filesystem: describe_filesystem(partition.filesystem.as_ref()),
                     id: partition.id,
                     block_device: disk.id,
                     size: partition.size,
@@ -183,7 +184,7 @@ impl Storage {
             let found = disks.iter().find(|disk| disk.id == carrier);
             let device = Device {
                 kind,
-                filesystem: present(found.and_then(|disk| disk.filesystem.as_ref())),
+                filesystem: describe_filesystem(found.and_then(|disk| disk.filesystem.as_ref())),
                 id,
                 block_device: carrier,
                 size,
@@ -232,16 +233,16 @@ impl Storage {
         Self {
             devices,
             boot_disk: machine.boot_disk.as_ref().map(|disk| disk.name.clone()),
-            reserved: reserved(machine),
-            places: special
+            reserved: reserved_bytes(machine),
+            mount_points: special
                 .filter_map(|found| text(found.mount_point.as_deref()))
                 .collect(),
-            leaving: BTreeSet::new(),
+            pending_deletions: BTreeSet::new(),
             disks,
         }
     }
 
-    /// The disks that a deployment clears: all that MAAS knows.
+    /// Returns the disks that a deployment wipes: every disk that MAAS knows.
     pub(super) fn wiped(&self) -> Vec<String> {
         let disks = self.devices.iter();
         disks
@@ -250,7 +251,7 @@ impl Storage {
             .collect()
     }
 
-    /// The disks of a machine as a description.
+    /// Adds the current storage configuration to a description.
     pub(super) fn describe(&self, description: &mut MachineDescription) {
         let list = |names: &BTreeSet<String>| names.iter().cloned().collect::<Vec<_>>();
         let mut disks = Vec::new();

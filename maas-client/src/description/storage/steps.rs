@@ -1,17 +1,17 @@
-//! The steps from the devices that are there to those that are described.
+//! Plans the steps from the current storage devices to the desired devices.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use sdk_transport::Error;
 
 use super::{
-    Act, Storage,
+    Action, Storage,
     capacity::Capacity,
     device::{ALIGNMENT, Device, Kind},
-    wanted::real,
+    wanted::resolve_name,
 };
 use crate::description::{
-    FilesystemDescription, MachineDescription, describes_storage, stands_on_gone,
+    FilesystemDescription, MachineDescription, deleted_dependency_error, describes_storage,
     step::{self, Difference, Step},
 };
 
@@ -35,7 +35,7 @@ impl Use<'_> {
 }
 
 /// Plans the steps that make a machine's storage match a description.
-struct Change<'a> {
+struct Planner<'a> {
     storage: &'a Storage,
     wanted: &'a [(String, Device)],
     described: BTreeMap<&'a str, &'a Device>,
@@ -44,21 +44,21 @@ struct Change<'a> {
     /// The devices to delete unless they are described.
     unwanted: BTreeSet<&'a str>,
     /// The devices to delete.
-    gone: BTreeSet<&'a str>,
+    to_delete: BTreeSet<&'a str>,
 }
 
 impl Storage {
-    /// The steps to what is described, in order; none if everything is so already.
+    /// Returns the ordered steps that apply the description, or none if the storage is up to date.
     ///
     /// # Errors
-    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for what MAAS would refuse, and for devices that would be
-    /// lost without being mentioned.
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if MAAS would reject a step, or if a device that the
+    /// description omits would be deleted.
     pub(in crate::description) fn steps(
         &self,
         description: &MachineDescription,
     ) -> Result<Vec<Step>, Error> {
         let wanted = self.wanted(description)?;
-        let mut change = Change {
+        let mut change = Planner {
             storage: self,
             wanted: &wanted,
             described: wanted
@@ -67,14 +67,14 @@ impl Storage {
                 .collect(),
             uses: uses(&wanted)?,
             unwanted: self.unwanted(description, &wanted)?,
-            gone: BTreeSet::new(),
+            to_delete: BTreeSet::new(),
         };
-        change.find_gone();
+        change.find_deletions();
         let boot_disk = self.boot_disk_wanted(description)?;
         let boots_from = boot_disk.as_deref().or(self.boot_disk.as_deref());
         change.check_boot_disk(boots_from, boot_disk != self.boot_disk)?;
-        change.refuse_silent_loss()?;
-        change.check_places()?;
+        change.reject_implicit_deletions()?;
+        change.check_mount_points()?;
         change.steps(boot_disk)
     }
 
@@ -90,7 +90,7 @@ impl Storage {
                 disk.name, other.name
             )));
         }
-        Ok(self.choose(disks)?.remove(&disk.name))
+        Ok(self.select_disks(disks)?.remove(&disk.name))
     }
 
     /// Returns the devices to delete unless they are described: all with `only`, or else those in `remove`, those that
@@ -104,11 +104,11 @@ impl Storage {
         if description.only && describes_storage(description) {
             return Ok(names.collect());
         }
-        let chosen = self.choose(description.disks.as_deref().unwrap_or_default())?;
+        let chosen = self.select_disks(description.disks.as_deref().unwrap_or_default())?;
         let named: BTreeSet<_> = description
             .remove
             .iter()
-            .map(|name| real(&chosen, name))
+            .map(|name| resolve_name(&chosen, name))
             .collect();
         if let Some(partition) = named.iter().find(|name| {
             let found = self.devices.get(*name).map(|device| &device.kind);
@@ -124,15 +124,15 @@ impl Storage {
         }
         let mut unwanted: BTreeSet<&str> = names.filter(|name| named.contains(*name)).collect();
         unwanted.extend(self.replaced(wanted));
-        let leaving = self
+        let pending_deletions = self
             .devices
             .iter()
             .filter(|(_, it)| self.is_marked_for_deletion(it));
-        unwanted.extend(leaving.map(|(name, _)| name.as_str()));
+        unwanted.extend(pending_deletions.map(|(name, _)| name.as_str()));
         loop {
             let before = unwanted.len();
             for (name, device) in &self.devices {
-                let below = device.kind.below();
+                let below = device.kind.parent_names();
                 let stands =
                     !below.is_empty() && below.iter().all(|it| unwanted.contains(it.as_str()));
                 if stands || self.is_idle_cache(name, device, &unwanted) {
@@ -149,15 +149,15 @@ impl Storage {
     /// filesystem after a boot partition or in its own volume group.
     fn replaced(&self, wanted: &[(String, Device)]) -> BTreeSet<&str> {
         let place = |device: &Device| device.filesystem.as_ref()?.mount_point.clone();
-        let places: BTreeSet<_> = wanted.iter().filter_map(|(_, it)| place(it)).collect();
-        let below = wanted.iter().flat_map(|(_, it)| it.kind.below());
+        let mount_points: BTreeSet<_> = wanted.iter().filter_map(|(_, it)| place(it)).collect();
+        let below = wanted.iter().flat_map(|(_, it)| it.kind.parent_names());
         let formatted = wanted.iter().filter(|(_, it)| it.filesystem.is_some());
         let divided: BTreeSet<_> = below.chain(formatted.map(|(name, _)| name)).collect();
         let is_replaced = |name: &str, device: &Device| {
             let is_described = wanted.iter().any(|(described, _)| described == name);
             let place = place(device).filter(|place| place != "none");
             !is_described
-                && place.is_some_and(|place| places.contains(&place))
+                && place.is_some_and(|place| mount_points.contains(&place))
                 && self
                     .disks_below(name)
                     .iter()
@@ -178,12 +178,12 @@ impl Storage {
         replaced.into_iter().chain(emptied).collect()
     }
 
-    /// A cache whose bcaches all go.
+    /// Whether this is a cache set whose bcaches are all unwanted.
     fn is_idle_cache(&self, name: &String, device: &Device, unwanted: &BTreeSet<&str>) -> bool {
         let users = || {
             self.devices
                 .iter()
-                .filter(|(_, other)| other.kind.below().contains(&name))
+                .filter(|(_, other)| other.kind.parent_names().contains(&name))
         };
         matches!(device.kind, Kind::CacheSet { .. })
             && users().next().is_some()
@@ -198,7 +198,7 @@ fn uses(wanted: &[(String, Device)]) -> Result<BTreeMap<&str, Use<'_>>, Error> {
             .filesystem
             .iter()
             .map(|_| (name.as_str(), Use::Filesystem));
-        let below = device.kind.takes().into_iter().map(|below| {
+        let below = device.kind.exclusive_parents().into_iter().map(|below| {
             let used = match device.kind {
                 Kind::Partition { .. } => Use::Partitions,
                 _ => Use::PartOf(name),
@@ -224,48 +224,49 @@ fn uses(wanted: &[(String, Device)]) -> Result<BTreeMap<&str, Use<'_>>, Error> {
     Ok(uses)
 }
 
-impl<'a> Change<'a> {
-    fn find_gone(&mut self) {
+impl<'a> Planner<'a> {
+    fn find_deletions(&mut self) {
         let storage = self.storage;
         for (name, device) in &storage.devices {
             let is_right = match self.described.get(name.as_str()) {
-                Some(should) => self.does_for(name, device, should),
+                Some(should) => self.satisfies(name, device, should),
                 None => device.kind == Kind::Disk || !self.unwanted.contains(name.as_str()),
             };
             let in_the_way = |below: &&String| {
                 let used = self.uses.get(below.as_str());
                 used.is_some_and(|used| !used.is(name, device))
             };
-            if !is_right || device.kind.takes().iter().any(in_the_way) {
-                self.gone.insert(name);
+            if !is_right || device.kind.exclusive_parents().iter().any(in_the_way) {
+                self.to_delete.insert(name);
             }
         }
         loop {
-            let before = self.gone.len();
+            let before = self.to_delete.len();
             for (name, device) in &storage.devices {
                 if device
                     .kind
-                    .below()
+                    .parent_names()
                     .iter()
-                    .any(|it| self.gone.contains(it.as_str()))
-                    || self.must_follow(name, device)
+                    .any(|it| self.to_delete.contains(it.as_str()))
+                    || self.must_be_recreated(name, device)
                 {
-                    self.gone.insert(name);
+                    self.to_delete.insert(name);
                 }
             }
-            if self.gone.len() == before {
+            if self.to_delete.len() == before {
                 return;
             }
         }
     }
 
     /// Whether an existing device satisfies the described device of the same name.
-    fn does_for(&self, name: &str, is: &Device, should: &Device) -> bool {
+    fn satisfies(&self, name: &str, is: &Device, should: &Device) -> bool {
         let is_near = |wanted: Option<u64>, holder: &str| match wanted {
             Some(wanted) => is.size.abs_diff(wanted) <= ALIGNMENT,
-            // Something else that stays may have the rest.
+            // Another partition or volume that is kept may use the remaining space.
             None => {
-                self.storage.free_bytes(holder) < ALIGNMENT || self.has_other_after(name, holder)
+                self.storage.free_bytes(holder) < ALIGNMENT
+                    || self.has_retained_sibling(name, holder)
             }
         };
         match (&is.kind, &should.kind) {
@@ -285,8 +286,8 @@ impl<'a> Change<'a> {
         }
     }
 
-    /// Whether a disk or group holds something that is not described and stays.
-    fn has_other_after(&self, name: &str, holder: &str) -> bool {
+    /// Whether a disk or volume group keeps another partition or volume that the description omits.
+    fn has_retained_sibling(&self, name: &str, holder: &str) -> bool {
         self.storage.devices.iter().any(|(other, device)| {
             let shares = match &device.kind {
                 Kind::Partition { disk, .. } => disk == holder,
@@ -302,13 +303,13 @@ impl<'a> Change<'a> {
 
     /// Whether a device must be recreated because another one is deleted. A partition starts where the previous one
     /// ends, and a device that uses all remaining space grows.
-    fn must_follow(&self, name: &str, device: &Device) -> bool {
+    fn must_be_recreated(&self, name: &str, device: &Device) -> bool {
         let described = self.described.get(name).map(|device| &device.kind);
         let takes_rest = matches!(
             described,
             Some(Kind::Partition { size: None, .. } | Kind::Volume { size: None, .. })
         );
-        self.gone.iter().any(|other| {
+        self.to_delete.iter().any(|other| {
             let other_kind = &self.storage.devices[*other].kind;
             match (&device.kind, other_kind) {
                 (
@@ -331,25 +332,30 @@ impl<'a> Change<'a> {
     }
 
     /// Fails before any change if a device that the description omits would be deleted.
-    fn refuse_silent_loss(&self) -> Result<(), Error> {
+    fn reject_implicit_deletions(&self) -> Result<(), Error> {
         for (name, device) in self.wanted {
             let goes = |below: &&String| {
-                self.gone.contains(below.as_str()) && !self.described.contains_key(below.as_str())
+                self.to_delete.contains(below.as_str())
+                    && !self.described.contains_key(below.as_str())
             };
-            if let Some(below) = device.kind.below().into_iter().find(goes) {
-                return Err(stands_on_gone(name, below));
+            if let Some(below) = device.kind.parent_names().into_iter().find(goes) {
+                return Err(deleted_dependency_error(name, below));
             }
         }
         let is_silent =
             |name: &str| !self.described.contains_key(name) && !self.unwanted.contains(name);
         let carries = |name: &str, device: &Device| {
-            device.filesystem.is_some() && self.uses.contains_key(name) && !self.gone.contains(name)
+            device.filesystem.is_some()
+                && self.uses.contains_key(name)
+                && !self.to_delete.contains(name)
         };
         let lost: Vec<_> = self
             .storage
             .devices
             .iter()
-            .filter(|(name, device)| self.gone.contains(name.as_str()) || carries(name, device))
+            .filter(|(name, device)| {
+                self.to_delete.contains(name.as_str()) || carries(name, device)
+            })
             .filter(|(name, device)| {
                 is_silent(name) && !matches!(device.kind, Kind::CacheSet { .. })
             })
@@ -378,13 +384,13 @@ impl<'a> Change<'a> {
         )))
     }
 
-    /// The filesystem that a device has in the end.
+    /// Returns the final filesystem of a device.
     fn filesystem(&self, name: &str) -> Option<FilesystemDescription> {
         let is = self
             .storage
             .devices
             .get(name)
-            .filter(|_| !self.gone.contains(name));
+            .filter(|_| !self.to_delete.contains(name));
         let is = is.and_then(|device| device.filesystem.as_ref());
         let is_exact = self.unwanted.contains(name);
         let described = self
@@ -433,11 +439,11 @@ impl<'a> Change<'a> {
         Ok(())
     }
 
-    /// No two filesystems can be mounted at one place.
-    fn check_places(&self) -> Result<(), Error> {
-        let mut places: BTreeMap<String, &str> = BTreeMap::new();
+    /// Rejects duplicate mount points.
+    fn check_mount_points(&self) -> Result<(), Error> {
+        let mut mount_points: BTreeMap<String, &str> = BTreeMap::new();
         let stays = |name: &&String| {
-            !self.gone.contains(name.as_str()) && !self.described.contains_key(name.as_str())
+            !self.to_delete.contains(name.as_str()) && !self.described.contains_key(name.as_str())
         };
         let described = self.wanted.iter().map(|(name, _)| name);
         for name in self.storage.devices.keys().filter(stays).chain(described) {
@@ -445,8 +451,12 @@ impl<'a> Change<'a> {
             let Some(place) = place.filter(|place| place != "none") else {
                 continue;
             };
-            let special = self.storage.places.contains(&place).then_some("memory");
-            if let Some(other) = places.insert(place.clone(), name).or(special) {
+            let special = self
+                .storage
+                .mount_points
+                .contains(&place)
+                .then_some("memory");
+            if let Some(other) = mount_points.insert(place.clone(), name).or(special) {
                 let is_silent = !self.described.contains_key(other);
                 let hint = if let Some((disk, _)) = other.split_once("-part").filter(|_| is_silent)
                 {
@@ -477,22 +487,22 @@ impl<'a> Change<'a> {
             steps.push(Step {
                 what: format!("boot from {disk}"),
                 differences: vec![Difference::new("boot_disk", before, Some(disk.clone()))],
-                act: step::Act::Device(disk, Act::BootFrom),
+                action: step::Action::Device(disk, Action::BootFrom),
             });
         }
-        self.make(&mut steps)?;
+        self.create_and_configure(&mut steps)?;
         Ok(steps)
     }
 
-    /// One call for a device, and what the device is in the end.
-    fn step(&self, name: &str, what: &str, act: Act) -> Step {
+    /// Builds a step that records the device's current and final state.
+    fn step(&self, name: &str, what: &str, action: Action) -> Step {
         let is = self.storage.devices.get(name).map(ToString::to_string);
         let should = self.described.get(name).copied();
         let stays = || {
             self.storage
                 .devices
                 .get(name)
-                .filter(|_| !self.gone.contains(name))
+                .filter(|_| !self.to_delete.contains(name))
         };
         let should = should.or_else(stays).map(|device| {
             let device = device.with_filesystem(self.filesystem(name));
@@ -500,7 +510,7 @@ impl<'a> Change<'a> {
         });
         Step {
             what: what.to_owned(),
-            act: step::Act::Device(name.to_owned(), act),
+            action: step::Action::Device(name.to_owned(), action),
             differences: vec![Difference::new(name, is, should)],
         }
     }
@@ -512,7 +522,7 @@ impl<'a> Change<'a> {
             let Some(is) = device
                 .filesystem
                 .as_ref()
-                .filter(|_| !self.gone.contains(name.as_str()))
+                .filter(|_| !self.to_delete.contains(name.as_str()))
             else {
                 continue;
             };
@@ -525,10 +535,10 @@ impl<'a> Change<'a> {
                 .as_ref()
                 .is_none_or(|should| place(should) != place(is));
             if is.mount_point.is_some() && (is_moved || !is_kept) {
-                steps.push(self.step(name, &format!("unmount {name}"), Act::Unmount));
+                steps.push(self.step(name, &format!("unmount {name}"), Action::Unmount));
             }
             if !is_kept {
-                steps.push(self.step(name, &format!("unformat {name}"), Act::Unformat));
+                steps.push(self.step(name, &format!("unformat {name}"), Action::Unformat));
             }
         }
         steps
@@ -537,13 +547,17 @@ impl<'a> Change<'a> {
     /// Deletes the obsolete devices: children first, and the last partition first.
     fn delete(&self) -> Vec<Step> {
         let devices = &self.storage.devices;
-        let mut left = self.gone.clone();
+        let mut left = self.to_delete.clone();
         let mut steps = Vec::new();
         loop {
             let is_free = |name: &&&str| {
-                !left
-                    .iter()
-                    .any(|other| devices[*other].kind.below().iter().any(|it| it == *name))
+                !left.iter().any(|other| {
+                    devices[*other]
+                        .kind
+                        .parent_names()
+                        .iter()
+                        .any(|it| it == *name)
+                })
             };
             let next = left
                 .iter()
@@ -556,15 +570,15 @@ impl<'a> Change<'a> {
                 return steps;
             };
             left.remove(name);
-            steps.push(self.step(name, &format!("delete {name}"), Act::Delete));
+            steps.push(self.step(name, &format!("delete {name}"), Action::Delete));
         }
     }
 
     /// Creates the missing devices and their filesystems in dependency order.
-    fn make(&self, steps: &mut Vec<Step>) -> Result<(), Error> {
+    fn create_and_configure(&self, steps: &mut Vec<Step>) -> Result<(), Error> {
         let mut capacity = Capacity::new(self.storage);
         for (name, device) in &self.storage.devices {
-            if !self.gone.contains(name.as_str()) {
+            if !self.to_delete.contains(name.as_str()) {
                 capacity.add_existing(name, &device.kind, device.size);
             }
         }
@@ -573,11 +587,11 @@ impl<'a> Change<'a> {
                 .storage
                 .devices
                 .get(name)
-                .filter(|_| !self.gone.contains(name.as_str()));
+                .filter(|_| !self.to_delete.contains(name.as_str()));
             if is.is_none() {
                 capacity.add_new(name, &device.kind)?;
                 let what = format!("create {name}: {}", device.kind);
-                steps.push(self.step(name, &what, Act::Create(device.kind.clone())));
+                steps.push(self.step(name, &what, Action::Create(device.kind.clone())));
             }
             let Some(should) = self.filesystem(name) else {
                 continue;
@@ -586,7 +600,7 @@ impl<'a> Change<'a> {
             let is = is.filter(|is| is_same(is, &should));
             if is.is_none() {
                 let what = format!("format {name} as {}", should.fstype);
-                steps.push(self.step(name, &what, Act::Format(should.clone())));
+                steps.push(self.step(name, &what, Action::Format(should.clone())));
             }
             let place = |found: &FilesystemDescription| {
                 (found.mount_point.clone(), found.mount_options.clone())
@@ -599,7 +613,7 @@ impl<'a> Change<'a> {
                 } else {
                     format!("mount {name} at {at}")
                 };
-                steps.push(self.step(name, &what, Act::Mount(should)));
+                steps.push(self.step(name, &what, Action::Mount(should)));
             }
         }
         Ok(())

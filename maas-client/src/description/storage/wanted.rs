@@ -1,4 +1,4 @@
-//! The devices of a description, on the disks of one machine.
+//! Maps the storage devices of a description to the disks of one machine.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,22 +11,22 @@ use super::{
 use crate::description::{FilesystemDescription, MachineDescription};
 
 impl Storage {
-    /// The devices of a description, by the names that they have on this machine, in an order in which they can be made.
+    /// Returns the desired devices in creation order, with their names on this machine.
     pub(super) fn wanted(
         &self,
         description: &MachineDescription,
     ) -> Result<Vec<(String, Device)>, Error> {
         let disks = description.disks.as_deref().unwrap_or_default();
-        let chosen = self.choose(disks)?;
+        let chosen = self.select_disks(disks)?;
         let mut wanted: Vec<(String, Device)> = Vec::new();
         let mut add = |name: String, kind, filesystem: &Option<FilesystemDescription>| {
-            let filesystem = filesystem.as_ref().map(mounted).transpose()?;
+            let filesystem = filesystem.as_ref().map(normalize_filesystem).transpose()?;
             wanted.push((name, Device::new(kind, filesystem)));
             Ok::<_, Error>(())
         };
-        let real = |name: &String| real(&chosen, name);
+        let resolve_name = |name: &String| resolve_name(&chosen, name);
         for disk in disks {
-            let name = real(&disk.name);
+            let name = resolve_name(&disk.name);
             add(name.clone(), Kind::Disk, &disk.filesystem)?;
             for (index, partition) in disk.partitions.iter().enumerate() {
                 let kind = Kind::Partition {
@@ -42,18 +42,18 @@ impl Storage {
         for raid in &description.raids {
             let kind = Kind::Raid {
                 level: raid.level.clone(),
-                devices: raid.devices.iter().map(real).collect(),
-                spares: raid.spare_devices.iter().map(real).collect(),
+                devices: raid.devices.iter().map(resolve_name).collect(),
+                spares: raid.spare_devices.iter().map(resolve_name).collect(),
             };
             add(raid.name.clone(), kind, &raid.filesystem)?;
         }
         for bcache in &description.bcaches {
-            let device = real(&bcache.cache_device);
+            let device = resolve_name(&bcache.cache_device);
             let cache = cache_name(&device);
             // Several bcaches may share a cache.
             add(cache.clone(), Kind::CacheSet { device }, &None)?;
             let kind = Kind::Bcache {
-                backing: real(&bcache.backing_device),
+                backing: resolve_name(&bcache.backing_device),
                 cache,
                 mode: bcache.cache_mode.clone().unwrap_or_default(),
             };
@@ -61,7 +61,7 @@ impl Storage {
         }
         for group in &description.volume_groups {
             let kind = Kind::VolumeGroup {
-                devices: group.devices.iter().map(real).collect(),
+                devices: group.devices.iter().map(resolve_name).collect(),
             };
             add(group.name.clone(), kind, &None)?;
             for volume in &group.volumes {
@@ -73,11 +73,14 @@ impl Storage {
                 add(name, kind, &volume.filesystem)?;
             }
         }
-        self.ordered(wanted)
+        self.sort_by_dependency(wanted)
     }
 
     /// Sorts each device after its underlying devices.
-    fn ordered(&self, mut wanted: Vec<(String, Device)>) -> Result<Vec<(String, Device)>, Error> {
+    fn sort_by_dependency(
+        &self,
+        mut wanted: Vec<(String, Device)>,
+    ) -> Result<Vec<(String, Device)>, Error> {
         let mut names = BTreeSet::new();
         let is_cache = |device: &Device| matches!(device.kind, Kind::CacheSet { .. });
         wanted.retain(|(name, device)| !is_cache(device) || names.insert(name.clone()));
@@ -105,7 +108,7 @@ impl Storage {
                 |below: &&String| names.contains(*below) || self.devices.contains_key(*below);
             if let Some(missing) = device
                 .kind
-                .below()
+                .parent_names()
                 .into_iter()
                 .find(|below| !is_known(below))
             {
@@ -124,7 +127,7 @@ impl Storage {
         let mut ordered: Vec<(String, Device)> = Vec::new();
         while !wanted.is_empty() {
             let waits = |device: &Device| {
-                let below = device.kind.below();
+                let below = device.kind.parent_names();
                 wanted.iter().any(|(other, _)| below.contains(&other))
             };
             let Some(next) = wanted.iter().position(|(_, device)| !waits(device)) else {
@@ -141,7 +144,7 @@ impl Storage {
 }
 
 /// Resolves a name in a description: `root-part1` is a partition of the disk that `root` selects.
-pub(super) fn real(chosen: &BTreeMap<String, String>, name: &str) -> String {
+pub(super) fn resolve_name(chosen: &BTreeMap<String, String>, name: &str) -> String {
     let (disk, part) = match name.rsplit_once("-part") {
         Some((disk, part)) => (disk, format!("-part{part}")),
         None => (name, String::new()),
@@ -152,13 +155,13 @@ pub(super) fn real(chosen: &BTreeMap<String, String>, name: &str) -> String {
     }
 }
 
-/// Filesystems that MAAS puts on a device.
+/// The filesystem types that MAAS can create.
 const FILESYSTEMS: [&str; 8] = [
     "ext2", "ext4", "xfs", "fat32", "vfat", "swap", "btrfs", "zfsroot",
 ];
 
-/// A filesystem as MAAS takes it.
-fn mounted(wanted: &FilesystemDescription) -> Result<FilesystemDescription, Error> {
+/// Validates a filesystem and normalizes it for MAAS.
+fn normalize_filesystem(wanted: &FilesystemDescription) -> Result<FilesystemDescription, Error> {
     let mut filesystem = wanted.clone();
     if !FILESYSTEMS.contains(&filesystem.fstype.as_str()) {
         return Err(Error::invalid_input(format!(
@@ -168,7 +171,7 @@ fn mounted(wanted: &FilesystemDescription) -> Result<FilesystemDescription, Erro
         .with_hint(format!("use one of: {}", FILESYSTEMS.join(", "))));
     }
     if filesystem.fstype == "swap" {
-        // Swap space is used without a place; MAAS writes it so.
+        // MAAS represents active swap space with the mount point `none`.
         filesystem.mount_point = Some("none".to_owned());
     }
     match filesystem.mount_point.as_deref() {
