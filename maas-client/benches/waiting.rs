@@ -1,6 +1,6 @@
-//! What it costs a region that somebody waits for 50 machines to deploy, beside looking at each machine every 5 s.
+//! Measures the load on MAAS from waiting for 50 deployments, compared with polling each machine every 5 s.
 //!
-//! The costs are those of a real MAAS 3.7.3: 100 ms for a machine, 10 ms for events.
+//! The request costs are from a real MAAS 3.7.3: 100 ms to read a machine, 10 ms to query events.
 #![allow(clippy::unwrap_used, missing_docs)]
 
 use std::time::Duration;
@@ -10,7 +10,7 @@ use maas_client::{Client, Clock, DeployOptions, MachineFilter, NodeStatus, WaitO
 use testbed::{Testbed, maas::Timings};
 
 const MACHINES: usize = 50;
-/// Ten minutes, as an installation takes.
+/// The duration of a typical deployment.
 const DEPLOYMENT: Duration = Duration::from_secs(600);
 
 #[tokio::main]

@@ -1,7 +1,7 @@
-//! The MAAS clients side by side with python-libmaas: one list of many machines, and many small calls.
+//! Compares the MAAS clients with python-libmaas on one large machine list and on many small calls.
 //!
-//! What counts are the ratios within this run, which are printed beside their targets; what is asserted is that each client returned
-//! every machine. Needs Linux, the packages and python-libmaas: `make bench` provides them and hands in the commands.
+//! Prints the ratios within this run next to their targets. The only assertion is that each client returned every item.
+//! Requires Linux, the built packages and python-libmaas: `make bench` provides them and passes the commands.
 #![allow(clippy::unwrap_used, clippy::expect_used, missing_docs)]
 
 mod region;
@@ -18,10 +18,10 @@ const ROUNDS: usize = 3;
 const KEY: &str = "consumer:token:secret";
 const ZONES: usize = 3;
 
-/// What a client's process says of its work.
+/// The measurements that a client process reports.
 #[derive(Clone, Copy, Deserialize, Serialize)]
 struct Cost {
-    /// How many things it was given that are as they should be.
+    /// The number of valid items that the client received.
     count: usize,
     wall: f64,
     processor: f64,
@@ -29,8 +29,8 @@ struct Cost {
 }
 
 impl Cost {
-    /// Noise only adds.
-    fn least(self, other: Self) -> Self {
+    /// Takes the minimum of each measurement, because noise can only increase it.
+    fn min_each(self, other: Self) -> Self {
         Self {
             count: self.count,
             wall: self.wall.min(other.wall),
@@ -40,11 +40,11 @@ impl Cost {
     }
 }
 
-/// One that lists all machines and looks at four fields of each.
+/// A client that lists all machines and reads four fields of each.
 struct Lister {
     name: &'static str,
     command: String,
-    /// How many times less it must take than python-libmaas: processor time and peak memory.
+    /// Target improvement factors over python-libmaas, as (CPU time, peak memory).
     target: (f64, f64),
 }
 
@@ -57,16 +57,16 @@ fn main() {
         return;
     }
     let region = runtime.block_on(Region::start(MACHINES));
-    list(&region);
-    small_calls(&region);
-    kept_alive(&region);
+    bench_machine_list(&region);
+    bench_small_calls(&region);
+    bench_connection_reuse(&region);
 }
 
-fn given(variable: &str) -> String {
+fn command_from_env(variable: &str) -> String {
     std::env::var(variable).unwrap_or_else(|_| panic!("{variable} names a command: run make bench"))
 }
 
-fn this_program() -> String {
+fn current_executable() -> String {
     std::env::current_exe()
         .unwrap()
         .to_str()
@@ -74,8 +74,8 @@ fn this_program() -> String {
         .to_owned()
 }
 
-/// Has a client do something in a process of its own.
-fn ask(command: &str, task: &str, region: &Region, numbers: &[usize]) -> Cost {
+/// Runs a client task in a separate process.
+fn run_client(command: &str, task: &str, region: &Region, numbers: &[usize]) -> Cost {
     let mut words = command.split_whitespace();
     let out = Command::new(words.next().unwrap())
         .args(words)
@@ -88,18 +88,30 @@ fn ask(command: &str, task: &str, region: &Region, numbers: &[usize]) -> Cost {
     serde_json::from_slice(&out.stdout).unwrap()
 }
 
-fn list(region: &Region) {
+fn bench_machine_list(region: &Region) {
     let lister = |name, command, target| Lister {
         name,
         command,
         target,
     };
     let listers = [
-        lister("python-libmaas 0.6.8", given("BENCH_LIBMAAS"), (1.0, 1.0)),
-        lister("maas-client, machines", this_program(), (6.0, 3.0)),
-        lister("maas-client, summaries", this_program(), (12.0, 5.0)),
-        lister("palette_maas in Python", given("BENCH_PYTHON"), (8.0, 5.0)),
-        lister("palette-maas in Node", given("BENCH_NODE"), (4.0, 2.0)),
+        lister(
+            "python-libmaas 0.6.8",
+            command_from_env("BENCH_LIBMAAS"),
+            (1.0, 1.0),
+        ),
+        lister("maas-client, machines", current_executable(), (6.0, 3.0)),
+        lister("maas-client, summaries", current_executable(), (12.0, 5.0)),
+        lister(
+            "palette_maas in Python",
+            command_from_env("BENCH_PYTHON"),
+            (8.0, 5.0),
+        ),
+        lister(
+            "palette-maas in Node",
+            command_from_env("BENCH_NODE"),
+            (4.0, 2.0),
+        ),
     ];
     let round = || {
         listers.each_ref().map(|lister| {
@@ -108,7 +120,7 @@ fn list(region: &Region) {
             } else {
                 "machines"
             };
-            let cost = ask(&lister.command, task, region, &[]);
+            let cost = run_client(&lister.command, task, region, &[]);
             assert_eq!(cost.count, MACHINES, "{}", lister.name);
             cost
         })
@@ -116,7 +128,7 @@ fn list(region: &Region) {
     let mut costs = round();
     for _ in 1..ROUNDS {
         let more = round();
-        costs = std::array::from_fn(|index| costs[index].least(more[index]));
+        costs = std::array::from_fn(|index| costs[index].min_each(more[index]));
     }
 
     println!("\nList {MACHINES} machines         wall  processor                      peak memory");
@@ -132,50 +144,50 @@ fn list(region: &Region) {
             cost.wall,
             cost.processor,
             cost.peak_kib / 1024,
-            missed(ok),
+            missed_label(ok),
         );
     }
 }
 
-fn missed(ok: bool) -> &'static str {
+fn missed_label(ok: bool) -> &'static str {
     if ok { "" } else { "   MISSED" }
 }
 
-/// Small GETs, 16 at once.
-fn small_calls(region: &Region) {
+/// Measures the throughput of small GET requests with a concurrency of 16.
+fn bench_small_calls(region: &Region) {
     const CALLS: usize = 1_600;
-    const TIMES: f64 = 8.0;
+    const TARGET_SPEEDUP: f64 = 8.0;
     let per_second = |command: &str| {
-        let cost = ask(command, "zones", region, &[CALLS, 16]);
+        let cost = run_client(command, "zones", region, &[CALLS, 16]);
         assert_eq!(cost.count, CALLS * ZONES);
         CALLS as f64 / cost.wall
     };
-    let (libmaas, this) = (given("BENCH_LIBMAAS"), this_program());
+    let (libmaas, this) = (command_from_env("BENCH_LIBMAAS"), current_executable());
     let (mut peer, mut ours) = (0_f64, 0_f64);
     for _ in 0..ROUNDS {
         peer = peer.max(per_second(&libmaas));
         ours = ours.max(per_second(&this));
     }
-    let ok = ours >= TIMES * peer;
+    let ok = ours >= TARGET_SPEEDUP * peer;
     println!(
-        "\nSmall GETs per second, 16 at once: python-libmaas {peer:.0}, maas-client {ours:.0}: ×{:.1}, at least ×{TIMES}{}",
+        "\nSmall GETs per second, 16 at once: python-libmaas {peer:.0}, maas-client {ours:.0}: ×{:.1}, at least ×{TARGET_SPEEDUP}{}",
         ours / peer,
-        missed(ok)
+        missed_label(ok)
     );
 }
 
-/// Calls one after another share a connection. hyper opens a second one if the first is not yet back in its pool when the next
-/// call begins; from then on there is always one.
-fn kept_alive(region: &Region) {
+/// Checks that sequential calls reuse a connection. hyper opens a second connection if the first is not yet back in its
+/// pool when the next call starts. After that, one of the two is always idle.
+fn bench_connection_reuse(region: &Region) {
     const CALLS: usize = 1_000;
-    const MOST: usize = 2;
+    const MAX_CONNECTIONS: usize = 2;
     let before = region.connections();
-    let cost = ask(&this_program(), "zones", region, &[CALLS, 1]);
+    let cost = run_client(&current_executable(), "zones", region, &[CALLS, 1]);
     assert_eq!(cost.count, CALLS * ZONES);
     let opened = region.connections() - before;
-    let ok = opened <= MOST;
+    let ok = opened <= MAX_CONNECTIONS;
     println!(
-        "Connections that maas-client opens for {CALLS} calls one after another: {opened}, at most {MOST}{}",
-        missed(ok)
+        "Connections that maas-client opens for {CALLS} calls one after another: {opened}, at most {MAX_CONNECTIONS}{}",
+        missed_label(ok)
     );
 }

@@ -1,4 +1,4 @@
-//! A MAAS region that costs nothing: all that it ever says is written down before it is asked.
+//! A mock MAAS region that serves precomputed responses, so that server time does not affect the benchmark.
 
 use std::sync::{
     Arc,
@@ -13,8 +13,8 @@ use hyper_util::rt::TokioIo;
 use serde_json::{Map, Value, json, ser::PrettyFormatter};
 use tokio::net::TcpListener;
 
-/// A machine with many NICs and disks. The recorded machines have two or three.
-const MACHINE: usize = 45_000;
+/// The JSON size of a machine with many NICs and disks, in bytes. The recorded machines have only two or three.
+const MACHINE_JSON_BYTES: usize = 45_000;
 
 pub(crate) struct Region {
     pub url: String,
@@ -22,18 +22,18 @@ pub(crate) struct Region {
 }
 
 impl Region {
-    /// Answers at a free port of the loopback for as long as the runtime lives.
+    /// Listens on a free loopback port until the runtime shuts down.
     pub(crate) async fn start(machines: usize) -> Self {
         let connections = Arc::new(AtomicUsize::new(0));
         let counted = Arc::clone(&connections);
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let origin = format!("http://{}", listener.local_addr().unwrap());
-        let answers = [
+        let responses = [
             ("machines/", list(machines)),
             ("zones/", indented(&recorded("091-get-zones_"))),
             ("describe/", description(&origin).to_string().into()),
         ];
-        tokio::spawn(serve(listener, answers.into(), counted));
+        tokio::spawn(serve(listener, responses.into(), counted));
         Self {
             url: format!("{origin}/MAAS"),
             connections,
@@ -48,26 +48,26 @@ impl Region {
 
 async fn serve(
     listener: TcpListener,
-    answers: Arc<[(&'static str, Bytes)]>,
+    responses: Arc<[(&'static str, Bytes)]>,
     connections: Arc<AtomicUsize>,
 ) {
     loop {
         let (stream, _) = listener.accept().await.unwrap();
         connections.fetch_add(1, Ordering::Relaxed);
         stream.set_nodelay(true).unwrap();
-        let answers = Arc::clone(&answers);
+        let responses = Arc::clone(&responses);
         let service = service_fn(move |request: http::Request<hyper::body::Incoming>| {
             let path = request.uri().path().strip_prefix("/MAAS/api/2.0/");
-            let found = answers.iter().find(|(known, _)| Some(*known) == path);
-            let mut answer = Response::new(Full::new(
+            let found = responses.iter().find(|(known, _)| Some(*known) == path);
+            let mut response = Response::new(Full::new(
                 found.map(|(_, body)| body.clone()).unwrap_or_default(),
             ));
             if found.is_none() {
-                *answer.status_mut() = StatusCode::NOT_FOUND;
+                *response.status_mut() = StatusCode::NOT_FOUND;
             }
             let json = HeaderValue::from_static("application/json; charset=utf-8");
-            answer.headers_mut().insert(CONTENT_TYPE, json);
-            std::future::ready(Ok::<_, std::convert::Infallible>(answer))
+            response.headers_mut().insert(CONTENT_TYPE, json);
+            std::future::ready(Ok::<_, std::convert::Infallible>(response))
         });
         tokio::spawn(http1::Builder::new().serve_connection(TokioIo::new(stream), service));
     }
@@ -85,7 +85,7 @@ fn recorded(name: &str) -> Value {
     read(&format!("maas-3.7.3/{name}"))["response"]["json"].take()
 }
 
-/// As MAAS writes it.
+/// Serializes JSON with the indentation that MAAS uses.
 fn indented(value: &Value) -> Bytes {
     let mut text = Vec::new();
     let formatter = PrettyFormatter::with_indent(b"    ");
@@ -94,13 +94,13 @@ fn indented(value: &Value) -> Bytes {
     text.into()
 }
 
-/// The answer with this many machines, each with its own name and id.
+/// Builds a machine list response in which each machine has a unique hostname and system ID.
 fn list(machines: usize) -> Bytes {
     let mut list = recorded("001-machines-all-initial");
     let all = list.as_array_mut().unwrap();
     all.retain(|machine| machine["hostname"] == "node01");
     let id = all[0]["system_id"].as_str().unwrap().to_owned();
-    while indented(&list).len() < MACHINE {
+    while indented(&list).len() < MACHINE_JSON_BYTES {
         for parts in ["interface_set", "blockdevice_set"] {
             let parts = list[0][parts].as_array_mut().unwrap();
             parts.push(parts[0].clone());
@@ -121,7 +121,7 @@ fn list(machines: usize) -> Bytes {
     (text + "\n]").into()
 }
 
-/// What the server says of its own calls, from which python-libmaas makes its methods.
+/// Builds the API description from which python-libmaas generates its methods.
 fn description(origin: &str) -> Value {
     let mut resources = Map::new();
     for call in read("endpoints-3.7.3").as_array().unwrap() {

@@ -17,8 +17,8 @@ struct Summary {
     memory: u64,
 }
 
-/// What this process has used of the processors.
-fn processor() -> f64 {
+/// Returns the CPU time of this process, in seconds.
+fn cpu_seconds() -> f64 {
     let used = clock_gettime(ClockId::ProcessCPUTime);
     used.tv_sec as f64 + used.tv_nsec as f64 / 1e9
 }
@@ -38,7 +38,7 @@ pub(crate) async fn run(task: &str, url: &str, key: &str, numbers: &[String]) ->
     let at_once = numbers.get(1).copied().unwrap_or(1);
     let client = Client::builder(url).api_key(key.parse().unwrap());
     let client = client.max_in_flight(at_once).build().unwrap();
-    let (wall, begun) = (Instant::now(), processor());
+    let (wall, cpu_start) = (Instant::now(), cpu_seconds());
     let all = MachineFilter::new();
     let is_ready = |hostname: &str, status, cpu_count, memory| {
         status == NodeStatus::Ready && !hostname.is_empty() && cpu_count > 0_u32 && memory > 0_u64
@@ -73,7 +73,7 @@ pub(crate) async fn run(task: &str, url: &str, key: &str, numbers: &[String]) ->
     Cost {
         count,
         wall: wall.elapsed().as_secs_f64(),
-        processor: processor() - begun,
+        processor: cpu_seconds() - cpu_start,
         peak_kib: peak_kib(),
     }
 }

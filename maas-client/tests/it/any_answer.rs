@@ -1,4 +1,4 @@
-//! One call of the client, to which the server answers with anything at all. The fuzz target uses this file too.
+//! Runs a client call against an arbitrary response. The fuzz target also uses this file.
 
 use bytes::Bytes;
 use maas_client::{
@@ -8,11 +8,11 @@ use maas_client::{
 use sdk_transport::{BodyStream, Transport, TransportError};
 use serde_json::{Map, Value, json};
 
-/// A server that always answers the same.
-struct Same(u16, Bytes);
+/// A transport that always returns the same response.
+struct FixedResponse(u16, Bytes);
 
 #[async_trait::async_trait]
-impl Transport for Same {
+impl Transport for FixedResponse {
     async fn send(
         &self,
         _: http::Request<Bytes>,
@@ -27,7 +27,7 @@ impl Transport for Same {
     }
 }
 
-/// Some argument for each that a call must have.
+/// Returns a sample value for a required argument.
 fn sample(kind: &Type) -> Value {
     match kind.required().0 {
         Type::Boolean => true.into(),
@@ -39,7 +39,7 @@ fn sample(kind: &Type) -> Value {
     }
 }
 
-/// The name by which a call is invoked, and arguments with which it is sent.
+/// Returns the name to invoke a call by, and sample arguments for it.
 pub(crate) fn sampled(call: &'static Definition) -> (String, Map<String, Value>) {
     let is_it = |other: &Definition| (other.name, other.function) == (call.name, call.function);
     let class = maas_client::CALLS
@@ -61,7 +61,7 @@ pub(crate) fn sampled(call: &'static Definition) -> (String, Map<String, Value>)
     (format!("{class}.{}", call.function), arguments.collect())
 }
 
-/// Makes the call of that number (modulo their count). Whether it ends with an answer or an error does not matter.
+/// Invokes the call at this index, modulo the number of calls. The result is ignored, because only panics matter.
 pub(crate) fn receive(call: usize, status: u16, body: Vec<u8>) {
     let calls = operations(maas_client::CALLS).count();
     let (call, _) = operations(maas_client::CALLS).nth(call % calls).unwrap();
@@ -69,7 +69,7 @@ pub(crate) fn receive(call: usize, status: u16, body: Vec<u8>) {
     let maas = Client::builder("http://127.0.0.1:5240/MAAS")
         .api_key("consumer:token:secret".parse().unwrap())
         .retry(RetryPolicy::never())
-        .transport(Same(status, body.into()))
+        .transport(FixedResponse(status, body.into()))
         .build()
         .unwrap();
     let runtime = tokio::runtime::Builder::new_current_thread()

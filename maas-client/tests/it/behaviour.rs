@@ -1,4 +1,4 @@
-//! The client against a simulated region.
+//! Tests the client against a simulated MAAS region.
 
 #![allow(clippy::unwrap_used)]
 
@@ -148,7 +148,7 @@ async fn an_aborted_deployment_ends_the_wait() {
 }
 
 #[tokio::test]
-async fn what_does_not_fit_or_exist_is_said_so() {
+async fn unmatched_constraints_and_missing_objects_have_specific_error_kinds() {
     let (testbed, maas) = testbed().await;
     let error = maas
         .machines()
@@ -180,7 +180,7 @@ async fn what_does_not_fit_or_exist_is_said_so() {
 }
 
 #[tokio::test]
-async fn a_wrong_key_is_refused_with_the_part_that_is_wrong() {
+async fn invalid_api_key_error_names_the_wrong_part() {
     let (testbed, _) = testbed().await;
     let key = testbed.maas_api_key();
     let parts: Vec<_> = key.split(':').collect();
@@ -207,7 +207,7 @@ async fn a_wrong_key_is_refused_with_the_part_that_is_wrong() {
 }
 
 #[tokio::test]
-async fn an_allocation_whose_answer_is_lost_is_found_again() {
+async fn allocation_with_lost_response_is_found_by_agent_name() {
     let (testbed, maas) = testbed().await;
     let lost = Fault::new("POST", "/MAAS/api/2.0/machines/", FaultKind::Refuse)
         .op("allocate")
@@ -234,7 +234,7 @@ async fn an_allocation_whose_answer_is_lost_is_found_again() {
 }
 
 #[tokio::test]
-async fn a_busy_region_is_asked_again_and_a_cut_list_too() {
+async fn database_conflict_and_truncated_list_are_retried() {
     let (testbed, maas) = testbed().await;
     let busy = FaultKind::Status {
         status: 409,
@@ -262,7 +262,7 @@ async fn a_busy_region_is_asked_again_and_a_cut_list_too() {
 }
 
 #[tokio::test]
-async fn zones_live_and_die() {
+async fn zone_is_created_updated_and_deleted() {
     let (testbed, maas) = testbed().await;
     let zones = maas.zones();
     let zone = zones
@@ -312,7 +312,7 @@ async fn zones_live_and_die() {
 }
 
 #[tokio::test]
-async fn resource_pools_live_and_die() {
+async fn resource_pool_is_created_updated_and_deleted() {
     let (testbed, maas) = testbed().await;
     let pools = maas.resource_pools();
     assert_eq!(pools.get(0).await.unwrap().name, "default");
@@ -331,7 +331,7 @@ async fn resource_pools_live_and_die() {
 }
 
 #[tokio::test]
-async fn subnets_live_and_die() {
+async fn subnet_is_created_updated_and_deleted() {
     let (testbed, maas) = testbed().await;
     let subnets = maas.subnets();
     let by_network = subnets.get("10.10.0.0/24").await.unwrap();
@@ -352,7 +352,7 @@ async fn subnets_live_and_die() {
 }
 
 #[tokio::test]
-async fn a_machine_is_changed_and_a_user_may_not() {
+async fn machine_update_requires_admin() {
     let (testbed, maas) = testbed().await;
     let machine = maas.machines().find("node01").await.unwrap();
     let update = MachineUpdate::new()
@@ -380,8 +380,8 @@ async fn a_machine_is_changed_and_a_user_may_not() {
     testbed.stop().await;
 }
 
-/// The client that a user makes with this URL.
-fn at(url: &str, testbed: &Testbed) -> Client {
+/// Builds a client for this URL.
+fn client_for_url(url: &str, testbed: &Testbed) -> Client {
     Client::builder(url)
         .api_key(testbed.maas_api_key().parse().unwrap())
         .retry(RetryPolicy::default().base_delay(Duration::from_millis(5)))
@@ -390,29 +390,35 @@ fn at(url: &str, testbed: &Testbed) -> Client {
 }
 
 #[tokio::test]
-async fn a_wrong_url_is_told_from_a_wrong_server() {
+async fn wrong_url_scheme_or_path_fails_with_hint() {
     let plain = Testbed::builder().start().await.unwrap();
     let tls = Testbed::builder().tls().start().await.unwrap();
 
     let to_plain = plain.maas_url().replace("http://", "https://");
-    let error = at(&to_plain, &plain).version().await.unwrap_err();
+    let error = client_for_url(&to_plain, &plain)
+        .version()
+        .await
+        .unwrap_err();
     assert_eq!(error.kind(), ErrorKind::Tls, "{error}");
     assert!(error.hint().unwrap().contains("`http://`"), "{error}");
 
     let to_tls = tls.maas_url().replace("https://", "http://");
-    let error = at(&to_tls, &tls).version().await.unwrap_err();
+    let error = client_for_url(&to_tls, &tls).version().await.unwrap_err();
     assert!(
         error.hint().is_some_and(|hint| hint.contains("`https://`")),
         "{error:?}"
     );
 
     let elsewhere = plain.maas_url().replace("/MAAS", "/elsewhere");
-    let error = at(&elsewhere, &plain).version().await.unwrap_err();
+    let error = client_for_url(&elsewhere, &plain)
+        .version()
+        .await
+        .unwrap_err();
     assert_eq!(error.kind(), ErrorKind::NotFound, "{error}");
     assert!(error.hint().unwrap().contains("`/MAAS`"), "{error}");
 
-    // Nothing is gone for that: neither a machine that is read, nor one that is deleted or released.
-    let machine = at(&elsewhere, &plain).machine("p77gwg");
+    // A 404 from a wrong URL must not be treated as a deleted machine by `get`, `delete` or `wait_released`.
+    let machine = client_for_url(&elsewhere, &plain).machine("p77gwg");
     for error in [
         machine.get().await.unwrap_err(),
         machine.delete().await.unwrap_err(),
@@ -424,8 +430,8 @@ async fn a_wrong_url_is_told_from_a_wrong_server() {
         assert!(error.message().contains(&elsewhere), "{error}");
     }
 
-    // What is not there on the right server is another matter.
-    let error = at(&plain.maas_url(), &plain)
+    // With the correct URL, a missing machine is a plain `NotFound` without a hint.
+    let error = client_for_url(&plain.maas_url(), &plain)
         .machine("zzzzzz")
         .get()
         .await
@@ -434,7 +440,7 @@ async fn a_wrong_url_is_told_from_a_wrong_server() {
 }
 
 #[tokio::test]
-async fn a_web_page_instead_of_an_answer_names_the_url_to_check() {
+async fn html_response_error_names_the_url_to_check() {
     let (testbed, maas) = testbed().await;
     let page = FaultKind::Status {
         status: 200,

@@ -1,4 +1,4 @@
-//! Reads the exchanges with a real MAAS 3.7.3 that lie in `tests/recordings/`.
+//! Loads the HTTP exchanges in `tests/recordings/`, which were recorded from a real MAAS 3.7.3.
 #![allow(dead_code, reason = "each test uses its part")]
 
 use std::{fs, path::PathBuf};
@@ -23,7 +23,7 @@ pub(crate) struct Request {
 }
 
 impl Request {
-    /// The path below the API's base, and the operation; `None` for anything outside.
+    /// Returns the path relative to the API base, and the `op` parameter. `None` for a path outside the API.
     pub(crate) fn target(&self) -> Option<(&str, Option<&str>)> {
         let (path, query) = self.path.split_once('?').unwrap_or((&self.path, ""));
         let op = query.split('&').find_map(|pair| pair.strip_prefix("op="));
@@ -35,12 +35,12 @@ impl Request {
         let (path, op) = self.target()?;
         operations(maas_client::CALLS)
             .filter(|(_, operation)| operation.method == self.method && operation.op == op)
-            .filter(|(_, operation)| fits(operation.path, path))
+            .filter(|(_, operation)| matches_template(operation.path, path))
             .min_by_key(|(_, operation)| operation.path.matches('{').count())
     }
 }
 
-fn fits(template: &str, path: &str) -> bool {
+fn matches_template(template: &str, path: &str) -> bool {
     let template = template.split('?').next().unwrap_or_default();
     if let Some((before, after)) = template.split_once("{+") {
         let after = after.split_once('}').unwrap().1;
@@ -67,7 +67,7 @@ pub(crate) struct Response {
 }
 
 impl Response {
-    /// The answer as it came over the wire.
+    /// Rebuilds the recorded HTTP response.
     pub(crate) fn http(&self) -> http::Response<bytes::Bytes> {
         let body = match (&self.json, &self.text) {
             (Some(json), _) => json.to_string(),

@@ -1,4 +1,4 @@
-//! The client knows every call that the server describes, with every parameter, and no other.
+//! Checks that the client covers every endpoint and parameter that MAAS describes, and has no other endpoints.
 
 #![allow(clippy::unwrap_used)]
 
@@ -39,7 +39,7 @@ struct Parameter {
 }
 
 /// Calls without a method, and why.
-const NOT_TYPED: &[(&str, &str)] = &[
+const UNSUPPORTED_ENDPOINTS: &[(&str, &str)] = &[
     ("pods/", "another name of `vm-hosts/`"),
     (
         "networks/",
@@ -47,21 +47,21 @@ const NOT_TYPED: &[(&str, &str)] = &[
     ),
 ];
 
-/// What a parameter is called here, where the server's list says it otherwise.
-const OTHERWISE: &[(&str, &str, &str)] = &[
+/// Parameters that the client sends under a different name, as (call, MAAS name, client name).
+const RENAMED_PARAMETERS: &[(&str, &str, &str)] = &[
     ("machine.mount_special", "mount_option", "mount_options"),
     ("machine.commission", "parameters", "*"),
     ("machine.test", "parameters", "*"),
     ("rack_controller.test", "parameters", "*"),
     ("machine.set_workload_annotations", "key", "*"),
     ("device.set_workload_annotations", "key", "*"),
-    // The name with its domain says both.
+    // The FQDN contains both the name and the domain.
     ("dns_resource.create", "name", "fqdn"),
     ("dns_resource.create", "domain", "fqdn"),
     ("dns_resource.update", "name", "fqdn"),
     ("dns_resource.update", "domain", "fqdn"),
     ("interface.update", "parent", "parents"),
-    // Another name of `ip`.
+    // An alias of `ip`.
     ("ip_address.reserve", "ip_address", "ip"),
 ];
 
@@ -72,7 +72,7 @@ fn read<T: DeserializeOwned>(file: &str) -> T {
 
 type Key = (String, String, Option<String>);
 
-/// Method, path and operation; placeholders have other names in the description.
+/// Builds a key from the method, path and operation. Drops placeholder names, which differ in the API description.
 fn key(method: &str, path: &str, op: Option<&str>) -> Key {
     let mut shape = String::new();
     for part in path.split('?').next().unwrap().split('/') {
@@ -95,7 +95,7 @@ fn endpoints() -> BTreeMap<Key, String> {
         .collect()
 }
 
-fn known() -> BTreeMap<Key, (&'static Definition, &'static Operation)> {
+fn client_calls() -> BTreeMap<Key, (&'static Definition, &'static Operation)> {
     operations(maas_client::CALLS)
         .map(|(call, operation)| {
             let key = key(operation.method, operation.path, operation.op);
@@ -105,8 +105,8 @@ fn known() -> BTreeMap<Key, (&'static Definition, &'static Operation)> {
 }
 
 #[test]
-fn every_call_of_the_server_has_a_method() {
-    let (endpoints, known) = (endpoints(), known());
+fn every_maas_endpoint_has_a_method() {
+    let (endpoints, known) = (endpoints(), client_calls());
     assert_eq!(endpoints.len(), 385);
     let missing: Vec<_> = endpoints
         .iter()
@@ -114,7 +114,9 @@ fn every_call_of_the_server_has_a_method() {
         .collect();
     for ((method, path, op), plain) in &missing {
         assert!(
-            NOT_TYPED.iter().any(|(start, _)| plain.starts_with(start)),
+            UNSUPPORTED_ENDPOINTS
+                .iter()
+                .any(|(start, _)| plain.starts_with(start)),
             "there is no method for {method} {path} {op:?}"
         );
     }
@@ -128,8 +130,8 @@ fn every_call_of_the_server_has_a_method() {
     }
 }
 
-/// The names that a call sends; some stand in its path.
-fn sent(call: &Definition, operation: &Operation) -> BTreeSet<&'static str> {
+/// Returns the parameter names that a call sends, including fixed query parameters in its path.
+fn sent_parameters(call: &Definition, operation: &Operation) -> BTreeSet<&'static str> {
     let (_, query) = operation.path.split_once('?').unwrap_or_default();
     let fixed = query.split('&').filter_map(|pair| pair.split('=').next());
     call.fields()
@@ -142,18 +144,18 @@ fn sent(call: &Definition, operation: &Operation) -> BTreeSet<&'static str> {
 }
 
 #[test]
-fn every_parameter_of_the_server_has_a_field() {
-    let known = known();
+fn every_maas_parameter_has_a_field() {
+    let known = client_calls();
     let mut missing = Vec::new();
     for described in read::<Parameters>("parameters-3.7.3.json").calls {
         let Endpoint { path, method, op } = &described.endpoint;
         let Some((call, operation)) = known.get(&key(method, path, op.as_deref())) else {
             continue;
         };
-        let sent = sent(call, operation);
+        let sent = sent_parameters(call, operation);
         for parameter in &described.parameters {
             let name = parameter.name.as_str();
-            let otherwise = OTHERWISE
+            let otherwise = RENAMED_PARAMETERS
                 .iter()
                 .find(|(of, theirs, _)| *of == call.name && *theirs == name)
                 .map_or(name, |(_, _, ours)| ours);
@@ -165,9 +167,9 @@ fn every_parameter_of_the_server_has_a_field() {
     assert!(missing.is_empty(), "{}", missing.join("\n"));
 }
 
-/// Their handlers in `api/` of MAAS's source want `NodePermission.admin`: to own the machine is not enough.
+/// The MAAS handlers in `api/` require `NodePermission.admin`. Owning the machine is not enough.
 #[test]
-fn a_machines_disks_are_put_together_by_administrators() {
+fn storage_changes_require_admin() {
     let made = [
         "raid",
         "volume-group",
@@ -185,9 +187,9 @@ fn a_machines_disks_are_put_together_by_administrators() {
     assert_eq!(seen, 18);
 }
 
-/// What a real server took must be something that the call can send.
+/// The client must be able to send every field that a real MAAS accepted.
 #[test]
-fn every_recorded_field_has_one_here() {
+fn every_recorded_request_field_is_supported() {
     let mut missing = BTreeSet::new();
     let mut seen = 0;
     for exchange in common::exchanges() {
@@ -198,13 +200,13 @@ fn every_recorded_field_has_one_here() {
         let Some((call, operation)) = exchange.request.call().filter(|_| taken) else {
             continue;
         };
-        let sent = sent(call, operation);
+        let sent = sent_parameters(call, operation);
         for (name, _) in exchange.request.fields.iter().flatten() {
             seen += 1;
             let is_known = sent.contains(name.as_str())
                 || sent.contains("*")
                 || name.starts_with("power_parameters_") && sent.contains("power_parameters");
-            // Fields that the server leaves unread were tried on purpose.
+            // The recordings deliberately include fields that MAAS ignores.
             if !is_known && !["nope", "osystem", "op", "dry_run"].contains(&name.as_str()) {
                 missing.insert(format!("{}: {name} ({})", call.name, exchange.name));
             }

@@ -1,4 +1,4 @@
-//! Many machines deployed by one call, while machines fail, are taken by others, or take too long.
+//! Tests batch deployments in which machines fail, time out, or are allocated by other processes.
 
 #![allow(clippy::unwrap_used)]
 
@@ -28,7 +28,7 @@ async fn region() -> (Testbed, Client) {
     (testbed, client)
 }
 
-fn among<const N: usize>(hostnames: [&str; N]) -> DeployAny {
+fn deploy_options_for<const N: usize>(hostnames: [&str; N]) -> DeployAny {
     DeployAny::new()
         .machines(MachineFilter::new().hostname(hostnames))
         .deployment(DeployOptions::new().distro_series("jammy"))
@@ -38,7 +38,7 @@ async fn status(maas: &Client, hostname: &str) -> NodeStatus {
     maas.machines().find(hostname).await.unwrap().status
 }
 
-fn names(error: &Error, part: &str) -> Vec<String> {
+fn hostnames_in_details(error: &Error, part: &str) -> Vec<String> {
     let entries = error.details().unwrap()[part].as_array().unwrap();
     let names = entries
         .iter()
@@ -64,7 +64,7 @@ async fn a_machine_that_fails_is_replaced_and_an_undeployable_machine_is_skipped
     testbed
         .region()
         .fail_next_deploy("node02", "no DHCP answer");
-    let wanted = among(["node01", "node02", "node03", "node04", "node05"])
+    let wanted = deploy_options_for(["node01", "node02", "node03", "node04", "node05"])
         .after_failure(AfterFailure::MarkBroken)
         .at_once(2);
     testbed.history().clear();
@@ -89,7 +89,7 @@ async fn a_machine_that_fails_is_replaced_and_an_undeployable_machine_is_skipped
     assert_eq!(status(&maas, "node01").await, NodeStatus::Ready);
     assert_eq!(status(&maas, "node02").await, NodeStatus::Broken);
 
-    // Two installations take 20 min; the region is asked for machines only when something has happened, or every two minutes.
+    // Two rounds of deployments take 20 minutes. Machines are listed only after an event, or every two minutes.
     let requests = testbed.history().requests();
     let lists = requests
         .iter()
@@ -99,12 +99,12 @@ async fn a_machine_that_fails_is_replaced_and_an_undeployable_machine_is_skipped
 }
 
 #[tokio::test]
-async fn a_time_limit_that_passes_breaks_no_machine() {
+async fn timed_out_machine_is_released_instead_of_marked_broken() {
     let (testbed, maas) = region().await;
     testbed
         .region()
         .slow_deploy("node01", Duration::from_secs(7200));
-    let wanted = among(["node01", "node02"]).after_failure(AfterFailure::MarkBroken);
+    let wanted = deploy_options_for(["node01", "node02"]).after_failure(AfterFailure::MarkBroken);
     let wait = WaitOptions::new().timeout(Duration::from_secs(900));
     let none_waited_for = wanted.clone().free_timeout(Duration::ZERO);
     let error = maas
@@ -118,8 +118,8 @@ async fn a_time_limit_that_passes_breaks_no_machine() {
         error.message().contains("deployed only 1 of 2 machines"),
         "{error}"
     );
-    assert_eq!(names(&error, "machines"), ["node02"]);
-    assert_eq!(names(&error, "failed"), ["node01"]);
+    assert_eq!(hostnames_in_details(&error, "machines"), ["node02"]);
+    assert_eq!(hostnames_in_details(&error, "failed"), ["node01"]);
     assert_eq!(error.details().unwrap()["missing"], 1);
     let late = maas.machine(&maas.machines().find("node01").await.unwrap());
     late.wait_released(&WaitOptions::new()).await.unwrap();
@@ -129,7 +129,7 @@ async fn a_time_limit_that_passes_breaks_no_machine() {
 }
 
 #[tokio::test]
-async fn lost_answers_lose_no_machine() {
+async fn deployment_recovers_from_lost_responses() {
     let (testbed, maas) = region().await;
     for (operation, is_done) in [
         ("allocate", true),
@@ -145,7 +145,7 @@ async fn lost_answers_lose_no_machine() {
         }
         testbed.faults().order(fault);
         let wait = WaitOptions::new();
-        let wanted = among(["node01"]);
+        let wanted = deploy_options_for(["node01"]);
         let done = maas.machines().deploy_any(&wanted, &wait).await;
         let done = done.unwrap_or_else(|error| panic!("{operation}, {is_done}: {error}"));
         assert_eq!(done.failed, []);
@@ -158,20 +158,20 @@ async fn lost_answers_lose_no_machine() {
 }
 
 #[tokio::test]
-async fn a_region_that_restarts_loses_no_deployment() {
+async fn deployment_survives_maas_restart() {
     let (testbed, maas) = region().await;
-    let away = FaultKind::Status {
+    let unavailable = FaultKind::Status {
         status: 503,
         retry_after: None,
         body: None,
     };
     let restart = async {
         testbed.clock().sleep(Duration::from_secs(200)).await;
-        testbed.faults().order(Fault::new("*", "*", away));
+        testbed.faults().order(Fault::new("*", "*", unavailable));
         testbed.clock().sleep(Duration::from_secs(200)).await;
         testbed.faults().clear();
     };
-    let (wanted, wait) = (among(["node01", "node02"]), WaitOptions::new());
+    let (wanted, wait) = (deploy_options_for(["node01", "node02"]), WaitOptions::new());
     let machines = maas.machines();
     let (done, ()) = tokio::join!(machines.deploy(2, &wanted, &wait), restart);
     assert_eq!(done.unwrap().machines.len(), 2);
@@ -181,41 +181,43 @@ async fn a_region_that_restarts_loses_no_deployment() {
 }
 
 #[tokio::test]
-async fn a_wait_goes_on_while_a_proxy_has_no_server_behind_it() {
+async fn wait_continues_through_proxy_503_errors() {
     let (testbed, maas) = region().await;
     let wanted = AllocateOptions::new().hostname("node01");
     let machine = maas.machines().allocate(&wanted).await.unwrap();
     let handle = maas.machine(&machine);
     handle.deploy(&DeployOptions::new()).await.unwrap();
-    let away = FaultKind::Status {
+    let unavailable = FaultKind::Status {
         status: 503,
         retry_after: None,
         body: Some("no healthy upstream".to_owned()),
     };
-    // Much more often than one call is repeated.
+    // Inject far more failures than the retry limit of a single call.
     testbed
         .faults()
-        .order(Fault::new("GET", "*", away).times(40));
+        .order(Fault::new("GET", "*", unavailable).times(40));
     let deployed = handle.wait_deployed(&WaitOptions::new()).await.unwrap();
     assert_eq!(deployed.status, NodeStatus::Deployed);
     testbed.stop().await;
 }
 
 #[tokio::test]
-async fn a_watch_goes_on_when_the_region_has_restarted() {
+async fn watch_resumes_after_maas_restart() {
     let (testbed, maas) = region().await;
     let free = MachineFilter::new()
         .hostname("node01")
         .status(NodeStatus::Ready);
     let mut watch = maas.machines().watch(&free);
     assert_eq!(watch.next().await.unwrap().unwrap().hostname, "node01");
-    let away = FaultKind::Status {
+    let unavailable = FaultKind::Status {
         status: 503,
         retry_after: None,
         body: None,
     };
     let restart = async {
-        testbed.faults().order(Fault::new("*", "*", away.clone()));
+        testbed
+            .faults()
+            .order(Fault::new("*", "*", unavailable.clone()));
         testbed.clock().sleep(Duration::from_secs(300)).await;
         testbed.faults().clear();
         let taken = AllocateOptions::new().hostname("node01");
@@ -227,7 +229,7 @@ async fn a_watch_goes_on_when_the_region_has_restarted() {
         (gone.kind, gone.hostname.as_str()),
         (ChangeKind::Removed, "node01")
     );
-    testbed.faults().order(Fault::new("*", "*", away));
+    testbed.faults().order(Fault::new("*", "*", unavailable));
     let error = watch.next().await.unwrap().unwrap_err();
     assert_eq!(error.kind(), ErrorKind::Unavailable, "{error}");
     testbed.stop().await;
@@ -238,7 +240,7 @@ async fn a_machine_that_another_user_allocates_is_replaced() {
     let (testbed, maas) = region().await;
     let taken = maas.machines().find("node01").await.unwrap().system_id;
     let region = testbed.region();
-    let theft = async {
+    let reallocation = async {
         while region.machine(&taken).unwrap().status != "Deploying" {
             testbed.clock().sleep(Duration::from_secs(1)).await;
         }
@@ -247,9 +249,9 @@ async fn a_machine_that_another_user_allocates_is_replaced() {
             testbed.clock().sleep(Duration::from_secs(1)).await;
         }
     };
-    let (wanted, wait) = (among(["node01", "node02"]), WaitOptions::new());
+    let (wanted, wait) = (deploy_options_for(["node01", "node02"]), WaitOptions::new());
     let machines = maas.machines();
-    let (done, ()) = tokio::join!(machines.deploy(1, &wanted, &wait), theft);
+    let (done, ()) = tokio::join!(machines.deploy(1, &wanted, &wait), reallocation);
     let done = done.unwrap();
     assert_eq!(done.machines[0].hostname, "node02");
     assert!(
@@ -265,32 +267,32 @@ async fn a_machine_that_another_user_allocates_is_replaced() {
     testbed.stop().await;
 }
 
-/// What another program does with a machine after an operator has stopped its installation.
+/// The action of another process after an operator has released the deploying machine.
 #[derive(Clone, Copy, Debug)]
-enum Next {
+enum CompetingAction {
     Allocates,
     Deploys,
 }
 
 #[tokio::test]
-async fn a_machine_that_another_program_of_the_same_user_takes_is_theirs() {
+async fn machine_reallocated_by_same_user_is_neither_returned_nor_released() {
     let (testbed, maas) = region().await;
-    let own_name = among(["node01"]);
+    let own_name = deploy_options_for(["node01"]);
     let shared_name = own_name.clone().deployment(
         DeployOptions::new()
             .distro_series("jammy")
             .agent_name("fleet"),
     );
     for (wanted, agent_name, next) in [
-        (&own_name, "other", Next::Allocates),
-        (&own_name, "other", Next::Deploys),
-        (&shared_name, "other", Next::Deploys),
-        (&shared_name, "fleet", Next::Allocates),
-        (&shared_name, "fleet", Next::Deploys),
+        (&own_name, "other", CompetingAction::Allocates),
+        (&own_name, "other", CompetingAction::Deploys),
+        (&shared_name, "other", CompetingAction::Deploys),
+        (&shared_name, "fleet", CompetingAction::Allocates),
+        (&shared_name, "fleet", CompetingAction::Deploys),
     ] {
         let taken = maas.machines().find("node01").await.unwrap().system_id;
         let region = testbed.region();
-        let theft = async {
+        let reallocation = async {
             while region.machine(&taken).unwrap().status != "Deploying" {
                 testbed.clock().sleep(Duration::from_secs(1)).await;
             }
@@ -301,15 +303,19 @@ async fn a_machine_that_another_program_of_the_same_user_takes_is_theirs() {
             while maas.machines().allocate(&options).await.is_err() {
                 testbed.clock().sleep(Duration::from_secs(1)).await;
             }
-            if let Next::Deploys = next {
+            if let CompetingAction::Deploys = next {
                 let noble = DeployOptions::new().distro_series("noble");
                 maas.machine(&taken).deploy(&noble).await.unwrap();
             }
         };
         let (machines, wait) = (maas.machines(), WaitOptions::new());
-        let (done, ()) = tokio::join!(machines.deploy(1, wanted, &wait), theft);
+        let (done, ()) = tokio::join!(machines.deploy(1, wanted, &wait), reallocation);
         let error = done.unwrap_err();
-        assert_eq!(names(&error, "machines"), [""; 0], "{agent_name} {next:?}");
+        assert_eq!(
+            hostnames_in_details(&error, "machines"),
+            [""; 0],
+            "{agent_name} {next:?}"
+        );
         assert!(
             error.message().contains("another user or process"),
             "{error}"
@@ -332,17 +338,17 @@ async fn a_machine_that_another_program_of_the_same_user_takes_is_theirs() {
 }
 
 #[tokio::test]
-async fn the_callers_name_finds_what_was_deployed() {
+async fn deployed_machines_are_found_by_agent_name() {
     let (testbed, maas) = region().await;
     let deployment = DeployOptions::new()
         .distro_series("jammy")
         .agent_name("fleet");
-    let wanted = among(["node01", "node02"]).deployment(deployment);
+    let wanted = deploy_options_for(["node01", "node02"]).deployment(deployment);
     let wait = WaitOptions::new();
     maas.machines().deploy(2, &wanted, &wait).await.unwrap();
     let fleet = MachineFilter::new().agent_name("fleet");
     assert_eq!(maas.machines().list(&fleet).await.unwrap().len(), 2);
-    // Started again, the program hears which machines it has already.
+    // On a second run, the error lists the machines that already have this agent name.
     let error = maas.machines().deploy(2, &wanted, &wait).await.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::NoMatchingMachine, "{error}");
     let one = AllocateOptions::new()
@@ -361,14 +367,14 @@ async fn the_callers_name_finds_what_was_deployed() {
 }
 
 #[tokio::test]
-async fn a_machine_that_is_taken_while_others_are_installed_is_not_handed_out() {
+async fn deployed_machine_reallocated_during_batch_is_replaced() {
     let (testbed, maas) = region().await;
     testbed
         .region()
         .slow_deploy("node02", Duration::from_secs(1800));
     let first = maas.machines().find("node01").await.unwrap().system_id;
     let region = testbed.region();
-    let theft = async {
+    let reallocation = async {
         while region.machine(&first).unwrap().status != "Deployed" {
             testbed.clock().sleep(Duration::from_secs(5)).await;
         }
@@ -379,9 +385,12 @@ async fn a_machine_that_is_taken_while_others_are_installed_is_not_handed_out() 
             testbed.clock().sleep(Duration::from_secs(1)).await;
         }
     };
-    let (wanted, wait) = (among(["node01", "node02", "node03"]), WaitOptions::new());
+    let (wanted, wait) = (
+        deploy_options_for(["node01", "node02", "node03"]),
+        WaitOptions::new(),
+    );
     let machines = maas.machines();
-    let (done, ()) = tokio::join!(machines.deploy(2, &wanted, &wait), theft);
+    let (done, ()) = tokio::join!(machines.deploy(2, &wanted, &wait), reallocation);
     let done = done.unwrap();
     let mut deployed: Vec<_> = done.machines.iter().map(|it| &*it.hostname).collect();
     deployed.sort_unstable();
@@ -398,7 +407,7 @@ async fn a_deployment_can_wait_for_a_machine_to_be_released() {
         .allocate(&AllocateOptions::new().hostname("node01"))
         .await
         .unwrap();
-    let wanted = among(["node01"]);
+    let wanted = deploy_options_for(["node01"]);
     let error = maas
         .machines()
         .deploy_any(&wanted, &WaitOptions::new())
@@ -416,10 +425,12 @@ async fn a_deployment_can_wait_for_a_machine_to_be_released() {
     let (done, ()) = tokio::join!(machines.deploy_any(&wanted, &patient), release);
     assert_eq!(done.unwrap().machine.hostname, "node01");
 
-    // Nobody waits for what does not exist, nor longer than was asked.
+    // Fail early if no such machine exists, and otherwise wait only until the timeout.
     testbed.clock().set_speed(100.0).unwrap();
     let began = testbed.clock().now();
-    let missing = machines.deploy_any(&among(["node99"]), &patient).await;
+    let missing = machines
+        .deploy_any(&deploy_options_for(["node99"]), &patient)
+        .await;
     assert_eq!(
         reason(&missing.unwrap_err()),
         "no machine matches `hostname`"
@@ -438,7 +449,7 @@ async fn a_deployment_can_wait_for_a_machine_to_be_released() {
 }
 
 #[tokio::test]
-async fn the_condition_that_is_too_strict_is_named() {
+async fn allocation_error_names_the_too_strict_constraint() {
     let (testbed, _) = region().await;
     let maas = Client::builder(testbed.maas_url()).api_key(testbed.maas_api_key().parse().unwrap());
     let maas = maas.build().unwrap();
@@ -454,7 +465,7 @@ async fn the_condition_that_is_too_strict_is_named() {
         "{error}"
     );
     assert!(first.contains("`min_cpu` "), "{error}");
-    // A program that asks again and again costs the region no more than before.
+    // The explanation is cached, so a retry sends only the allocation request.
     testbed.history().clear();
     let again = maas.machines().allocate(&conditions).await.unwrap_err();
     assert_eq!(reason(&again), first);

@@ -1,4 +1,4 @@
-//! What `describe` writes: something to read and to take to another machine.
+//! Checks that the output of `describe` is readable and portable to other machines.
 
 use maas_client::{
     CreateTag, CreateVlan, InterfaceDescription, LinkDescription, LinkMode, MachineDescription,
@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use crate::operations::testbed;
 
 #[tokio::test]
-async fn a_description_has_names_and_nothing_empty() {
+async fn describe_uses_names_and_omits_empty_values() {
     let (testbed, maas) = testbed().await;
     let machine = maas.machines().find("node02").await.unwrap();
     let own = machine.interface_set[0].vlan.as_ref().unwrap();
@@ -30,21 +30,21 @@ async fn a_description_has_names_and_nothing_empty() {
         described["interfaces"][0]["links"],
         json!([{"mode": "auto", "subnet": cidr}])
     );
-    // What its networks give a machine is not its own.
+    // An MTU that is inherited from the VLAN is omitted.
     assert!(described["interfaces"][0]["mtu"].is_null());
     assert_eq!(described["vlans"][0]["vlan"], 220);
     assert_eq!(described["kernel_opts"], "console=ttyS1");
     assert!(!described["tags"].to_string().contains("kernel-options"));
     assert!(described["raids"].is_null() && described["disks"][0]["tags"].is_null());
-    // It leads back to itself, and to the same on a machine of the kind.
+    // The description round-trips: planning it shows no differences.
     let again: MachineDescription = serde_json::from_value(described).unwrap();
     assert_eq!(handle.plan(&again).await.unwrap(), []);
     testbed.stop().await;
 }
 
-/// Another region gets the kernel options of tags, too, and a tag that exists keeps its own.
+/// Applying a description in another region creates its tags with their kernel options. Existing tags are unchanged.
 #[tokio::test]
-async fn tags_come_with_their_kernel_options() {
+async fn description_copies_tag_kernel_options_to_another_region() {
     let (testbed, maas) = testbed().await;
     let tags = maas.tags();
     let options = CreateTag::new().kernel_opts("iommu=pt");

@@ -1,5 +1,5 @@
-//! Random descriptions on random machines of a simulated region: what `plan` accepts `apply` carries out, what is refused
-//! changes nothing, and nothing changes that no step named.
+//! Property tests that apply random descriptions in a simulated region. `apply` must succeed whenever `plan` does, a
+//! rejected description must change nothing, and every change must appear in the plan.
 
 #![allow(clippy::unwrap_used)]
 
@@ -169,11 +169,11 @@ fn links() -> impl Strategy<Value = Option<Vec<LinkDescription>>> {
 fn network(vlans: Vec<i64>) -> impl Strategy<Value = MachineDescription> {
     let vlan = select(vlans);
     let mtu = || option::weighted(0.2, select(vec![1400_u32, 1500, 9000]));
-    let card = |name| {
+    let nic = |name| {
         (option::weighted(0.4, vlan.clone()), mtu(), links()).prop_map(move |(vlan, mtu, links)| {
-            let mut card = InterfaceDescription::new().name(name);
-            (card.vlan, card.mtu, card.links) = (vlan, mtu, links);
-            card
+            let mut nic = InterfaceDescription::new().name(name);
+            (nic.vlan, nic.mtu, nic.links) = (vlan, mtu, links);
+            nic
         })
     };
     let parents = select(vec![
@@ -199,7 +199,7 @@ fn network(vlans: Vec<i64>) -> impl Strategy<Value = MachineDescription> {
         bridge
     });
     (
-        (option::of(card("eth0")), option::of(card("eth1"))),
+        (option::of(nic("eth0")), option::of(nic("eth1"))),
         option::weighted(0.4, bond),
         option::weighted(0.3, tagged),
         option::weighted(0.3, bridge),
@@ -236,8 +236,8 @@ fn settings() -> impl Strategy<Value = MachineDescription> {
         })
 }
 
-/// A machine as the region tells it, thing by thing, without the words of descriptions.
-fn seen(machine: &Machine) -> BTreeMap<String, String> {
+/// Returns the state of each component of a machine, independently of the description code under test.
+fn component_states(machine: &Machine) -> BTreeMap<String, String> {
     let mut seen = BTreeMap::new();
     let mut add = |name: &str, what: String| seen.insert(name.to_owned(), what);
     let name = |name: Option<String>| name.unwrap_or_default();
@@ -256,7 +256,7 @@ fn seen(machine: &Machine) -> BTreeMap<String, String> {
         name(machine.boot_disk.as_ref().map(|disk| disk.name.clone())),
     );
     let on = |found: &Option<maas_client::Filesystem>| {
-        // The others say only what a device is a part of.
+        // Other filesystem types only mark a device as a member of another.
         let own = ["ext4", "xfs", "fat32", "swap"];
         let found = found
             .as_ref()
@@ -297,12 +297,12 @@ fn seen(machine: &Machine) -> BTreeMap<String, String> {
     seen
 }
 
-struct Trial {
+struct Fixture {
     testbed: Testbed,
     maas: Client,
 }
 
-impl Trial {
+impl Fixture {
     async fn start() -> Self {
         let testbed = Testbed::builder()
             .speed(2000.0)
@@ -328,7 +328,7 @@ impl Trial {
         Self { testbed, maas }
     }
 
-    /// MAAS lists partitions in no order: one that was written last comes last.
+    /// Changes the order of the partitions. MAAS lists the most recently written partition last.
     async fn shuffle_partitions(&self, handle: &maas_client::MachineHandle) {
         let disks = handle.get().await.unwrap().physicalblockdevice_set;
         for disk in disks.iter().filter(|disk| disk.partitions.len() > 1) {
@@ -338,7 +338,7 @@ impl Trial {
         }
     }
 
-    /// Brings one machine from description to description, and answers how many were accepted.
+    /// Applies the descriptions to one machine in sequence, and returns how many were accepted.
     async fn run(
         &self,
         layout: &StorageLayout,
@@ -356,10 +356,10 @@ impl Trial {
         let mut accepted = 0;
         for description in descriptions {
             self.shuffle_partitions(&handle).await;
-            let before = seen(&handle.get().await.unwrap());
+            let before = component_states(&handle.get().await.unwrap());
             let planned = handle.plan(description).await;
             let applied = handle.apply(description).await;
-            let after = seen(&handle.get().await.unwrap());
+            let after = component_states(&handle.get().await.unwrap());
             let planned = match planned {
                 Ok(planned) => planned,
                 Err(refusal) => {
@@ -393,10 +393,10 @@ impl Trial {
     }
 }
 
-/// Some of these must be accepted, or the test says nothing.
+/// Runs the property test. Requires some descriptions to be accepted, so that it cannot pass vacuously.
 fn check(strategy: impl Strategy<Value = MachineDescription>) {
     let runtime = tokio::runtime::Runtime::new().unwrap();
-    let trial = runtime.block_on(Trial::start());
+    let fixture = runtime.block_on(Fixture::start());
     let layouts = select(vec![
         StorageLayout::Flat,
         StorageLayout::Lvm,
@@ -411,7 +411,7 @@ fn check(strategy: impl Strategy<Value = MachineDescription>) {
     };
     let outcome =
         TestRunner::new(config).run(&(layouts, vec(strategy, 1..4)), |(layout, descriptions)| {
-            accepted.set(accepted.get() + runtime.block_on(trial.run(&layout, &descriptions))?);
+            accepted.set(accepted.get() + runtime.block_on(fixture.run(&layout, &descriptions))?);
             Ok(())
         });
     if let Err(error) = outcome {
@@ -425,16 +425,16 @@ fn check(strategy: impl Strategy<Value = MachineDescription>) {
 }
 
 #[test]
-fn devices_become_what_is_described_or_stay() {
+fn storage_description_is_fully_applied_or_changes_nothing() {
     check(storage());
 }
 
 #[test]
-fn interfaces_become_what_is_described_or_stay() {
+fn network_description_is_fully_applied_or_changes_nothing() {
     let runtime = tokio::runtime::Runtime::new().unwrap();
     let vlans = runtime.block_on(async {
-        let trial = Trial::start().await;
-        let fabrics = trial
+        let fixture = Fixture::start().await;
+        let fabrics = fixture
             .maas
             .fabrics()
             .list()
@@ -452,6 +452,6 @@ fn interfaces_become_what_is_described_or_stay() {
 }
 
 #[test]
-fn settings_become_what_is_described_or_stay() {
+fn settings_description_is_fully_applied_or_changes_nothing() {
     check(settings());
 }

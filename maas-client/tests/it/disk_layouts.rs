@@ -1,5 +1,5 @@
-//! Which disks suit which system. What is expected is that of `Node.retrieve_storage_layout_issues` in MAAS's source; the region
-//! must refuse what the check refuses, and nothing else.
+//! Tests which storage layouts each OS supports, following `Node.retrieve_storage_layout_issues` in MAAS's source. The
+//! simulated region and the pre-deployment check must reject the same layouts.
 
 use std::io::Write;
 
@@ -11,7 +11,7 @@ use maas_client::{
 use crate::common::recordings;
 use crate::operations::testbed;
 
-/// An image of VMware ESXi, and a machine with a disk that can cache for others.
+/// Uploads a VMware ESXi image and tags a disk as an SSD for bcache. Returns the machine's system ID.
 async fn prepare(maas: &Client) -> String {
     let mut image = tempfile::NamedTempFile::new().unwrap();
     image.write_all(b"an image").unwrap();
@@ -25,8 +25,9 @@ async fn prepare(maas: &Client) -> String {
     machine.system_id
 }
 
-/// Lays the disks of a machine out and deploys a system, which must end as the check says.
-async fn codes(maas: &Client, layout: StorageLayout, system: &str) -> Vec<String> {
+/// Sets a storage layout and deploys an OS. Asserts that the check predicted the result, and returns the fatal problem
+/// codes.
+async fn deploy_with_layout(maas: &Client, layout: StorageLayout, system: &str) -> Vec<String> {
     let handle = maas.machine(&maas.machines().find("node12").await.unwrap());
     let none = StorageLayoutOptions::new();
     handle.set_storage_layout(layout, &none).await.unwrap();
@@ -57,7 +58,7 @@ async fn deploy(maas: &Client, system: &str) -> Vec<String> {
 }
 
 #[tokio::test]
-async fn each_system_is_refused_the_disks_that_it_cannot_use() {
+async fn storage_layout_unsupported_by_os_is_rejected() {
     let (testbed, maas) = testbed().await;
     prepare(&maas).await;
     let fits: [&str; 0] = [];
@@ -77,14 +78,14 @@ async fn each_system_is_refused_the_disks_that_it_cannot_use() {
         (StorageLayout::Blank, "custom/golden", &fits),
         (StorageLayout::Blank, "esxi/7.0", &fits),
     ] {
-        let found = codes(&maas, layout.clone(), system).await;
+        let found = deploy_with_layout(&maas, layout.clone(), system).await;
         assert_eq!(found, expected, "{layout:?} {system}");
     }
     testbed.stop().await;
 }
 
 #[tokio::test]
-async fn what_a_layout_has_lost_is_missed() {
+async fn layout_without_datastore_or_boot_mount_is_rejected() {
     let (testbed, maas) = testbed().await;
     let handle = maas.machine(prepare(&maas).await);
     let none = StorageLayoutOptions::new();
@@ -113,7 +114,7 @@ async fn what_a_layout_has_lost_is_missed() {
 
 /// Machine pools check a machine before they release it, so a deployed machine of a real MAAS must not look defective.
 #[tokio::test]
-async fn only_its_use_stands_against_a_machine_that_a_real_region_has_deployed() {
+async fn recorded_deployed_machine_fails_only_the_status_check() {
     let (_testbed, maas) = testbed().await;
     let facts = DeployFacts::gather(&maas, []).await.unwrap();
     for name in [

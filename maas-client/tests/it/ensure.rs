@@ -1,4 +1,4 @@
-//! Machines that are simply there: which one is meant, what is corrected, and who may.
+//! Tests `ensure`: machine matching, updates and permissions.
 
 use maas_client::{
     AllocateOptions, Client, CreateMachine, DeployOptions, EnsureMachine, ErrorKind, Machine,
@@ -23,7 +23,7 @@ fn guest(number: u32) -> EnsureMachine {
 }
 
 #[tokio::test]
-async fn machines_behind_one_bmc_are_told_apart() {
+async fn machines_sharing_a_bmc_are_distinguished() {
     let (testbed, maas) = testbed().await;
     let (machines, wait) = (maas.machines(), WaitOptions::new());
     let first = machines.ensure(&guest(1), &wait).await.unwrap();
@@ -33,10 +33,10 @@ async fn machines_behind_one_bmc_are_told_apart() {
         (second.hostname.as_str(), second.unchanged),
         ("guest2", false)
     );
-    // Without its card it is known by its name there.
-    let mut other_card = guest(2);
-    other_card.mac_addresses = vec!["52:54:00:ab:00:99".to_owned()];
-    let same = machines.ensure(&other_card, &wait).await.unwrap();
+    // If the MAC address is unknown, the BMC address and `power_id` identify the machine.
+    let mut other_mac = guest(2);
+    other_mac.mac_addresses = vec!["52:54:00:ab:00:99".to_owned()];
+    let same = machines.ensure(&other_mac, &wait).await.unwrap();
     assert_eq!((&same.system_id, same.unchanged), (&second.system_id, true));
     let mut both = guest(1);
     both.mac_addresses.append(&mut guest(2).mac_addresses);
@@ -47,7 +47,7 @@ async fn machines_behind_one_bmc_are_told_apart() {
 }
 
 #[tokio::test]
-async fn what_was_wrong_of_a_machine_is_corrected() {
+async fn ensure_updates_hostname_and_power_settings() {
     let (testbed, maas) = testbed().await;
     let (machines, wait) = (maas.machines(), WaitOptions::new());
     let made = machines.ensure(&guest(1), &wait).await.unwrap();
@@ -81,7 +81,7 @@ async fn what_was_wrong_of_a_machine_is_corrected() {
 }
 
 #[tokio::test]
-async fn the_bmc_is_enough_for_ipmi() {
+async fn ipmi_machine_is_enlisted_without_mac_addresses() {
     let (testbed, maas) = testbed().await;
     let power = PowerParameters::new().with("power_address", "10.250.0.12");
     let wanted = EnsureMachine::new()
@@ -103,7 +103,7 @@ async fn the_bmc_is_enough_for_ipmi() {
 }
 
 #[tokio::test]
-async fn nothing_is_begun_that_the_user_may_not_finish() {
+async fn non_admin_ensure_fails_before_making_changes() {
     let (testbed, maas) = testbed().await;
     let user = client(&testbed, testbed.maas_user_api_key());
     let wait = WaitOptions::new();
@@ -123,7 +123,7 @@ async fn nothing_is_begun_that_the_user_may_not_finish() {
 }
 
 /// A machine that is identified only by its BMC address.
-fn behind(address: &str) -> EnsureMachine {
+fn machine_with_bmc(address: &str) -> EnsureMachine {
     EnsureMachine::new()
         .architecture("amd64")
         .power_type("ipmi")
@@ -137,7 +137,7 @@ async fn deployed(maas: &Client, machine: &Machine) -> Machine {
 }
 
 #[tokio::test]
-async fn a_server_that_works_is_found_by_its_bmc_however_it_is_written() {
+async fn deployed_machine_is_found_by_equivalent_bmc_address() {
     let (testbed, maas) = testbed().await;
     let (machines, wait) = (maas.machines(), WaitOptions::new());
     for (as_added, as_listed) in [
@@ -147,13 +147,19 @@ async fn a_server_that_works_is_found_by_its_bmc_however_it_is_written() {
         ("10.250.13.4", "10.250.13.4 "),
         ("bmc5.lab.test", "BMC5.lab.test."),
     ] {
-        let there = machines.ensure(&behind(as_added), &wait).await.unwrap();
-        let works = deployed(&maas, &there).await;
+        let there = machines
+            .ensure(&machine_with_bmc(as_added), &wait)
+            .await
+            .unwrap();
+        let in_use = deployed(&maas, &there).await;
         testbed.history().clear();
-        let again = machines.ensure(&behind(as_listed), &wait).await.unwrap();
+        let again = machines
+            .ensure(&machine_with_bmc(as_listed), &wait)
+            .await
+            .unwrap();
         assert_eq!(
             (&again.system_id, again.status, again.unchanged),
-            (&works.system_id, NodeStatus::Deployed, true),
+            (&in_use.system_id, NodeStatus::Deployed, true),
             "{as_listed}"
         );
         let requests = testbed.history().requests();
@@ -166,7 +172,7 @@ async fn a_server_that_works_is_found_by_its_bmc_however_it_is_written() {
 }
 
 #[tokio::test]
-async fn a_bmc_that_several_machines_have_is_an_error_that_names_them() {
+async fn ambiguous_bmc_error_lists_matching_machines() {
     let (testbed, maas) = testbed().await;
     let (machines, wait) = (maas.machines(), WaitOptions::new());
     for (name, address) in [("one", "10.250.13.9"), ("other", "https://10.250.13.9")] {
@@ -184,7 +190,10 @@ async fn a_bmc_that_several_machines_have_is_an_error_that_names_them() {
         ("10.250.13.9", "matches 2 machines: "),
         ("10.250.13.9:6230", "may refer to "),
     ] {
-        let error = machines.ensure(&behind(address), &wait).await.unwrap_err();
+        let error = machines
+            .ensure(&machine_with_bmc(address), &wait)
+            .await
+            .unwrap_err();
         assert_eq!(error.kind(), ErrorKind::InvalidInput, "{error}");
         assert!(error.message().contains(part), "{error}");
         assert!(error.message().contains("one (New)"), "{error}");
@@ -196,17 +205,17 @@ async fn a_bmc_that_several_machines_have_is_an_error_that_names_them() {
 }
 
 #[tokio::test]
-async fn several_programs_enter_a_server_once() {
+async fn concurrent_ensure_by_bmc_creates_one_machine() {
     let (testbed, maas) = testbed().await;
     let (machines, wait) = (maas.machines(), WaitOptions::new());
-    // All have looked before any of them adds the machine.
+    // Delay creation so that every caller finishes its lookup first.
     let slow = FaultKind::Delay { ms: 300 };
     testbed
         .faults()
         .order(Fault::new("POST", "*/machines/", slow));
     for hostname in [None, Some("db7")] {
         let address = format!("2001:db8::{}", hostname.map_or(1, str::len));
-        let mut wanted = behind(&address);
+        let mut wanted = machine_with_bmc(&address);
         wanted.hostname = hostname.map(str::to_owned);
         let (one, two, three) = tokio::join!(
             machines.ensure(&wanted, &wait),
@@ -231,11 +240,11 @@ async fn several_programs_enter_a_server_once() {
 }
 
 #[tokio::test]
-async fn a_name_that_is_taken_leaves_no_entry_behind() {
+async fn duplicate_hostname_leaves_no_temporary_machine() {
     let (testbed, maas) = testbed().await;
     let (machines, wait) = (maas.machines(), WaitOptions::new());
     let before = machines.list(&MachineFilter::new()).await.unwrap().len();
-    let taken = behind("10.250.13.7").hostname("node01");
+    let taken = machine_with_bmc("10.250.13.7").hostname("node01");
     let error = machines.ensure(&taken, &wait).await.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::AlreadyExists, "{error}");
     let after = machines.list(&MachineFilter::new()).await.unwrap().len();
@@ -244,11 +253,11 @@ async fn a_name_that_is_taken_leaves_no_entry_behind() {
 }
 
 #[tokio::test]
-async fn what_firmware_says_in_the_place_of_a_serial_number_names_no_machine() {
+async fn placeholder_serial_number_matches_no_machine() {
     let (testbed, maas) = testbed().await;
     let (machines, wait) = (maas.machines(), WaitOptions::new());
-    // Every machine of the region says so.
-    let wanted = behind("10.250.13.6").serial("Unknown");
+    // Every simulated machine reports this placeholder.
+    let wanted = machine_with_bmc("10.250.13.6").serial("Unknown");
     let made = machines.ensure(&wanted, &wait).await.unwrap();
     assert_eq!(made.hostname, "bmc-10-250-13-6");
     let options = AllocateOptions::new().system_id(&made.system_id);
@@ -256,23 +265,25 @@ async fn what_firmware_says_in_the_place_of_a_serial_number_names_no_machine() {
     testbed.stop().await;
 }
 
-/// Lines of a list are copied, and blades have the serial number of their chassis.
+/// Inventory rows get copied, and blades share the serial number of their chassis.
 #[tokio::test]
-async fn a_server_with_other_cards_is_not_taken_for_one_that_works() {
+async fn machine_with_different_nics_is_not_mistaken_for_deployed_machine() {
     let (testbed, maas) = testbed().await;
     let (machines, wait) = (maas.machines(), WaitOptions::new());
-    let line = |name: &str, card: &str, address: &str| {
-        behind(address).hostname(name).mac_addresses([card])
+    let line = |name: &str, mac: &str, address: &str| {
+        machine_with_bmc(address)
+            .hostname(name)
+            .mac_addresses([mac])
     };
-    let (card, other_card) = ("0c:c4:7a:00:01:01", "0C-C4-7A-00-01-02");
-    let first = line("srv1", card, "10.250.41.1");
-    let works = machines.ensure(&first, &wait).await.unwrap();
-    let works = deployed(&maas, &works).await;
+    let (mac, other_mac) = ("0c:c4:7a:00:01:01", "0C-C4-7A-00-01-02");
+    let first = line("srv1", mac, "10.250.41.1");
+    let in_use = machines.ensure(&first, &wait).await.unwrap();
+    let in_use = deployed(&maas, &in_use).await;
     let before = machines.list(&MachineFilter::new()).await.unwrap().len();
-    // The simulated machines have no serial number; this one says that it has one when all are asked.
+    // Simulated machines have no serial number, so inject a list response that has one.
     let with_serial = |after: u32| {
         let entry = serde_json::json!([{
-            "system_id": works.system_id,
+            "system_id": in_use.system_id,
             "hostname": "srv1",
             "hardware_info": {"system_serial": "CHASSIS7"},
         }]);
@@ -287,15 +298,21 @@ async fn a_server_with_other_cards_is_not_taken_for_one_that_works() {
     testbed.history().clear();
     for (wanted, part) in [
         (
-            line("srv2", other_card, "10.250.41.1"),
+            line("srv2", other_mac, "10.250.41.1"),
             "different MAC addresses",
         ),
         (
-            behind("https://10.250.41.1").mac_addresses([other_card]),
+            machine_with_bmc("https://10.250.41.1").mac_addresses([other_mac]),
             "different MAC addresses",
         ),
-        (behind("10.250.41.1").hostname("srv2"), "is in use"),
-        (behind("10.250.41.3").serial("chassis7"), "a different BMC"),
+        (
+            machine_with_bmc("10.250.41.1").hostname("srv2"),
+            "is in use",
+        ),
+        (
+            machine_with_bmc("10.250.41.3").serial("chassis7"),
+            "a different BMC",
+        ),
     ] {
         if wanted.serial.is_some() {
             with_serial(1);
@@ -311,11 +328,11 @@ async fn a_server_with_other_cards_is_not_taken_for_one_that_works() {
         requests.iter().all(|it| it.method == "GET"),
         "{requests:#?}"
     );
-    // With its name it is the same server with a new card, and with a controller of its own another one.
-    let same = line("srv1", other_card, "10.250.41.1");
+    // A matching hostname means the same machine with a new NIC. A different hostname and BMC mean another machine.
+    let same = line("srv1", other_mac, "10.250.41.1");
     let same = machines.ensure(&same, &wait).await.unwrap();
-    assert_eq!((&same.system_id, same.unchanged), (&works.system_id, true));
-    let second = line("srv2", other_card, "10.250.41.2").serial("CHASSIS7");
+    assert_eq!((&same.system_id, same.unchanged), (&in_use.system_id, true));
+    let second = line("srv2", other_mac, "10.250.41.2").serial("CHASSIS7");
     with_serial(2);
     let second = machines.ensure(&second, &wait).await.unwrap();
     assert_eq!(second.hostname, "srv2");
@@ -330,7 +347,7 @@ async fn a_server_with_other_cards_is_not_taken_for_one_that_works() {
 }
 
 #[tokio::test]
-async fn several_programs_enter_a_server_with_cards_once() {
+async fn concurrent_ensure_by_mac_address_creates_one_machine() {
     let (testbed, maas) = testbed().await;
     let (machines, wait) = (maas.machines(), WaitOptions::new());
     // One process adds the machine before the others look up its BMC address.
@@ -340,7 +357,7 @@ async fn several_programs_enter_a_server_with_cards_once() {
     testbed
         .faults()
         .order(Fault::new("POST", "*/machines/", slow));
-    let wanted = behind("10.250.41.9")
+    let wanted = machine_with_bmc("10.250.41.9")
         .hostname("srv9")
         .mac_addresses(["0c:c4:7a:00:01:09"]);
     let late = async {

@@ -1,4 +1,4 @@
-//! Bad input from either side: each mistake has its code and its place, and nothing that a server sends causes a panic.
+//! Tests invalid arguments and responses. Each error has a code and a location, and no response causes a panic.
 
 #![allow(clippy::unwrap_used)]
 
@@ -23,16 +23,17 @@ fn client(transport: RecordedTransport) -> Client {
         .unwrap()
 }
 
-fn given(arguments: Value) -> CallArgs {
+fn call_args(arguments: Value) -> CallArgs {
     let Value::Object(arguments) = arguments else {
         panic!("an object is expected");
     };
     CallArgs::from(arguments)
 }
 
-/// What a caller without Rust's types may get wrong: the call, the arguments, the place that the error names.
+/// Covers mistakes that untyped callers can make. Each row has a call, its arguments, and the path that the error
+/// names.
 #[tokio::test]
-async fn a_wrong_argument_is_named() {
+async fn error_names_invalid_argument() {
     for (call, arguments, place) in [
         ("Machines.list", json!({"status": "Reddy"}), "`status`"),
         ("Machines.list", json!({"colour": "red"}), "`colour`"),
@@ -71,16 +72,16 @@ async fn a_wrong_argument_is_named() {
             "`parents`",
         ),
     ] {
-        let error = invoke(client(RecordedTransport::new()), call, given(arguments)).await;
+        let error = invoke(client(RecordedTransport::new()), call, call_args(arguments)).await;
         let error = error.unwrap_err();
         assert_eq!(error.code(), "INVALID_INPUT", "{call}: {error}");
         assert!(error.message().contains(place), "{call}: {error}");
     }
 }
 
-/// What MAAS itself refused, whatever it was: the fields that it names are the error's.
+/// For every recorded validation error, the client reports the same fields as MAAS.
 #[tokio::test]
-async fn a_refused_field_is_named() {
+async fn error_lists_fields_rejected_by_maas() {
     let mut seen = 0;
     for exchange in common::exchanges() {
         let Some(response) = exchange.response.filter(|response| response.status == 400) else {
@@ -106,7 +107,7 @@ async fn a_refused_field_is_named() {
 }
 
 #[tokio::test]
-async fn an_answer_that_makes_no_sense_names_its_place() {
+async fn malformed_response_error_includes_json_path() {
     let machine =
         json!({"system_id": "aaaaaa", "hostname": "a", "zone": null, "interface_set": null});
     let mut broken = machine.clone();
@@ -139,7 +140,7 @@ async fn an_answer_that_makes_no_sense_names_its_place() {
 }
 
 #[tokio::test]
-async fn a_request_that_is_too_large_says_what_fits() {
+async fn oversized_request_hint_states_the_limit() {
     for (status, fits) in [(413, "10 MiB"), (414, "250")] {
         let page = http::Response::builder()
             .status(status)
@@ -153,7 +154,7 @@ async fn a_request_that_is_too_large_says_what_fits() {
 }
 
 #[test]
-fn constraints_refuse_what_their_grammar_cannot_say() {
+fn constraints_reject_reserved_characters() {
     let options = AllocateOptions::new()
         .disk_constraints(vec![DiskConstraint::new().label("a:b").min_size_gb(5.0)])
         .interface_constraints(vec![InterfaceConstraint::new().label("nic0")]);
@@ -168,8 +169,8 @@ fn constraints_refuse_what_their_grammar_cannot_say() {
     assert!(error.message().contains("`a:b`"), "{error}");
 }
 
-/// Bytes like those of a server, with some mistakes in them.
-fn bytes() -> impl Strategy<Value = Vec<u8>> {
+/// Generates random bytes, or recorded responses that are corrupted or truncated.
+fn corrupted_responses() -> impl Strategy<Value = Vec<u8>> {
     let recorded: Vec<Vec<u8>> = common::exchanges()
         .into_iter()
         .filter_map(|exchange| exchange.response?.json)
@@ -199,7 +200,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(300))]
 
     #[test]
-    fn no_bytes_cause_a_panic(call in any::<usize>(), status in prop_oneof![Just(200_u16), 200_u16..600], body in bytes()) {
+    fn arbitrary_responses_never_panic(call in any::<usize>(), status in prop_oneof![Just(200_u16), 200_u16..600], body in corrupted_responses()) {
         any_answer::receive(call, status, body);
     }
 }

@@ -1,4 +1,4 @@
-//! Deployments that leave some disks alone.
+//! Tests deployments that preserve some disks.
 
 use std::time::Duration;
 
@@ -12,7 +12,7 @@ use testbed::{Fault, FaultKind};
 
 use crate::operations::{client, testbed};
 
-fn keeping(disk: &str) -> DeployOptions {
+fn options_keeping_disk(disk: &str) -> DeployOptions {
     DeployOptions::new()
         .distro_series("jammy")
         .keep_disks([disk])
@@ -24,11 +24,11 @@ fn disks(machine: &Machine) -> Vec<&str> {
 }
 
 #[tokio::test]
-async fn a_kept_disk_is_unknown_to_the_deployment() {
+async fn kept_disk_is_removed_from_maas_and_survives_deployment() {
     let (testbed, maas) = testbed().await;
     let handle = maas.machine(maas.machines().find("node12").await.unwrap().system_id);
     assert_eq!(disks(&handle.get().await.unwrap()), ["sda", "sdb"]);
-    let begun = handle.deploy(&keeping("sdb")).await.unwrap();
+    let begun = handle.deploy(&options_keeping_disk("sdb")).await.unwrap();
     assert_eq!(
         (begun.status, disks(&begun)),
         (NodeStatus::Deploying, vec!["sda"])
@@ -49,10 +49,10 @@ async fn a_kept_disk_is_unknown_to_the_deployment() {
 }
 
 #[tokio::test]
-async fn a_machine_that_another_program_has_allocated_by_then_is_not_installed() {
+async fn machine_allocated_by_another_process_is_not_deployed() {
     let (testbed, maas) = testbed().await;
     let handle = maas.machine(maas.machines().find("node12").await.unwrap().system_id);
-    // The disk is forgotten by then, and the other program is faster.
+    // The other process allocates the machine after the disk record is deleted, but before this client allocates it.
     let slow = FaultKind::Delay { ms: 600 };
     testbed.faults().order(Fault::new("POST", "*", slow));
     let other = async {
@@ -61,7 +61,7 @@ async fn a_machine_that_another_program_has_allocated_by_then_is_not_installed()
             .region()
             .allocate(handle.system_id(), "admin", "other")
     };
-    let options = keeping("sdb");
+    let options = options_keeping_disk("sdb");
     let (deployed, allocated) = tokio::join!(handle.deploy(&options), other);
     allocated.unwrap();
     let error = deployed.unwrap_err();
@@ -71,23 +71,26 @@ async fn a_machine_that_another_program_has_allocated_by_then_is_not_installed()
 }
 
 #[tokio::test]
-async fn what_cannot_be_kept_is_refused_before_anything_is_done() {
+async fn rejected_keep_disks_deployment_leaves_machine_ready_with_all_disks() {
     let (testbed, maas) = testbed().await;
     let handle = maas.machine(maas.machines().find("node12").await.unwrap().system_id);
     for (disk, said) in [
         ("sda", "the OS is installed on it"),
         ("sdx", "has no disk \"sdx\""),
     ] {
-        let error = handle.deploy(&keeping(disk)).await.unwrap_err();
+        let error = handle
+            .deploy(&options_keeping_disk(disk))
+            .await
+            .unwrap_err();
         assert_eq!(error.kind(), ErrorKind::InvalidInput, "{error}");
         assert!(error.message().contains(said), "{error}");
     }
     let user = client(&testbed, testbed.maas_user_api_key());
     let own = user.machine(handle.system_id());
-    let error = own.deploy(&keeping("sdb")).await.unwrap_err();
+    let error = own.deploy(&options_keeping_disk("sdb")).await.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::Forbidden, "{error}");
     // If MAAS rejects the deployment, the client adds the disk back.
-    let unknown = keeping("sdb").distro_series("nonsense");
+    let unknown = options_keeping_disk("sdb").distro_series("nonsense");
     let error = handle.deploy(&unknown).await.unwrap_err();
     assert!(
         error.to_string().contains("disk \"sdb\" was added back"),
@@ -101,7 +104,10 @@ async fn what_cannot_be_kept_is_refused_before_anything_is_done() {
         .disks([DiskDescription::new().name("sdb")])
         .volume_groups([group]);
     handle.apply(&description).await.unwrap();
-    let error = handle.deploy(&keeping("sdb")).await.unwrap_err();
+    let error = handle
+        .deploy(&options_keeping_disk("sdb"))
+        .await
+        .unwrap_err();
     assert!(error.message().contains("vg0"), "{error}");
     let machine = handle.get().await.unwrap();
     assert_eq!(
@@ -112,11 +118,11 @@ async fn what_cannot_be_kept_is_refused_before_anything_is_done() {
 }
 
 #[tokio::test]
-async fn a_machine_that_was_allocated_first_is_released() {
+async fn deploy_any_rejects_keep_disks_and_releases_the_machine() {
     let (testbed, maas) = testbed().await;
     let wanted = DeployAny::new()
         .machines(MachineFilter::new().hostname(["node12"]))
-        .deployment(keeping("sdb"))
+        .deployment(options_keeping_disk("sdb"))
         .after_failure(AfterFailure::MarkBroken);
     let wait = WaitOptions::new();
     let deployed = maas.machines().deploy_any(&wanted, &wait).await;
@@ -145,7 +151,7 @@ async fn a_machine_that_another_process_allocated_meanwhile_is_not_released() {
         let id = handle.system_id();
         testbed.region().allocate(id, "admin", "theirs").unwrap();
     };
-    let options = keeping("sdb");
+    let options = options_keeping_disk("sdb");
     let (deployed, ()) = tokio::join!(handle.deploy(&options), take);
     deployed.unwrap_err();
     let machine = handle.get().await.unwrap();
@@ -153,18 +159,21 @@ async fn a_machine_that_another_process_allocated_meanwhile_is_not_released() {
     testbed.stop().await;
 }
 
-/// What a check finds wrong with the disks of a machine that can be deployed.
-async fn of_disks(maas: &Client, wanted: &DeployAny) -> Vec<String> {
+/// Returns the non-fatal storage problems of a deployable machine.
+async fn storage_problems(maas: &Client, wanted: &DeployAny) -> Vec<String> {
     let checks = maas.machines().check_deployment(wanted).await.unwrap();
     assert!(checks.len() == 1 && checks[0].deployable, "{checks:?}");
     let problems = checks[0].problems.iter();
-    let of_disks = problems.filter(|problem| problem.code == "storage");
-    of_disks.map(|problem| problem.message.clone()).collect()
+    let storage_problems = problems.filter(|problem| problem.code == "storage");
+    storage_problems
+        .map(|problem| problem.message.clone())
+        .collect()
 }
 
-/// Some controllers say one model and one serial number of all their disks, and by these the installer finds the disk that it clears.
+/// Some controllers report the same model and serial number for all disks. The installer uses these to select disks to
+/// wipe.
 #[tokio::test]
-async fn a_disk_is_not_kept_beside_one_that_looks_the_same() {
+async fn keep_disks_rejects_duplicate_model_and_serial() {
     let (testbed, maas) = testbed().await;
     let handle = maas.machine(maas.machines().find("node12").await.unwrap().system_id);
     let devices = maas.block_devices(handle.system_id());
@@ -172,11 +181,14 @@ async fn a_disk_is_not_kept_beside_one_that_looks_the_same() {
         .machines(MachineFilter::new().hostname("node12"))
         .deployment(DeployOptions::new().distro_series("jammy"));
     for (disk, model) in [("sda", "LOGICAL VOLUME"), ("sdb", "Logical_Volume ")] {
-        assert_eq!(of_disks(&maas, &one).await, [""; 0]);
+        assert_eq!(storage_problems(&maas, &one).await, [""; 0]);
         let same = UpdateBlockDevice::new().model(model).serial("PDNLH0BRH9");
         devices.update(disk, &same).await.unwrap();
     }
-    let error = handle.deploy(&keeping("sdb")).await.unwrap_err();
+    let error = handle
+        .deploy(&options_keeping_disk("sdb"))
+        .await
+        .unwrap_err();
     assert_eq!(error.kind(), ErrorKind::InvalidInput, "{error}");
     assert!(error.message().contains("\"sdb\" and \"sda\""), "{error}");
     let machine = handle.get().await.unwrap();
@@ -184,14 +196,14 @@ async fn a_disk_is_not_kept_beside_one_that_looks_the_same() {
         (machine.status, disks(&machine)),
         (NodeStatus::Ready, vec!["sda", "sdb"])
     );
-    let problems = of_disks(&maas, &one).await;
+    let problems = storage_problems(&maas, &one).await;
     assert!(
         problems.len() == 1 && problems[0].contains("sda and sdb"),
         "{problems:?}"
     );
-    // Beside a disk of another number it is kept as before.
+    // Once the serial numbers differ, the disk can be preserved.
     let other = UpdateBlockDevice::new().serial("PDNLH0BRH8");
     devices.update("sdb", &other).await.unwrap();
-    handle.deploy(&keeping("sdb")).await.unwrap();
+    handle.deploy(&options_keeping_disk("sdb")).await.unwrap();
     testbed.stop().await;
 }

@@ -1,4 +1,4 @@
-//! Disks as a real MAAS answers them, and layouts that several programs work on at once.
+//! Tests storage and network descriptions against recorded MAAS responses and concurrent changes.
 
 use std::time::Duration;
 
@@ -13,7 +13,7 @@ use testbed::{Fault, FaultKind};
 use crate::common::{Exchange, exchanges};
 use crate::operations::{client, testbed};
 
-const MACHINE: &str = "/MAAS/api/2.0/machines/csgrfs/";
+const MACHINE_PATH: &str = "/MAAS/api/2.0/machines/csgrfs/";
 
 fn filesystem(fstype: &str, place: &str) -> FilesystemDescription {
     FilesystemDescription::new()
@@ -21,13 +21,13 @@ fn filesystem(fstype: &str, place: &str) -> FilesystemDescription {
         .mount_point(place)
 }
 
-fn answer<'a>(all: &'a [Exchange], name: &str, path: &str) -> &'a Value {
+fn recorded_response<'a>(all: &'a [Exchange], name: &str, path: &str) -> &'a Value {
     let is_it = |it: &&Exchange| it.name == name && it.request.path.ends_with(path);
     let found = all.iter().rfind(is_it).unwrap();
     found.response.as_ref().unwrap().json.as_ref().unwrap()
 }
 
-fn recorded(transport: RecordedTransport) -> Client {
+fn replay_client(transport: RecordedTransport) -> Client {
     Client::builder("http://127.0.0.1:5240/MAAS")
         .api_key("aaaa:bbbb:cccc".parse().unwrap())
         .retry(RetryPolicy::never())
@@ -36,15 +36,15 @@ fn recorded(transport: RecordedTransport) -> Client {
         .unwrap()
 }
 
-/// The machine of a recorded region with other fields.
+/// Returns a handle for a recorded machine with these fields overridden.
 fn machine_with(all: &[Exchange], fields: &Value) -> MachineHandle {
-    let mut machine = answer(all, "machine-node01", "machines/p77gwg/").clone();
+    let mut machine = recorded_response(all, "machine-node01", "machines/p77gwg/").clone();
     for (name, value) in fields.as_object().unwrap() {
         machine[name] = value.clone();
     }
-    let list = |name: &str, path: &str| answer(all, name, path).to_string();
+    let list = |name: &str, path: &str| recorded_response(all, name, path).to_string();
     let transport = RecordedTransport::new()
-        .on("GET", MACHINE, 200, machine.to_string())
+        .on("GET", MACHINE_PATH, 200, machine.to_string())
         .on(
             "GET",
             "/MAAS/api/2.0/subnets/",
@@ -63,11 +63,11 @@ fn machine_with(all: &[Exchange], fields: &Value) -> MachineHandle {
             200,
             list("get-tags_", "/tags/"),
         );
-    recorded(transport).machine("csgrfs")
+    replay_client(transport).machine("csgrfs")
 }
 
 #[tokio::test]
-async fn partitions_are_told_apart_by_their_numbers() {
+async fn partitions_are_matched_by_number_not_response_order() {
     let all = exchanges();
     let disks = all.iter().filter(|it| it.name == "disk");
     let disks: Vec<_> = disks
@@ -104,15 +104,18 @@ async fn partitions_are_told_apart_by_their_numbers() {
 }
 
 #[tokio::test]
-async fn a_disk_that_never_had_partitions_has_none() {
+async fn unpartitioned_disk_returns_empty_partition_list() {
     let all = exchanges();
     let is_it = |it: &&Exchange| it.name == "partitions-of-a-disk-without-any";
     let found = all.iter().find(is_it).unwrap();
     let response = found.response.as_ref().unwrap().http();
     let transport = RecordedTransport::new().on_response("GET", &found.request.path, response);
-    let partitions = recorded(transport).partitions("p77gwg", 2).list().await;
+    let partitions = replay_client(transport)
+        .partitions("p77gwg", 2)
+        .list()
+        .await;
     assert!(partitions.unwrap().is_empty());
-    // The simulated region answers the same.
+    // The simulated region behaves the same way.
     let (testbed, maas) = testbed().await;
     let machine = maas.machines().find("node12").await.unwrap();
     let partitions = maas.partitions(&machine, "sdb").list().await.unwrap();
@@ -122,10 +125,10 @@ async fn a_disk_that_never_had_partitions_has_none() {
 
 /// With DHCP MAAS shows the subnet where commissioning found an address.
 #[tokio::test]
-async fn dhcp_on_another_vlan_than_before_is_as_described() {
+async fn dhcp_link_with_subnet_discovered_on_another_vlan_is_up_to_date() {
     let all = exchanges();
-    let card = answer(&all, "dhcp-wanted-on-subnet-1", "op=link_subnet");
-    let machine = machine_with(&all, &json!({ "interface_set": [card] }));
+    let nic = recorded_response(&all, "dhcp-wanted-on-subnet-1", "op=link_subnet");
+    let machine = machine_with(&all, &json!({ "interface_set": [nic] }));
     let described = machine.describe().await.unwrap();
     assert_eq!(
         described["interfaces"][0]["links"],
@@ -137,9 +140,9 @@ async fn dhcp_on_another_vlan_than_before_is_as_described() {
     assert_eq!(machine.plan(&wanted).await.unwrap(), []);
 }
 
-/// It shows that subnet also if DHCP is for IPv6, and the address that was found one of IPv4.
+/// MAAS reports the discovered IPv4 subnet even if the DHCP link is for IPv6.
 #[tokio::test]
-async fn dhcp_for_ipv6_is_as_described() {
+async fn ipv6_dhcp_link_is_up_to_date_after_apply() {
     let (testbed, maas) = testbed().await;
     let machine = maas.machine(&maas.machines().find("node12").await.unwrap());
     let dhcp = json!({ "mode": "dhcp", "subnet": "2001:db8::/64" });
@@ -156,9 +159,9 @@ async fn dhcp_for_ipv6_is_as_described() {
     testbed.stop().await;
 }
 
-/// An interface for which no MTU is set gets that of a VLAN that is made on it.
+/// An interface without an explicit MTU inherits the MTU of a VLAN interface that is created on it.
 #[tokio::test]
-async fn a_plan_names_an_mtu_that_a_new_vlan_would_change() {
+async fn plan_includes_mtu_affected_by_new_vlan() {
     let (testbed, maas) = testbed().await;
     let machine = maas.machine(&maas.machines().find("node12").await.unwrap());
     let bond = json!({ "bonds": [{ "name": "bond0", "parents": ["eth0", "eth1"] }] });
@@ -176,9 +179,9 @@ async fn a_plan_names_an_mtu_that_a_new_vlan_would_change() {
     testbed.stop().await;
 }
 
-/// What a bond is made of follows it to the VLAN of a bridge that is made on it.
+/// When a new bridge moves a bond to another VLAN, the bond's members move too.
 #[tokio::test]
-async fn a_plan_names_cards_that_follow_a_bond_to_another_vlan() {
+async fn plan_includes_bond_members_that_change_vlan() {
     let (testbed, maas) = testbed().await;
     let machine = maas.machine(&maas.machines().find("node12").await.unwrap());
     let bond = json!({ "bonds": [{ "name": "bond0", "parents": ["eth1"] }] });
@@ -193,13 +196,14 @@ async fn a_plan_names_cards_that_follow_a_bond_to_another_vlan() {
     testbed.stop().await;
 }
 
-/// MAAS gives a new bridge the VLAN of its card (`_set_default_vlan` in its `forms/interface.py`): cables are not moved by a description.
+/// MAAS puts a new bridge on the VLAN of its NIC (`_set_default_vlan` in `forms/interface.py`). The NIC keeps its VLAN,
+/// because a description cannot change the cabling.
 #[tokio::test]
-async fn a_bridge_without_an_address_goes_to_the_vlan_of_its_new_card() {
+async fn bridge_without_address_moves_to_vlan_of_new_parent() {
     let (testbed, maas) = testbed().await;
     let machine = maas.machine(&maas.machines().find("node12").await.unwrap());
-    let on = |card: &str| {
-        let bridge = json!({ "bridges": [{ "name": "br0", "parent": card }] });
+    let on = |nic: &str| {
+        let bridge = json!({ "bridges": [{ "name": "br0", "parent": nic }] });
         serde_json::from_value(bridge).unwrap()
     };
     machine.apply(&on("eth0")).await.unwrap();
@@ -224,8 +228,8 @@ async fn disk(machine: &MachineHandle, name: &str) -> maas_client::BlockDevice {
     disks.into_iter().find(|disk| disk.name == name).unwrap()
 }
 
-/// A machine with two further disks of one kind.
-async fn machine_with_twins(maas: &Client) -> MachineHandle {
+/// Returns a machine with two extra disks of the same model and size.
+async fn machine_with_similar_disks(maas: &Client) -> MachineHandle {
     let machine = maas.machine(&maas.machines().find("node12").await.unwrap());
     for (name, serial) in [("sdc", "S-ONE"), ("sdd", "S-TWO")] {
         let options = CreateBlockDevice::new().model("M 1").serial(serial);
@@ -238,7 +242,7 @@ async fn machine_with_twins(maas: &Client) -> MachineHandle {
     machine
 }
 
-/// Commissioning names disks as the kernel finds them then.
+/// Swaps two disk names, as commissioning does when the kernel detects disks in another order.
 async fn swap_names(maas: &Client, machine: &MachineHandle) {
     let [one, two] = [disk(machine, "sdc").await.id, disk(machine, "sdd").await.id];
     let disks = maas.block_devices(machine.system_id());
@@ -249,14 +253,14 @@ async fn swap_names(maas: &Client, machine: &MachineHandle) {
 }
 
 #[tokio::test]
-async fn a_disk_is_found_by_what_it_says_of_itself() {
+async fn disk_is_matched_by_hardware_identity_after_rename() {
     let (testbed, maas) = testbed().await;
-    let machine = machine_with_twins(&maas).await;
+    let machine = machine_with_similar_disks(&maas).await;
     let data = |disk: DiskDescription| {
         let disk = disk.filesystem(filesystem("xfs", "/srv"));
         MachineDescription::new().disks([disk])
     };
-    // Found by its name alone, it may be another one tomorrow: `plan` says so, and what to write instead.
+    // Device names are unstable, so `plan` warns and suggests a stable selector.
     let by_name = data(DiskDescription::new().name("sdc"));
     let planned = machine.plan(&by_name).await.unwrap();
     let doubts = &planned[0].found_by_name;
@@ -274,11 +278,11 @@ async fn a_disk_is_found_by_what_it_says_of_itself() {
     for description in [&by_serial, &described] {
         assert_eq!(machine.plan(description).await.unwrap(), []);
     }
-    // By its name it is another disk now.
+    // The name now refers to a different disk.
     let error = machine.plan(&by_name).await.unwrap_err();
     assert!(error.message().contains("\"sdd\" and \"sdc\""), "{error}");
 
-    // What was described fits another machine of the kind, whose disks have other serial numbers.
+    // The description also applies to a similar machine whose disks have different serial numbers.
     let mut of_a_kind = described.clone();
     let disks = of_a_kind.disks.get_or_insert_default();
     disks.retain(|disk| disk.identity.is_some());
@@ -286,7 +290,7 @@ async fn a_disk_is_found_by_what_it_says_of_itself() {
         disk.identity = disk.identity.take().map(|text| text.replace("s-", "t-"));
     }
     machine.plan(&of_a_kind).await.unwrap();
-    // One of them alone has gone.
+    // Planning fails if only some of the identified disks are missing.
     let mut half = of_a_kind;
     half.disks.as_mut().unwrap()[0]
         .identity
@@ -297,7 +301,7 @@ async fn a_disk_is_found_by_what_it_says_of_itself() {
         "{error}"
     );
 
-    // Two disks that say the same cannot be told apart.
+    // Two disks with the same serial number are ambiguous.
     let disks = maas.block_devices(machine.system_id());
     let same = UpdateBlockDevice::new().serial("S-ONE");
     disks.update("sdc", &same).await.unwrap();
@@ -306,7 +310,7 @@ async fn a_disk_is_found_by_what_it_says_of_itself() {
         error.message().contains("match the entry \"data\""),
         "{error}"
     );
-    // Also where another description takes one of them first.
+    // They remain ambiguous even if another entry claims one of them first.
     let beside = by_serial.clone().disks([
         DiskDescription::new().name("sdc"),
         DiskDescription::new().name("data").serial("S-ONE"),
@@ -334,9 +338,9 @@ fn volumes() -> MachineDescription {
             .volumes([volume("data", "/srv"), volume("log", "/var/log")])])
 }
 
-/// Several programs apply one description at once. Where one of them said that all is done, it stays so.
+/// Two clients apply the same description concurrently. If either succeeds, the machine must end up matching it.
 #[tokio::test]
-async fn no_program_undoes_what_another_has_done() {
+async fn concurrent_applies_do_not_undo_each_other() {
     let (testbed, maas) = testbed().await;
     let wanted = volumes();
     let mut finished = 0;
@@ -367,11 +371,11 @@ async fn no_program_undoes_what_another_has_done() {
     testbed.stop().await;
 }
 
-/// A program that fails puts back its own steps, and nothing that others have changed since.
+/// A failed apply rolls back its own steps and keeps changes by other processes.
 #[tokio::test]
 async fn rollback_preserves_changes_by_other_processes() {
     let (testbed, maas) = testbed().await;
-    let machine = machine_with_twins(&maas).await;
+    let machine = machine_with_similar_disks(&maas).await;
     let before = machine.get().await.unwrap();
     let wanted = volumes().zone("zone-b").disks([DiskDescription::new()
         .name("sdd")
@@ -423,15 +427,15 @@ async fn rollback_preserves_changes_by_other_processes() {
     testbed.stop().await;
 }
 
-/// The next version of a server may lack a call: `maasserver/api/gone.py` of MAAS 4 has the VM hosts.
+/// A later MAAS version may remove a call. MAAS 4 lists the VM host endpoints in `maasserver/api/gone.py`.
 #[tokio::test]
-async fn the_last_version_that_has_a_call_is_known() {
+async fn removed_call_warns_on_last_supported_version_and_fails_on_later_versions() {
     let region = |version: &str| {
         let version = json!({ "version": version, "subversion": "", "capabilities": [] });
         let transport = RecordedTransport::new()
             .on("GET", "/MAAS/api/2.0/version/", 200, version.to_string())
             .on("GET", "/MAAS/api/2.0/vm-hosts/", 200, "[]");
-        recorded(transport)
+        replay_client(transport)
     };
     let (said, heard) = std::sync::mpsc::channel();
     let say = move |message: &str| said.send(message.to_owned()).unwrap();

@@ -1,4 +1,4 @@
-//! The tests of the MAAS client, as one program.
+//! The integration tests of the MAAS client, built as one binary.
 
 #![allow(clippy::unwrap_used, clippy::expect_used)]
 

@@ -1,4 +1,4 @@
-//! Objects in the place of their keys, as the other languages give them: each is taken for what it is.
+//! Tests the type checks on objects that the language bindings pass instead of IDs or names.
 
 #![allow(clippy::unwrap_used)]
 
@@ -9,13 +9,13 @@ use maas_client::{
 };
 use serde_json::{Value, json};
 
-/// An object as a server sent it, with its kinds.
+/// Adds the type tags of `T` to a JSON object.
 fn object<T: Recorded>(mut fields: Value) -> Value {
     fields[KIND] = T::record().kinds().into();
     fields
 }
 
-/// Whatever is sent here fails with `CONNECT`.
+/// Invokes a call against a closed port, so that any request that is sent fails with `CONNECT`.
 async fn call(name: &str, given: Value) -> Error {
     let client = Client::builder("http://127.0.0.1:9/MAAS")
         .api_key("aaaa:bbbb:cccc".parse().unwrap())
@@ -32,7 +32,7 @@ async fn call(name: &str, given: Value) -> Error {
 }
 
 #[tokio::test]
-async fn an_object_of_another_kind_is_refused_before_anything_is_sent() {
+async fn object_of_wrong_type_is_rejected_before_sending() {
     let pool = object::<ResourcePool>(json!({"id": 1, "name": "default"}));
     let vlan = object::<Vlan>(json!({"id": 5001}));
     let device = object::<Device>(json!({"system_id": "abcdef"}));
@@ -70,7 +70,7 @@ async fn an_object_of_another_kind_is_refused_before_anything_is_sent() {
 }
 
 #[tokio::test]
-async fn an_object_that_names_the_right_thing_is_taken() {
+async fn object_of_compatible_type_is_accepted() {
     let node = json!({"system_id": "abcdef"});
     for (name, given) in [
         (
@@ -106,7 +106,7 @@ async fn an_object_that_names_the_right_thing_is_taken() {
 }
 
 #[test]
-fn a_handle_is_named_by_the_key_that_it_wants() {
+fn handle_key_is_extracted_and_type_checked() {
     let fabric = json!({"id": 3, "name": "lab"});
     for (class, name, given, key) in [
         ("Vlans", "fabric", object::<Fabric>(fabric), json!("3")),
@@ -175,7 +175,7 @@ fn a_handle_is_named_by_the_key_that_it_wants() {
 }
 
 #[tokio::test]
-async fn what_palette_shows_of_a_region_names_the_object_in_maas() {
+async fn palette_maas_zone_is_accepted_only_as_a_zone() {
     let zone = json!({"name": "az1", KIND: ["palette_client::MaasZone"]});
     let taken = call("Machines.list", json!({"zone": zone})).await;
     assert_eq!(taken.kind(), ErrorKind::Connect, "{taken}");

@@ -1,5 +1,5 @@
-//! What operators do, against a simulated region: a machine as it should be, one that is simply there, a deployment with a
-//! diagnosis, a watch, images, log-in.
+//! Tests operator workflows against a simulated region: descriptions, enlistment, deployment, watches, images and
+//! login.
 
 #![allow(clippy::unwrap_used)]
 
@@ -52,7 +52,7 @@ fn filesystem(fstype: &str, place: &str) -> FilesystemDescription {
 }
 
 #[tokio::test]
-async fn a_described_machine_is_made_so_once_and_stays_so() {
+async fn applying_a_description_is_idempotent() {
     let (testbed, maas) = testbed().await;
     let machine = maas.machines().find("node12").await.unwrap();
     let handle = maas.machine(&machine);
@@ -122,7 +122,7 @@ async fn a_described_machine_is_made_so_once_and_stays_so() {
         (2, LinkMode::Auto)
     );
 
-    // What it is can be written out, and is then as it should be.
+    // Planning the machine's own description shows no differences.
     let described = handle.description().await.unwrap();
     assert_eq!(handle.plan(&described).await.unwrap(), []);
     handle.deploy(&DeployOptions::new()).await.unwrap();
@@ -131,7 +131,7 @@ async fn a_described_machine_is_made_so_once_and_stays_so() {
 }
 
 #[tokio::test]
-async fn another_description_replaces_what_was_there() {
+async fn new_description_replaces_existing_storage_layout() {
     let (testbed, maas) = testbed().await;
     let handle = maas.machine(&maas.machines().find("node12").await.unwrap());
     let flat = handle.description().await.unwrap();
@@ -162,7 +162,7 @@ async fn another_description_replaces_what_was_there() {
 }
 
 #[tokio::test]
-async fn a_description_that_does_not_fit_says_what_there_is() {
+async fn infeasible_description_is_rejected_with_details() {
     let (testbed, maas) = testbed().await;
     let handle = maas.machine(&maas.machines().find("node12").await.unwrap());
     let disks = |disk: DiskDescription| MachineDescription::new().disks(vec![disk]);
@@ -175,7 +175,7 @@ async fn a_description_that_does_not_fit_says_what_there_is() {
     assert_eq!(error.kind(), ErrorKind::InvalidInput);
     assert!(error.message().contains("\"big\""), "{error}");
     assert!(error.to_string().contains("disks: sda (100 GB)"), "{error}");
-    // What is there must not be deleted for it.
+    // A description that does not fit must not delete existing partitions.
     let before = handle.describe().await.unwrap();
     let partition = PartitionDescription::new().size(99_999_000_000);
     let crowded = disks(
@@ -203,7 +203,7 @@ async fn a_description_that_does_not_fit_says_what_there_is() {
 }
 
 #[tokio::test]
-async fn a_machine_is_ensured_once() {
+async fn ensure_is_idempotent() {
     let (testbed, maas) = testbed().await;
     let power = PowerParameters::new()
         .with("power_address", "10.250.0.1")
@@ -237,7 +237,7 @@ async fn a_machine_is_ensured_once() {
 }
 
 #[tokio::test]
-async fn the_next_machine_has_its_turn_when_one_fails() {
+async fn deploy_any_tries_next_machine_after_failure() {
     let (testbed, maas) = testbed().await;
     testbed
         .region()
@@ -268,7 +268,7 @@ async fn the_next_machine_has_its_turn_when_one_fails() {
 }
 
 #[tokio::test]
-async fn a_deployment_touches_no_machine_that_it_did_not_get_and_keeps_none() {
+async fn rejected_allocation_or_deployment_leaves_machine_ready() {
     let (testbed, maas) = testbed().await;
     let wanted = |series| {
         DeployAny::new()
@@ -299,7 +299,7 @@ async fn a_deployment_touches_no_machine_that_it_did_not_get_and_keeps_none() {
 }
 
 #[tokio::test]
-async fn what_maas_would_refuse_is_known_before() {
+async fn check_deployment_predicts_maas_rejections() {
     let (testbed, maas) = testbed().await;
     let handle = maas.machine(&maas.machines().find("node12").await.unwrap());
     let blank = StorageLayoutOptions::new();
@@ -343,14 +343,15 @@ async fn what_maas_would_refuse_is_known_before() {
         .unwrap()
         .message;
     assert!(message.contains("ubuntu/jammy"), "{message}");
-    // MAAS knows a release by its number, too, and the latest one by its system: `083-deploy-series-number` and `102-deploy-system-alone` of the
-    // recorded rules. A kernel that is none leaves the choice to MAAS: `get_working_kernel` of `utils/osystems.py`.
+    // MAAS also accepts a release number, or an OS name for its latest release: see the recordings
+    // `083-deploy-series-number` and `102-deploy-system-alone`. For a non-specific kernel name, MAAS chooses the
+    // kernel: see `get_working_kernel` in `utils/osystems.py`.
     for series in ["22.04", "ubuntu/22.04", "ubuntu", "centos7"] {
         let options = DeployOptions::new().distro_series(series);
         let checks = check(options.hwe_kernel("generic")).await;
         assert!(checks.iter().any(|check| check.deployable), "{checks:?}");
     }
-    // Other systems are installed with a kernel of Ubuntu: `094-deploy-kernel-custom-image`.
+    // Other operating systems are installed with an Ubuntu kernel: see `094-deploy-kernel-custom-image`.
     for series in ["custom/golden", "centos7"] {
         for (kernel, is_there) in [("ga-22.04", true), ("ga-99.04", false)] {
             let checks = check(
@@ -368,7 +369,7 @@ async fn what_maas_would_refuse_is_known_before() {
     }
     let checks = check(DeployOptions::new().distro_series("centos/jammy")).await;
     assert!(checks.iter().all(|check| !check.deployable), "{checks:?}");
-    // Images of users bring what they need: `Node.retrieve_storage_layout_issues`.
+    // Custom images bring their own storage layout: see `Node.retrieve_storage_layout_issues`.
     let checks = check(DeployOptions::new().distro_series("custom/golden")).await;
     let of_node12 = checks.iter().find(|check| check.hostname == "node12");
     let problems = &of_node12.unwrap().problems;
@@ -393,7 +394,7 @@ async fn what_maas_would_refuse_is_known_before() {
 }
 
 #[tokio::test]
-async fn a_watch_tells_what_is_there_and_then_what_happens() {
+async fn watch_reports_existing_machines_then_changes() {
     let (testbed, maas) = testbed().await;
     let filter = MachineFilter::new().hostname(["node01", "node02"]);
     let mut watch = maas.machines().watch(&filter);
@@ -419,7 +420,7 @@ async fn a_watch_tells_what_is_there_and_then_what_happens() {
 }
 
 #[tokio::test]
-async fn each_of_many_has_its_own_outcome() {
+async fn bulk_operations_report_an_outcome_per_machine() {
     let (testbed, maas) = testbed().await;
     let ids = ["p77gwg", "zzzzzz", "gfgygt"];
     let outcomes = maas
@@ -440,7 +441,7 @@ async fn each_of_many_has_its_own_outcome() {
 }
 
 #[tokio::test]
-async fn a_tag_for_machines_that_are_not_there_is_an_error() {
+async fn tagging_nonexistent_machines_fails() {
     let (testbed, maas) = testbed().await;
     let tags = maas.tags();
     let add = |ids: &[&str]| UpdateTagNodes::new().add(ids.to_vec());
@@ -451,7 +452,7 @@ async fn a_tag_for_machines_that_are_not_there_is_an_error() {
             .added,
         1
     );
-    // One request, as long as all are there.
+    // If all machines exist, one request is enough.
     assert_eq!(testbed.history().requests().len(), 1);
 
     let wrong = add(&["p77gwg", "zzzzzz", "node02"]);
@@ -465,7 +466,7 @@ async fn a_tag_for_machines_that_are_not_there_is_an_error() {
     let named = maas.machines().find("node02").await.unwrap();
     assert!(named.tag_names.contains(&"ssd".to_owned()));
 
-    // Those that are gone have lost it. A host that there never was is a mistake all the same.
+    // Removing a tag from a possibly deleted system ID succeeds, but an unknown hostname is still an error.
     let remove = |id: &str| UpdateTagNodes::new().remove(id);
     assert_eq!(
         tags.update_nodes("ssd", &remove("zzzzzz"))
@@ -480,7 +481,7 @@ async fn a_tag_for_machines_that_are_not_there_is_an_error() {
     let error = tags.update_nodes("ssd", &unknown).await.unwrap_err();
     assert!(error.message().contains("rack.example.com"), "{error}");
 
-    // MAAS does not say which ones it misses.
+    // MAAS does not name the missing machines, so the client adds them to the hint.
     let machines = maas.machines();
     let moved = machines.set_zone("zone-b", ["p77gwg", "zzzzzz"]).await;
     let error = moved.unwrap_err();
@@ -490,7 +491,7 @@ async fn a_tag_for_machines_that_are_not_there_is_an_error() {
 }
 
 #[tokio::test]
-async fn what_is_as_asked_is_a_success() {
+async fn call_succeeds_if_object_is_already_in_requested_state() {
     let (testbed, maas) = testbed().await;
     let deployed = maas.machine("gfgygt");
     assert!(!deployed.lock(None).await.unwrap().unchanged);
@@ -510,7 +511,7 @@ async fn what_is_as_asked_is_a_success() {
 }
 
 #[tokio::test]
-async fn an_image_is_uploaded_in_parts_and_once() {
+async fn image_upload_is_chunked_and_idempotent() {
     let (testbed, maas) = testbed().await;
     let content: Vec<u8> = (0_u32..1_300_000).flat_map(u32::to_le_bytes).collect();
     let mut file = tempfile::NamedTempFile::new().unwrap();
@@ -547,7 +548,7 @@ async fn an_image_is_uploaded_in_parts_and_once() {
     let shared = images.upload("custom/shared", "amd64/generic", path, &options);
     let shared = shared.await.unwrap();
     assert!(shared.sets.values().all(|set| set.complete), "{shared:?}");
-    // Since then, MAAS does not cut `custom/` off: `BootResourceForm.clean_name`.
+    // MAAS 3.8 no longer strips `custom/`: see `BootResourceForm.clean_name`.
     let requests = testbed.history().requests();
     let created = requests.iter().rfind(|it| it.method == "POST").unwrap();
     let body = format!("{created:?}");
@@ -572,7 +573,7 @@ async fn an_image_is_uploaded_in_parts_and_once() {
 }
 
 #[tokio::test]
-async fn a_password_leads_to_a_key() {
+async fn password_login_returns_api_key() {
     let (testbed, _) = testbed().await;
     let guest = Client::builder(testbed.maas_url()).build().unwrap();
     let error = guest.whoami().await.unwrap_err();
@@ -600,7 +601,7 @@ async fn a_password_leads_to_a_key() {
 }
 
 #[tokio::test]
-async fn disks_are_asked_for_by_types() {
+async fn machines_are_filtered_by_typed_disk_constraints() {
     let (testbed, maas) = testbed().await;
     let filter = MachineFilter::new()
         .status(NodeStatus::Ready)
@@ -627,7 +628,7 @@ async fn machine_with_data(maas: &Client) -> maas_client::MachineHandle {
 }
 
 #[tokio::test]
-async fn what_a_description_does_not_mention_stays() {
+async fn apply_preserves_configuration_that_description_omits() {
     let (testbed, maas) = testbed().await;
     let handle = machine_with_data(&maas).await;
     let mounted = || async {
@@ -646,7 +647,7 @@ async fn what_a_description_does_not_mention_stays() {
         .tags(Vec::<String>::new());
     assert_eq!(handle.apply(&nothing).await.unwrap(), Vec::<String>::new());
 
-    // The tags of others, and those that MAAS gives by a definition.
+    // Existing tags are kept, including automatic tags.
     let before = handle.get().await.unwrap().tag_names;
     let tags = MachineDescription::new().tags(["database"]);
     handle.apply(&tags).await.unwrap();
@@ -656,7 +657,7 @@ async fn what_a_description_does_not_mention_stays() {
     handle.apply(&gone).await.unwrap();
     assert_eq!(handle.get().await.unwrap().tag_names, before);
 
-    // A partition that cannot stay is named, and nothing is begun.
+    // If an omitted partition would be deleted, the error names it before any change is made.
     let two = [
         PartitionDescription::new().size(20_000_000_000),
         PartitionDescription::new(),
@@ -689,7 +690,7 @@ async fn what_a_description_does_not_mention_stays() {
 }
 
 #[tokio::test]
-async fn a_step_that_fails_after_all_leaves_the_machine_as_it_was() {
+async fn failed_step_rolls_back_earlier_steps() {
     let (testbed, maas) = testbed().await;
     let handle = machine_with_data(&maas).await;
     let before = handle.describe().await.unwrap();
@@ -724,7 +725,7 @@ async fn a_step_that_fails_after_all_leaves_the_machine_as_it_was() {
 }
 
 #[tokio::test]
-async fn no_condition_no_destruction() {
+async fn destructive_apply_each_requires_a_filter() {
     let (testbed, maas) = testbed().await;
     let description = |text| serde_json::from_str(text).unwrap();
     let disks = description(

@@ -1,11 +1,11 @@
-//! What belongs to an object, through its handle.
+//! Tests access to child resources through a handle.
 
 use maas_client::CreateVlanOptions;
 
 use crate::operations::testbed;
 
 #[tokio::test]
-async fn a_list_of_parts_has_the_calls_of_its_collection() {
+async fn child_accessor_lists_resources_and_exposes_their_calls() {
     let (testbed, maas) = testbed().await;
     let machine = maas.machine(&maas.machines().find("node02").await.unwrap());
     let (cards, disks) = tokio::try_join!(machine.interfaces(), machine.block_devices()).unwrap();

@@ -1,4 +1,4 @@
-//! What a real MAAS sent is read without loss, and what it refused is classified.
+//! Checks that recorded MAAS responses are decoded without loss and that recorded errors are classified.
 
 #![allow(clippy::unwrap_used)]
 
@@ -12,8 +12,8 @@ use maas_client::{
 };
 use serde_json::{Value, json};
 
-/// What an answer lost on its way through the description of its type: values that changed, and fields without a name.
-fn lost(path: &str, kind: &Type, sent: &Value, written: &Value) -> Option<String> {
+/// Returns the first loss from normalizing a response to its type: a changed value or an unknown field.
+fn find_data_loss(path: &str, kind: &Type, sent: &Value, written: &Value) -> Option<String> {
     let kind = kind.required().0;
     match (kind, sent, written) {
         (_, Value::Null, _) => {
@@ -37,7 +37,7 @@ fn lost(path: &str, kind: &Type, sent: &Value, written: &Value) -> Option<String
                 .unwrap_or_default();
             let found = records.iter().find(|(name, _)| *name == tag);
             let (_, record) = found.or(records.last()).unwrap();
-            lost(path, &Type::Record(*record), sent, written)
+            find_data_loss(path, &Type::Record(*record), sent, written)
         }
         (Type::Record(record), Value::Object(object), _) => {
             let record = record();
@@ -46,15 +46,15 @@ fn lost(path: &str, kind: &Type, sent: &Value, written: &Value) -> Option<String
                 match record.place(name) {
                     Some(at) => {
                         let field = &record.fields[at];
-                        lost(&path, &field.kind, value, &written[field.name])
+                        find_data_loss(&path, &field.kind, value, &written[field.name])
                     }
                     None => Some(format!("{path}: `{}` has no such field", record.name)),
                 }
             })
         }
-        (Type::Map(kind), Value::Object(object), _) => object
-            .iter()
-            .find_map(|(name, value)| lost(&format!("{path}.{name}"), kind, value, &written[name])),
+        (Type::Map(kind), Value::Object(object), _) => object.iter().find_map(|(name, value)| {
+            find_data_loss(&format!("{path}.{name}"), kind, value, &written[name])
+        }),
         (Type::List(kind) | Type::Elements(kind), Value::Array(sent), Value::Array(written))
             if sent.len() == written.len() =>
         {
@@ -62,7 +62,7 @@ fn lost(path: &str, kind: &Type, sent: &Value, written: &Value) -> Option<String
                 .zip(written)
                 .enumerate()
                 .find_map(|(index, (sent, written))| {
-                    lost(&format!("{path}[{index}]"), kind, sent, written)
+                    find_data_loss(&format!("{path}[{index}]"), kind, sent, written)
                 })
         }
         (Type::Choice(choices), Value::Number(number), _) => {
@@ -78,7 +78,7 @@ fn lost(path: &str, kind: &Type, sent: &Value, written: &Value) -> Option<String
         (Type::Secret | Type::Secrets, _, _) => None,
         (Type::Number, Value::String(text), Value::Null) if text.is_empty() => None,
         (Type::Time, Value::String(sent), Value::String(written)) => {
-            // The parts of a time come in another order.
+            // The timestamp formats differ, so compare only the minutes.
             let minutes = |text: &str| text.split(':').nth(1).map(str::to_owned);
             (minutes(sent) != minutes(written)).then(|| format!("{path}: {sent} became {written}"))
         }
@@ -90,36 +90,38 @@ fn lost(path: &str, kind: &Type, sent: &Value, written: &Value) -> Option<String
     }
 }
 
-/// Where two values differ; `1.0` is 1.
-fn differs(path: &str, one: &Value, other: &Value) -> Option<String> {
+/// Returns the first difference between two values. `1.0` equals `1`.
+fn find_difference(path: &str, one: &Value, other: &Value) -> Option<String> {
     match (one, other) {
         (Value::Object(one), Value::Object(other)) if one.len() == other.len() => {
             one.iter().find_map(|(key, value)| {
                 let other = other.get(key).unwrap_or(&Value::Null);
-                differs(&format!("{path}.{key}"), value, other)
+                find_difference(&format!("{path}.{key}"), value, other)
             })
         }
         (Value::Array(one), Value::Array(other)) if one.len() == other.len() => one
             .iter()
             .zip(other)
             .enumerate()
-            .find_map(|(index, (one, other))| differs(&format!("{path}[{index}]"), one, other)),
+            .find_map(|(index, (one, other))| {
+                find_difference(&format!("{path}[{index}]"), one, other)
+            }),
         (Value::Number(one), Value::Number(other)) if one.as_f64() == other.as_f64() => None,
         _ => (one != other).then(|| format!("{path}: {one} and {other}")),
     }
 }
 
-fn lossless(name: &str, kind: &Type, sent: &Value) -> Option<String> {
+fn check_lossless(name: &str, kind: &Type, sent: &Value) -> Option<String> {
     match normal(kind, sent.to_string().as_bytes()) {
         Ok(written) => {
             let written = serde_json::from_str(&written).unwrap();
-            lost("", kind, sent, &written).map(|lost| format!("{name}: {lost}"))
+            find_data_loss("", kind, sent, &written).map(|lost| format!("{name}: {lost}"))
         }
         Err(error) => Some(format!("{name}: {error}")),
     }
 }
 
-/// Every machine in every answer, whatever was asked.
+/// Collects all machine objects in a response, at any depth.
 fn machines_in(value: &Value, found: &mut Vec<Value>) {
     match value {
         Value::Object(object)
@@ -145,13 +147,18 @@ fn every_recorded_machine_is_read_without_loss() {
         let mut machines = Vec::new();
         machines_in(&json, &mut machines);
         for sent in machines {
-            assert_eq!(lossless(&exchange.name, &Machine::TYPE, &sent), None);
+            assert_eq!(check_lossless(&exchange.name, &Machine::TYPE, &sent), None);
             let machine: Machine = serde_json::from_value(sent.clone()).unwrap();
-            // What other languages get is made from the description instead of the type, and must be the same.
+            // The language bindings decode with the type description instead of the Rust type. The results must match.
             let written = serde_json::to_value(&machine).unwrap();
             let described = normal(&Machine::TYPE, sent.to_string().as_bytes()).unwrap();
             let described: Value = serde_json::from_str(&described).unwrap();
-            assert_eq!(differs("", &written, &described), None, "{}", exchange.name);
+            assert_eq!(
+                find_difference("", &written, &described),
+                None,
+                "{}",
+                exchange.name
+            );
             assert_eq!(
                 machine.status.label(),
                 machine.status_name,
@@ -173,7 +180,7 @@ fn every_recorded_machine_is_read_without_loss() {
 }
 
 #[test]
-fn every_recorded_answer_is_read_without_loss() {
+fn every_recorded_response_is_read_without_loss() {
     let mut calls = BTreeSet::new();
     let mut problems = Vec::new();
     for exchange in exchanges() {
@@ -185,7 +192,7 @@ fn every_recorded_answer_is_read_without_loss() {
         else {
             continue;
         };
-        // An answer wrapped on request is no JSON any more.
+        // A JSONP response is not plain JSON.
         if exchange.request.path.contains("callback=") {
             continue;
         }
@@ -193,9 +200,9 @@ fn every_recorded_answer_is_read_without_loss() {
             continue;
         };
         let meant = operation.answer.map_or(json, |part| &json[part]);
-        // Deletions and the like answer nothing that is read.
+        // Skip calls without a typed response.
         if !matches!(call.answer, Type::Nothing | Type::Bytes | Type::Secrets) {
-            problems.extend(lossless(&exchange.name, &call.answer, meant));
+            problems.extend(check_lossless(&exchange.name, &call.answer, meant));
             calls.insert(call.name);
         }
     }
@@ -233,7 +240,7 @@ async fn send(exchange: &Exchange) -> Result<(), maas_client::Error> {
         .map(drop)
 }
 
-/// One line for each refusal: status, code, refused fields, message, hint.
+/// Snapshots one line per error response: status, code, rejected fields, message and hint.
 #[tokio::test]
 async fn every_recorded_refusal_is_classified() {
     let mut table = Vec::new();
@@ -281,7 +288,7 @@ async fn every_recorded_refusal_is_classified() {
 }
 
 #[tokio::test]
-async fn the_recorded_list_arrives_whole_and_one_bad_machine_spoils_only_itself() {
+async fn one_malformed_machine_does_not_fail_the_list() {
     let all = exchanges()
         .into_iter()
         .find(|exchange| exchange.name == "machines-all-initial")
@@ -313,9 +320,9 @@ async fn the_recorded_list_arrives_whole_and_one_bad_machine_spoils_only_itself(
     assert!(error.message().contains("[3].memory"), "{error}");
 }
 
-/// MAAS says of each parameter of its power drivers whether it is secret.
+/// MAAS reports whether each power driver parameter is secret.
 #[test]
-fn parameters_of_bmcs_are_as_secret_as_the_region_says() {
+fn secret_power_parameters_match_maas_driver_metadata() {
     let name = "op=describe_power_types";
     let exchanges = exchanges();
     let mut exchanges = exchanges.iter();

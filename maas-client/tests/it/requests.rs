@@ -1,4 +1,4 @@
-//! What every call sends, without a server.
+//! Tests the request that each call builds, without a server.
 
 #![allow(clippy::unwrap_used)]
 
@@ -17,16 +17,17 @@ use serde_json::{Map, Value, json};
 
 type Request = http::Request<bytes::Bytes>;
 
-/// Futures of calls may move between threads.
-fn movable<F: Future + Send>(future: F) -> F {
+/// Asserts at compile time that a future is `Send`.
+fn assert_send<F: Future + Send>(future: F) -> F {
     future
 }
 
-/// Sends every call, with every option set where there are any, and tells what each sent. Nothing is recorded, so nothing is answered.
-async fn everything(maas: &Client, transport: &RecordedTransport) -> Vec<(Error, Request)> {
+/// Sends each call with its options set, and returns its error and request. All calls fail, because the transport has
+/// no responses.
+async fn send_all_calls(maas: &Client, transport: &RecordedTransport) -> Vec<(Error, Request)> {
     let (mut errors, mut before) = (Vec::new(), 0);
     let mut sent = |error: Option<Error>| {
-        // Some calls ask for the version first, and some look at the object after a refusal.
+        // Some calls request the version first, and some read the object after an error.
         let mut requests = transport.requests().split_off(before);
         before += requests.len();
         let of_version = |request: &Request| request.uri().path().ends_with("/version/");
@@ -34,7 +35,7 @@ async fn everything(maas: &Client, transport: &RecordedTransport) -> Vec<(Error,
         errors.push((error.unwrap(), requests.swap_remove(own.unwrap_or(0))));
     };
     macro_rules! send {
-        ($($call:expr),* $(,)?) => { $(sent(movable($call).await.err());)* };
+        ($($call:expr),* $(,)?) => { $(sent(assert_send($call).await.err());)* };
     }
     let filter = MachineFilter::new()
         .hostname(["node01", "node02"])
@@ -235,7 +236,7 @@ async fn every_operation_sends_what_the_api_wants() {
         .build()
         .unwrap()
         .with_response_log(ResponseLog::default());
-    let lines: Vec<_> = everything(&maas, &transport)
+    let lines: Vec<_> = send_all_calls(&maas, &transport)
         .await
         .iter()
         .map(|(error, request)| {
@@ -252,7 +253,7 @@ async fn every_operation_sends_what_the_api_wants() {
     insta::assert_snapshot!(lines.join("\n"));
 }
 
-/// Some value of a type, as other languages give it.
+/// Returns a sample value of a type, as the language bindings would pass it.
 fn sample(kind: &Type) -> Value {
     match kind.required().0 {
         Type::Boolean => true.into(),
@@ -272,7 +273,7 @@ fn sample(kind: &Type) -> Value {
     }
 }
 
-/// Every argument of every call has its place in the request, also where no test of its own sends it.
+/// Every argument must appear in the request, including arguments that no other test covers.
 #[test]
 fn every_argument_is_sent() {
     for (call, operation) in operations(maas_client::CALLS) {
@@ -287,7 +288,7 @@ fn every_argument_is_sent() {
             .iter()
             .filter(|block| block.class == class)
             .flat_map(|block| block.keys);
-        // Two spellings of one thing exclude each other.
+        // The plain and base64 forms of a field are mutually exclusive.
         let fields = || {
             call.fields()
                 .filter(|field| !field.name.ends_with("_base64"))
@@ -319,9 +320,9 @@ fn every_argument_is_sent() {
     }
 }
 
-/// MAAS leaves it out, so that a variable that is not set would mean every machine.
+/// MAAS ignores an empty filter value, so an unset variable would select every machine.
 #[test]
-fn an_empty_text_is_refused_in_every_list_of_conditions() {
+fn every_list_filter_rejects_empty_strings() {
     let mut lists = 0;
     for (call, operation) in operations(maas_client::CALLS) {
         let in_path = operation.path.split('{').skip(1).map(|part| {
@@ -335,7 +336,7 @@ fn an_empty_text_is_refused_in_every_list_of_conditions() {
                     let is_filter = record().input.as_ref().is_some_and(|input| input.filter);
                     if is_filter { record().fields } else { &[] }
                 }
-                // Without them the call is about all there are.
+                // An optional list of objects is also a filter: omitting it selects all objects.
                 Type::Optional(Type::List(_)) if !argument.of.is_empty() => {
                     std::slice::from_ref(argument)
                 }
@@ -360,7 +361,7 @@ fn an_empty_text_is_refused_in_every_list_of_conditions() {
 }
 
 #[tokio::test]
-async fn nothing_is_sent_for_an_empty_condition() {
+async fn empty_filter_value_is_rejected_before_sending() {
     let transport = Arc::new(RecordedTransport::new());
     let maas = Client::builder("http://10.11.12.13:5240/MAAS")
         .api_key("consumer:token:secret".parse().unwrap())

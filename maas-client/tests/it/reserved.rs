@@ -1,4 +1,4 @@
-//! Free machines that come back to a pool are chosen by nobody else.
+//! Checks that allocation skips free machines that are reserved for a machine pool.
 
 use maas_client::{
     AllocateOptions, Client, CreateTag, DeployAny, DeployOptions, ErrorKind, MachineFilter,
@@ -9,7 +9,7 @@ use crate::operations::testbed;
 
 const TAG: &str = "palette-maas_lab_storage";
 
-/// Gives machines the tag that a pool gives to its own.
+/// Adds a pool's reservation tag to machines.
 async fn reserve(maas: &Client, tag: &str, hostnames: &[&str]) {
     maas.tags().create(tag, &CreateTag::new()).await.unwrap();
     let filter = MachineFilter::new().hostname(hostnames);
@@ -20,7 +20,7 @@ async fn reserve(maas: &Client, tag: &str, hostnames: &[&str]) {
 }
 
 #[tokio::test]
-async fn maas_chooses_no_machine_of_a_pool() {
+async fn allocation_skips_machines_reserved_for_a_pool() {
     let (testbed, maas) = testbed().await;
     let any = AllocateOptions::new().zone("zone-a");
     let dry = any.clone().dry_run(true);
@@ -33,7 +33,7 @@ async fn maas_chooses_no_machine_of_a_pool() {
     let handle = maas.machine(&cheapest);
     handle.wait_released(&WaitOptions::new()).await.unwrap();
 
-    // From now on it is not even asked for, also after a pool is gone.
+    // Later allocations also avoid the reserved machine, even after another pool's tag is deleted.
     maas.tags().delete("palette-maas_lab_gone").await.unwrap();
     testbed.history().clear();
     let next = maas.machines().allocate(&any).await.unwrap();
@@ -56,7 +56,7 @@ async fn maas_chooses_no_machine_of_a_pool() {
 }
 
 #[tokio::test]
-async fn where_only_machines_of_pools_are_free_the_error_says_so() {
+async fn error_explains_that_all_free_machines_are_reserved() {
     let (testbed, maas) = testbed().await;
     let gpus = MachineFilter::new().tags("gpu").status(NodeStatus::Ready);
     let free = maas.machines().list(&gpus).await.unwrap();

@@ -1,4 +1,4 @@
-//! Lists, and things that exist already, arrive at a region as they were meant.
+//! Tests list values, duplicate objects and references to existing objects.
 
 use maas_client::{
     CreateDnsResource, CreateUser, CreateVlan, ErrorKind, InterfaceDescription, LinkDescription,
@@ -9,7 +9,7 @@ use serde_json::json;
 use crate::operations::testbed;
 
 #[tokio::test]
-async fn all_addresses_of_a_name_and_all_values_of_a_setting_arrive() {
+async fn dns_resources_and_settings_store_all_list_values() {
     let (testbed, maas) = testbed().await;
     let names = maas.dns_resources();
     let domain = maas.domains().list().await.unwrap().complete().unwrap();
@@ -42,7 +42,7 @@ async fn all_addresses_of_a_name_and_all_values_of_a_setting_arrive() {
 }
 
 #[tokio::test]
-async fn users_and_keys_that_exist_are_named_at_once() {
+async fn duplicate_user_or_ssh_key_fails_with_already_exists() {
     let (testbed, maas) = testbed().await;
     let password = Secret::new("pw");
     let error = maas
@@ -60,7 +60,7 @@ async fn users_and_keys_that_exist_are_named_at_once() {
 }
 
 #[tokio::test]
-async fn a_vlan_is_named_by_its_tag_or_its_number() {
+async fn vlan_is_resolved_by_vid_or_id() {
     let (testbed, maas) = testbed().await;
     let machine = maas.machines().find("node02").await.unwrap();
     let fabric = machine.interface_set[0].vlan.as_ref().unwrap().fabric_id;

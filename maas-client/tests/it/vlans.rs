@@ -7,7 +7,7 @@ use testbed::Testbed;
 use crate::operations::client;
 
 #[tokio::test]
-async fn both_rack_controllers_of_a_vlan_can_go_at_once() {
+async fn one_vlan_update_clears_both_rack_controllers() {
     let rack = |name: &str, mac: &str| {
         let card = json!({ "name": "eth0", "type": "physical", "mac_address": mac, "vlan": { "id": 5001 } });
         json!({ "system_id": name, "hostname": name, "interface_set": [card] })
@@ -25,7 +25,7 @@ async fn both_rack_controllers_of_a_vlan_can_go_at_once() {
         .secondary_rack("rackbb");
     let served = vlans.update(0, &both).await.unwrap();
     assert_eq!(served.secondary_rack.as_deref(), Some("rackbb"));
-    // The second one takes the place of the first.
+    // MAAS promotes the secondary rack controller to primary.
     let mut first = UpdateVlan::new();
     first.primary_rack = Patch::Clear;
     let served = vlans.update(0, &first).await.unwrap();
@@ -42,7 +42,7 @@ async fn both_rack_controllers_of_a_vlan_can_go_at_once() {
     testbed.stop().await;
 }
 
-/// As `maas_vlan_dhcp` of the Terraform provider switches it on.
+/// Enables DHCP in the same way as the Terraform provider's `maas_vlan_dhcp` resource.
 #[tokio::test]
 async fn a_healthy_region_can_serve_dhcp() {
     let testbed = Testbed::builder().healthy(true).start().await.unwrap();

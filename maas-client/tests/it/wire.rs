@@ -1,4 +1,4 @@
-//! What goes over the wire, against a server of plain answers.
+//! Tests HTTP behaviour against a mock server with canned responses.
 
 #![allow(clippy::unwrap_used)]
 
@@ -37,29 +37,29 @@ pub(crate) async fn server() -> (MockServer, Client) {
     (server, client)
 }
 
-/// Answers one after the other; the last one stays.
-struct InTurn(std::sync::Mutex<Vec<ResponseTemplate>>);
+/// Returns responses in sequence, then repeats the last one.
+struct ResponseSequence(std::sync::Mutex<Vec<ResponseTemplate>>);
 
-impl Respond for InTurn {
+impl Respond for ResponseSequence {
     fn respond(&self, _: &Request) -> ResponseTemplate {
-        let mut answers = self.0.lock().unwrap();
-        if answers.len() > 1 {
-            answers.remove(0)
+        let mut responses = self.0.lock().unwrap();
+        if responses.len() > 1 {
+            responses.remove(0)
         } else {
-            answers[0].clone()
+            responses[0].clone()
         }
     }
 }
 
-fn in_turn(answers: impl Into<Vec<ResponseTemplate>>) -> InTurn {
-    InTurn(std::sync::Mutex::new(answers.into()))
+fn response_sequence(responses: impl Into<Vec<ResponseTemplate>>) -> ResponseSequence {
+    ResponseSequence(std::sync::Mutex::new(responses.into()))
 }
 
-fn answer(status: u16) -> ResponseTemplate {
+fn response(status: u16) -> ResponseTemplate {
     ResponseTemplate::new(status)
 }
 
-fn said(request: &Request, name: &str) -> String {
+fn oauth_parameter(request: &Request, name: &str) -> String {
     let header = request.headers["authorization"].to_str().unwrap();
     let (_, after) = header.split_once(&format!("{name}=\"")).unwrap();
     after.split('"').next().unwrap().to_owned()
@@ -68,18 +68,20 @@ fn said(request: &Request, name: &str) -> String {
 #[tokio::test]
 async fn each_attempt_is_signed_afresh_and_retry_after_is_honoured() {
     let (server, client) = server().await;
-    let busy = answer(409).insert_header("Retry-After", "1").set_body_raw(
-        "<html><head><title>Conflict error</title></head></html>",
-        "text/html",
-    );
+    let busy = response(409)
+        .insert_header("Retry-After", "1")
+        .set_body_raw(
+            "<html><head><title>Conflict error</title></head></html>",
+            "text/html",
+        );
     Mock::given(method("POST"))
         .and(path("/MAAS/api/2.0/machines/"))
         .and(query_param("op", "allocate"))
         .and(body_string("agent_name=c1&cpu_count=8&mem=32768&zone=az1"))
-        .respond_with(in_turn([
+        .respond_with(response_sequence([
             busy.clone(),
             busy,
-            answer(200).set_body_json(json!({"system_id": "p77gwg"})),
+            response(200).set_body_json(json!({"system_id": "p77gwg"})),
         ]))
         .mount(&server)
         .await;
@@ -99,17 +101,17 @@ async fn each_attempt_is_signed_afresh_and_retry_after_is_honoured() {
     let requests = server.received_requests().await.unwrap();
     let nonces: BTreeSet<_> = requests
         .iter()
-        .map(|request| said(request, "oauth_nonce"))
+        .map(|request| oauth_parameter(request, "oauth_nonce"))
         .collect();
     assert_eq!((requests.len(), nonces.len()), (3, 3));
 }
 
 #[tokio::test]
-async fn a_conflict_that_stays_is_unavailable_and_one_of_state_is_final() {
+async fn database_conflict_is_retried_but_state_conflict_is_not() {
     let (server, client) = server().await;
     Mock::given(path("/MAAS/api/2.0/machines/a/"))
         .respond_with(
-            answer(409)
+            response(409)
                 .insert_header("Retry-After", "0")
                 .set_body_raw("<html></html>", "text/html"),
         )
@@ -118,7 +120,7 @@ async fn a_conflict_that_stays_is_unavailable_and_one_of_state_is_final() {
         .await;
     Mock::given(path("/MAAS/api/2.0/machines/b/"))
         .respond_with(
-            answer(409).set_body_string("Can't deploy a machine that is in the 'Deployed' state"),
+            response(409).set_body_string("Can't deploy a machine that is in the 'Deployed' state"),
         )
         .expect(1)
         .mount(&server)
@@ -145,10 +147,10 @@ async fn a_conflict_that_stays_is_unavailable_and_one_of_state_is_final() {
 }
 
 #[tokio::test]
-async fn a_gateway_timeout_leaves_a_post_in_doubt_and_repeats_a_get() {
+async fn gateway_timeout_retries_get_and_reports_unknown_outcome_for_post() {
     let (server, client) = server().await;
     Mock::given(any())
-        .respond_with(answer(504).set_body_raw(
+        .respond_with(response(504).set_body_raw(
             "<html><title>504 Gateway Time-out</title></html>",
             "text/html",
         ))
@@ -179,11 +181,11 @@ async fn a_gateway_timeout_leaves_a_post_in_doubt_and_repeats_a_get() {
 }
 
 #[tokio::test]
-async fn a_503_without_a_time_is_not_repeated_for_a_post() {
+async fn post_is_not_retried_after_503_without_retry_after() {
     let (server, client) = server().await;
     Mock::given(any())
         .respond_with(
-            answer(503).set_body_string("No rack controllers can access the BMC of node node24"),
+            response(503).set_body_string("No rack controllers can access the BMC of node node24"),
         )
         .expect(1)
         .mount(&server)
@@ -197,9 +199,9 @@ async fn a_503_without_a_time_is_not_repeated_for_a_post() {
     assert!(error.message().contains("node24"));
 }
 
-/// Envoy, Traefik, Caddy and HAProxy in front of MAAS each have their own words.
+/// Envoy, Traefik, Caddy and HAProxy each send a different error body.
 #[tokio::test]
-async fn reading_is_repeated_whatever_a_proxy_says() {
+async fn get_is_retried_regardless_of_proxy_error_body() {
     for status in [502, 503, 504] {
         for body in [
             "no healthy upstream",
@@ -209,10 +211,10 @@ async fn reading_is_repeated_whatever_a_proxy_says() {
             "{\"message\": \"no route\"}",
         ] {
             let (server, client) = server().await;
-            let away = answer(status).set_body_string(body);
-            let back = answer(200).set_body_json(json!([]));
+            let away = response(status).set_body_string(body);
+            let back = response(200).set_body_json(json!([]));
             Mock::given(method("GET"))
-                .respond_with(in_turn([away.clone(), away, back]))
+                .respond_with(response_sequence([away.clone(), away, back]))
                 .expect(3)
                 .mount(&server)
                 .await;
@@ -226,7 +228,7 @@ async fn reading_is_repeated_whatever_a_proxy_says() {
 async fn a_redirect_is_not_followed_and_names_the_url_to_configure() {
     let (server, client) = server().await;
     Mock::given(method("POST"))
-        .respond_with(answer(301).insert_header(
+        .respond_with(response(301).insert_header(
             "Location",
             "https://maas.example.com:5443/MAAS/api/2.0/machines/?op=allocate",
         ))
@@ -248,23 +250,23 @@ async fn a_redirect_is_not_followed_and_names_the_url_to_configure() {
     );
 }
 
-fn expired(server_now: i64) -> ResponseTemplate {
-    answer(401).set_body_raw(
+fn expired_timestamp_response(server_now: i64) -> ResponseTemplate {
+    response(401).set_body_raw(
         format!("Authorization Error: 'Expired timestamp: given 1 and now {server_now} has a greater difference than threshold 300'"),
         "text/html",
     )
 }
 
 #[tokio::test]
-async fn a_clock_that_is_late_is_corrected_once_for_all_calls() {
+async fn clock_skew_is_corrected_once_for_all_calls() {
     let server = MockServer::start().await;
     let clock = Clock::manual("2026-11-22T09:00:00Z".parse().unwrap());
     let now = clock.now().as_second();
     let client = builder(&server.uri()).wall_clock(clock).build().unwrap();
     Mock::given(path("/MAAS/api/2.0/zones/"))
-        .respond_with(in_turn([
-            expired(now + 4000),
-            answer(200).set_body_json(json!([])),
+        .respond_with(response_sequence([
+            expired_timestamp_response(now + 4000),
+            response(200).set_body_json(json!([])),
         ]))
         .mount(&server)
         .await;
@@ -275,16 +277,16 @@ async fn a_clock_that_is_late_is_corrected_once_for_all_calls() {
         .await
         .unwrap()
         .iter()
-        .map(|request| said(request, "oauth_timestamp").parse().unwrap())
+        .map(|request| oauth_parameter(request, "oauth_timestamp").parse().unwrap())
         .collect();
     assert_eq!(times, [now, now + 4000, now + 4000]);
 }
 
 #[tokio::test]
-async fn a_clock_that_cannot_be_corrected_is_an_error_of_its_own() {
+async fn persistent_timestamp_rejection_fails_with_clock_skew() {
     let (server, client) = server().await;
     Mock::given(any())
-        .respond_with(expired(4_000_000_000))
+        .respond_with(expired_timestamp_response(4_000_000_000))
         .expect(2)
         .mount(&server)
         .await;
@@ -294,11 +296,11 @@ async fn a_clock_that_cannot_be_corrected_is_an_error_of_its_own() {
 }
 
 #[tokio::test]
-async fn of_a_401_only_the_reason_is_kept() {
+async fn unauthorized_error_keeps_reason_and_omits_secrets() {
     let (server, client) = server().await;
     let body = "Authorization Error: 'Invalid signature. Expected signature base string: &anotherRealSecret00'";
     Mock::given(any())
-        .respond_with(answer(401).set_body_raw(body, "text/html"))
+        .respond_with(response(401).set_body_raw(body, "text/html"))
         .mount(&server)
         .await;
     let error = client.whoami().await.unwrap_err();
@@ -311,11 +313,11 @@ async fn of_a_401_only_the_reason_is_kept() {
 }
 
 #[tokio::test]
-async fn a_secret_that_the_server_repeats_is_cut_out() {
+async fn secret_echoed_by_maas_is_redacted() {
     let (server, client) = server().await;
     Mock::given(any())
         .respond_with(
-            answer(500)
+            response(500)
                 .insert_header("X-Echo", SECRET)
                 .set_body_string(format!("KeyError: '{SECRET}'")),
         )
@@ -333,14 +335,14 @@ async fn a_secret_that_the_server_repeats_is_cut_out() {
 }
 
 #[tokio::test]
-async fn a_password_that_was_sent_or_read_is_cut_out_of_later_errors() {
+async fn sent_and_received_passwords_are_redacted_from_later_errors() {
     let (server, client) = server().await;
     Mock::given(method("GET"))
-        .respond_with(answer(200).set_body_json(json!({"power_pass": "readPassword1"})))
+        .respond_with(response(200).set_body_json(json!({"power_pass": "readPassword1"})))
         .mount(&server)
         .await;
     Mock::given(method("PUT"))
-        .respond_with(answer(400).set_body_json(
+        .respond_with(response(400).set_body_json(
             json!({"power_parameters": ["sentPassword1 is too short, readPassword1 was better"]}),
         ))
         .mount(&server)
@@ -361,11 +363,11 @@ async fn a_password_that_was_sent_or_read_is_cut_out_of_later_errors() {
 }
 
 #[tokio::test]
-async fn the_version_is_asked_without_credentials() {
+async fn version_is_requested_without_credentials() {
     let (server, client) = server().await;
     Mock::given(path("/MAAS/api/2.0/version/"))
         .respond_with(
-            answer(200)
+            response(200)
                 .set_body_json(json!({"version": "3.7.3", "subversion": "", "capabilities": []})),
         )
         .mount(&server)
@@ -386,7 +388,7 @@ async fn user_data_is_sent_as_base64_and_never_printed() {
     ))
     .and(header("content-type", "application/x-www-form-urlencoded"))
     .and(header_exists("user-agent"))
-    .respond_with(answer(200).set_body_json(json!({"status": 9})))
+    .respond_with(response(200).set_body_json(json!({"status": 9})))
     .mount(&server)
     .await;
     let options = DeployOptions::new()
@@ -397,8 +399,8 @@ async fn user_data_is_sent_as_base64_and_never_printed() {
     assert_eq!(machine.status, NodeStatus::Deploying);
 }
 
-/// A server on a bare socket: each connection reads a request and writes what the script says, then closes.
-async fn cutting(script: Vec<&'static str>) -> String {
+/// Starts a raw TCP server. Each connection reads a request, writes the next scripted response, and closes.
+async fn scripted_tcp_server(script: Vec<&'static str>) -> String {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let url = format!("http://{}/MAAS", listener.local_addr().unwrap());
     tokio::spawn(async move {
@@ -413,12 +415,12 @@ async fn cutting(script: Vec<&'static str>) -> String {
     url
 }
 
-const CUT: &str = "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: 400\r\n\r\n[{\"system_id\": \"p77";
-const WHOLE: &str = "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: 25\r\n\r\n[{\"system_id\": \"p77gwg\"}]";
+const TRUNCATED_RESPONSE: &str = "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: 400\r\n\r\n[{\"system_id\": \"p77";
+const COMPLETE_RESPONSE: &str = "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: 25\r\n\r\n[{\"system_id\": \"p77gwg\"}]";
 
 #[tokio::test]
-async fn a_list_that_breaks_off_is_asked_for_again() {
-    let url = cutting(vec![CUT, WHOLE]).await;
+async fn truncated_list_response_is_retried() {
+    let url = scripted_tcp_server(vec![TRUNCATED_RESPONSE, COMPLETE_RESPONSE]).await;
     let client = builder(&url).build().unwrap();
     let list = client.machines().list(&MachineFilter::new()).await.unwrap();
     assert_eq!(
@@ -432,15 +434,16 @@ async fn a_list_that_breaks_off_is_asked_for_again() {
 }
 
 #[tokio::test]
-async fn a_server_that_stops_in_the_middle_of_an_error_does_not_block_the_caller() {
+async fn stalled_error_body_does_not_block_the_caller() {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let url = format!("http://{}/MAAS", listener.local_addr().unwrap());
     tokio::spawn(async move {
         let mut open = Vec::new();
         while let Ok((mut socket, _)) = listener.accept().await {
             let _ = socket.read(&mut [0; 8192]).await;
-            let answer = b"HTTP/1.1 500 Internal Server Error\r\nContent-Length: 400\r\n\r\nTraceb";
-            socket.write_all(answer).await.unwrap();
+            let response =
+                b"HTTP/1.1 500 Internal Server Error\r\nContent-Length: 400\r\n\r\nTraceb";
+            socket.write_all(response).await.unwrap();
             open.push(socket);
         }
     });
@@ -459,8 +462,8 @@ async fn a_server_that_stops_in_the_middle_of_an_error_does_not_block_the_caller
 }
 
 #[tokio::test]
-async fn an_allocation_or_a_release_whose_answer_breaks_off_is_in_doubt() {
-    let url = cutting(vec![CUT]).await;
+async fn truncated_allocate_or_release_response_has_unknown_outcome() {
+    let url = scripted_tcp_server(vec![TRUNCATED_RESPONSE]).await;
     let client = builder(&url).build().unwrap();
     let error = client
         .machines()
@@ -472,8 +475,8 @@ async fn an_allocation_or_a_release_whose_answer_breaks_off_is_in_doubt() {
         (ErrorKind::OutcomeUnknown, 1)
     );
 
-    // Somebody else may have taken the machine by the time of a second release.
-    let url = cutting(vec![CUT]).await;
+    // A release is not retried, because another user may have allocated the machine by then.
+    let url = scripted_tcp_server(vec![TRUNCATED_RESPONSE]).await;
     let client = builder(&url).build().unwrap();
     let error = client
         .machine("a")
@@ -500,22 +503,22 @@ async fn a_closed_port_is_reported() {
     assert_eq!((error.kind(), error.attempts()), (ErrorKind::Connect, 4));
 }
 
-fn seen(status: NodeStatus) -> ResponseTemplate {
-    answer(200).set_body_json(json!({
+fn machine_response(status: NodeStatus) -> ResponseTemplate {
+    response(200).set_body_json(json!({
         "system_id": "a", "status": status.number(), "status_name": status.label(),
         "status_message": null, "error_description": "",
     }))
 }
 
-async fn waiting(statuses: &[NodeStatus]) -> (MockServer, Client) {
+async fn server_with_statuses(statuses: &[NodeStatus]) -> (MockServer, Client) {
     let server = MockServer::start().await;
     let clock = Clock::manual("2026-11-22T09:00:00Z".parse().unwrap());
     let client = builder(&server.uri()).clock(clock).build().unwrap();
     Mock::given(path("/MAAS/api/2.0/machines/a/"))
-        .respond_with(in_turn(
+        .respond_with(response_sequence(
             statuses
                 .iter()
-                .map(|&status| seen(status))
+                .map(|&status| machine_response(status))
                 .collect::<Vec<_>>(),
         ))
         .mount(&server)
@@ -524,15 +527,15 @@ async fn waiting(statuses: &[NodeStatus]) -> (MockServer, Client) {
     Mock::given(path("/MAAS/api/2.0/events/"))
         .and(query_param("op", "query"))
         .and(query_param("id", "a"))
-        .respond_with(answer(200).set_body_json(events))
+        .respond_with(response(200).set_body_json(events))
         .mount(&server)
         .await;
     (server, client)
 }
 
 #[tokio::test]
-async fn waiting_ends_with_the_machine() {
-    let (_server, client) = waiting(&[
+async fn wait_returns_the_deployed_machine() {
+    let (_server, client) = server_with_statuses(&[
         NodeStatus::Allocated,
         NodeStatus::Deploying,
         NodeStatus::Deployed,
@@ -547,16 +550,16 @@ async fn waiting_ends_with_the_machine() {
 }
 
 #[tokio::test]
-async fn erasing_disks_may_take_many_hours() {
+async fn disk_erasing_extends_only_the_default_release_timeout() {
     let erasing = [NodeStatus::DiskErasing; 10];
     let states = [&[NodeStatus::Releasing], &erasing[..], &[NodeStatus::Ready]].concat();
     let hour = Duration::from_secs(3600);
     let hourly = WaitOptions::new().delays(hour, hour);
-    let (_server, client) = waiting(&states).await;
+    let (_server, client) = server_with_statuses(&states).await;
     let machine = client.machine("a").wait_released(&hourly).await.unwrap();
     assert_eq!(machine.unwrap().status, NodeStatus::Ready);
 
-    let (_server, client) = waiting(&states).await;
+    let (_server, client) = server_with_statuses(&states).await;
     let in_a_hurry = hourly.timeout(3 * hour);
     let error = client
         .machine("a")
@@ -567,8 +570,9 @@ async fn erasing_disks_may_take_many_hours() {
 }
 
 #[tokio::test]
-async fn waiting_ends_with_the_servers_reason() {
-    let (_server, client) = waiting(&[NodeStatus::Deploying, NodeStatus::FailedDeployment]).await;
+async fn failed_wait_includes_reason_from_maas() {
+    let (_server, client) =
+        server_with_statuses(&[NodeStatus::Deploying, NodeStatus::FailedDeployment]).await;
     let error = client
         .machine("a")
         .wait_deployed(&WaitOptions::new())
@@ -587,8 +591,8 @@ async fn waiting_ends_with_the_servers_reason() {
 }
 
 #[tokio::test]
-async fn waiting_ends_in_time_with_the_last_state() {
-    let (_server, client) = waiting(&[NodeStatus::Deploying]).await;
+async fn wait_timeout_reports_last_status() {
+    let (_server, client) = server_with_statuses(&[NodeStatus::Deploying]).await;
     let options = WaitOptions::new().timeout(Duration::from_secs(2400));
     let error = client
         .machine("a")
@@ -600,15 +604,18 @@ async fn waiting_ends_in_time_with_the_last_state() {
 }
 
 #[tokio::test]
-async fn a_machine_that_vanishes_on_release_is_released() {
+async fn machine_deleted_during_release_counts_as_released() {
     let server = MockServer::start().await;
     let client = builder(&server.uri())
         .clock(Clock::manual("2026-11-22T09:00:00Z".parse().unwrap()))
         .build()
         .unwrap();
-    let gone = answer(404).set_body_string("No Machine matches the given query.");
+    let gone = response(404).set_body_string("No Machine matches the given query.");
     Mock::given(path("/MAAS/api/2.0/machines/a/"))
-        .respond_with(in_turn([seen(NodeStatus::Releasing), gone]))
+        .respond_with(response_sequence([
+            machine_response(NodeStatus::Releasing),
+            gone,
+        ]))
         .mount(&server)
         .await;
     assert_eq!(
@@ -622,17 +629,17 @@ async fn a_machine_that_vanishes_on_release_is_released() {
 }
 
 #[tokio::test]
-async fn older_servers_take_one_value_of_a_condition() {
+async fn multiple_filter_values_are_rejected_for_old_maas_versions() {
     let (server, client) = server().await;
     Mock::given(path("/MAAS/api/2.0/version/"))
         .respond_with(
-            answer(200)
+            response(200)
                 .set_body_json(json!({"version": "3.2.9", "subversion": "", "capabilities": []})),
         )
         .mount(&server)
         .await;
     Mock::given(path("/MAAS/api/2.0/machines/"))
-        .respond_with(answer(200).set_body_json(json!([])))
+        .respond_with(response(200).set_body_json(json!([])))
         .mount(&server)
         .await;
     let machines = client.machines();
