@@ -45,7 +45,7 @@ impl Call {
     }
 
     /// Returns a required form field, or 400 if it is missing or empty.
-    pub(crate) fn mandatory(&self, name: &str) -> Result<&str, Reply> {
+    pub(crate) fn required_field(&self, name: &str) -> Result<&str, Reply> {
         let value = self.form.get(name).filter(|value| !value.is_empty());
         value.ok_or_else(|| Reply::error(400, &format!("No provided {name}!")))
     }
@@ -72,7 +72,7 @@ impl Call {
     }
 
     /// Parses a boolean query parameter.
-    pub(crate) fn asks(&self, name: &str) -> Result<bool, Reply> {
+    pub(crate) fn query_flag(&self, name: &str) -> Result<bool, Reply> {
         flag(name, last(&self.query, name))
     }
 }

@@ -18,9 +18,9 @@ use tokio::time::Instant;
 use crate::TestbedError;
 
 /// Maximum real time that [`SimClock::advance`] waits for a task to handle its due timer. A busy host can be slow.
-const PATIENCE: Duration = Duration::from_secs(10);
+const AWAITED_TIMER_TIMEOUT: Duration = Duration::from_secs(10);
 /// Maximum real time to wait for a due timer that no task awaits yet.
-const PATIENCE_UNAWAITED: Duration = Duration::from_millis(100);
+const UNAWAITED_TIMER_TIMEOUT: Duration = Duration::from_millis(100);
 
 /// The simulated clock. Clones are cheap, share the same time, and are safe to use from many tasks.
 #[derive(Clone, Debug)]
@@ -265,12 +265,12 @@ impl SimClock {
         let started = std::time::Instant::now();
         loop {
             let is_awaited = self.state().sleepers.get(&timer).copied();
-            let patience = match is_awaited {
+            let max_wait = match is_awaited {
                 None => break,
-                Some(true) => PATIENCE,
-                Some(false) => PATIENCE_UNAWAITED,
+                Some(true) => AWAITED_TIMER_TIMEOUT,
+                Some(false) => UNAWAITED_TIMER_TIMEOUT,
             };
-            if started.elapsed() > patience {
+            if started.elapsed() > max_wait {
                 self.state().sleepers.remove(&timer);
                 break;
             }
@@ -316,7 +316,7 @@ impl SimClock {
             change(&mut state);
             if let Some(file) = &state.file {
                 // The write can fail because the file is removed when the servers stop.
-                let _nobody_reads_it = state.write_to(file);
+                let _write_result = state.write_to(file);
             }
         }
         self.inner

@@ -6,14 +6,14 @@ use super::call::{Call, form_bool};
 use super::fields::Fields;
 use super::network::{Kind as InterfaceKind, Mode, Network};
 use super::node::Node;
-use super::reply::{Answer, Reply};
+use super::reply::{HandlerResult, Reply};
 use super::sequence::Sequences;
 use super::state::State;
 use super::status::Status;
-use super::storage::{Backing, Formatted, GroupKind, PartOf, Storage};
+use super::storage::{Backing, FileSystemSlots, GroupKind, PartOf, Storage};
 
 /// Returns why the source's storage cannot be cloned to the destination.
-fn storage_refusal(source: &Node, destination: &Node) -> Option<String> {
+fn storage_mismatch(source: &Node, destination: &Node) -> Option<String> {
     let (from, to) = (
         source.text("architecture"),
         destination.text("architecture"),
@@ -44,18 +44,18 @@ fn storage_refusal(source: &Node, destination: &Node) -> Option<String> {
     })
 }
 
-fn interface_refusal(source: &Node, destination: &Node) -> Option<String> {
-    let cards = |node: &Node| {
+fn interface_mismatch(source: &Node, destination: &Node) -> Option<String> {
+    let nics = |node: &Node| {
         let interfaces = node.network.interfaces.iter();
         interfaces
             .filter(|interface| interface.kind == InterfaceKind::Physical)
             .count()
     };
-    (cards(source) > cards(destination))
+    (nics(source) > nics(destination))
         .then(|| "destination node physical interfaces do not match source".to_owned())
 }
 
-pub(crate) fn clone(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn clone(state: &mut State, call: &Call) -> HandlerResult {
     let user = call.user()?;
     let mut fields = Fields::new(&call.form)?;
     let is_set = |field: &str| call.form.get(field).is_some_and(form_bool);
@@ -68,7 +68,7 @@ pub(crate) fn clone(state: &mut State, call: &Call) -> Answer {
     }
     if source.is_none() {
         // MAAS checks the source twice, so it reports a second error.
-        fields.refuse("source", "This field is required.");
+        fields.reject("source", "This field is required.");
     }
     let wanted = call.form.all("destinations");
     let ids: Vec<&str> = wanted
@@ -77,7 +77,7 @@ pub(crate) fn clone(state: &mut State, call: &Call) -> Answer {
         .filter(|id| !id.is_empty())
         .collect();
     if ids.is_empty() {
-        fields.refuse("destinations", "This field is required.");
+        fields.reject("destinations", "This field is required.");
     }
     let mut destinations = Vec::new();
     for (index, id) in ids.iter().enumerate() {
@@ -89,7 +89,7 @@ pub(crate) fn clone(state: &mut State, call: &Call) -> Answer {
         };
         let Some(at) = state.position(id).filter(is_free) else {
             let place = index + 1;
-            fields.refuse(
+            fields.reject(
                 "destinations",
                 format!("Machine {place} is invalid: Select a valid choice. {id} is not one of the available choices."),
             );
@@ -102,20 +102,20 @@ pub(crate) fn clone(state: &mut State, call: &Call) -> Answer {
         let label = node.label();
         if source.system_id() == *id {
             let message = format!("Source machine {label} cannot be a destination machine.");
-            fields.refuse("destinations", message);
+            fields.reject("destinations", message);
             continue;
         }
-        let disks = storage.then(|| storage_refusal(source, node)).flatten();
-        let cards = interfaces
-            .then(|| interface_refusal(source, node))
+        let disks = storage.then(|| storage_mismatch(source, node)).flatten();
+        let nics = interfaces
+            .then(|| interface_mismatch(source, node))
             .flatten();
-        for refusal in disks.into_iter().chain(cards) {
-            fields.refuse("destinations", format!("{label} is invalid: {refusal}"));
+        for refusal in disks.into_iter().chain(nics) {
+            fields.reject("destinations", format!("{label} is invalid: {refusal}"));
         }
         destinations.push(at);
     }
     if !storage && !interfaces {
-        fields.refuse("__all__", "Either storage or interfaces must be true.");
+        fields.reject("__all__", "Either storage or interfaces must be true.");
     }
     fields.finish()?;
     let source = source.map(|source| state.nodes[source].clone());
@@ -126,11 +126,11 @@ pub(crate) fn clone(state: &mut State, call: &Call) -> Answer {
         let node = &mut state.nodes[at];
         if storage {
             node.storage
-                .take_over(&source.storage, &mut state.sequences);
+                .copy_configuration(&source.storage, &mut state.sequences);
         }
         if interfaces {
             node.network
-                .take_over(&source.network, &mut state.sequences);
+                .copy_configuration(&source.network, &mut state.sequences);
         }
     }
     Ok(Reply::deleted())
@@ -138,7 +138,7 @@ pub(crate) fn clone(state: &mut State, call: &Call) -> Answer {
 
 impl Storage {
     /// Copies another machine's storage configuration onto this machine's disks.
-    fn take_over(&mut self, source: &Self, sequences: &mut Sequences) {
+    fn copy_configuration(&mut self, source: &Self, sequences: &mut Sequences) {
         self.clear();
         let own: Vec<u64> = self.disks().map(|disk| disk.id).collect();
         let group_ids: HashMap<u64, u64> = source
@@ -151,7 +151,7 @@ impl Storage {
             .iter()
             .map(|set| (set.id, sequences.next("cacheset")))
             .collect();
-        let renumber = |formatted: &mut Formatted, sequences: &mut Sequences| {
+        let renumber = |formatted: &mut FileSystemSlots, sequences: &mut Sequences| {
             formatted.acquired = None;
             if let Some(own) = &mut formatted.own {
                 own.uuid = sequences.uuid();
@@ -197,15 +197,15 @@ impl Storage {
 
 impl Network {
     /// Copies another machine's interface configuration, without its IP addresses.
-    fn take_over(&mut self, source: &Self, sequences: &mut Sequences) {
+    fn copy_configuration(&mut self, source: &Self, sequences: &mut Sequences) {
         self.interfaces
             .retain(|interface| interface.kind == InterfaceKind::Physical);
         self.clear_links();
-        let cards = source
+        let nics = source
             .interfaces
             .iter()
             .filter(|interface| interface.kind == InterfaceKind::Physical);
-        let mut ids: HashMap<u64, u64> = cards
+        let mut ids: HashMap<u64, u64> = nics
             .zip(&self.interfaces)
             .map(|(theirs, own)| (theirs.id, own.id))
             .collect();

@@ -8,14 +8,15 @@ use serde_json::Value;
 use super::event::Level;
 use super::fields::Fields;
 use super::network::Mode;
-use super::node::Quirk;
+use super::node::HardwareFault;
 use super::power_failure::BMC_FAILED_EVENT;
 use super::power_type;
 use super::reply::Reply;
 use super::script_run::{
-    ABORTED, COMMISSIONING, FAILED, INSTALLATION, PASSED, Script, TESTING, USUAL_TEST, overall,
+    ABORTED, COMMISSIONING, DEFAULT_TEST, FAILED, INSTALLATION, PASSED, Script, TESTING,
+    combined_status,
 };
-use super::state::{Act, State};
+use super::state::{Action, State};
 use super::status::Status;
 use super::storage::layout;
 
@@ -36,10 +37,12 @@ pub(crate) struct Tests {
 
 impl Tests {
     /// The tests that MAAS runs by default.
-    pub(crate) fn usual(state: &State) -> Self {
+    pub(crate) fn default_selection(state: &State) -> Self {
         let scripts = state.scripts().into_iter();
         Self {
-            scripts: scripts.filter(|script| script.name == USUAL_TEST).collect(),
+            scripts: scripts
+                .filter(|script| script.name == DEFAULT_TEST)
+                .collect(),
             disks: None,
         }
     }
@@ -52,7 +55,7 @@ impl Tests {
         may_be_none: bool,
     ) -> Self {
         let Some(wanted) = fields.form.get("testing_scripts").map(str::trim) else {
-            return Self::usual(state);
+            return Self::default_selection(state);
         };
         if wanted.is_empty() {
             fields.not_a_choice("testing_scripts", wanted);
@@ -62,7 +65,7 @@ impl Tests {
         for name in names(wanted).filter(|name| !may_be_none || *name != "none") {
             let tests = scripts.iter().filter(|script| script.kind == TESTING);
             let found: Vec<_> = tests
-                .filter(|script| script.is_called(name))
+                .filter(|script| script.matches_selector(name))
                 .cloned()
                 .collect();
             if found.is_empty() {
@@ -80,12 +83,12 @@ impl Tests {
             let disks = at
                 .into_iter()
                 .flat_map(|at| state.nodes[at].storage.disks());
-            let is_it = |name: &str, path: &str, id: u64| {
+            let is_match = |name: &str, path: &str, id: u64| {
                 [name, path, &id.to_string(), &format!("/dev/{name}")].contains(&wanted)
             };
-            let shown = disks.map(|disk| (disk.id, disk.name.as_str(), disk.id_path()));
-            let found: Vec<u64> = shown
-                .filter(|(id, name, path)| is_it(name, path, *id))
+            let rendered = disks.map(|disk| (disk.id, disk.name.as_str(), disk.id_path()));
+            let found: Vec<u64> = rendered
+                .filter(|(id, name, path)| is_match(name, path, *id))
                 .map(|(id, ..)| id)
                 .collect();
             if found.is_empty() {
@@ -103,13 +106,13 @@ pub(crate) fn unknown_commissioning_script<'s>(state: &State, scripts: &'s str) 
     names(scripts).find(|name| {
         !known
             .iter()
-            .any(|script| script.kind == COMMISSIONING && script.is_called(name))
+            .any(|script| script.kind == COMMISSIONING && script.matches_selector(name))
     })
 }
 
 /// The steps that commissioning skips.
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Skip {
+pub(crate) struct SkippedSteps {
     pub(crate) networking: bool,
     pub(crate) storage: bool,
     /// The machine stays powered on afterwards, so that a user can log in.
@@ -141,7 +144,7 @@ impl State {
     }
 
     /// Starts commissioning, which rediscovers the network and storage configuration.
-    pub(crate) fn commission(&mut self, at: usize, user: &str, tests: &Tests, skip: Skip) {
+    pub(crate) fn commission(&mut self, at: usize, user: &str, tests: &Tests, skip: SkippedSteps) {
         self.user_event(at, "User starting node commissioning", user, "");
         self.event(at, Level::Info, "Commissioning", "", None);
         let commissioning = self.start_scripts(at, COMMISSIONING, |_| true, None);
@@ -158,22 +161,22 @@ impl State {
             machine.storage.clear();
         }
         let lasts = self.spread(self.timings.commissioning);
-        self.schedule(at, Duration::ZERO, Act::PowerOn);
-        self.schedule(at, lasts, Act::CommissioningEnds);
+        self.schedule(at, Duration::ZERO, Action::PowerOn);
+        self.schedule(at, lasts, Action::CommissioningEnds);
     }
 
     pub(crate) fn commissioning_ends(&mut self, at: usize) {
-        if self.nodes[at].quirk == Quirk::Fails {
+        if self.nodes[at].hardware_fault == HardwareFault::Fails {
             self.end_scripts(at, COMMISSIONING, FAILED);
-            self.settle_scripts(at, TESTING, ABORTED);
+            self.resolve_pending_scripts(at, TESTING, ABORTED);
             self.event(at, Level::Info, "Failed commissioning", "", None);
             self.set_status(at, Status::FailedCommissioning);
             self.nodes[at].set("owner", Value::Null);
-            self.schedule(at, Duration::ZERO, Act::PowerOff);
+            self.schedule(at, Duration::ZERO, Action::PowerOff);
             return;
         }
         self.end_scripts(at, COMMISSIONING, PASSED);
-        self.find_configuration(at);
+        self.discover_configuration(at);
         if !self.nodes[at].has_tests_left() {
             self.event(at, Level::Info, "Ready", "", None);
             self.set_status(at, Status::Ready);
@@ -183,30 +186,30 @@ impl State {
         self.set_status(at, Status::Testing);
         self.wipe_tested_disks(at);
         let lasts = self.spread(self.timings.testing);
-        self.schedule(at, lasts, Act::TestingEnds);
+        self.schedule(at, lasts, Action::TestingEnds);
     }
 
     /// Discovers the hardware and applies the default network and storage configuration.
-    pub(crate) fn find_configuration(&mut self, at: usize) {
+    pub(crate) fn discover_configuration(&mut self, at: usize) {
         let had_disks = self.nodes[at].storage.disks().next().is_some();
-        self.find_hardware(at);
+        self.discover_hardware(at);
         if !self.nodes[at].skipped.networking {
             self.restore_network(at);
         }
         let node = &mut self.nodes[at];
         if !node.skipped.storage {
-            node.find_disks(&mut self.sequences);
+            node.discover_disks(&mut self.sequences);
             self.restore_storage(at);
         }
         if self.timings.has_racks && !had_disks {
-            self.note_disk_tests(at);
+            self.expand_disk_tests(at);
         }
     }
 
     /// Schedules a power-off, unless the machine must stay on for SSH.
     fn shut_down(&mut self, at: usize) {
         if !self.nodes[at].skipped.power {
-            self.schedule(at, self.timings.shutdown, Act::PowerOff);
+            self.schedule(at, self.timings.shutdown, Action::PowerOff);
         }
     }
 
@@ -236,7 +239,7 @@ impl State {
     }
 
     /// Reverts an operation that failed to start. Restores the previous status, but keeps the owner.
-    pub(crate) fn take_start_back(&mut self, at: usize, user: &str) {
+    pub(crate) fn revert_start(&mut self, at: usize, user: &str) {
         let node = &self.nodes[at];
         let (from, previous) = (node.status(), node.previous);
         let owner = node.owner().map(str::to_owned);
@@ -249,7 +252,7 @@ impl State {
         self.set_status(at, previous);
         self.nodes[at].set("owner", owner);
         for kind in [COMMISSIONING, TESTING, INSTALLATION] {
-            self.settle_scripts(at, kind, ABORTED);
+            self.resolve_pending_scripts(at, kind, ABORTED);
         }
     }
 
@@ -268,8 +271,8 @@ impl State {
             self.wipe_tested_disks(at);
         }
         let lasts = self.spread(self.timings.testing);
-        self.schedule(at, Duration::ZERO, Act::PowerOn);
-        self.schedule(at, lasts, Act::TestingEnds);
+        self.schedule(at, Duration::ZERO, Action::PowerOn);
+        self.schedule(at, lasts, Action::TestingEnds);
     }
 
     /// Finishes testing. If the tests pass, a healthy previous status is restored. Any other becomes Ready or New,
@@ -277,7 +280,7 @@ impl State {
     pub(crate) fn testing_ends(&mut self, at: usize) {
         self.end_scripts(at, TESTING, PASSED);
         let tests = self.nodes[at].current_set(TESTING);
-        if tests.is_some_and(|set| overall(&set.results) == FAILED) {
+        if tests.is_some_and(|set| combined_status(&set.results) == FAILED) {
             self.event(at, Level::Error, "Failed testing", "", None);
             self.set_status(at, Status::FailedTesting);
             // The machine boots from the network and has no work to do, so it powers off.
@@ -312,7 +315,7 @@ impl State {
     /// Aborts the current operation. The status changes after the response.
     pub(crate) fn abort(&mut self, at: usize, user: &str, comment: &str) -> Result<(), Reply> {
         let status = self.nodes[at].status();
-        let (kind, said) = match status {
+        let (kind, aborted_event) = match status {
             Status::Commissioning => ("User aborting node commissioning", "Aborted commissioning"),
             Status::Deploying => ("User aborting deployment", "Aborted deployment"),
             Status::DiskErasing => ("User aborting disk erase", "Aborted disk erasing"),
@@ -330,16 +333,16 @@ impl State {
             self.nodes[at].set("owner", Value::Null);
         }
         self.user_event(at, kind, user, comment);
-        self.event(at, Level::Info, said, "", None);
+        self.event(at, Level::Info, aborted_event, "", None);
         // Invalidate the timers of the aborted operation.
-        self.nodes[at].stay += 1;
-        self.schedule(at, Duration::ZERO, Act::AbortEnds);
+        self.nodes[at].status_generation += 1;
+        self.schedule(at, Duration::ZERO, Action::AbortEnds);
         Ok(())
     }
 
     /// The machine is powered off first. It keeps its requested settings, such as its operating system and addresses.
     pub(crate) fn abort_ends(&mut self, at: usize) {
-        self.fire(at, Act::PowerOff);
+        self.fire(at, Action::PowerOff);
         let (scripts, next): (&[u64], Status) = match self.nodes[at].status() {
             Status::Deploying => (&[INSTALLATION], Status::Allocated),
             // The machine must be commissioned again, regardless of its previous status.
@@ -352,7 +355,7 @@ impl State {
             _ => return,
         };
         for kind in scripts {
-            self.settle_scripts(at, *kind, ABORTED);
+            self.resolve_pending_scripts(at, *kind, ABORTED);
         }
         self.set_status(at, next);
     }
@@ -365,16 +368,16 @@ impl State {
         self.nodes[at].set("owner", user);
         self.event(at, Level::Info, "Entering rescue mode", "", None);
         let lasts = self.spread(self.timings.rescue);
-        self.schedule(at, Duration::ZERO, Act::PowerOn);
-        self.schedule(at, lasts, Act::RescueModeEntered);
+        self.schedule(at, Duration::ZERO, Action::PowerOn);
+        self.schedule(at, lasts, Action::RescueModeEntered);
     }
 
     pub(crate) fn exit_rescue_mode(&mut self, at: usize, user: &str) -> Result<(), Reply> {
         let node = &self.nodes[at];
         let previous = node.previous;
         let is_manual = !power_type::is_queryable(node.text("power_type"));
-        if is_manual && !Status::ExitingRescueMode.may_become(previous) {
-            return Err(self.no_transition(Status::ExitingRescueMode, previous));
+        if is_manual && !Status::ExitingRescueMode.can_transition_to(previous) {
+            return Err(self.invalid_transition(Status::ExitingRescueMode, previous));
         }
         self.user_event(at, "User stopping rescue mode", user, "");
         self.set_status(at, Status::ExitingRescueMode);
@@ -387,13 +390,13 @@ impl State {
             return Ok(());
         }
         let lasts = self.spread(self.timings.rescue_exit);
-        self.schedule(at, lasts, Act::RescueModeLeft);
+        self.schedule(at, lasts, Action::RescueModeLeft);
         Ok(())
     }
 
     /// Returns the error for an invalid transition. MAAS logs an event and rolls it back, which consumes an event ID.
-    pub(crate) fn no_transition(&mut self, from: Status, to: Status) -> Reply {
-        self.lost_event();
+    pub(crate) fn invalid_transition(&mut self, from: Status, to: Status) -> Reply {
+        self.skip_event_id();
         let (from, to) = (from.label(), to.label());
         Reply::error(409, &format!("Invalid transition: {from} -> {to}."))
     }
@@ -404,7 +407,7 @@ impl State {
         self.set_status(at, previous);
         if previous != Status::Deployed {
             self.nodes[at].set("owner", Value::Null);
-            self.schedule(at, Duration::ZERO, Act::PowerOff);
+            self.schedule(at, Duration::ZERO, Action::PowerOff);
         }
     }
 }

@@ -2,13 +2,13 @@
 
 use serde_json::Value;
 
-use super::node::{Node, Quirk};
+use super::node::{HardwareFault, Node};
 use super::object::kinds::SUBNET;
 use super::state::State;
 use super::status::Status;
 
 /// The number of machines that fit in the recorded subnets. For more machines, the subnets are widened.
-const ADDRESSES: usize = 200;
+const RECORDED_SUBNET_CAPACITY: usize = 200;
 
 impl State {
     /// Copies Ready machines until the region has `wanted` machines.
@@ -16,7 +16,8 @@ impl State {
         let machines = self.nodes.iter().filter(|node| node.is_machine());
         let present = machines.count();
         let is_free = |node: &&Node| {
-            let is_usual = node.quirk == Quirk::None && Quirk::of(node.hostname()) != Quirk::Frozen;
+            let is_usual = node.hardware_fault == HardwareFault::None
+                && HardwareFault::of(node.hostname()) != HardwareFault::Frozen;
             node.is_machine() && is_usual && node.status() == Status::Ready
         };
         let originals: Vec<Node> = self.nodes.iter().filter(is_free).cloned().collect();
@@ -24,7 +25,7 @@ impl State {
             let copy = self.copy(original, number);
             self.nodes.push(copy);
         }
-        if wanted > ADDRESSES {
+        if wanted > RECORDED_SUBNET_CAPACITY {
             for subnet in self.all_mut(&SUBNET) {
                 let cidr = subnet["cidr"].as_str().unwrap_or_default();
                 subnet["cidr"] = cidr.replace(".0.0/24", ".0.0/16").into();
@@ -53,7 +54,7 @@ impl State {
             interface.mac_address = format!("52:55:{a:02x}:{b:02x}:{c:02x}:{card:02x}");
             // Copies have no discovered addresses, because the subnets are too small for them.
             interface.discovered.clear();
-            *interface = interface.clone().remember();
+            *interface = interface.clone().mark_commissioned();
             for link in &mut interface.links {
                 link.id = sequences.next("link");
             }

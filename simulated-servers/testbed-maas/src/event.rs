@@ -8,7 +8,7 @@ use serde_json::json;
 use super::call::{Call, all, last};
 use super::mac_address;
 use super::node::{Kind, Node};
-use super::reply::{Answer, Reply};
+use super::reply::{HandlerResult, Reply};
 use super::state::State;
 use crate::clock::timestamp;
 
@@ -81,7 +81,7 @@ impl State {
     }
 
     /// Consumes an event ID, as MAAS does when it rolls back the event of a failed request.
-    pub(crate) fn lost_event(&mut self) {
+    pub(crate) fn skip_event_id(&mut self) {
         self.last_event += 1;
     }
 
@@ -119,7 +119,7 @@ impl State {
 }
 
 /// `GET events/?op=query`
-pub(crate) fn query(state: &State, call: &Call) -> Answer {
+pub(crate) fn query(state: &State, call: &Call) -> HandlerResult {
     let user = call.user()?;
     let query = &call.query;
     let number = |name: &str| match last(query, name).map(|text| text.trim().parse::<i64>()) {
@@ -139,7 +139,7 @@ pub(crate) fn query(state: &State, call: &Call) -> Answer {
         return Err(Reply::error(400, &message));
     }
     let limit = usize::try_from(limit).unwrap_or(usize::MAX);
-    let is_wanted_node = wanted_nodes(state, query)?;
+    let is_wanted_node = node_filter(state, query)?;
     let level = last(query, "level").unwrap_or("INFO");
     let Some((_, threshold)) = LEVELS.iter().find(|(name, _)| *name == level) else {
         let message = format!("Unrecognised log level: {level}");
@@ -195,7 +195,7 @@ pub(crate) fn query(state: &State, call: &Call) -> Answer {
 }
 
 /// Builds the node filter of an event query. Devices have no events.
-fn wanted_nodes<'a>(
+fn node_filter<'a>(
     state: &'a State,
     query: &'a [(String, String)],
 ) -> Result<impl Fn(&Node) -> bool + 'a, Reply> {
@@ -232,7 +232,7 @@ fn wanted_nodes<'a>(
 }
 
 /// The query parameters that pagination links preserve.
-const KEPT: [&str; 10] = [
+const PAGINATION_PARAMS: [&str; 10] = [
     "agent_name",
     "domain",
     "hostname",
@@ -249,7 +249,7 @@ fn uri(call: &Call, bound: Option<(&str, i64)>) -> String {
     let mut query = url::form_urlencoded::Serializer::new(String::new());
     let mut names: Vec<&str> = Vec::new();
     for (name, _) in &call.query {
-        if KEPT.contains(&name.as_str()) && !names.contains(&name.as_str()) {
+        if PAGINATION_PARAMS.contains(&name.as_str()) && !names.contains(&name.as_str()) {
             // A repeated parameter keeps only its last value.
             query.append_pair(name, last(&call.query, name).unwrap_or_default());
             names.push(name);

@@ -22,7 +22,7 @@ impl<'a> Fields<'a> {
     }
 
     /// Adds a message to a field; `__all__` is the form as a whole.
-    pub(crate) fn refuse(&mut self, field: &str, message: impl Into<String>) {
+    pub(crate) fn reject(&mut self, field: &str, message: impl Into<String>) {
         let messages = self.errors.entry(field).or_insert_with(|| json!([]));
         if let Value::Array(messages) = messages {
             messages.push(message.into().into());
@@ -34,7 +34,7 @@ impl<'a> Fields<'a> {
     }
 
     /// Whether this field has a validation error.
-    pub(crate) fn is_refused(&self, field: &str) -> bool {
+    pub(crate) fn has_field_error(&self, field: &str) -> bool {
         self.errors.contains_key(field)
     }
 
@@ -50,17 +50,17 @@ impl<'a> Fields<'a> {
     pub(crate) fn required(&mut self, field: &str) -> Option<&'a str> {
         let text = self.text(field);
         if text.is_none() {
-            self.refuse(field, "This field is required.");
+            self.reject(field, "This field is required.");
         }
         text
     }
 
     /// Records an invalid choice. Only the first invalid value of a field is reported.
     pub(crate) fn not_a_choice(&mut self, field: &str, value: &str) {
-        if self.is_refused(field) {
+        if self.has_field_error(field) {
             return;
         }
-        self.refuse(
+        self.reject(
             field,
             format!("Select a valid choice. {value} is not one of the available choices."),
         );
@@ -83,7 +83,7 @@ impl<'a> Fields<'a> {
         if length > most {
             let message =
                 format!("Ensure this value has at most {most} characters (it has {length}).");
-            self.refuse(field, message);
+            self.reject(field, message);
         }
         Some(text)
     }
@@ -92,11 +92,11 @@ impl<'a> Fields<'a> {
     pub(crate) fn uuid(&mut self, field: &str) -> Option<String> {
         let text = self.text(field)?;
         let length = text.chars().count();
-        for (is_wrong, bound) in [(length < 32, "least 32"), (length > 36, "most 36")] {
-            if is_wrong {
+        for (is_invalid, bound) in [(length < 32, "least 32"), (length > 36, "most 36")] {
+            if is_invalid {
                 let message =
                     format!("Ensure this value has at {bound} characters (it has {length}).");
-                self.refuse(field, message);
+                self.reject(field, message);
             }
         }
         let digits = text.replace('-', "");
@@ -105,7 +105,7 @@ impl<'a> Fields<'a> {
             && digits.as_bytes()[12] == b'4'
             && b"89abAB".contains(&digits.as_bytes()[16]);
         if !is_uuid {
-            self.refuse(field, "Enter a valid value.");
+            self.reject(field, "Enter a valid value.");
         }
         is_uuid.then(|| text.to_owned())
     }
@@ -129,7 +129,7 @@ impl<'a> Fields<'a> {
             }
             Some(size) => return Some(size),
         };
-        self.refuse(field, message);
+        self.reject(field, message);
         None
     }
 

@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use super::machine_filter::{Purpose, Test};
+use super::machine_filter::{NodePredicate, Purpose};
 use super::network::Network;
 use super::node::Node;
 use super::node_device::PciDevice;
@@ -10,21 +10,21 @@ use super::object::subnet;
 use super::reply::Reply;
 use super::state::{State, is_number};
 /// An invalid constraint: either a field error or a complete error response.
-pub(crate) enum Refused {
+pub(crate) enum ConstraintError {
     Field(String),
-    Whole(Reply),
+    Request(Reply),
 }
 
-impl Refused {
+impl ConstraintError {
     pub(super) fn unknown() -> Self {
         Self::Field("No such constraint.".to_owned())
     }
 
     /// Converts the error to a response that reports only this field.
-    pub(crate) fn of_field(self, field: &str) -> Reply {
+    pub(crate) fn into_reply(self, field: &str) -> Reply {
         match self {
             Self::Field(message) => Reply::field_error(field, &message),
-            Self::Whole(reply) => reply,
+            Self::Request(reply) => reply,
         }
     }
 }
@@ -42,7 +42,10 @@ pub(super) fn is_negatable(name: &str, plain: &str, purpose: Purpose) -> bool {
     }
 }
 
-pub(super) fn among(values: Vec<String>, field: impl Fn(&Node) -> String + 'static) -> Test {
+pub(super) fn field_in(
+    values: Vec<String>,
+    field: impl Fn(&Node) -> String + 'static,
+) -> NodePredicate {
     Box::new(move |machine| values.contains(&field(machine)))
 }
 
@@ -54,13 +57,13 @@ pub(super) fn ids_named(known: &[Value], names: &[&str]) -> Vec<u64> {
     named.filter_map(|object| object["id"].as_u64()).collect()
 }
 
-pub(super) fn not_a_choice(value: &str) -> Refused {
-    Refused::Field(format!(
+pub(super) fn not_a_choice(value: &str) -> ConstraintError {
+    ConstraintError::Field(format!(
         "Select a valid choice. {value} is not one of the available choices."
     ))
 }
 
-pub(super) fn choices(values: &[&str], known: &[&str]) -> Result<(), Refused> {
+pub(super) fn choices(values: &[&str], known: &[&str]) -> Result<(), ConstraintError> {
     match values.iter().find(|value| !known.contains(value)) {
         Some(bad) => Err(not_a_choice(bad)),
         None => Ok(()),
@@ -92,14 +95,16 @@ pub(super) fn python_float(number: f64) -> String {
 }
 
 /// Parses a `devices=vendor_id=8086,product_id=…` constraint into key-value pairs.
-pub(super) fn devices_wanted(text: &str) -> Result<Vec<(String, String)>, Refused> {
+pub(super) fn parse_device_constraint(
+    text: &str,
+) -> Result<Vec<(String, String)>, ConstraintError> {
     let pairs = text.split(',').map(|pair| {
         let (key, value) = pair.split_once('=').unwrap_or((pair, ""));
         if PciDevice::KEYS.contains(&key) {
             return Ok((key.to_owned(), value.to_owned()));
         }
         // MAAS's message lacks the closing quote.
-        Err(Refused::Field(format!(
+        Err(ConstraintError::Field(format!(
             "Unknown devices constraint: '{key}"
         )))
     });
@@ -124,7 +129,11 @@ pub(super) fn linked<'m>(
 }
 
 /// The subnets or VLANs that a specifier such as `name:lab-ten` or `cidr:10.0.0.0/24` names.
-pub(super) fn specified(state: &State, plain: &str, specifier: &str) -> Result<Vec<u64>, Refused> {
+pub(super) fn specified(
+    state: &State,
+    plain: &str,
+    specifier: &str,
+) -> Result<Vec<u64>, ConstraintError> {
     let ids: Vec<u64> = if plain == "subnets" {
         subnet::specified(state, specifier)
             .into_iter()
@@ -136,7 +145,7 @@ pub(super) fn specified(state: &State, plain: &str, specifier: &str) -> Result<V
         let is_tag = kind == "vid" || kind.is_empty();
         if is_tag && wanted.parse::<u64>().is_ok_and(|tag| tag > 4094) {
             let message = "VLAN tag (VID) out of range (0-4094; 0 for untagged.)";
-            return Err(Refused::Field(message.to_owned()));
+            return Err(ConstraintError::Field(message.to_owned()));
         }
         state
             .vlan_values()
@@ -152,7 +161,9 @@ pub(super) fn specified(state: &State, plain: &str, specifier: &str) -> Result<V
             .collect()
     };
     if ids.is_empty() {
-        return Err(Refused::Field(format!("No matching {plain} found.")));
+        return Err(ConstraintError::Field(format!(
+            "No matching {plain} found."
+        )));
     }
     Ok(ids)
 }

@@ -7,7 +7,7 @@ use super::node::Node;
 use super::sequence::Sequences;
 use super::state::State;
 use super::status::Status;
-use super::storage::{Backing, BlockDevice, Formatted};
+use super::storage::{Backing, BlockDevice, FileSystemSlots};
 
 /// A physical disk of a simulated machine, and whether its data was wiped.
 ///
@@ -51,7 +51,7 @@ impl HardwareDisk {
         Self {
             found: BlockDevice {
                 table: None,
-                formatted: Formatted::default(),
+                formatted: FileSystemSlots::default(),
                 ..device.clone()
             },
             wiped: None,
@@ -94,7 +94,7 @@ impl Node {
     }
 
     /// Refreshes the block device of every physical disk, and creates any that are missing.
-    pub(crate) fn find_disks(&mut self, sequences: &mut Sequences) {
+    pub(crate) fn discover_disks(&mut self, sequences: &mut Sequences) {
         for disk in &mut self.disks {
             if let Some(known) = self.storage.device_mut(disk.found.id) {
                 *known = BlockDevice {
@@ -112,11 +112,11 @@ impl Node {
 
 impl State {
     /// Marks the matching disks as wiped, unless they already are.
-    fn wipe(&mut self, at: usize, by: &str, is_reached: impl Fn(&Node, u64) -> bool) {
+    fn wipe(&mut self, at: usize, by: &str, should_wipe: impl Fn(&Node, u64) -> bool) {
         let now = self.now.div_euclid(1000);
         let mut disks = std::mem::take(&mut self.nodes[at].disks);
         for disk in &mut disks {
-            if disk.wiped.is_none() && is_reached(&self.nodes[at], disk.found.id) {
+            if disk.wiped.is_none() && should_wipe(&self.nodes[at], disk.found.id) {
                 disk.wiped = Some((by.to_owned(), now));
             }
         }
@@ -153,7 +153,7 @@ impl State {
 
     fn disks(&self, at: usize) -> Vec<Disk> {
         let node = &self.nodes[at];
-        let shown = node.disks.iter().map(|disk| {
+        let rendered = node.disks.iter().map(|disk| {
             let serial = match &disk.found.backing {
                 Backing::Disk { serial, .. } => serial.clone(),
                 Backing::Group { .. } => String::new(),
@@ -168,7 +168,7 @@ impl State {
                 wiped_at_ms: disk.wiped.as_ref().map(|(_, at_ms)| *at_ms),
             }
         });
-        shown.collect()
+        rendered.collect()
     }
 }
 

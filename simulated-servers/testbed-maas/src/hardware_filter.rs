@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use super::filter_value::Refused;
+use super::filter_value::ConstraintError;
 use super::network::Interface;
 use super::node::Node;
 use super::object::kinds::{SPACE, SUBNET};
@@ -13,7 +13,7 @@ use super::state::{State, is_number};
 
 /// One disk of a storage constraint.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct DiskWanted {
+pub(crate) struct DiskConstraint {
     pub(crate) label: Option<String>,
     pub(crate) gigabytes: f64,
     pub(crate) tags: Vec<String>,
@@ -21,7 +21,7 @@ pub(crate) struct DiskWanted {
 
 /// One interface of an interfaces constraint.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct InterfaceWanted {
+pub(crate) struct InterfaceConstraint {
     pub(crate) label: String,
     pub(crate) conditions: Vec<Condition>,
 }
@@ -57,7 +57,7 @@ const INTERFACE_KEYS: [&str; 15] = [
 impl Condition {
     /// Resolves `values` to VLAN or subnet IDs.
     fn resolve(&mut self, state: &State) {
-        let is_meant = |object: &Value, wanted: &str| match self.key.as_str() {
+        let is_requested = |object: &Value, wanted: &str| match self.key.as_str() {
             "fabric" => object["fabric"] == wanted || is_number(&object["fabric_id"], wanted),
             "space" => object["space"] == wanted,
             "subnet_cidr" => object["cidr"] == wanted,
@@ -65,7 +65,11 @@ impl Condition {
             "vlan" => is_number(&object["vid"], wanted) || object["name"] == wanted,
             _ => object["name"] == wanted || is_number(&object["id"], wanted),
         };
-        let is_any = |object: &&Value| self.values.iter().any(|wanted| is_meant(object, wanted));
+        let is_any = |object: &&Value| {
+            self.values
+                .iter()
+                .any(|wanted| is_requested(object, wanted))
+        };
         self.ids = match self.key.as_str() {
             "fabric" | "space" | "vlan" | "vid" => state
                 .vlan_values()
@@ -85,17 +89,17 @@ impl Condition {
     /// The subnet ID and IP address that this condition requests for a new VM.
     pub(crate) fn address(&self, state: &State) -> Option<(u64, String)> {
         let wanted = self.values.first().filter(|_| self.key == "ip")?;
-        let subnet = subnet::of_address(state, wanted)?["id"].as_u64()?;
+        let subnet = subnet::containing_address(state, wanted)?["id"].as_u64()?;
         Some((subnet, wanted.clone()))
     }
 
     /// Whether this condition requests an interface without an IP address.
-    pub(crate) fn is_bare(&self) -> bool {
+    pub(crate) fn is_unconfigured(&self) -> bool {
         self.key == "mode" && self.values.iter().any(|mode| mode == "unconfigured")
     }
 
     /// Whether a new machine with this condition can be plugged into an interface of its host.
-    pub(crate) fn takes(&self, state: &State, host: &Node, interface: &Interface) -> bool {
+    pub(crate) fn can_attach_to(&self, state: &State, host: &Node, interface: &Interface) -> bool {
         match self.key.as_str() {
             "ip" => {
                 let subnets = state.subnets();
@@ -133,7 +137,7 @@ impl Condition {
             "link_speed" => any(&|wanted| {
                 wanted
                     .parse::<u64>()
-                    .is_ok_and(|least| interface.card.link_speed >= least)
+                    .is_ok_and(|least| interface.nic.link_speed >= least)
             }),
             _ => false,
         };
@@ -142,7 +146,7 @@ impl Condition {
 }
 
 /// `label:50(ssd,sata),400`
-pub(crate) fn parse_storage(text: &str) -> Option<Vec<DiskWanted>> {
+pub(crate) fn parse_storage(text: &str) -> Option<Vec<DiskConstraint>> {
     let mut disks = Vec::new();
     let mut rest = text;
     loop {
@@ -168,7 +172,7 @@ pub(crate) fn parse_storage(text: &str) -> Option<Vec<DiskWanted>> {
         if !size.chars().all(|c| c.is_ascii_digit() || c == '.') {
             return None;
         }
-        disks.push(DiskWanted {
+        disks.push(DiskConstraint {
             label: label.map(str::to_owned),
             gigabytes: size.parse().ok()?,
             tags,
@@ -181,28 +185,31 @@ pub(crate) fn parse_storage(text: &str) -> Option<Vec<DiskWanted>> {
 }
 
 /// `label:key=value,key=value;label:…`
-pub(crate) fn parse_interfaces(state: &State, text: &str) -> Result<Vec<InterfaceWanted>, Refused> {
+pub(crate) fn parse_interfaces(
+    state: &State,
+    text: &str,
+) -> Result<Vec<InterfaceConstraint>, ConstraintError> {
     let mut labels: Vec<&str> = Vec::new();
     let groups = text.split(';').filter(|_| text.len() > 1);
     groups
         .map(|group| {
             let malformed = |pair: &str| {
-                Refused::Field(format!("Malformed key/value pair in constraint: '{pair}'"))
+                ConstraintError::Field(format!("Malformed key/value pair in constraint: '{pair}'"))
             };
             let (label, conditions) = group.split_once(':').ok_or_else(|| {
-                Refused::Field(format!(
+                ConstraintError::Field(format!(
                     "Malformed constraint: '{group}' (required format: '<label>:<key>=<value>[,<key2>=<value2>[,...]]')"
                 ))
             })?;
             let is_word = |c: char| c.is_ascii_alphanumeric() || "-_".contains(c);
             if !label.starts_with(|c: char| c.is_ascii_alphanumeric()) || !label.chars().all(is_word) {
-                return Err(Refused::Field(format!(
+                return Err(ConstraintError::Field(format!(
                     "Invalid label name: '{label}' (Must begin with an alphanumeric character, and include only alphanumeric characters, dashes, and underscores.)"
                 )));
             }
             if labels.contains(&label) {
                 let message = format!("Constraint label defined more than once: '{label}'");
-                return Err(Refused::Field(message));
+                return Err(ConstraintError::Field(message));
             }
             labels.push(label);
             let mut wanted: Vec<Condition> = Vec::new();
@@ -213,14 +220,14 @@ pub(crate) fn parse_interfaces(state: &State, text: &str) -> Result<Vec<Interfac
                     .map_or((key, false), |plain| (plain, true));
                 if !INTERFACE_KEYS.contains(&plain) {
                     // MAAS's message lacks the closing quote.
-                    return Err(Refused::Field(format!("Unknown interfaces constraint: '{key}")));
+                    return Err(ConstraintError::Field(format!("Unknown interfaces constraint: '{key}")));
                 }
                 if key == "mode" && value != "unconfigured" {
                     let message = "The only valid value for 'mode' is 'unconfigured'.";
-                    return Err(Refused::Whole(Reply::error(400, message)));
+                    return Err(ConstraintError::Request(Reply::error(400, message)));
                 }
                 if plain == "space" && value != UNDEFINED {
-                    state.seek(&SPACE, &[value.to_owned()]).map_err(Refused::Whole)?;
+                    state.resolve_path(&SPACE, &[value.to_owned()]).map_err(ConstraintError::Request)?;
                 }
                 match wanted
                     .iter_mut()
@@ -238,7 +245,7 @@ pub(crate) fn parse_interfaces(state: &State, text: &str) -> Result<Vec<Interfac
             wanted
                 .iter_mut()
                 .for_each(|condition| condition.resolve(state));
-            Ok(InterfaceWanted {
+            Ok(InterfaceConstraint {
                 label: label.to_owned(),
                 conditions: wanted,
             })

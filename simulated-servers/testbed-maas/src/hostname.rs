@@ -35,11 +35,11 @@ pub(crate) fn check(state: &State, name: &str, own: Option<&str>) -> Result<(), 
         return Err(refusal);
     }
     let host = name.split('.').next().unwrap_or_default();
-    let is_it = |hostname: &str, id: &str| hostname == host && Some(id) != own;
+    let is_match = |hostname: &str, id: &str| hostname == host && Some(id) != own;
     if state
         .nodes
         .iter()
-        .any(|node| is_it(node.hostname(), node.system_id()))
+        .any(|node| is_match(node.hostname(), node.system_id()))
     {
         return Err("Node with this Hostname already exists.".to_owned());
     }

@@ -122,11 +122,11 @@ impl State {
             return Err(Reply::error(400, &message));
         };
         // Non-Ubuntu images are installed from an Ubuntu base image.
-        let usual = self.base_image();
+        let fallback = self.base_image();
         let base = if name.starts_with("ubuntu/") {
             name.as_str()
         } else {
-            resource["base_image"].as_str().unwrap_or(&usual)
+            resource["base_image"].as_str().unwrap_or(&fallback)
         };
         let own = self
             .resource(base, short)

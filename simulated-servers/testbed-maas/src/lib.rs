@@ -158,7 +158,7 @@ impl Default for Changes {
 }
 
 impl Changes {
-    pub(crate) fn tell(&self, change: MachineChange) {
+    pub(crate) fn publish(&self, change: MachineChange) {
         // There may be no subscribers.
         let _listeners = self.sender.send(change);
         self.notify();
@@ -231,10 +231,10 @@ impl Region {
         tasks.spawn(async move {
             let mut held = None;
             loop {
-                let told = region.inner.rescheduled.take();
+                let clock_guards = region.inner.rescheduled.take();
                 let due = region.state().next_due();
                 drop(held.replace(due.map(|due| region.inner.clock.hold_at_micros(due))));
-                drop(told);
+                drop(clock_guards);
                 let timer = async {
                     match due {
                         Some(due) => region.inner.clock.sleep_until_micros(due).await,
@@ -306,7 +306,7 @@ impl Region {
             .unwrap_or_else(PoisonError::into_inner);
         // Read under the lock, so that time never runs backwards between two callers.
         let now = self.inner.clock.now_micros();
-        state.settle(now);
+        state.fire_due_timers(now);
         state
     }
 
@@ -318,7 +318,7 @@ impl Region {
         let mut state = self.state();
         let at = state
             .position(system_id)
-            .ok_or_else(|| Reply::no_such("Machine"))?;
+            .ok_or_else(|| Reply::not_found("Machine"))?;
         Ok(act(&mut state, at)?)
     }
 
@@ -446,7 +446,9 @@ impl Region {
     /// # Errors
     /// [`RegionError`] if there is no such machine.
     pub fn end_vm_host(&self, system_id: &str) -> Result<(), RegionError> {
-        self.on_machine(system_id, |state, at| vm_host::give_up(state, at, true))
+        self.on_machine(system_id, |state, at| {
+            vm_host::delete_hosts_on(state, at, true)
+        })
     }
 
     /// Sets workload annotations on an owned machine. An empty value removes the annotation.
@@ -526,8 +528,8 @@ impl Region {
         self.on_machine(system_id, |state, at| {
             let node = &mut state.nodes[at];
             // Recorded machines never change state, but Palette's first gateway runs on one of them and releases it.
-            if node.quirk == node::Quirk::Frozen {
-                node.quirk = node::Quirk::None;
+            if node.hardware_fault == node::HardwareFault::Frozen {
+                node.hardware_fault = node::HardwareFault::None;
             }
             let owner = node.owner().unwrap_or("admin").to_owned();
             // A failed release wakes the simulated Palette, which retries at once. The retry must not wake it again.
@@ -547,7 +549,7 @@ impl Region {
         self.on_machine(system_id, |state, at| {
             state.nodes[at].set("power_state", if on { "on" } else { "off" });
             state.nodes[at].bmc.unreported = None;
-            state.switched(at, on);
+            state.record_power_change(at, on);
             Ok(state.summary(&state.nodes[at]))
         })
     }
@@ -571,7 +573,7 @@ impl Region {
     pub fn fail_next_deploy(&self, hostname: &str, reason: &str) {
         let mut state = self.state();
         let hostname = state.hostname_of(hostname);
-        state.deploy_orders.entry(hostname).or_default().fail = Some(reason.to_owned());
+        state.deploy_overrides.entry(hostname).or_default().fail = Some(reason.to_owned());
     }
 
     /// Makes a testing script fail on the machine, with `output` as the end of its output.
@@ -600,7 +602,7 @@ impl Region {
     pub fn slow_deploy(&self, hostname: &str, lasts: Duration) {
         let mut state = self.state();
         let hostname = state.hostname_of(hostname);
-        state.deploy_orders.entry(hostname).or_default().lasts = Some(lasts);
+        state.deploy_overrides.entry(hostname).or_default().lasts = Some(lasts);
     }
 
     /// Points a DNS name in one of the region's domains to these addresses, as Palette does for a cluster's API server.

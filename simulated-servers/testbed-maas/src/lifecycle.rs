@@ -8,13 +8,13 @@ use super::MachineChange;
 use super::event::Level;
 use super::image::Image;
 use super::network::Mode;
-use super::node::Quirk;
+use super::node::HardwareFault;
 use super::object::address::iso;
 use super::object::ranges::free_address;
 use super::object::vm_host;
 use super::reply::Reply;
 use super::script_run::{COMMISSIONING, FAILED, INSTALLATION, PASSED, TESTING};
-use super::state::{Act, State};
+use super::state::{Action, State};
 use super::status::Status;
 use super::storage::issues::Installation;
 
@@ -35,7 +35,7 @@ pub(crate) struct Deployment {
 }
 
 /// The characters used in generated tokens.
-const KEY_LETTERS: &[u8] = b"abcdefghijkmnpqrstuvwxyzABCDEFGHJKLMNPQRSTUVWXYZ23456789";
+const KEY_ALPHABET: &[u8] = b"abcdefghijkmnpqrstuvwxyzABCDEFGHJKLMNPQRSTUVWXYZ23456789";
 
 /// The number of attempts that MAAS makes at a power action.
 const POWER_ATTEMPTS: u32 = 7;
@@ -49,7 +49,7 @@ impl State {
         let node = &self.nodes[at];
         let from = node.status();
         // An aborted operation restores the previous status, even if the transition is not allowed.
-        let is_allowed = from.may_become(to) || to == from || to == node.previous;
+        let is_allowed = from.can_transition_to(to) || to == from || to == node.previous;
         debug_assert!(is_allowed, "{from:?} cannot become {to:?}");
         self.force_status(at, to);
     }
@@ -58,12 +58,12 @@ impl State {
     pub(crate) fn force_status(&mut self, at: usize, to: Status) {
         let node = &mut self.nodes[at];
         let from = node.status();
-        node.stay += 1;
+        node.status_generation += 1;
         if to == from {
             return;
         }
         node.set("status", to.code());
-        if !from.is_interlude() {
+        if !from.is_testing_or_rescue() {
             node.previous = from;
         }
         if !node.is_machine() {
@@ -84,7 +84,7 @@ impl State {
         };
         self.event(at, Level::Debug, "Node changed status", &description, None);
         // There may be no subscribers.
-        self.changes.tell(change);
+        self.changes.publish(change);
     }
 
     /// Returns a random duration around `median`.
@@ -94,7 +94,7 @@ impl State {
     }
 
     /// Schedules `act` after a duration that varies around `median`.
-    pub(crate) fn after(&mut self, at: usize, median: Duration, act: Act) {
+    pub(crate) fn after(&mut self, at: usize, median: Duration, act: Action) {
         let duration = self.spread(median);
         self.schedule(at, duration, act);
     }
@@ -227,7 +227,7 @@ impl State {
     /// The machine must have a power type, so that it can be powered on.
     pub(crate) fn check_reachable(&mut self, at: usize, ephemeral: bool) -> Result<(), Reply> {
         let node = &self.nodes[at];
-        if node.quirk != Quirk::NoRack && !node.text("power_type").is_empty() {
+        if node.hardware_fault != HardwareFault::NoRack && !node.text("power_type").is_empty() {
             return Ok(());
         }
         let message = format!(
@@ -282,22 +282,22 @@ impl State {
             self.nodes[at].set("current_installation_result_id", result);
         }
         if let Err(refusal) = self.check_addresses(at) {
-            self.take_start_back(at, user);
+            self.revert_start(at, user);
             return Err(refusal);
         }
-        let mut key = |length| self.sequences.text(KEY_LETTERS, length);
+        let mut key = |length| self.sequences.text(KEY_ALPHABET, length);
         self.nodes[at].token = Some((key(18), key(18), key(32)));
-        self.schedule(at, Duration::ZERO, Act::AddressesAssigned);
-        if self.nodes[at].quirk == Quirk::PowerFails {
-            self.schedule(at, self.timings.power * POWER_ATTEMPTS, Act::PowerFailed);
+        self.schedule(at, Duration::ZERO, Action::AddressesAssigned);
+        if self.nodes[at].hardware_fault == HardwareFault::PowerFails {
+            self.schedule(at, self.timings.power * POWER_ATTEMPTS, Action::PowerFailed);
             return Ok(());
         }
-        self.after(at, self.timings.power, Act::PowerOn);
-        let order = self.deploy_orders.get(self.nodes[at].hostname());
+        self.after(at, self.timings.power, Action::PowerOn);
+        let order = self.deploy_overrides.get(self.nodes[at].hostname());
         let lasts = order.and_then(|order| order.lasts);
         match lasts {
-            Some(lasts) => self.schedule(at, lasts, Act::DeploymentEnds),
-            None => self.after(at, self.timings.deploy, Act::DeploymentEnds),
+            Some(lasts) => self.schedule(at, lasts, Action::DeploymentEnds),
+            None => self.after(at, self.timings.deploy, Action::DeploymentEnds),
         }
         Ok(())
     }
@@ -307,11 +307,11 @@ impl State {
         self.wipe_disks(at);
         let hostname = self.nodes[at].hostname().to_owned();
         let ordered = self
-            .deploy_orders
+            .deploy_overrides
             .get_mut(&hostname)
             .and_then(|order| order.fail.take());
         let reason = ordered.or_else(|| {
-            (self.nodes[at].quirk == Quirk::Fails).then(|| {
+            (self.nodes[at].hardware_fault == HardwareFault::Fails).then(|| {
                 "Installation failed (refer to the installation log for more information)."
                     .to_owned()
             })
@@ -325,10 +325,10 @@ impl State {
         let image = format!("deployed {}", parts.join("/"));
         self.event(at, Level::Info, "Image Deployed", &image, None);
         vm_host::register(self, at);
-        self.settle_scripts(at, INSTALLATION, PASSED);
+        self.resolve_pending_scripts(at, INSTALLATION, PASSED);
         self.set_status(at, Status::Deployed);
         self.event(at, Level::Info, "Deployed", "", None);
-        self.schedule(at, self.timings.disk_boot, Act::BootsFromDisk);
+        self.schedule(at, self.timings.disk_boot, Action::BootsFromDisk);
         self.hardware_synced(at);
     }
 
@@ -338,7 +338,7 @@ impl State {
             return;
         }
         let interval = Duration::from_secs(SYNC_INTERVAL);
-        self.schedule(at, interval, Act::HardwareSynced);
+        self.schedule(at, interval, Action::HardwareSynced);
         let next = self.now + i64::try_from(interval.as_micros()).unwrap_or_default();
         self.nodes[at].set("last_sync", iso(self.now));
         self.nodes[at].set("next_sync", iso(next));
@@ -361,44 +361,44 @@ impl State {
     pub(crate) fn fail(&mut self, at: usize, to: Status, reason: &str) {
         self.event(at, Level::Error, "Marking node failed", reason, None);
         for kind in [COMMISSIONING, TESTING, INSTALLATION] {
-            self.settle_scripts(at, kind, FAILED);
+            self.resolve_pending_scripts(at, kind, FAILED);
         }
         self.set_status(at, to);
         self.nodes[at].set("error_description", reason);
     }
 
     /// Runs the action of a machine's timer.
-    pub(crate) fn fire(&mut self, at: usize, act: Act) {
-        let works = self.nodes[at].quirk != Quirk::PowerFails;
+    pub(crate) fn fire(&mut self, at: usize, act: Action) {
+        let works = self.nodes[at].hardware_fault != HardwareFault::PowerFails;
         match act {
-            Act::PowerOn | Act::PowerOff if !works => {}
-            Act::PowerOn => {
+            Action::PowerOn | Action::PowerOff if !works => {}
+            Action::PowerOn => {
                 self.set_power(at, true);
                 self.wipe_disks(at);
             }
-            Act::PowerOff => self.set_power(at, false),
-            Act::PowerQueried => self.query_power_periodically(at),
-            Act::TestSystemOff => self.test_system_off(at),
-            Act::BootsFromDisk => self.nodes[at].set("netboot", false),
-            Act::HardwareSynced => {
-                self.nodes[at].find_disks(&mut self.sequences);
+            Action::PowerOff => self.set_power(at, false),
+            Action::PowerQueried => self.query_power_periodically(at),
+            Action::TestSystemOff => self.test_system_off(at),
+            Action::BootsFromDisk => self.nodes[at].set("netboot", false),
+            Action::HardwareSynced => {
+                self.nodes[at].discover_disks(&mut self.sequences);
                 self.hardware_synced(at);
             }
-            Act::PowerFailed => self.power_failed(at),
-            Act::AddressesAssigned => self.assign_addresses(at, Mode::Auto),
-            Act::DeploymentEnds => self.deployment_ends(at),
-            Act::ReleaseScriptsEnd => self.release_scripts_end(at),
-            Act::ReleaseEnds => self.release_ends(at),
-            Act::ReleaseTimedOut => self.release_timed_out(at),
-            Act::CommissioningEnds => self.commissioning_ends(at),
-            Act::TestingEnds => self.testing_ends(at),
-            Act::AbortEnds => self.abort_ends(at),
-            Act::RescueModeEntered => {
+            Action::PowerFailed => self.power_failed(at),
+            Action::AddressesAssigned => self.assign_addresses(at, Mode::Auto),
+            Action::DeploymentEnds => self.deployment_ends(at),
+            Action::ReleaseScriptsEnd => self.release_scripts_end(at),
+            Action::ReleaseEnds => self.release_ends(at),
+            Action::ReleaseTimedOut => self.release_timed_out(at),
+            Action::CommissioningEnds => self.commissioning_ends(at),
+            Action::TestingEnds => self.testing_ends(at),
+            Action::AbortEnds => self.abort_ends(at),
+            Action::RescueModeEntered => {
                 self.event(at, Level::Info, "Rescue mode", "", None);
                 self.set_status(at, Status::RescueMode);
             }
-            Act::RescueModeLeft => self.rescue_mode_left(at),
-            Act::Removed => {
+            Action::RescueModeLeft => self.rescue_mode_left(at),
+            Action::Removed => {
                 let node = self.nodes.remove(at);
                 self.remember_hardware(node);
             }
@@ -413,7 +413,7 @@ impl State {
             "Machine operation 'Releasing' timed out after 5 minutes.",
         );
         let machine = &mut self.nodes[at];
-        machine.first = Some((machine.status(), machine.owner().map(str::to_owned)));
+        machine.initial_state = Some((machine.status(), machine.owner().map(str::to_owned)));
     }
 
     /// Fails a deployment because the machine could not be powered on.

@@ -5,17 +5,19 @@ use std::collections::BTreeMap;
 use serde_json::{Map, Value, json};
 
 use super::filter_value::{
-    Refused, among, choices, devices_wanted, ids_named, is_negatable, least, linked, not_a_choice,
-    python_float, specified, unknown_names,
+    ConstraintError, choices, field_in, ids_named, is_negatable, least, linked, not_a_choice,
+    parse_device_constraint, python_float, specified, unknown_names,
 };
-use super::hardware_filter::{DiskWanted, InterfaceWanted, parse_interfaces, parse_storage};
+use super::hardware_filter::{
+    DiskConstraint, InterfaceConstraint, parse_interfaces, parse_storage,
+};
 use super::mac_address;
 use super::node::Node;
 use super::object::kinds::{BOOT_RESOURCE, DOMAIN, POOL, TAG, ZONE};
 use super::reply::Reply;
 use super::state::State;
 use super::status::Status;
-use super::storage::{BlockDevice, Formatted, Volume};
+use super::storage::{BlockDevice, FileSystemSlots, Volume};
 
 /// Where constraints come from: a list of machines or an allocation. They differ in a few names.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -37,13 +39,13 @@ const ALLOCATE_OPTIONS: [&str; 9] = [
     "bridge_fd",
 ];
 
-pub(super) type Test = Box<dyn Fn(&Node) -> bool>;
+pub(super) type NodePredicate = Box<dyn Fn(&Node) -> bool>;
 
 /// Parsed constraints.
 pub(crate) struct Constraints {
-    tests: Vec<Test>,
-    storage: Vec<DiskWanted>,
-    interfaces: Vec<InterfaceWanted>,
+    tests: Vec<NodePredicate>,
+    storage: Vec<DiskConstraint>,
+    interfaces: Vec<InterfaceConstraint>,
     /// The constraints as MAAS prints them in errors: `cpu_count=1000.0`.
     pub(crate) resolved: String,
 }
@@ -60,7 +62,7 @@ fn key(volume: Volume) -> Value {
 }
 
 /// The interfaces of a node that meet every condition.
-fn fitting(wanted: &InterfaceWanted, node: &Node) -> Vec<u64> {
+fn matching_interfaces(wanted: &InterfaceConstraint, node: &Node) -> Vec<u64> {
     let fit = node.network.interfaces.iter().filter(|interface| {
         let mut conditions = wanted.conditions.iter();
         conditions.all(|condition| condition.fits(node, interface))
@@ -107,10 +109,10 @@ impl Constraints {
                 Ok(text) => {
                     resolved.insert(name.to_owned(), text);
                 }
-                Err(Refused::Field(message)) => {
+                Err(ConstraintError::Field(message)) => {
                     errors.insert(name.to_owned(), json!([message]));
                 }
-                Err(Refused::Whole(reply)) => return Err(reply),
+                Err(ConstraintError::Request(reply)) => return Err(reply),
             }
         }
         if !errors.is_empty() {
@@ -148,7 +150,7 @@ impl Constraints {
     }
 
     /// Builds the `verbose` output: the storage and interface matches of all nodes, by database ID.
-    pub(crate) fn of_all(&self, nodes: &[Node]) -> (Value, Value) {
+    pub(crate) fn verbose_matches(&self, nodes: &[Node]) -> (Value, Value) {
         // The region controller has ID 1.
         let numbered = || nodes.iter().zip(2_usize..);
         let (mut disks, mut interfaces) = (json!({}), json!({}));
@@ -165,7 +167,7 @@ impl Constraints {
         }
         for wanted in &self.interfaces {
             let found = numbered().filter_map(|(node, number)| {
-                let ids = fitting(wanted, node);
+                let ids = matching_interfaces(wanted, node);
                 (!ids.is_empty()).then(|| (number.to_string(), json!(ids)))
             });
             interfaces[&wanted.label] = found.collect::<Map<_, _>>().into();
@@ -176,7 +178,7 @@ impl Constraints {
     /// Matches the first constraint to the root device, and the others to unused devices, smallest first.
     fn match_storage(&self, machine: &Node) -> Option<Vec<(Option<String>, Volume)>> {
         let devices = &machine.storage.devices;
-        let is_root = |formatted: &Formatted| {
+        let is_root = |formatted: &FileSystemSlots| {
             let own = formatted.own.as_ref();
             own.is_some_and(|own| own.mount_point.as_deref() == Some("/"))
         };
@@ -220,7 +222,8 @@ impl Constraints {
 
     fn match_interfaces(&self, machine: &Node) -> Option<Vec<(String, Vec<u64>)>> {
         let wanted = self.interfaces.iter();
-        let found = wanted.map(|wanted| (wanted.label.clone(), fitting(wanted, machine)));
+        let found =
+            wanted.map(|wanted| (wanted.label.clone(), matching_interfaces(wanted, machine)));
         let found = found.map(|(label, ids)| (!ids.is_empty()).then_some((label, ids)));
         found.collect()
     }
@@ -232,7 +235,7 @@ impl Constraints {
         name: &str,
         values: &[&str],
         purpose: Purpose,
-    ) -> Result<String, Refused> {
+    ) -> Result<String, ConstraintError> {
         let (plain, negated) = match name
             .strip_prefix("not_in_")
             .or_else(|| name.strip_prefix("not_"))
@@ -241,7 +244,7 @@ impl Constraints {
             None => (name, false),
         };
         if negated && !is_negatable(name, plain, purpose) {
-            return Err(Refused::unknown());
+            return Err(ConstraintError::unknown());
         }
         let owned = || {
             values
@@ -250,14 +253,15 @@ impl Constraints {
                 .collect::<Vec<String>>()
         };
         let text = owned().join(",");
-        let test: Test = match (plain, purpose) {
+        let test: NodePredicate = match (plain, purpose) {
             ("cpu_count" | "cpu_speed" | "mem", _) if !negated => {
                 let (field, message) = match plain {
                     "mem" => ("memory", "Invalid memory: number of MiB required."),
                     "cpu_speed" => ("cpu_speed", "Invalid CPU speed: number required."),
                     _ => ("cpu_count", "Invalid CPU count: number required."),
                 };
-                let least = least(values).ok_or_else(|| Refused::Field(message.to_owned()))?;
+                let least =
+                    least(values).ok_or_else(|| ConstraintError::Field(message.to_owned()))?;
                 self.tests
                     .push(Box::new(move |machine| machine.number(field) >= least));
                 return Ok(python_float(least));
@@ -282,27 +286,33 @@ impl Constraints {
                     })
                 })
             }
-            ("hostname", Purpose::List) => among(owned(), |machine| machine.hostname().to_owned()),
+            ("hostname", Purpose::List) => {
+                field_in(owned(), |machine| machine.hostname().to_owned())
+            }
             ("system_id", _) | ("id", Purpose::List) => {
-                among(owned(), |machine| machine.system_id().to_owned())
+                field_in(owned(), |machine| machine.system_id().to_owned())
             }
             ("domain", Purpose::List) => {
                 let ids = ids_named(state.all(&DOMAIN), values);
                 Box::new(move |machine| ids.contains(&machine.domain))
             }
-            ("agent_name", Purpose::List) => among(owned(), |machine| machine.agent_name.clone()),
+            ("agent_name", Purpose::List) => {
+                field_in(owned(), |machine| machine.agent_name.clone())
+            }
             ("owner", _) => {
                 let is_user = |name: &&&str| state.user(name).is_some();
                 if let Some(unknown) = values.iter().find(|name| !is_user(name)) {
-                    return Err(Refused::Field(format!("No such owner: '{unknown}'.")));
+                    return Err(ConstraintError::Field(format!(
+                        "No such owner: '{unknown}'."
+                    )));
                 }
-                among(owned(), |machine| {
+                field_in(owned(), |machine| {
                     machine.owner().unwrap_or_default().to_owned()
                 })
             }
             ("power_state", _) => {
                 choices(values, &["on", "off", "unknown", "error"])?;
-                among(owned(), |machine| machine.text("power_state").to_owned())
+                field_in(owned(), |machine| machine.text("power_state").to_owned())
             }
             ("deployment_target", _) => {
                 choices(values, &["disk", "memory"])?;
@@ -333,7 +343,7 @@ impl Constraints {
             ("mac_address", Purpose::List) => {
                 let is_mac = |mac: &&&str| mac_address::normalised(mac).is_some();
                 if let Some(bad) = values.iter().find(|mac| !is_mac(mac)) {
-                    return Err(Refused::Field(mac_address::refusal(bad)));
+                    return Err(ConstraintError::Field(mac_address::refusal(bad)));
                 }
                 // MAC addresses match only in their stored format.
                 let macs = owned();
@@ -347,7 +357,7 @@ impl Constraints {
                 };
                 let missing: Vec<&str> = unknown_names(known, values);
                 if !missing.is_empty() {
-                    return Err(Refused::Field(format!(
+                    return Err(ConstraintError::Field(format!(
                         "No such {field}(s): {}.",
                         missing.join(", ")
                     )));
@@ -376,7 +386,7 @@ impl Constraints {
                     .map(|tag| format!("'{tag}'"))
                     .collect();
                 if !missing.is_empty() && !negated {
-                    return Err(Refused::Field(format!(
+                    return Err(ConstraintError::Field(format!(
                         "No such tag(s): {}.",
                         missing.join(", ")
                     )));
@@ -427,15 +437,16 @@ impl Constraints {
                 return Ok(text.join(","));
             }
             ("link_speed", _) if !negated => {
-                let least = least(values)
-                    .ok_or_else(|| Refused::Field("Invalid link speed: number required.".into()))?;
+                let least = least(values).ok_or_else(|| {
+                    ConstraintError::Field("Invalid link speed: number required.".into())
+                })?;
                 #[allow(clippy::cast_precision_loss)]
                 Box::new(move |machine| {
                     machine
                         .network
                         .interfaces
                         .iter()
-                        .any(|interface| interface.card.link_speed as f64 >= least)
+                        .any(|interface| interface.nic.link_speed as f64 >= least)
                 })
             }
             ("storage", _) if !negated => {
@@ -444,7 +455,7 @@ impl Constraints {
                     return Ok(text);
                 }
                 self.storage = parse_storage(value).ok_or_else(|| {
-                    Refused::Field(format!("Malformed storage constraint, \"{value}\"."))
+                    ConstraintError::Field(format!("Malformed storage constraint, \"{value}\"."))
                 })?;
                 return Ok(text);
             }
@@ -455,7 +466,7 @@ impl Constraints {
             }
             ("devices", _) if !negated => {
                 for value in values {
-                    let wanted = devices_wanted(value)?;
+                    let wanted = parse_device_constraint(value)?;
                     self.tests.push(Box::new(move |machine| {
                         machine.devices.iter().any(|device| {
                             let mut wanted = wanted.iter();
@@ -465,22 +476,22 @@ impl Constraints {
                 }
                 return Ok(text);
             }
-            ("pod", _) => among(owned(), |machine| {
+            ("pod", _) => field_in(owned(), |machine| {
                 let host = machine.own.get("pod");
                 let name = host.and_then(|host| host["name"].as_str());
                 name.unwrap_or_default().to_owned()
             }),
-            ("pod_type", _) => among(owned(), |machine| {
+            ("pod_type", _) => field_in(owned(), |machine| {
                 let kind = machine.text("power_type");
                 if machine.is_virtual() { kind } else { "" }.to_owned()
             }),
             ("simple_status", Purpose::List) => {
-                return Err(Refused::Whole(Reply::error(
+                return Err(ConstraintError::Request(Reply::error(
                     500,
                     include_str!("../inventory/simple_status.txt"),
                 )));
             }
-            _ => return Err(Refused::unknown()),
+            _ => return Err(ConstraintError::unknown()),
         };
         self.tests.push(if negated {
             Box::new(move |machine| !test(machine))
@@ -490,7 +501,11 @@ impl Constraints {
         Ok(text)
     }
 
-    fn architecture(&self, state: &State, values: &[&str]) -> Result<Test, Refused> {
+    fn architecture(
+        &self,
+        state: &State,
+        values: &[&str],
+    ) -> Result<NodePredicate, ConstraintError> {
         let mut known: Vec<String> = state
             .nodes
             .iter()
@@ -512,7 +527,9 @@ impl Constraints {
                     || (is_wildcard && architecture.split('/').next() == Some(value))
             });
             if !recognised {
-                return Err(Refused::Field("Architecture not recognised.".to_owned()));
+                return Err(ConstraintError::Field(
+                    "Architecture not recognised.".to_owned(),
+                ));
             }
             wanted.push((value.to_owned(), is_wildcard));
         }

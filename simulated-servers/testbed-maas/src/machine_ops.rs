@@ -3,18 +3,18 @@
 use serde_json::{Map, Value, json};
 
 use super::call::{Call, form_bool};
-use super::commissioning::{Skip, Tests, unknown_commissioning_script};
+use super::commissioning::{SkippedSteps, Tests, unknown_commissioning_script};
 use super::fields::Fields;
 use super::lifecycle::Deployment;
 use super::machine_filter::{Constraints, Purpose};
 use super::node::Node;
-use super::node_form::UNCONFIGURED;
-use super::node_ops::shown;
-use super::node_view::Shown;
+use super::node_form::UNCONFIGURED_POWER_TYPE;
+use super::node_ops::rendered;
+use super::node_view::NodeView;
 use super::object::virtual_machine::compose_for_allocation;
 use super::object::vm_host;
-use super::release::{Erasure, WIPE};
-use super::reply::{Answer, Reply};
+use super::release::{Erasure, WIPE_SCRIPT};
+use super::reply::{HandlerResult, Reply};
 use super::script_run::RELEASE;
 use super::state::State;
 use super::status::Status;
@@ -47,7 +47,7 @@ fn bridge_all(call: &Call) -> Result<Option<Map<String, Value>>, Reply> {
 }
 
 /// `op=allocate`: the cheapest free machine that meets the constraints.
-pub(crate) fn allocate(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn allocate(state: &mut State, call: &Call) -> HandlerResult {
     let user = call.user()?.clone();
     let constraints = Constraints::parse(state, &call.form.fields, Purpose::Allocate)?;
     let dry_run = call.flag("dry_run")?;
@@ -69,7 +69,7 @@ pub(crate) fn allocate(state: &mut State, call: &Call) -> Answer {
     };
     let mut by_type = constraints.by_type(&state.nodes[at]);
     if call.flag("verbose")? {
-        let (disks, interfaces) = constraints.of_all(&state.nodes);
+        let (disks, interfaces) = constraints.verbose_matches(&state.nodes);
         by_type["verbose_storage"] = disks;
         by_type["verbose_interfaces"] = interfaces;
     }
@@ -83,7 +83,7 @@ pub(crate) fn allocate(state: &mut State, call: &Call) -> Answer {
                 .bridge_all(bridge, &mut state.sequences);
         }
     }
-    let mut answer = json!(state.shown(at));
+    let mut answer = json!(state.rendered(at));
     answer["constraints_by_type"] = by_type;
     Ok(Reply::json(&answer))
 }
@@ -123,7 +123,7 @@ fn python_string(text: &str) -> String {
     }
 }
 
-pub(crate) fn deploy(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn deploy(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let user = call.user()?.clone();
     let mut vm_hosts = Vec::new();
     for (flag, kind) in [("install_kvm", "virsh"), ("register_vmhost", "lxd")] {
@@ -161,7 +161,7 @@ pub(crate) fn deploy(state: &mut State, call: &Call, at: usize) -> Answer {
         vm_hosts,
     };
     state.deploy(at, &user.name, &deployment)?;
-    shown(state, at)
+    rendered(state, at)
 }
 
 /// Reads a checkbox field. Any non-empty value except "false" is true.
@@ -174,7 +174,7 @@ fn is_set(call: &Call, name: &str) -> bool {
 fn requested_erasure(call: &Call, scripts: &[&str]) -> Erasure {
     if is_set(call, "quick_erase") || is_set(call, "secure_erase") {
         Erasure::Quick
-    } else if is_set(call, "erase") || scripts.contains(&WIPE) {
+    } else if is_set(call, "erase") || scripts.contains(&WIPE_SCRIPT) {
         Erasure::Full
     } else {
         Erasure::None
@@ -193,7 +193,7 @@ fn release_scripts<'c>(state: &State, call: &'c Call) -> Result<Vec<&'c str>, Re
     for name in &wanted {
         if !known
             .iter()
-            .any(|script| script.kind == RELEASE && script.is_called(name))
+            .any(|script| script.kind == RELEASE && script.matches_selector(name))
         {
             fields.not_a_choice("scripts", name);
         }
@@ -202,19 +202,19 @@ fn release_scripts<'c>(state: &State, call: &'c Call) -> Result<Vec<&'c str>, Re
     Ok(wanted)
 }
 
-pub(crate) fn release(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn release(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let user = call.user()?.name.clone();
     let scripts = release_scripts(state, call)?;
     let erasure = requested_erasure(call, &scripts);
     if state.nodes[at].status().is_releasable() {
-        vm_host::give_up(state, at, is_set(call, "force"))?;
+        vm_host::delete_hosts_on(state, at, is_set(call, "force"))?;
     }
     state.release(at, &user, erasure, &scripts, comment(call))?;
-    shown(state, at)
+    rendered(state, at)
 }
 
 /// Resolves the `machines` field to node indexes. Fails if any system ID is unknown.
-fn chosen(state: &State, call: &Call) -> Result<Vec<usize>, Reply> {
+fn selected_machines(state: &State, call: &Call) -> Result<Vec<usize>, Reply> {
     let ids = call.form.all("machines");
     let unknown: Vec<&str> = ids
         .iter()
@@ -233,11 +233,11 @@ fn check_permission(
     state: &State,
     chosen: &[usize],
     act: &str,
-    may: impl Fn(&Node) -> bool,
+    permits: impl Fn(&Node) -> bool,
 ) -> Result<(), Reply> {
     let nodes = chosen.iter().map(|at| &state.nodes[*at]);
     let refused: Vec<&str> = nodes
-        .filter(|node| !may(node))
+        .filter(|node| !permits(node))
         .map(Node::system_id)
         .collect();
     if refused.is_empty() {
@@ -251,9 +251,9 @@ fn check_permission(
 }
 
 /// `machines/?op=release`: all or none.
-pub(crate) fn release_many(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn release_many(state: &mut State, call: &Call) -> HandlerResult {
     let user = call.user()?.clone();
-    let mut chosen = chosen(state, call)?;
+    let mut chosen = selected_machines(state, call)?;
     chosen.sort_unstable_by(|a, b| b.cmp(a));
     chosen.dedup();
     check_permission(state, &chosen, "release", |node| {
@@ -283,56 +283,59 @@ pub(crate) fn release_many(state: &mut State, call: &Call) -> Answer {
 }
 
 /// Any user who can see the machine may lock it, even if it is already locked.
-pub(crate) fn lock(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn lock(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let user = call.user()?.name.clone();
     let node = &state.nodes[at];
     if node.flag("locked") {
         return Err(Reply::error(409, "Machine is already locked"));
     }
     if !matches!(node.status(), Status::Deployed | Status::Deploying) {
-        state.lost_event();
+        state.skip_event_id();
         let message = "Can't lock, node is not deployed or deploying";
         return Err(Reply::error(409, message));
     }
     state.user_event(at, "User locking node", &user, comment(call));
     state.nodes[at].set("locked", true);
-    shown(state, at)
+    rendered(state, at)
 }
 
-pub(crate) fn unlock(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn unlock(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let user = call.user()?.name.clone();
     if !state.nodes[at].flag("locked") {
         return Err(Reply::error(409, "Machine is not locked"));
     }
     state.user_event(at, "User unlocking node", &user, comment(call));
     state.nodes[at].set("locked", false);
-    shown(state, at)
+    rendered(state, at)
 }
 
 /// Only the owner can mark a machine Broken. Admins are not exempt.
-pub(crate) fn mark_broken(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn mark_broken(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let user = call.user()?.name.clone();
     if state.nodes[at].owner() != Some(&user) {
         return Err(Reply::forbidden());
     }
     // `error_description` is the legacy name of `comment`.
-    let said = ["comment", "error_description"].map(|field| call.form.get(field));
-    let reason = said.into_iter().flatten().find(|text| !text.is_empty());
+    let submitted_value = ["comment", "error_description"].map(|field| call.form.get(field));
+    let reason = submitted_value
+        .into_iter()
+        .flatten()
+        .find(|text| !text.is_empty());
     state.mark_broken(at, &user, reason.unwrap_or_default())?;
-    shown(state, at)
+    rendered(state, at)
 }
 
-pub(crate) fn mark_fixed(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn mark_fixed(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let user = call.user()?.name.clone();
     if state.nodes[at].status() != Status::Broken {
-        state.lost_event();
+        state.skip_event_id();
         return Err(Reply::error(
             409,
             "Can't mark a non-broken node as 'Ready'.",
         ));
     }
     state.mark_fixed(at, &user, comment(call));
-    shown(state, at)
+    rendered(state, at)
 }
 
 /// The statuses in which users may commission a machine, and those in which they may test it (`node_action.py`).
@@ -364,20 +367,20 @@ const TESTABLE: &[Status] = &[
 /// Rejects an action if the status does not allow it, or if the node lacks a required NIC.
 fn check_available(state: &State, at: usize, act: &str, when: &[Status]) -> Result<(), Reply> {
     let node = &state.nodes[at];
-    let has_cards = !node.network.interfaces.is_empty();
-    let is_found = when == COMMISSIONABLE && node.text("power_type") == "ipmi";
-    if (!node.is_machine() || when.contains(&node.status())) && (has_cards || is_found) {
+    let has_nics = !node.network.interfaces.is_empty();
+    let can_discover_nics = when == COMMISSIONABLE && node.text("power_type") == "ipmi";
+    if (!node.is_machine() || when.contains(&node.status())) && (has_nics || can_discover_nics) {
         return Ok(());
     }
     let message = format!("{act} is not available because of the current state of the node.");
     Err(Reply::field_error("__all__", &message))
 }
 
-pub(crate) fn commission(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn commission(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let user = call.user()?.name.clone();
     check_available(state, at, "Commission", COMMISSIONABLE)?;
     if state.nodes[at].text("power_type").is_empty() {
-        return Err(Reply::error(500, UNCONFIGURED));
+        return Err(Reply::error(500, UNCONFIGURED_POWER_TYPE));
     }
     let mut fields = Fields::new(&call.form)?;
     if let Some(bad) = unknown_commissioning_script(
@@ -388,25 +391,25 @@ pub(crate) fn commission(state: &mut State, call: &Call, at: usize) -> Answer {
     }
     let tests = Tests::read(state, Some(at), &mut fields, true);
     fields.finish()?;
-    let skip = Skip {
+    let skip = SkippedSteps {
         networking: is_set(call, "skip_networking"),
         storage: is_set(call, "skip_storage"),
         power: is_set(call, "enable_ssh"),
     };
     state.commission(at, &user, &tests, skip);
-    started(state, at, &user)
+    confirm_start(state, at, &user)
 }
 
 /// Contacts the BMC after the status change is committed. On failure, reverts the status but keeps the owner.
-fn started(state: &mut State, at: usize, user: &str) -> Answer {
+fn confirm_start(state: &mut State, at: usize, user: &str) -> HandlerResult {
     if let Err(error) = state.contact_bmc(at) {
-        state.take_start_back(at, user);
+        state.revert_start(at, user);
         return Err(error);
     }
-    shown(state, at)
+    rendered(state, at)
 }
 
-pub(crate) fn test(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn test(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let user = call.user()?.name.clone();
     check_available(state, at, "Test", TESTABLE)?;
     let mut fields = Fields::new(&call.form)?;
@@ -414,7 +417,7 @@ pub(crate) fn test(state: &mut State, call: &Call, at: usize) -> Answer {
     fields.finish()?;
     let node = &state.nodes[at];
     if node.is_machine() && node.text("power_type").is_empty() {
-        return Err(Reply::error(500, UNCONFIGURED));
+        return Err(Reply::error(500, UNCONFIGURED_POWER_TYPE));
     }
     if tests.are_destructive() && node.is_deployed() {
         let message = "Destructive tests may only be run on undeployed machines.";
@@ -426,7 +429,7 @@ pub(crate) fn test(state: &mut State, call: &Call, at: usize) -> Answer {
     }
     state.nodes[at].skipped.power = is_set(call, "enable_ssh");
     state.test(at, &user, &tests);
-    let answer = started(state, at, &user);
+    let answer = confirm_start(state, at, &user);
     if answer.is_err() && tests.need_network() {
         // MAAS releases the addresses that it would have claimed for the scripts, even if a running system uses them.
         state.nodes[at].network.release();
@@ -434,56 +437,56 @@ pub(crate) fn test(state: &mut State, call: &Call, at: usize) -> Answer {
     answer
 }
 
-pub(crate) fn override_failed_testing(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn override_failed_testing(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let user = call.user()?.name.clone();
     if state.nodes[at].status() != Status::FailedTesting {
-        state.lost_event();
+        state.skip_event_id();
         let message = "Unable to override node status. Node is not in 'Failed testing' status.";
         return Err(Reply::error(409, message));
     }
     state.override_failed_testing(at, &user, comment(call));
-    shown(state, at)
+    rendered(state, at)
 }
 
 /// `op=abort` responds before the status changes.
-pub(crate) fn abort(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn abort(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let user = call.user()?.name.clone();
     state.abort(at, &user, comment(call))?;
-    shown(state, at)
+    rendered(state, at)
 }
 
 fn check_transition(state: &mut State, at: usize, next: Status) -> Result<(), Reply> {
     let status = state.nodes[at].status();
-    if status.may_become(next) {
+    if status.can_transition_to(next) {
         Ok(())
     } else {
-        Err(state.no_transition(status, next))
+        Err(state.invalid_transition(status, next))
     }
 }
 
-pub(crate) fn rescue_mode(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn rescue_mode(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let user = call.user()?.name.clone();
     check_transition(state, at, Status::EnteringRescueMode)?;
     state.enter_rescue_mode(at, &user);
-    shown(state, at)
+    rendered(state, at)
 }
 
-pub(crate) fn exit_rescue_mode(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn exit_rescue_mode(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let user = call.user()?.name.clone();
     check_transition(state, at, Status::ExitingRescueMode)?;
     state.exit_rescue_mode(at, &user)?;
-    shown(state, at)
+    rendered(state, at)
 }
 
 /// The credentials of the machine's agent: null until it was deployed.
-pub(crate) fn get_token(state: &mut State, _call: &Call, at: usize) -> Answer {
+pub(crate) fn get_token(state: &mut State, _call: &Call, at: usize) -> HandlerResult {
     let token = state.nodes[at].token.as_ref().map(|(consumer, token, secret)| {
         json!({ "consumer_key": consumer, "token_key": token, "token_secret": secret })
     });
     Ok(Reply::json(&token))
 }
 
-pub(crate) fn get_curtin_config(state: &mut State, _call: &Call, at: usize) -> Answer {
+pub(crate) fn get_curtin_config(state: &mut State, _call: &Call, at: usize) -> HandlerResult {
     let node = &state.nodes[at];
     if !matches!(
         node.status(),
@@ -500,18 +503,18 @@ pub(crate) fn get_curtin_config(state: &mut State, _call: &Call, at: usize) -> A
 }
 
 /// `op=accept` of machines that were enlisted: they are commissioned.
-pub(crate) fn accept(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn accept(state: &mut State, call: &Call) -> HandlerResult {
     let Some(user) = call.user.clone() else {
         let message = "You must be logged in to accept machines.";
         return Err(Reply::error(401, message));
     };
-    let chosen = chosen(state, call)?;
+    let chosen = selected_machines(state, call)?;
     check_permission(state, &chosen, "accept", |_| user.admin)?;
     // A machine that is already accepted is unchanged.
-    let is_wrong =
+    let is_invalid =
         |status: Status| !matches!(status, Status::New | Status::Ready | Status::Commissioning);
     let mut nodes = chosen.iter().map(|at| &state.nodes[*at]);
-    if let Some(node) = nodes.find(|node| is_wrong(node.status())) {
+    if let Some(node) = nodes.find(|node| is_invalid(node.status())) {
         let (id, status) = (node.system_id(), node.status().label());
         let message = format!("Cannot accept node enlistment: node {id} is in state {status}.");
         return Err(Reply::error(409, &message));
@@ -519,26 +522,26 @@ pub(crate) fn accept(state: &mut State, call: &Call) -> Answer {
     commission_new(state, &user.name, &chosen)
 }
 
-pub(crate) fn accept_all(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn accept_all(state: &mut State, call: &Call) -> HandlerResult {
     let user = call.admin()?.name.clone();
     let machines = (0..state.nodes.len()).filter(|at| state.nodes[*at].is_machine());
     let machines: Vec<usize> = machines.collect();
     commission_new(state, &user, &machines)
 }
 
-fn commission_new(state: &mut State, user: &str, chosen: &[usize]) -> Answer {
+fn commission_new(state: &mut State, user: &str, chosen: &[usize]) -> HandlerResult {
     let is_new = |at: &&usize| state.nodes[**at].status() == Status::New;
     let new: Vec<usize> = chosen.iter().filter(is_new).copied().collect();
     if new
         .iter()
         .any(|at| state.nodes[*at].text("power_type").is_empty())
     {
-        return Err(Reply::error(500, UNCONFIGURED));
+        return Err(Reply::error(500, UNCONFIGURED_POWER_TYPE));
     }
-    let tests = Tests::usual(state);
+    let tests = Tests::default_selection(state);
     for at in &new {
-        state.commission(*at, user, &tests, Skip::default());
+        state.commission(*at, user, &tests, SkippedSteps::default());
     }
-    let accepted: Vec<Shown<'_>> = new.iter().map(|at| state.shown(*at)).collect();
+    let accepted: Vec<NodeView<'_>> = new.iter().map(|at| state.rendered(*at)).collect();
     Ok(Reply::json(&accepted))
 }

@@ -3,12 +3,12 @@
 use serde_json::{Value, json};
 
 use super::hardware::HardwareDisk;
-use super::network::{Card, Interface, Kind};
+use super::network::{Interface, Kind, Nic};
 use super::node::Node;
 use super::node_device::PciDevice;
 use super::recorded::firmware;
 use super::state::State;
-use super::storage::{Backing, BlockDevice, Formatted};
+use super::storage::{Backing, BlockDevice, FileSystemSlots};
 
 const CORES: u64 = 4;
 const MEMORY_MIB: u64 = 8192;
@@ -17,7 +17,7 @@ const DISKS: [(&str, u64, &[&str]); 2] = [
     ("sdb", 500_000_000_000, &["rotary", "7200rpm", "sata"]),
 ];
 /// The number of NICs in a machine that was added without MAC addresses.
-const CARDS: usize = 2;
+const DEFAULT_NIC_COUNT: usize = 2;
 
 /// A disk that MAAS has no entry for yet.
 pub(crate) fn disk(name: &str, size: u64, tags: &[&str]) -> HardwareDisk {
@@ -35,7 +35,7 @@ pub(crate) fn disk(name: &str, size: u64, tags: &[&str]) -> HardwareDisk {
             numa_node: 0,
         },
         table: None,
-        formatted: Formatted::default(),
+        formatted: FileSystemSlots::default(),
     })
 }
 
@@ -48,39 +48,39 @@ impl State {
     }
 
     /// Takes the deleted machine that shares a MAC address with this machine.
-    fn recall_hardware(&mut self, at: usize) -> Option<Node> {
+    fn take_removed_machine(&mut self, at: usize) -> Option<Node> {
         let node = &self.nodes[at];
         let is_same = |old: &Node| {
-            let mut cards = old.network.interfaces.iter();
-            cards.any(|card| card.kind == Kind::Physical && node.has_mac(&card.mac_address))
+            let mut nics = old.network.interfaces.iter();
+            nics.any(|nic| nic.kind == Kind::Physical && node.has_mac(&nic.mac_address))
         };
         let place = self.removed.iter().position(is_same)?;
         Some(self.removed.remove(place))
     }
 
     /// Fills in the hardware details that were not specified when the machine was added.
-    pub(crate) fn find_hardware(&mut self, at: usize) {
+    pub(crate) fn discover_hardware(&mut self, at: usize) {
         let node = &self.nodes[at];
-        let is_described = node.first.is_some() && node.number("cpu_count") > 0.0;
+        let is_described = node.initial_state.is_some() && node.number("cpu_count") > 0.0;
         if !self.timings.has_racks || is_described {
             return;
         }
-        let known = self.recall_hardware(at);
-        self.find_cards(at, known.as_ref());
+        let known = self.take_removed_machine(at);
+        self.discover_nics(at, known.as_ref());
         let node = &mut self.nodes[at];
-        for (field, usual) in [("cpu_count", CORES), ("memory", MEMORY_MIB)] {
+        for (field, fallback) in [("cpu_count", CORES), ("memory", MEMORY_MIB)] {
             if node.number(field) == 0.0 {
                 let found = known.as_ref().and_then(|known| known.own.get(field));
-                node.set(field, found.cloned().unwrap_or_else(|| usual.into()));
+                node.set(field, found.cloned().unwrap_or_else(|| fallback.into()));
             }
         }
-        for (field, usual) in [
+        for (field, fallback) in [
             ("architecture", "amd64/generic"),
             ("bios_boot_method", "uefi"),
         ] {
             if node.text(field).is_empty() {
                 let found = known.as_ref().map(|known| known.text(field));
-                node.set(field, found.unwrap_or(usual));
+                node.set(field, found.unwrap_or(fallback));
             }
         }
         node.storage.firmware = firmware(node.text("architecture"), node.text("bios_boot_method"));
@@ -100,7 +100,7 @@ impl State {
     }
 
     /// Discovers the NICs and assigns them to the VLANs of the IPv4 subnets in order. Machines boot from the first.
-    pub(crate) fn find_cards(&mut self, at: usize, known: Option<&Node>) {
+    pub(crate) fn discover_nics(&mut self, at: usize, known: Option<&Node>) {
         let subnets = self.subnets();
         let mut vlans: Vec<u64> = Vec::new();
         for facts in subnets.values().filter(|facts| !facts.is_v6) {
@@ -110,23 +110,23 @@ impl State {
         }
         let node = &mut self.nodes[at];
         if node.network.interfaces.is_empty() {
-            for place in 0..CARDS {
+            for place in 0..DEFAULT_NIC_COUNT {
                 let id = self.sequences.next("interface");
                 let mac = self.sequences.mac("52:54:00");
-                let card = Interface::new(id, format!("eth{place}"), Kind::Physical, mac);
-                node.network.interfaces.push(card.remember());
+                let nic = Interface::new(id, format!("eth{place}"), Kind::Physical, mac);
+                node.network.interfaces.push(nic.mark_commissioned());
             }
         }
-        let cards = node.network.interfaces.iter_mut();
-        let cards = cards.filter(|card| card.kind == Kind::Physical);
-        for (place, card) in cards.enumerate() {
+        let nics = node.network.interfaces.iter_mut();
+        let nics = nics.filter(|nic| nic.kind == Kind::Physical);
+        for (place, nic) in nics.enumerate() {
             let mut same = known.iter().flat_map(|known| &known.network.interfaces);
-            if let Some(same) = same.find(|old| old.mac_address == card.mac_address) {
-                card.found.clone_from(&same.found);
+            if let Some(same) = same.find(|old| old.mac_address == nic.mac_address) {
+                nic.found.clone_from(&same.found);
             }
-            card.find_vlan(vlans.get(place).or(vlans.last()).copied());
-            if card.card.vendor.is_none() {
-                card.card = Card {
+            nic.discover_vlan(vlans.get(place).or(vlans.last()).copied());
+            if nic.nic.vendor.is_none() {
+                nic.nic = Nic {
                     vendor: Some("My Corporation".to_owned()),
                     product: Some("My Gigabit Network Connection".to_owned()),
                     firmware_version: Some("1.63, 0x800009fa".to_owned()),
@@ -139,7 +139,7 @@ impl State {
             }
         }
         if node.devices.is_empty() {
-            node.devices = PciDevice::of_cards(&node.network);
+            node.devices = PciDevice::for_nics(&node.network);
         }
     }
 }

@@ -5,7 +5,7 @@ use std::collections::HashMap;
 
 use serde_json::{Map, Value};
 
-use super::commissioning::Skip;
+use super::commissioning::SkippedSteps;
 use super::hardware::HardwareDisk;
 use super::network::Network;
 use super::node_device::PciDevice;
@@ -55,14 +55,14 @@ impl Kind {
         ][self as usize]
     }
 
-    pub(crate) fn of_family(family: &str) -> Option<Self> {
+    pub(crate) fn from_family(family: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|kind| kind.family() == family)
     }
 }
 
 /// A simulated hardware fault, as in the recorded region.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Quirk {
+pub(crate) enum HardwareFault {
     /// The hardware works.
     None,
     /// The status never advances, because the machine's agent never reports.
@@ -75,7 +75,7 @@ pub(crate) enum Quirk {
     NoRack,
 }
 
-impl Quirk {
+impl HardwareFault {
     pub(crate) fn of(hostname: &str) -> Self {
         match hostname {
             "node22" => Self::Fails,
@@ -106,22 +106,22 @@ pub(crate) struct Node {
     pub(crate) agent_name: String,
     pub(crate) power_parameters: Value,
     pub(crate) bmc: Bmc,
-    pub(crate) quirk: Quirk,
+    pub(crate) hardware_fault: HardwareFault,
     /// Incremented on each status change, which invalidates earlier timers.
-    pub(crate) stay: u64,
+    pub(crate) status_generation: u64,
     /// The previous status, excluding testing and rescue mode, which return to it.
     pub(crate) previous: Status,
     /// Whether the node was powered on when testing started.
     pub(crate) was_on: bool,
     /// The steps that the current commissioning or test run skips.
-    pub(crate) skipped: Skip,
+    pub(crate) skipped: SkippedSteps,
     /// Whether the node was created implicitly, as an on-demand VM or as a VM host's machine. Such nodes are deleted
     /// automatically.
     pub(crate) is_dynamic: bool,
     /// The VM host types to register when the deployment finishes.
     pub(crate) vm_hosts: Vec<&'static str>,
     /// The status and owner it had at the start; `None` for a node that was added.
-    pub(crate) first: Option<(Status, Option<String>)>,
+    pub(crate) initial_state: Option<(Status, Option<String>)>,
     /// The number of times the node was powered on.
     pub(crate) starts: u32,
     /// When the latest boot finishes, in simulated microseconds.
@@ -129,7 +129,7 @@ pub(crate) struct Node {
     /// The credentials its agent got: consumer, token, secret.
     pub(crate) token: Option<(String, String, String)>,
     /// The cached JSON, with the change count for which it is valid.
-    pub(crate) shown: RefCell<Option<(u64, Box<[u8]>)>>,
+    pub(crate) rendered: RefCell<Option<(u64, Box<[u8]>)>>,
 }
 
 impl Node {
@@ -252,7 +252,7 @@ pub(crate) struct Nodes {
 impl Nodes {
     pub(crate) fn push(&mut self, node: Node) -> usize {
         let at = self.list.len();
-        node.shown.take();
+        node.rendered.take();
         self.places.insert(node.system_id().to_owned(), at);
         self.list.push(node);
         at
@@ -298,7 +298,7 @@ impl std::ops::Index<usize> for Nodes {
 impl std::ops::IndexMut<usize> for Nodes {
     fn index_mut(&mut self, at: usize) -> &mut Node {
         let node = &mut self.list[at];
-        node.shown.take();
+        node.rendered.take();
         node
     }
 }

@@ -4,7 +4,7 @@ use super::call::Call;
 use super::event::Level;
 use super::network::{Kind as InterfaceKind, interface, link};
 use super::node::{Kind, Node};
-use super::reply::{Answer, Reply};
+use super::reply::{HandlerResult, Reply};
 use super::route::not_simulated;
 use super::state::State;
 use super::status::Status::{self, Allocated, Broken, Deployed, FailedTesting, New, Ready};
@@ -15,7 +15,7 @@ use super::{
 
 /// The permission that a node operation requires.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Who {
+enum Permission {
     /// Any user who can see the node.
     Viewer,
     /// Any user who can use the node, unless it is locked.
@@ -25,54 +25,58 @@ enum Who {
     /// Administrators; for a device, its owner too.
     Administrator,
 }
-use Who::{Administrator, Formatter, User, Viewer};
+use Permission::{Administrator, Formatter, User, Viewer};
 
-type Act = fn(&mut State, &Call, usize) -> Answer;
+type Action = fn(&mut State, &Call, usize) -> HandlerResult;
 
 /// A node endpoint, with its permission, allowed statuses and handler.
 struct Rule {
     path: &'static str,
     method: &'static str,
     op: &'static str,
-    who: Who,
+    permission: Permission,
     /// The machine statuses that allow the operation. Empty allows all.
-    when: &'static [Status],
+    allowed_in: &'static [Status],
     /// The error message for any other status.
-    refusal: &'static str,
-    act: Act,
+    error_message: &'static str,
+    act: Action,
 }
 
 const fn rule(
     path: &'static str,
     method: &'static str,
     op: &'static str,
-    who: Who,
-    act: Act,
+    permission: Permission,
+    act: Action,
 ) -> Rule {
     Rule {
         path,
         method,
         op,
-        who,
-        when: &[],
-        refusal: "",
+        permission,
+        allowed_in: &[],
+        error_message: "",
         act,
     }
 }
 
 impl Rule {
-    const fn when(mut self, when: &'static [Status], refusal: &'static str) -> Self {
-        self.when = when;
-        self.refusal = refusal;
+    const fn allowed_in(
+        mut self,
+        allowed_in: &'static [Status],
+        error_message: &'static str,
+    ) -> Self {
+        self.allowed_in = allowed_in;
+        self.error_message = error_message;
         self
     }
 }
 
 const READY: &[Status] = &[Ready];
-const USABLE: &[Status] = &[Ready, Allocated];
+const READY_OR_ALLOCATED: &[Status] = &[Ready, Allocated];
 const RESTORABLE: &[Status] = &[Ready, FailedTesting];
-const WIRED: &[Status] = &[New, Ready, FailedTesting, Allocated, Broken];
-const REWIRED: &[Status] = &[New, Ready, FailedTesting, Allocated, Broken, Deployed];
+const NETWORK_EDITABLE: &[Status] = &[New, Ready, FailedTesting, Allocated, Broken];
+const INTERFACE_UPDATABLE: &[Status] = &[New, Ready, FailedTesting, Allocated, Broken, Deployed];
 
 const NODE: &str = "";
 const DISKS: &str = "blockdevices/";
@@ -96,24 +100,24 @@ static RULES: &[Rule] = &[
     rule(NODE, "POST", "set_workload_annotations", User, node::annotate),
     rule(NODE, "GET", "list_boot_images", Viewer, node::list_boot_images),
     rule(NODE, "POST", "import_boot_images", Administrator, node::import_boot_images),
-    rule(NODE, "POST", "restore_networking_configuration", Administrator, node::restore_network).when(
+    rule(NODE, "POST", "restore_networking_configuration", Administrator, node::restore_network).allowed_in(
         RESTORABLE,
         "Machine must be in a ready or failed testing state to restore networking configuration",
     ),
-    rule(NODE, "POST", "restore_storage_configuration", Administrator, node::restore_storage).when(
+    rule(NODE, "POST", "restore_storage_configuration", Administrator, node::restore_storage).allowed_in(
         RESTORABLE,
         "Machine must be in a ready or failed testing state to restore storage configuration.",
     ),
-    rule(NODE, "POST", "restore_default_configuration", Administrator, node::restore_default).when(
+    rule(NODE, "POST", "restore_default_configuration", Administrator, node::restore_default).allowed_in(
         RESTORABLE,
         "Machine must be in a ready or failed testing state to restore default networking and storage configuration.",
     ),
     rule(NODE, "POST", "set_storage_layout", Administrator, node::set_storage_layout)
-        .when(READY, "Cannot change the storage layout on a machine that is not Ready."),
+        .allowed_in(READY, "Cannot change the storage layout on a machine that is not Ready."),
     rule(NODE, "POST", "mount_special", User, node::mount_special)
-        .when(USABLE, "Cannot mount the filesystem because the machine is not Ready or Allocated."),
+        .allowed_in(READY_OR_ALLOCATED, "Cannot mount the filesystem because the machine is not Ready or Allocated."),
     rule(NODE, "POST", "unmount_special", User, node::unmount_special)
-        .when(USABLE, "Cannot unmount the filesystem because the machine is not Ready or Allocated."),
+        .allowed_in(READY_OR_ALLOCATED, "Cannot unmount the filesystem because the machine is not Ready or Allocated."),
     rule(NODE, "POST", "clear_default_gateways", Administrator, node::clear_default_gateways),
     rule(NODE, "POST", "deploy", User, machine::deploy),
     rule(NODE, "POST", "release", User, machine::release),
@@ -141,111 +145,111 @@ static RULES: &[Rule] = &[
     rule(DISKS, "POST", "", Administrator, block_device::create),
     rule(DISK, "GET", "", Viewer, block_device::read),
     rule(DISK, "PUT", "", Administrator, block_device::update)
-        .when(&[Ready, Deployed], "Cannot update block device because the machine is not Ready."),
+        .allowed_in(&[Ready, Deployed], "Cannot update block device because the machine is not Ready."),
     rule(DISK, "DELETE", "", Administrator, block_device::delete)
-        .when(READY, "Cannot delete block device because the machine is not Ready."),
+        .allowed_in(READY, "Cannot delete block device because the machine is not Ready."),
     rule(DISK, "POST", "add_tag", Administrator, block_device::add_tag)
-        .when(READY, "Cannot update block device because the machine is not Ready."),
+        .allowed_in(READY, "Cannot update block device because the machine is not Ready."),
     rule(DISK, "POST", "remove_tag", Administrator, block_device::remove_tag)
-        .when(READY, "Cannot update block device because the machine is not Ready."),
+        .allowed_in(READY, "Cannot update block device because the machine is not Ready."),
     rule(DISK, "POST", "format", Formatter, file_system::format)
-        .when(USABLE, "Cannot format block device because the machine is not Ready or Allocated."),
+        .allowed_in(READY_OR_ALLOCATED, "Cannot format block device because the machine is not Ready or Allocated."),
     rule(DISK, "POST", "unformat", Formatter, file_system::unformat)
-        .when(USABLE, "Cannot unformat block device because the machine is not Ready or Allocated."),
+        .allowed_in(READY_OR_ALLOCATED, "Cannot unformat block device because the machine is not Ready or Allocated."),
     rule(DISK, "POST", "mount", Formatter, file_system::mount)
-        .when(USABLE, "Cannot mount block device because the machine is not Ready or Allocated."),
+        .allowed_in(READY_OR_ALLOCATED, "Cannot mount block device because the machine is not Ready or Allocated."),
     rule(DISK, "POST", "unmount", Formatter, file_system::unmount)
-        .when(USABLE, "Cannot unmount block device because the machine is not Ready or Allocated."),
+        .allowed_in(READY_OR_ALLOCATED, "Cannot unmount block device because the machine is not Ready or Allocated."),
     rule(DISK, "POST", "set_boot_disk", Administrator, block_device::set_boot_disk)
-        .when(READY, "Cannot set as boot disk because the machine is not Ready."),
+        .allowed_in(READY, "Cannot set as boot disk because the machine is not Ready."),
     rule(PARTITIONS, "GET", "", Viewer, block_device::list_partitions),
     rule(PARTITIONS, "POST", "", Administrator, block_device::create_partition)
-        .when(READY, "Cannot create partition because the node is not Ready."),
+        .allowed_in(READY, "Cannot create partition because the node is not Ready."),
     rule(PARTITION, "GET", "", Viewer, block_device::read),
     rule(PARTITION, "DELETE", "", Administrator, block_device::delete_partition)
-        .when(READY, "Cannot delete block device because the node is not Ready."),
+        .allowed_in(READY, "Cannot delete block device because the node is not Ready."),
     rule(PARTITION, "POST", "add_tag", Administrator, block_device::add_tag),
     rule(PARTITION, "POST", "remove_tag", Administrator, block_device::remove_tag),
     rule(PARTITION, "POST", "format", Formatter, file_system::format)
-        .when(USABLE, "Cannot format partition because the node is not Ready or Allocated."),
+        .allowed_in(READY_OR_ALLOCATED, "Cannot format partition because the node is not Ready or Allocated."),
     rule(PARTITION, "POST", "unformat", Formatter, file_system::unformat)
-        .when(USABLE, "Cannot unformat partition because the node is not Ready or Allocated."),
+        .allowed_in(READY_OR_ALLOCATED, "Cannot unformat partition because the node is not Ready or Allocated."),
     rule(PARTITION, "POST", "mount", Formatter, file_system::mount)
-        .when(USABLE, "Cannot mount partition because the node is not Ready or Allocated."),
+        .allowed_in(READY_OR_ALLOCATED, "Cannot mount partition because the node is not Ready or Allocated."),
     rule(PARTITION, "POST", "unmount", Formatter, file_system::unmount)
-        .when(USABLE, "Cannot unmount partition because the node is not Ready or Allocated."),
+        .allowed_in(READY_OR_ALLOCATED, "Cannot unmount partition because the node is not Ready or Allocated."),
     rule("raids/", "GET", "", Viewer, |state, _, at| device_group::list(state, at, "RAID")),
     rule("raids/", "POST", "", Administrator, device_group::create_raid)
-        .when(READY, "Cannot create RAID because the machine is not Ready."),
+        .allowed_in(READY, "Cannot create RAID because the machine is not Ready."),
     rule("raid/{id}/", "GET", "", Viewer, |state, call, at| device_group::read(state, call, at, "RAID")),
     rule("raid/{id}/", "PUT", "", Administrator, |state, call, at| device_group::update(state, call, at, "RAID"))
-        .when(READY, "Cannot update RAID because the machine is not Ready."),
+        .allowed_in(READY, "Cannot update RAID because the machine is not Ready."),
     rule("raid/{id}/", "DELETE", "", Administrator, |state, call, at| device_group::delete(state, call, at, "RAID"))
-        .when(READY, "Cannot delete RAID because the machine is not Ready."),
+        .allowed_in(READY, "Cannot delete RAID because the machine is not Ready."),
     rule("volume-groups/", "GET", "", Viewer, |state, _, at| device_group::list(state, at, "VolumeGroup")),
     rule("volume-groups/", "POST", "", Administrator, device_group::create_volume_group)
-        .when(READY, "Cannot create volume group because the machine is not Ready."),
+        .allowed_in(READY, "Cannot create volume group because the machine is not Ready."),
     rule(GROUP, "GET", "", Viewer, |state, call, at| device_group::read(state, call, at, "VolumeGroup")),
     rule(GROUP, "PUT", "", Administrator, |state, call, at| device_group::update(state, call, at, "VolumeGroup"))
-        .when(READY, "Cannot update volume group because the machine is not Ready."),
+        .allowed_in(READY, "Cannot update volume group because the machine is not Ready."),
     rule(GROUP, "DELETE", "", Administrator, |state, call, at| device_group::delete(state, call, at, "VolumeGroup"))
-        .when(READY, "Cannot delete volume group because the machine is not Ready."),
+        .allowed_in(READY, "Cannot delete volume group because the machine is not Ready."),
     rule(GROUP, "POST", "create_logical_volume", Administrator, device_group::create_logical_volume)
-        .when(READY, "Cannot create logical volume because the machine is not Ready."),
+        .allowed_in(READY, "Cannot create logical volume because the machine is not Ready."),
     rule(GROUP, "POST", "delete_logical_volume", Administrator, device_group::delete_logical_volume)
-        .when(READY, "Cannot delete logical volume because the machine is not Ready."),
+        .allowed_in(READY, "Cannot delete logical volume because the machine is not Ready."),
     rule("bcaches/", "GET", "", Viewer, |state, _, at| device_group::list(state, at, "Bcache")),
     rule("bcaches/", "POST", "", Administrator, cache::create_bcache)
-        .when(READY, "Cannot create Bcache because the machine is not Ready."),
+        .allowed_in(READY, "Cannot create Bcache because the machine is not Ready."),
     rule("bcache/{id}/", "GET", "", Viewer, |state, call, at| device_group::read(state, call, at, "Bcache")),
     rule("bcache/{id}/", "PUT", "", Administrator, |state, call, at| device_group::update(state, call, at, "Bcache"))
-        .when(READY, "Cannot update Bcache because the machine is not Ready."),
+        .allowed_in(READY, "Cannot update Bcache because the machine is not Ready."),
     rule("bcache/{id}/", "DELETE", "", Administrator, |state, call, at| device_group::delete(state, call, at, "Bcache"))
-        .when(READY, "Cannot delete Bcache because the machine is not Ready."),
+        .allowed_in(READY, "Cannot delete Bcache because the machine is not Ready."),
     rule("bcache-cache-sets/", "GET", "", Viewer, cache::list_cache_sets),
     rule("bcache-cache-sets/", "POST", "", Administrator, cache::create_cache_set)
-        .when(READY, "Cannot create cache set because the node is not Ready."),
+        .allowed_in(READY, "Cannot create cache set because the node is not Ready."),
     rule("bcache-cache-set/{id}/", "GET", "", Viewer, cache::read_cache_set),
     rule("bcache-cache-set/{id}/", "PUT", "", Administrator, cache::update_cache_set)
-        .when(READY, "Cannot update cache set because the machine is not Ready."),
+        .allowed_in(READY, "Cannot update cache set because the machine is not Ready."),
     rule("bcache-cache-set/{id}/", "DELETE", "", Administrator, cache::delete_cache_set)
-        .when(READY, "Cannot delete cache set because the machine is not Ready."),
+        .allowed_in(READY, "Cannot delete cache set because the machine is not Ready."),
     rule("vmfs-datastores/", "GET", "", Viewer, |state, _, at| device_group::list(state, at, "VMFS")),
     rule("vmfs-datastores/", "POST", "", Administrator, device_group::create_datastore)
-        .when(READY, "Cannot create VMFS group because the machine is not Ready."),
+        .allowed_in(READY, "Cannot create VMFS group because the machine is not Ready."),
     rule("vmfs-datastore/{id}/", "GET", "", Viewer, |state, call, at| device_group::read(state, call, at, "VMFS")),
     rule("vmfs-datastore/{id}/", "PUT", "", Administrator, |state, call, at| device_group::update(state, call, at, "VMFS"))
-        .when(READY, "Cannot update the VMFS datastore because the machine is not Ready."),
+        .allowed_in(READY, "Cannot update the VMFS datastore because the machine is not Ready."),
     rule("vmfs-datastore/{id}/", "DELETE", "", Administrator, |state, call, at| device_group::delete(state, call, at, "VMFS"))
-        .when(READY, "Cannot delete VMFS datastore because the machine is not Ready."),
+        .allowed_in(READY, "Cannot delete VMFS datastore because the machine is not Ready."),
     rule(INTERFACES, "GET", "", Viewer, interface::list),
     rule(INTERFACES, "POST", "create_physical", Administrator, interface::create_physical)
-        .when(WIRED, "Cannot create interface because the machine is not New, Ready, Allocated, or Broken."),
+        .allowed_in(NETWORK_EDITABLE, "Cannot create interface because the machine is not New, Ready, Allocated, or Broken."),
     rule(INTERFACES, "POST", "create_bond", Administrator, |state, call, at| {
         interface::create_child(state, call, at, InterfaceKind::Bond)
     })
-    .when(WIRED, "Cannot create bond interface because the machine is not New, Ready, Allocated, or Broken."),
+    .allowed_in(NETWORK_EDITABLE, "Cannot create bond interface because the machine is not New, Ready, Allocated, or Broken."),
     rule(INTERFACES, "POST", "create_vlan", Administrator, |state, call, at| {
         interface::create_child(state, call, at, InterfaceKind::Vlan)
     })
-    .when(WIRED, "Cannot create VLAN interface because the machine is not New, Ready, Allocated, or Broken."),
+    .allowed_in(NETWORK_EDITABLE, "Cannot create VLAN interface because the machine is not New, Ready, Allocated, or Broken."),
     rule(INTERFACES, "POST", "create_bridge", Administrator, |state, call, at| {
         interface::create_child(state, call, at, InterfaceKind::Bridge)
     })
-    .when(WIRED, "Cannot create bridge interface because the machine is not New, Ready, Allocated, or Broken."),
+    .allowed_in(NETWORK_EDITABLE, "Cannot create bridge interface because the machine is not New, Ready, Allocated, or Broken."),
     rule(INTERFACE, "GET", "", Viewer, interface::read),
     rule(INTERFACE, "PUT", "", Administrator, interface::update)
-        .when(REWIRED, "Cannot update interface interface because the machine is not New, Ready, Allocated, or Broken."),
+        .allowed_in(INTERFACE_UPDATABLE, "Cannot update interface interface because the machine is not New, Ready, Allocated, or Broken."),
     rule(INTERFACE, "DELETE", "", Administrator, interface::delete)
-        .when(WIRED, "Cannot delete interface interface because the machine is not New, Ready, Allocated, or Broken."),
+        .allowed_in(NETWORK_EDITABLE, "Cannot delete interface interface because the machine is not New, Ready, Allocated, or Broken."),
     rule(INTERFACE, "POST", "link_subnet", Administrator, link::link_subnet)
-        .when(WIRED, "Cannot link subnet interface because the machine is not New, Ready, Allocated, or Broken."),
+        .allowed_in(NETWORK_EDITABLE, "Cannot link subnet interface because the machine is not New, Ready, Allocated, or Broken."),
     rule(INTERFACE, "POST", "unlink_subnet", Administrator, link::unlink_subnet)
-        .when(WIRED, "Cannot unlink subnet interface because the machine is not New, Ready, Allocated, or Broken."),
+        .allowed_in(NETWORK_EDITABLE, "Cannot unlink subnet interface because the machine is not New, Ready, Allocated, or Broken."),
     rule(INTERFACE, "POST", "disconnect", Administrator, link::disconnect)
-        .when(WIRED, "Cannot disconnect interface because the machine is not New, Ready, Allocated, or Broken."),
+        .allowed_in(NETWORK_EDITABLE, "Cannot disconnect interface because the machine is not New, Ready, Allocated, or Broken."),
     rule(INTERFACE, "POST", "set_default_gateway", Administrator, link::set_default_gateway)
-        .when(WIRED, "Cannot set default gateway interface because the machine is not New, Ready, Allocated, or Broken."),
+        .allowed_in(NETWORK_EDITABLE, "Cannot set default gateway interface because the machine is not New, Ready, Allocated, or Broken."),
     rule(INTERFACE, "POST", "add_tag", Administrator, interface::add_tag),
     rule(INTERFACE, "POST", "remove_tag", Administrator, interface::remove_tag),
 ];
@@ -262,7 +266,7 @@ fn noun(family: &str, path: &str) -> &'static str {
         Some(("vmfs-datastore", _)) => "VMFS",
         Some(("interfaces" | "results" | "devices", _)) => "Node",
         Some(_) => "Machine",
-        None => Kind::of_family(family).map_or("Node", Kind::noun),
+        None => Kind::from_family(family).map_or("Node", Kind::noun),
     }
 }
 
@@ -273,22 +277,29 @@ impl Rule {
         let user = call.user()?;
         let is_own_device = node.kind == Kind::Device && node.owner() == Some(&user.name);
         // Other users' nodes are hidden only if they are machines (`_can_view` in `auth/local.py`).
-        if !node.is_visible_to(user) && (node.is_machine() || self.who != Viewer) {
+        if !node.is_visible_to(user) && (node.is_machine() || self.permission != Viewer) {
             return Err(Reply::forbidden());
         }
-        let may = match self.who {
+        let permits = match self.permission {
             Viewer => true,
             User | Formatter => !node.flag("locked") && (user.admin || !node.is_controller()),
             Administrator => !node.flag("locked") && (user.admin || is_own_device),
         };
-        if !may {
+        if !permits {
             return Err(Reply::forbidden());
         }
-        if node.is_machine() && !self.when.is_empty() && !self.when.contains(&node.status()) {
-            return Err(Reply::error(409, self.refusal));
+        if node.is_machine()
+            && !self.allowed_in.is_empty()
+            && !self.allowed_in.contains(&node.status())
+        {
+            return Err(Reply::error(409, self.error_message));
         }
-        if self.who == Formatter && node.status() == Ready && !user.admin {
-            let act = self.refusal.split(" because").next().unwrap_or_default();
+        if self.permission == Formatter && node.status() == Ready && !user.admin {
+            let act = self
+                .error_message
+                .split(" because")
+                .next()
+                .unwrap_or_default();
             let noun = if act.ends_with("partition") {
                 "node"
             } else {
@@ -298,11 +309,15 @@ impl Rule {
                 format!("{act} because you don't have the permissions on a Ready {noun}.");
             return Err(Reply::error(403, &message));
         }
-        if node.is_controller() && self.when == WIRED {
+        if node.is_controller() && self.allowed_in == NETWORK_EDITABLE {
             let act = match self.op {
                 // MAAS reuses the message of `link_subnet` for these operations.
                 "unlink_subnet" | "set_default_gateway" => "Cannot link subnet interface",
-                _ => self.refusal.split(" because").next().unwrap_or_default(),
+                _ => self
+                    .error_message
+                    .split(" because")
+                    .next()
+                    .unwrap_or_default(),
             };
             return Err(Reply::error(403, &format!("{act} on a controller.")));
         }
@@ -317,7 +332,7 @@ pub(crate) fn dispatch(
     path: &str,
     method: &str,
     op: Option<&str>,
-) -> Answer {
+) -> HandlerResult {
     let (family, rest) = path.split_once('/').unwrap_or((path, ""));
     let Some(below) = rest.strip_prefix("{system_id}/") else {
         return node_list::dispatch(state, call, family, method, op);
@@ -334,12 +349,12 @@ pub(crate) fn dispatch(
         .ok_or_else(|| not_simulated(path, method, op))?;
     let is_of_family = |at: &usize| {
         let kind = state.nodes[*at].kind;
-        Kind::of_family(family).is_none_or(|wanted| wanted == kind)
+        Kind::from_family(family).is_none_or(|wanted| wanted == kind)
     };
     let at = state
         .position(call.id())
         .filter(is_of_family)
-        .ok_or_else(|| Reply::no_such(noun(family, &below)))?;
+        .ok_or_else(|| Reply::not_found(noun(family, &below)))?;
     if below == DISKS && method == "POST" {
         call.admin()?;
     }
@@ -357,19 +372,19 @@ pub(crate) fn dispatch(
     );
     match (rule.act)(state, call, at) {
         Ok(reply) => {
-            note_for_auditors(state, call, at, &below, method)?;
+            log_audit_event(state, call, at, &below, method)?;
             Ok(reply)
         }
-        Err(refusal) => {
+        Err(error_message) => {
             let node = &mut state.nodes[at];
             (node.storage, node.network, node.disks) = before;
-            Err(refusal)
+            Err(error_message)
         }
     }
 }
 
 /// Logs an audit event for bcache and cache set changes. MAAS audits no other hardware changes.
-fn note_for_auditors(
+fn log_audit_event(
     state: &mut State,
     call: &Call,
     at: usize,

@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use super::call::Call;
 use super::network::{Interface, Network};
-use super::reply::{Answer, Reply};
+use super::reply::{HandlerResult, Reply};
 use super::state::State;
 
 /// The vendor, product and driver of every NIC in the recorded region.
@@ -32,51 +32,51 @@ impl PciDevice {
 
     /// Whether the device's value for `key` equals `wanted`.
     pub(crate) fn is(&self, network: &Network, key: &str, wanted: &str) -> bool {
-        let card = network.interface(self.interface).map(|found| &found.card);
+        let nic = network.interface(self.interface).map(|found| &found.nic);
         let name = match key {
             "vendor_id" => return wanted == VENDOR,
             "product_id" => return wanted == PRODUCT,
             "commissioning_driver" => return wanted == DRIVER,
-            "vendor_name" => card.and_then(|card| card.vendor.as_deref()),
-            _ => card.and_then(|card| card.product.as_deref()),
+            "vendor_name" => nic.and_then(|nic| nic.vendor.as_deref()),
+            _ => nic.and_then(|nic| nic.product.as_deref()),
         };
         name == Some(wanted)
     }
 
     /// Creates one PCI device per NIC.
-    pub(crate) fn of_cards(network: &Network) -> Vec<Self> {
-        let cards = (1..).zip(&network.interfaces);
-        let device = |(slot, card): (u64, &Interface)| Self {
-            id: card.id,
-            interface: card.id,
+    pub(crate) fn for_nics(network: &Network) -> Vec<Self> {
+        let nics = (1..).zip(&network.interfaces);
+        let device = |(slot, nic): (u64, &Interface)| Self {
+            id: nic.id,
+            interface: nic.id,
             slot,
         };
-        cards.map(device).collect()
+        nics.map(device).collect()
     }
 }
 
-fn shown(state: &State, at: usize, device: &PciDevice) -> Value {
+fn rendered(state: &State, at: usize, device: &PciDevice) -> Value {
     let view = state.network_view(at);
     let interface = view.network.interface(device.interface);
-    let card = interface
-        .map(|interface| interface.card.clone())
+    let nic = interface
+        .map(|interface| interface.nic.clone())
         .unwrap_or_default();
     let (id, slot, system_id) = (device.id, device.slot, view.system_id);
     json!({
         "id": id, "system_id": system_id, "bus": 1, "bus_name": "PCIE", "hardware_type": 4, "hardware_type_name": "Network",
-        "vendor_id": VENDOR, "product_id": PRODUCT, "vendor_name": card.vendor, "product_name": card.product,
+        "vendor_id": VENDOR, "product_id": PRODUCT, "vendor_name": nic.vendor, "product_name": nic.product,
         "commissioning_driver": DRIVER, "bus_number": slot, "device_number": 0,
-        "pci_address": format!("0000:{slot:04}:00.0"), "numa_node": card.numa_node, "physical_blockdevice": null,
+        "pci_address": format!("0000:{slot:04}:00.0"), "numa_node": nic.numa_node, "physical_blockdevice": null,
         "physical_interface": interface.map(|interface| view.interface(interface)),
         "resource_uri": format!("/MAAS/api/2.0/nodes/{system_id}/devices/{id}/"),
     })
 }
 
-pub(crate) fn list(state: &mut State, _call: &Call, at: usize) -> Answer {
+pub(crate) fn list(state: &mut State, _call: &Call, at: usize) -> HandlerResult {
     let devices = state.nodes[at].devices.iter();
     Ok(Reply::json(
         &devices
-            .map(|device| shown(state, at, device))
+            .map(|device| rendered(state, at, device))
             .collect::<Vec<_>>(),
     ))
 }
@@ -84,19 +84,19 @@ pub(crate) fn list(state: &mut State, _call: &Call, at: usize) -> Answer {
 fn find(state: &State, call: &Call, at: usize) -> Result<usize, Reply> {
     let mut devices = state.nodes[at].devices.iter();
     let place = devices.position(|device| device.id.to_string() == call.argument(1));
-    place.ok_or_else(|| Reply::no_such("NodeDevice"))
+    place.ok_or_else(|| Reply::not_found("NodeDevice"))
 }
 
-pub(crate) fn read(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn read(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let place = find(state, call, at)?;
-    Ok(Reply::json(&shown(
+    Ok(Reply::json(&rendered(
         state,
         at,
         &state.nodes[at].devices[place],
     )))
 }
 
-pub(crate) fn delete(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn delete(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let place = find(state, call, at)?;
     state.nodes[at].devices.remove(place);
     Ok(Reply::deleted())

@@ -3,13 +3,13 @@
 use serde_json::{Map, Value, json};
 
 use super::call::{Call, form_bool};
-use super::commissioning::{Skip, Tests};
+use super::commissioning::{SkippedSteps, Tests};
 use super::fields::Fields;
-use super::network::{self, Card, Interface};
+use super::network::{self, Interface, Nic};
 use super::node::{Kind, Node};
-use super::node_ops::shown;
+use super::node_ops::rendered;
 use super::object::kinds::{BOOT_RESOURCE, DOMAIN, POOL, VM_HOST, ZONE};
-use super::reply::{Answer, Reply};
+use super::reply::{HandlerResult, Reply};
 use super::sequence::Sequences;
 use super::state::{State, is_number};
 use super::status::Status;
@@ -18,14 +18,14 @@ use super::storage::size;
 use super::{hostname, mac_address, power_type, recorded, script_run};
 
 /// MAAS's error message for a reference to a nonexistent object.
-pub(crate) const NO_CHOICE: &str =
+pub(crate) const INVALID_CHOICE: &str =
     "Select a valid choice. That choice is not one of the available choices.";
 
 /// The recorded response for a machine that was created with only MAC addresses.
 const NEW_MACHINE: &str = include_str!("../inventory/new_machine.json");
 
 /// The characters used in system IDs.
-const LETTERS: &[u8] = b"4678abcdefghkmnpqrstwxy3";
+const ALPHABET: &[u8] = b"4678abcdefghkmnpqrstwxy3";
 
 /// Reads `architecture/subarchitecture`. MAAS adds the default subarchitecture only for a new machine.
 fn architecture(state: &State, fields: &mut Fields<'_>, is_new: bool) -> Option<String> {
@@ -46,7 +46,7 @@ fn architecture(state: &State, fields: &mut Fields<'_>, is_new: bool) -> Option<
     known.sort_unstable();
     known.dedup();
     if !known.contains(&full) {
-        fields.refuse(
+        fields.reject(
             "architecture",
             invalid_choice("architecture", &full, known.into_iter()),
         );
@@ -98,7 +98,7 @@ impl Settings {
             .filter(|_| !node.is_some_and(Node::is_controller))
         {
             match hostname::check(state, name, node.map(Node::system_id)) {
-                Err(refusal) => fields.refuse("hostname", refusal),
+                Err(refusal) => fields.reject("hostname", refusal),
                 Ok(()) => {
                     let (host, domain) = name
                         .split_once('.')
@@ -107,7 +107,7 @@ impl Settings {
                     this.domain = domain.and_then(|domain| named(state.all(&DOMAIN), domain));
                     if domain.is_some() && this.domain.is_none() {
                         // The typo is in MAAS's message.
-                        fields.refuse("hostname", "Nonexistant domain.");
+                        fields.reject("hostname", "Nonexistant domain.");
                     }
                 }
             }
@@ -117,7 +117,7 @@ impl Settings {
         }
         if let Some(parent) = fields.text("parent").filter(|_| kind == Kind::Device) {
             if state.position(parent).is_none() {
-                fields.refuse("parent", NO_CHOICE);
+                fields.reject("parent", INVALID_CHOICE);
             }
             own("parent", parent.into());
         } else if let Some(device) = node.filter(|node| node.kind == Kind::Device)
@@ -125,7 +125,7 @@ impl Settings {
             && call.form.get("parent").is_none()
         {
             // MAAS defaults the field to the parent's database ID, which then fails the lookup.
-            fields.refuse("parent", NO_CHOICE);
+            fields.reject("parent", INVALID_CHOICE);
         }
         let is_machine = kind == Kind::Machine;
         if is_machine {
@@ -140,19 +140,19 @@ impl Settings {
             );
             let wanted = fields.text("min_hwe_kernel").unwrap_or_default();
             if !wanted.is_empty() && !state.has_kernel(wanted) {
-                fields.refuse(
+                fields.reject(
                     "min_hwe_kernel",
                     format!("No kernel matches \">={wanted}\" requirement."),
                 );
             }
             if fields.text("disable_ipv4").is_some_and(form_bool) {
                 let message = "If specified, disable_ipv4 must be False.";
-                fields.refuse("disable_ipv4", message);
+                fields.reject("disable_ipv4", message);
             }
             if let Some(text) = call.form.get("swap_size") {
                 let bytes = size::parse(text);
                 if bytes.is_none() && !text.is_empty() {
-                    fields.refuse("swap_size", format!("Invalid size for swap: {text}"));
+                    fields.reject("swap_size", format!("Invalid size for swap: {text}"));
                 }
                 own("swap_size", bytes.into());
             }
@@ -162,13 +162,13 @@ impl Settings {
                 let architecture = fields.text("architecture").unwrap_or(of_node);
                 if form_bool(text) && !architecture.starts_with("arm64") {
                     let message = "Invalid DPU architecture provided. Only 'arm64' architecture is supported.";
-                    fields.refuse("__all__", message);
+                    fields.reject("__all__", message);
                 }
             }
             for field in ["cpu_count", "memory"].into_iter().filter(|_| is_full) {
                 match fields.text(field).map(str::parse::<u64>) {
                     Some(Ok(number)) => own(field, number.into()),
-                    Some(Err(_)) => fields.refuse(field, "Enter a whole number."),
+                    Some(Err(_)) => fields.reject(field, "Enter a whole number."),
                     None => {}
                 }
             }
@@ -181,8 +181,8 @@ impl Settings {
                 domain(state, name)
             };
             match this.domain {
-                None if is_controller => fields.refuse("domain", NO_CHOICE),
-                None => fields.refuse("domain", format!("Unable to find domain {name}")),
+                None if is_controller => fields.reject("domain", INVALID_CHOICE),
+                None => fields.reject("domain", format!("Unable to find domain {name}")),
                 Some(_) => {}
             }
         }
@@ -193,7 +193,7 @@ impl Settings {
             if let Some(name) = fields.text(field).filter(|_| is_full) {
                 *slot = named(known, name);
                 if slot.is_none() {
-                    fields.refuse(field, NO_CHOICE);
+                    fields.reject(field, INVALID_CHOICE);
                 }
             }
         }
@@ -221,7 +221,7 @@ impl Settings {
     }
 }
 
-pub(crate) fn update(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn update(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let node = &state.nodes[at];
     let mut fields = Fields::new(&call.form)?;
     let settings = Settings::read(state, call, Some(node), node.kind, &mut fields)?;
@@ -232,7 +232,7 @@ pub(crate) fn update(state: &mut State, call: &Call, at: usize) -> Answer {
         let name = state.new_hostname();
         state.nodes[at].set("hostname", name);
     }
-    shown(state, at)
+    rendered(state, at)
 }
 
 /// Returns a new node's normalized, deduplicated MAC addresses. Rejects addresses that are in use.
@@ -240,7 +240,7 @@ fn mac_addresses(state: &State, fields: &mut Fields<'_>, needed: bool) -> Vec<St
     let mut macs: Vec<String> = Vec::new();
     let given = fields.form.all("mac_addresses");
     if given.is_empty() && needed {
-        fields.refuse("mac_addresses", "This field is required.");
+        fields.reject("mac_addresses", "This field is required.");
     }
     let mut refusals = Vec::new();
     for text in &given {
@@ -266,15 +266,15 @@ fn mac_addresses(state: &State, fields: &mut Fields<'_>, needed: bool) -> Vec<St
     if given.len() > 1 {
         let refusals = refusals.join(" \u{2014} ");
         let message = format!("One or more MAC addresses is invalid. ({refusals})");
-        fields.refuse("mac_addresses", message);
+        fields.reject("mac_addresses", message);
     } else {
-        fields.refuse("mac_addresses", refusals.concat());
+        fields.reject("mac_addresses", refusals.concat());
     }
     Vec::new()
 }
 
 /// `POST machines/` and `POST devices/`: an administrator's machine is commissioned at once unless told otherwise.
-pub(crate) fn create(state: &mut State, call: &Call, kind: Kind) -> Answer {
+pub(crate) fn create(state: &mut State, call: &Call, kind: Kind) -> HandlerResult {
     let mut fields = Fields::new(&call.form)?;
     let is_machine = kind == Kind::Machine;
     let power_type = fields.text("power_type").unwrap_or_default();
@@ -293,7 +293,7 @@ pub(crate) fn create(state: &mut State, call: &Call, kind: Kind) -> Answer {
     let macs = mac_addresses(state, &mut fields, is_needed);
     if is_machine && !["", "ipmi"].contains(&power_type) && macs.is_empty() {
         let message = format!("Can't set power type to {power_type} without network interfaces");
-        fields.refuse("power_type", message);
+        fields.reject("power_type", message);
     }
     let settings = Settings::read(state, call, None, kind, &mut fields)?;
     fields.finish()?;
@@ -315,7 +315,7 @@ pub(crate) fn create(state: &mut State, call: &Call, kind: Kind) -> Answer {
         for _ in &macs {
             state.sequences.next("interface");
         }
-        return Err(Reply::error(500, UNCONFIGURED));
+        return Err(Reply::error(500, UNCONFIGURED_POWER_TYPE));
     }
     let mut node = state.new_node(kind, &macs);
     let has_domain = settings.domain.is_some();
@@ -340,16 +340,16 @@ pub(crate) fn create(state: &mut State, call: &Call, kind: Kind) -> Answer {
     }
     if commission {
         let user = call.user()?.name.clone();
-        state.commission(at, &user, &tests, Skip::default());
+        state.commission(at, &user, &tests, SkippedSteps::default());
     }
     if call.user.is_none() {
         return Ok(Reply::json(&anonymous_view(state, at)));
     }
-    shown(state, at)
+    rendered(state, at)
 }
 
 /// MAAS's error message for a power action on a machine without a power type.
-pub(crate) const UNCONFIGURED: &str =
+pub(crate) const UNCONFIGURED_POWER_TYPE: &str =
     "Unconfigured power type. Please configure the power type and try again.";
 
 /// Renders an enlisted machine for an anonymous caller: few fields, and no URIs for its domain and zone.
@@ -370,7 +370,7 @@ fn anonymous_view(state: &State, at: usize) -> Value {
         "system_id",
         "zone",
     ];
-    let mut json = json!(state.shown(at));
+    let mut json = json!(state.rendered(at));
     if let Some(json) = json.as_object_mut() {
         json.retain(|name, _| SHOWN.contains(&name.as_str()));
     }
@@ -398,7 +398,7 @@ impl State {
     /// Generates an unused system ID.
     pub(crate) fn new_system_id(&mut self) -> String {
         loop {
-            let id = self.sequences.text(LETTERS, 6);
+            let id = self.sequences.text(ALPHABET, 6);
             if self.position(&id).is_none() {
                 return id;
             }
@@ -409,7 +409,7 @@ impl State {
     pub(crate) fn new_node(&mut self, kind: Kind, macs: &[String]) -> Node {
         let system_id = self.new_system_id();
         let mut node = recorded::node(blank(kind));
-        node.first = None;
+        node.initial_state = None;
         node.zone = 1;
         node.pool = (kind == Kind::Machine).then_some(0);
         node.set("hostname", self.new_hostname());
@@ -426,12 +426,12 @@ impl State {
                 network::Kind::Physical,
                 mac.clone(),
             );
-            interface.card = Card {
+            interface.nic = Nic {
                 link_connected: true,
                 numa_node: (kind == Kind::Machine).then_some(0),
-                ..Card::default()
+                ..Nic::default()
             };
-            node.network.interfaces.push(interface.remember());
+            node.network.interfaces.push(interface.mark_commissioned());
         }
         node
     }

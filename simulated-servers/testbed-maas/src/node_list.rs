@@ -6,7 +6,7 @@ use super::call::{Call, all, last};
 use super::machine_filter::{Constraints, Purpose};
 use super::node::{Kind, Node};
 use super::object::kinds::{BOOT_RESOURCE, ZONE};
-use super::reply::{Answer, Reply};
+use super::reply::{HandlerResult, Reply};
 use super::route::not_simulated;
 use super::state::State;
 use super::status::Status;
@@ -18,8 +18,8 @@ pub(crate) fn dispatch(
     family: &str,
     method: &str,
     op: Option<&str>,
-) -> Answer {
-    let kind = Kind::of_family(family);
+) -> HandlerResult {
+    let kind = Kind::from_family(family);
     match (method, op) {
         ("GET", None) => list(state, call, kind),
         ("GET", Some("list_allocated")) => list_allocated(state, call),
@@ -47,15 +47,15 @@ pub(crate) fn dispatch(
 }
 
 /// Responds with the nodes that match `keep`.
-fn shown(state: &State, keep: impl Fn(&Node) -> bool) -> Reply {
+fn rendered(state: &State, keep: impl Fn(&Node) -> bool) -> Reply {
     let nodes = state.nodes.iter().filter(|node| keep(node));
     state.list(nodes)
 }
 
-fn list(state: &State, call: &Call, kind: Option<Kind>) -> Answer {
+fn list(state: &State, call: &Call, kind: Option<Kind>) -> HandlerResult {
     let user = call.user()?;
     let constraints = Constraints::parse(state, &call.query, Purpose::List)?;
-    Ok(shown(state, |node| {
+    Ok(rendered(state, |node| {
         kind.is_none_or(|kind| kind == node.kind)
             && node.is_visible_to(user)
             && constraints.matches(node)
@@ -63,10 +63,10 @@ fn list(state: &State, call: &Call, kind: Option<Kind>) -> Answer {
 }
 
 /// `op=list_allocated`: the caller's own machines, of the given ids if there are any.
-fn list_allocated(state: &State, call: &Call) -> Answer {
+fn list_allocated(state: &State, call: &Call) -> HandlerResult {
     let user = call.user()?;
     let ids = all(&call.query, "id");
-    Ok(shown(state, |node| {
+    Ok(rendered(state, |node| {
         node.status() == Status::Allocated
             && node.owner() == Some(&user.name)
             && (ids.is_empty() || ids.contains(&node.system_id()))
@@ -85,20 +85,20 @@ fn with_mac<'s>(state: &'s State, call: &Call) -> Result<Vec<&'s Node>, Reply> {
         .collect())
 }
 
-fn is_registered(state: &State, call: &Call) -> Answer {
+fn is_registered(state: &State, call: &Call) -> HandlerResult {
     let known = with_mac(state, call)?;
     Ok(Reply::json(
         &known.iter().any(|node| node.status() != Status::Retired),
     ))
 }
 
-fn is_action_in_progress(state: &State, call: &Call) -> Answer {
+fn is_action_in_progress(state: &State, call: &Call) -> HandlerResult {
     let works = |node: &&Node| matches!(node.status(), Status::Commissioning | Status::Deploying);
     Ok(Reply::json(&with_mac(state, call)?.iter().any(works)))
 }
 
 /// `op=power_parameters`: secrets, for administrators only.
-fn power_parameters(state: &State, call: &Call, kind: Option<Kind>) -> Answer {
+fn power_parameters(state: &State, call: &Call, kind: Option<Kind>) -> HandlerResult {
     call.admin()?;
     let ids = all(&call.query, "id");
     let found: Map<String, Value> = state
@@ -111,7 +111,7 @@ fn power_parameters(state: &State, call: &Call, kind: Option<Kind>) -> Answer {
     Ok(Reply::json(&found))
 }
 
-fn set_zone(state: &mut State, call: &Call) -> Answer {
+fn set_zone(state: &mut State, call: &Call) -> HandlerResult {
     call.admin()?;
     let name = call.form.get("zone").unwrap_or_default();
     if name.is_empty() {
@@ -121,7 +121,7 @@ fn set_zone(state: &mut State, call: &Call) -> Answer {
     let zone = zones
         .find(|zone| zone["name"] == name)
         .and_then(|zone| zone["id"].as_u64());
-    let zone = zone.ok_or_else(|| Reply::field_error("zone", node_form::NO_CHOICE))?;
+    let zone = zone.ok_or_else(|| Reply::field_error("zone", node_form::INVALID_CHOICE))?;
     let ids = call.form.all("nodes");
     if ids.is_empty() {
         return Err(Reply::field_error("system_id", "No node selected."));
@@ -139,7 +139,7 @@ fn set_zone(state: &mut State, call: &Call) -> Answer {
 }
 
 /// `op=add_chassis`, for which a rack controller must be connected, and none is.
-fn add_chassis(state: &State, call: &Call) -> Answer {
+fn add_chassis(state: &State, call: &Call) -> HandlerResult {
     const TYPES: [&str; 11] = [
         "recs_box",
         "ucsm",
@@ -154,26 +154,26 @@ fn add_chassis(state: &State, call: &Call) -> Answer {
         "seamicro15k",
     ];
     call.admin()?;
-    let kind = call.mandatory("chassis_type")?;
+    let kind = call.required_field("chassis_type")?;
     if !TYPES.contains(&kind) {
         let known = TYPES.join("; ");
         let message = format!("Invalid chassis_type: Value must be one of: {known} (not '{kind}')");
         return Err(Reply::error(400, &message));
     }
-    call.mandatory("hostname")?;
+    call.required_field("hostname")?;
     let Some(named) = call.form.get("rack_controller") else {
         let message = "RackController matching query does not exist.";
         return Err(Reply::error(500, message));
     };
-    let is_it = |node: &&Node| {
+    let is_match = |node: &&Node| {
         node.kind == Kind::RackController && (node.system_id() == named || node.hostname() == named)
     };
-    match state.nodes.iter().find(is_it) {
+    match state.nodes.iter().find(is_match) {
         None => Err(Reply::error(
             404,
             &format!("Unable to find specified rack {named}"),
         )),
-        Some(rack) => Err(Reply::unconnected(&format!(
+        Some(rack) => Err(Reply::rack_unavailable(&format!(
             "Unable to connect to rack controller '{}' ({}); no connections available.",
             rack.hostname(),
             rack.system_id()

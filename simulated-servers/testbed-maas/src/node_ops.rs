@@ -7,31 +7,31 @@ use super::event::Level;
 use super::fields::Fields;
 use super::node::Kind;
 use super::object::vm_host;
-use super::reply::{Answer, Reply};
+use super::reply::{HandlerResult, Reply};
 use super::script_run::{COMMISSIONING, PASSED};
-use super::state::{Act, State};
+use super::state::{Action, State};
 use super::status::Status;
 use super::storage::{FileSystem, file_system, layout};
 use super::{node_list, power_type};
 
 /// Responds with the node's current state.
-pub(crate) fn shown(state: &State, at: usize) -> Answer {
-    Ok(state.show(at))
+pub(crate) fn rendered(state: &State, at: usize) -> HandlerResult {
+    Ok(state.render(at))
 }
 
-pub(crate) fn read(state: &mut State, _call: &Call, at: usize) -> Answer {
-    shown(state, at)
+pub(crate) fn read(state: &mut State, _call: &Call, at: usize) -> HandlerResult {
+    rendered(state, at)
 }
 
-pub(crate) fn delete(state: &mut State, call: &Call, at: usize) -> Answer {
-    vm_host::give_up(state, at, call.asks("force")?)?;
+pub(crate) fn delete(state: &mut State, call: &Call, at: usize) -> HandlerResult {
+    vm_host::delete_hosts_on(state, at, call.query_flag("force")?)?;
     let node = state.nodes.remove(at);
     state.remember_hardware(node);
     Ok(Reply::deleted())
 }
 
 /// `op=details`: the LLDP and lshw output of the last commissioning, in BSON. Null for a script that has not passed.
-pub(crate) fn details(state: &mut State, _call: &Call, at: usize) -> Answer {
+pub(crate) fn details(state: &mut State, _call: &Call, at: usize) -> HandlerResult {
     const NULL: u8 = 10;
     const BINARY: u8 = 5;
     let set = state.nodes[at].current_set(COMMISSIONING);
@@ -55,7 +55,7 @@ pub(crate) fn details(state: &mut State, _call: &Call, at: usize) -> Answer {
     Ok(Reply::content("application/bson", body.into()))
 }
 
-pub(crate) fn power_parameters(state: &mut State, _call: &Call, at: usize) -> Answer {
+pub(crate) fn power_parameters(state: &mut State, _call: &Call, at: usize) -> HandlerResult {
     Ok(Reply::json(&state.nodes[at].power_parameters))
 }
 
@@ -64,7 +64,7 @@ fn is_manual(state: &State, at: usize) -> bool {
     !power_type::is_queryable(state.nodes[at].text("power_type"))
 }
 
-pub(crate) fn query_power_state(state: &mut State, _call: &Call, at: usize) -> Answer {
+pub(crate) fn query_power_state(state: &mut State, _call: &Call, at: usize) -> HandlerResult {
     if let Some((status, message)) = state.nodes[at].bmc_error() {
         state.record_bmc_error(at, &message);
         return Err(Reply::error(status, &message));
@@ -78,7 +78,7 @@ pub(crate) fn query_power_state(state: &mut State, _call: &Call, at: usize) -> A
     ))
 }
 
-pub(crate) fn power_on(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn power_on(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let user = call.user()?.name.clone();
     let node = &state.nodes[at];
     if node.is_machine() && node.owner().is_none() {
@@ -105,9 +105,9 @@ pub(crate) fn power_on(state: &mut State, call: &Call, at: usize) -> Answer {
             state.contact_bmc(at)?;
         }
         state.cut_power_by_start(at);
-        state.schedule(at, std::time::Duration::ZERO, Act::PowerOn);
+        state.schedule(at, std::time::Duration::ZERO, Action::PowerOn);
     }
-    shown(state, at)
+    rendered(state, at)
 }
 
 /// Whether a deployed machine is reinstalled each time it is powered on. Its status does not change.
@@ -116,7 +116,7 @@ fn runs_from_memory(state: &State, at: usize) -> bool {
     node.status() == Status::Deployed && node.flag("ephemeral_deploy")
 }
 
-pub(crate) fn power_off(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn power_off(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let user = call.user()?.name.clone();
     let comment = call.form.get("comment").unwrap_or_default();
     state.user_event(at, "User powering down node", &user, comment);
@@ -126,15 +126,15 @@ pub(crate) fn power_off(state: &mut State, call: &Call, at: usize) -> Answer {
         return Ok(Reply::json(&Value::Null));
     }
     state.cut_power_by_stop(at, call.form.get("stop_mode"));
-    state.schedule(at, std::time::Duration::ZERO, Act::PowerOff);
-    shown(state, at)
+    state.schedule(at, std::time::Duration::ZERO, Action::PowerOff);
+    rendered(state, at)
 }
 
 /// Maximum length of an annotation key, in characters.
 const MAX_KEY: usize = 255;
 
 /// `op=set_workload_annotations`, formerly `op=set_owner_data`.
-pub(crate) fn annotate(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn annotate(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let node = &state.nodes[at];
     let user = call.user()?;
     if node.kind != Kind::Device && node.owner() != Some(&user.name) {
@@ -161,48 +161,48 @@ pub(crate) fn annotate(state: &mut State, call: &Call, at: usize) -> Answer {
         return Err(Reply::model_field_error("key", &message));
     }
     state.annotate(at, pairs)?;
-    shown(state, at)
+    rendered(state, at)
 }
 
-pub(crate) fn list_boot_images(state: &mut State, _call: &Call, _at: usize) -> Answer {
+pub(crate) fn list_boot_images(state: &mut State, _call: &Call, _at: usize) -> HandlerResult {
     Ok(Reply::json(&node_list::boot_images(state)))
 }
 
-pub(crate) fn import_boot_images(_state: &mut State, _call: &Call, _at: usize) -> Answer {
+pub(crate) fn import_boot_images(_state: &mut State, _call: &Call, _at: usize) -> HandlerResult {
     Ok(Reply::handler_text(202, "Accepted"))
 }
 
-pub(crate) fn restore_network(state: &mut State, _call: &Call, at: usize) -> Answer {
+pub(crate) fn restore_network(state: &mut State, _call: &Call, at: usize) -> HandlerResult {
     // Devices have no commissioned configuration to restore.
     if state.nodes[at].is_machine() {
         state.restore_network(at);
     }
-    shown(state, at)
+    rendered(state, at)
 }
 
-pub(crate) fn restore_storage(state: &mut State, _call: &Call, at: usize) -> Answer {
+pub(crate) fn restore_storage(state: &mut State, _call: &Call, at: usize) -> HandlerResult {
     state.restore_storage(at);
-    shown(state, at)
+    rendered(state, at)
 }
 
-pub(crate) fn restore_default(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn restore_default(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     restore_storage(state, call, at)?;
     restore_network(state, call, at)
 }
 
-pub(crate) fn set_storage_layout(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn set_storage_layout(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     layout::set(
         &mut state.nodes[at].storage,
         &call.form,
         &mut state.sequences,
     )?;
-    shown(state, at)
+    rendered(state, at)
 }
 
 /// File systems that need no device.
 const SPECIAL: [&str; 2] = ["ramfs", "tmpfs"];
 
-pub(crate) fn mount_special(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn mount_special(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let mut fields = Fields::new(&call.form)?;
     let point = file_system::mount_point(&mut fields).unwrap_or_default();
     fields.required("fstype");
@@ -216,10 +216,10 @@ pub(crate) fn mount_special(state: &mut State, call: &Call, at: usize) -> Answer
     special.mount_point = Some(point);
     special.mount_options = Some(options);
     node.storage.special.push((special, in_use));
-    shown(state, at)
+    rendered(state, at)
 }
 
-pub(crate) fn unmount_special(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn unmount_special(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let mut fields = Fields::new(&call.form)?;
     let point = file_system::mount_point(&mut fields);
     let special = &mut state.nodes[at].storage.special;
@@ -227,7 +227,7 @@ pub(crate) fn unmount_special(state: &mut State, call: &Call, at: usize) -> Answ
         .iter()
         .position(|(special, _)| special.mount_point == point);
     if place.is_none() && !fields.has_errors() {
-        fields.refuse(
+        fields.reject(
             "mount_point",
             "No special filesystem is mounted at this path.",
         );
@@ -236,10 +236,10 @@ pub(crate) fn unmount_special(state: &mut State, call: &Call, at: usize) -> Answ
     if let Some(place) = place {
         special.remove(place);
     }
-    shown(state, at)
+    rendered(state, at)
 }
 
-pub(crate) fn clear_default_gateways(state: &mut State, _call: &Call, at: usize) -> Answer {
+pub(crate) fn clear_default_gateways(state: &mut State, _call: &Call, at: usize) -> HandlerResult {
     state.nodes[at].network.gateway_links = [None, None];
-    shown(state, at)
+    rendered(state, at)
 }

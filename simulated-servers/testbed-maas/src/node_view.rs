@@ -4,7 +4,7 @@ use serde::ser::SerializeMap;
 use serde::{Serialize, Serializer};
 use serde_json::Value;
 
-use super::network::{NetworkView, SubnetFacts, Subnets};
+use super::network::{NetworkView, SubnetInfo, Subnets};
 use super::node::{Kind, Node};
 use super::object::kinds::{ADDRESS, DOMAIN, POOL, SUBNET, VLAN, ZONE};
 use super::reply::Reply;
@@ -77,12 +77,12 @@ pub(crate) fn result_name(code: i64) -> &'static str {
 
 /// A node that serializes in the API's format.
 #[derive(Clone, Copy)]
-pub(crate) struct Shown<'a> {
+pub(crate) struct NodeView<'a> {
     pub(crate) state: &'a State,
     pub(crate) node: &'a Node,
 }
 
-impl Serialize for Shown<'_> {
+impl Serialize for NodeView<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let Self { state, node } = *self;
         let mut map = serializer.serialize_map(None)?;
@@ -168,7 +168,7 @@ impl State {
     pub(crate) fn subnets(&self) -> Subnets {
         let subnets = self.all(&SUBNET).iter();
         let facts = |subnet: &Value| {
-            let facts = SubnetFacts {
+            let facts = SubnetInfo {
                 vlan: subnet["vlan"]["id"].as_u64()?,
                 is_v6: subnet["cidr"].as_str()?.contains(':'),
             };
@@ -212,15 +212,15 @@ impl State {
         self.network_of(&self.nodes[at])
     }
 
-    pub(crate) fn shown(&self, at: usize) -> Shown<'_> {
-        Shown {
+    pub(crate) fn rendered(&self, at: usize) -> NodeView<'_> {
+        NodeView {
             state: self,
             node: &self.nodes[at],
         }
     }
 
     /// Responds with the node's current state.
-    pub(crate) fn show(&self, at: usize) -> Reply {
+    pub(crate) fn render(&self, at: usize) -> Reply {
         let mut text = Vec::new();
         self.write(&self.nodes[at], &mut text);
         Reply::json_text(text)
@@ -243,14 +243,14 @@ impl State {
     fn write(&self, node: &Node, out: &mut Vec<u8>) {
         self.serialized_nodes.set(self.serialized_nodes.get() + 1);
         let changes = self.nodes.changes + self.store.changes;
-        let mut shown = node.shown.borrow_mut();
-        if let Some((_, text)) = shown.as_ref().filter(|(known, _)| *known == changes) {
+        let mut rendered = node.rendered.borrow_mut();
+        if let Some((_, text)) = rendered.as_ref().filter(|(known, _)| *known == changes) {
             return out.extend_from_slice(text);
         }
         let start = out.len();
         // Writing to a `Vec` cannot fail.
-        let _written = serde_json::to_writer(&mut *out, &Shown { state: self, node });
-        *shown = Some((changes, out[start..].into()));
+        let _written = serde_json::to_writer(&mut *out, &NodeView { state: self, node });
+        *rendered = Some((changes, out[start..].into()));
     }
 
     /// Whether the address is reserved by a user, or is linked or discovered on any node.

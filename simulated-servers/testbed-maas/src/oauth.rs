@@ -55,7 +55,7 @@ impl Nonces {
 }
 
 /// The parts of a request that a signature covers.
-pub(crate) struct Signed<'r> {
+pub(crate) struct SignedRequest<'r> {
     pub(crate) method: &'r str,
     /// The URL as the client sent it, without the query.
     pub(crate) url: String,
@@ -74,7 +74,7 @@ fn escape(text: &str) -> String {
     utf8_percent_encode(text, ESCAPED).to_string()
 }
 
-impl Signed<'_> {
+impl SignedRequest<'_> {
     /// Builds the HMAC signature base string, with one value per parameter.
     fn base(&self, header: &HashMap<String, String>) -> String {
         // A repeated query parameter uses its first non-empty value. A repeated form field uses its last.
@@ -103,7 +103,7 @@ impl Signed<'_> {
 /// Returns the signing key, `Ok(None)` if OAuth parameters are missing, or an error response if they are invalid.
 pub(crate) fn check<'k>(
     authorization: Option<&str>,
-    signed: &Signed<'_>,
+    signed: &SignedRequest<'_>,
     keys: &'k [Key],
     nonces: &mut Nonces,
     now: i64,
@@ -129,13 +129,13 @@ pub(crate) fn check<'k>(
         }
     };
     let parameter = |name: &str| parameters.get(name).map_or("", String::as_str);
-    let refuse = |reason: String| Err(Reply::oauth_error(&format!("'{reason}'")));
+    let reject = |reason: String| Err(Reply::oauth_error(&format!("'{reason}'")));
 
     if parameters
         .get("oauth_version")
         .is_some_and(|version| version != "1.0")
     {
-        return refuse(format!(
+        return reject(format!(
             "OAuth version {} not supported.",
             parameter("oauth_version")
         ));
@@ -148,11 +148,11 @@ pub(crate) fn check<'k>(
         .iter()
         .find(|key| key.consumer == consumer && key.token == token)
     else {
-        return refuse(format!("Invalid access token: {token}"));
+        return reject(format!("Invalid access token: {token}"));
     };
     let method = parameter("oauth_signature_method");
     if !["PLAINTEXT", "HMAC-SHA1"].contains(&method) {
-        return refuse(format!(
+        return reject(format!(
             "Signature method {method} not supported try one of the following: PLAINTEXT, HMAC-SHA1"
         ));
     }
@@ -164,13 +164,13 @@ pub(crate) fn check<'k>(
         ));
     };
     if now - timestamp > THRESHOLD {
-        return refuse(format!(
+        return reject(format!(
             "Expired timestamp: given {timestamp} and now {now} has a greater difference than threshold {THRESHOLD}"
         ));
     }
     let nonce = parameter("oauth_nonce");
     if !nonces.is_new(consumer, token, nonce, now) {
-        return refuse(format!("Nonce already used: {nonce}"));
+        return reject(format!("Nonce already used: {nonce}"));
     }
     let secrets = format!("&{}", escape(&key.secret));
     let (text, signature) = if method == "PLAINTEXT" {
@@ -184,12 +184,12 @@ pub(crate) fn check<'k>(
     if parameter("oauth_signature") == signature {
         return Ok(Some(key));
     }
-    refuse(format!(
+    reject(format!(
         "Invalid signature. Expected signature base string: {text}"
     ))
 }
 
-const NEEDED: [&str; 6] = [
+const REQUIRED_PARAMS: [&str; 6] = [
     "oauth_consumer_key",
     "oauth_token",
     "oauth_signature",
@@ -199,7 +199,9 @@ const NEEDED: [&str; 6] = [
 ];
 
 fn is_complete(parameters: &HashMap<String, String>) -> bool {
-    NEEDED.iter().all(|name| parameters.contains_key(*name))
+    REQUIRED_PARAMS
+        .iter()
+        .all(|name| parameters.contains_key(*name))
 }
 
 /// `OAuth a="b", c="d"` as names and unquoted values; `realm` is not among them.

@@ -5,7 +5,7 @@
 use std::time::Duration;
 
 use super::power_type;
-use super::state::{Act, State};
+use super::state::{Action, State};
 use crate::{Region, RegionError};
 
 /// A response extension that holds the hostname of a deployed machine that the request powered off without a shutdown.
@@ -13,10 +13,10 @@ use crate::{Region, RegionError};
 pub struct PowerCut(pub String);
 
 /// The only power type that supports a soft power-off.
-const SHUTS_DOWN: &str = "ipmi";
+const SOFT_OFF_POWER_TYPE: &str = "ipmi";
 
 /// Power types for which MAAS powers a running machine off before it powers the machine on.
-const RESTARTS: [&str; 11] = [
+const POWER_CYCLING_TYPES: [&str; 11] = [
     "amt", "apc", "dli", "eaton", "hmc", "ipmi", "msftocs", "mscm", "openbmc", "raritan", "redfish",
 ];
 
@@ -43,14 +43,14 @@ impl State {
 
     /// Records a power cut for `op=power_off`, unless the machine shuts down gracefully.
     pub(crate) fn cut_power_by_stop(&mut self, at: usize, stop_mode: Option<&str>) {
-        if stop_mode != Some("soft") || self.nodes[at].text("power_type") != SHUTS_DOWN {
+        if stop_mode != Some("soft") || self.nodes[at].text("power_type") != SOFT_OFF_POWER_TYPE {
             self.cut_power(at);
         }
     }
 
     /// Records a power cut for `op=power_on`, if the driver power-cycles a running machine.
     pub(crate) fn cut_power_by_start(&mut self, at: usize) {
-        if RESTARTS.contains(&self.nodes[at].text("power_type")) {
+        if POWER_CYCLING_TYPES.contains(&self.nodes[at].text("power_type")) {
             self.cut_power(at);
         }
     }
@@ -58,13 +58,13 @@ impl State {
     /// Powers a machine on or off through MAAS, which stores the new state at once.
     pub(crate) fn set_power(&mut self, at: usize, is_on: bool) {
         self.store_power(at, is_on);
-        self.switched(at, is_on);
+        self.record_power_change(at, is_on);
     }
 
     /// Powers a machine on or off without MAAS, which learns of it at its next periodic query.
     pub(crate) fn set_power_out_of_band(&mut self, at: usize, is_on: bool) {
         self.nodes[at].bmc.unreported = Some(is_on);
-        self.switched(at, is_on);
+        self.record_power_change(at, is_on);
         self.schedule_power_query(at);
     }
 
@@ -76,7 +76,7 @@ impl State {
             Ok(interval) => {
                 let wait = interval - since_query.rem_euclid(interval);
                 let wait = Duration::from_micros(wait.unsigned_abs());
-                self.schedule(at, wait, Act::PowerQueried);
+                self.schedule(at, wait, Action::PowerQueried);
             }
             // The interval is longer than any simulation.
             Err(_) => {}
@@ -113,7 +113,7 @@ impl State {
     /// Has the ephemeral test system power itself off shortly after it has reported its results (`compose_preseed.py`).
     pub(crate) fn end_test_system(&mut self, at: usize) {
         self.nodes[at].bmc.is_shutting_down = true;
-        self.schedule(at, self.timings.test_shutdown, Act::TestSystemOff);
+        self.schedule(at, self.timings.test_shutdown, Action::TestSystemOff);
     }
 
     /// The test system powers off, unless the machine has been power-cycled since.
@@ -124,7 +124,7 @@ impl State {
     }
 
     /// Records that the hardware has powered on or off.
-    pub(crate) fn switched(&mut self, at: usize, is_on: bool) {
+    pub(crate) fn record_power_change(&mut self, at: usize, is_on: bool) {
         self.nodes[at].bmc.is_shutting_down = false;
         let node = &self.nodes[at];
         let lasts = self.slow_starts.get(node.hostname()).copied();

@@ -4,7 +4,7 @@
 //! `utils/views.py`). A failed power action therefore fails the request, but does not roll its changes back.
 
 use super::event::Level;
-use super::node::{Node, Quirk};
+use super::node::{HardwareFault, Node};
 use super::power_type;
 use super::reply::Reply;
 use super::state::State;
@@ -24,15 +24,15 @@ impl Node {
 
     /// Returns the HTTP status and message with which every call to the BMC fails, or `None` if the BMC works.
     pub(crate) fn bmc_error(&self) -> Option<(u16, String)> {
-        match self.quirk {
+        match self.hardware_fault {
             // `PowerProblem`, from `_get_bmc_client_connection_info`.
-            Quirk::NoRack => {
+            HardwareFault::NoRack => {
                 let hostname = self.hostname();
                 let message = format!("No rack controllers can access the BMC of node {hostname}");
                 Some((503, message))
             }
             // `PowerActionFail`, from `_power_control_node`, which no middleware handles.
-            Quirk::PowerFails => Some((500, DRIVER_ERROR.to_owned())),
+            HardwareFault::PowerFails => Some((500, DRIVER_ERROR.to_owned())),
             _ => None,
         }
     }
@@ -55,7 +55,7 @@ impl State {
 
     /// Records a failed call to the BMC. A call that fails in the power driver leaves no record.
     pub(crate) fn record_bmc_error(&mut self, at: usize, message: &str) {
-        if self.nodes[at].quirk != Quirk::NoRack {
+        if self.nodes[at].hardware_fault != HardwareFault::NoRack {
             return;
         }
         // MAAS asks every rack controller for the power state first, and none responds (`power_query_all`).
@@ -77,10 +77,10 @@ impl State {
     /// Runs the periodic power query (`report_power_state` in `provisioningserver/rpc/power.py`).
     pub(crate) fn query_power_periodically(&mut self, at: usize) {
         let node = &self.nodes[at];
-        match node.quirk {
+        match node.hardware_fault {
             // A rack controller queries only the BMCs that it can access.
-            Quirk::NoRack => {}
-            Quirk::PowerFails if power_type::is_queryable(node.text("power_type")) => {
+            HardwareFault::NoRack => {}
+            HardwareFault::PowerFails if power_type::is_queryable(node.text("power_type")) => {
                 self.forget_power_state(at, "error");
                 self.event(at, Level::Warning, BMC_FAILED_EVENT, DRIVER_ERROR, None);
             }
@@ -103,7 +103,14 @@ impl Region {
     ///
     /// Requests that need the BMC fail with HTTP status 503, and change the stored power state to `unknown`.
     pub fn lose_power_controller(&self, hostname: &str, is_lost: bool) {
-        self.set_bmc_fault(hostname, if is_lost { Quirk::NoRack } else { Quirk::None });
+        self.set_bmc_fault(
+            hostname,
+            if is_lost {
+                HardwareFault::NoRack
+            } else {
+                HardwareFault::None
+            },
+        );
     }
 
     /// Makes the machine's BMC stop responding to its rack controller, or respond again if `fails` is false.
@@ -114,14 +121,14 @@ impl Region {
         self.set_bmc_fault(
             hostname,
             if fails {
-                Quirk::PowerFails
+                HardwareFault::PowerFails
             } else {
-                Quirk::None
+                HardwareFault::None
             },
         );
     }
 
-    fn set_bmc_fault(&self, hostname: &str, fault: Quirk) {
+    fn set_bmc_fault(&self, hostname: &str, fault: HardwareFault) {
         let mut state = self.state();
         let Some(at) = state
             .nodes
@@ -130,7 +137,7 @@ impl Region {
         else {
             return;
         };
-        if std::mem::replace(&mut state.nodes[at].quirk, fault) != fault {
+        if std::mem::replace(&mut state.nodes[at].hardware_fault, fault) != fault {
             state.schedule_power_query(at);
             // The simulated Palette may be waiting to release this machine.
             state.changes.notify();

@@ -16,7 +16,7 @@ pub(crate) static DESCRIPTION: LazyLock<Value> = LazyLock::new(|| {
     serde_json::from_str(include_str!("../inventory/power_types.json")).unwrap_or_default()
 });
 
-fn described(name: &str) -> Option<&'static Value> {
+fn find_description(name: &str) -> Option<&'static Value> {
     items(&DESCRIPTION)
         .iter()
         .find(|power_type| power_type["name"] == name)
@@ -24,17 +24,17 @@ fn described(name: &str) -> Option<&'static Value> {
 
 /// The parameters of a power type in one scope: `node` or `bmc`.
 pub(crate) fn parameters(name: &str, scope: &str) -> impl Iterator<Item = &'static Value> {
-    let fields = described(name).map_or(&[][..], |power_type| items(&power_type["fields"]));
+    let fields = find_description(name).map_or(&[][..], |power_type| items(&power_type["fields"]));
     fields.iter().filter(move |field| field["scope"] == scope)
 }
 
 /// Whether MAAS can query the power state with this power type.
 pub(crate) fn is_queryable(name: &str) -> bool {
-    described(name).is_some_and(|power_type| power_type["queryable"] == true)
+    find_description(name).is_some_and(|power_type| power_type["queryable"] == true)
 }
 
 /// The parameters that a form gives: as one JSON object, or each in a field of its own.
-fn given(call: &Call) -> Result<Map<String, Value>, Reply> {
+fn submitted_parameters(call: &Call) -> Result<Map<String, Value>, Reply> {
     let mut given = match call
         .form
         .get("power_parameters")
@@ -71,7 +71,7 @@ pub(crate) fn read(
 ) -> Result<Option<(String, Value)>, Reply> {
     let wanted = call.form.get("power_type");
     let now = node.map_or("", |node| node.text("power_type"));
-    let given = given(call)?;
+    let given = submitted_parameters(call)?;
     let name = wanted.unwrap_or(now);
     if wanted.is_none() && given.is_empty() {
         return Ok(None);
@@ -79,7 +79,7 @@ pub(crate) fn read(
     if name.is_empty() {
         return Ok(Some((String::new(), json!({}))));
     }
-    let Some(description) = described(name) else {
+    let Some(description) = find_description(name) else {
         fields.not_a_choice("power_type", name);
         return Ok(None);
     };
@@ -106,10 +106,10 @@ pub(crate) fn read(
             let nothing = given.is_empty() && own.is_none_or(Map::is_empty);
             let message = "This field is required.";
             if nothing {
-                fields.refuse("power_parameters", message);
+                fields.reject("power_parameters", message);
                 return Ok(None);
             }
-            fields.refuse("power_parameters", format!("{label}: {message}"));
+            fields.reject("power_parameters", format!("{label}: {message}"));
         }
         let choices = items(&field["choices"]);
         let is_known = |value: &Value| choices.iter().any(|choice| choice[0] == *value);
@@ -121,7 +121,7 @@ pub(crate) fn read(
             let names = choices
                 .iter()
                 .map(|choice| choice[0].as_str().unwrap_or_default().to_owned());
-            fields.refuse(
+            fields.reject(
                 "power_parameters",
                 format!("{label}: {}", invalid_choice(key, text, names)),
             );
@@ -139,7 +139,7 @@ pub(crate) fn read(
         .map(String::as_str)
         .collect();
     if !unknown.is_empty() {
-        fields.refuse(
+        fields.reject(
             "power_parameters",
             format!("Unknown parameter(s): {}.", unknown.join(", ")),
         );

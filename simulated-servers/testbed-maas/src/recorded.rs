@@ -5,15 +5,15 @@ use std::borrow::Cow;
 use serde_json::{Map, Value, json};
 
 use super::hardware::HardwareDisk;
-use super::network::{self, Card, Discovered, Interface, Link, Mode, Network};
-use super::node::{Kind, Node, Quirk};
+use super::network::{self, Discovered, Interface, Link, Mode, Network, Nic};
+use super::node::{HardwareFault, Kind, Node};
 use super::node_device::PciDevice;
 use super::node_view::is_derived;
 use super::power::Bmc;
 use super::state::items;
 use super::status::Status;
 use super::storage::{
-    Backing, BlockDevice, FileSystem, Firmware, Formatted, MOUNTABLE, Partition, Storage,
+    Backing, BlockDevice, FileSystem, FileSystemSlots, Firmware, MOUNTABLE, Partition, Storage,
 };
 
 fn text(value: &Value) -> String {
@@ -24,7 +24,7 @@ fn number(value: &Value) -> u64 {
     value.as_u64().unwrap_or_default()
 }
 
-fn maybe(value: &Value) -> Option<String> {
+fn optional_text(value: &Value) -> Option<String> {
     value.as_str().map(str::to_owned)
 }
 
@@ -40,15 +40,15 @@ fn file_system(json: &Value) -> Option<FileSystem> {
         |known| Cow::Borrowed(*known),
     );
     let mut found = FileSystem::new(fstype, text(&json["uuid"]));
-    found.label = maybe(&json["label"]);
-    found.mount_point = maybe(&json["mount_point"]);
-    found.mount_options = maybe(&json["mount_options"]);
+    found.label = optional_text(&json["label"]);
+    found.mount_point = optional_text(&json["mount_point"]);
+    found.mount_options = optional_text(&json["mount_options"]);
     Some(found)
 }
 
-fn formatted(json: &Value, in_use: bool) -> Formatted {
+fn formatted(json: &Value, in_use: bool) -> FileSystemSlots {
     let own = file_system(&json["filesystem"]);
-    Formatted {
+    FileSystemSlots {
         acquired: own.clone().filter(|_| in_use),
         own,
     }
@@ -88,7 +88,7 @@ fn disk(json: &Value, in_use: bool) -> BlockDevice {
             model: text(&json["model"]),
             serial: text(&json["serial"]),
             id_path: text(&json["id_path"]),
-            firmware_version: maybe(&json["firmware_version"]),
+            firmware_version: optional_text(&json["firmware_version"]),
             numa_node: number(&json["numa_node"]),
         },
         table: kind.map(|kind| (kind.to_owned().into(), partitions.collect())),
@@ -168,7 +168,7 @@ fn interface(json: &Value) -> Interface {
                 .and_then(Mode::named)
                 .unwrap_or(Mode::LinkUp),
             subnet: link["subnet"]["id"].as_u64(),
-            address: maybe(&link["ip_address"]),
+            address: optional_text(&link["ip_address"]),
         })
         .collect();
     // The API omits the IDs of discovered addresses. In the recorded region, they were six below the link's ID.
@@ -184,10 +184,10 @@ fn interface(json: &Value) -> Interface {
             address: text(&found["ip_address"]),
         })
         .collect();
-    interface.card = Card {
-        vendor: maybe(&json["vendor"]),
-        product: maybe(&json["product"]),
-        firmware_version: maybe(&json["firmware_version"]),
+    interface.nic = Nic {
+        vendor: optional_text(&json["vendor"]),
+        product: optional_text(&json["product"]),
+        firmware_version: optional_text(&json["firmware_version"]),
         interface_speed: number(&json["interface_speed"]),
         link_speed: number(&json["link_speed"]),
         link_connected: json["link_connected"] == true,
@@ -197,14 +197,14 @@ fn interface(json: &Value) -> Interface {
     match kind {
         // Commissioning discovers only physical interfaces.
         Some(_) => interface,
-        None => interface.remember(),
+        None => interface.mark_commissioned(),
     }
 }
 
 /// The interfaces of a node, which show their parents by name.
-fn interfaces(shown: &[Value]) -> Vec<Interface> {
-    let mut interfaces: Vec<Interface> = shown.iter().map(interface).collect();
-    for (place, json) in shown.iter().enumerate() {
+fn interfaces(rendered: &[Value]) -> Vec<Interface> {
+    let mut interfaces: Vec<Interface> = rendered.iter().map(interface).collect();
+    for (place, json) in rendered.iter().enumerate() {
         let is_parent =
             |other: &&Interface| items(&json["parents"]).iter().any(|it| *it == *other.name);
         let parents = interfaces.iter().filter(is_parent).map(|parent| parent.id);
@@ -266,8 +266,8 @@ pub(crate) fn node(json: Map<String, Value>) -> Node {
         // MAAS omits it from lists, but a region snapshot may include it.
         agent_name: text(field("agent_name")),
         power_parameters: power_parameters(&text(field("power_type")), &text(field("description"))),
-        quirk: Quirk::None,
-        stay: 0,
+        hardware_fault: HardwareFault::None,
+        status_generation: 0,
         // Any node that is not New has been commissioned.
         previous: match status {
             None | Some(Status::New) => Status::New,
@@ -275,23 +275,23 @@ pub(crate) fn node(json: Map<String, Value>) -> Node {
         },
         was_on: false,
         bmc: Bmc::default(),
-        skipped: super::commissioning::Skip::default(),
+        skipped: super::commissioning::SkippedSteps::default(),
         is_dynamic: false,
         vm_hosts: Vec::new(),
-        first: None,
+        initial_state: None,
         token: None,
         starts: 0,
         started: 0,
-        shown: std::cell::RefCell::default(),
+        rendered: std::cell::RefCell::default(),
         own: Map::new(),
     };
     if kind == Kind::Machine {
-        node.devices = PciDevice::of_cards(&node.network);
+        node.devices = PciDevice::for_nics(&node.network);
     }
     node.own = json
         .into_iter()
         .filter(|(name, _)| !is_derived(name))
         .collect();
-    node.first = Some((node.status(), node.owner().map(str::to_owned)));
+    node.initial_state = Some((node.status(), node.owner().map(str::to_owned)));
     node
 }

@@ -8,12 +8,12 @@ use super::event::Level;
 use super::node::{Kind, Node};
 use super::power_type;
 use super::reply::Reply;
-use super::script_run::{COMMISSIONING, PASSED, PENDING, RELEASE, Script, overall};
-use super::state::{Act, State};
+use super::script_run::{COMMISSIONING, PASSED, PENDING, RELEASE, Script, combined_status};
+use super::state::{Action, State};
 use super::status::Status;
 
 /// The script that erases the disks.
-pub(crate) const WIPE: &str = "wipe-disks";
+pub(crate) const WIPE_SCRIPT: &str = "wipe-disks";
 
 /// How disks are erased before a release.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -28,7 +28,7 @@ impl Node {
     pub(crate) fn has_pending_wipe(&self) -> bool {
         let latest = self.results.iter().rfind(|set| set.kind == RELEASE);
         let mut results = latest.into_iter().flat_map(|set| &set.results);
-        results.any(|result| result.script.name == WIPE && result.status == PENDING)
+        results.any(|result| result.script.name == WIPE_SCRIPT && result.status == PENDING)
     }
 }
 
@@ -67,13 +67,12 @@ impl State {
             forced => (forced, requested != Erasure::None),
         };
         let is_wanted = |script: &Script| match &*script.name {
-            WIPE => erasure != Erasure::None,
-            _ => scripts.iter().any(|name| script.is_called(name)),
+            WIPE_SCRIPT => erasure != Erasure::None,
+            _ => scripts.iter().any(|name| script.matches_selector(name)),
         };
-        let runs_others = self
-            .scripts()
-            .iter()
-            .any(|script| script.kind == RELEASE && script.name != WIPE && is_wanted(script));
+        let runs_others = self.scripts().iter().any(|script| {
+            script.kind == RELEASE && script.name != WIPE_SCRIPT && is_wanted(script)
+        });
         if erasure == Erasure::None && !runs_others {
             self.user_event(at, "User releasing node", user, comment);
             return self.release_without_scripts(at);
@@ -97,24 +96,24 @@ impl State {
         self.set_status(at, running);
         if let Err(power_error) = self.contact_bmc(at) {
             // `_start_bmc_unavailable` tries to restore the old status. If that fails too, its error is the response.
-            let error = if running.may_become(status) {
-                self.take_start_back(at, user);
+            let error = if running.can_transition_to(status) {
+                self.revert_start(at, user);
                 power_error
             } else {
-                self.lost_event();
+                self.skip_event_id();
                 let (from, to) = (running.label(), status.label());
                 Reply::late_error(409, &format!("Invalid transition: {from} -> {to}."))
             };
             self.force_status(at, failed);
             return Err(error);
         }
-        self.after(at, self.timings.power, Act::PowerOn);
+        self.after(at, self.timings.power, Action::PowerOn);
         let lasts = match erasure {
             Erasure::None => self.timings.release,
             Erasure::Quick => self.timings.quick_erase,
             Erasure::Full => self.timings.erase,
         };
-        self.after(at, lasts, Act::ReleaseScriptsEnd);
+        self.after(at, lasts, Action::ReleaseScriptsEnd);
         Ok(())
     }
 
@@ -152,7 +151,7 @@ impl State {
         self.clear_deployment(at);
         self.power_off_released(at, old_status)?;
         if self.waits_for_power_off(at) {
-            self.after(at, self.timings.release, Act::ReleaseEnds);
+            self.after(at, self.timings.release, Action::ReleaseEnds);
         }
         Ok(())
     }
@@ -178,7 +177,7 @@ impl State {
         });
         let devices: Vec<usize> = devices.map(|(at, _)| at).collect();
         for device in devices {
-            self.schedule(device, Duration::ZERO, Act::Removed);
+            self.schedule(device, Duration::ZERO, Action::Removed);
         }
         let machine = &mut self.nodes[at];
         machine.agent_name.clear();
@@ -207,20 +206,20 @@ impl State {
             self.force_status(at, old_status);
             return Err(error);
         }
-        self.schedule(at, Duration::ZERO, Act::PowerOff);
+        self.schedule(at, Duration::ZERO, Action::PowerOff);
         Ok(())
     }
 
     /// Frees the machine, and removes its owner and workload annotations (`_finalize_release`).
     pub(crate) fn release_ends(&mut self, at: usize) {
         if self.nodes[at].is_dynamic {
-            self.schedule(at, Duration::ZERO, Act::Removed);
+            self.schedule(at, Duration::ZERO, Action::Removed);
             return;
         }
         let node = &mut self.nodes[at];
         node.network.release();
         let commissioned = node.current_set(COMMISSIONING);
-        let is_known = commissioned.is_none_or(|set| overall(&set.results) == PASSED);
+        let is_known = commissioned.is_none_or(|set| combined_status(&set.results) == PASSED);
         // A machine whose hardware is not known has to be commissioned.
         let next = if is_known { Status::Ready } else { Status::New };
         self.set_status(at, next);

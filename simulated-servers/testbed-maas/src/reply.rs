@@ -13,7 +13,7 @@ pub(crate) const API_HASH: &str = "36763f1444f05f8c565d0292aabefcaa9ece4369";
 pub(crate) struct Reply(pub(crate) Box<Response<Bytes>>);
 
 /// A handler's result: a success response or an error response.
-pub(crate) type Answer = Result<Reply, Reply>;
+pub(crate) type HandlerResult = Result<Reply, Reply>;
 
 const VARY_BOTH: &str = "Authorization, Cookie";
 const JSON: &str = "application/json; charset=utf-8";
@@ -110,7 +110,7 @@ impl Reply {
     }
 
     /// 404 of a look-up: `No Machine matches the given query.`
-    pub(crate) fn no_such(kind: &str) -> Self {
+    pub(crate) fn not_found(kind: &str) -> Self {
         Self::handler_text(404, &format!("No {kind} matches the given query."))
     }
 
@@ -141,7 +141,7 @@ impl Reply {
     }
 
     /// No rack controller is connected: the client may try again in ten seconds.
-    pub(crate) fn unconnected(text: &str) -> Self {
+    pub(crate) fn rack_unavailable(text: &str) -> Self {
         let mut reply = Self::error(503, text);
         reply
             .0
@@ -283,7 +283,7 @@ impl Reply {
     }
 
     /// Wraps the body in a JSONP callback.
-    pub(crate) fn wrapped_in(mut self, callback: &str) -> Self {
+    pub(crate) fn with_jsonp_callback(mut self, callback: &str) -> Self {
         let body = self.0.body_mut();
         *body = Bytes::from([callback.as_bytes(), b"(", &body[..], b")"].concat());
         self

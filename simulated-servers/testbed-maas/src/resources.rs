@@ -56,12 +56,12 @@ pub(crate) fn printed(node: &Node) -> String {
                             let address = text(&seen.address);
                             format!(r#"{{"address": {address}, "netmask": 24, "family": "inet", "scope": "global"}}"#)
                         }));
-                        let shown = format!(
+                        let rendered = format!(
                             r#"{{"name": {}, "hwaddr": {}, "type": "broadcast", "state": "up", "addresses": {addresses}, "vlan": null, "bridge": null, "bond": null}}"#,
                             text(&card.name),
                             text(&card.mac_address)
                         );
-                        (card.name.as_str(), shown)
+                        (card.name.as_str(), rendered)
                     })
                     .collect::<Vec<_>>(),
             ),

@@ -11,7 +11,7 @@ use serde::Deserialize;
 use super::call::{Call, last};
 use super::form::{Form, FormKind};
 use super::object::credential;
-use super::reply::{Answer, Reply};
+use super::reply::{HandlerResult, Reply};
 use super::state::State;
 use super::{event, node_api, oauth, object, script_result, version};
 
@@ -110,12 +110,12 @@ pub(crate) fn answer(state: &mut State, parts: &http::request::Parts, body: &Byt
     if body.len() > BODY_LIMIT {
         return Reply::nginx_error(413, "413 Request Entity Too Large");
     }
-    let path = collapse(target);
+    let path = collapse_slashes(target);
     let Some(rest) = path.strip_prefix(BASE) else {
         return if path == "/MAAS/accounts/authenticate/" {
             log_in(state, parts, body).unwrap_or_else(|refusal| refusal)
         } else {
-            outside(&path)
+            handle_non_api_path(&path)
         };
     };
     if rest == "describe/" {
@@ -133,7 +133,7 @@ fn origin(headers: &http::HeaderMap) -> String {
 }
 
 /// `POST /MAAS/accounts/authenticate/`: exchanges a username and password for an API key.
-fn log_in(state: &mut State, parts: &http::request::Parts, body: &Bytes) -> Answer {
+fn log_in(state: &mut State, parts: &http::request::Parts, body: &Bytes) -> HandlerResult {
     if parts.method != http::Method::POST {
         return Err(Reply::method_not_allowed("POST"));
     }
@@ -142,7 +142,7 @@ fn log_in(state: &mut State, parts: &http::request::Parts, body: &Bytes) -> Answ
     credential::log_in(state, &form)
 }
 
-fn outside(path: &str) -> Reply {
+fn handle_non_api_path(path: &str) -> Reply {
     if path == "/MAAS/api/version/" {
         return Reply::plain_view("text/plain", "2.0");
     }
@@ -158,7 +158,7 @@ fn handle(
     body: &Bytes,
     path: &str,
     raw_query: &str,
-) -> Answer {
+) -> HandlerResult {
     let method = parts.method.as_str();
     let (endpoint_path, path_op) = split_op(path);
     let (template, arguments) =
@@ -179,7 +179,7 @@ fn handle(
         "POST" | "PUT" => Form::parse(content_type, body),
         _ => Ok(Form::default()),
     };
-    let signed = oauth::Signed {
+    let signed = oauth::SignedRequest {
         method,
         url: format!("{}{path}", origin(&parts.headers)),
         query: &query,
@@ -253,7 +253,7 @@ fn handle(
 }
 
 /// Applies the `format` and `callback` query parameters, which all endpoints accept.
-fn finish(reply: Reply, call: &Call) -> Answer {
+fn finish(reply: Reply, call: &Call) -> HandlerResult {
     if let Some(format) = last(&call.query, "format").filter(|format| *format != "json") {
         return Err(Reply::handler_text(
             400,
@@ -261,12 +261,18 @@ fn finish(reply: Reply, call: &Call) -> Answer {
         ));
     }
     Ok(match last(&call.query, "callback") {
-        Some(callback) if !callback.is_empty() => reply.wrapped_in(callback),
+        Some(callback) if !callback.is_empty() => reply.with_jsonp_callback(callback),
         _ => reply,
     })
 }
 
-fn dispatch(state: &mut State, call: &Call, path: &str, method: &str, op: Option<&str>) -> Answer {
+fn dispatch(
+    state: &mut State,
+    call: &Call,
+    path: &str,
+    method: &str,
+    op: Option<&str>,
+) -> HandlerResult {
     match (path, method, op) {
         ("version/", "GET", None) => version::read(state, call),
         ("events/", "GET", Some("query")) => event::query(state, call),
@@ -315,12 +321,13 @@ fn find(path: &str) -> Option<(&'static str, Vec<String>)> {
     let near = TEMPLATES
         .iter()
         .filter(|(beginning, _)| path.starts_with(beginning));
-    let fitting = near.filter_map(|(_, template)| Some((*template, fit(template, path)?)));
+    let fitting =
+        near.filter_map(|(_, template)| Some((*template, match_template(template, path)?)));
     // A template without placeholders is the better fit: `scripts/` is not a script without a name.
     fitting.min_by_key(|(_, arguments)| arguments.len())
 }
 
-fn fit(template: &str, path: &str) -> Option<Vec<String>> {
+fn match_template(template: &str, path: &str) -> Option<Vec<String>> {
     // CIDRs and file names contain slashes.
     for greedy in ["/MAAS/api/2.0/subnets/", "/MAAS/api/2.0/files/"] {
         if template
@@ -356,7 +363,7 @@ fn decode(part: &str) -> String {
         .into_owned()
 }
 
-fn collapse(path: &str) -> String {
+fn collapse_slashes(path: &str) -> String {
     let mut collapsed = String::with_capacity(path.len());
     for c in path.chars() {
         if c != '/' || !collapsed.ends_with('/') {

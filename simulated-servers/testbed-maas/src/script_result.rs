@@ -6,10 +6,10 @@ use serde_json::{Map, Value, json};
 use super::call::{Call, all, last};
 use super::node::Node;
 use super::node_view::result_name;
-use super::reply::{Answer, Reply};
+use super::reply::{HandlerResult, Reply};
 use super::script_run::{
-    ABORTED, COMMISSIONING, FAILED, HARDWARE, INSTALLATION, KINDS, PASSED, PENDING, RELEASE,
-    ScriptResult, ScriptSet, TESTING, overall,
+    ABORTED, COMMISSIONING, FAILED, HARDWARE_SCRIPT, INSTALLATION, KINDS, PASSED, PENDING, RELEASE,
+    ScriptResult, ScriptSet, TESTING, combined_status,
 };
 use super::state::State;
 use super::{archive, resources};
@@ -26,7 +26,7 @@ pub(crate) fn stamp(micros: i64) -> String {
 fn output(node: &Node, result: &ScriptResult) -> String {
     match result.script.name.as_str() {
         _ if let Some(output) = &result.output => output.to_string(),
-        HARDWARE if result.status == PASSED => resources::printed(node),
+        HARDWARE_SCRIPT if result.status == PASSED => resources::printed(node),
         _ if result.script.kind == INSTALLATION && result.status == FAILED => {
             format!("{}\n", node.text("error_description"))
         }
@@ -54,19 +54,19 @@ fn parameters(node: &Node, result: &ScriptResult) -> Map<String, Value> {
             Some("storage") => {
                 let disk = result.disk.and_then(|id| node.storage.device(id));
                 disk.map(|disk| {
-                    let shown = json!(node.storage_view().device(disk));
+                    let rendered = json!(node.storage_view().device(disk));
                     let fields = ["id", "name", "model", "serial", "id_path"];
-                    let fields = fields.map(|field| (field.to_owned(), shown[field].clone()));
+                    let fields = fields.map(|field| (field.to_owned(), rendered[field].clone()));
                     Value::Object(fields.into_iter().collect())
                 })
             }
             Some("interface") => {
                 let interface = result.interface.and_then(|id| node.network.interface(id));
                 interface.map(|own| {
-                    let card = &own.card;
+                    let nic = &own.nic;
                     json!({
                         "id": own.id, "name": own.name, "mac_address": own.mac_address,
-                        "vendor": card.vendor, "product": card.product,
+                        "vendor": nic.vendor, "product": nic.product,
                     })
                 })
             }
@@ -105,7 +105,7 @@ fn result_json(node: &Node, set: &ScriptSet, result: &ScriptResult, with_output:
         "runtime": if result.ended.is_some() { "0:00:00" } else { "" },
         "estimated_runtime": estimated_runtime(node, result), "parameters": parameters(node, result),
         "script_id": Some(script.id).filter(|id| *id > 0),
-        "script_revision_id": script.version.filter(|_| script.name == HARDWARE), "suppressed": result.suppressed,
+        "script_revision_id": script.version.filter(|_| script.name == HARDWARE_SCRIPT), "suppressed": result.suppressed,
     });
     if with_output {
         let output = base64(&output(node, result));
@@ -128,13 +128,13 @@ fn result_json(node: &Node, set: &ScriptSet, result: &ScriptResult, with_output:
 }
 
 /// A request's filters and output option for script results.
-struct Choice<'c> {
+struct ResultFilter<'c> {
     filters: Vec<&'c str>,
     hardware_type: Option<u64>,
     with_output: bool,
 }
 
-impl<'c> Choice<'c> {
+impl<'c> ResultFilter<'c> {
     fn read(parameter: impl Fn(&str) -> Option<&'c str>) -> Result<Self, Reply> {
         let filters = parameter("filters").into_iter();
         let hardware_type = match parameter("hardware_type") {
@@ -149,25 +149,25 @@ impl<'c> Choice<'c> {
         })
     }
 
-    fn of_query(call: &'c Call) -> Result<Self, Reply> {
+    fn from_query(call: &'c Call) -> Result<Self, Reply> {
         Self::read(|name| last(&call.query, name))
     }
 
     fn includes(&self, result: &ScriptResult) -> bool {
         let script = &result.script;
-        let is_called = |filter: &&str| {
+        let matches_selector = |filter: &&str| {
             script.name == *filter
                 || result.id.to_string() == *filter
                 || script.tags.iter().any(|tag| tag == filter)
         };
-        (self.filters.is_empty() || self.filters.iter().any(is_called))
+        (self.filters.is_empty() || self.filters.iter().any(matches_selector))
             && self
                 .hardware_type
                 .is_none_or(|wanted| script.id > 0 && script.hardware_type == wanted)
     }
 
     /// Returns the matching results, sorted by script name.
-    fn of<'s>(&self, set: &'s ScriptSet) -> Vec<&'s ScriptResult> {
+    fn matching_results<'s>(&self, set: &'s ScriptSet) -> Vec<&'s ScriptResult> {
         let results = set.results.iter();
         let mut results: Vec<_> = results.filter(|result| self.includes(result)).collect();
         results.sort_by_key(|result| (&result.script.name, result.id));
@@ -196,9 +196,9 @@ fn hardware_type(name: &str) -> Result<u64, Reply> {
         .ok_or_else(|| Reply::error(400, refusal))
 }
 
-fn set_json(node: &Node, set: &ScriptSet, choice: &Choice<'_>) -> Value {
-    let (id, system_id, status) = (set.id, node.system_id(), overall(&set.results));
-    let results = choice.of(set).into_iter();
+fn set_json(node: &Node, set: &ScriptSet, choice: &ResultFilter<'_>) -> Value {
+    let (id, system_id, status) = (set.id, node.system_id(), combined_status(&set.results));
+    let results = choice.matching_results(set).into_iter();
     let results = results.map(|result| result_json(node, set, result, choice.with_output));
     let ends = || set.results.iter().map(|result| result.ended);
     let started = ends().flatten().min();
@@ -242,10 +242,10 @@ fn kind(wanted: &str) -> Result<u64, Reply> {
     }
 }
 
-pub(crate) fn list(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn list(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let node = &state.nodes[at];
     let wanted = last(&call.query, "type").map(kind).transpose()?;
-    let choice = Choice::of_query(call)?;
+    let choice = ResultFilter::from_query(call)?;
     let sets = node.results.iter();
     let mut sets: Vec<_> = sets
         .filter(|set| wanted.is_none_or(|kind| set.kind == kind))
@@ -278,18 +278,22 @@ fn find(node: &Node, call: &Call) -> Result<usize, Reply> {
         })?,
     };
     let place = node.results.iter().position(|set| set.id == id);
-    place.ok_or_else(|| Reply::no_such("ScriptSet"))
+    place.ok_or_else(|| Reply::not_found("ScriptSet"))
 }
 
-pub(crate) fn read(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn read(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let node = &state.nodes[at];
     let set = &node.results[find(node, call)?];
-    Ok(Reply::json(&set_json(node, set, &Choice::of_query(call)?)))
+    Ok(Reply::json(&set_json(
+        node,
+        set,
+        &ResultFilter::from_query(call)?,
+    )))
 }
 
-pub(crate) fn update(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn update(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let place = find(&state.nodes[at], call)?;
-    let choice = Choice::read(|name| call.form.get(name))?;
+    let choice = ResultFilter::read(|name| call.form.get(name))?;
     let suppressed = call.flag("suppressed")?;
     let now = state.now;
     let node = &mut state.nodes[at];
@@ -305,7 +309,7 @@ pub(crate) fn update(state: &mut State, call: &Call, at: usize) -> Answer {
 
 /// Deletes a script set, except the current commissioning or installation set. An earlier testing set replaces the
 /// current one.
-pub(crate) fn delete(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn delete(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let node = &state.nodes[at];
     let place = find(node, call)?;
     let set = &node.results[place];
@@ -326,10 +330,10 @@ pub(crate) fn delete(state: &mut State, call: &Call, at: usize) -> Answer {
 }
 
 /// `op=download`: the output of the scripts in one archive, or as text.
-pub(crate) fn download(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn download(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let node = &state.nodes[at];
     let set = &node.results[find(node, call)?];
-    let choice = Choice::of_query(call)?;
+    let choice = ResultFilter::from_query(call)?;
     let file_type = last(&call.query, "filetype").unwrap_or("txt");
     let is_text = file_type == "txt";
     let printed = last(&call.query, "output").unwrap_or("combined");
@@ -342,7 +346,7 @@ pub(crate) fn download(state: &mut State, call: &Call, at: usize) -> Answer {
         _ => &[],
     };
     let mut files: Vec<(String, String)> = Vec::new();
-    for result in choice.of(set) {
+    for result in choice.matching_results(set) {
         let disk = result.disk.and_then(|id| node.storage.device(id));
         let disk = disk.map(|disk| match is_text {
             true => format!(" - /dev/{}", disk.name),
@@ -394,7 +398,7 @@ pub(crate) fn download(state: &mut State, call: &Call, at: usize) -> Answer {
 
 /// `installation-results/` and `commissioning-results/`: the finished results of the current sets, in the legacy
 /// format.
-pub(crate) fn list_all(state: &State, call: &Call) -> Answer {
+pub(crate) fn list_all(state: &State, call: &Call) -> HandlerResult {
     let user = call.user()?;
     let (ids, names) = (all(&call.query, "system_id"), all(&call.query, "name"));
     let wanted = last(&call.query, "result_type");

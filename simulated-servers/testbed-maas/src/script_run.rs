@@ -31,11 +31,14 @@ pub(crate) struct Script {
 }
 
 impl Script {
-    fn new(state: &State, shown: &Value) -> Self {
-        let number = |field: &str| shown[field].as_u64().unwrap_or_default();
-        let text = |field: &str| shown[field].as_str().unwrap_or_default().to_owned();
-        let tags = items(&shown["tags"]).iter();
-        let mut parameters = shown["parameters"].as_object().cloned().unwrap_or_default();
+    fn new(state: &State, rendered: &Value) -> Self {
+        let number = |field: &str| rendered[field].as_u64().unwrap_or_default();
+        let text = |field: &str| rendered[field].as_str().unwrap_or_default().to_owned();
+        let tags = items(&rendered["tags"]).iter();
+        let mut parameters = rendered["parameters"]
+            .as_object()
+            .cloned()
+            .unwrap_or_default();
         // A parameter without a default uses the region setting of the same name. Parameters without a value are
         // dropped.
         parameters.retain(|name, parameter| {
@@ -59,15 +62,15 @@ impl Script {
         });
         Self {
             id: number("id"),
-            version: shown["history"][0]["id"].as_u64(),
+            version: rendered["history"][0]["id"].as_u64(),
             name: text("name"),
             kind: number("type"),
             hardware_type: number("hardware_type"),
             tags: tags
                 .filter_map(|tag| tag.as_str().map(str::to_owned))
                 .collect(),
-            is_destructive: shown["destructive"] == true,
-            needs_network: shown["apply_configured_networking"] == true,
+            is_destructive: rendered["destructive"] == true,
+            needs_network: rendered["apply_configured_networking"] == true,
             parameters,
             timeout: text("timeout"),
         }
@@ -83,11 +86,11 @@ impl Script {
     }
 
     /// Whether `name` is the script's name, its ID or one of its tags.
-    pub(crate) fn is_called(&self, name: &str) -> bool {
+    pub(crate) fn matches_selector(&self, name: &str) -> bool {
         self.name == name || self.id.to_string() == name || self.tags.iter().any(|tag| tag == name)
     }
 
-    fn takes(&self, kind: &str) -> bool {
+    fn has_parameter_type(&self, kind: &str) -> bool {
         let mut parameters = self.parameters.values();
         parameters.any(|parameter| parameter["type"] == kind)
     }
@@ -115,13 +118,13 @@ pub(crate) const KINDS: [(u64, &str, &str); 4] = [
 ];
 
 /// The test that runs by default.
-pub(crate) const USUAL_TEST: &str = "smartctl-validate";
+pub(crate) const DEFAULT_TEST: &str = "smartctl-validate";
 
 /// The script whose output holds the hardware.
-pub(crate) const HARDWARE: &str = "50-maas-01-commissioning";
+pub(crate) const HARDWARE_SCRIPT: &str = "50-maas-01-commissioning";
 
 /// The tag of the scripts that run on controllers.
-const FOR_CONTROLLERS: &str = "deploy-info";
+const CONTROLLER_SCRIPT_TAG: &str = "deploy-info";
 
 pub(crate) const PENDING: i64 = 0;
 pub(crate) const PASSED: i64 = 2;
@@ -161,7 +164,7 @@ pub(crate) struct ScriptSet {
 }
 
 /// Returns the combined status of several results, ignoring suppressed results.
-pub(crate) fn overall<'r>(results: impl IntoIterator<Item = &'r ScriptResult>) -> i64 {
+pub(crate) fn combined_status<'r>(results: impl IntoIterator<Item = &'r ScriptResult>) -> i64 {
     // Statuses by precedence, unfinished before failed, each with the combined status that it produces.
     const ORDER: [(i64, i64); 10] = [
         (1, 1),
@@ -207,7 +210,7 @@ impl Node {
         let latest = self.latest_results();
         let of = |kind: u64, hardware_type: Option<u64>| {
             let results = latest.iter().copied();
-            overall(results.filter(|result| {
+            combined_status(results.filter(|result| {
                 result.script.kind == kind
                     && hardware_type.is_none_or(|wanted| result.script.hardware_type == wanted)
             }))
@@ -249,7 +252,7 @@ impl Node {
     }
 
     /// Removes the test results of a deleted disk.
-    pub(crate) fn forget_tests(&mut self, disk: u64) {
+    pub(crate) fn remove_disk_results(&mut self, disk: u64) {
         for set in &mut self.results {
             set.results.retain(|result| result.disk != Some(disk));
         }
@@ -284,9 +287,9 @@ impl State {
         let mut known = self.scripts.borrow_mut();
         let changes = self.store.changes;
         if known.as_ref().is_none_or(|(seen, _)| *seen != changes) {
-            let shown = self.all(&SCRIPT).iter();
-            let mut scripts: Vec<_> = shown
-                .map(|shown| Arc::new(Script::new(self, shown)))
+            let rendered = self.all(&SCRIPT).iter();
+            let mut scripts: Vec<_> = rendered
+                .map(|rendered| Arc::new(Script::new(self, rendered)))
                 .collect();
             scripts.sort_by_key(|script| script.id);
             *known = Some((changes, scripts));
@@ -311,7 +314,7 @@ impl State {
             scripts.retain(|script| script.kind == kind);
             scripts
         };
-        self.settle_scripts(at, kind, ABORTED);
+        self.resolve_pending_scripts(at, kind, ABORTED);
         let id = self.sequences.next("result");
         let node = &self.nodes[at];
         let all: Vec<u64> = node.storage.disks().map(|disk| disk.id).collect();
@@ -321,9 +324,9 @@ impl State {
         for script in scripts.into_iter().filter(|script| wanted(script)) {
             let some = |ids: &[u64]| ids.iter().copied().map(Some).collect::<Vec<_>>();
             let mut runs = Vec::new();
-            if script.takes("storage") {
+            if script.has_parameter_type("storage") {
                 runs.extend(some(disks).into_iter().map(|disk| (disk, None)));
-            } else if script.takes("interface") {
+            } else if script.has_parameter_type("interface") {
                 runs.extend(some(&interfaces).into_iter().map(|own| (None, own)));
             }
             if runs.is_empty() {
@@ -354,7 +357,7 @@ impl State {
     }
 
     /// Expands storage tests that were queued before disk discovery into one result per disk.
-    pub(crate) fn note_disk_tests(&mut self, at: usize) {
+    pub(crate) fn expand_disk_tests(&mut self, at: usize) {
         let node = &mut self.nodes[at];
         let disks: Vec<u64> = node.storage.disks().map(|disk| disk.id).collect();
         let mut sets = node.results.iter_mut().rev();
@@ -363,7 +366,7 @@ impl State {
         };
         let mut results = Vec::new();
         for result in std::mem::take(&mut set.results) {
-            if result.disk.is_some() || !result.script.takes("storage") {
+            if result.disk.is_some() || !result.script.has_parameter_type("storage") {
                 results.push(result);
                 continue;
             }
@@ -379,7 +382,7 @@ impl State {
     }
 
     /// Rebuilds the script results of the recorded nodes, in their original order.
-    pub(crate) fn recall_results(&mut self) {
+    pub(crate) fn rebuild_recorded_results(&mut self) {
         let current = |node: &Node| node.own.get(KINDS[0].2).and_then(Value::as_u64);
         let mut order: Vec<(u64, usize)> = (0..self.nodes.len())
             .filter_map(|at| Some((current(&self.nodes[at])?, at)))
@@ -402,8 +405,10 @@ impl State {
                 let status = self.nodes[at].own.get(field).and_then(Value::as_i64);
                 let status = status.unwrap_or(PENDING);
                 let is_wanted = |script: &Script| match kind {
-                    TESTING => script.name == USUAL_TEST,
-                    _ => !is_controller || script.tags.iter().any(|tag| tag == FOR_CONTROLLERS),
+                    TESTING => script.name == DEFAULT_TEST,
+                    _ => {
+                        !is_controller || script.tags.iter().any(|tag| tag == CONTROLLER_SCRIPT_TAG)
+                    }
                 };
                 let id = self.start_scripts(at, kind, is_wanted, None);
                 let now = self.now;
@@ -412,7 +417,7 @@ impl State {
                 node.set(field.map_or("", |kind| kind.2), id);
                 for result in node.results.iter_mut().flat_map(|set| &mut set.results) {
                     // In the recorded region, hardware was detected before the machines' statuses were set.
-                    let is_known = result.script.name == HARDWARE && !is_controller;
+                    let is_known = result.script.name == HARDWARE_SCRIPT && !is_controller;
                     if result.status == PENDING && (status >= PASSED || is_known) {
                         result.status = if is_known { PASSED } else { status };
                         result.ended = Some(now);
@@ -443,8 +448,8 @@ impl State {
             if result.status != PENDING {
                 continue;
             }
-            let is_to_blame = kind != COMMISSIONING || result.script.name == HARDWARE;
-            result.status = if is_to_blame { status } else { PASSED };
+            let gets_status = kind != COMMISSIONING || result.script.name == HARDWARE_SCRIPT;
+            result.status = if gets_status { status } else { PASSED };
             let mut failing = failing.iter_mut().flat_map(|tests| tests.iter_mut());
             let failing = failing.find(|test| test.script == result.script.name);
             if let Some(test) = failing.filter(|test| test.times != Some(0)) {
@@ -469,7 +474,7 @@ impl State {
     }
 
     /// Sets the status of pending scripts without logging events, as MAAS does when no agent has reported.
-    pub(crate) fn settle_scripts(&mut self, at: usize, kind: u64, status: i64) {
+    pub(crate) fn resolve_pending_scripts(&mut self, at: usize, kind: u64, status: i64) {
         let now = self.now;
         let sets = self.nodes[at].results.iter_mut();
         let results = sets

@@ -18,7 +18,7 @@ impl Sequences {
     }
 
     /// Makes a sequence continue after this number.
-    pub(crate) fn go_on_after(&mut self, noun: &'static str, number: u64) {
+    pub(crate) fn continue_after(&mut self, noun: &'static str, number: u64) {
         let last = self.last.entry(noun).or_insert(0);
         *last = number.max(*last);
     }

@@ -8,7 +8,7 @@ use std::time::Duration;
 use serde_json::{Map, Value, json};
 
 use super::event::Event;
-use super::node::{Kind, Node, Nodes, Quirk};
+use super::node::{HardwareFault, Kind, Node, Nodes};
 use super::node_form::blank;
 use super::oauth::{Key, Nonces, User};
 use super::object::boot_resource::Uploads;
@@ -31,7 +31,7 @@ macro_rules! inventory {
 
 /// The action that runs when a timer fires.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Act {
+pub(crate) enum Action {
     PowerOn,
     PowerOff,
     PowerFailed,
@@ -55,7 +55,7 @@ pub(crate) enum Act {
     Removed,
 }
 
-impl Act {
+impl Action {
     /// Whether the timer still fires after the status of the machine has changed.
     fn outlasts_status(self) -> bool {
         matches!(self, Self::PowerQueried | Self::TestSystemOff)
@@ -63,19 +63,19 @@ impl Act {
 }
 
 /// The time after which MAAS marks a release as failed.
-const RELEASE_MONITOR: Duration = Duration::from_secs(300);
+const RELEASE_TIMEOUT: Duration = Duration::from_secs(300);
 
 /// A timer of one machine.
 #[derive(Clone, Debug)]
 pub(crate) struct Timer {
     pub(crate) system_id: String,
-    pub(crate) stay: u64,
-    pub(crate) act: Act,
+    pub(crate) status_generation: u64,
+    pub(crate) act: Action,
 }
 
 /// A failure or duration that a test injected for one machine's deployments.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct DeployOrder {
+pub(crate) struct DeployOverride {
     pub(crate) fail: Option<String>,
     pub(crate) lasts: Option<Duration>,
 }
@@ -110,7 +110,7 @@ pub(crate) struct State {
     timers: BTreeMap<(i64, u64), Timer>,
     last_timer: u64,
     pub(crate) timings: Timings,
-    pub(crate) deploy_orders: HashMap<String, DeployOrder>,
+    pub(crate) deploy_overrides: HashMap<String, DeployOverride>,
     /// Boot times in simulated microseconds, by hostname.
     pub(crate) slow_starts: HashMap<String, i64>,
     /// The power cut that the current request caused, if any.
@@ -123,7 +123,7 @@ pub(crate) struct State {
     pub(crate) failing_tests: HashMap<String, Vec<FailingTest>>,
     pub(crate) rng: fastrand::Rng,
     /// The URIs of the objects that existed at startup.
-    pub(crate) first_uris: HashSet<String>,
+    pub(crate) initial_uris: HashSet<String>,
     pub(crate) changes: Changes,
     pub(crate) rescheduled: Arc<Notice>,
 }
@@ -138,9 +138,9 @@ const KEYS: [(&str, &str); 3] = [
 /// Gives the recorded rack controller a NIC and running services, so that it can serve DHCP. It never ran in the
 /// recorded region.
 fn connect_rack(json: &mut Map<String, Value>) {
-    let cards = json.entry("interface_set").or_insert(Value::Null);
-    if items(cards).is_empty() {
-        *cards = json!([{
+    let nics = json.entry("interface_set").or_insert(Value::Null);
+    if items(nics).is_empty() {
+        *nics = json!([{
             "id": 82, "name": "eth0", "type": "physical", "mac_address": "52:54:00:ff:00:01", "enabled": true,
             "vlan": {"id": 5001}, "links": [{"id": 1, "mode": "static", "ip_address": "10.10.0.2", "subnet": {"id": 1}}],
         }]);
@@ -202,9 +202,9 @@ impl State {
             recorded.push(recorded::node(json));
         }
         for mut node in recorded.into_iter().filter(|node| !is_given(node)) {
-            node.quirk = match beginning.healthy {
-                true => Quirk::None,
-                false => Quirk::of(node.hostname()),
+            node.hardware_fault = match beginning.healthy {
+                true => HardwareFault::None,
+                false => HardwareFault::of(node.hostname()),
             };
             nodes.push(node);
         }
@@ -248,14 +248,14 @@ impl State {
             timers: BTreeMap::new(),
             last_timer: 0,
             timings: beginning.timings,
-            deploy_orders: HashMap::new(),
+            deploy_overrides: HashMap::new(),
             slow_starts: HashMap::new(),
             power_cut: None,
             serialized_nodes: 0.into(),
             is_maas_4: false,
             failing_tests: HashMap::new(),
             rng: fastrand::Rng::with_seed(beginning.seed),
-            first_uris: HashSet::new(),
+            initial_uris: HashSet::new(),
             changes,
             rescheduled,
         };
@@ -271,27 +271,27 @@ impl State {
             }
         }
         if beginning.healthy {
-            boot_source::ensure_one(&mut state);
+            boot_source::ensure_default_source(&mut state);
         }
-        state.number_on();
-        state.recall_results();
+        state.init_id_sequences();
+        state.rebuild_recorded_results();
         state.add_machines(beginning.machines);
         state.monitor_releases();
-        state.first_uris = state.uris();
+        state.initial_uris = state.uris();
         Ok(state)
     }
 
     /// Adds nodes in the API's format. A node replaces an existing node with the same hostname, and a region controller
     /// replaces the existing region controller.
     fn add_nodes(&mut self, kind: Kind, nodes: &[Value]) {
-        for shown in nodes {
+        for rendered in nodes {
             let mut own = Value::Object(blank(kind));
             own["system_id"] = self.new_system_id().into();
             own["hostname"] = self.new_hostname().into();
-            for (name, value) in shown.as_object().into_iter().flatten() {
+            for (name, value) in rendered.as_object().into_iter().flatten() {
                 own[name] = value.clone();
             }
-            for (field, kind, usual) in [
+            for (field, kind, fallback) in [
                 ("zone", &ZONE, 1),
                 ("pool", &POOL, 0),
                 ("domain", &DOMAIN, 0),
@@ -299,11 +299,11 @@ impl State {
                 let name = match &own[field] {
                     Value::Object(_) => continue,
                     Value::String(name) => name.clone(),
-                    number => number.as_u64().unwrap_or(usual).to_string(),
+                    number => number.as_u64().unwrap_or(fallback).to_string(),
                 };
                 let found = self
-                    .one(kind, "name", &name)
-                    .or_else(|| self.one(kind, "id", &name));
+                    .find_by(kind, "name", &name)
+                    .or_else(|| self.find_by(kind, "id", &name));
                 own[field] = found.map(|at| self.all(kind)[at].clone()).into();
             }
             let node = recorded::node(own.as_object().cloned().unwrap_or_default());
@@ -322,13 +322,13 @@ impl State {
     fn monitor_releases(&mut self) {
         for at in 0..self.nodes.len() {
             if self.nodes[at].status() == Status::Releasing {
-                self.set_timer(at, RELEASE_MONITOR, Act::ReleaseTimedOut);
+                self.set_timer(at, RELEASE_TIMEOUT, Action::ReleaseTimedOut);
             }
         }
     }
 
     /// Makes the IDs of new objects continue after the recorded IDs.
-    fn number_on(&mut self) {
+    fn init_id_sequences(&mut self) {
         let mut last = Vec::new();
         for node in &self.nodes {
             let devices = &node.storage.devices;
@@ -345,7 +345,7 @@ impl State {
             ]);
         }
         for (noun, number) in last {
-            self.sequences.go_on_after(noun, number.unwrap_or(0));
+            self.sequences.continue_after(noun, number.unwrap_or(0));
         }
     }
 
@@ -371,22 +371,25 @@ impl State {
     }
 
     /// Schedules an action for a machine. A status change cancels most actions.
-    pub(crate) fn schedule(&mut self, at: usize, after: Duration, act: Act) {
+    pub(crate) fn schedule(&mut self, at: usize, after: Duration, act: Action) {
         // Power actions work even if the machine's agent never reports.
-        let is_power = matches!(act, Act::PowerOn | Act::PowerOff | Act::PowerQueried);
-        if is_power || self.nodes[at].quirk != Quirk::Frozen {
+        let is_power = matches!(
+            act,
+            Action::PowerOn | Action::PowerOff | Action::PowerQueried
+        );
+        if is_power || self.nodes[at].hardware_fault != HardwareFault::Frozen {
             self.set_timer(at, after, act);
         }
     }
 
-    fn set_timer(&mut self, at: usize, after: Duration, act: Act) {
+    fn set_timer(&mut self, at: usize, after: Duration, act: Action) {
         if after == Duration::MAX {
             return;
         }
         let machine = &self.nodes[at];
         let timer = Timer {
             system_id: machine.system_id().to_owned(),
-            stay: machine.stay,
+            status_generation: machine.status_generation,
             act,
         };
         self.last_timer += 1;
@@ -403,7 +406,7 @@ impl State {
     }
 
     /// Fires, each at its own instant, every timer that is due at `now`.
-    pub(crate) fn settle(&mut self, now: i64) {
+    pub(crate) fn fire_due_timers(&mut self, now: i64) {
         while let Some(entry) = self.timers.first_entry() {
             let due = entry.key().0;
             if due > now {
@@ -412,7 +415,8 @@ impl State {
             let timer = entry.remove();
             self.now = due;
             if let Some(at) = self.position(&timer.system_id)
-                && (self.nodes[at].stay == timer.stay || timer.act.outlasts_status())
+                && (self.nodes[at].status_generation == timer.status_generation
+                    || timer.act.outlasts_status())
             {
                 self.fire(at, timer.act);
             }

@@ -284,7 +284,7 @@ impl Status {
         }
     }
 
-    pub(crate) fn may_become(self, next: Status) -> bool {
+    pub(crate) fn can_transition_to(self, next: Status) -> bool {
         self.successors().contains(&next)
     }
 
@@ -303,7 +303,7 @@ impl Status {
     }
 
     /// Whether this is a testing or rescue status, after which the machine returns to its previous status.
-    pub(crate) fn is_interlude(self) -> bool {
+    pub(crate) fn is_testing_or_rescue(self) -> bool {
         matches!(
             self,
             Testing

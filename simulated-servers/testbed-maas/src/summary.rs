@@ -99,7 +99,7 @@ impl State {
             .iter()
             .filter(|node| node.is_machine())
             .filter_map(|machine| {
-                let detail = match &machine.first {
+                let detail = match &machine.initial_state {
                     None => format!("was added and is {}", machine.status().label()),
                     Some((status, owner))
                         if *status != machine.status() || owner.as_deref() != machine.owner() =>
@@ -132,7 +132,7 @@ impl State {
                     .as_u64()
                     .map_or_else(|| name.to_owned(), |id| id.to_string());
                 let is_expected = object["_is_palettes"] == true;
-                (!uri.is_empty() && !is_expected && !self.first_uris.contains(uri))
+                (!uri.is_empty() && !is_expected && !self.initial_uris.contains(uri))
                     .then(|| Leftover::new(&kind.noun(), &id, name, "was created"))
             })
         });

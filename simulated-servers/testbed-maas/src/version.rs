@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 use serde_json::{Value, json};
 
 use super::call::Call;
-use super::reply::{API_HASH, Answer, Reply};
+use super::reply::{API_HASH, HandlerResult, Reply};
 use super::route::ENDPOINTS;
 use super::state::State;
 use crate::Region;
@@ -15,7 +15,7 @@ static VERSION: LazyLock<Value> = LazyLock::new(|| {
 });
 
 /// `GET version/`
-pub(crate) fn read(state: &State, _call: &Call) -> Answer {
+pub(crate) fn read(state: &State, _call: &Call) -> HandlerResult {
     let mut version = VERSION.clone();
     if state.is_maas_4 {
         version["version"] = "4.0.0".into();

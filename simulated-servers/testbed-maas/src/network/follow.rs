@@ -13,7 +13,7 @@ pub(crate) struct Change<'a> {
     pub(crate) subnets: &'a Subnets,
     pub(crate) sequences: &'a mut Sequences,
     /// Parents whose VLAN is being updated to match a child. Prevents endless recursion.
-    fitted: Vec<u64>,
+    updating_vlan: Vec<u64>,
 }
 
 impl<'a> Change<'a> {
@@ -21,7 +21,7 @@ impl<'a> Change<'a> {
         Self {
             subnets,
             sequences,
-            fitted: Vec::new(),
+            updating_vlan: Vec::new(),
         }
     }
 }
@@ -99,8 +99,8 @@ impl Network {
         if let (Kind::Vlan, Some(parent)) = (interface.kind, first_parent) {
             interface.mac_address.clone_from(&parent.mac_address);
         }
-        if !interface.card.link_connected {
-            interface.card.link_speed = 0;
+        if !interface.nic.link_connected {
+            interface.nic.link_speed = 0;
         }
         self.check(&interface)?;
         let children: Vec<u64> = self.children(id).map(|child| child.id).collect();
@@ -114,12 +114,12 @@ impl Network {
             .is_some_and(|old| old.enabled != interface.enabled)
             && interface.kind == Kind::Physical
         {
-            self.switch(id, &children, change)?;
+            self.propagate_enabled(id, &children, change)?;
         }
         if let Some(mtu) = mtu(&interface)
             && old.as_ref().and_then(self::mtu) != Some(mtu)
         {
-            self.fit_mtu(&interface, mtu, &children, change)?;
+            self.propagate_mtu(&interface, mtu, &children, change)?;
         }
         if old.is_some_and(|old| old.vlan != interface.vlan)
             && let Some(own) = self.interface_mut(id)
@@ -128,7 +128,7 @@ impl Network {
         }
         self.store_again(&children, change)?;
         if matches!(interface.kind, Kind::Bond | Kind::Bridge) {
-            self.take_parents(&interface, change)?;
+            self.sync_parents(&interface, change)?;
         }
         Ok(())
     }
@@ -144,7 +144,12 @@ impl Network {
 
     /// Updates links after a NIC is enabled or disabled. Disabling clears its links, and those of children with no
     /// enabled parent.
-    fn switch(&mut self, id: u64, children: &[u64], change: &mut Change<'_>) -> Result<(), Reply> {
+    fn propagate_enabled(
+        &mut self,
+        id: u64,
+        children: &[u64],
+        change: &mut Change<'_>,
+    ) -> Result<(), Reply> {
         if self.interface(id).is_some_and(|own| own.enabled) {
             for id in std::iter::once(&id).chain(children) {
                 self.ensure_link_up(*id, change)?;
@@ -167,7 +172,7 @@ impl Network {
     }
 
     /// Adjusts related MTUs, because a child's MTU cannot exceed its parent's.
-    fn fit_mtu(
+    fn propagate_mtu(
         &mut self,
         interface: &Interface,
         mtu: u64,
@@ -197,7 +202,7 @@ impl Network {
     }
 
     /// Clears the links of a bond's or bridge's parents, and moves the parents to its VLAN.
-    fn take_parents(
+    fn sync_parents(
         &mut self,
         interface: &Interface,
         change: &mut Change<'_>,
@@ -207,12 +212,12 @@ impl Network {
                 continue;
             };
             parent.links.clear();
-            if parent.vlan != interface.vlan && !change.fitted.contains(id) {
+            if parent.vlan != interface.vlan && !change.updating_vlan.contains(id) {
                 let mut parent = parent.clone();
                 parent.vlan = interface.vlan;
-                change.fitted.push(*id);
+                change.updating_vlan.push(*id);
                 self.store(parent, change)?;
-                change.fitted.pop();
+                change.updating_vlan.pop();
             }
         }
         Ok(())

@@ -2,12 +2,12 @@
 
 use serde_json::{Map, Value};
 
-use super::{Card, Interface, Kind};
+use super::{Interface, Kind, Nic};
 use crate::fields::Fields;
 use crate::mac_address;
 use crate::node::Node;
 use crate::state::{State, is_number};
-use crate::storage::block_device::add_to;
+use crate::storage::block_device::add_unique_tag;
 use crate::storage::layout::invalid_choice;
 use crate::{call::form_bool, form::Form};
 
@@ -58,7 +58,7 @@ const PARAMS: [(Kind, &str, Param); 10] = [
 ];
 
 /// Parses a nullable boolean. An unrecognized value gives `None`.
-pub(super) fn maybe_bool(text: &str) -> Option<bool> {
+pub(super) fn parse_nullable_bool(text: &str) -> Option<bool> {
     match text {
         "true" | "True" | "2" => Some(true),
         "false" | "False" | "3" => Some(false),
@@ -73,10 +73,10 @@ pub(super) fn read_params(
     is_new: bool,
     params: &mut Map<String, Value>,
 ) {
-    let mtu = whole(fields, "mtu", 552, u64::MAX).map(Value::from);
+    let mtu = read_integer(fields, "mtu", 552, u64::MAX).map(Value::from);
     let accept_ra = fields
         .text("accept_ra")
-        .and_then(maybe_bool)
+        .and_then(parse_nullable_bool)
         .map(Value::from);
     for (field, name, value) in [("mtu", "mtu", mtu), ("accept_ra", "accept-ra", accept_ra)] {
         if let Some(value) = value {
@@ -87,12 +87,15 @@ pub(super) fn read_params(
     }
     for (_, name, param) in PARAMS.iter().filter(|(of, ..)| *of == kind) {
         let given = match param {
-            Param::Number(most, _) => whole(fields, name, 0, *most).map(Value::from),
-            Param::Flag(_) => fields.text(name).and_then(maybe_bool).map(Value::from),
+            Param::Number(most, _) => read_integer(fields, name, 0, *most).map(Value::from),
+            Param::Flag(_) => fields
+                .text(name)
+                .and_then(parse_nullable_bool)
+                .map(Value::from),
             Param::Choice(known) => fields.text(name).map(|text| {
                 if !known.contains(&text) {
                     let known = known.iter().map(|name| (*name).to_owned());
-                    fields.refuse(name, invalid_choice(name, text, known));
+                    fields.reject(name, invalid_choice(name, text, known));
                 }
                 text.into()
             }),
@@ -108,19 +111,19 @@ pub(super) fn read_params(
     }
 }
 
-fn whole(fields: &mut Fields<'_>, field: &str, least: u64, most: u64) -> Option<u64> {
+fn read_integer(fields: &mut Fields<'_>, field: &str, least: u64, most: u64) -> Option<u64> {
     let text = fields.text(field)?;
     match text.parse::<i128>() {
-        Ok(number) if number > most.into() => fields.refuse(
+        Ok(number) if number > most.into() => fields.reject(
             field,
             format!("Ensure this value is less than or equal to {most}."),
         ),
         Ok(number) if number >= least.into() => return u64::try_from(number).ok(),
-        Ok(_) => fields.refuse(
+        Ok(_) => fields.reject(
             field,
             format!("Ensure this value is greater than or equal to {least}."),
         ),
-        Err(_) => fields.refuse(field, "Enter a whole number."),
+        Err(_) => fields.reject(field, "Enter a whole number."),
     }
     None
 }
@@ -134,7 +137,7 @@ pub(super) fn mac(
 ) -> Option<String> {
     let text = fields.text("mac_address")?;
     if mac_address::normalised(text) != Some(text.to_ascii_lowercase()) {
-        fields.refuse("mac_address", mac_address::refusal(text));
+        fields.reject("mac_address", mac_address::refusal(text));
         return None;
     }
     for node in state.nodes.iter().filter(|_| kind == Kind::Physical) {
@@ -145,7 +148,7 @@ pub(super) fn mac(
         };
         if let Some(interface) = node.network.interfaces.iter().find(same) {
             let (name, host) = (&interface.name, node.hostname());
-            fields.refuse(
+            fields.reject(
                 "mac_address",
                 format!("This MAC address is already in use by {name} (physical) on {host}."),
             );
@@ -161,7 +164,7 @@ pub(super) fn vlan(state: &State, fields: &mut Fields<'_>) -> Option<(u64, u64)>
         .vlan_values()
         .find(|vlan| is_number(&vlan["id"], text));
     let Some(found) = found else {
-        fields.refuse(
+        fields.reject(
             "vlan",
             "Select a valid choice. That choice is not one of the available choices.",
         );
@@ -173,7 +176,7 @@ pub(super) fn vlan(state: &State, fields: &mut Fields<'_>) -> Option<(u64, u64)>
 pub(super) fn tags(text: &str) -> Vec<String> {
     let mut tags = Vec::new();
     for tag in text.split(',').map(str::trim).filter(|tag| !tag.is_empty()) {
-        add_to(&mut tags, tag);
+        add_unique_tag(&mut tags, tag);
     }
     tags
 }
@@ -184,7 +187,7 @@ const BAD_NAME: &str = "The interface name must be 1 to 15 characters long and c
 pub(super) fn check_name(fields: &mut Fields<'_>, name: &str) {
     let is_letter = |letter: char| letter.is_alphanumeric() || "-_.:".contains(letter);
     if name.chars().count() > 15 || !name.chars().all(is_letter) {
-        fields.refuse("name", BAD_NAME);
+        fields.reject("name", BAD_NAME);
     }
 }
 
@@ -196,30 +199,30 @@ pub(super) fn check_free_name(node: &Node, fields: &mut Fields<'_>, name: &str, 
             "Node {} already has an interface named '{name}'.",
             node.label()
         );
-        fields.refuse("name", message);
+        fields.reject("name", message);
     }
 }
 
 /// Reads a NIC's speeds and link state from a form.
-pub(super) fn card(fields: &mut Fields<'_>, old: Option<&Card>) -> Card {
-    let mut card = old.cloned().unwrap_or_default();
+pub(super) fn nic(fields: &mut Fields<'_>, old: Option<&Nic>) -> Nic {
+    let mut nic = old.cloned().unwrap_or_default();
     if let Some(text) = fields.text("link_connected") {
-        card.link_connected = form_bool(text);
+        nic.link_connected = form_bool(text);
     }
-    if let Some(speed) = whole(fields, "interface_speed", 0, u64::MAX) {
-        card.interface_speed = speed;
+    if let Some(speed) = read_integer(fields, "interface_speed", 0, u64::MAX) {
+        nic.interface_speed = speed;
     }
-    if let Some(speed) = whole(fields, "link_speed", 0, u64::MAX) {
-        card.link_speed = speed;
+    if let Some(speed) = read_integer(fields, "link_speed", 0, u64::MAX) {
+        nic.link_speed = speed;
     }
     let was_down = old.is_some_and(|old| !old.link_connected);
-    if was_down && !card.link_connected && card.link_speed != 0 {
-        fields.refuse(
+    if was_down && !nic.link_connected && nic.link_speed != 0 {
+        fields.reject(
             "__all__",
             "link_speed cannot be set when link_connected is false.",
         );
     }
-    card
+    nic
 }
 
 /// Returns the last value of `parent`, or else all values of `parents`.
@@ -246,9 +249,9 @@ pub(super) fn parents(
         match value.parse::<u64>() {
             Ok(id) if network.interface(id).is_some() => parents.push(id),
             Ok(_) => fields.not_a_choice(field, value),
-            Err(_) => fields.refuse(field, format!("“{value}” is not a valid value.")),
+            Err(_) => fields.reject(field, format!("“{value}” is not a valid value.")),
         }
-        if fields.is_refused(field) {
+        if fields.has_field_error(field) {
             return None;
         }
     }
@@ -282,7 +285,7 @@ pub(super) fn parents(
         }
         _ => return Some(parents),
     };
-    fields.refuse(field, refusal);
+    fields.reject(field, refusal);
     None
 }
 
@@ -305,6 +308,6 @@ pub(super) fn check_unused(
     names.sort_unstable();
     if !names.is_empty() {
         let message = format!("Interfaces already in-use: {}.", names.join(", "));
-        fields.refuse("parents", message);
+        fields.reject("parents", message);
     }
 }

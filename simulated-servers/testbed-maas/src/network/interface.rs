@@ -1,17 +1,17 @@
 //! `nodes/{system_id}/interfaces/…`: physical interfaces, and interfaces built on others, such as bonds and bridges.
 
 use super::form::{
-    card, check_free_name, check_name, check_unused, mac, maybe_bool, parents, read_params,
+    check_free_name, check_name, check_unused, mac, nic, parents, parse_nullable_bool, read_params,
     submitted_parents, tags, vlan,
 };
-use super::{Card, Change, Interface, Kind};
+use super::{Change, Interface, Kind, Nic};
 use crate::call::Call;
 use crate::fields::Fields;
 use crate::node::Node;
-use crate::reply::{Answer, Reply};
+use crate::reply::{HandlerResult, Reply};
 use crate::state::State;
 use crate::status::Status;
-use crate::storage::block_device::add_to;
+use crate::storage::block_device::add_unique_tag;
 
 /// The interface that the path names, by ID or name.
 pub(crate) fn id(node: &Node, call: &Call) -> Result<u64, Reply> {
@@ -20,22 +20,22 @@ pub(crate) fn id(node: &Node, call: &Call) -> Result<u64, Reply> {
     interfaces
         .find(|interface| interface.id.to_string() == named || interface.name == named)
         .map(|interface| interface.id)
-        .ok_or_else(|| Reply::no_such("Interface"))
+        .ok_or_else(|| Reply::not_found("Interface"))
 }
 
-pub(super) fn shown(state: &State, at: usize, id: u64) -> Answer {
+pub(super) fn rendered(state: &State, at: usize, id: u64) -> HandlerResult {
     let view = state.network_view(at);
     let interface = view.network.interface(id);
-    let interface = interface.ok_or_else(|| Reply::no_such("Interface"))?;
+    let interface = interface.ok_or_else(|| Reply::not_found("Interface"))?;
     Ok(Reply::json(&view.interface(interface)))
 }
 
-pub(crate) fn list(state: &mut State, _call: &Call, at: usize) -> Answer {
+pub(crate) fn list(state: &mut State, _call: &Call, at: usize) -> HandlerResult {
     Ok(Reply::json(&state.network_view(at).interfaces()))
 }
 
-pub(crate) fn read(state: &mut State, call: &Call, at: usize) -> Answer {
-    shown(state, at, id(&state.nodes[at], call)?)
+pub(crate) fn read(state: &mut State, call: &Call, at: usize) -> HandlerResult {
+    rendered(state, at, id(&state.nodes[at], call)?)
 }
 
 impl State {
@@ -63,7 +63,7 @@ fn add(state: &mut State, at: usize, mut interface: Interface) -> Result<u64, Re
     Ok(id)
 }
 
-pub(crate) fn create_physical(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn create_physical(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let mut fields = Fields::new(&call.form)?;
     let node = &state.nodes[at];
     let submitted = call.form.all("parents");
@@ -81,25 +81,25 @@ pub(crate) fn create_physical(state: &mut State, call: &Call, at: usize) -> Answ
         .text("name")
         .map_or_else(|| node.next_interface_name(), str::to_owned);
     check_name(&mut fields, &name);
-    if !fields.is_refused("name") {
+    if !fields.has_field_error("name") {
         check_free_name(node, &mut fields, &name, None);
     }
     let vlan = vlan(state, &mut fields);
     let mut interface = Interface::new(0, name, Kind::Physical, mac);
     read_params(&mut fields, Kind::Physical, true, &mut interface.params);
-    interface.card = Card {
+    interface.nic = Nic {
         numa_node: node.is_machine().then_some(0),
-        ..card(&mut fields, None)
+        ..nic(&mut fields, None)
     };
     interface.tags = tags(fields.text("tags").unwrap_or_default());
     interface.vlan = vlan.map(|(id, _)| id);
     interface.enabled = fields
         .text("enabled")
-        .and_then(maybe_bool)
+        .and_then(parse_nullable_bool)
         .unwrap_or(interface.enabled);
     fields.finish()?;
     let id = add(state, at, interface)?;
-    shown(state, at, id)
+    rendered(state, at, id)
 }
 
 /// Validates the VLAN of a VLAN interface, and returns the interface's default name.
@@ -110,14 +110,14 @@ fn check_tagged(
     parent: Option<&Interface>,
 ) -> Result<Option<String>, Reply> {
     let Some((id, vid)) = wanted else {
-        if !fields.is_refused("vlan") {
+        if !fields.has_field_error("vlan") {
             let message = "A VLAN interface must be connected to a tagged VLAN.";
-            fields.refuse("vlan", message);
+            fields.reject("vlan", message);
         }
         return Ok(None);
     };
     if vid == 0 {
-        fields.refuse("vlan", "A VLAN interface can only belong to a tagged VLAN.");
+        fields.reject("vlan", "A VLAN interface can only belong to a tagged VLAN.");
         return Ok(None);
     }
     let Some(parent) = parent else {
@@ -131,17 +131,17 @@ fn check_tagged(
     let fabric = state.vlan(id).map(|vlan| &vlan["fabric_id"]);
     if fabric != Some(&vlan_of_parent["fabric_id"]) {
         let message = "A VLAN interface can only belong to a tagged VLAN on the same fabric as its parent interface.";
-        fields.refuse("vlan", message);
+        fields.reject("vlan", message);
     }
     Ok(Some(format!("{}.{vid}", parent.name)))
 }
 
 /// Creates a bond, bridge or VLAN interface on top of its parents.
-pub(crate) fn create_child(state: &mut State, call: &Call, at: usize, kind: Kind) -> Answer {
+pub(crate) fn create_child(state: &mut State, call: &Call, at: usize, kind: Kind) -> HandlerResult {
     let mut fields = Fields::new(&call.form)?;
     let node = &state.nodes[at];
     if !node.is_machine() {
-        return Err(Reply::no_such("Machine"));
+        return Err(Reply::not_found("Machine"));
     }
     let parent_field = if kind == Kind::Bond {
         "parents"
@@ -152,7 +152,7 @@ pub(crate) fn create_child(state: &mut State, call: &Call, at: usize, kind: Kind
     let parents = parents(node, &mut fields, parent_field, kind, &submitted, None);
     if parents.is_none() && kind != Kind::Vlan && fields.text("mac_address").is_none() {
         // Without a valid parent, there is no MAC address to inherit.
-        fields.refuse("mac_address", "This field cannot be blank.");
+        fields.reject("mac_address", "This field cannot be blank.");
     }
     let parents = parents.unwrap_or_default();
     let first = parents.first().and_then(|id| node.network.interface(*id));
@@ -163,14 +163,14 @@ pub(crate) fn create_child(state: &mut State, call: &Call, at: usize, kind: Kind
         check_name(&mut fields, name);
     }
     if kind == Kind::Vlan {
-        let usual = check_tagged(state, &mut fields, wanted, first)?;
-        if let Some(usual) = usual
-            && !fields.is_refused("name")
+        let fallback = check_tagged(state, &mut fields, wanted, first)?;
+        if let Some(fallback) = fallback
+            && !fields.has_field_error("name")
         {
             if name.is_none() {
-                check_name(&mut fields, &usual);
+                check_name(&mut fields, &fallback);
             }
-            check_free_name(node, &mut fields, name.get_or_insert(usual), None);
+            check_free_name(node, &mut fields, name.get_or_insert(fallback), None);
         }
     } else {
         fields.required("name");
@@ -182,7 +182,7 @@ pub(crate) fn create_child(state: &mut State, call: &Call, at: usize, kind: Kind
                 .filter_map(|id| node.network.interface(*id))
                 .map(|parent| parent.vlan);
             if vlans.any(|own| own != vlan) {
-                fields.refuse(parent_field, "All parents must belong to the same VLAN.");
+                fields.reject(parent_field, "All parents must belong to the same VLAN.");
             }
         }
     }
@@ -192,7 +192,7 @@ pub(crate) fn create_child(state: &mut State, call: &Call, at: usize, kind: Kind
     read_params(&mut fields, kind, true, &mut interface.params);
     interface.tags = tags(fields.text("tags").unwrap_or_default());
     interface.vlan = wanted.map(|(id, _)| id).or(of_first);
-    interface.card = card(&mut fields, None);
+    interface.nic = nic(&mut fields, None);
     interface.parents = parents;
     fields.finish()?;
     // A bridge created on an Allocated machine takes over its parent's links.
@@ -209,11 +209,11 @@ pub(crate) fn create_child(state: &mut State, call: &Call, at: usize, kind: Kind
         bridge.links.extend(taken_over.unwrap_or_default());
     }
     state.ensure_link_up(at, id)?;
-    shown(state, at, id)
+    rendered(state, at, id)
 }
 
 /// Updates the few fields that can change on an interface of a deployed machine or a controller.
-fn update_card(
+fn update_restricted_fields(
     state: &mut State,
     call: &Call,
     at: usize,
@@ -235,7 +235,7 @@ fn update_card(
             changed.mac_address = mac;
         }
     }
-    changed.card = card(&mut fields, Some(&changed.card));
+    changed.nic = nic(&mut fields, Some(&changed.nic));
     fields.finish()?;
     if !state.nodes[at].is_controller() {
         return state.store_interface(at, changed);
@@ -248,15 +248,15 @@ fn update_card(
     Ok(())
 }
 
-pub(crate) fn update(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn update(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let node = &state.nodes[at];
     let id = id(node, call)?;
     let Some(old) = node.network.interface(id).cloned() else {
-        return Err(Reply::no_such("Interface"));
+        return Err(Reply::not_found("Interface"));
     };
     if node.is_deployed() || node.is_controller() {
-        update_card(state, call, at, old)?;
-        return shown(state, at, id);
+        update_restricted_fields(state, call, at, old)?;
+        return rendered(state, at, id);
     }
     let kind = old.kind;
     let mut fields = Fields::new(&call.form)?;
@@ -285,16 +285,16 @@ pub(crate) fn update(state: &mut State, call: &Call, at: usize) -> Answer {
     }
     if call.form.get("mac_address") == Some("") {
         match kind {
-            Kind::Physical => fields.refuse("mac_address", "This field is required."),
+            Kind::Physical => fields.reject("mac_address", "This field is required."),
             Kind::Bond | Kind::Bridge => {
-                fields.refuse("mac_address", "This field cannot be blank.");
+                fields.reject("mac_address", "This field cannot be blank.");
             }
             Kind::Vlan => {}
         }
     }
     let own_mac = mac(state, &mut fields, kind, Some(id)).filter(|_| kind != Kind::Vlan);
     match kind {
-        Kind::Vlan if !fields.is_refused(parent_field) && !fields.is_refused("vlan") => {
+        Kind::Vlan if !fields.has_field_error(parent_field) && !fields.has_field_error("vlan") => {
             let wanted = changed.vlan.and_then(|id| state.vlan(id));
             let wanted =
                 wanted.and_then(|vlan| Some((vlan["id"].as_u64()?, vlan["vid"].as_u64()?)));
@@ -303,12 +303,12 @@ pub(crate) fn update(state: &mut State, call: &Call, at: usize) -> Answer {
                 .and_then(|id| node.network.interface(*id));
             check_tagged(state, &mut fields, wanted, parent)?;
         }
-        Kind::Bond if !fields.is_refused("parents") => {
+        Kind::Bond if !fields.has_field_error("parents") => {
             check_unused(node, &mut fields, all_parents, Some(id));
         }
         _ => {}
     }
-    if matches!(kind, Kind::Physical | Kind::Vlan) && !fields.is_refused("name") {
+    if matches!(kind, Kind::Physical | Kind::Vlan) && !fields.has_field_error("name") {
         check_free_name(node, &mut fields, &changed.name, Some(id));
     }
     let has_mac = |parent: &u64| {
@@ -326,11 +326,11 @@ pub(crate) fn update(state: &mut State, call: &Call, at: usize) -> Answer {
         // The MAC address came from a parent that is being removed.
         changed.mac_address.clone_from(&parent.mac_address);
     }
-    changed.card = card(&mut fields, Some(&old.card));
+    changed.nic = nic(&mut fields, Some(&old.nic));
     if let Some(text) = call.form.get("tags") {
         changed.tags = tags(text);
     }
-    if let Some(enabled) = fields.text("enabled").and_then(maybe_bool)
+    if let Some(enabled) = fields.text("enabled").and_then(parse_nullable_bool)
         && kind == Kind::Physical
     {
         changed.enabled = enabled;
@@ -346,10 +346,10 @@ pub(crate) fn update(state: &mut State, call: &Call, at: usize) -> Answer {
         stored.parents = parents.unwrap_or(stored.parents);
         state.store_interface(at, stored)?;
     }
-    shown(state, at, id)
+    rendered(state, at, id)
 }
 
-pub(crate) fn delete(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn delete(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let id = id(&state.nodes[at], call)?;
     state.nodes[at].network.remove(id);
     Ok(Reply::deleted())
@@ -360,21 +360,21 @@ fn change_tags(
     call: &Call,
     at: usize,
     change: impl FnOnce(&mut Vec<String>, &str),
-) -> Answer {
+) -> HandlerResult {
     let id = id(&state.nodes[at], call)?;
-    let tag = call.mandatory("tag")?;
+    let tag = call.required_field("tag")?;
     if let Some(mut interface) = state.nodes[at].network.interface(id).cloned() {
         change(&mut interface.tags, tag);
         state.store_interface(at, interface)?;
     }
-    shown(state, at, id)
+    rendered(state, at, id)
 }
 
-pub(crate) fn add_tag(state: &mut State, call: &Call, at: usize) -> Answer {
-    change_tags(state, call, at, add_to)
+pub(crate) fn add_tag(state: &mut State, call: &Call, at: usize) -> HandlerResult {
+    change_tags(state, call, at, add_unique_tag)
 }
 
-pub(crate) fn remove_tag(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn remove_tag(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     change_tags(state, call, at, |tags, tag| tags.retain(|own| own != tag))
 }
 

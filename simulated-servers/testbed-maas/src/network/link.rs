@@ -6,14 +6,14 @@ use std::net::IpAddr;
 use ipnet::IpNet;
 use serde_json::Value;
 
-use super::interface::{id, shown};
+use super::interface::{id, rendered};
 use super::{Interface, Kind, Mode};
 use crate::call::{Call, form_bool};
 use crate::fields::Fields;
 use crate::object::kinds::RESERVED_IP;
-use crate::object::ranges::{free_address, set_aside, to_ip, to_number};
+use crate::object::ranges::{free_address, ranges_of_type, to_ip, to_number};
 use crate::object::subnet;
-use crate::reply::{Answer, Reply};
+use crate::reply::{HandlerResult, Reply};
 use crate::state::State;
 use crate::storage::layout::invalid_choice;
 
@@ -44,7 +44,7 @@ fn wanted_subnet(
     });
     if found.is_none() {
         let (kind, value) = text.split_once(':').unwrap_or(("id", text));
-        fields.refuse("subnet", format!("None found with {kind}={value}."));
+        fields.reject("subnet", format!("None found with {kind}={value}."));
     }
     found.cloned()
 }
@@ -52,24 +52,24 @@ fn wanted_subnet(
 /// Validates a requested static IP address.
 fn check_address(state: &State, fields: &mut Fields<'_>, subnet: &Value, text: &str) {
     let Ok(address) = text.parse::<IpAddr>() else {
-        fields.refuse("ip_address", "Enter a valid IPv4 or IPv6 address.");
+        fields.reject("ip_address", "Enter a valid IPv4 or IPv6 address.");
         return;
     };
     let network = subnet["cidr"]
         .as_str()
         .and_then(|cidr| cidr.parse::<IpNet>().ok());
     if network.is_none_or(|network| !network.contains(&address)) {
-        fields.refuse(
+        fields.reject(
             "ip_address",
             format!("IP address is not in the given subnet '{}'.", label(subnet)),
         );
     }
     let number = to_number(address);
-    let ranges = set_aside(state, subnet, "dynamic", &Value::Null);
+    let ranges = ranges_of_type(state, subnet, "dynamic", &Value::Null);
     if let (Some(range), Some(network)) = (ranges.iter().find(|range| range.holds(number)), network)
     {
         let (start, end) = (to_ip(range.start, &network), to_ip(range.end, &network));
-        fields.refuse(
+        fields.reject(
             "ip_address",
             format!("IP address is inside a dynamic range {start} to {end}."),
         );
@@ -118,12 +118,12 @@ fn next_address(state: &State, subnet: &Value) -> Result<String, Reply> {
     })
 }
 
-pub(crate) fn link_subnet(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn link_subnet(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let force = call.flag("force")?;
     let node = &state.nodes[at];
     let id = id(node, call)?;
     let Some(interface) = node.network.interface(id).cloned() else {
-        return Err(Reply::no_such("Interface"));
+        return Err(Reply::not_found("Interface"));
     };
     let allowed: &[Mode] = if node.is_machine() {
         &Mode::ALL
@@ -136,7 +136,7 @@ pub(crate) fn link_subnet(state: &mut State, call: &Call, at: usize) -> Answer {
             let (own, bond) = (&interface.name, &child.name);
             let message =
                 format!("Cannot link interface({own}) when interface is in a bond({bond}).");
-            fields.refuse("bond", message);
+            fields.reject("bond", message);
         }
     }
     let subnet = wanted_subnet(state, &mut fields, &interface, force);
@@ -146,12 +146,12 @@ pub(crate) fn link_subnet(state: &mut State, call: &Call, at: usize) -> Answer {
         .filter(|mode| allowed.contains(mode));
     if let (None, Some(wanted)) = (mode, wanted) {
         let known = allowed.iter().map(|mode| mode.name().to_owned());
-        fields.refuse("mode", invalid_choice("mode", wanted, known));
+        fields.reject("mode", invalid_choice("mode", wanted, known));
     }
     let address = fields.text("ip_address").map(str::to_owned);
     match (mode, &subnet) {
         (Some(Mode::Auto | Mode::Static), None) => {
-            fields.refuse("subnet", "This field is required.");
+            fields.reject("subnet", "This field is required.");
         }
         (Some(Mode::Static), Some(subnet)) => {
             if let Some(address) = &address {
@@ -164,7 +164,7 @@ pub(crate) fn link_subnet(state: &mut State, call: &Call, at: usize) -> Answer {
                 let from = from
                     .map(|from| format!(" from '{from}'"))
                     .unwrap_or_default();
-                fields.refuse("mode", format!("Interface is already set to DHCP{from}."));
+                fields.reject("mode", format!("Interface is already set to DHCP{from}."));
             }
         }
         (Some(Mode::LinkUp), _)
@@ -175,7 +175,7 @@ pub(crate) fn link_subnet(state: &mut State, call: &Call, at: usize) -> Answer {
         {
             let message = "Cannot configure interface to link up (with no IP address) while other links are already configured. \
                            Specify force=True to override this behavior and delete all links.";
-            fields.refuse("mode", message);
+            fields.reject("mode", message);
         }
         _ => {}
     }
@@ -196,7 +196,7 @@ pub(crate) fn link_subnet(state: &mut State, call: &Call, at: usize) -> Answer {
             _ => None,
         };
         if let Some(message) = message {
-            fields.refuse("default_gateway", message);
+            fields.reject("default_gateway", message);
         }
     }
     fields.finish()?;
@@ -238,10 +238,10 @@ pub(crate) fn link_subnet(state: &mut State, call: &Call, at: usize) -> Answer {
     {
         state.store_interface(at, linked)?;
     }
-    shown(state, at, id)
+    rendered(state, at, id)
 }
 
-pub(crate) fn unlink_subnet(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn unlink_subnet(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let id = id(&state.nodes[at], call)?;
     let mut fields = Fields::new(&call.form)?;
     let wanted = fields.required("id").unwrap_or_default();
@@ -253,7 +253,7 @@ pub(crate) fn unlink_subnet(state: &mut State, call: &Call, at: usize) -> Answer
             .collect();
         if !wanted.is_empty() && !known.iter().any(|id| id.to_string() == wanted) {
             let known = known.iter().map(u64::to_string);
-            fields.refuse("id", invalid_choice("id", wanted, known));
+            fields.reject("id", invalid_choice("id", wanted, known));
         }
         fields.finish()?;
         interface.links.retain(|link| link.id.to_string() != wanted);
@@ -265,10 +265,10 @@ pub(crate) fn unlink_subnet(state: &mut State, call: &Call, at: usize) -> Answer
     if is_enabled {
         state.ensure_link_up(at, id)?;
     }
-    shown(state, at, id)
+    rendered(state, at, id)
 }
 
-pub(crate) fn disconnect(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn disconnect(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let id = id(&state.nodes[at], call)?;
     if let Some(mut interface) = state.nodes[at].network.interface(id).cloned() {
         interface.links.clear();
@@ -276,10 +276,10 @@ pub(crate) fn disconnect(state: &mut State, call: &Call, at: usize) -> Answer {
         interface.vlan = None;
         state.store_interface(at, interface)?;
     }
-    shown(state, at, id)
+    rendered(state, at, id)
 }
 
-pub(crate) fn set_default_gateway(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn set_default_gateway(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let id = id(&state.nodes[at], call)?;
     let interface = state.nodes[at].network.interface(id);
     let gateway = |subnet: Option<u64>| {
@@ -311,16 +311,16 @@ pub(crate) fn set_default_gateway(state: &mut State, call: &Call, at: usize) -> 
         && !usable.iter().any(|(id, _)| id.to_string() == wanted)
     {
         let known = usable.iter().map(|(id, _)| id.to_string());
-        fields.refuse("link_id", invalid_choice("link_id", wanted, known));
+        fields.reject("link_id", invalid_choice("link_id", wanted, known));
     }
     if usable.is_empty() {
-        fields.refuse("__all__", "This interface has no usable gateways.");
+        fields.reject("__all__", "This interface has no usable gateways.");
     }
     let wanted = fields.text("link_id").map(str::to_owned);
     if let (None, Some(several)) = (&wanted, several) {
         let message =
             format!("This field is required; Interface has more than one usable {several}.");
-        fields.refuse("link_id", message);
+        fields.reject("link_id", message);
     }
     fields.finish()?;
     let network = &mut state.nodes[at].network;
@@ -332,5 +332,5 @@ pub(crate) fn set_default_gateway(state: &mut State, call: &Call, at: usize) -> 
             network.gateway_links[usize::from(is_v6)] = Some(link);
         }
     }
-    shown(state, at, id)
+    rendered(state, at, id)
 }

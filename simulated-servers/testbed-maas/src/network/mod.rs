@@ -16,13 +16,13 @@ use super::sequence::Sequences;
 
 /// The subnet properties that links depend on.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct SubnetFacts {
+pub(crate) struct SubnetInfo {
     pub(crate) vlan: u64,
     pub(crate) is_v6: bool,
 }
 
 /// All subnets, by their IDs.
-pub(crate) type Subnets = BTreeMap<u64, SubnetFacts>;
+pub(crate) type Subnets = BTreeMap<u64, SubnetInfo>;
 
 /// How an interface gets its address on a subnet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -73,7 +73,7 @@ pub(crate) struct Discovered {
 
 /// The hardware of an interface.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Card {
+pub(crate) struct Nic {
     pub(crate) vendor: Option<String>,
     pub(crate) product: Option<String>,
     pub(crate) firmware_version: Option<String>,
@@ -86,7 +86,7 @@ pub(crate) struct Card {
 
 /// The interface settings that commissioning discovers and restores.
 #[derive(Clone, Debug)]
-pub(crate) struct Found {
+pub(crate) struct CommissionedInterface {
     name: String,
     vlan: Option<u64>,
     discovered: Vec<Discovered>,
@@ -126,10 +126,10 @@ pub(crate) struct Interface {
     pub(crate) parents: Vec<u64>,
     pub(crate) links: Vec<Link>,
     pub(crate) discovered: Vec<Discovered>,
-    pub(crate) card: Card,
+    pub(crate) nic: Nic,
     /// Whether the interface was created during an allocation. Such interfaces are removed on release.
     pub(crate) acquired: bool,
-    pub(crate) found: Option<Found>,
+    pub(crate) found: Option<CommissionedInterface>,
 }
 
 impl Interface {
@@ -146,7 +146,7 @@ impl Interface {
             parents: Vec::new(),
             links: Vec::new(),
             discovered: Vec::new(),
-            card: Card::default(),
+            nic: Nic::default(),
             acquired: false,
             found: None,
         }
@@ -160,8 +160,8 @@ impl Interface {
     }
 
     /// Saves the current settings as the ones that commissioning restores.
-    pub(crate) fn remember(mut self) -> Self {
-        self.found = Some(Found {
+    pub(crate) fn mark_commissioned(mut self) -> Self {
+        self.found = Some(CommissionedInterface {
             name: self.name.clone(),
             vlan: self.vlan,
             discovered: self.discovered.clone(),
@@ -170,7 +170,7 @@ impl Interface {
     }
 
     /// Sets the VLAN that commissioning discovered, unless a VLAN is already set.
-    pub(crate) fn find_vlan(&mut self, seen: Option<u64>) {
+    pub(crate) fn discover_vlan(&mut self, seen: Option<u64>) {
         self.vlan = self.vlan.or(seen);
         if let Some(found) = &mut self.found {
             found.vlan = found.vlan.or(self.vlan);
@@ -403,7 +403,7 @@ impl Network {
             bridge.parents = vec![interface.id];
             bridge.links = std::mem::take(&mut interface.links);
             bridge.acquired = true;
-            bridge.card.link_connected = true;
+            bridge.nic.link_connected = true;
             bridges.push(bridge);
         }
         self.interfaces.extend(bridges);

@@ -106,7 +106,7 @@ impl<'a> NetworkView<'a> {
             subnet: self.state.subnet(found.subnet),
             ip_address: &found.address,
         };
-        let card = &interface.card;
+        let nic = &interface.nic;
         InterfaceView {
             id: interface.id,
             name: &interface.name,
@@ -126,14 +126,14 @@ impl<'a> NetworkView<'a> {
             discovered: (!interface.discovered.is_empty())
                 .then(|| interface.discovered.iter().map(discovered).collect()),
             effective_mtu: self.mtu(interface),
-            vendor: card.vendor.as_deref(),
-            product: card.product.as_deref(),
-            firmware_version: card.firmware_version.as_deref(),
-            interface_speed: card.interface_speed,
-            link_speed: card.link_speed,
-            link_connected: card.link_connected,
-            numa_node: card.numa_node,
-            sriov_max_vf: card.sriov_max_vf,
+            vendor: nic.vendor.as_deref(),
+            product: nic.product.as_deref(),
+            firmware_version: nic.firmware_version.as_deref(),
+            interface_speed: nic.interface_speed,
+            link_speed: nic.link_speed,
+            link_connected: nic.link_connected,
+            numa_node: nic.numa_node,
+            sriov_max_vf: nic.sriov_max_vf,
             system_id: self.system_id,
             resource_uri: format!(
                 "/MAAS/api/2.0/nodes/{}/interfaces/{}/",
@@ -158,7 +158,7 @@ impl<'a> NetworkView<'a> {
     /// The configured default gateways, or else those with the highest priority (`get_gateways_by_priority` in
     /// `models/node.py`).
     pub(crate) fn default_gateways(&self) -> Value {
-        let of_family = |is_v6: bool| {
+        let from_family = |is_v6: bool| {
             let chosen = self.network.gateway_links[usize::from(is_v6)]
                 .and_then(|id| self.network.links().find(|link| link.id == id));
             if let Some(link) = chosen {
@@ -188,6 +188,6 @@ impl<'a> NetworkView<'a> {
                 .map(|(_, gateway)| gateway);
             json!({ "gateway_ip": guess, "link_id": null })
         };
-        json!({ "ipv4": of_family(false), "ipv6": of_family(true) })
+        json!({ "ipv4": from_family(false), "ipv6": from_family(true) })
     }
 }

@@ -8,35 +8,35 @@ use serde_json::{Value, json};
 use super::dns;
 use super::field::Field;
 use super::field::mac;
-use super::kind::{Guard, Kind, Showing, all};
+use super::kind::{Guard, Kind, RenderContext, all};
 use super::kinds::{SUBNET, USER};
-use super::ranges::{next_free, set_aside, to_ip, to_number};
+use super::ranges::{next_free, ranges_of_type, to_ip, to_number};
 use super::subnet;
-use super::{embedded, shown};
+use super::{embedded, rendered};
 use crate::call::{Call, last};
 use crate::clock::timestamp;
 use crate::event::stamp;
 use crate::network::{Interface, Mode};
 use crate::node::Node;
-use crate::reply::{Answer, Reply};
+use crate::reply::{HandlerResult, Reply};
 use crate::state::State;
 
 /// User-reserved addresses. Machine addresses are derived from the machines.
 pub(crate) static ADDRESS: Kind = Kind {
     uri: "ipaddresses/{ip}/",
     numbered: false,
-    show,
+    render,
     fields: &[Field::object("subnet", &SUBNET, "").cascade()],
     operations: &[
-        all("GET", "", Guard::Everybody, list),
-        all("POST", "reserve", Guard::Everybody, reserve),
-        all("POST", "release", Guard::Everybody, release),
+        all("GET", "", Guard::AnyUser, list),
+        all("POST", "reserve", Guard::AnyUser, reserve),
+        all("POST", "release", Guard::AnyUser, release),
     ],
     ..Kind::new("ipaddresses/", &[""], "StaticIPAddress", "IP address")
 };
 
 /// An address of a machine.
-pub(crate) struct Assigned<'s> {
+pub(crate) struct NodeAddress<'s> {
     pub(crate) number: u128,
     /// Whether the address was observed instead of assigned.
     pub(crate) discovered: bool,
@@ -54,7 +54,7 @@ const RESERVED: (u8, &str) = (4, "User reserved");
 
 impl State {
     /// Every address of a machine.
-    pub(crate) fn addresses(&self) -> Vec<Assigned<'_>> {
+    pub(crate) fn addresses(&self) -> Vec<NodeAddress<'_>> {
         let mut addresses = Vec::new();
         for node in &self.nodes {
             for interface in &node.network.interfaces {
@@ -65,7 +65,7 @@ impl State {
                 for (subnet, mode, ip) in seen.chain(links) {
                     let Some(ip) = ip else { continue };
                     if let Ok(address) = ip.parse::<IpAddr>() {
-                        addresses.push(Assigned {
+                        addresses.push(NodeAddress {
                             number: to_number(address),
                             discovered: mode.is_none(),
                             node,
@@ -82,8 +82,8 @@ impl State {
     }
 
     /// Returns the sorted node addresses in a network. An assigned address overrides a discovered duplicate.
-    pub(crate) fn addresses_in(&self, network: &IpNet) -> Vec<Assigned<'_>> {
-        let is_within = |address: &Assigned| {
+    pub(crate) fn addresses_in(&self, network: &IpNet) -> Vec<NodeAddress<'_>> {
+        let is_within = |address: &NodeAddress| {
             let ip = address.ip.parse::<IpAddr>();
             ip.is_ok_and(|ip| network.contains(&ip))
         };
@@ -95,9 +95,9 @@ impl State {
     }
 }
 
-impl Assigned<'_> {
+impl NodeAddress<'_> {
     /// Renders the address for `GET ipaddresses/`.
-    fn show(&self, state: &State) -> Value {
+    fn render(&self, state: &State) -> Value {
         let (kind, name) = self.kind();
         json!({
             "alloc_type": kind, "alloc_type_name": name, "created": iso(state.now), "ip": self.ip, "owner": null,
@@ -175,25 +175,25 @@ pub(crate) fn known(state: &State, ip: &str) -> Option<Value> {
     let of_machine = state.addresses().into_iter();
     reserved
         .filter(|address| address["ip"] == ip)
-        .map(|address| shown(state, &ADDRESS, address, Showing::Embedded))
+        .map(|address| rendered(state, &ADDRESS, address, RenderContext::Embedded))
         .next()
         .or_else(|| {
             of_machine
                 .filter(|address| address.number == number)
-                .map(|address| address.show(state))
+                .map(|address| address.render(state))
                 .next()
         })
 }
 
 /// Addresses have no individual URI, so each reports the URI of the list.
-pub(crate) fn show(_state: &State, address: &mut Value, _showing: Showing) {
+pub(crate) fn render(_state: &State, address: &mut Value, _render_context: RenderContext) {
     address["resource_uri"] = "/MAAS/api/2.0/ipaddresses/".into();
 }
 
 /// `GET ipaddresses/`
-pub(crate) fn list(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn list(state: &mut State, call: &Call) -> HandlerResult {
     let user = call.user()?;
-    let (everybody, ip) = (call.asks("all")?, last(&call.query, "ip"));
+    let (everybody, ip) = (call.query_flag("all")?, last(&call.query, "ip"));
     let owner = last(&call.query, "owner");
     if ip.is_some_and(|ip| ip.parse::<IpAddr>().is_err()) {
         let text = "Parameter 'ip' must contain an IP address.";
@@ -212,7 +212,7 @@ pub(crate) fn list(state: &mut State, call: &Call) -> Answer {
         let addresses = state.addresses();
         addresses
             .iter()
-            .map(|address| address.show(state))
+            .map(|address| address.render(state))
             .collect()
     } else {
         Vec::new()
@@ -224,14 +224,14 @@ pub(crate) fn list(state: &mut State, call: &Call) -> Answer {
             .filter(|address| {
                 (everybody && owner.is_none()) || address["owner"]["username"] == wanted
             })
-            .map(|address| shown(state, &ADDRESS, address, Showing::InList)),
+            .map(|address| rendered(state, &ADDRESS, address, RenderContext::InList)),
     );
     addresses.retain(|address| ip.is_none_or(|ip| address["ip"] == ip));
     Ok(Reply::json(&addresses))
 }
 
 /// `op=reserve`
-fn reserve(state: &mut State, call: &Call) -> Answer {
+fn reserve(state: &mut State, call: &Call) -> HandlerResult {
     let form = &call.form;
     let user = call.user()?.name.clone();
     let ip = form.get("ip").or_else(|| form.get("ip_address"));
@@ -241,18 +241,18 @@ fn reserve(state: &mut State, call: &Call) -> Answer {
             "Enter a valid IPv4 or IPv6 address.",
         ));
     }
-    let refuse = |text: String| Err(Reply::error(400, &text));
+    let reject = |text: String| Err(Reply::error(400, &text));
     let subnet = match (ip, form.get("subnet")) {
-        (Some(ip), _) => match subnet::of_address(state, ip) {
+        (Some(ip), _) => match subnet::containing_address(state, ip) {
             Some(subnet) => subnet.clone(),
-            None => return refuse(format!("No known subnet for IP address: {ip}.")),
+            None => return reject(format!("No known subnet for IP address: {ip}.")),
         },
         (None, Some(wanted)) => match subnet::find(state, wanted) {
             Some(at) => state.all(&SUBNET)[at].clone(),
-            None => return refuse(format!("Unable to identify subnet: {wanted}.")),
+            None => return reject(format!("Unable to identify subnet: {wanted}.")),
         },
         (None, None) => {
-            return refuse("Must supply either the 'subnet' or the 'ip' parameter.".to_owned());
+            return reject("Must supply either the 'subnet' or the 'ip' parameter.".to_owned());
         }
     };
     let ip = match ip {
@@ -272,33 +272,34 @@ fn reserve(state: &mut State, call: &Call) -> Answer {
         let message = format!("'{text}' is not a valid MAC address.");
         return Err(Reply::field_error("mac_address", &message));
     }
-    let cards = match wanted.and_then(mac) {
-        Some(mac) => json!([card(state, &mac, &subnet)?]),
+    let nics = match wanted.and_then(mac) {
+        Some(mac) => json!([unknown_interface(state, &mac, &subnet)?]),
         None => json!([]),
     };
     if let Some(hostname) = form.get("hostname").filter(|name| !name.is_empty()) {
         dns::name_address(state, hostname, &ip)?;
     }
     let mut address = add(state, &ip, &user);
-    if cards != json!([]) {
-        address["interface_set"] = cards;
+    if nics != json!([]) {
+        address["interface_set"] = nics;
         if let Some(stored) = state.all_mut(&ADDRESS).last_mut() {
             stored["interface_set"] = address["interface_set"].clone();
         }
     }
-    Ok(Reply::json(&shown(
+    Ok(Reply::json(&rendered(
         state,
         &ADDRESS,
         &address,
-        Showing::Saved,
+        RenderContext::Saved,
     )))
 }
 
 /// Reserves an address for a user, without validation.
 pub(crate) fn add(state: &mut State, ip: &str, user: &str) -> Value {
-    let subnet = subnet::of_address(state, ip).map(|subnet| embedded(state, &SUBNET, subnet));
+    let subnet =
+        subnet::containing_address(state, ip).map(|subnet| embedded(state, &SUBNET, subnet));
     let owner = state
-        .one(&USER, "username", user)
+        .find_by(&USER, "username", user)
         .map(|at| embedded(state, &USER, &state.all(&USER)[at]));
     let mut address = json!({
         "ip": ip, "alloc_type": RESERVED.0, "alloc_type_name": RESERVED.1, "created": iso(state.now), "interface_set": [],
@@ -312,7 +313,7 @@ pub(crate) fn add(state: &mut State, ip: &str, user: &str) -> Value {
 /// Checks that an address is unused, and outside all dynamic and reserved ranges.
 fn check(state: &State, subnet: &Value, ip: &str) -> Result<(), Reply> {
     let number = ip.parse().map(to_number).unwrap_or_default();
-    let ranges = |kind| set_aside(state, subnet, kind, &Value::Null);
+    let ranges = |kind| ranges_of_type(state, subnet, kind, &Value::Null);
     if ranges("dynamic").iter().any(|range| range.holds(number)) {
         return Err(Reply::error(
             403,
@@ -342,7 +343,7 @@ fn check(state: &State, subnet: &Value, ip: &str) -> Result<(), Reply> {
 }
 
 /// Creates an interface of type `unknown` for a MAC address that belongs to no node.
-fn card(state: &mut State, mac: &str, subnet: &Value) -> Result<Value, Reply> {
+fn unknown_interface(state: &mut State, mac: &str, subnet: &Value) -> Result<Value, Reply> {
     if let Some(machine) = state.nodes.iter().find(|machine| machine.has_mac(mac)) {
         return Err(Reply::error(
             400,
@@ -353,14 +354,14 @@ fn card(state: &mut State, mac: &str, subnet: &Value) -> Result<Value, Reply> {
         ));
     }
     Ok(json!({
-        "id": state.next_number("interface"), "name": "eth0", "type": "unknown", "mac_address": mac, "vlan": subnet["vlan"],
+        "id": state.allocate_id("interface"), "name": "eth0", "type": "unknown", "mac_address": mac, "vlan": subnet["vlan"],
         "enabled": true, "link_connected": true, "interface_speed": 0, "link_speed": 0, "sriov_max_vf": 0, "numa_node": null,
         "vendor": null, "product": null, "firmware_version": null, "params": {}, "parents": [], "children": [], "tags": [],
     }))
 }
 
 /// `op=release`
-pub(crate) fn release(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn release(state: &mut State, call: &Call) -> HandlerResult {
     let user = call.user()?;
     let ip = call.form.needed("ip")?;
     let force = call.flag("force")?;
@@ -372,12 +373,12 @@ pub(crate) fn release(state: &mut State, call: &Call) -> Answer {
         let message = "Enter a valid IPv4 or IPv6 address.";
         return Err(Reply::field_error("ip", message));
     }
-    let is_meant = |address: &Value| {
+    let is_requested = |address: &Value| {
         address["ip"] == ip && (force || address["owner"]["username"] == user.name.as_str())
     };
     let addresses = state.all_mut(&ADDRESS);
     let before = addresses.len();
-    addresses.retain(|address| !is_meant(address));
+    addresses.retain(|address| !is_requested(address));
     if addresses.len() < before {
         dns::forget_address(state, ip);
         return Ok(Reply::deleted());

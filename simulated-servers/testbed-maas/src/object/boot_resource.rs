@@ -6,12 +6,12 @@ use rustls::crypto::hash::{Context, Hash};
 use serde_json::{Value, json};
 
 use super::field::{Empty, Field};
-use super::kind::{Guard, Kind, Showing, all, named};
-use super::{Draft, answer_list, boot_source};
+use super::kind::{Guard, Kind, RenderContext, all, named};
+use super::{Draft, boot_source, list_response};
 use crate::call::{Call, last};
 use crate::clock::timestamp;
 use crate::node::Kind as NodeKind;
-use crate::reply::{Answer, Reply};
+use crate::reply::{HandlerResult, Reply};
 use crate::state::State;
 use crate::storage::layout::invalid_choice;
 
@@ -23,7 +23,7 @@ const FILES: &str = "boot-resource-files";
 
 pub(crate) static BOOT_RESOURCE: Kind = Kind {
     fields: &[
-        Field::text("name").required().longest(255),
+        Field::text("name").required().max_length(255),
         Field::text("title"),
         Field::text("architecture").required(),
         Field::text("base_image").default("null").empty(Empty::Null),
@@ -31,8 +31,8 @@ pub(crate) static BOOT_RESOURCE: Kind = Kind {
     created: 201,
     fixed: r#"{"type": "Uploaded", "last_deployed": null, "subarches": "generic", "sets": {}}"#,
     operations: &[
-        all("GET", "", Guard::Everybody, list),
-        all("GET", "is_importing", Guard::Everybody, |_, _| {
+        all("GET", "", Guard::AnyUser, list),
+        all("GET", "is_importing", Guard::AnyUser, |_, _| {
             Ok(Reply::json(&false))
         }),
         all("POST", "import", Guard::Admin, |state, _| {
@@ -49,7 +49,7 @@ pub(crate) static BOOT_RESOURCE: Kind = Kind {
     ],
     check,
     saved,
-    show,
+    render,
     ..Kind::new(
         "boot-resources/",
         &["boot-resources/{id}/"],
@@ -73,7 +73,7 @@ pub(crate) static UPLOAD: Kind = Kind {
 /// The endpoint through which controllers query image sync progress.
 pub(crate) static SYNC_PROGRESS: Kind = Kind {
     store: BOOT_RESOURCE.store,
-    operations: &[all("GET", "", Guard::Everybody, progress)],
+    operations: &[all("GET", "", Guard::AnyUser, progress)],
     ..Kind::new(
         "images-sync-progress/",
         &[""],
@@ -92,15 +92,15 @@ fn hex(bytes: &[u8]) -> String {
 }
 
 /// Deletes an image. MAAS returns 500 if it does not exist (`delete` in `api/boot_resources.py`).
-fn remove(state: &mut State, call: &Call) -> Answer {
-    let at = state.seek(&BOOT_RESOURCE, &call.arguments);
+fn remove(state: &mut State, call: &Call) -> HandlerResult {
+    let at = state.resolve_path(&BOOT_RESOURCE, &call.arguments);
     let missing = |_| Reply::error(500, "BootResource matching query does not exist.");
     let image = state.all(&BOOT_RESOURCE)[at.map_err(missing)?].clone();
     state.delete(&BOOT_RESOURCE, &image)?;
     Ok(Reply::deleted())
 }
 
-fn list(state: &mut State, call: &Call) -> Answer {
+fn list(state: &mut State, call: &Call) -> HandlerResult {
     let wanted = last(&call.query, "type").unwrap_or("all");
     if !["all", "synced", "uploaded"].contains(&wanted) {
         let text = format!(
@@ -116,7 +116,7 @@ fn list(state: &mut State, call: &Call) -> Answer {
     found.sort_by_key(|resource| {
         ["type", "name", "architecture"].map(|field| resource[field].as_str())
     });
-    Ok(answer_list(state, &BOOT_RESOURCE, &found))
+    Ok(list_response(state, &BOOT_RESOURCE, &found))
 }
 
 /// Upload file types and their internal names in MAAS.
@@ -149,16 +149,19 @@ fn check(state: &State, draft: &mut Draft) {
     known.sort_unstable();
     known.dedup();
     let architecture = draft.text("architecture").to_owned();
-    if !draft.is_wrong("architecture") && !known.contains(&architecture) {
+    if !draft.is_invalid("architecture") && !known.contains(&architecture) {
         let message = invalid_choice("architecture", &architecture, known.into_iter());
-        draft.refuse("architecture", &message);
+        draft.reject("architecture", &message);
     }
-    let wanted = draft.said("filetype").unwrap_or("tgz").to_owned();
+    let wanted = draft
+        .submitted_value("filetype")
+        .unwrap_or("tgz")
+        .to_owned();
     let file_type = FILE_TYPES.iter().find(|(name, _)| *name == wanted);
     if file_type.is_none() {
         let message =
             format!("Select a valid choice. {wanted} is not one of the available choices.");
-        draft.refuse("filetype", &message);
+        draft.reject("filetype", &message);
     }
     let mut files = draft.call.form.files.iter();
     let content = files
@@ -171,21 +174,22 @@ fn check(state: &State, draft: &mut Draft) {
             content.len() as u64,
         )
     } else {
-        let said = |field: &str| draft.said(field).unwrap_or_default().to_owned();
-        let (sha, size) = (said("sha256"), said("size"));
+        let submitted_value =
+            |field: &str| draft.submitted_value(field).unwrap_or_default().to_owned();
+        let (sha, size) = (submitted_value("sha256"), submitted_value("size"));
         for (field, text) in [("sha256", &sha), ("size", &size)] {
             if text.is_empty() {
-                draft.refuse(field, "This field is required.");
+                draft.reject(field, "This field is required.");
             }
         }
         let length = sha.chars().count();
         if (1..64).contains(&length) {
             let message =
                 format!("Ensure this value has at least 64 characters (it has {length}).");
-            draft.refuse("sha256", &message);
+            draft.reject("sha256", &message);
         }
         if !size.is_empty() && size.parse::<u64>().is_err() {
-            draft.refuse("size", "Enter a whole number.");
+            draft.reject("size", "Enter a whole number.");
         }
         (sha, size.parse().unwrap_or_default())
     };
@@ -204,9 +208,9 @@ fn saved(state: &mut State, old: Option<&Value>, resource: &Value) {
     }
     let files = state.all(&BOOT_RESOURCE).iter().flat_map(files_of);
     let highest = files.filter_map(|file| file["_id"].as_u64()).max();
-    state.number_after(FILES, highest.unwrap_or_default());
+    state.reserve_ids_through(FILES, highest.unwrap_or_default());
     let mut file = resource["_new"].clone();
-    file["_id"] = state.next_number(FILES).into();
+    file["_id"] = state.allocate_id(FILES).into();
     let name = file["filename"].as_str().unwrap_or_default().to_owned();
     let today = timestamp(state.now).strftime("%Y%m%d").to_string();
     let resources = state.all_mut(&BOOT_RESOURCE);
@@ -252,10 +256,10 @@ fn add_progress(json: &mut Value, received: u64, size: u64) {
     }
 }
 
-fn show(_state: &State, resource: &mut Value, showing: Showing) {
+fn render(_state: &State, resource: &mut Value, render_context: RenderContext) {
     if let Some(fields) = resource.as_object_mut() {
         let is_shown = |name: &str, value: &Value| match name {
-            "sets" => showing != Showing::InList,
+            "sets" => render_context != RenderContext::InList,
             "base_image" => !value.is_null(),
             _ => true,
         };
@@ -290,8 +294,8 @@ fn show(_state: &State, resource: &mut Value, showing: Showing) {
 }
 
 /// Takes the next chunk of a file.
-fn upload(state: &mut State, call: &Call) -> Answer {
-    let at = state.seek(&BOOT_RESOURCE, &call.arguments[..1])?;
+fn upload(state: &mut State, call: &Call) -> HandlerResult {
+    let at = state.resolve_path(&BOOT_RESOURCE, &call.arguments[..1])?;
     let refused = |text: &str| Err(Reply::error(400, text));
     let data = match call.form.files.as_slice() {
         [(_, data)] if !data.is_empty() => data,
@@ -314,7 +318,7 @@ fn upload(state: &mut State, call: &Call) -> Answer {
             .flat_map(|files| files.values_mut())
     });
     let file = files.find(|file| file["_id"] == number);
-    let file = file.ok_or_else(|| Reply::no_such(UPLOAD.model))?;
+    let file = file.ok_or_else(|| Reply::not_found(UPLOAD.model))?;
     let size = file["size"].as_u64().unwrap_or_default();
     let received = file["_received"].as_u64().unwrap_or(size);
     if received == size {
@@ -345,7 +349,7 @@ fn upload(state: &mut State, call: &Call) -> Answer {
     Ok(Reply::handler_text(200, "OK"))
 }
 
-fn progress(state: &mut State, _call: &Call) -> Answer {
+fn progress(state: &mut State, _call: &Call) -> HandlerResult {
     let regions = state
         .nodes
         .iter()
@@ -353,10 +357,10 @@ fn progress(state: &mut State, _call: &Call) -> Answer {
     let sources: Vec<&str> = regions.map(crate::node::Node::system_id).collect();
     let files = state.all(&BOOT_RESOURCE).iter().flat_map(files_of);
     let files = files.map(|file| {
-        let shown = json!({
+        let rendered = json!({
             "sha256": file["sha256"], "filename_on_disk": file["filename_on_disk"], "size": file["size"], "sources": sources,
         });
-        (file["_id"].to_string(), shown)
+        (file["_id"].to_string(), rendered)
     });
     Ok(Reply::json(&Value::Object(files.collect())))
 }

@@ -5,7 +5,7 @@ use serde_json::{Map, Value, json};
 use super::Draft;
 use super::address::iso;
 use super::boot_resource::BOOT_RESOURCE;
-use super::field::{Field, url_faults};
+use super::field::{Field, url_errors};
 use super::kind::{Guard, Kind};
 use crate::state::{State, items};
 
@@ -17,7 +17,7 @@ pub(crate) static BOOT_SOURCE: Kind = Kind {
     fields: &[
         Field::text("url")
             .required()
-            .faults(url_faults)
+            .validation_errors(url_errors)
             .unique("Url"),
         Field::text("keyring_filename"),
         Field::text("keyring_data"),
@@ -49,10 +49,10 @@ const RELEASES: [(&str, &str); 7] = [
 ];
 
 /// The architectures in the default boot source.
-const PROCESSORS: [&str; 5] = ["amd64", "arm64", "armhf", "ppc64el", "s390x"];
+const ARCHITECTURES: [&str; 5] = ["amd64", "arm64", "armhf", "ppc64el", "s390x"];
 
 /// The initially selected release, which is the default in MAAS 3.7.
-const FIRST_SELECTED: &str = "noble";
+const DEFAULT_RELEASE: &str = "noble";
 
 /// The title of an image. April releases of even years are LTS.
 fn title(number: &str) -> String {
@@ -64,12 +64,12 @@ fn title(number: &str) -> String {
 }
 
 fn published() -> Vec<String> {
-    let of_release = |(release, _)| PROCESSORS.map(|arch| format!("ubuntu/{release}/{arch}"));
+    let of_release = |(release, _)| ARCHITECTURES.map(|arch| format!("ubuntu/{release}/{arch}"));
     RELEASES.into_iter().flat_map(of_release).collect()
 }
 
 /// Adds the default boot source and selection if there is no source, as MAAS does at startup.
-pub(crate) fn ensure_one(state: &mut State) {
+pub(crate) fn ensure_default_source(state: &mut State) {
     if !state.all(&BOOT_SOURCE).is_empty() {
         return;
     }
@@ -84,7 +84,7 @@ pub(crate) fn ensure_one(state: &mut State) {
     )]));
     let id = &state.all(&BOOT_SOURCE)[0]["id"];
     let selection = json!({
-        "boot_source_id": id, "os": "ubuntu", "release": FIRST_SELECTED, "arches": ["amd64"], "subarches": ["*"], "labels": ["*"],
+        "boot_source_id": id, "os": "ubuntu", "release": DEFAULT_RELEASE, "arches": ["amd64"], "subarches": ["*"], "labels": ["*"],
     });
     state.add_objects(Map::from_iter([(
         SELECTION.path.to_owned(),
@@ -100,7 +100,7 @@ pub(crate) fn import(state: &mut State) {
         let name = [system, release].map(|part| part.as_str().unwrap_or_default());
         let name = name.join("/");
         let number = RELEASES.iter().find(|it| *release == it.0).map(|it| it.1);
-        for arch in PROCESSORS {
+        for arch in ARCHITECTURES {
             let arches = items(&selection["arches"]);
             let architecture = format!("{arch}/ga-{}", number.unwrap_or_default());
             let is_there = |it: &Value| it["name"] == name && it["architecture"] == architecture;
@@ -158,12 +158,12 @@ fn check(state: &State, draft: &mut Draft) {
     }
     draft.object["updated"] = now.into();
     match (draft.text("keyring_filename"), draft.text("keyring_data")) {
-        ("", "") => draft.refuse(
+        ("", "") => draft.reject(
             "__all__",
             "One of keyring_data or keyring_filename must be specified.",
         ),
         ("", _) | (_, "") => {}
-        _ => draft.refuse(
+        _ => draft.reject(
             "__all__",
             "Only one of keyring_filename or keyring_data can be specified.",
         ),
@@ -215,7 +215,7 @@ fn check_selection(state: &State, draft: &mut Draft) {
     if arches.is_empty() {
         let message =
             format!("OS {system} with release {release} has no available images for download");
-        draft.refuse("os", &message);
+        draft.reject("os", &message);
         return;
     }
     let wanted: Vec<String> = items(&draft.object["arches"])
@@ -229,7 +229,7 @@ fn check_selection(state: &State, draft: &mut Draft) {
             "No available images to download for [{}]",
             wanted.join(", ")
         );
-        draft.refuse("arches", &message);
+        draft.reject("arches", &message);
     }
     let same = |other: &Value| {
         ["boot_source_id", "os", "release"]
@@ -238,7 +238,7 @@ fn check_selection(state: &State, draft: &mut Draft) {
             && draft.is_other(other)
     };
     if state.all(&SELECTION).iter().any(same) {
-        draft.refuse_on_save(
+        draft.reject_on_save(
             "Boot source selection with this Boot source, Os and Release already exists.",
         );
     }

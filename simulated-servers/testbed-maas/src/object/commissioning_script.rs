@@ -7,7 +7,7 @@ use serde_json::json;
 use super::kind::{Guard, Kind, all, one};
 use super::script::{self, SCRIPT};
 use crate::call::Call;
-use crate::reply::{Answer, Reply};
+use crate::reply::{HandlerResult, Reply};
 use crate::state::State;
 
 pub(crate) static COMMISSIONING_SCRIPT: Kind = Kind {
@@ -29,7 +29,7 @@ pub(crate) static COMMISSIONING_SCRIPT: Kind = Kind {
     )
 };
 
-fn list(state: &mut State, _call: &Call) -> Answer {
+fn list(state: &mut State, _call: &Call) -> HandlerResult {
     let scripts = state.all(&SCRIPT).iter();
     let mut names: Vec<&str> = scripts
         .filter(|script| script["type"] == 0)
@@ -51,7 +51,7 @@ fn as_script(call: &Call) -> Result<Call, Reply> {
     Ok(call)
 }
 
-fn create(state: &mut State, call: &Call) -> Answer {
+fn create(state: &mut State, call: &Call) -> HandlerResult {
     script::create(state, &as_script(call)?)?;
     let script = state.all(&SCRIPT).last().cloned().unwrap_or_default();
     Ok(Reply::json(&json!({
@@ -61,12 +61,12 @@ fn create(state: &mut State, call: &Call) -> Answer {
     })))
 }
 
-fn read(state: &mut State, _call: &Call, at: usize) -> Answer {
+fn read(state: &mut State, _call: &Call, at: usize) -> HandlerResult {
     let text = script::text(&state.all(&SCRIPT)[at]["history"][0]);
     Ok(Reply::content("application/binary", text.into()))
 }
 
-fn update(state: &mut State, call: &Call, at: usize) -> Answer {
+fn update(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     script::update(state, &as_script(call)?, at)?;
     Ok(Reply::handler_text(200, "OK"))
 }

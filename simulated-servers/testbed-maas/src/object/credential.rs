@@ -4,15 +4,15 @@ use serde_json::{Value, json};
 
 use super::Draft;
 use super::field::{Field, fault};
-use super::kind::{Act, Guard, Kind, Showing, all};
+use super::kind::{Action, Guard, Kind, RenderContext, all};
 use super::kinds::USER;
 use crate::oauth::{Key, User};
-use crate::reply::{Answer, Reply};
+use crate::reply::{HandlerResult, Reply};
 use crate::state::State;
 use crate::{call::Call, form::Form};
 
 /// The characters used in generated tokens.
-const LETTERS: &[u8] = b"ABCDEFGHJKLMNPQRSTUVWXYZabcdefghjkmnpqrstuvwxyz23456789";
+const ALPHABET: &[u8] = b"ABCDEFGHJKLMNPQRSTUVWXYZabcdefghjkmnpqrstuvwxyz23456789";
 
 /// The token operations. The tokens themselves are stored in `State::keys`.
 pub(crate) static TOKEN: Kind = Kind {
@@ -20,27 +20,27 @@ pub(crate) static TOKEN: Kind = Kind {
         all(
             "GET",
             "list_authorisation_tokens",
-            Guard::Everybody,
+            Guard::AnyUser,
             list_tokens,
         ),
         all(
             "POST",
             "create_authorisation_token",
-            Guard::Everybody,
+            Guard::AnyUser,
             create_token,
         ),
-        all("POST", "update_token_name", Guard::Everybody, rename_token),
+        all("POST", "update_token_name", Guard::AnyUser, rename_token),
         all(
             "POST",
             "delete_authorisation_token",
-            Guard::Everybody,
+            Guard::AnyUser,
             delete_token,
         ),
     ],
     ..Kind::new("account/", &[""], "Token", "Token")
 };
 
-fn list_tokens(state: &mut State, call: &Call) -> Answer {
+fn list_tokens(state: &mut State, call: &Call) -> HandlerResult {
     let user = call.user()?;
     let own = state.keys.iter().filter(|key| key.user == user.name);
     let tokens: Vec<Value> = own
@@ -49,30 +49,30 @@ fn list_tokens(state: &mut State, call: &Call) -> Answer {
     Ok(Reply::json(&tokens))
 }
 
-fn create_token(state: &mut State, call: &Call) -> Answer {
+fn create_token(state: &mut State, call: &Call) -> HandlerResult {
     let user = call.user()?.name.clone();
     let name = call.form.get("name").filter(|name| !name.is_empty());
-    Ok(Reply::json(&shown(make(state, &user, name))))
+    Ok(Reply::json(&rendered(create_key(state, &user, name))))
 }
 
-fn make<'a>(state: &'a mut State, user: &str, name: Option<&str>) -> &'a Key {
+fn create_key<'a>(state: &'a mut State, user: &str, name: Option<&str>) -> &'a Key {
     let key = Key {
         user: user.to_owned(),
         name: name.unwrap_or(Key::NAME).to_owned(),
-        consumer: state.sequences.text(LETTERS, 18),
-        token: state.sequences.text(LETTERS, 18),
-        secret: state.sequences.text(LETTERS, 32),
+        consumer: state.sequences.text(ALPHABET, 18),
+        token: state.sequences.text(ALPHABET, 18),
+        secret: state.sequences.text(ALPHABET, 32),
     };
     state.keys.push(key);
     &state.keys[state.keys.len() - 1]
 }
 
-fn shown(key: &Key) -> Value {
+fn rendered(key: &Key) -> Value {
     json!({ "token_key": key.token, "token_secret": key.secret, "consumer_key": key.consumer, "name": key.name })
 }
 
 /// Exchanges a username and password for an API key. The password of an initial user is the username.
-pub(crate) fn log_in(state: &mut State, form: &Form) -> Answer {
+pub(crate) fn log_in(state: &mut State, form: &Form) -> HandlerResult {
     let name = form.get("username").unwrap_or_default();
     let user = state
         .all(&USER)
@@ -86,10 +86,14 @@ pub(crate) fn log_in(state: &mut State, form: &Form) -> Answer {
     let of_user =
         |key: &&Key| key.user == name && consumer.is_none_or(|consumer| key.name == consumer);
     if let Some(key) = state.keys.iter().find(of_user) {
-        return Ok(Reply::json(&shown(key)));
+        return Ok(Reply::json(&rendered(key)));
     }
     let (name, consumer) = (name.to_owned(), consumer.map(str::to_owned));
-    Ok(Reply::json(&shown(make(state, &name, consumer.as_deref()))))
+    Ok(Reply::json(&rendered(create_key(
+        state,
+        &name,
+        consumer.as_deref(),
+    ))))
 }
 
 /// Returns the index of the caller's token, given alone or as a full API key.
@@ -98,38 +102,40 @@ fn own_token(state: &State, call: &Call, text: &str) -> Result<usize, Reply> {
     let token = text.split(':').nth(1).unwrap_or(text);
     let mut keys = state.keys.iter();
     keys.position(|key| key.token == token && key.user == user.name)
-        .ok_or_else(|| Reply::no_such("Token"))
+        .ok_or_else(|| Reply::not_found("Token"))
 }
 
-fn rename_token(state: &mut State, call: &Call) -> Answer {
+fn rename_token(state: &mut State, call: &Call) -> HandlerResult {
     let (token, name) = (call.form.needed("token")?, call.form.needed("name")?);
     let at = own_token(state, call, token)?;
     name.clone_into(&mut state.keys[at].name);
     Ok(Reply::handler_text(202, "Accepted"))
 }
 
-fn delete_token(state: &mut State, call: &Call) -> Answer {
+fn delete_token(state: &mut State, call: &Call) -> HandlerResult {
     let at = own_token(state, call, call.form.needed("token_key")?)?;
     state.keys.remove(at);
     Ok(Reply::deleted())
 }
 
 pub(crate) static SSH_KEY: Kind = Kind {
-    create: Guard::Everybody,
-    change: Guard::Everybody,
-    fields: &[Field::text("key").required().faults(ssh_faults)],
+    create: Guard::AnyUser,
+    change: Guard::AnyUser,
+    fields: &[Field::text("key")
+        .required()
+        .validation_errors(ssh_key_errors)],
     created: 201,
     fixed: r#"{"keysource": ""}"#,
-    operations: &[all("POST", "import", Guard::Everybody, import)],
-    may: |_, user, key, act| match act {
-        Act::List | Act::Delete if !is_own(user, key) => {
+    operations: &[all("POST", "import", Guard::AnyUser, import)],
+    permits: |_, user, key, act| match act {
+        Action::List | Action::Delete if !is_own(user, key) => {
             let text = "Can't delete a key you don't own.";
             Err(Reply::handler_utf8(403, text))
         }
         _ => Ok(()),
     },
     check: |state, draft| check(state, draft, &SSH_KEY),
-    show: show_new,
+    render: render_new_key,
     ..Kind::new(
         "account/prefs/sshkeys/",
         &["account/prefs/sshkeys/{id}/"],
@@ -139,17 +145,19 @@ pub(crate) static SSH_KEY: Kind = Kind {
 };
 
 pub(crate) static SSL_KEY: Kind = Kind {
-    create: Guard::Everybody,
-    change: Guard::Everybody,
-    fields: &[Field::text("key").required().faults(ssl_faults)],
+    create: Guard::AnyUser,
+    change: Guard::AnyUser,
+    fields: &[Field::text("key")
+        .required()
+        .validation_errors(ssl_key_errors)],
     created: 201,
-    may: |_, user, key, act| match act {
+    permits: |_, user, key, act| match act {
         _ if is_own(user, key) => Ok(()),
-        Act::Delete => Err(Reply::page(403, "Can't delete a key you don't own.")),
+        Action::Delete => Err(Reply::page(403, "Can't delete a key you don't own.")),
         _ => Err(Reply::page(403, "Can't get a key you don't own.")),
     },
     check: |state, draft| check(state, draft, &SSL_KEY),
-    show: show_new,
+    render: render_new_key,
     ..Kind::new(
         "account/prefs/sslkeys/",
         &["account/prefs/sslkeys/{id}/"],
@@ -162,7 +170,7 @@ fn is_own(user: &User, key: &Value) -> bool {
     key["_user"] == user.name.as_str()
 }
 
-fn ssh_faults(key: &str) -> Vec<String> {
+fn ssh_key_errors(key: &str) -> Vec<String> {
     let parts: Vec<&str> = key.split_whitespace().collect();
     let is_known = ["ssh-", "ecdsa-sha2-", "sk-"]
         .iter()
@@ -173,7 +181,7 @@ fn ssh_faults(key: &str) -> Vec<String> {
     )
 }
 
-fn ssl_faults(key: &str) -> Vec<String> {
+fn ssl_key_errors(key: &str) -> Vec<String> {
     let is_certificate =
         key.contains("-----BEGIN CERTIFICATE-----") && key.contains("-----END CERTIFICATE-----");
     fault(is_certificate, "Invalid SSL key.")
@@ -181,27 +189,27 @@ fn ssl_faults(key: &str) -> Vec<String> {
 
 fn check(state: &State, draft: &mut Draft, kind: &Kind) {
     // Keys are stored verbatim, including line endings.
-    let key = draft.said("key").unwrap_or_default().to_owned();
+    let key = draft.submitted_value("key").unwrap_or_default().to_owned();
     draft.object["key"] = key.into();
     let user = draft.call.user.as_ref().map(|user| user.name.as_str());
     draft.object["_user"] = user.into();
     let same = |other: &Value| {
         other["key"] == draft.object["key"] && other["_user"] == draft.object["_user"]
     };
-    if !draft.is_wrong("key") && state.all(kind).iter().any(same) {
-        draft.refuse("__all__", "This key has already been added for this user.");
+    if !draft.is_invalid("key") && state.all(kind).iter().any(same) {
+        draft.reject("__all__", "This key has already been added for this user.");
     }
 }
 
 /// The response for a new key has only `id` and `key`.
-fn show_new(_state: &State, key: &mut Value, showing: Showing) {
-    if let (Showing::Saved, Some(fields)) = (showing, key.as_object_mut()) {
+fn render_new_key(_state: &State, key: &mut Value, render_context: RenderContext) {
+    if let (RenderContext::Saved, Some(fields)) = (render_context, key.as_object_mut()) {
         fields.retain(|name, _| ["id", "key"].contains(&name.as_str()));
     }
 }
 
 /// `op=import` always fails, because the region has no internet access.
-fn import(_state: &mut State, call: &Call) -> Answer {
+fn import(_state: &mut State, call: &Call) -> HandlerResult {
     let Some(source) = call.form.get("keysource") else {
         let text =
             "Importing SSH keys failed. Input needs to be in protocol:auth_id or auth_id format.";

@@ -5,36 +5,36 @@ use std::net::IpAddr;
 use ipnet::IpNet;
 use serde_json::{Value, json};
 
-use super::answer_list;
 use super::field::mac;
 use super::kind::{Guard, Kind, all};
+use super::list_response;
 use crate::call::Call;
 use crate::node::Kind as NodeKind;
-use crate::reply::{Answer, Reply};
+use crate::reply::{HandlerResult, Reply};
 use crate::state::State;
 
 pub(crate) static DISCOVERY: Kind = Kind {
     keys: &["discovery_id"],
     numbered: false,
     operations: &[
-        all("GET", "", Guard::Everybody, |state, _| {
+        all("GET", "", Guard::AnyUser, |state, _| {
             list(state, false, false)
         }),
-        all("GET", "by_unknown_mac", Guard::Everybody, |state, _| {
+        all("GET", "by_unknown_mac", Guard::AnyUser, |state, _| {
             list(state, true, false)
         }),
-        all("GET", "by_unknown_ip", Guard::Everybody, |state, _| {
+        all("GET", "by_unknown_ip", Guard::AnyUser, |state, _| {
             list(state, false, true)
         }),
         all(
             "GET",
             "by_unknown_ip_and_mac",
-            Guard::Everybody,
+            Guard::AnyUser,
             |state, _| list(state, true, true),
         ),
-        all("POST", "clear", Guard::Everybody, clear),
-        all("POST", "clear_by_mac_and_ip", Guard::Everybody, clear_one),
-        all("POST", "scan", Guard::Everybody, scan),
+        all("POST", "clear", Guard::AnyUser, clear),
+        all("POST", "clear_by_mac_and_ip", Guard::AnyUser, clear_one),
+        all("POST", "scan", Guard::AnyUser, scan),
     ],
     ..Kind::new(
         "discovery/",
@@ -45,7 +45,7 @@ pub(crate) static DISCOVERY: Kind = Kind {
 };
 
 /// Lists discoveries, newest first. Optionally omits those whose MAC or IP address belongs to a node.
-fn list(state: &State, unknown_mac: bool, unknown_ip: bool) -> Answer {
+fn list(state: &State, unknown_mac: bool, unknown_ip: bool) -> HandlerResult {
     let is_known = |found: &Value| {
         let text = |field: &str| found[field].as_str().unwrap_or_default();
         let mut nodes = state.nodes.iter();
@@ -64,7 +64,7 @@ fn list(state: &State, unknown_mac: bool, unknown_ip: bool) -> Answer {
         .filter(|found| !is_known(found))
         .collect();
     found.sort_by_key(|found| std::cmp::Reverse(found["last_seen"].as_str()));
-    Ok(answer_list(state, &DISCOVERY, &found))
+    Ok(list_response(state, &DISCOVERY, &found))
 }
 
 fn check_admin(call: &Call) -> Result<(), Reply> {
@@ -76,7 +76,7 @@ fn check_admin(call: &Call) -> Result<(), Reply> {
 }
 
 /// `op=clear`. Clearing only mDNS data removes the hostnames.
-fn clear(state: &mut State, call: &Call) -> Answer {
+fn clear(state: &mut State, call: &Call) -> HandlerResult {
     let (everything, names) = (call.flag("all")?, call.flag("mdns")?);
     let neighbours = call.flag("neighbours")?;
     check_admin(call)?;
@@ -94,7 +94,7 @@ fn clear(state: &mut State, call: &Call) -> Answer {
     Ok(Reply::deleted())
 }
 
-fn clear_one(state: &mut State, call: &Call) -> Answer {
+fn clear_one(state: &mut State, call: &Call) -> HandlerResult {
     let (ip, address) = (call.form.needed("ip")?, call.form.needed("mac")?);
     check_admin(call)?;
     let address = mac(address).unwrap_or_default();
@@ -108,7 +108,7 @@ fn clear_one(state: &mut State, call: &Call) -> Answer {
 }
 
 /// `op=scan`: no rack controller is connected.
-fn scan(state: &mut State, call: &Call) -> Answer {
+fn scan(state: &mut State, call: &Call) -> HandlerResult {
     if call.form.get("cidr").is_none() && !call.flag("force")? {
         let text = "Bad request: scanning all subnets is not allowed unless force=True is specified.\n\n\
             **WARNING: This will scan ALL networks attached to MAAS rack controllers.\n\

@@ -8,29 +8,29 @@ use serde_json::{Value, json};
 use super::address;
 use super::domain;
 use super::field::{Empty, Field};
-use super::kind::{Guard, Kind, Showing, all};
+use super::kind::{Guard, Kind, RenderContext, all};
 use super::kinds::DOMAIN;
-use super::{Draft, answer_list, create_from, shown, visible};
+use super::{Draft, create_from, list_response, rendered, visible};
 use crate::call::{Call, last};
-use crate::reply::{Answer, Reply};
+use crate::reply::{HandlerResult, Reply};
 use crate::state::{State, items};
 
 const TTL: i64 = (1 << 31) - 1;
 
 pub(crate) static DNS_RESOURCE: Kind = Kind {
-    change: Guard::Rights,
+    change: Guard::AdminAfterLookup,
     fields: &[
-        Field::text("name").required().longest(191),
+        Field::text("name").required().max_length(191),
         Field::object("domain", &DOMAIN, "id").required(),
         Field::number("address_ttl", 0, TTL).empty(Empty::Null),
     ],
     fixed: r#"{"_addresses": []}"#,
-    operations: &[all("GET", "", Guard::Everybody, list)],
+    operations: &[all("GET", "", Guard::AnyUser, list)],
     prepare,
     check,
     saved,
     delete,
-    show,
+    render,
     ..Kind::new(
         "dnsresources/",
         &["dnsresources/{id}/"],
@@ -40,17 +40,17 @@ pub(crate) static DNS_RESOURCE: Kind = Kind {
 };
 
 pub(crate) static DNS_RECORD: Kind = Kind {
-    change: Guard::Rights,
+    change: Guard::AdminAfterLookup,
     fields: &[
         Field::number("ttl", 0, TTL).empty(Empty::Null),
         Field::text("rrtype")
             .required()
-            .longest(8)
-            .faults(type_faults),
+            .max_length(8)
+            .validation_errors(record_type_errors),
         Field::text("rrdata").required(),
     ],
     operations: &[
-        all("GET", "", Guard::Everybody, list_records),
+        all("GET", "", Guard::AnyUser, list_records),
         all("POST", "", Guard::Admin, create_record),
     ],
     check: check_record,
@@ -70,7 +70,7 @@ const TYPES: [&str; 6] = ["SSHFP", "CNAME", "MX", "TXT", "NS", "SRV"];
 /// Splits an FQDN into name and domain. The name of the domain itself is `@`. For SRV records, MAAS takes three labels
 /// as the name: `_sip._tcp.voip` in `example.com`.
 fn split(state: &State, fqdn: &str, rrtype: Option<&str>) -> (String, String) {
-    if state.one(&DOMAIN, "name", fqdn).is_some() {
+    if state.find_by(&DOMAIN, "name", fqdn).is_some() {
         return ("@".to_owned(), fqdn.to_owned());
     }
     let labels = if rrtype == Some("SRV") { 3 } else { 1 };
@@ -83,43 +83,43 @@ fn split(state: &State, fqdn: &str, rrtype: Option<&str>) -> (String, String) {
 
 /// Returns the index of the domain with this name or ID.
 fn domain(state: &State, wanted: &str) -> Result<usize, Reply> {
-    state.seek(&DOMAIN, &[wanted.to_owned()])
+    state.resolve_path(&DOMAIN, &[wanted.to_owned()])
 }
 
 /// Accepts either `fqdn`, or `name` and `domain`.
 pub(crate) fn prepare(state: &State, draft: &mut Draft) -> Result<(), Reply> {
-    if draft.said("name").is_none()
-        && draft.said("domain").is_none()
-        && let Some(fqdn) = draft.said("fqdn").map(str::to_owned)
+    if draft.submitted_value("name").is_none()
+        && draft.submitted_value("domain").is_none()
+        && let Some(fqdn) = draft.submitted_value("fqdn").map(str::to_owned)
     {
         let (name, domain) = split(state, &fqdn, None);
         if name.contains('_') {
             // MAAS fails to parse the label, and then looks up an empty domain name.
-            return Err(Reply::no_such(DOMAIN.model));
+            return Err(Reply::not_found(DOMAIN.model));
         }
-        draft.say("name", &name);
-        draft.say("domain", &domain);
+        draft.set_submitted("name", &name);
+        draft.set_submitted("domain", &domain);
     }
-    if let Some(wanted) = draft.said("domain").map(str::to_owned) {
+    if let Some(wanted) = draft.submitted_value("domain").map(str::to_owned) {
         let at = domain(state, &wanted)?;
         let id = state.all(&DOMAIN)[at]["id"].to_string();
-        draft.say("domain", &id);
+        draft.set_submitted("domain", &id);
     }
     Ok(())
 }
 
 pub(crate) fn check(state: &State, draft: &mut Draft) {
     let name = draft.text("name").to_owned();
-    if let Some(addresses) = draft.said("ip_addresses").map(str::to_owned) {
+    if let Some(addresses) = draft.submitted_value("ip_addresses").map(str::to_owned) {
         let is_label = |c: char| c.is_ascii_alphanumeric() || c == '-';
         if !["", "@", "*"].contains(&name.as_str()) && !name.chars().all(is_label) {
-            draft.refuse("__all__", &format!("Invalid dnsresource name: {name}."));
+            draft.reject("__all__", &format!("Invalid dnsresource name: {name}."));
         }
         let addresses: Vec<&str> = addresses.split_whitespace().collect();
         let is_known = |text: &&str| text.parse::<IpAddr>().is_ok() || text.parse::<u64>().is_ok();
         if let Some(bad) = addresses.iter().find(|text| !is_known(text)) {
             let message = format!("failed to detect a valid IP address from '{bad}'");
-            draft.refuse_late(Reply::error(500, &message));
+            draft.reject_after_validation(Reply::error(500, &message));
         }
         draft.object["_addresses"] = json!(addresses);
         let user = draft.call.user().map_or("", |user| &user.name);
@@ -129,8 +129,8 @@ pub(crate) fn check(state: &State, draft: &mut Draft) {
         other["name"] == name.as_str() && other["domain"]["id"] == draft.object["domain"]["id"]
     };
     let is_taken = draft.is_new() && state.all(&DNS_RESOURCE).iter().any(taken);
-    if is_taken && !draft.is_wrong("__all__") {
-        draft.refuse("__all__", "Labels must be unique within their zone.");
+    if is_taken && !draft.is_invalid("__all__") {
+        draft.reject("__all__", "Labels must be unique within their zone.");
     }
 }
 
@@ -142,13 +142,13 @@ pub(crate) fn saved(state: &mut State, _old: Option<&Value>, resource: &Value) {
             address::add(state, ip, resource["_user"].as_str().unwrap_or_default());
         }
     }
-    recount(state);
+    update_record_counts(state);
 }
 
 /// Deletes a resource and its records. Its addresses stay reserved until they are released.
 pub(crate) fn delete(state: &mut State, resource: &Value) -> Result<(), Reply> {
     remove(state, resource);
-    recount(state);
+    update_record_counts(state);
     Ok(())
 }
 
@@ -171,11 +171,11 @@ fn fqdn(resource: &Value) -> String {
     }
 }
 
-pub(crate) fn show(state: &State, resource: &mut Value, _showing: Showing) {
+pub(crate) fn render(state: &State, resource: &mut Value, _render_context: RenderContext) {
     let records = state.all(&DNS_RECORD).iter();
     let records: Vec<Value> = records
         .filter(|record| record["_resource"] == resource["id"])
-        .map(|record| shown(state, &DNS_RECORD, record, Showing::Embedded))
+        .map(|record| rendered(state, &DNS_RECORD, record, RenderContext::Embedded))
         .collect();
     let addresses = items(&resource["_addresses"]).iter();
     let addresses: Vec<Value> = addresses
@@ -188,7 +188,7 @@ pub(crate) fn show(state: &State, resource: &mut Value, _showing: Showing) {
 }
 
 /// Updates each domain's `resource_record_count`.
-fn recount(state: &mut State) {
+fn update_record_counts(state: &mut State) {
     for at in 0..state.all(&DOMAIN).len() {
         let mut domain = state.all(&DOMAIN)[at].clone();
         let resources = state.all(&DNS_RESOURCE).iter();
@@ -224,16 +224,16 @@ pub(crate) fn name_address(state: &mut State, hostname: &str, ip: &str) -> Resul
             (hostname, default.unwrap_or_default())
         }
     };
-    let at = named(state, name, at);
+    let at = find_or_create_resource(state, name, at);
     if let Some(addresses) = state.all_mut(&DNS_RESOURCE)[at]["_addresses"].as_array_mut() {
         addresses.push(ip.into());
     }
-    recount(state);
+    update_record_counts(state);
     Ok(())
 }
 
 /// The resource with this name in a domain, made if there is none.
-fn named(state: &mut State, name: &str, domain: usize) -> usize {
+fn find_or_create_resource(state: &mut State, name: &str, domain: usize) -> usize {
     let domain = state.all(&DOMAIN)[domain].clone();
     let found = state
         .all(&DNS_RESOURCE)
@@ -241,7 +241,7 @@ fn named(state: &mut State, name: &str, domain: usize) -> usize {
         .position(|resource| resource["name"] == name && resource["domain"]["id"] == domain["id"]);
     found.unwrap_or_else(|| {
         let mut resource = json!({
-            "name": name, "domain": domain, "address_ttl": null, "_addresses": [], "id": state.next_number(DNS_RESOURCE.store),
+            "name": name, "domain": domain, "address_ttl": null, "_addresses": [], "id": state.allocate_id(DNS_RESOURCE.store),
         });
         resource["resource_uri"] = DNS_RESOURCE.uri(&resource).into();
         state.all_mut(&DNS_RESOURCE).push(resource);
@@ -257,11 +257,11 @@ pub(crate) fn set_addresses(
 ) -> Result<(), Reply> {
     let (name, of_domain) = split(state, fqdn, None);
     let domain = domain(state, &of_domain)?;
-    let at = named(state, &name, domain);
+    let at = find_or_create_resource(state, &name, domain);
     let resource = &mut state.all_mut(&DNS_RESOURCE)[at];
     resource["_addresses"] = json!(addresses);
     resource["_is_palettes"] = true.into();
-    recount(state);
+    update_record_counts(state);
     Ok(())
 }
 
@@ -281,11 +281,11 @@ pub(crate) fn forget_address(state: &mut State, ip: &str) {
     for orphan in orphans {
         remove(state, &orphan);
     }
-    recount(state);
+    update_record_counts(state);
 }
 
 /// Filters DNS objects by the query's `name`, `domain` or `fqdn`, and sorts them.
-fn wanted<'s>(
+fn filter_by_name<'s>(
     state: &State,
     call: &Call,
     mut found: Vec<&'s Value>,
@@ -313,9 +313,9 @@ fn wanted<'s>(
 }
 
 /// `GET dnsresources/`. With `all`, includes the implicit records of machines.
-pub(crate) fn list(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn list(state: &mut State, call: &Call) -> HandlerResult {
     let rrtype = last(&call.query, "rrtype").map(str::to_uppercase);
-    let mut found = wanted(
+    let mut found = filter_by_name(
         state,
         call,
         visible(state, &DNS_RESOURCE, call)?,
@@ -332,14 +332,14 @@ pub(crate) fn list(state: &mut State, call: &Call) -> Answer {
     }
     let mut found: Vec<Value> = found
         .into_iter()
-        .map(|resource| shown(state, &DNS_RESOURCE, resource, Showing::InList))
+        .map(|resource| rendered(state, &DNS_RESOURCE, resource, RenderContext::InList))
         .collect();
-    if call.asks("all")? {
+    if call.query_flag("all")? {
         let is_address = rrtype.is_none_or(|rrtype| rrtype == "A");
         found.splice(
             0..0,
             if is_address {
-                implicit(state, call)
+                implicit_records(state, call)
             } else {
                 Vec::new()
             },
@@ -350,7 +350,7 @@ pub(crate) fn list(state: &mut State, call: &Call) -> Answer {
 
 /// The address records that the DNS server receives: machines' hostnames, then their other NICs, then records that
 /// users created.
-fn implicit(state: &State, call: &Call) -> Vec<Value> {
+fn implicit_records(state: &State, call: &Call) -> Vec<Value> {
     let asked = |name: &str| last(&call.query, name);
     let is_asked = |label: &str, domain: &str| {
         asked("name").is_none_or(|name| name == label)
@@ -383,7 +383,7 @@ fn implicit(state: &State, call: &Call) -> Vec<Value> {
                     "id": -1, "fqdn": format!("{label}.{domain}"), "address_ttl": null, "ip_addresses": null,
                     "resource_uri": "/MAAS/api/2.0/dnsresources/-1/",
                     "resource_records": [{
-                        "system_id": machine.system_id(), "node_type": 0, "user_id": owner.and_then(|name| state.user_number(name)),
+                        "system_id": machine.system_id(), "node_type": 0, "user_id": owner.and_then(|name| state.user_id(name)),
                         "dnsresource_id": null, "ttl": null, "rrtype": "A", "rrdata": ip, "dnsdata_id": null,
                     }],
                 }));
@@ -401,7 +401,7 @@ fn implicit(state: &State, call: &Call) -> Vec<Value> {
         let records = addresses.map(|ip| {
             let owner = address::known(state, &ip).map(|known| text(&known["owner"]["username"]));
             json!({
-                "system_id": null, "node_type": null, "user_id": owner.and_then(|name| state.user_number(&name)),
+                "system_id": null, "node_type": null, "user_id": owner.and_then(|name| state.user_id(&name)),
                 "dnsresource_id": resource["id"], "ttl": resource["address_ttl"],
                 "rrtype": if ip.contains(':') { "AAAA" } else { "A" }, "rrdata": ip, "dnsdata_id": null,
             })
@@ -418,28 +418,32 @@ fn implicit(state: &State, call: &Call) -> Vec<Value> {
 }
 
 /// `GET dnsresourcerecords/`
-fn list_records(state: &mut State, call: &Call) -> Answer {
+fn list_records(state: &mut State, call: &Call) -> HandlerResult {
     let resource = |record: &Value| {
         let resources = state.all(&DNS_RESOURCE).iter();
         let mut resources = resources.filter(|resource| resource["id"] == record["_resource"]);
         resources.next().cloned().unwrap_or_default()
     };
-    let mut found = wanted(state, call, visible(state, &DNS_RECORD, call)?, resource)?;
+    let mut found = filter_by_name(state, call, visible(state, &DNS_RECORD, call)?, resource)?;
     if let Some(rrtype) = last(&call.query, "rrtype") {
         found.retain(|record| record["rrtype"] == rrtype);
     }
-    Ok(answer_list(state, &DNS_RECORD, &found))
+    Ok(list_response(state, &DNS_RECORD, &found))
 }
 
 /// `POST dnsresourcerecords/`. Creates the DNS resource if it does not exist.
-fn create_record(state: &mut State, call: &Call) -> Answer {
+fn create_record(state: &mut State, call: &Call) -> HandlerResult {
     for field in ["rrtype", "rrdata"] {
         if call.form.get(field).is_none() {
             return Err(Reply::error(400, &format!("{field} must be provided.")));
         }
     }
-    let said = |field: &str| call.form.get(field).map(str::to_owned);
-    let (name, of_domain) = match (said("name"), said("domain"), said("fqdn")) {
+    let submitted_value = |field: &str| call.form.get(field).map(str::to_owned);
+    let (name, of_domain) = match (
+        submitted_value("name"),
+        submitted_value("domain"),
+        submitted_value("fqdn"),
+    ) {
         (None, None, Some(fqdn)) => {
             let (name, domain) = split(state, &fqdn, call.form.get("rrtype"));
             (Some(name), Some(domain))
@@ -469,11 +473,11 @@ fn create_record(state: &mut State, call: &Call) -> Answer {
     match create_from(state, &DNS_RECORD, call, fields) {
         Ok(at) => {
             let record = &state.all(&DNS_RECORD)[at];
-            Ok(Reply::json(&shown(
+            Ok(Reply::json(&rendered(
                 state,
                 &DNS_RECORD,
                 record,
-                Showing::Saved,
+                RenderContext::Saved,
             )))
         }
         Err(refusal) => {
@@ -485,7 +489,7 @@ fn create_record(state: &mut State, call: &Call) -> Answer {
     }
 }
 
-fn type_faults(rrtype: &str) -> Vec<String> {
+fn record_type_errors(rrtype: &str) -> Vec<String> {
     let rrtype = rrtype.to_uppercase();
     super::field::fault(
         TYPES.contains(&rrtype.as_str()),
@@ -495,7 +499,7 @@ fn type_faults(rrtype: &str) -> Vec<String> {
 
 fn check_record(state: &State, draft: &mut Draft) {
     if let Some(resource) = draft
-        .said("_resource")
+        .submitted_value("_resource")
         .and_then(|id| id.parse::<u64>().ok())
     {
         draft.object["_resource"] = resource.into();
@@ -508,11 +512,11 @@ fn check_record(state: &State, draft: &mut Draft) {
         .iter()
         .find(|resource| resource["id"] == id);
     draft.object["fqdn"] = resource.map(fqdn).into();
-    if draft.is_wrong("rrtype") || draft.is_wrong("rrdata") {
+    if draft.is_invalid("rrtype") || draft.is_invalid("rrdata") {
         return;
     }
-    if let Some(fault) = data_fault(&rrtype, draft.text("rrdata")) {
-        draft.refuse("__all__", &fault);
+    if let Some(fault) = record_data_error(&rrtype, draft.text("rrdata")) {
+        draft.reject("__all__", &fault);
     } else if draft.is_new() {
         let records = state.all(&DNS_RECORD).iter();
         let others: Vec<&Value> = records.filter(|record| record["_resource"] == id).collect();
@@ -522,16 +526,16 @@ fn check_record(state: &State, draft: &mut Draft) {
         let has_others = others.iter().any(|record| record["rrtype"] != "CNAME") || has_addresses;
         if (rrtype == "CNAME" && has_others) || (rrtype != "CNAME" && has_cname) {
             let message = "CNAME records for a name cannot coexist with non-CNAME records.";
-            draft.refuse("__all__", message);
+            draft.reject("__all__", message);
         } else if rrtype == "CNAME" && has_cname {
             let message = "Only one CNAME can be associated with a name.";
-            draft.refuse("__all__", message);
+            draft.reject("__all__", message);
         }
     }
 }
 
 /// Returns the validation error for a record's data, if any.
-fn data_fault(rrtype: &str, data: &str) -> Option<String> {
+fn record_data_error(rrtype: &str, data: &str) -> Option<String> {
     let words: Vec<&str> = data.split_whitespace().collect();
     let is_port = |word: &&&str| word.parse::<u16>().is_ok();
     let (numbers, message) = match rrtype {
@@ -548,16 +552,16 @@ fn data_fault(rrtype: &str, data: &str) -> Option<String> {
             2,
             "Invalid SSHFP: Should be '<algorithm> <fptype> <fingerprint>'.",
         ),
-        "NS" => return domain::name_faults(data).into_iter().next(),
+        "NS" => return domain::name_errors(data).into_iter().next(),
         _ => return None,
     };
-    let fine =
+    let is_valid =
         words.len() == numbers + 1 && words[..numbers].iter().filter(is_port).count() == numbers;
-    (!fine).then(|| message.to_owned())
+    (!is_valid).then(|| message.to_owned())
 }
 
 fn record_saved(state: &mut State, _old: Option<&Value>, _record: &Value) {
-    recount(state);
+    update_record_counts(state);
 }
 
 /// Deletes a record, and also its resource if no records or addresses remain.
@@ -578,6 +582,6 @@ fn delete_record(state: &mut State, record: &Value) -> Result<(), Reply> {
     if let Some(resource) = resource {
         state.delete(&DNS_RESOURCE, &resource)?;
     }
-    recount(state);
+    update_record_counts(state);
     Ok(())
 }

@@ -3,29 +3,29 @@
 use serde_json::{Value, json};
 
 use super::field::{Empty, Field, Form};
-use super::kind::{Guard, Kind, Showing, all, one};
+use super::kind::{Guard, Kind, RenderContext, all, one};
 use super::kinds::DNS_RESOURCE;
 use super::{Draft, answer};
 use crate::call::Call;
-use crate::reply::{Answer, Reply};
+use crate::reply::{HandlerResult, Reply};
 use crate::state::State;
 
 pub(crate) static DOMAIN: Kind = Kind {
     keys: &["id", "name"],
-    change: Guard::Rights,
+    change: Guard::AdminAfterLookup,
     fields: &[
         Field::text("name")
             .required()
-            .longest(256)
-            .faults(name_faults)
+            .max_length(256)
+            .validation_errors(name_errors)
             .unique("Name"),
-        Field::of("authoritative", Form::Maybe).default("true"),
+        Field::of("authoritative", Form::NullableFlag).default("true"),
         Field::number("ttl", 1, 604_800).empty(Empty::Null),
     ],
     fixed: r#"{"resource_record_count": 0, "is_default": false}"#,
     operations: &[
         all("POST", "set_serial", Guard::Admin, set_serial),
-        one("POST", "set_default", Guard::Rights, set_default),
+        one("POST", "set_default", Guard::AdminAfterLookup, set_default),
     ],
     check,
     delete,
@@ -33,36 +33,36 @@ pub(crate) static DOMAIN: Kind = Kind {
 };
 
 /// Validates a domain name, first as a whole and then by label.
-pub(crate) fn name_faults(name: &str) -> Vec<String> {
-    let mut faults = Vec::new();
+pub(crate) fn name_errors(name: &str) -> Vec<String> {
+    let mut validation_errors = Vec::new();
     let allowed = |c: char| c.is_ascii_alphanumeric() || c == '-';
     if name.len() > 255 {
-        faults.push("Domain name length cannot exceed 255 characters.".to_owned());
+        validation_errors.push("Domain name length cannot exceed 255 characters.".to_owned());
     } else if !name.chars().all(|c| allowed(c) || c == '.') {
-        faults.push("Domain name contains invalid characters.".to_owned());
+        validation_errors.push("Domain name contains invalid characters.".to_owned());
     }
     let labels: Vec<&str> = name.strip_suffix('.').unwrap_or(name).split('.').collect();
     let bad = |label: &&&str| !label.chars().all(allowed);
     let has_loose_end =
         |label: &&str| label.is_empty() || label.starts_with('-') || label.ends_with('-');
-    if faults.is_empty() && labels.iter().any(has_loose_end) {
-        faults.push(format!("Invalid domain name: {name}."));
+    if validation_errors.is_empty() && labels.iter().any(has_loose_end) {
+        validation_errors.push(format!("Invalid domain name: {name}."));
     }
     if let Some(label) = labels.iter().find(bad) {
-        faults.push(format!("Label contains disallowed characters: '{label}'."));
+        validation_errors.push(format!("Label contains disallowed characters: '{label}'."));
     } else if let Some(label) = labels
         .iter()
         .find(|label| label.starts_with('-') || label.ends_with('-'))
     {
-        faults.push(format!("Label cannot start or end with hyphen: '{label}'."));
+        validation_errors.push(format!("Label cannot start or end with hyphen: '{label}'."));
     } else if let Some(label) = labels.iter().find(|label| label.len() > 63) {
-        faults.push(format!(
+        validation_errors.push(format!(
             "Label is too long: '{label}'. Maximum allowed is 63 characters."
         ));
     } else if labels.contains(&"") {
-        faults.push("DNS name contains an empty label.".to_owned());
+        validation_errors.push("DNS name contains an empty label.".to_owned());
     }
-    faults
+    validation_errors
 }
 
 /// Strips a trailing dot, and rejects forwarders on an authoritative domain.
@@ -70,10 +70,10 @@ pub(crate) fn check(_state: &State, draft: &mut Draft) {
     if let Some(name) = draft.text("name").strip_suffix('.').map(str::to_owned) {
         draft.object["name"] = name.into();
     }
-    let servers = draft.said("forward_dns_servers");
+    let servers = draft.submitted_value("forward_dns_servers");
     if draft.object["authoritative"] == true && servers.is_some_and(|text| !text.is_empty()) {
         let message = "a domain cannot be both authoritative and have forward dns servers";
-        draft.refuse("__all__", message);
+        draft.reject("__all__", message);
     }
 }
 
@@ -106,7 +106,7 @@ pub(crate) fn delete(state: &mut State, domain: &Value) -> Result<(), Reply> {
 }
 
 /// `op=set_default`
-fn set_default(state: &mut State, _call: &Call, at: usize) -> Answer {
+fn set_default(state: &mut State, _call: &Call, at: usize) -> HandlerResult {
     for other in 0..state.all(&DOMAIN).len() {
         let mut domain = state.all(&DOMAIN)[other].clone();
         let is_default = other == at;
@@ -115,11 +115,11 @@ fn set_default(state: &mut State, _call: &Call, at: usize) -> Answer {
             state.put(&DOMAIN, other, domain);
         }
     }
-    Ok(answer(state, &DOMAIN, at, Showing::Saved))
+    Ok(answer(state, &DOMAIN, at, RenderContext::Saved))
 }
 
 /// `op=set_serial`: the serial number is never shown.
-fn set_serial(_state: &mut State, call: &Call) -> Answer {
+fn set_serial(_state: &mut State, call: &Call) -> HandlerResult {
     const HIGHEST: i64 = (1 << 32) - 1;
     let message = match call.form.get("serial").map(str::parse::<i64>) {
         None => "Missing parameter".to_owned(),

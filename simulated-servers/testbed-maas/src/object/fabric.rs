@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use super::field::{Empty, Field, model_name};
 use super::given_name;
-use super::kind::{Guard, Kind, Showing};
+use super::kind::{Guard, Kind, RenderContext};
 use super::kinds::{SUBNET, VLAN};
 use super::{Draft, embedded};
 use crate::reply::Reply;
@@ -12,28 +12,28 @@ use crate::state::State;
 
 pub(crate) static FABRIC: Kind = Kind {
     keys: &["id", "name"],
-    change: Guard::Rights,
+    change: Guard::AdminAfterLookup,
     fields: &[
         Field::text("name")
-            .empty(Empty::Same)
-            .longest(256)
-            .faults(name_faults)
+            .empty(Empty::Unchanged)
+            .max_length(256)
+            .validation_errors(name_errors)
             .unique("Name"),
         Field::text("class_type")
             .default("null")
-            .empty(Empty::Same)
-            .longest(256)
-            .faults(model_name),
+            .empty(Empty::Unchanged)
+            .max_length(256)
+            .validation_errors(model_name),
     ],
     check,
     saved,
     delete,
-    show,
+    render,
     ..Kind::new("fabrics/", &["fabrics/{id}/"], "Fabric", "Fabric")
 };
 
-pub(crate) fn name_faults(name: &str) -> Vec<String> {
-    given_name::faults(name, "fabric")
+pub(crate) fn name_errors(name: &str) -> Vec<String> {
+    given_name::validation_errors(name, "fabric")
 }
 
 pub(crate) fn check(_state: &State, draft: &mut Draft) {
@@ -49,7 +49,7 @@ pub(crate) fn saved(state: &mut State, old: Option<&Value>, new: &Value) {
             .iter()
             .find(|fabric| fabric["id"] == new["id"])
             .map(|fabric| fabric["name"].clone());
-        let id = state.next_number(VLAN.store);
+        let id = state.allocate_id(VLAN.store);
         let vlan = json!({
             "vid": 0, "mtu": 1500, "dhcp_on": false, "external_dhcp": null, "relay_vlan": null, "primary_rack": null,
             "secondary_rack": null, "fabric": name, "fabric_id": new["id"], "id": id, "space": "undefined",
@@ -94,7 +94,7 @@ pub(crate) fn delete(state: &mut State, fabric: &Value) -> Result<(), Reply> {
     Ok(())
 }
 
-pub(crate) fn show(state: &State, fabric: &mut Value, _showing: Showing) {
+pub(crate) fn render(state: &State, fabric: &mut Value, _render_context: RenderContext) {
     let vlans = state.all(&VLAN).iter();
     fabric["vlans"] = vlans
         .filter(|vlan| vlan["fabric_id"] == fabric["id"])

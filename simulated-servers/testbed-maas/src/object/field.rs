@@ -19,9 +19,9 @@ pub(crate) struct Field {
     pub(crate) default: &'static str,
     /// How an empty value is interpreted.
     pub(crate) empty: Empty,
-    pub(crate) longest: usize,
+    pub(crate) max_length: usize,
     /// Returns the validation errors for a value.
-    pub(crate) faults: fn(&str) -> Vec<String>,
+    pub(crate) validation_errors: fn(&str) -> Vec<String>,
     /// For a unique field, its label in the "already exists" message.
     pub(crate) unique: Option<&'static str>,
     /// Whether deleting the referenced object also deletes this object.
@@ -33,7 +33,7 @@ pub(crate) enum Form {
     Text,
     Flag,
     /// A nullable boolean. An unrecognized value is ignored.
-    Maybe,
+    NullableFlag,
     Number {
         least: i64,
         most: i64,
@@ -63,19 +63,19 @@ pub(crate) enum Empty {
     /// Store null.
     Null,
     /// Keep the current value.
-    Same,
+    Unchanged,
 }
 
 const REQUIRED: &str = "This field is required.";
-pub(crate) const NO_CHOICE: &str =
+pub(crate) const INVALID_CHOICE: &str =
     "Select a valid choice. That choice is not one of the available choices.";
 
 /// The error message for an unknown object, in a field that accepts names as well as IDs.
-pub(crate) fn no_such(wanted: &str) -> String {
+pub(crate) fn not_found(wanted: &str) -> String {
     if wanted.bytes().all(|digit| digit.is_ascii_digit()) {
         return format!("None found with id={wanted}.");
     }
-    NO_CHOICE.to_owned()
+    INVALID_CHOICE.to_owned()
 }
 
 impl Field {
@@ -86,8 +86,8 @@ impl Field {
             required: false,
             default,
             empty,
-            longest: usize::MAX,
-            faults: |_| Vec::new(),
+            max_length: usize::MAX,
+            validation_errors: |_| Vec::new(),
             unique: None,
             cascade: false,
         }
@@ -103,11 +103,11 @@ impl Field {
     }
 
     pub(crate) const fn number(name: &'static str, least: i64, most: i64) -> Self {
-        Self::new(name, Form::Number { least, most }, "null", Empty::Same)
+        Self::new(name, Form::Number { least, most }, "null", Empty::Unchanged)
     }
 
     pub(crate) const fn of(name: &'static str, form: Form) -> Self {
-        Self::new(name, form, "null", Empty::Same)
+        Self::new(name, form, "null", Empty::Unchanged)
     }
 
     pub(crate) const fn list(name: &'static str) -> Self {
@@ -115,7 +115,7 @@ impl Field {
     }
 
     pub(crate) const fn object(name: &'static str, kind: &'static Kind, key: &'static str) -> Self {
-        Self::new(name, Form::Object(kind, key), "null", Empty::Same)
+        Self::new(name, Form::Object(kind, key), "null", Empty::Unchanged)
     }
 
     pub(crate) const fn required(mut self) -> Self {
@@ -133,13 +133,16 @@ impl Field {
         self
     }
 
-    pub(crate) const fn longest(mut self, characters: usize) -> Self {
-        self.longest = characters;
+    pub(crate) const fn max_length(mut self, characters: usize) -> Self {
+        self.max_length = characters;
         self
     }
 
-    pub(crate) const fn faults(mut self, faults: fn(&str) -> Vec<String>) -> Self {
-        self.faults = faults;
+    pub(crate) const fn validation_errors(
+        mut self,
+        validation_errors: fn(&str) -> Vec<String>,
+    ) -> Self {
+        self.validation_errors = validation_errors;
         self
     }
 
@@ -165,7 +168,7 @@ impl Field {
             Form::Flag => {
                 return Ok(Some(form_bool(text).into()));
             }
-            Form::Maybe => {
+            Form::NullableFlag => {
                 return Ok(match text {
                     "true" | "True" | "1" => Some(true.into()),
                     "false" | "False" | "0" => Some(false.into()),
@@ -180,15 +183,15 @@ impl Field {
                 _ if self.required => Err(vec![REQUIRED.to_owned()]),
                 Empty::Text => Ok(Some("".into())),
                 Empty::Null => Ok(Some(Value::Null)),
-                Empty::Same => Ok(None),
+                Empty::Unchanged => Ok(None),
             };
         }
         let value = self.value(state, text).map_err(|fault| vec![fault])?;
-        let faults = (self.faults)(text);
-        if faults.is_empty() {
+        let validation_errors = (self.validation_errors)(text);
+        if validation_errors.is_empty() {
             Ok(Some(value))
         } else {
-            Err(faults)
+            Err(validation_errors)
         }
     }
 
@@ -225,18 +228,18 @@ impl Field {
                 .ok_or_else(|| format!("'{text}' is not a valid MAC address.")),
             Form::Json => serde_json::from_str(text).map_err(|_| "Enter a valid JSON.".to_owned()),
             Form::Object(kind, key) => state
-                .one(kind, key, text)
+                .find_by(kind, key, text)
                 .map(|at| super::embedded(state, kind, &state.all(kind)[at]))
                 .ok_or_else(|| match key.is_empty() {
-                    true => no_such(text),
-                    false => NO_CHOICE.to_owned(),
+                    true => not_found(text),
+                    false => INVALID_CHOICE.to_owned(),
                 }),
-            Form::Text | Form::Flag | Form::Maybe | Form::List => {
+            Form::Text | Form::Flag | Form::NullableFlag | Form::List => {
                 let length = text.chars().count();
-                if length > self.longest {
+                if length > self.max_length {
                     return Err(format!(
                         "Ensure this value has at most {} characters (it has {length}).",
-                        self.longest
+                        self.max_length
                     ));
                 }
                 Ok(text.into())
@@ -303,12 +306,13 @@ pub(crate) fn mac(text: &str) -> Option<String> {
 /// Names of zones, pools and the like: letters of any script, digits, spaces, dashes and underscores, no space or dash first.
 pub(crate) fn model_name(text: &str) -> Vec<String> {
     let is_word = |c: char| c.is_alphanumeric() || c == '_';
-    let fine = text.chars().all(|c| is_word(c) || " -".contains(c)) && text.starts_with(is_word);
-    fault(fine, "Enter a valid value.")
+    let is_valid =
+        text.chars().all(|c| is_word(c) || " -".contains(c)) && text.starts_with(is_word);
+    fault(is_valid, "Enter a valid value.")
 }
 
 /// Validates a URL with an optional scheme. The host must be an IP address, `localhost` or a qualified name.
-pub(crate) fn url_faults(text: &str) -> Vec<String> {
+pub(crate) fn url_errors(text: &str) -> Vec<String> {
     let whole = if text.contains("://") {
         text.to_owned()
     } else {
@@ -321,16 +325,16 @@ pub(crate) fn url_faults(text: &str) -> Vec<String> {
         name == "localhost"
             || top.is_some_and(|(_, top)| top.len() > 1 && top.contains(char::is_alphabetic))
     };
-    let fine = match url.as_ref().and_then(Url::host) {
+    let is_valid = match url.as_ref().and_then(Url::host) {
         Some(Host::Domain(name)) => has_domain(name),
         address => address.is_some(),
     };
-    fault(fine, "Enter a valid URL.")
+    fault(is_valid, "Enter a valid URL.")
 }
 
 /// Returns `message` as the only error if the check failed.
-pub(crate) fn fault(fine: bool, message: &str) -> Vec<String> {
-    if fine {
+pub(crate) fn fault(is_valid: bool, message: &str) -> Vec<String> {
+    if is_valid {
         Vec::new()
     } else {
         vec![message.to_owned()]

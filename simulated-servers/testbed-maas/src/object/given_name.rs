@@ -15,7 +15,7 @@ pub(crate) fn check(draft: &mut Draft, noun: &str) {
         .filter(|digits| !digits.is_empty() && digits.chars().all(|c| c.is_ascii_digit()));
     let is_own = number.is_some_and(|number| is_number(&draft.object["id"], number));
     if (number.is_some() && !is_own) || (noun == "space" && name == "undefined") {
-        draft.refuse("name", &format!("Reserved {noun} name."));
+        draft.reject("name", &format!("Reserved {noun} name."));
     }
 }
 
@@ -32,7 +32,7 @@ pub(crate) fn give(state: &mut State, kind: &Kind, noun: &str, object: &Value) {
 }
 
 /// Validates the characters of a name.
-pub(crate) fn faults(name: &str, noun: &str) -> Vec<String> {
+pub(crate) fn validation_errors(name: &str, noun: &str) -> Vec<String> {
     if name
         .chars()
         .all(|c| c.is_alphanumeric() || "_-".contains(c))

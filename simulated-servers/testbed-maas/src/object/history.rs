@@ -19,10 +19,11 @@ pub(crate) fn numbered(
     now: Option<&str>,
 ) -> Vec<(String, String)> {
     let mut fields = call.form.fields.clone();
-    let said = call.form.get(field);
-    if said.is_some_and(|text| !text.is_empty() && Some(text.replace("\r\n", "\n").as_str()) != now)
+    let submitted_value = call.form.get(field);
+    if submitted_value
+        .is_some_and(|text| !text.is_empty() && Some(text.replace("\r\n", "\n").as_str()) != now)
     {
-        let number = state.next_number(VERSIONS);
+        let number = state.allocate_id(VERSIONS);
         fields.push((VERSIONS.to_owned(), number.to_string()));
     }
     fields

@@ -6,33 +6,33 @@ use serde_json::Value;
 
 use super::Draft;
 use super::field::{Field, Form};
-use super::kind::{Act, Guard, Kind};
+use super::kind::{Action, Guard, Kind};
 use super::kinds::{RESERVED_IP, SUBNET, USER};
-use super::ranges::{self, Taken, number_of, to_number};
+use super::ranges::{self, UsageScope, number_of, to_number};
 use super::subnet;
 use crate::oauth::User;
 use crate::reply::Reply;
 use crate::state::State;
 
 pub(crate) static IP_RANGE: Kind = Kind {
-    create: Guard::Everybody,
-    change: Guard::Everybody,
+    create: Guard::AnyUser,
+    change: Guard::AnyUser,
     fields: &[
         Field::object("subnet", &SUBNET, "id").required().cascade(),
         Field::of("type", Form::Choice(&["dynamic", "reserved"])).required(),
         Field::of("start_ip", Form::Address).required(),
         Field::of("end_ip", Form::Address).required(),
         Field::object("user", &USER, "username"),
-        Field::text("comment").longest(255),
+        Field::text("comment").max_length(255),
     ],
-    may,
+    permits,
     prepare,
     check,
     ..Kind::new("ipranges/", &["ipranges/{id}/"], "IPRange", "IP range")
 };
 
 pub(crate) static STATIC_ROUTE: Kind = Kind {
-    change: Guard::Rights,
+    change: Guard::AdminAfterLookup,
     fields: &[
         Field::object("source", &SUBNET, "").required().cascade(),
         Field::object("destination", &SUBNET, "")
@@ -50,9 +50,14 @@ pub(crate) static STATIC_ROUTE: Kind = Kind {
     )
 };
 
-pub(crate) fn may(_state: &State, user: &User, range: &Value, act: Act) -> Result<(), Reply> {
+pub(crate) fn permits(
+    _state: &State,
+    user: &User,
+    range: &Value,
+    act: Action,
+) -> Result<(), Reply> {
     let is_own = user.admin || range["user"]["username"] == user.name.as_str();
-    if is_own || matches!(act, Act::List | Act::Read) {
+    if is_own || matches!(act, Action::List | Action::Read) {
         return Ok(());
     }
     Err(Reply::error(
@@ -67,18 +72,20 @@ pub(crate) fn prepare(state: &State, draft: &mut Draft) -> Result<(), Reply> {
         return Ok(());
     }
     let user = draft.call.user()?;
-    if draft.said("type") == Some("dynamic") && !user.admin {
+    if draft.submitted_value("type") == Some("dynamic") && !user.admin {
         return Err(Reply::error(
             403,
             "Unable to create dynamic IP range. You don't have sufficient privileges.",
         ));
     }
-    if let (None, Some(start)) = (draft.said("subnet"), draft.said("start_ip"))
-        && let Some(subnet) = subnet::of_address(state, start)
+    if let (None, Some(start)) = (
+        draft.submitted_value("subnet"),
+        draft.submitted_value("start_ip"),
+    ) && let Some(subnet) = subnet::containing_address(state, start)
     {
-        draft.say("subnet", &subnet["id"].to_string());
+        draft.set_submitted("subnet", &subnet["id"].to_string());
     }
-    draft.say("user", &user.name);
+    draft.set_submitted("user", &user.name);
     check_dynamic(state, draft)
 }
 
@@ -87,21 +94,23 @@ fn check_dynamic(state: &State, draft: &Draft) -> Result<(), Reply> {
     let crash = |text: &str| Err(Reply::error(500, text));
     let ip = |field: &str| {
         draft
-            .said(field)
+            .submitted_value(field)
             .and_then(|text| text.parse::<IpAddr>().ok())
     };
-    if let (None, Some(start)) = (draft.said("subnet"), draft.said("start_ip"))
-        && ip("start_ip").is_none()
+    if let (None, Some(start)) = (
+        draft.submitted_value("subnet"),
+        draft.submitted_value("start_ip"),
+    ) && ip("start_ip").is_none()
     {
         return crash(&format!(
             "failed to detect a valid IP address from '{start}'"
         ));
     }
-    if draft.said("type") != Some("dynamic") {
+    if draft.submitted_value("type") != Some("dynamic") {
         return Ok(());
     }
     let subnet = draft
-        .said("subnet")
+        .submitted_value("subnet")
         .and_then(|wanted| subnet::find(state, wanted));
     match (subnet, ip("start_ip"), ip("end_ip")) {
         (None, ..) => crash("'subnet'"),
@@ -116,15 +125,15 @@ fn check_dynamic(state: &State, draft: &Draft) -> Result<(), Reply> {
 
 pub(crate) fn check(state: &State, draft: &mut Draft) {
     const BOTH: [&str; 2] = ["start_ip", "end_ip"];
-    let refuse = |draft: &mut Draft, fields: &[&str], message: &str| {
-        fields.iter().for_each(|field| draft.refuse(field, message));
+    let reject = |draft: &mut Draft, fields: &[&str], message: &str| {
+        fields.iter().for_each(|field| draft.reject(field, message));
     };
-    if draft.is_wrong("type") {
+    if draft.is_invalid("type") {
         return;
     }
     let ip = |field: &str| draft.text(field).parse::<IpAddr>().ok();
     let (Some(start), Some(end)) = (ip("start_ip"), ip("end_ip")) else {
-        return refuse(
+        return reject(
             draft,
             &BOTH,
             "Start IP address and end IP address are both required.",
@@ -141,7 +150,7 @@ pub(crate) fn check(state: &State, draft: &mut Draft) {
             && number_of(&reserved["ip"]).is_some_and(|ip| (first..=last).contains(&ip))
     };
     if kind == "dynamic" && state.all(&RESERVED_IP).iter().any(holds_reserved) {
-        draft.refuse(
+        draft.reject(
             "__all__",
             "The dynamic IP range cannot include reserved IPs.",
         );
@@ -150,36 +159,36 @@ pub(crate) fn check(state: &State, draft: &mut Draft) {
     let (has_start, has_end) = (network.contains(&start), network.contains(&end));
     if start.is_ipv4() != end.is_ipv4() {
         let message = "Start IP address and end IP address must be in the same address family.";
-        refuse(draft, &BOTH, message);
+        reject(draft, &BOTH, message);
     } else if last < first {
         let message = "End IP address must not be less than Start IP address.";
-        refuse(draft, &["end_ip"], message);
+        reject(draft, &["end_ip"], message);
     } else if !has_start && !has_end {
-        refuse(draft, &BOTH, &format!("IP addresses {within}"));
+        reject(draft, &BOTH, &format!("IP addresses {within}"));
     } else if !has_start {
-        refuse(draft, &["start_ip"], &format!("Start IP address {within}"));
+        reject(draft, &["start_ip"], &format!("Start IP address {within}"));
     } else if !has_end {
-        refuse(draft, &["end_ip"], &format!("End IP address {within}"));
+        reject(draft, &["end_ip"], &format!("End IP address {within}"));
     } else if start == network.network() {
         let message = "Reserved network address cannot be included in IP range.";
-        refuse(draft, &["start_ip"], message);
+        reject(draft, &["start_ip"], message);
     } else if start.is_ipv4() && end == network.broadcast() {
         let message = "Broadcast address cannot be included in IP range.";
-        refuse(draft, &["end_ip"], message);
+        reject(draft, &["end_ip"], message);
     } else if start.is_ipv6() && kind == "dynamic" && last - first < 255 {
         let message = "IPv6 dynamic range must be at least 256 addresses in size.";
-        refuse(draft, &BOTH, message);
+        reject(draft, &BOTH, message);
     } else {
         let what = if kind == "dynamic" {
-            Taken::Known
+            UsageScope::ExceptDiscovered
         } else {
-            Taken::Ranges
+            UsageScope::Ranges
         };
         let taken = ranges::taken(state, &subnet, what, &draft.object["id"]);
         let free = ranges::free(&network, &taken);
         if free.is_empty() {
             let message = format!("There is no room for any {kind} ranges on this subnet.");
-            refuse(draft, &BOTH, &message);
+            reject(draft, &BOTH, &message);
         } else if !free
             .iter()
             .any(|range| range.holds(first) && range.holds(last))
@@ -190,14 +199,14 @@ pub(crate) fn check(state: &State, draft: &mut Draft) {
                 "range"
             };
             let message = format!("Requested {kind} range conflicts with an existing {what}.");
-            refuse(draft, &BOTH, &message);
+            reject(draft, &BOTH, &message);
         }
     }
 }
 
 /// A route leads from one subnet to another one by a gateway in the first.
 fn check_route(state: &State, draft: &mut Draft) {
-    if draft.is_wrong("source") || draft.is_wrong("destination") {
+    if draft.is_invalid("source") || draft.is_invalid("destination") {
         return;
     }
     let (source, destination) = (&draft.object["source"], &draft.object["destination"]);
@@ -231,6 +240,6 @@ fn check_route(state: &State, draft: &mut Draft) {
     };
     refusals.extend(whole.map(|message| ("__all__", message.to_owned())));
     for (field, message) in refusals {
-        draft.refuse(field, &message);
+        draft.reject(field, &message);
     }
 }

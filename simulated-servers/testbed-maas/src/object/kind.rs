@@ -3,10 +3,10 @@
 use serde_json::Value;
 
 use super::field::Field;
-use super::{Draft, fill};
+use super::{Draft, expand_path};
 use crate::call::Call;
 use crate::oauth::User;
-use crate::reply::{Answer, Reply};
+use crate::reply::{HandlerResult, Reply};
 use crate::state::State;
 
 /// A type of generic MAAS object.
@@ -45,10 +45,10 @@ pub(crate) struct Kind {
     /// The HTTP status of a successful creation.
     pub(crate) created: u16,
     /// Whether deleting a nonexistent object succeeds.
-    pub(crate) gone_is_gone: bool,
+    pub(crate) idempotent_delete: bool,
     pub(crate) operations: &'static [Operation],
     /// Checks a user's permission for an action on an object.
-    pub(crate) may: fn(&State, &User, &Value, Act) -> Result<(), Reply>,
+    pub(crate) permits: fn(&State, &User, &Value, Action) -> Result<(), Reply>,
     /// Runs before the fields are parsed, and can add or change fields.
     pub(crate) prepare: fn(&State, &mut Draft) -> Result<(), Reply>,
     /// Rules that concern several fields or other objects.
@@ -58,26 +58,26 @@ pub(crate) struct Kind {
     /// Runs before a deletion, to reject it or to clean up related objects.
     pub(crate) delete: fn(&mut State, &Value) -> Result<(), Reply>,
     /// Changes how an object is shown.
-    pub(crate) show: fn(&State, &mut Value, Showing),
+    pub(crate) render: fn(&State, &mut Value, RenderContext),
 }
 
 /// The permission that an operation requires.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Guard {
-    Everybody,
+    AnyUser,
     /// Admins only. Other users get a 403 with a message, before the object lookup.
     Admin,
     /// Admins only. Other users get an empty 403 before the object lookup.
-    Silent,
+    AdminNoMessage,
     /// Admins only. Other users get an empty 403 after the object lookup.
-    Rights,
+    AdminAfterLookup,
     /// Administrators, for reading as well.
     Restricted,
 }
 
 /// An action on an object, for permission checks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Act {
+pub(crate) enum Action {
     List,
     Read,
     Update,
@@ -86,9 +86,9 @@ pub(crate) enum Act {
 
 /// The context in which an object is rendered.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Showing {
+pub(crate) enum RenderContext {
     InList,
-    Alone,
+    Detail,
     /// In a create or update response.
     Saved,
     /// Within another object.
@@ -96,12 +96,12 @@ pub(crate) enum Showing {
 }
 
 /// The handler of an operation, for a collection or a single object.
-pub(crate) enum Run {
-    All(fn(&mut State, &Call) -> Answer),
+pub(crate) enum Handler {
+    All(fn(&mut State, &Call) -> HandlerResult),
     /// Receives the object's index.
-    One(fn(&mut State, &Call, usize) -> Answer),
+    One(fn(&mut State, &Call, usize) -> HandlerResult),
     /// Handles a single object's path, and does its own lookup.
-    Named(fn(&mut State, &Call) -> Answer),
+    Named(fn(&mut State, &Call) -> HandlerResult),
 }
 
 /// A custom operation, or an override of a standard read, create, update or delete.
@@ -109,11 +109,11 @@ pub(crate) struct Operation {
     pub(crate) method: &'static str,
     pub(crate) name: Option<&'static str>,
     pub(crate) guard: Guard,
-    pub(crate) run: Run,
+    pub(crate) run: Handler,
 }
 
 impl Operation {
-    const fn new(method: &'static str, name: &'static str, guard: Guard, run: Run) -> Self {
+    const fn new(method: &'static str, name: &'static str, guard: Guard, run: Handler) -> Self {
         Self {
             method,
             name: if name.is_empty() { None } else { Some(name) },
@@ -128,9 +128,9 @@ pub(crate) const fn all(
     method: &'static str,
     name: &'static str,
     guard: Guard,
-    run: fn(&mut State, &Call) -> Answer,
+    run: fn(&mut State, &Call) -> HandlerResult,
 ) -> Operation {
-    Operation::new(method, name, guard, Run::All(run))
+    Operation::new(method, name, guard, Handler::All(run))
 }
 
 /// An operation on one object.
@@ -138,9 +138,9 @@ pub(crate) const fn one(
     method: &'static str,
     name: &'static str,
     guard: Guard,
-    run: fn(&mut State, &Call, usize) -> Answer,
+    run: fn(&mut State, &Call, usize) -> HandlerResult,
 ) -> Operation {
-    Operation::new(method, name, guard, Run::One(run))
+    Operation::new(method, name, guard, Handler::One(run))
 }
 
 /// An operation on one object, whose handler does its own lookup.
@@ -148,9 +148,9 @@ pub(crate) const fn named(
     method: &'static str,
     name: &'static str,
     guard: Guard,
-    run: fn(&mut State, &Call) -> Answer,
+    run: fn(&mut State, &Call) -> HandlerResult,
 ) -> Operation {
-    Operation::new(method, name, guard, Run::Named(run))
+    Operation::new(method, name, guard, Handler::Named(run))
 }
 
 impl Kind {
@@ -180,22 +180,22 @@ impl Kind {
             fields: &[],
             fixed: "{}",
             created: 200,
-            gone_is_gone: false,
+            idempotent_delete: false,
             operations: &[],
-            may: |_, _, _, _| Ok(()),
+            permits: |_, _, _, _| Ok(()),
             prepare: |_, _| Ok(()),
             check: |_, _| {},
             saved: |_, _, _| {},
             delete: |_, _| Ok(()),
-            show: |_, _, _| {},
+            render: |_, _, _| {},
         }
     }
 
     /// The 404 response for an unknown object.
-    pub(crate) fn no_such(&self, arguments: &[String]) -> Reply {
+    pub(crate) fn not_found(&self, arguments: &[String]) -> Reply {
         match self.missing {
             Some(text) if arguments.len() == 1 => Reply::handler_text(404, text),
-            _ => Reply::no_such(self.model),
+            _ => Reply::not_found(self.model),
         }
     }
 
@@ -213,6 +213,6 @@ impl Kind {
 
     /// The path of an object.
     pub(crate) fn uri(&self, object: &Value) -> String {
-        fill(self.uri, object)
+        expand_path(self.uri, object)
     }
 }

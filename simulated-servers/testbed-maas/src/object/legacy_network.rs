@@ -7,19 +7,19 @@ use super::kind::{Guard, Kind, all, named, one};
 use super::ranges::network;
 use super::subnet;
 use crate::call::Call;
-use crate::reply::{Answer, Reply};
+use crate::reply::{HandlerResult, Reply};
 use crate::state::State;
 
 pub(crate) static NETWORK: Kind = Kind {
     store: "subnets/",
     find: Some(subnet::find),
     operations: &[
-        all("GET", "", Guard::Everybody, list),
+        all("GET", "", Guard::AnyUser, list),
         all("POST", "", Guard::Admin, gone),
-        one("GET", "", Guard::Everybody, |state, _, at| {
-            Ok(Reply::json(&show(&state.all(&NETWORK)[at])))
+        one("GET", "", Guard::AnyUser, |state, _, at| {
+            Ok(Reply::json(&render(&state.all(&NETWORK)[at])))
         }),
-        one("GET", "list_connected_macs", Guard::Everybody, connected),
+        one("GET", "list_connected_macs", Guard::AnyUser, connected),
         named("PUT", "", Guard::Admin, gone),
         named("DELETE", "", Guard::Admin, gone),
         named("POST", "connect_macs", Guard::Admin, gone),
@@ -28,7 +28,7 @@ pub(crate) static NETWORK: Kind = Kind {
     ..Kind::new("networks/", &["networks/{name}/"], "Subnet", "Subnet")
 };
 
-fn show(subnet: &Value) -> Value {
+fn render(subnet: &Value) -> Value {
     let network = network(subnet);
     let name = format!("subnet-{}", subnet["id"]);
     json!({
@@ -38,29 +38,29 @@ fn show(subnet: &Value) -> Value {
     })
 }
 
-fn list(state: &mut State, _call: &Call) -> Answer {
-    let networks: Vec<Value> = state.all(&NETWORK).iter().map(show).collect();
+fn list(state: &mut State, _call: &Call) -> HandlerResult {
+    let networks: Vec<Value> = state.all(&NETWORK).iter().map(render).collect();
     Ok(Reply::json(&networks))
 }
 
 /// Lists the MAC addresses on the subnet's VLAN, sorted by hostname.
-fn connected(state: &mut State, call: &Call, at: usize) -> Answer {
+fn connected(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let vlan = &state.all(&NETWORK)[at]["vlan"]["id"];
     let user = call.user()?;
-    let mut cards = Vec::new();
+    let mut nics = Vec::new();
     for node in state.nodes.iter().filter(|node| node.is_visible_to(user)) {
         let interfaces = node.network.interfaces.iter();
-        let there = interfaces.filter(|card| card.vlan.is_some_and(|id| *vlan == id));
-        cards.extend(there.map(|card| (node.hostname(), card.mac_address.as_str())));
+        let there = interfaces.filter(|nic| nic.vlan.is_some_and(|id| *vlan == id));
+        nics.extend(there.map(|nic| (node.hostname(), nic.mac_address.as_str())));
     }
-    cards.sort_unstable();
-    let cards: Vec<Value> = cards
+    nics.sort_unstable();
+    let nics: Vec<Value> = nics
         .iter()
         .map(|(_, mac)| json!({ "mac_address": mac }))
         .collect();
-    Ok(Reply::json(&cards))
+    Ok(Reply::json(&nics))
 }
 
-fn gone(_state: &mut State, _call: &Call) -> Answer {
+fn gone(_state: &mut State, _call: &Call) -> HandlerResult {
     Err(Reply::handler_text(410, "Gone"))
 }

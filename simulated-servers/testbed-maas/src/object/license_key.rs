@@ -15,7 +15,7 @@ pub(crate) static LICENSE_KEY: Kind = Kind {
     numbered: false,
     create: Guard::Restricted,
     change: Guard::Restricted,
-    gone_is_gone: true,
+    idempotent_delete: true,
     fields: &[
         Field::text("osystem").required(),
         Field::text("distro_series").required(),
@@ -33,10 +33,10 @@ pub(crate) static LICENSE_KEY: Kind = Kind {
 
 /// Prefixes the series with the OS, as the form expects.
 fn prepare(_state: &State, draft: &mut Draft) -> Result<(), Reply> {
-    let said = |field: &str| draft.said(field).unwrap_or_default().to_owned();
-    let (system, series) = (said("osystem"), said("distro_series"));
+    let submitted_value = |field: &str| draft.submitted_value(field).unwrap_or_default().to_owned();
+    let (system, series) = (submitted_value("osystem"), submitted_value("distro_series"));
     if !system.is_empty() && !series.is_empty() && !series.contains('/') {
-        draft.say("distro_series", &format!("{system}/{series}"));
+        draft.set_submitted("distro_series", &format!("{system}/{series}"));
     }
     Ok(())
 }
@@ -61,13 +61,16 @@ fn check(state: &State, draft: &mut Draft) {
         .map(|_| "windows".to_owned())
         .into_iter()
         .collect();
-    let mut fine = true;
+    let mut is_valid = true;
     for (field, known) in [("osystem", &systems), ("distro_series", &series)] {
-        let said = draft.text(field).to_owned();
-        let is_said = !draft.is_wrong(field) && draft.said(field).is_some();
-        if is_said && !known.contains(&said) {
-            draft.refuse(field, &invalid_choice(field, &said, known.iter().cloned()));
-            fine = false;
+        let submitted_value = draft.text(field).to_owned();
+        let is_submitted = !draft.is_invalid(field) && draft.submitted_value(field).is_some();
+        if is_submitted && !known.contains(&submitted_value) {
+            draft.reject(
+                field,
+                &invalid_choice(field, &submitted_value, known.iter().cloned()),
+            );
+            is_valid = false;
         }
     }
     let series = draft.text("distro_series").to_owned();
@@ -75,11 +78,11 @@ fn check(state: &State, draft: &mut Draft) {
         .split_once('/')
         .map_or(series.as_str(), |(_, series)| series);
     draft.object["distro_series"] = json!(series);
-    if !fine || draft.is_wrong("osystem") || draft.is_wrong("distro_series") {
+    if !is_valid || draft.is_invalid("osystem") || draft.is_invalid("distro_series") {
         return;
     }
-    if !draft.is_wrong("license_key") && !is_key(draft.text("license_key")) {
-        draft.refuse("__all__", "Invalid license key.");
+    if !draft.is_invalid("license_key") && !is_key(draft.text("license_key")) {
+        draft.reject("__all__", "Invalid license key.");
     }
     let same = |other: &&serde_json::Value| {
         other["osystem"] == draft.object["osystem"]
@@ -92,6 +95,6 @@ fn check(state: &State, draft: &mut Draft) {
         .any(|other| draft.is_other(other))
     {
         let message = "License key with this operating system and distro series already exists.";
-        draft.refuse("__all__", message);
+        draft.reject("__all__", message);
     }
 }

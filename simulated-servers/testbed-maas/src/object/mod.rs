@@ -39,10 +39,10 @@ pub(crate) mod vm_host;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use serde_json::{Map, Value, json};
 
-use self::kind::{Act, Guard, Kind, Run, Showing};
+use self::kind::{Action, Guard, Handler, Kind, RenderContext};
 use self::kinds::KINDS;
 use super::call::{Call, all, last};
-use super::reply::{Answer, Reply};
+use super::reply::{HandlerResult, Reply};
 use super::route::not_simulated;
 use super::state::State;
 
@@ -78,17 +78,17 @@ pub(crate) struct Draft<'c> {
     /// Messages by field.
     errors: Map<String, Value>,
     /// An error that MAAS detects only when it saves the object.
-    late: Option<Reply>,
+    deferred_error: Option<Reply>,
 }
 
 impl Draft<'_> {
     /// Returns the submitted value of a field.
-    pub(crate) fn said(&self, field: &str) -> Option<&str> {
+    pub(crate) fn submitted_value(&self, field: &str) -> Option<&str> {
         last(&self.fields, field)
     }
 
     /// Overrides the submitted value of a field.
-    pub(crate) fn say(&mut self, field: &str, text: &str) {
+    pub(crate) fn set_submitted(&mut self, field: &str, text: &str) {
         self.fields.retain(|(name, _)| name != field);
         self.fields.push((field.to_owned(), text.to_owned()));
     }
@@ -97,11 +97,11 @@ impl Draft<'_> {
         self.old.is_none()
     }
 
-    pub(crate) fn is_wrong(&self, field: &str) -> bool {
+    pub(crate) fn is_invalid(&self, field: &str) -> bool {
         self.errors.contains_key(field)
     }
 
-    pub(crate) fn refuse(&mut self, field: &str, message: &str) {
+    pub(crate) fn reject(&mut self, field: &str, message: &str) {
         let messages = self
             .errors
             .entry(field.to_owned())
@@ -113,17 +113,17 @@ impl Draft<'_> {
 
     /// Rejects the whole object. MAAS checks a new child object only on save, which gives a model error instead of a
     /// form error.
-    pub(crate) fn refuse_on_save(&mut self, message: &str) {
+    pub(crate) fn reject_on_save(&mut self, message: &str) {
         if self.is_new() {
-            self.late = Some(Reply::model_error(message));
+            self.deferred_error = Some(Reply::model_error(message));
         } else {
-            self.refuse("__all__", message);
+            self.reject("__all__", message);
         }
     }
 
     /// Sets an error that is returned only if all other validation passes.
-    pub(crate) fn refuse_late(&mut self, refusal: Reply) {
-        self.late = Some(refusal);
+    pub(crate) fn reject_after_validation(&mut self, refusal: Reply) {
+        self.deferred_error = Some(refusal);
     }
 
     pub(crate) fn text(&self, field: &str) -> &str {
@@ -139,8 +139,8 @@ impl Draft<'_> {
 
     fn read_fields(&mut self, state: &State, kind: &Kind) {
         for field in kind.fields {
-            let said = all(&self.fields, field.name);
-            let value = match (said.as_slice(), &self.old) {
+            let submitted_value = all(&self.fields, field.name);
+            let value = match (submitted_value.as_slice(), &self.old) {
                 ([], Some(_)) => continue,
                 ([], None) if field.required => field.read(state, &[]),
                 ([], None) => Ok(None),
@@ -152,21 +152,21 @@ impl Draft<'_> {
                 Ok(None) => {}
                 Err(messages) => messages
                     .iter()
-                    .for_each(|message| self.refuse(field.name, message)),
+                    .for_each(|message| self.reject(field.name, message)),
             }
         }
     }
 
     fn check_unique(&mut self, state: &State, kind: &Kind) {
         for field in kind.fields {
-            let Some(name) = field.unique.filter(|_| !self.is_wrong(field.name)) else {
+            let Some(name) = field.unique.filter(|_| !self.is_invalid(field.name)) else {
                 continue;
             };
             let value = &self.object[field.name];
             let taken = |other: &Value| other[field.name] == *value && self.is_other(other);
             if !value.is_null() && *value != "" && state.all(kind).iter().any(taken) {
                 let message = format!("{} with this {name} already exists.", kind.title);
-                self.refuse(field.name, &message);
+                self.reject(field.name, &message);
             }
         }
     }
@@ -179,7 +179,7 @@ pub(crate) fn dispatch(
     path: &str,
     method: &str,
     op: Option<&str>,
-) -> Answer {
+) -> HandlerResult {
     // `pods/` is the legacy name of `vm-hosts/`.
     let path = &path.replace("pods/", "vm-hosts/");
     let of_kind = |kind: &&&Kind| kind.list == path || kind.items.contains(&path.as_str());
@@ -190,16 +190,16 @@ pub(crate) fn dispatch(
     let operation = kind.operations.iter().find(|operation| {
         operation.method == method
             && operation.name == op
-            && matches!(operation.run, Run::All(_)) != of_one
+            && matches!(operation.run, Handler::All(_)) != of_one
     });
     if let Some(operation) = operation {
         return match operation.run {
-            Run::All(run) | Run::Named(run) => {
+            Handler::All(run) | Handler::Named(run) => {
                 guard(call, operation.guard)?;
                 run(state, call)
             }
-            Run::One(run) => {
-                let at = found(state, kind, call, operation.guard)?;
+            Handler::One(run) => {
+                let at = find_authorized(state, kind, call, operation.guard)?;
                 run(state, call, at)
             }
         };
@@ -219,7 +219,7 @@ fn guard(call: &Call, guard: Guard) -> Result<(), Reply> {
     let admin = call.user.as_ref().is_some_and(|user| user.admin);
     match guard {
         Guard::Admin if !admin => Err(Reply::admin_only()),
-        Guard::Silent if !admin => Err(Reply::forbidden()),
+        Guard::AdminNoMessage if !admin => Err(Reply::forbidden()),
         Guard::Restricted if !admin => {
             Err(Reply::error(403, "User is not allowed access to this API."))
         }
@@ -228,33 +228,38 @@ fn guard(call: &Call, guard: Guard) -> Result<(), Reply> {
 }
 
 /// Checks permissions, and returns the index of the object in the path.
-fn found(state: &State, kind: &Kind, call: &Call, needed: Guard) -> Result<usize, Reply> {
+fn find_authorized(state: &State, kind: &Kind, call: &Call, needed: Guard) -> Result<usize, Reply> {
     guard(call, needed)?;
-    let at = state.seek(kind, &call.arguments)?;
-    if needed == Guard::Rights {
-        guard(call, Guard::Silent)?;
+    let at = state.resolve_path(kind, &call.arguments)?;
+    if needed == Guard::AdminAfterLookup {
+        guard(call, Guard::AdminNoMessage)?;
     }
     Ok(at)
 }
 
-fn reading(kind: &Kind) -> Guard {
+fn read_guard(kind: &Kind) -> Guard {
     match kind.change {
         Guard::Restricted => Guard::Restricted,
-        _ => Guard::Everybody,
+        _ => Guard::AnyUser,
     }
 }
 
 /// Renders an object without its internal fields.
-pub(crate) fn shown(state: &State, kind: &Kind, object: &Value, showing: Showing) -> Value {
+pub(crate) fn rendered(
+    state: &State,
+    kind: &Kind,
+    object: &Value,
+    render_context: RenderContext,
+) -> Value {
     let mut object = object.clone();
-    (kind.show)(state, &mut object, showing);
+    (kind.render)(state, &mut object, render_context);
     remove_hidden(&mut object);
     object
 }
 
 /// An object as it is shown within another one.
 pub(crate) fn embedded(state: &State, kind: &Kind, object: &Value) -> Value {
-    shown(state, kind, object, Showing::Embedded)
+    rendered(state, kind, object, RenderContext::Embedded)
 }
 
 fn remove_hidden(value: &mut Value) {
@@ -279,10 +284,10 @@ pub(crate) fn visible<'s>(
     let mut objects: Vec<&Value> = state
         .all(kind)
         .iter()
-        .filter(|object| (kind.may)(state, user, object, Act::List).is_ok())
+        .filter(|object| (kind.permits)(state, user, object, Action::List).is_ok())
         .collect();
     if let (Some((parent, field)), Some(id)) = (kind.within, call.arguments.first()) {
-        let parent = &state.all(parent)[state.seek(parent, std::slice::from_ref(id))?];
+        let parent = &state.all(parent)[state.resolve_path(parent, std::slice::from_ref(id))?];
         objects.retain(|object| object[field] == parent["id"]);
     }
     if let Some(order) = kind.order {
@@ -291,35 +296,40 @@ pub(crate) fn visible<'s>(
     Ok(objects)
 }
 
-fn list(state: &State, kind: &Kind, call: &Call) -> Answer {
-    guard(call, reading(kind))?;
-    Ok(answer_list(state, kind, &visible(state, kind, call)?))
+fn list(state: &State, kind: &Kind, call: &Call) -> HandlerResult {
+    guard(call, read_guard(kind))?;
+    Ok(list_response(state, kind, &visible(state, kind, call)?))
 }
 
 /// Responds with a list of objects.
-pub(crate) fn answer_list(state: &State, kind: &Kind, objects: &[&Value]) -> Reply {
+pub(crate) fn list_response(state: &State, kind: &Kind, objects: &[&Value]) -> Reply {
     let objects: Vec<Value> = objects
         .iter()
-        .map(|object| shown(state, kind, object, Showing::InList))
+        .map(|object| rendered(state, kind, object, RenderContext::InList))
         .collect();
     Reply::json(&objects)
 }
 
-fn read(state: &State, kind: &Kind, call: &Call) -> Answer {
-    let at = found(state, kind, call, reading(kind))?;
+fn read(state: &State, kind: &Kind, call: &Call) -> HandlerResult {
+    let at = find_authorized(state, kind, call, read_guard(kind))?;
     let object = &state.all(kind)[at];
-    (kind.may)(state, call.user()?, object, Act::Read)?;
-    Ok(answer(state, kind, at, Showing::Alone))
+    (kind.permits)(state, call.user()?, object, Action::Read)?;
+    Ok(answer(state, kind, at, RenderContext::Detail))
 }
 
 /// Responds with the object at this index.
-pub(crate) fn answer(state: &State, kind: &Kind, at: usize, showing: Showing) -> Reply {
-    Reply::json(&shown(state, kind, &state.all(kind)[at], showing))
+pub(crate) fn answer(
+    state: &State,
+    kind: &Kind,
+    at: usize,
+    render_context: RenderContext,
+) -> Reply {
+    Reply::json(&rendered(state, kind, &state.all(kind)[at], render_context))
 }
 
-fn create(state: &mut State, kind: &Kind, call: &Call) -> Answer {
+fn create(state: &mut State, kind: &Kind, call: &Call) -> HandlerResult {
     let at = create_from(state, kind, call, call.form.fields.clone())?;
-    let object = shown(state, kind, &state.all(kind)[at], Showing::Saved);
+    let object = rendered(state, kind, &state.all(kind)[at], RenderContext::Saved);
     Ok(Reply::json_with(kind.created, &object))
 }
 
@@ -333,11 +343,11 @@ pub(crate) fn create_from(
     guard(call, kind.create)?;
     let mut object: Value = serde_json::from_str(kind.fixed).unwrap_or_else(|_| json!({}));
     if let (Some((parent, field)), Some(id)) = (kind.within, call.arguments.first()) {
-        let parent = &state.all(parent)[state.seek(parent, std::slice::from_ref(id))?];
+        let parent = &state.all(parent)[state.resolve_path(parent, std::slice::from_ref(id))?];
         object[field] = parent["id"].clone();
     }
-    if kind.create == Guard::Rights {
-        guard(call, Guard::Silent)?;
+    if kind.create == Guard::AdminAfterLookup {
+        guard(call, Guard::AdminNoMessage)?;
     }
     call.form.check_kind()?;
     let mut draft = Draft {
@@ -346,12 +356,12 @@ pub(crate) fn create_from(
         old: None,
         object,
         errors: Map::new(),
-        late: None,
+        deferred_error: None,
     };
-    accept(state, kind, &mut draft)?;
+    validate_draft(state, kind, &mut draft)?;
     let mut object = draft.object;
     if kind.numbered {
-        object["id"] = state.next_number(kind.store).into();
+        object["id"] = state.allocate_id(kind.store).into();
     }
     object["resource_uri"] = kind.uri(&object).into();
     state.all_mut(kind).push(object.clone());
@@ -360,7 +370,7 @@ pub(crate) fn create_from(
 }
 
 /// Parses and validates a draft, and reports all errors together.
-fn accept(state: &State, kind: &Kind, draft: &mut Draft) -> Result<(), Reply> {
+fn validate_draft(state: &State, kind: &Kind, draft: &mut Draft) -> Result<(), Reply> {
     (kind.prepare)(state, draft)?;
     draft.read_fields(state, kind);
     (kind.check)(state, draft);
@@ -369,11 +379,11 @@ fn accept(state: &State, kind: &Kind, draft: &mut Draft) -> Result<(), Reply> {
         let errors = std::mem::take(&mut draft.errors);
         return Err(Reply::form_errors(&Value::Object(errors)));
     }
-    draft.late.take().map_or(Ok(()), Err)
+    draft.deferred_error.take().map_or(Ok(()), Err)
 }
 
-fn update(state: &mut State, kind: &Kind, call: &Call) -> Answer {
-    let at = found(state, kind, call, kind.change)?;
+fn update(state: &mut State, kind: &Kind, call: &Call) -> HandlerResult {
+    let at = find_authorized(state, kind, call, kind.change)?;
     update_from(state, kind, call, at, call.form.fields.clone())
 }
 
@@ -384,9 +394,9 @@ pub(crate) fn update_from(
     call: &Call,
     at: usize,
     fields: Vec<(String, String)>,
-) -> Answer {
+) -> HandlerResult {
     let old = state.all(kind)[at].clone();
-    (kind.may)(state, call.user()?, &old, Act::Update)?;
+    (kind.permits)(state, call.user()?, &old, Action::Update)?;
     call.form.check_kind()?;
     let mut draft = Draft {
         call,
@@ -394,28 +404,28 @@ pub(crate) fn update_from(
         object: old.clone(),
         old: Some(old),
         errors: Map::new(),
-        late: None,
+        deferred_error: None,
     };
-    accept(state, kind, &mut draft)?;
+    validate_draft(state, kind, &mut draft)?;
     state.put(kind, at, draft.object);
-    Ok(answer(state, kind, at, Showing::Saved))
+    Ok(answer(state, kind, at, RenderContext::Saved))
 }
 
-fn delete(state: &mut State, kind: &Kind, call: &Call) -> Answer {
-    let at = match found(state, kind, call, kind.change) {
-        Err(refusal) if kind.gone_is_gone && refusal.0.status() == 404 => {
+fn delete(state: &mut State, kind: &Kind, call: &Call) -> HandlerResult {
+    let at = match find_authorized(state, kind, call, kind.change) {
+        Err(refusal) if kind.idempotent_delete && refusal.0.status() == 404 => {
             return Ok(Reply::deleted());
         }
         found => found?,
     };
     let object = state.all(kind)[at].clone();
-    (kind.may)(state, call.user()?, &object, Act::Delete)?;
+    (kind.permits)(state, call.user()?, &object, Action::Delete)?;
     state.delete(kind, &object)?;
     Ok(Reply::deleted())
 }
 
 /// Replaces the placeholders in a path with an object's fields.
-pub(crate) fn fill(path: &str, object: &Value) -> String {
+pub(crate) fn expand_path(path: &str, object: &Value) -> String {
     let mut uri = "/MAAS/api/2.0/".to_owned();
     let mut rest = path;
     while let Some((before, inner)) = rest.split_once('{') {

@@ -4,11 +4,11 @@ use serde_json::{Value, json};
 
 use super::Draft;
 use super::field::{Empty, Field, Form};
-use super::kind::{Act, Guard, Kind, one};
+use super::kind::{Action, Guard, Kind, one};
 use super::kinds::USER;
 use crate::call::Call;
 use crate::oauth::User;
-use crate::reply::{Answer, Reply};
+use crate::reply::{HandlerResult, Reply};
 use crate::state::{State, items};
 
 pub(crate) static NOTIFICATION: Kind = Kind {
@@ -16,7 +16,7 @@ pub(crate) static NOTIFICATION: Kind = Kind {
         Field::text("ident")
             .default("null")
             .empty(Empty::Null)
-            .longest(40)
+            .max_length(40)
             .unique("Ident"),
         Field::object("user", &USER, "username").empty(Empty::Null),
         Field::flag("users", false),
@@ -30,8 +30,8 @@ pub(crate) static NOTIFICATION: Kind = Kind {
         .default("\"info\""),
     ],
     fixed: r#"{"_dismissed": []}"#,
-    operations: &[one("POST", "dismiss", Guard::Everybody, dismiss)],
-    may,
+    operations: &[one("POST", "dismiss", Guard::AnyUser, dismiss)],
+    permits,
     check,
     ..Kind::new(
         "notifications/",
@@ -46,15 +46,15 @@ fn is_relevant(notification: &Value, user: &User) -> bool {
     notification["user"]["username"] == user.name.as_str() || notification[group] == true
 }
 
-fn may(_state: &State, user: &User, notification: &Value, act: Act) -> Result<(), Reply> {
+fn permits(_state: &State, user: &User, notification: &Value, act: Action) -> Result<(), Reply> {
     let is_dismissed = items(&notification["_dismissed"])
         .iter()
         .any(|name| *name == user.name.as_str());
-    let fine = match act {
-        Act::List => is_relevant(notification, user) && !is_dismissed,
+    let is_valid = match act {
+        Action::List => is_relevant(notification, user) && !is_dismissed,
         _ => user.admin || is_relevant(notification, user),
     };
-    if fine {
+    if is_valid {
         Ok(())
     } else {
         Err(Reply::forbidden())
@@ -63,15 +63,15 @@ fn may(_state: &State, user: &User, notification: &Value, act: Act) -> Result<()
 
 /// An update that omits `dismissable` sets it to false.
 fn check(_state: &State, draft: &mut Draft) {
-    let dismissable = match draft.said("dismissable") {
+    let dismissable = match draft.submitted_value("dismissable") {
         None => draft.is_new(),
         Some(text) => text == "true",
     };
     draft.object["dismissable"] = dismissable.into();
-    if !draft.is_wrong("context") && !draft.object["context"].is_object() {
-        draft.refuse("context", "Context is not a mapping.");
+    if !draft.is_invalid("context") && !draft.object["context"].is_object() {
+        draft.reject("context", "Context is not a mapping.");
     } else if !can_be_rendered(draft.text("message"), &draft.object["context"]) {
-        draft.refuse("__all__", "Notification cannot be rendered.");
+        draft.reject("__all__", "Notification cannot be rendered.");
     }
 }
 
@@ -87,7 +87,7 @@ fn can_be_rendered(message: &str, context: &Value) -> bool {
         })
 }
 
-fn dismiss(state: &mut State, call: &Call, at: usize) -> Answer {
+fn dismiss(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let user = call.user()?;
     let notification = &mut state.all_mut(&NOTIFICATION)[at];
     if !is_relevant(notification, user) {

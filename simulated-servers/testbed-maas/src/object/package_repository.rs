@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::Draft;
-use super::field::{Field, fault, url_faults};
+use super::field::{Field, fault, url_errors};
 use super::kind::Kind;
 use crate::reply::Reply;
 use crate::state::State;
@@ -17,8 +17,10 @@ const COMPONENTS: [&str; 3] = ["restricted", "universe", "multiverse"];
 pub(crate) static PACKAGE_REPOSITORY: Kind = Kind {
     keys: &["id", "name"],
     fields: &[
-        Field::text("name").required().longest(41).unique("Name"),
-        Field::text("url").required().faults(place_faults),
+        Field::text("name").required().max_length(41).unique("Name"),
+        Field::text("url")
+            .required()
+            .validation_errors(location_errors),
         Field::list("distributions"),
         Field::list("disabled_pockets"),
         Field::list("disabled_components"),
@@ -42,9 +44,9 @@ pub(crate) static PACKAGE_REPOSITORY: Kind = Kind {
 };
 
 /// Validates a repository URL or PPA name.
-fn place_faults(text: &str) -> Vec<String> {
-    let fine = text.starts_with("ppa:") || url_faults(text).is_empty();
-    fault(fine, "Enter a valid repository URL or PPA location.")
+fn location_errors(text: &str) -> Vec<String> {
+    let is_valid = text.starts_with("ppa:") || url_errors(text).is_empty();
+    fault(is_valid, "Enter a valid repository URL or PPA location.")
 }
 
 /// Whether a repository came with the region.
@@ -71,35 +73,38 @@ fn check(_state: &State, draft: &mut Draft) {
     if let Some(arch) = arches.iter().find(|arch| !known.contains(&arch.as_str())) {
         let known = known.join(", ");
         let message = format!("'{arch}' is not a valid architecture. Known architectures: {known}");
-        draft.refuse("arches", &message);
+        draft.reject("arches", &message);
     }
     for (field, noun, allowed) in [
         ("disabled_pockets", "pocket", POCKETS.as_slice()),
         ("disabled_components", "component", COMPONENTS.as_slice()),
     ] {
-        let said = texts(draft, field);
-        if let [only] = said.as_slice()
+        let submitted_value = texts(draft, field);
+        if let [only] = submitted_value.as_slice()
             && ["None", "[]"].contains(&only.as_str())
         {
             draft.object[field] = json!([]);
-        } else if noun == "component" && !is_default && !said.is_empty() {
+        } else if noun == "component" && !is_default && !submitted_value.is_empty() {
             let message = "This is a custom repository. Please update 'components' instead.";
-            draft.refuse(field, message);
-        } else if let Some(wrong) = said.iter().find(|name| !allowed.contains(&name.as_str())) {
+            draft.reject(field, message);
+        } else if let Some(wrong) = submitted_value
+            .iter()
+            .find(|name| !allowed.contains(&name.as_str()))
+        {
             let allowed: Vec<String> = allowed.iter().map(|name| format!("'{name}'")).collect();
             let allowed = allowed.join(", ");
             let message = format!(
                 "'{wrong}' is not a valid Ubuntu archive {noun}. You can only disable [{allowed}]."
             );
-            draft.refuse(field, &message);
+            draft.reject(field, &message);
         }
     }
     if is_default && !texts(draft, "components").is_empty() {
         let message =
             "This is a default Ubuntu repository. Please update 'disabled_components' instead.";
-        draft.refuse("components", message);
+        draft.reject("components", message);
     }
     if is_default && draft.object["enabled"] != true {
-        draft.refuse("__all__", "Default repositories may not be disabled.");
+        draft.reject("__all__", "Default repositories may not be disabled.");
     }
 }

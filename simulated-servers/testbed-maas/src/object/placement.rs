@@ -11,8 +11,8 @@ use crate::state::State;
 const NAMED: &[Field] = &[
     Field::text("name")
         .required()
-        .longest(256)
-        .faults(model_name)
+        .max_length(256)
+        .validation_errors(model_name)
         .unique("Name"),
     Field::text("description"),
 ];
@@ -21,19 +21,19 @@ pub(crate) static ZONE: Kind = Kind {
     uri: "zones/{name}/",
     keys: &["name"],
     order: Some("name"),
-    gone_is_gone: true,
+    idempotent_delete: true,
     fields: NAMED,
-    delete: leave_zone,
+    delete: move_to_default_zone,
     ..Kind::new("zones/", &["zones/{name}/"], "Zone", "Physical zone")
 };
 
 pub(crate) static POOL: Kind = Kind {
     keys: &["id", "name"],
     order: Some("name"),
-    create: Guard::Silent,
-    change: Guard::Rights,
+    create: Guard::AdminNoMessage,
+    change: Guard::AdminAfterLookup,
     fields: NAMED,
-    delete: keep_pool,
+    delete: check_pool_deletable,
     ..Kind::new(
         "resourcepools/",
         &["resourcepool/{id}/"],
@@ -43,7 +43,7 @@ pub(crate) static POOL: Kind = Kind {
 };
 
 /// Moves a deleted zone's nodes to the default zone, which has ID 1 even if renamed.
-fn leave_zone(state: &mut State, zone: &Value) -> Result<(), Reply> {
+fn move_to_default_zone(state: &mut State, zone: &Value) -> Result<(), Reply> {
     if zone["id"] == 1 {
         return Err(Reply::error(
             400,
@@ -59,7 +59,7 @@ fn leave_zone(state: &mut State, zone: &Value) -> Result<(), Reply> {
 }
 
 /// Rejects deleting the default pool, or a pool that has machines.
-fn keep_pool(state: &mut State, pool: &Value) -> Result<(), Reply> {
+fn check_pool_deletable(state: &mut State, pool: &Value) -> Result<(), Reply> {
     if pool["id"] == 0 {
         return Err(Reply::error(
             400,
@@ -77,7 +77,7 @@ fn keep_pool(state: &mut State, pool: &Value) -> Result<(), Reply> {
 }
 
 /// Removes the links and discovered addresses of a deleted subnet.
-pub(crate) fn leave_subnet(state: &mut State, subnet: &Value) -> Result<(), Reply> {
+pub(crate) fn remove_subnet_links(state: &mut State, subnet: &Value) -> Result<(), Reply> {
     let id = subnet["id"].as_u64();
     let interfaces = state
         .nodes

@@ -77,7 +77,7 @@ pub(crate) fn bounds(network: &IpNet) -> (u128, u128) {
 }
 
 /// Returns a subnet's IP ranges of one type, omitting the range with ID `except`.
-pub(crate) fn set_aside(
+pub(crate) fn ranges_of_type(
     state: &State,
     subnet: &Value,
     kind: &'static str,
@@ -99,22 +99,22 @@ pub(crate) fn set_aside(
 
 /// Selects which addresses count as used.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Taken {
+pub(crate) enum UsageScope {
     /// All ranges and addresses.
     All,
     /// All except discovered addresses.
-    Known,
+    ExceptDiscovered,
     /// Only ranges.
     Ranges,
 }
 
 /// Returns a subnet's used ranges, sorted. Merges overlapping ranges, and adjacent ranges with the same purpose.
-pub(crate) fn taken(state: &State, subnet: &Value, what: Taken, except: &Value) -> Vec<Range> {
+pub(crate) fn taken(state: &State, subnet: &Value, what: UsageScope, except: &Value) -> Vec<Range> {
     let Some(network) = network(subnet) else {
         return Vec::new();
     };
-    let mut ranges = set_aside(state, subnet, "reserved", except);
-    ranges.extend(set_aside(state, subnet, "dynamic", except));
+    let mut ranges = ranges_of_type(state, subnet, "reserved", except);
+    ranges.extend(ranges_of_type(state, subnet, "dynamic", except));
     if matches!(network, IpNet::V6(_)) {
         let first = to_number(network.network());
         if network.prefix_len() == 64 {
@@ -124,7 +124,7 @@ pub(crate) fn taken(state: &State, subnet: &Value, what: Taken, except: &Value) 
             ranges.push(Range::new(first, first, "rfc-4291-2.6.1"));
         }
     }
-    if what != Taken::Ranges {
+    if what != UsageScope::Ranges {
         let mut single = |ip: &Value, purpose| {
             let ip = ip.as_str().and_then(|ip| ip.parse::<IpAddr>().ok());
             if let Some(ip) = ip.filter(|ip| network.contains(ip)) {
@@ -144,7 +144,7 @@ pub(crate) fn taken(state: &State, subnet: &Value, what: Taken, except: &Value) 
             single(&address["ip"], "assigned-ip");
         }
         for address in state.addresses_in(&network) {
-            if what == Taken::All || !address.discovered {
+            if what == UsageScope::All || !address.discovered {
                 ranges.push(Range::new(address.number, address.number, "assigned-ip"));
             }
         }
@@ -190,7 +190,7 @@ pub(crate) fn free(network: &IpNet, taken: &[Range]) -> Vec<Range> {
 /// The address that is given next: the first one of the smallest gap, so that large gaps stay.
 pub(crate) fn next_free(state: &State, subnet: &Value) -> Option<IpAddr> {
     let network = network(subnet)?;
-    let taken = taken(state, subnet, Taken::All, &Value::Null);
+    let taken = taken(state, subnet, UsageScope::All, &Value::Null);
     free(&network, &taken)
         .into_iter()
         .min_by_key(|range| (range.size(), range.start))
@@ -209,7 +209,7 @@ pub(crate) fn count(addresses: u128) -> Value {
     u64::try_from(addresses).unwrap_or(u64::MAX).into()
 }
 
-pub(crate) fn show(network: &IpNet, range: &Range, with_purpose: bool) -> Value {
+pub(crate) fn render(network: &IpNet, range: &Range, with_purpose: bool) -> Value {
     let mut json = json!({
         "start": to_ip(range.start, network).to_string(),
         "end": to_ip(range.end, network).to_string(),

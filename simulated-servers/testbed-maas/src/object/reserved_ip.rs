@@ -6,21 +6,21 @@ use super::address::known;
 use super::field::{Field, Form};
 use super::kind::{Guard, Kind};
 use super::kinds::SUBNET;
-use super::ranges::{self, set_aside, to_ip};
+use super::ranges::{self, ranges_of_type, to_ip};
 use super::subnet;
 use super::{Draft, embedded};
 use crate::state::{State, items};
 
 pub(crate) static RESERVED_IP: Kind = Kind {
-    create: Guard::Everybody,
-    change: Guard::Everybody,
+    create: Guard::AnyUser,
+    change: Guard::AnyUser,
     fields: &[
         Field::of("ip", Form::Address)
             .required()
             .unique("IP address"),
         Field::of("mac_address", Form::Mac),
         Field::object("subnet", &SUBNET, "").cascade(),
-        Field::text("comment").longest(255),
+        Field::text("comment").max_length(255),
     ],
     check,
     ..Kind::new(
@@ -38,62 +38,62 @@ pub(crate) fn check(state: &State, draft: &mut Draft) {
             .any(|field| old[*field] != draft.object[*field]);
         if changed {
             let message = "The ip, mac_address and the subnet of a reserved IP are immutable. Delete the entry and recreate it.";
-            draft.refuse("__all__", message);
+            draft.reject("__all__", message);
         }
         return;
     }
-    if draft.object["mac_address"].is_null() && !draft.is_wrong("mac_address") {
-        draft.refuse("mac_address", "This field cannot be blank.");
+    if draft.object["mac_address"].is_null() && !draft.is_invalid("mac_address") {
+        draft.reject("mac_address", "This field cannot be blank.");
     }
-    if draft.is_wrong("ip") || draft.is_wrong("subnet") {
+    if draft.is_invalid("ip") || draft.is_invalid("subnet") {
         return;
     }
     let ip = draft.text("ip").to_owned();
     let mac = draft.object["mac_address"].clone();
-    let has_card = |address: &Value| {
-        let mut cards = items(&address["interface_set"]).iter();
-        cards.any(|card| card["mac_address"] == mac)
+    let has_nic = |address: &Value| {
+        let mut nics = items(&address["interface_set"]).iter();
+        nics.any(|nic| nic["mac_address"] == mac)
     };
-    if known(state, &ip).is_some_and(|address| !has_card(&address)) {
+    if known(state, &ip).is_some_and(|address| !has_nic(&address)) {
         let message = format!("The ip {ip} is already in use by another machine.");
-        draft.refuse("ip", &message);
+        draft.reject("ip", &message);
     }
     if draft.object["subnet"].is_null() {
-        let Some(subnet) = subnet::of_address(state, &ip) else {
+        let Some(subnet) = subnet::containing_address(state, &ip) else {
             let message = format!("There is no subnet for {ip}. Create the subnet and try again.");
-            return draft.refuse("subnet", &message);
+            return draft.reject("subnet", &message);
         };
         draft.object["subnet"] = embedded(state, &SUBNET, subnet);
     }
-    check_place(state, draft, &ip);
+    check_host_address(state, draft, &ip);
     let taken = |other: &Value| {
         other["mac_address"] == mac && other["subnet"]["id"] == draft.object["subnet"]["id"]
     };
-    if !draft.is_wrong("mac_address") && state.all(&RESERVED_IP).iter().any(taken) {
+    if !draft.is_invalid("mac_address") && state.all(&RESERVED_IP).iter().any(taken) {
         let message = "Reserved IP with this MAC address and Subnet already exists.";
-        draft.refuse("__all__", message);
+        draft.reject("__all__", message);
     }
 }
 
 /// Checks that the IP is a host address in the subnet, outside its dynamic ranges.
-fn check_place(state: &State, draft: &mut Draft, ip: &str) {
+fn check_host_address(state: &State, draft: &mut Draft, ip: &str) {
     let subnet = draft.object["subnet"].clone();
     let Some((network, address)) = ranges::network(&subnet).zip(ip.parse().ok()) else {
         return;
     };
     if !network.contains(&address) {
-        draft.refuse("ip", &format!("{ip} is not part of the subnet."));
+        draft.reject("ip", &format!("{ip} is not part of the subnet."));
     } else if address == network.network() {
-        draft.refuse("ip", "The network address cannot be a reserved IP.");
+        draft.reject("ip", "The network address cannot be a reserved IP.");
     } else if address == network.broadcast() {
-        draft.refuse("ip", "The broadcast address cannot be a reserved IP.");
+        draft.reject("ip", "The broadcast address cannot be a reserved IP.");
     }
     let number = ranges::to_number(address);
-    let dynamic = set_aside(state, &subnet, "dynamic", &Value::Null);
+    let dynamic = ranges_of_type(state, &subnet, "dynamic", &Value::Null);
     if let Some(range) = dynamic.iter().find(|range| range.holds(number)) {
         let (start, end) = (to_ip(range.start, &network), to_ip(range.end, &network));
         let message =
             format!("The reserved IP {ip} must be outside the dynamic range {start} - {end}.");
-        draft.refuse("ip", &message);
+        draft.reject("ip", &message);
     }
 }

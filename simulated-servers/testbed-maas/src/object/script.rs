@@ -6,19 +6,22 @@ use serde_json::{Value, json};
 
 use super::field::Field;
 use super::history::{self, VERSIONS};
-use super::kind::{Guard, Kind, Showing, all, one};
+use super::kind::{Guard, Kind, RenderContext, all, one};
 use super::metadata;
 use super::{Draft, answer, create_from, update_from};
 use crate::call::{Call, last};
-use crate::reply::{Answer, Reply};
+use crate::reply::{HandlerResult, Reply};
 use crate::state::{State, is_number, items};
 
 pub(crate) static SCRIPT: Kind = Kind {
     uri: "scripts/{name}",
     keys: &["id", "name"],
     fields: &[
-        Field::text("name").required().longest(255).unique("Name"),
-        Field::text("title").longest(255),
+        Field::text("name")
+            .required()
+            .max_length(255)
+            .unique("Name"),
+        Field::text("title").max_length(255),
         Field::text("description"),
         Field::list("tags"),
         Field::flag("destructive", false),
@@ -31,11 +34,11 @@ pub(crate) static SCRIPT: Kind = Kind {
         "type": 2, "hardware_type": 0, "parallel": 0
     }"#,
     operations: &[
-        all("GET", "", Guard::Everybody, list),
+        all("GET", "", Guard::AnyUser, list),
         all("POST", "", Guard::Admin, create),
-        one("GET", "", Guard::Everybody, read),
+        one("GET", "", Guard::AnyUser, read),
         one("PUT", "", Guard::Admin, update),
-        one("GET", "download", Guard::Everybody, download),
+        one("GET", "download", Guard::AnyUser, download),
         one("POST", "revert", Guard::Admin, revert),
         one("POST", "add_tag", Guard::Admin, add_tag),
         one("POST", "remove_tag", Guard::Admin, remove_tag),
@@ -150,14 +153,14 @@ fn with_file(call: &Call) -> Call {
     call
 }
 
-pub(crate) fn create(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn create(state: &mut State, call: &Call) -> HandlerResult {
     let call = with_file(call);
     let fields = history::numbered(state, &call, "script", None);
     let at = create_from(state, &SCRIPT, &call, fields)?;
-    Ok(answer(state, &SCRIPT, at, Showing::Saved))
+    Ok(answer(state, &SCRIPT, at, RenderContext::Saved))
 }
 
-pub(crate) fn update(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn update(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let call = with_file(call);
     let now = text(&state.all(&SCRIPT)[at]["history"][0]);
     let fields = history::numbered(state, &call, "script", Some(&now));
@@ -174,22 +177,22 @@ pub(crate) fn text(version: &Value) -> String {
 
 /// Merges the script's embedded metadata into the form.
 fn prepare(_state: &State, draft: &mut Draft) -> Result<(), Reply> {
-    if let Some(kind) = draft.said("script_type").map(str::to_owned) {
-        draft.say("type", &kind);
+    if let Some(kind) = draft.submitted_value("script_type").map(str::to_owned) {
+        draft.set_submitted("type", &kind);
     }
-    let Some(script) = draft.said("script").map(str::to_owned) else {
+    let Some(script) = draft.submitted_value("script").map(str::to_owned) else {
         if draft.is_new() {
-            draft.refuse("script", "Must be given a value");
+            draft.reject("script", "Must be given a value");
         }
         return Ok(());
     };
     if !script.starts_with("#!/") {
-        draft.refuse("script", "Must start with shebang.");
+        draft.reject("script", "Must start with shebang.");
     }
     let metadata = match metadata::read(&script) {
         Ok(metadata) => metadata,
         Err(fault) => {
-            draft.refuse("script", &fault);
+            draft.reject("script", &fault);
             return Ok(());
         }
     };
@@ -207,17 +210,17 @@ fn prepare(_state: &State, draft: &mut Draft) -> Result<(), Reply> {
             "results" | "parameters" => draft.object[name] = value.clone(),
             // Users keep their own tags and timeouts when a script is renewed.
             "tags" | "timeout" if !draft.is_new() => {}
-            _ if draft.said(field).is_none() => draft.say(field, &value_text),
+            _ if draft.submitted_value(field).is_none() => draft.set_submitted(field, &value_text),
             "tags" | "timeout" | "packages" | "for_hardware" => {}
             _ => {
-                let said = draft.said(field).unwrap_or_default();
+                let submitted_value = draft.submitted_value(field).unwrap_or_default();
                 let code = CODES.iter().find(|code| code.field == field);
                 let same = match code.filter(|_| field == "type") {
-                    Some(code) => code.read(said) == code.read(&value_text),
-                    None => said == value_text,
+                    Some(code) => code.read(submitted_value) == code.read(&value_text),
+                    None => submitted_value == value_text,
                 };
                 if !same {
-                    draft.refuse(name, "May not override values defined in embedded YAML.");
+                    draft.reject(name, "May not override values defined in embedded YAML.");
                 }
             }
         }
@@ -238,28 +241,31 @@ fn check(state: &State, draft: &mut Draft) {
             "for_hardware",
         ]);
         for field in known.filter(|field| *field != "tags") {
-            if draft.said(field).is_some() {
-                draft.refuse(field, "Not allowed to change on default scripts.");
+            if draft.submitted_value(field).is_some() {
+                draft.reject(field, "Not allowed to change on default scripts.");
             }
         }
     }
-    if let Some(name) = draft.said("name").map(str::to_owned) {
+    if let Some(name) = draft.submitted_value("name").map(str::to_owned) {
         if name.eq_ignore_ascii_case("none") {
-            draft.refuse("name", "\"none\" is a reserved name.");
+            draft.reject("name", "\"none\" is a reserved name.");
         } else if !name.is_empty() && name.chars().all(|c| c.is_ascii_digit()) {
-            draft.refuse("name", "Cannot be a number.");
+            draft.reject("name", "Cannot be a number.");
         } else if !name
             .chars()
             .all(|c| c.is_ascii_alphanumeric() || "@%+=:,./-_".contains(c))
         {
             let message =
                 format!("Name '{name}' contains disallowed characters, e.g. space or quotes.");
-            draft.refuse("name", &message);
+            draft.reject("name", &message);
         }
     }
     for code in &CODES {
-        if let Some(said) = draft.said(code.field).filter(|said| !said.is_empty()) {
-            match code.read(said) {
+        if let Some(submitted_value) = draft
+            .submitted_value(code.field)
+            .filter(|submitted_value| !submitted_value.is_empty())
+        {
+            match code.read(submitted_value) {
                 Ok(number) => draft.object[code.field] = number.into(),
                 Err(message) => {
                     let field = if code.field == "type" {
@@ -267,32 +273,35 @@ fn check(state: &State, draft: &mut Draft) {
                     } else {
                         code.field
                     };
-                    draft.refuse(field, message);
+                    draft.reject(field, message);
                 }
             }
         }
         draft.object[code.label] = code.name(&draft.object[code.field]).into();
     }
-    if let Some(said) = draft.said("timeout") {
-        match duration(said) {
+    if let Some(submitted_value) = draft.submitted_value("timeout") {
+        match duration(submitted_value) {
             Some(timeout) => draft.object["timeout"] = timeout.into(),
-            None => draft.refuse("timeout", "Enter a valid duration."),
+            None => draft.reject("timeout", "Enter a valid duration."),
         }
     }
     for field in ["packages", "for_hardware"] {
-        if let Some(said) = draft.said(field).filter(|said| !said.is_empty()) {
-            let split = || said.split(',').map(str::trim).collect::<Value>();
-            draft.object[field] = serde_json::from_str(said).unwrap_or_else(|_| split());
+        if let Some(submitted_value) = draft
+            .submitted_value(field)
+            .filter(|submitted_value| !submitted_value.is_empty())
+        {
+            let split = || submitted_value.split(',').map(str::trim).collect::<Value>();
+            draft.object[field] = serde_json::from_str(submitted_value).unwrap_or_else(|_| split());
         }
     }
-    if draft.said("for_hardware").is_some() {
+    if draft.submitted_value("for_hardware").is_some() {
         let identifiers = items(&draft.object["for_hardware"]).to_vec();
         let identifiers = identifiers.iter().filter_map(Value::as_str);
         for identifier in identifiers.filter(|identifier| !is_hardware(identifier)) {
             let message = format!(
                 "Hardware identifier '{identifier}' must be a modalias, PCI ID, USB ID, system vendor, system product, system version, mainboard vendor, or mainboard product."
             );
-            draft.refuse("for_hardware", &message);
+            draft.reject("for_hardware", &message);
         }
     }
     // A script is tagged with its own hardware type, and no other.
@@ -315,14 +324,15 @@ fn check(state: &State, draft: &mut Draft) {
         tags.push(hardware.into());
     }
     draft.object["tags"] = tags.into();
-    let number = draft.said(VERSIONS).map(str::to_owned);
-    if let (Some(script), Some(number)) = (draft.said("script"), number) {
-        let version =
-            json!({ "comment": draft.said("comment"), "_data": script.replace("\r\n", "\n") });
+    let number = draft.submitted_value(VERSIONS).map(str::to_owned);
+    if let (Some(script), Some(number)) = (draft.submitted_value("script"), number) {
+        let version = json!({ "comment": draft.submitted_value("comment"), "_data": script.replace("\r\n", "\n") });
         history::add(state, &mut draft.object, &number, version);
-    } else if draft.said("comment").is_some() && draft.said("script").is_none() {
+    } else if draft.submitted_value("comment").is_some()
+        && draft.submitted_value("script").is_none()
+    {
         let message = "\"comment\" may only be used when specifying a \"script\" as well.";
-        draft.refuse("comment", message);
+        draft.reject("comment", message);
     }
 }
 
@@ -367,18 +377,23 @@ fn duration(text: &str) -> Option<String> {
 }
 
 /// A script as the API shows it; with its texts if the query asks for them.
-fn shown(state: &State, call: &Call, script: &Value) -> Result<Value, Reply> {
-    let with_texts = call.asks("include_script")?;
+fn rendered(state: &State, call: &Call, script: &Value) -> Result<Value, Reply> {
+    let with_texts = call.query_flag("include_script")?;
     let mut script = script.clone();
     for version in script["history"].as_array_mut().into_iter().flatten() {
         if with_texts {
             version["data"] = STANDARD.encode(text(version)).into();
         }
     }
-    Ok(super::shown(state, &SCRIPT, &script, Showing::Alone))
+    Ok(super::rendered(
+        state,
+        &SCRIPT,
+        &script,
+        RenderContext::Detail,
+    ))
 }
 
-fn list(state: &mut State, call: &Call) -> Answer {
+fn list(state: &mut State, call: &Call) -> HandlerResult {
     let mut kinds = Vec::new();
     for code in &CODES[..2] {
         let wanted = last(&call.query, code.field).map(|text| code.read(text));
@@ -403,16 +418,20 @@ fn list(state: &mut State, call: &Call) -> Answer {
     };
     let scripts = state.all(&SCRIPT).iter().filter(is_wanted);
     let scripts: Vec<Value> = scripts
-        .map(|script| shown(state, call, script))
+        .map(|script| rendered(state, call, script))
         .collect::<Result<_, _>>()?;
     Ok(Reply::json(&scripts))
 }
 
-fn read(state: &mut State, call: &Call, at: usize) -> Answer {
-    Ok(Reply::json(&shown(state, call, &state.all(&SCRIPT)[at])?))
+fn read(state: &mut State, call: &Call, at: usize) -> HandlerResult {
+    Ok(Reply::json(&rendered(
+        state,
+        call,
+        &state.all(&SCRIPT)[at],
+    )?))
 }
 
-fn download(state: &mut State, call: &Call, at: usize) -> Answer {
+fn download(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let history = items(&state.all(&SCRIPT)[at]["history"]);
     let wanted = last(&call.query, "revision").or(last(&call.query, "rev"));
     let version = match wanted {
@@ -432,17 +451,17 @@ fn download(state: &mut State, call: &Call, at: usize) -> Answer {
     Ok(Reply::content("application/binary", text.into()))
 }
 
-fn revert(state: &mut State, call: &Call, at: usize) -> Answer {
+fn revert(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let to = call.form.needed("to")?;
     let script = &mut state.all_mut(&SCRIPT)[at];
     if script["default"] == true {
         return Err(Reply::error(400, "Unable to revert default script"));
     }
     history::revert(script, to)?;
-    Ok(answer(state, &SCRIPT, at, Showing::Alone))
+    Ok(answer(state, &SCRIPT, at, RenderContext::Detail))
 }
 
-fn add_tag(state: &mut State, call: &Call, at: usize) -> Answer {
+fn add_tag(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let tag = call.form.needed("tag")?;
     if tag.contains(',') {
         return Err(Reply::error(400, "Tag may not contain a \",\"."));
@@ -452,13 +471,13 @@ fn add_tag(state: &mut State, call: &Call, at: usize) -> Answer {
     {
         tags.push(tag.into());
     }
-    Ok(answer(state, &SCRIPT, at, Showing::Alone))
+    Ok(answer(state, &SCRIPT, at, RenderContext::Detail))
 }
 
-fn remove_tag(state: &mut State, call: &Call, at: usize) -> Answer {
+fn remove_tag(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let tag = call.form.needed("tag")?;
     if let Some(tags) = state.all_mut(&SCRIPT)[at]["tags"].as_array_mut() {
         tags.retain(|known| known != tag);
     }
-    Ok(answer(state, &SCRIPT, at, Showing::Alone))
+    Ok(answer(state, &SCRIPT, at, RenderContext::Detail))
 }

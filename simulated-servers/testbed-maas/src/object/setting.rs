@@ -4,12 +4,12 @@ use std::net::IpAddr;
 
 use serde_json::{Value, json};
 
-use super::field::{Empty, Field, Form, url_faults};
+use super::field::{Empty, Field, Form, url_errors};
 use super::kind::{Guard, Kind, all};
 use super::kinds::BOOT_RESOURCE;
 use crate::call::{Call, last};
 use crate::hostname;
-use crate::reply::{Answer, Reply};
+use crate::reply::{HandlerResult, Reply};
 use crate::state::State;
 use crate::storage::layout::invalid_choice;
 
@@ -18,7 +18,7 @@ pub(crate) static SETTING: Kind = Kind {
     keys: &["name"],
     numbered: false,
     operations: &[
-        all("GET", "get_config", Guard::Everybody, get),
+        all("GET", "get_config", Guard::AnyUser, get),
         all("POST", "set_config", Guard::Admin, set),
     ],
     ..Kind::new("maas/", &[""], "Config", "Config")
@@ -29,12 +29,12 @@ const fn unset(name: &'static str) -> Field {
     Field::text(name).default("null")
 }
 
-const fn count(name: &'static str, usual: &'static str) -> Field {
-    Field::number(name, 1, i64::MAX).default(usual)
+const fn count(name: &'static str, fallback: &'static str) -> Field {
+    Field::number(name, 1, i64::MAX).default(fallback)
 }
 
-const fn number(name: &'static str, usual: &'static str) -> Field {
-    Field::number(name, i64::MIN, i64::MAX).default(usual)
+const fn number(name: &'static str, fallback: &'static str) -> Field {
+    Field::number(name, i64::MIN, i64::MAX).default(fallback)
 }
 
 const LAYOUTS: Form = Form::Choice(&["bcache", "blank", "custom", "flat", "lvm", "vmfs6", "vmfs7"]);
@@ -48,7 +48,7 @@ const SETTINGS: &[Field] = &[
     number("maas_proxy_port", "8000"),
     Field::flag("use_peer_proxy", false),
     Field::flag("prefer_v4_proxy", false),
-    unset("http_proxy").faults(url_faults),
+    unset("http_proxy").validation_errors(url_errors),
     number("default_dns_ttl", "30"),
     unset("upstream_dns"),
     Field::text("dnssec_validation").default("\"auto\""),
@@ -97,9 +97,9 @@ const SETTINGS: &[Field] = &[
     Field::flag("enlist_commissioning", true),
     Field::text("maas_auto_ipmi_user")
         .default("\"maas\"")
-        .longest(20),
+        .max_length(20),
     Field::text("maas_auto_ipmi_user_privilege_level").default("\"ADMIN\""),
-    Field::text("maas_auto_ipmi_k_g_bmc_key").longest(20),
+    Field::text("maas_auto_ipmi_k_g_bmc_key").max_length(20),
     Field::text("maas_auto_ipmi_cipher_suite_id").default("\"3\""),
     unset("maas_auto_ipmi_workaround_flags"),
     Field::text("vcenter_server"),
@@ -200,7 +200,7 @@ fn setting(name: &str) -> Result<&'static Field, Reply> {
 impl State {
     /// Returns a setting's value or default. An unknown setting is null.
     pub(crate) fn setting(&self, name: &str) -> Value {
-        if let Some(at) = self.one(&SETTING, "name", name) {
+        if let Some(at) = self.find_by(&SETTING, "name", name) {
             return self.all(&SETTING)[at]["value"].clone();
         }
         find(name).map(Field::default_value).unwrap_or_default()
@@ -212,7 +212,7 @@ impl State {
     }
 }
 
-fn get(state: &mut State, call: &Call) -> Answer {
+fn get(state: &mut State, call: &Call) -> HandlerResult {
     let name = last(&call.query, "name");
     let name = name.ok_or_else(|| Reply::error(400, "No provided name!"))?;
     setting(name)?;
@@ -220,7 +220,7 @@ fn get(state: &mut State, call: &Call) -> Answer {
     Ok(Reply::content("application/json", value.to_string().into()))
 }
 
-fn set(state: &mut State, call: &Call) -> Answer {
+fn set(state: &mut State, call: &Call) -> HandlerResult {
     let name = call.form.needed("name")?;
     let setting = setting(name)?;
     let text = call.form.needed("value")?;
@@ -234,9 +234,9 @@ fn set(state: &mut State, call: &Call) -> Answer {
     let text = normalised(name, text).map_err(|fault| Reply::field_error(name, &fault))?;
     let value = setting
         .read(state, &[&text])
-        .map_err(|faults| Reply::form_errors(&json!({ name: faults })))?;
+        .map_err(|validation_errors| Reply::form_errors(&json!({ name: validation_errors })))?;
     let object = json!({ "name": name, "value": value.unwrap_or(Value::Null) });
-    match state.one(&SETTING, "name", name) {
+    match state.find_by(&SETTING, "name", name) {
         Some(at) => state.all_mut(&SETTING)[at] = object,
         None => state.all_mut(&SETTING).push(object),
     }

@@ -4,40 +4,40 @@ use serde_json::{Value, json};
 
 use super::field::{Empty, Field};
 use super::given_name;
-use super::kind::{Guard, Kind, Showing, all, named};
+use super::kind::{Guard, Kind, RenderContext, all, named};
 use super::kinds::{SUBNET, VLAN};
-use super::{Draft, answer, embedded, shown, visible};
+use super::{Draft, answer, embedded, rendered, visible};
 use crate::call::Call;
-use crate::reply::{Answer, Reply};
+use crate::reply::{HandlerResult, Reply};
 use crate::state::State;
 
 pub(crate) static SPACE: Kind = Kind {
     keys: &["id", "name"],
-    change: Guard::Rights,
+    change: Guard::AdminAfterLookup,
     fields: &[
         Field::text("name")
-            .empty(Empty::Same)
-            .longest(256)
-            .faults(name_faults)
+            .empty(Empty::Unchanged)
+            .max_length(256)
+            .validation_errors(name_errors)
             .unique("Name"),
         Field::text("description"),
     ],
     operations: &[
-        all("GET", "", Guard::Everybody, list),
-        named("GET", "", Guard::Everybody, read),
+        all("GET", "", Guard::AnyUser, list),
+        named("GET", "", Guard::AnyUser, read),
     ],
     check,
     saved,
     delete,
-    show,
+    render,
     ..Kind::new("spaces/", &["spaces/{id}/"], "Space", "Space")
 };
 
 /// The space name for VLANs that have no space.
 pub(crate) const UNDEFINED: &str = "undefined";
 
-pub(crate) fn name_faults(name: &str) -> Vec<String> {
-    given_name::faults(name, "space")
+pub(crate) fn name_errors(name: &str) -> Vec<String> {
+    given_name::validation_errors(name, "space")
 }
 
 pub(crate) fn check(_state: &State, draft: &mut Draft) {
@@ -67,7 +67,7 @@ fn rename(state: &mut State, old: &Value, new: &Value) {
     }
 }
 
-pub(crate) fn show(state: &State, space: &mut Value, _showing: Showing) {
+pub(crate) fn render(state: &State, space: &mut Value, _render_context: RenderContext) {
     for (field, kind) in [("vlans", &VLAN), ("subnets", &SUBNET)] {
         let members = state.all(kind).iter();
         space[field] = members
@@ -85,7 +85,7 @@ fn undefined(state: &State) -> Value {
         "id": -1,
         "resource_uri": "/MAAS/api/2.0/spaces/undefined/",
     });
-    shown(state, &SPACE, &space, Showing::Alone)
+    rendered(state, &SPACE, &space, RenderContext::Detail)
 }
 
 fn has_undefined(state: &State) -> bool {
@@ -95,11 +95,11 @@ fn has_undefined(state: &State) -> bool {
         .any(|vlan| vlan["space"] == UNDEFINED)
 }
 
-pub(crate) fn list(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn list(state: &mut State, call: &Call) -> HandlerResult {
     let spaces = visible(state, &SPACE, call)?;
     let mut spaces: Vec<Value> = spaces
         .into_iter()
-        .map(|space| shown(state, &SPACE, space, Showing::InList))
+        .map(|space| rendered(state, &SPACE, space, RenderContext::InList))
         .collect();
     if has_undefined(state) {
         spaces.push(undefined(state));
@@ -107,11 +107,11 @@ pub(crate) fn list(state: &mut State, call: &Call) -> Answer {
     Ok(Reply::json(&spaces))
 }
 
-pub(crate) fn read(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn read(state: &mut State, call: &Call) -> HandlerResult {
     let wanted = call.id();
     if wanted == "-1" || (wanted == UNDEFINED && has_undefined(state)) {
         return Ok(Reply::json(&undefined(state)));
     }
-    let at = state.seek(&SPACE, &call.arguments)?;
-    Ok(answer(state, &SPACE, at, Showing::Alone))
+    let at = state.resolve_path(&SPACE, &call.arguments)?;
+    Ok(answer(state, &SPACE, at, RenderContext::Detail))
 }

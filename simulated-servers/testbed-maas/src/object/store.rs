@@ -43,17 +43,17 @@ impl State {
     }
 
     /// Returns the next ID in a sequence.
-    pub(crate) fn next_number(&mut self, sequence: &'static str) -> u64 {
+    pub(crate) fn allocate_id(&mut self, sequence: &'static str) -> u64 {
         self.sequences.next(sequence)
     }
 
     /// Makes a sequence continue after this number.
-    pub(crate) fn number_after(&mut self, sequence: &'static str, number: u64) {
-        self.sequences.go_on_after(sequence, number);
+    pub(crate) fn reserve_ids_through(&mut self, sequence: &'static str, number: u64) {
+        self.sequences.continue_after(sequence, number);
     }
 
     /// Returns the index of the object whose `key` field equals `text`. An empty `key` tries all lookup keys.
-    pub(crate) fn one(&self, kind: &Kind, key: &str, text: &str) -> Option<usize> {
+    pub(crate) fn find_by(&self, kind: &Kind, key: &str, text: &str) -> Option<usize> {
         if key.is_empty()
             && let Some(find) = kind.find
         {
@@ -69,26 +69,26 @@ impl State {
     }
 
     /// The index of the object that a path names.
-    pub(crate) fn seek(&self, kind: &Kind, arguments: &[String]) -> Result<usize, Reply> {
+    pub(crate) fn resolve_path(&self, kind: &Kind, arguments: &[String]) -> Result<usize, Reply> {
         let is = |object: &Value, key: &str, text: &str| {
             object[key] == text || is_number(&object[key], text)
         };
         let found = match (arguments, kind.within) {
             ([parent, wanted], Some((kind_of_parent, field))) => {
-                let parent = self.seek(kind_of_parent, std::slice::from_ref(parent))?;
+                let parent = self.resolve_path(kind_of_parent, std::slice::from_ref(parent))?;
                 let id = &self.all(kind_of_parent)[parent]["id"];
                 self.all(kind).iter().position(|object| {
                     object[field] == *id && kind.keys.iter().any(|key| is(object, key, wanted))
                 })
             }
-            ([wanted], Some(_)) => self.one(kind, "id", wanted),
-            ([wanted], None) => self.one(kind, "", wanted),
+            ([wanted], Some(_)) => self.find_by(kind, "id", wanted),
+            ([wanted], None) => self.find_by(kind, "", wanted),
             (several, _) => self.all(kind).iter().position(|object| {
                 let mut pairs = kind.keys.iter().zip(several);
                 pairs.all(|(key, wanted)| is(object, key, wanted))
             }),
         };
-        found.ok_or_else(|| kind.no_such(arguments))
+        found.ok_or_else(|| kind.not_found(arguments))
     }
 
     /// Replaces an object and all embedded copies of it.
@@ -101,13 +101,13 @@ impl State {
 
     /// Updates the copies of an object that other objects embed. Nodes hold no copies, and look it up when rendered.
     pub(crate) fn refresh(&mut self, kind: &Kind, old: &Value, new: &Value) {
-        let shown = super::embedded(self, kind, new);
+        let rendered = super::embedded(self, kind, new);
         let uri = &old["resource_uri"];
         self.store.changes += 1;
         let others = self.store.objects.iter_mut();
         for object in others.flat_map(|(_, objects)| objects) {
             if object["resource_uri"] != new["resource_uri"] {
-                replace(object, uri, &shown);
+                replace(object, uri, &rendered);
             }
         }
     }
@@ -160,21 +160,21 @@ impl State {
                         _ => continue,
                     };
                     let found = self
-                        .one(of, key, &text)
-                        .or_else(|| self.one(of, "", &text))
-                        .or_else(|| self.one(of, "id", &text));
+                        .find_by(of, key, &text)
+                        .or_else(|| self.find_by(of, "", &text))
+                        .or_else(|| self.find_by(of, "id", &text));
                     if let Some(at) = found {
                         object[field.name] = super::embedded(self, of, &self.all(of)[at]);
                     }
                 }
                 for version in items(&object["history"]) {
                     let number = version["id"].as_u64().unwrap_or_default();
-                    self.number_after(VERSIONS, number);
+                    self.reserve_ids_through(VERSIONS, number);
                 }
                 if let Some(id) = object["id"].as_u64() {
-                    self.number_after(kind.store, id);
+                    self.reserve_ids_through(kind.store, id);
                 } else if kind.numbered {
-                    object["id"] = self.next_number(kind.store).into();
+                    object["id"] = self.allocate_id(kind.store).into();
                 }
                 if object["resource_uri"].is_null() {
                     object["resource_uri"] = kind.uri(&object).into();

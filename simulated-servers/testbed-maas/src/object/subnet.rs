@@ -8,26 +8,28 @@ use serde_json::{Value, json};
 
 use super::address::summary;
 use super::fabric::{default_vlan, untagged};
-use super::field::{Empty, Field, Form, NO_CHOICE, fault};
-use super::kind::{Guard, Kind, Showing, all, one};
+use super::field::{Empty, Field, Form, INVALID_CHOICE, fault};
+use super::kind::{Guard, Kind, RenderContext, all, one};
 use super::kinds::{FABRIC, VLAN};
-use super::placement::leave_subnet;
-use super::ranges::{self, Taken, network, to_ip};
-use super::{Draft, create_from, shown};
+use super::placement::remove_subnet_links;
+use super::ranges::{self, UsageScope, network, to_ip};
+use super::{Draft, create_from, rendered};
 use crate::call::{Call, last};
-use crate::reply::{Answer, Reply};
+use crate::reply::{HandlerResult, Reply};
 use crate::state::{State, is_number, items};
 
 pub(crate) static SUBNET: Kind = Kind {
     find: Some(find),
-    change: Guard::Rights,
+    change: Guard::AdminAfterLookup,
     fields: &[
-        Field::text("name").longest(255).faults(name_faults),
+        Field::text("name")
+            .max_length(255)
+            .validation_errors(name_errors),
         Field::text("description"),
         Field::object("vlan", &VLAN, "id"),
         Field::text("cidr")
             .required()
-            .faults(cidr_faults)
+            .validation_errors(cidr_errors)
             .unique("Cidr"),
         Field::of("gateway_ip", Form::Address).empty(Empty::Null),
         Field::of("rdns_mode", Form::Code(&["0", "1", "2"])).default("2"),
@@ -40,24 +42,19 @@ pub(crate) static SUBNET: Kind = Kind {
     ],
     operations: &[
         all("POST", "", Guard::Admin, create),
-        one(
-            "GET",
-            "reserved_ip_ranges",
-            Guard::Everybody,
-            reserved_ranges,
-        ),
+        one("GET", "reserved_ip_ranges", Guard::AnyUser, reserved_ranges),
         one(
             "GET",
             "unreserved_ip_ranges",
-            Guard::Everybody,
+            Guard::AnyUser,
             unreserved_ranges,
         ),
-        one("GET", "statistics", Guard::Everybody, statistics),
-        one("GET", "ip_addresses", Guard::Everybody, ip_addresses),
+        one("GET", "statistics", Guard::AnyUser, statistics),
+        one("GET", "ip_addresses", Guard::AnyUser, ip_addresses),
     ],
     check,
-    delete: leave_subnet,
-    show,
+    delete: remove_subnet_links,
+    render,
     ..Kind::new("subnets/", &["subnets/{id}/"], "Subnet", "Subnet")
 };
 
@@ -109,16 +106,16 @@ pub(crate) fn specified<'s>(state: &'s State, specifier: &str) -> Vec<&'s Value>
 }
 
 /// The subnet that an address belongs to.
-pub(crate) fn of_address<'s>(state: &'s State, ip: &str) -> Option<&'s Value> {
+pub(crate) fn containing_address<'s>(state: &'s State, ip: &str) -> Option<&'s Value> {
     specified(state, &format!("ip:{ip}")).first().copied()
 }
 
-pub(crate) fn name_faults(name: &str) -> Vec<String> {
-    let fine = |c: char| c.is_alphanumeric() || "_.: /-".contains(c);
-    fault(name.chars().all(fine), "Enter a valid value.")
+pub(crate) fn name_errors(name: &str) -> Vec<String> {
+    let is_valid = |c: char| c.is_alphanumeric() || "_.: /-".contains(c);
+    fault(name.chars().all(is_valid), "Enter a valid value.")
 }
 
-fn cidr_faults(cidr: &str) -> Vec<String> {
+fn cidr_errors(cidr: &str) -> Vec<String> {
     match parse(cidr) {
         None => fault(false, "Required format: <network>/<prefixlen>."),
         Some(network) => fault(
@@ -137,26 +134,29 @@ fn parse(cidr: &str) -> Option<IpNet> {
 pub(crate) fn check(state: &State, draft: &mut Draft) {
     if draft.text("name").is_empty() {
         // The default name is the submitted CIDR, including any host bits.
-        let cidr = draft.said("cidr").unwrap_or(draft.text("cidr")).to_owned();
+        let cidr = draft
+            .submitted_value("cidr")
+            .unwrap_or(draft.text("cidr"))
+            .to_owned();
         draft.object["name"] = cidr.into();
     }
     if check_servers(draft) && draft.is_new() {
         choose_vlan(state, draft);
     }
-    if draft.said("space").is_some() {
+    if draft.submitted_value("space").is_some() {
         let message =
             "Spaces may no longer be set on subnets. Set the space on the underlying VLAN.";
-        draft.refuse("space", message);
+        draft.reject("space", message);
     }
     for field in ["allow_dns", "allow_proxy"] {
         // These two flags accept different spellings from the other flags.
-        if let Some(text) = draft.said(field).map(str::to_lowercase) {
+        if let Some(text) = draft.submitted_value(field).map(str::to_lowercase) {
             draft.object[field] = ["true", "t", "1"].contains(&text.as_str()).into();
         }
     }
     check_architectures(draft);
     draft.object["space"] = draft.object["vlan"]["space"].clone();
-    let Some(cidr) = parse(draft.text("cidr")).filter(|_| !draft.is_wrong("cidr")) else {
+    let Some(cidr) = parse(draft.text("cidr")).filter(|_| !draft.is_invalid("cidr")) else {
         return;
     };
     let cidr = cidr.trunc();
@@ -164,7 +164,7 @@ pub(crate) fn check(state: &State, draft: &mut Draft) {
     let gateway = draft.text("gateway_ip").parse::<IpAddr>().ok();
     let is_local = |ip: &IpAddr| matches!(ip, IpAddr::V6(ip) if ip.is_unicast_link_local());
     if gateway.is_some_and(|ip| !cidr.contains(&ip) && !is_local(&ip)) {
-        draft.refuse("gateway_ip", "Gateway IP must be within CIDR range.");
+        draft.reject("gateway_ip", "Gateway IP must be within CIDR range.");
         return;
     }
     let overlaps = |subnet: &Value| {
@@ -172,7 +172,7 @@ pub(crate) fn check(state: &State, draft: &mut Draft) {
             && network(subnet).is_some_and(|other| other.contains(&cidr) || cidr.contains(&other))
     };
     if state.all(&SUBNET).iter().any(overlaps) {
-        draft.refuse(
+        draft.reject(
             "__all__",
             &format!("Subnet {cidr} would overlap with existing subnets."),
         );
@@ -187,9 +187,9 @@ fn check_servers(draft: &mut Draft) -> bool {
         .flat_map(str::split_whitespace)
         .map(str::to_owned)
         .collect();
-    let is_address = |server: &&String| server.parse::<IpAddr>().is_err();
-    if let Some(bad) = servers.iter().find(is_address) {
-        draft.refuse(
+    let is_not_address = |server: &&String| server.parse::<IpAddr>().is_err();
+    if let Some(bad) = servers.iter().find(is_not_address) {
+        draft.reject(
             "__all__",
             &format!("Invalid IP address: {bad}; provide a list of space-separated IP addresses"),
         );
@@ -226,7 +226,7 @@ fn check_architectures(draft: &mut Draft) {
             Some(_) => {}
             None => {
                 let message = format!("Unknown boot architecture {wanted}");
-                draft.refuse("disabled_boot_architectures", &message);
+                draft.reject("disabled_boot_architectures", &message);
             }
         }
     }
@@ -235,16 +235,17 @@ fn check_architectures(draft: &mut Draft) {
 
 /// Finds the VLAN of a new subnet by its fabric or VID, if it isn't named itself.
 fn choose_vlan(state: &State, draft: &mut Draft) {
-    let said = |field: &str| draft.said(field).filter(|text| !text.is_empty());
-    if draft.is_wrong("vlan") {
+    let submitted_value =
+        |field: &str| draft.submitted_value(field).filter(|text| !text.is_empty());
+    if draft.is_invalid("vlan") {
         return;
     }
     if !draft.object["vlan"].is_null() {
-        let Some(fabric) = said("fabric") else {
+        let Some(fabric) = submitted_value("fabric") else {
             return;
         };
-        let Some(at) = state.one(&FABRIC, "id", fabric) else {
-            return draft.refuse("fabric", NO_CHOICE);
+        let Some(at) = state.find_by(&FABRIC, "id", fabric) else {
+            return draft.reject("fabric", INVALID_CHOICE);
         };
         let fabric = &state.all(&FABRIC)[at];
         let vlan = draft.object["vlan"].clone();
@@ -253,40 +254,41 @@ fn choose_vlan(state: &State, draft: &mut Draft) {
             let (of_vlan, name) = (text(&vlan["fabric"]), text(&vlan["name"]));
             let fabric = text(&fabric["name"]);
             let message = format!("VLAN {of_vlan}.{name} is not in fabric name={fabric}.");
-            draft.refuse("vlan", &message);
+            draft.reject("vlan", &message);
         }
         return;
     }
-    let fabric = match said("fabric").map(|fabric| state.one(&FABRIC, "id", fabric)) {
+    let fabric = match submitted_value("fabric").map(|fabric| state.find_by(&FABRIC, "id", fabric))
+    {
         None => json!(0),
         Some(Some(at)) => state.all(&FABRIC)[at]["id"].clone(),
-        Some(None) => return draft.refuse("fabric", NO_CHOICE),
+        Some(None) => return draft.reject("fabric", INVALID_CHOICE),
     };
-    let vid = said("vid").unwrap_or("0").to_owned();
+    let vid = submitted_value("vid").unwrap_or("0").to_owned();
     let of_vid = |vlan: &&Value| vlan["fabric_id"] == fabric && is_number(&vlan["vid"], &vid);
     let found = if vid == "0" {
         untagged(state, &fabric)
     } else {
         state.all(&VLAN).iter().find(of_vid)
     };
-    match (found, said("fabric")) {
+    match (found, submitted_value("fabric")) {
         (Some(vlan), _) => draft.object["vlan"] = vlan.clone(),
-        (None, None) => draft.refuse("vid", &format!("No VLAN with vid {vid} in default fabric.")),
+        (None, None) => draft.reject("vid", &format!("No VLAN with vid {vid} in default fabric.")),
         (None, Some(fabric)) => {
             let fabric = state
-                .one(&FABRIC, "id", fabric)
+                .find_by(&FABRIC, "id", fabric)
                 .map(|at| &state.all(&FABRIC)[at]);
             let name = fabric
                 .and_then(|fabric| fabric["name"].as_str())
                 .unwrap_or_default();
             let message = format!("No VLAN with vid {vid} in fabric name={name}.");
-            draft.refuse("vid", &message);
+            draft.reject("vid", &message);
         }
     }
 }
 
 /// `POST subnets/`. Without a VLAN or fabric, uses the default fabric and creates it if needed.
-pub(crate) fn create(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn create(state: &mut State, call: &Call) -> HandlerResult {
     let is_placed = ["vlan", "fabric"]
         .iter()
         .any(|field| call.form.get(field).is_some_and(|text| !text.is_empty()));
@@ -296,7 +298,12 @@ pub(crate) fn create(state: &mut State, call: &Call) -> Answer {
     }
     match create_from(state, &SUBNET, call, call.form.fields.clone()) {
         Ok(at) => {
-            let subnet = shown(state, &SUBNET, &state.all(&SUBNET)[at], Showing::Saved);
+            let subnet = rendered(
+                state,
+                &SUBNET,
+                &state.all(&SUBNET)[at],
+                RenderContext::Saved,
+            );
             Ok(Reply::json(&subnet))
         }
         Err(refusal) => {
@@ -309,41 +316,41 @@ pub(crate) fn create(state: &mut State, call: &Call) -> Answer {
 }
 
 /// Create and update responses echo the form, in which a missing gateway is an empty string.
-pub(crate) fn show(_state: &State, subnet: &mut Value, showing: Showing) {
-    if showing == Showing::Saved && subnet["gateway_ip"].is_null() {
+pub(crate) fn render(_state: &State, subnet: &mut Value, render_context: RenderContext) {
+    if render_context == RenderContext::Saved && subnet["gateway_ip"].is_null() {
         subnet["gateway_ip"] = "".into();
     }
 }
 
-fn at(state: &State, at: usize) -> Result<(&Value, IpNet), Reply> {
+fn subnet_at(state: &State, at: usize) -> Result<(&Value, IpNet), Reply> {
     let subnet = &state.all(&SUBNET)[at];
-    let network = network(subnet).ok_or_else(|| Reply::no_such("Subnet"))?;
+    let network = network(subnet).ok_or_else(|| Reply::not_found("Subnet"))?;
     Ok((subnet, network))
 }
 
-fn reserved_ranges(state: &mut State, _call: &Call, place: usize) -> Answer {
-    let (subnet, network) = at(state, place)?;
-    let taken = ranges::taken(state, subnet, Taken::All, &Value::Null);
+fn reserved_ranges(state: &mut State, _call: &Call, place: usize) -> HandlerResult {
+    let (subnet, network) = subnet_at(state, place)?;
+    let taken = ranges::taken(state, subnet, UsageScope::All, &Value::Null);
     let taken = taken
         .iter()
-        .map(|range| ranges::show(&network, range, true));
+        .map(|range| ranges::render(&network, range, true));
     Ok(Reply::json(&taken.collect::<Vec<_>>()))
 }
 
-fn unreserved_ranges(state: &mut State, _call: &Call, place: usize) -> Answer {
-    let (subnet, network) = at(state, place)?;
-    let taken = ranges::taken(state, subnet, Taken::All, &Value::Null);
+fn unreserved_ranges(state: &mut State, _call: &Call, place: usize) -> HandlerResult {
+    let (subnet, network) = subnet_at(state, place)?;
+    let taken = ranges::taken(state, subnet, UsageScope::All, &Value::Null);
     let free = ranges::free(&network, &taken);
     let free = free
         .iter()
-        .map(|range| ranges::show(&network, range, false));
+        .map(|range| ranges::render(&network, range, false));
     Ok(Reply::json(&free.collect::<Vec<_>>()))
 }
 
 #[allow(clippy::cast_precision_loss)]
-fn statistics(state: &mut State, call: &Call, place: usize) -> Answer {
-    let (subnet, network) = at(state, place)?;
-    let taken = ranges::taken(state, subnet, Taken::All, &Value::Null);
+fn statistics(state: &mut State, call: &Call, place: usize) -> HandlerResult {
+    let (subnet, network) = subnet_at(state, place)?;
+    let taken = ranges::taken(state, subnet, UsageScope::All, &Value::Null);
     let free = ranges::free(&network, &taken);
     let (first, last) = ranges::bounds(&network);
     let total = last - first + 1;
@@ -362,17 +369,19 @@ fn statistics(state: &mut State, call: &Call, place: usize) -> Answer {
         "last_address": to_ip(last, &network).to_string(),
         "ip_version": if matches!(network, IpNet::V4(_)) { 4 } else { 6 },
     });
-    if call.asks("include_ranges")? {
+    if call.query_flag("include_ranges")? {
         let mut all: Vec<ranges::Range> = taken.iter().chain(&free).cloned().collect();
         all.sort_by_key(|range| range.start);
-        let all = all.iter().map(|range| ranges::show(&network, range, true));
+        let all = all
+            .iter()
+            .map(|range| ranges::render(&network, range, true));
         statistics["ranges"] = all.collect();
     }
-    if call.asks("include_suggestions")? {
+    if call.query_flag("include_suggestions")? {
         let (gateway, dynamic) = suggestions(&network, &taken, &free);
         statistics["suggested_gateway"] = gateway.map(|ip| to_ip(ip, &network).to_string()).into();
         statistics["suggested_dynamic_range"] = dynamic
-            .map(|range| ranges::show(&network, &range, true))
+            .map(|range| ranges::render(&network, &range, true))
             .into();
     }
     Ok(Reply::json(&statistics))
@@ -423,11 +432,12 @@ fn suggestions(
     (gateway, range)
 }
 
-pub(crate) fn ip_addresses(state: &mut State, call: &Call, place: usize) -> Answer {
-    let (_, network) = at(state, place)?;
-    let with_summary = last(&call.query, "with_summary").is_none() || call.asks("with_summary")?;
+pub(crate) fn ip_addresses(state: &mut State, call: &Call, place: usize) -> HandlerResult {
+    let (_, network) = subnet_at(state, place)?;
+    let with_summary =
+        last(&call.query, "with_summary").is_none() || call.query_flag("with_summary")?;
     let with_username =
-        last(&call.query, "with_username").is_none() || call.asks("with_username")?;
+        last(&call.query, "with_username").is_none() || call.query_flag("with_username")?;
     Ok(Reply::json(&summary(
         state,
         &network,

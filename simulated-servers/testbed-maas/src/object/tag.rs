@@ -8,50 +8,50 @@ use super::field::{Field, fault};
 use super::kind::{Guard, Kind, one};
 use crate::call::Call;
 use crate::node::{Kind as NodeKind, Node};
-use crate::reply::{Answer, Reply};
+use crate::reply::{HandlerResult, Reply};
 use crate::state::State;
 
 pub(crate) static TAG: Kind = Kind {
     uri: "tags/{name}/",
     keys: &["name"],
     numbered: false,
-    create: Guard::Silent,
-    change: Guard::Silent,
+    create: Guard::AdminNoMessage,
+    change: Guard::AdminNoMessage,
     fields: &[
         Field::text("name")
             .required()
-            .longest(256)
-            .faults(name_faults)
+            .max_length(256)
+            .validation_errors(name_errors)
             .unique("Name"),
         Field::text("comment"),
-        Field::text("definition").faults(definition_faults),
+        Field::text("definition").validation_errors(definition_errors),
         Field::text("kernel_opts"),
     ],
     operations: &[
-        one("GET", "nodes", Guard::Everybody, nodes),
-        one("GET", "machines", Guard::Everybody, machines),
-        one("GET", "devices", Guard::Everybody, devices),
-        one("GET", "rack_controllers", Guard::Everybody, racks),
-        one("GET", "region_controllers", Guard::Everybody, regions),
-        one("POST", "update_nodes", Guard::Silent, update_nodes),
-        one("POST", "rebuild", Guard::Silent, rebuild),
+        one("GET", "nodes", Guard::AnyUser, nodes),
+        one("GET", "machines", Guard::AnyUser, machines),
+        one("GET", "devices", Guard::AnyUser, devices),
+        one("GET", "rack_controllers", Guard::AnyUser, racks),
+        one("GET", "region_controllers", Guard::AnyUser, regions),
+        one("POST", "update_nodes", Guard::AdminNoMessage, update_nodes),
+        one("POST", "rebuild", Guard::AdminNoMessage, rebuild),
     ],
     saved,
     delete,
     ..Kind::new("tags/", &["tags/{name}/"], "Tag", "Tag")
 };
 
-pub(crate) fn name_faults(name: &str) -> Vec<String> {
-    let fine = name
+pub(crate) fn name_errors(name: &str) -> Vec<String> {
+    let is_valid = name
         .chars()
         .all(|c| c.is_ascii_alphanumeric() || "_-".contains(c));
-    fault(fine, "Enter a valid value.")
+    fault(is_valid, "Enter a valid value.")
 }
 
 /// Checks only that the XPath has as many opening as closing brackets.
-fn definition_faults(definition: &str) -> Vec<String> {
-    let fine = definition.matches('[').count() == definition.matches(']').count();
-    fault(fine, "Invalid xpath expression: Invalid expression")
+fn definition_errors(definition: &str) -> Vec<String> {
+    let is_valid = definition.matches('[').count() == definition.matches(']').count();
+    fault(is_valid, "Invalid xpath expression: Invalid expression")
 }
 
 /// A renamed tag is renamed on its machines.
@@ -88,7 +88,7 @@ fn replace(machine: &mut Node, tag: &str, by: Option<&str>) {
 }
 
 /// The nodes with a tag, of one kind or of all.
-fn tagged(state: &State, call: &Call, kind: Option<NodeKind>) -> Answer {
+fn tagged(state: &State, call: &Call, kind: Option<NodeKind>) -> HandlerResult {
     let user = call.user()?;
     let found = state.nodes.iter().filter(|node| {
         kind.is_none_or(|kind| kind == node.kind)
@@ -98,34 +98,34 @@ fn tagged(state: &State, call: &Call, kind: Option<NodeKind>) -> Answer {
     Ok(state.list(found))
 }
 
-pub(crate) fn nodes(state: &mut State, call: &Call, _at: usize) -> Answer {
+pub(crate) fn nodes(state: &mut State, call: &Call, _at: usize) -> HandlerResult {
     tagged(state, call, None)
 }
 
-pub(crate) fn machines(state: &mut State, call: &Call, _at: usize) -> Answer {
+pub(crate) fn machines(state: &mut State, call: &Call, _at: usize) -> HandlerResult {
     tagged(state, call, Some(NodeKind::Machine))
 }
 
-pub(crate) fn devices(state: &mut State, call: &Call, _at: usize) -> Answer {
+pub(crate) fn devices(state: &mut State, call: &Call, _at: usize) -> HandlerResult {
     tagged(state, call, Some(NodeKind::Device))
 }
 
-pub(crate) fn racks(state: &mut State, call: &Call, _at: usize) -> Answer {
+pub(crate) fn racks(state: &mut State, call: &Call, _at: usize) -> HandlerResult {
     tagged(state, call, Some(NodeKind::RackController))
 }
 
-pub(crate) fn regions(state: &mut State, call: &Call, _at: usize) -> Answer {
+pub(crate) fn regions(state: &mut State, call: &Call, _at: usize) -> HandlerResult {
     tagged(state, call, Some(NodeKind::RegionController))
 }
 
-fn rebuild(state: &mut State, _call: &Call, at: usize) -> Answer {
+fn rebuild(state: &mut State, _call: &Call, at: usize) -> HandlerResult {
     Ok(Reply::json(
         &json!({ "rebuilding": state.all(&TAG)[at]["name"] }),
     ))
 }
 
 /// `op=update_nodes`. Ignores unknown system IDs.
-fn update_nodes(state: &mut State, call: &Call, at: usize) -> Answer {
+fn update_nodes(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let definition = &state.all(&TAG)[at]["definition"];
     if let Some(supplied) = call.form.get("definition")
         && *definition != supplied

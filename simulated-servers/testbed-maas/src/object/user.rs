@@ -2,11 +2,11 @@
 
 use serde_json::{Value, json};
 
-use super::kind::{Guard, Kind, Showing, all, named};
+use super::kind::{Guard, Kind, RenderContext, all, named};
 use super::kinds::{ADDRESS, IP_RANGE};
 use super::{answer, embedded};
 use crate::call::{Call, last};
-use crate::reply::{Answer, Reply};
+use crate::reply::{HandlerResult, Reply};
 use crate::state::State;
 
 pub(crate) static USER: Kind = Kind {
@@ -14,24 +14,24 @@ pub(crate) static USER: Kind = Kind {
     keys: &["username"],
     numbered: false,
     order: Some("username"),
-    gone_is_gone: true,
+    idempotent_delete: true,
     operations: &[
         all("POST", "", Guard::Admin, create),
-        all("GET", "whoami", Guard::Everybody, whoami),
+        all("GET", "whoami", Guard::AnyUser, whoami),
         named("DELETE", "", Guard::Admin, remove),
     ],
     delete,
     ..Kind::new("users/", &["users/{username}/"], "User", "User")
 };
 
-fn whoami(state: &mut State, call: &Call) -> Answer {
+fn whoami(state: &mut State, call: &Call) -> HandlerResult {
     let name = [call.user()?.name.clone()];
-    let at = state.seek(&USER, &name)?;
-    Ok(answer(state, &USER, at, Showing::Alone))
+    let at = state.resolve_path(&USER, &name)?;
+    Ok(answer(state, &USER, at, RenderContext::Detail))
 }
 
 /// `POST users/`. Reports only the first missing field.
-pub(crate) fn create(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn create(state: &mut State, call: &Call) -> HandlerResult {
     let needed = |name: &str| call.form.needed(name);
     let (username, email) = (needed("username")?, needed("email")?);
     let password = needed("password")?;
@@ -48,7 +48,7 @@ pub(crate) fn create(state: &mut State, call: &Call) -> Answer {
     if username.is_empty() {
         return Err(Reply::error(500, "The given username must be set"));
     }
-    let is_taken = |key: &str, text: &str| state.one(&USER, key, text).is_some();
+    let is_taken = |key: &str, text: &str| state.find_by(&USER, key, text).is_some();
     if is_taken("username", username) || (!email.is_empty() && is_taken("email", email)) {
         // MAAS retries the database's uniqueness violation, and finally returns 409.
         return Err(Reply::conflict());
@@ -64,19 +64,20 @@ pub(crate) fn create(state: &mut State, call: &Call) -> Answer {
 }
 
 /// `DELETE users/{username}/`. Can transfer the user's resources to another user.
-fn remove(state: &mut State, call: &Call) -> Answer {
+fn remove(state: &mut State, call: &Call) -> HandlerResult {
     if call.user()?.name == call.id() {
         return Err(Reply::error(400, "An administrator cannot self-delete."));
     }
-    let Some(at) = state.one(&USER, "username", call.id()) else {
+    let Some(at) = state.find_by(&USER, "username", call.id()) else {
         return Ok(Reply::deleted());
     };
     let user = state.all(&USER)[at].clone();
-    let heir = last(&call.query, "transfer_resources_to").filter(|heir| !heir.is_empty());
-    if let Some(heir) = heir {
-        let heir = state.seek(&USER, &[heir.to_owned()])?;
-        let heir = embedded(state, &USER, &state.all(&USER)[heir]);
-        transfer(state, call.id(), &heir);
+    let new_owner =
+        last(&call.query, "transfer_resources_to").filter(|new_owner| !new_owner.is_empty());
+    if let Some(new_owner) = new_owner {
+        let new_owner = state.resolve_path(&USER, &[new_owner.to_owned()])?;
+        let new_owner = embedded(state, &USER, &state.all(&USER)[new_owner]);
+        transfer(state, call.id(), &new_owner);
     }
     state.delete(&USER, &user)?;
     Ok(Reply::deleted())
@@ -129,8 +130,8 @@ fn delete(state: &mut State, user: &Value) -> Result<(), Reply> {
 
 impl State {
     /// The ID of a user, which only DNS records expose.
-    pub(crate) fn user_number(&self, name: &str) -> Option<u64> {
-        let at = self.one(&USER, "username", name)?;
+    pub(crate) fn user_id(&self, name: &str) -> Option<u64> {
+        let at = self.find_by(&USER, "username", name)?;
         self.all(&USER)[at]["_id"].as_u64()
     }
 }

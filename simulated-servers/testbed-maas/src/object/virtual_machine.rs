@@ -2,20 +2,20 @@
 
 use serde_json::{Value, json};
 
-use super::kind::Showing;
+use super::kind::RenderContext;
 use super::kinds::{DOMAIN, POOL, TAG, VM_HOST, ZONE};
-use super::shown;
+use super::rendered;
 use crate::call::{Call, form_bool};
-use crate::commissioning::{Skip, Tests};
+use crate::commissioning::{SkippedSteps, Tests};
 use crate::fields::Fields;
 use crate::form::Form;
-use crate::hardware_filter::{Condition, DiskWanted, parse_interfaces, parse_storage};
+use crate::hardware_filter::{Condition, DiskConstraint, parse_interfaces, parse_storage};
 use crate::hostname;
 use crate::network::Mode;
 use crate::new_hardware::disk;
 use crate::node::{Kind, Node};
-use crate::node_form::NO_CHOICE;
-use crate::reply::{Answer, Reply};
+use crate::node_form::INVALID_CHOICE;
+use crate::reply::{HandlerResult, Reply};
 use crate::state::{State, is_number, items};
 use crate::status::Status;
 
@@ -29,22 +29,22 @@ const DISK_GB: f64 = 8.0;
 pub(crate) const COMPOSES: &str = "_composes";
 
 /// A NIC of a new VM, and its network attachment.
-struct Card {
+struct Nic {
     name: String,
     vlan: Option<u64>,
     /// The requested subnet ID and IP address.
     address: Option<(u64, String)>,
     /// Whether the NIC gets no IP address.
-    is_bare: bool,
+    is_unconfigured: bool,
 }
 
 /// The requested properties of a VM.
-struct Wanted {
+struct VmSpec {
     hostname: Option<String>,
     architecture: String,
     cores: u64,
     memory: u64,
-    disks: Vec<DiskWanted>,
+    disks: Vec<DiskConstraint>,
     domain: Option<u64>,
     zone: Option<u64>,
     pool: Option<u64>,
@@ -62,21 +62,21 @@ fn number(fields: &mut Fields<'_>, field: &str, least: u64, most: u64) -> Option
         }
         Ok(number) => return Some(number),
     };
-    fields.refuse(field, message);
+    fields.reject(field, message);
     None
 }
 
 /// Reads a field that refers to an object by ID.
-fn chosen(fields: &mut Fields<'_>, field: &str, known: &[Value]) -> Option<u64> {
+fn read_object_id(fields: &mut Fields<'_>, field: &str, known: &[Value]) -> Option<u64> {
     let text = fields.text(field)?;
     let found = known.iter().find(|object| is_number(&object["id"], text));
     if found.is_none() {
-        fields.refuse(field, NO_CHOICE);
+        fields.reject(field, INVALID_CHOICE);
     }
     found.and_then(|object| object["id"].as_u64())
 }
 
-impl Wanted {
+impl VmSpec {
     fn read(state: &State, form: &Form, host: &Value) -> Result<Self, Reply> {
         let mut fields = Fields::new(form)?;
         let total = |field: &str| host["total"][field].as_u64().unwrap_or_default();
@@ -101,13 +101,13 @@ impl Wanted {
         if let Some(name) = &hostname {
             if state.nodes.iter().any(|node| node.hostname() == name) {
                 let message = format!("Node with hostname \"{name}\" already exists");
-                fields.refuse("hostname", message);
+                fields.reject("hostname", message);
             } else if let Err(refusal) = hostname::check(state, name, None) {
-                fields.refuse("hostname", refusal);
+                fields.reject("hostname", refusal);
             }
         }
         let disks = match fields.text("storage") {
-            None => Some(vec![DiskWanted {
+            None => Some(vec![DiskConstraint {
                 label: None,
                 gigabytes: DISK_GB,
                 tags: Vec::new(),
@@ -116,14 +116,14 @@ impl Wanted {
         };
         if disks.is_none() {
             let text = fields.text("storage").unwrap_or_default();
-            fields.refuse(
+            fields.reject(
                 "storage",
                 format!("Malformed storage constraint, \"{text}\"."),
             );
         }
-        let domain = chosen(&mut fields, "domain", state.all(&DOMAIN));
-        let zone = chosen(&mut fields, "zone", state.all(&ZONE));
-        let pool = chosen(&mut fields, "pool", state.all(&POOL));
+        let domain = read_object_id(&mut fields, "domain", state.all(&DOMAIN));
+        let zone = read_object_id(&mut fields, "zone", state.all(&ZONE));
+        let pool = read_object_id(&mut fields, "pool", state.all(&POOL));
         fields.finish()?;
         let pinned = u64::try_from(pinned.len()).ok().filter(|count| *count > 0);
         Ok(Self {
@@ -139,7 +139,7 @@ impl Wanted {
     }
 
     /// Checks that the VM fits within the host's overcommit ratios.
-    fn check_room(&self, host: &Value) -> Result<(), Reply> {
+    fn check_capacity(&self, host: &Value) -> Result<(), Reply> {
         let mut refusals = String::new();
         for (title, field, ratio, wanted) in [
             ("CPU", "cores", "cpu_over_commit_ratio", self.cores),
@@ -166,50 +166,51 @@ impl Wanted {
 }
 
 /// Resolves the `interfaces` constraint to NICs. The VM host must run on a machine in the region.
-fn cards(state: &State, form: &Form, host: &Value) -> Result<Vec<Card>, Reply> {
+fn requested_nics(state: &State, form: &Form, host: &Value) -> Result<Vec<Nic>, Reply> {
     let Some(text) = form.get("interfaces").filter(|text| !text.is_empty()) else {
         return Ok(Vec::new());
     };
-    let wanted = parse_interfaces(state, text).map_err(|refused| refused.of_field("interfaces"))?;
+    let wanted =
+        parse_interfaces(state, text).map_err(|refused| refused.into_reply("interfaces"))?;
     let system_id = host["host"]["system_id"].as_str().unwrap_or_default();
     let Some(at) = state.position(system_id) else {
         let message = "Pod must be on a known host if interfaces are specified.";
         return Err(Reply::error(400, message));
     };
     let machine = &state.nodes[at];
-    let mut cards = Vec::new();
-    for card in wanted {
+    let mut nics = Vec::new();
+    for nic in wanted {
         // Prefer the newest interface, because bonds and bridges are newer than their parents.
         let mut plugs = machine.network.interfaces.iter().rev();
         let fits = |plug: &&crate::network::Interface| {
-            let mut conditions = card.conditions.iter();
-            conditions.all(|condition| condition.takes(state, machine, plug))
+            let mut conditions = nic.conditions.iter();
+            conditions.all(|condition| condition.can_attach_to(state, machine, plug))
         };
         let Some(plug) = plugs.find(fits) else {
             let message = "This pod does not match the specified networks.";
             return Err(Reply::error(400, message));
         };
-        let mut addresses = card.conditions.iter();
+        let mut addresses = nic.conditions.iter();
         let address = addresses.find_map(|condition| condition.address(state));
-        cards.push(Card {
-            name: card.label,
+        nics.push(Nic {
+            name: nic.label,
             vlan: plug.vlan,
             address,
-            is_bare: card.conditions.iter().any(Condition::is_bare),
+            is_unconfigured: nic.conditions.iter().any(Condition::is_unconfigured),
         });
     }
-    Ok(cards)
+    Ok(nics)
 }
 
 /// `op=compose`: the machine is commissioned at once unless told otherwise.
-pub(crate) fn compose(state: &mut State, call: &Call, at: usize) -> Answer {
-    let (at, skip) = make(state, &call.form, at)?;
+pub(crate) fn compose(state: &mut State, call: &Call, at: usize) -> HandlerResult {
+    let (at, skip) = create_vm(state, &call.form, at)?;
     let skips_commissioning = call.form.get("skip_commissioning");
     if skips_commissioning.is_some_and(form_bool) {
         set_up(state, at, skip);
     } else {
         let user = call.user()?.name.clone();
-        let tests = Tests::usual(state);
+        let tests = Tests::default_selection(state);
         state.commission(at, &user, &tests, skip);
     }
     let system_id = state.nodes[at].system_id();
@@ -226,7 +227,7 @@ pub(crate) fn compose_for(
 ) -> Result<usize, Reply> {
     let mut hosts = state.all(&VM_HOST).iter();
     let host = hosts.position(|host| host["id"] == vm_host);
-    let host = host.ok_or_else(|| Reply::no_such("Pod"))?;
+    let host = host.ok_or_else(|| Reply::not_found("Pod"))?;
     let own = &state.all(&VM_HOST)[host];
     let places = ["zone", "pool"].map(|place| (place, own[place]["id"].to_string()));
     let fields = wanted.iter().chain(&places);
@@ -236,9 +237,9 @@ pub(crate) fn compose_for(
             .collect(),
         ..Form::default()
     };
-    let (at, skip) = make(state, &form, host)?;
+    let (at, skip) = create_vm(state, &form, host)?;
     state.nodes[at].is_dynamic = true;
-    let tests = Tests::usual(state);
+    let tests = Tests::default_selection(state);
     state.commission(at, "admin", &tests, skip);
     Ok(at)
 }
@@ -282,7 +283,7 @@ pub(crate) fn compose_for_allocation(state: &mut State, form: &Form) -> Option<u
     let hosts: Vec<usize> = hosts.map(|(at, _)| at).collect();
     let (at, skip) = hosts
         .into_iter()
-        .find_map(|host| make(state, &wanted, host).ok())?;
+        .find_map(|host| create_vm(state, &wanted, host).ok())?;
     set_up(state, at, skip);
     state.nodes[at].is_dynamic = true;
     Some(at)
@@ -310,31 +311,36 @@ fn may_compose(host: &Value, form: &Form) -> bool {
 }
 
 /// Creates a VM from a form. Returns its index and the commissioning steps to skip.
-fn make(state: &mut State, form: &Form, at: usize) -> Result<(usize, Skip), Reply> {
-    let host = shown(state, &VM_HOST, &state.all(&VM_HOST)[at], Showing::Alone);
+fn create_vm(state: &mut State, form: &Form, at: usize) -> Result<(usize, SkippedSteps), Reply> {
+    let host = rendered(
+        state,
+        &VM_HOST,
+        &state.all(&VM_HOST)[at],
+        RenderContext::Detail,
+    );
     if items(&host["capabilities"]).is_empty() {
         let text = "VM host does not support composability.";
         return Err(Reply::error(400, text));
     }
-    let wanted = Wanted::read(state, form, &host)?;
-    wanted.check_room(&host)?;
-    let cards = cards(state, form, &host)?;
+    let wanted = VmSpec::read(state, form, &host)?;
+    wanted.check_capacity(&host)?;
+    let nics = requested_nics(state, form, &host)?;
     let parameters = state.all(&VM_HOST)[at]["_parameters"].clone();
-    let node = machine(state, &host, parameters, &wanted, cards.len().max(1));
+    let node = machine(state, &host, parameters, &wanted, nics.len().max(1));
     let at = state.nodes.push(node);
-    let networking = !cards.is_empty();
-    plug_in(state, at, cards);
-    let skip = Skip {
+    let networking = !nics.is_empty();
+    connect_nics(state, at, nics);
+    let skip = SkippedSteps {
         networking,
-        ..Skip::default()
+        ..SkippedSteps::default()
     };
     Ok((at, skip))
 }
 
 /// Makes a new machine ready without commissioning.
-fn set_up(state: &mut State, at: usize, skip: Skip) {
+fn set_up(state: &mut State, at: usize, skip: SkippedSteps) {
     state.nodes[at].skipped = skip;
-    state.find_configuration(at);
+    state.discover_configuration(at);
     state.nodes[at].set("status", Status::Ready.code());
 }
 
@@ -343,12 +349,10 @@ fn machine(
     state: &mut State,
     host: &Value,
     mut parameters: Value,
-    wanted: &Wanted,
-    cards: usize,
+    wanted: &VmSpec,
+    nics: usize,
 ) -> Node {
-    let macs: Vec<String> = (0..cards)
-        .map(|_| state.sequences.mac("00:16:3e"))
-        .collect();
+    let macs: Vec<String> = (0..nics).map(|_| state.sequences.mac("00:16:3e")).collect();
     let mut node = state.new_node(Kind::Machine, &macs);
     if let Some(name) = &wanted.hostname {
         node.set("hostname", name.as_str());
@@ -368,7 +372,7 @@ fn machine(
     let uri = format!("/MAAS/api/2.0/pods/{}/", host["id"]);
     let pod = json!({ "id": host["id"], "name": host["name"], "resource_uri": uri });
     node.set("pod", pod);
-    node.set("virtualmachine_id", state.next_number("virtual machine"));
+    node.set("virtualmachine_id", state.allocate_id("virtual machine"));
     if let Some(system_id) = host["host"]["system_id"].as_str() {
         let uri = format!("/MAAS/api/2.0/machines/{system_id}/");
         let parent = json!({ "system_id": system_id, "resource_uri": uri, "__incomplete__": true });
@@ -377,7 +381,7 @@ fn machine(
     let tags = items(&host["tags"]).iter();
     let known = tags.filter(|tag| {
         state
-            .one(&TAG, "name", tag.as_str().unwrap_or(""))
+            .find_by(&TAG, "name", tag.as_str().unwrap_or(""))
             .is_some()
     });
     let tags: Vec<Value> = known.cloned().collect();
@@ -395,19 +399,19 @@ fn machine(
 }
 
 /// Connects a new VM's NICs to the requested networks.
-fn plug_in(state: &mut State, at: usize, cards: Vec<Card>) {
+fn connect_nics(state: &mut State, at: usize, nics: Vec<Nic>) {
     let subnets = state.subnets();
     let interfaces = &mut state.nodes[at].network.interfaces;
-    for (interface, card) in interfaces.iter_mut().zip(cards) {
-        interface.name = card.name;
-        interface.find_vlan(card.vlan);
+    for (interface, nic) in interfaces.iter_mut().zip(nics) {
+        interface.name = nic.name;
+        interface.discover_vlan(nic.vlan);
         let sequences = &mut state.sequences;
-        match card.address {
+        match nic.address {
             Some((subnet, address)) => {
                 let address = Some(address);
                 interface.link(Mode::Static, Some(subnet), address, &subnets, sequences);
             }
-            None if card.is_bare => {
+            None if nic.is_unconfigured => {
                 interface.ensure_link_up(&subnets, sequences);
             }
             None => interface.link_to_vlan(&subnets, sequences),

@@ -4,7 +4,7 @@ use serde_json::Value;
 
 use super::Draft;
 use super::fabric::untagged;
-use super::field::{Empty, Field, NO_CHOICE, model_name, no_such};
+use super::field::{Empty, Field, INVALID_CHOICE, model_name, not_found};
 use super::kind::{Guard, Kind};
 use super::kinds::{FABRIC, IP_RANGE, SPACE, SUBNET};
 use super::placement::change_vlan;
@@ -19,14 +19,14 @@ pub(crate) static VLAN: Kind = Kind {
     keys: &["vid", "name"],
     missing: Some("VLAN with specified ID does not exist."),
     within: Some((&FABRIC, "fabric_id")),
-    create: Guard::Rights,
-    change: Guard::Rights,
+    create: Guard::AdminAfterLookup,
+    change: Guard::AdminAfterLookup,
     fields: &[
         Field::text("name")
             .default("null")
             .empty(Empty::Null)
-            .longest(256)
-            .faults(model_name),
+            .max_length(256)
+            .validation_errors(model_name),
         Field::number("vid", i64::MIN, i64::MAX).required(),
         Field::number("mtu", 552, i64::MAX).default("1500"),
         Field::flag("dhcp_on", false),
@@ -45,41 +45,42 @@ pub(crate) static VLAN: Kind = Kind {
 };
 
 pub(crate) fn check(state: &State, draft: &mut Draft) {
-    let said = |draft: &Draft, field: &str| draft.said(field).map(str::to_owned);
+    let submitted_value =
+        |draft: &Draft, field: &str| draft.submitted_value(field).map(str::to_owned);
     // A new VLAN has no previous VID to fall back on.
-    let may_check = draft.is_new() || !draft.is_wrong("vid");
+    let may_check = draft.is_new() || !draft.is_invalid("vid");
     if may_check && !(0..=4094).contains(&draft.object["vid"].as_i64().unwrap_or(-1)) {
-        draft.refuse("vid", "VID must be between 0 and 4094.");
+        draft.reject("vid", "VID must be between 0 and 4094.");
     }
-    if !draft.is_wrong("mtu") && draft.object["mtu"].as_i64() > Some(65535) {
-        draft.refuse("mtu", "MTU must be between 552 and 65535.");
+    if !draft.is_invalid("mtu") && draft.object["mtu"].as_i64() > Some(65535) {
+        draft.reject("mtu", "MTU must be between 552 and 65535.");
     }
-    if let Some(fabric) = said(draft, "fabric").filter(|fabric| !fabric.is_empty()) {
-        match state.one(&FABRIC, "", &fabric) {
+    if let Some(fabric) = submitted_value(draft, "fabric").filter(|fabric| !fabric.is_empty()) {
+        match state.find_by(&FABRIC, "", &fabric) {
             Some(at) => draft.object["fabric_id"] = state.all(&FABRIC)[at]["id"].clone(),
-            None => draft.refuse("fabric", &no_such(&fabric)),
+            None => draft.reject("fabric", &not_found(&fabric)),
         }
     }
     let of_fabric = |fabric: &&Value| fabric["id"] == draft.object["fabric_id"];
     let fabric = state.all(&FABRIC).iter().find(of_fabric);
     draft.object["fabric"] = fabric.map(|fabric| fabric["name"].clone()).into();
-    match said(draft, "space").as_deref() {
+    match submitted_value(draft, "space").as_deref() {
         None => {}
         Some("" | UNDEFINED) => draft.object["space"] = UNDEFINED.into(),
-        Some(space) => match state.one(&SPACE, "", space) {
+        Some(space) => match state.find_by(&SPACE, "", space) {
             Some(at) => draft.object["space"] = state.all(&SPACE)[at]["name"].clone(),
-            None => draft.refuse("space", &no_such(space)),
+            None => draft.reject("space", &not_found(space)),
         },
     }
     if draft
-        .said("relay_vlan")
+        .submitted_value("relay_vlan")
         .is_some_and(|wanted| !wanted.is_empty())
     {
         // A VLAN cannot relay to itself, or to a VLAN that also relays.
         let relay = &draft.object["relay_vlan"];
         let is_chain = !relay["relay_vlan"].is_null();
-        if !draft.is_wrong("relay_vlan") && (is_chain || relay["id"] == draft.object["id"]) {
-            draft.refuse("relay_vlan", NO_CHOICE);
+        if !draft.is_invalid("relay_vlan") && (is_chain || relay["id"] == draft.object["id"]) {
+            draft.reject("relay_vlan", INVALID_CHOICE);
         }
     }
     check_dhcp(state, draft);
@@ -94,8 +95,8 @@ pub(crate) fn check(state: &State, draft: &mut Draft) {
             .all(|field| vlan[*field] == draft.object[*field])
             && draft.is_other(vlan)
     };
-    if !draft.is_wrong("vid") && state.all(&VLAN).iter().any(taken) {
-        draft.refuse_on_save(
+    if !draft.is_invalid("vid") && state.all(&VLAN).iter().any(taken) {
+        draft.reject_on_save(
             "A VLAN with the specified VID already exists in the destination fabric.",
         );
     }
@@ -104,7 +105,7 @@ pub(crate) fn check(state: &State, draft: &mut Draft) {
 /// DHCP needs a dynamic range and a rack controller.
 fn check_dhcp(state: &State, draft: &mut Draft) {
     for field in ["primary_rack", "secondary_rack"] {
-        let Some(rack) = draft.said(field).map(str::to_owned) else {
+        let Some(rack) = draft.submitted_value(field).map(str::to_owned) else {
             continue;
         };
         if rack.is_empty() {
@@ -112,7 +113,7 @@ fn check_dhcp(state: &State, draft: &mut Draft) {
         } else if state.racks_on(&draft.object["vid"]).contains(&rack) {
             draft.object[field] = rack.into();
         } else {
-            draft.refuse(
+            draft.reject(
                 field,
                 &format!("Select a valid choice. {rack} is not one of the available choices."),
             );
@@ -126,12 +127,12 @@ fn check_dhcp(state: &State, draft: &mut Draft) {
         range["type"] == "dynamic" && range["subnet"]["vlan"]["id"] == draft.object["id"]
     };
     if !state.all(&IP_RANGE).iter().any(is_served) {
-        draft.refuse(
+        draft.reject(
             "dhcp_on",
             "dhcp can only be turned on when a dynamic IP range is defined.",
         );
     } else if draft.object["primary_rack"].is_null() {
-        draft.refuse(
+        draft.reject(
             "__all__",
             "dhcp can only be turned on when a primary rack controller is set.",
         );

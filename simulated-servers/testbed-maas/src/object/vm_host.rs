@@ -2,18 +2,18 @@
 
 use serde_json::{Value, json};
 
-use super::field::{Empty, Field, Form, NO_CHOICE};
-use super::kind::{Guard, Kind, Showing, one};
+use super::field::{Empty, Field, Form, INVALID_CHOICE};
+use super::kind::{Guard, Kind, RenderContext, one};
 use super::kinds::{POOL, TAG, ZONE};
 use super::virtual_machine::{COMPOSES, compose};
-use super::{Draft, answer, embedded, shown};
+use super::{Draft, answer, embedded, rendered};
 use crate::call::Call;
 use crate::hostname;
 use crate::network::Mode;
 use crate::new_hardware::disk;
 use crate::node::{Kind as NodeKind, Node};
 use crate::power_type;
-use crate::reply::{Answer, Reply};
+use crate::reply::{HandlerResult, Reply};
 use crate::state::{State, items};
 use crate::status::Status;
 use crate::summary::VmHostSummary;
@@ -26,7 +26,7 @@ pub(crate) static VM_HOST: Kind = Kind {
     missing: Some("Not Found"),
     fields: &[
         Field::of("type", Form::Choice(&["lxd", "virsh"])).required(),
-        Field::text("name").empty(Empty::Same).unique("Name"),
+        Field::text("name").empty(Empty::Unchanged).unique("Name"),
         Field::list("tags"),
         Field::object("zone", &ZONE, "name"),
         Field::object("pool", &POOL, "name"),
@@ -53,7 +53,7 @@ pub(crate) static VM_HOST: Kind = Kind {
     check,
     saved,
     delete,
-    show,
+    render,
     ..Kind::new("vm-hosts/", &["vm-hosts/{id}/"], "Pod", "Pod")
 };
 
@@ -75,26 +75,26 @@ const RATIO: Form = Form::Ratio {
 fn check(state: &State, draft: &mut Draft) {
     let kind = draft.text("type").to_owned();
     match &draft.old {
-        Some(old) if old["type"] != kind.as_str() => draft.refuse(
+        Some(old) if old["type"] != kind.as_str() => draft.reject(
             "type",
             "Cannot change the type of a pod. Delete and re-create the pod with a different type.",
         ),
-        Some(_) if draft.said("default_macvlan_mode").is_none() => {
+        Some(_) if draft.submitted_value("default_macvlan_mode").is_none() => {
             draft.object["default_macvlan_mode"] = "".into();
         }
         _ => {}
     }
-    if !draft.is_wrong("type") {
+    if !draft.is_invalid("type") {
         let mut parameters = draft.object["_parameters"].clone();
         for field in power_type::parameters(&kind, "bmc") {
             let name = field["name"].as_str().unwrap_or_default();
-            if let Some(text) = draft.said(name) {
+            if let Some(text) = draft.submitted_value(name) {
                 parameters[name] = text.into();
             } else if draft.is_new() {
                 parameters[name] = field["default"].clone();
             }
             if field["required"] == true && parameters[name] == "" {
-                draft.refuse(name, "This field is required.");
+                draft.reject(name, "This field is required.");
             }
         }
         let is_unknown = parameters["certificate"] == "" && parameters["key"] == "";
@@ -104,27 +104,28 @@ fn check(state: &State, draft: &mut Draft) {
             parameters["key"] = key.into();
         }
         let same = |host: &&Value| {
-            host["type"] == kind.as_str() && public(&host["_parameters"]) == public(&parameters)
+            host["type"] == kind.as_str()
+                && without_secrets(&host["_parameters"]) == without_secrets(&parameters)
         };
         if draft.is_new()
             && let Some(host) = state.all(&VM_HOST).iter().find(same)
         {
             let name = host["name"].as_str().unwrap_or_default();
             let message = format!("Pod {name} with type and parameters already exist.");
-            draft.refuse_late(Reply::error(400, &message));
+            draft.reject_after_validation(Reply::error(400, &message));
         }
         draft.object["_parameters"] = parameters;
     }
-    let storage_pool = draft.said("default_storage_pool");
+    let storage_pool = draft.submitted_value("default_storage_pool");
     if let Some(wanted) = storage_pool.filter(|wanted| !wanted.is_empty()) {
         let is_known = !draft.is_new() && state.timings.has_racks && wanted == STORAGE_POOL;
         if !is_known {
-            draft.refuse("default_storage_pool", NO_CHOICE);
+            draft.reject("default_storage_pool", INVALID_CHOICE);
         }
     }
     // The submitted tags replace all existing tags, except the console tag.
-    let said = draft.said("tags").is_some();
-    let mut tags = match said {
+    let submitted_value = draft.submitted_value("tags").is_some();
+    let mut tags = match submitted_value {
         true => items(&draft.object["tags"]).to_vec(),
         false => Vec::new(),
     };
@@ -134,7 +135,7 @@ fn check(state: &State, draft: &mut Draft) {
     draft.object["tags"] = tags.into();
     for (field, kind) in [("zone", &ZONE), ("pool", &POOL)] {
         if draft.object[field].is_null()
-            && let Some(at) = state.one(kind, "name", "default")
+            && let Some(at) = state.find_by(kind, "name", "default")
         {
             draft.object[field] = state.all(kind)[at].clone();
         }
@@ -142,7 +143,7 @@ fn check(state: &State, draft: &mut Draft) {
 }
 
 /// Parameters without those that are kept secret.
-fn public(parameters: &Value) -> Value {
+fn without_secrets(parameters: &Value) -> Value {
     let mut public = parameters.clone();
     if let Some(fields) = public.as_object_mut() {
         fields.retain(|name, _| !["power_pass", "password", "key"].contains(&name.as_str()));
@@ -165,9 +166,9 @@ fn saved(state: &mut State, old: Option<&Value>, host: &Value) {
         }
     }
     if old.is_none() && state.timings.has_racks && host["type"] == "lxd" {
-        let system_id = known_server(state, host).unwrap_or_else(|| {
-            let told = embedded(state, &VM_HOST, host);
-            add_server(state, &told)
+        let system_id = find_host_machine(state, host).unwrap_or_else(|| {
+            let rendered_host = embedded(state, &VM_HOST, host);
+            add_host_machine(state, &rendered_host)
         });
         let hosts = state.all_mut(&VM_HOST);
         if let Some(new) = hosts.iter_mut().find(|other| other["id"] == host["id"]) {
@@ -188,7 +189,7 @@ fn saved(state: &mut State, old: Option<&Value>, host: &Value) {
 }
 
 fn ensure_console_tag(state: &mut State) {
-    if state.one(&TAG, "name", CONSOLE_TAG).is_none() {
+    if state.find_by(&TAG, "name", CONSOLE_TAG).is_none() {
         let mut tag =
             json!({ "name": CONSOLE_TAG, "definition": "", "comment": "", "kernel_opts": CONSOLE });
         tag["resource_uri"] = TAG.uri(&tag).into();
@@ -196,11 +197,11 @@ fn ensure_console_tag(state: &mut State) {
     }
 }
 
-fn parameters(state: &mut State, _call: &Call, at: usize) -> Answer {
+fn parameters(state: &mut State, _call: &Call, at: usize) -> HandlerResult {
     Ok(Reply::json(&state.all(&VM_HOST)[at]["_parameters"]))
 }
 
-fn add_tag(state: &mut State, call: &Call, at: usize) -> Answer {
+fn add_tag(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let tag = call.form.needed("tag")?;
     if tag.contains(',') {
         return Err(Reply::error(400, "Tag may not contain a \",\"."));
@@ -211,24 +212,24 @@ fn add_tag(state: &mut State, call: &Call, at: usize) -> Answer {
         tags.push(tag.into());
     }
     host["tags"] = tags.into();
-    Ok(answer(state, &VM_HOST, at, Showing::Alone))
+    Ok(answer(state, &VM_HOST, at, RenderContext::Detail))
 }
 
-fn remove_tag(state: &mut State, call: &Call, at: usize) -> Answer {
+fn remove_tag(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let tag = call.form.needed("tag")?;
     if let Some(tags) = state.all_mut(&VM_HOST)[at]["tags"].as_array_mut() {
         tags.retain(|known| known != tag);
     }
-    Ok(answer(state, &VM_HOST, at, Showing::Alone))
+    Ok(answer(state, &VM_HOST, at, RenderContext::Detail))
 }
 
 /// `op=refresh` changes nothing, because a host's resources are computed on each read.
-fn refresh(state: &mut State, _call: &Call, at: usize) -> Answer {
+fn refresh(state: &mut State, _call: &Call, at: usize) -> HandlerResult {
     if !state.timings.has_racks {
         let text = "Unable to start the VM host discovery process. No rack controllers connected.";
         return Err(Reply::error(503, text));
     }
-    Ok(answer(state, &VM_HOST, at, Showing::Alone))
+    Ok(answer(state, &VM_HOST, at, RenderContext::Detail))
 }
 
 /// The VMs on a host.
@@ -239,7 +240,7 @@ fn machines<'s>(state: &'s State, host: &Value) -> impl Iterator<Item = &'s Node
 }
 
 /// Fills in the host's discovered properties and its resource usage.
-fn show(state: &State, host: &mut Value, _showing: Showing) {
+fn render(state: &State, host: &mut Value, _render_context: RenderContext) {
     let is_lxd = host["type"] == "lxd";
     if state.timings.has_racks {
         host["capabilities"] = CAPABILITIES.into();
@@ -256,7 +257,7 @@ fn show(state: &State, host: &mut Value, _showing: Showing) {
     }
     for field in ["cores", "memory", "local_storage"] {
         let used: i64 = machines(state, host)
-            .map(|machine| taken(machine, field))
+            .map(|machine| resource_usage(machine, field))
             .sum();
         let total = host["total"][field].as_i64().unwrap_or_default();
         host["used"][field] = used.into();
@@ -276,7 +277,7 @@ fn show(state: &State, host: &mut Value, _showing: Showing) {
 }
 
 /// The amount of a host resource that a VM uses.
-fn taken(machine: &Node, field: &str) -> i64 {
+fn resource_usage(machine: &Node, field: &str) -> i64 {
     #[allow(clippy::cast_possible_truncation)]
     match field {
         "cores" => machine.number("cpu_count") as i64,
@@ -289,7 +290,7 @@ fn taken(machine: &Node, field: &str) -> i64 {
 }
 
 /// The system ID of the machine that has the VM host's power address.
-fn known_server(state: &State, host: &Value) -> Option<String> {
+fn find_host_machine(state: &State, host: &Value) -> Option<String> {
     let address = host["_parameters"]["power_address"].as_str()?;
     let address = address.trim_start_matches("https://");
     let address = address.rsplit_once(':').map_or(address, |(name, _)| name);
@@ -299,7 +300,7 @@ fn known_server(state: &State, host: &Value) -> Option<String> {
 }
 
 /// Adds the machine on which an LXD host runs. MAAS has no power control for it.
-fn add_server(state: &mut State, host: &Value) -> String {
+fn add_host_machine(state: &mut State, host: &Value) -> String {
     let mac = state.sequences.mac("52:54:00");
     let mut node = state.new_node(NodeKind::Machine, &[mac]);
     let name = host["name"].as_str().unwrap_or_default();
@@ -319,11 +320,11 @@ fn add_server(state: &mut State, host: &Value) -> String {
     }
     let size = host["total"]["local_storage"].as_u64();
     node.disks = vec![disk("sda", size.unwrap_or_default(), &[])];
-    node.find_disks(&mut state.sequences);
+    node.discover_disks(&mut state.sequences);
     node.is_dynamic = true;
     let system_id = node.system_id().to_owned();
     let at = state.nodes.push(node);
-    state.find_cards(at, None);
+    state.discover_nics(at, None);
     state.restore_network(at);
     state.assign_addresses(at, Mode::Auto);
     system_id
@@ -392,7 +393,7 @@ pub(crate) fn make(state: &mut State, at: usize, kind: &str, name: &str) {
     }
     host["host"]["system_id"] = node.system_id().into();
     host["total"] = json!({ "cores": node.own["cpu_count"], "memory": node.own["memory"], "local_storage": storage });
-    host["id"] = state.next_number(VM_HOST.store).into();
+    host["id"] = state.allocate_id(VM_HOST.store).into();
     host["resource_uri"] = VM_HOST.uri(&host).into();
     state.all_mut(&VM_HOST).push(host);
     ensure_console_tag(state);
@@ -402,7 +403,7 @@ pub(crate) fn make(state: &mut State, at: usize, kind: &str, name: &str) {
 pub(crate) fn summaries(state: &State) -> Vec<VmHostSummary> {
     let hosts = state.all(&VM_HOST).iter();
     let summaries = hosts.map(|host| {
-        let host = shown(state, &VM_HOST, host, Showing::Alone);
+        let host = rendered(state, &VM_HOST, host, RenderContext::Detail);
         let text = |of: &Value| of.as_str().unwrap_or_default().to_owned();
         let left = |field: &str| host["available"][field].as_u64().unwrap_or_default();
         let tags = items(&host["tags"]).iter();
@@ -422,7 +423,7 @@ pub(crate) fn summaries(state: &State) -> Vec<VmHostSummary> {
 }
 
 /// Deletes the VM hosts on a machine. Without `force`, fails if there are any.
-pub(crate) fn give_up(state: &mut State, at: usize, force: bool) -> Result<(), Reply> {
+pub(crate) fn delete_hosts_on(state: &mut State, at: usize, force: bool) -> Result<(), Reply> {
     let system_id = state.nodes[at].system_id();
     let hosts = state.all(&VM_HOST).iter();
     let own = hosts.filter(|host| host["host"]["system_id"] == system_id);
@@ -460,7 +461,7 @@ pub(crate) static VM_CLUSTER: Kind = Kind {
     ],
     saved: cluster_saved,
     delete: delete_cluster,
-    show: show_cluster,
+    render: render_cluster,
     ..Kind::new(
         "vm-clusters/",
         &["vm-clusters/{id}"],
@@ -499,7 +500,7 @@ fn delete_cluster(state: &mut State, cluster: &Value) -> Result<(), Reply> {
 }
 
 /// What a cluster has is what its hosts have; of memory, the bytes.
-fn show_cluster(state: &State, cluster: &mut Value, _showing: Showing) {
+fn render_cluster(state: &State, cluster: &mut Value, _render_context: RenderContext) {
     let hosts: Vec<Value> = hosts(state, cluster)
         .into_iter()
         .map(|at| embedded(state, &VM_HOST, &state.all(&VM_HOST)[at]))

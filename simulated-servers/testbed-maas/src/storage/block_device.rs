@@ -3,13 +3,13 @@
 use serde_json::json;
 
 use super::{
-    Backing, BlockDevice, FileSystem, Formatted, Group, GroupKind, PartOf, Partition, Storage,
-    Volume, size,
+    Backing, BlockDevice, FileSystem, FileSystemSlots, Group, GroupKind, PartOf, Partition,
+    Storage, Volume, size,
 };
 use crate::call::{Call, form_bool};
 use crate::fields::Fields;
 use crate::node::Node;
-use crate::reply::{Answer, Reply};
+use crate::reply::{HandlerResult, Reply};
 use crate::state::State;
 
 /// The device that the path names, by ID or name.
@@ -17,7 +17,7 @@ pub(crate) fn device_id(node: &Node, call: &Call) -> Result<u64, Reply> {
     let named = call.argument(1);
     match node.storage_view().named(named, false) {
         Some(Volume::Device(id)) => Ok(id),
-        _ => Err(Reply::no_such("BlockDevice")),
+        _ => Err(Reply::not_found("BlockDevice")),
     }
 }
 
@@ -31,21 +31,21 @@ pub(crate) fn volume(node: &Node, call: &Call) -> Result<Volume, Reply> {
     found.ok_or_else(|| Reply::handler_text(404, ""))
 }
 
-pub(super) fn shown(node: &Node, volume: Volume) -> Answer {
+pub(super) fn rendered(node: &Node, volume: Volume) -> HandlerResult {
     let view = node.storage_view();
     for device in &node.storage.devices {
         if volume == Volume::Device(device.id) {
             return Ok(Reply::json(&view.device(device)));
         }
-        let is_it = |partition: &Partition| volume == Volume::Partition(partition.id);
-        if let Some(at) = device.partitions().iter().position(is_it) {
+        let is_match = |partition: &Partition| volume == Volume::Partition(partition.id);
+        if let Some(at) = device.partitions().iter().position(is_match) {
             return Ok(Reply::json(&view.partition(device, at)));
         }
     }
-    Err(Reply::no_such("BlockDevice"))
+    Err(Reply::not_found("BlockDevice"))
 }
 
-pub(crate) fn list(state: &mut State, _call: &Call, at: usize) -> Answer {
+pub(crate) fn list(state: &mut State, _call: &Call, at: usize) -> HandlerResult {
     let mut devices = json!(state.nodes[at].storage_view().devices(|_| true));
     for device in devices.as_array_mut().into_iter().flatten() {
         // The list omits the firmware version.
@@ -56,16 +56,16 @@ pub(crate) fn list(state: &mut State, _call: &Call, at: usize) -> Answer {
     Ok(Reply::json(&devices))
 }
 
-pub(crate) fn read(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn read(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let node = &state.nodes[at];
-    shown(node, volume(node, call)?)
+    rendered(node, volume(node, call)?)
 }
 
-pub(crate) fn list_partitions(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn list_partitions(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let node = &state.nodes[at];
     let id = device_id(node, call)?;
     let device = node.storage.device(id);
-    let device = device.ok_or_else(|| Reply::no_such("BlockDevice"))?;
+    let device = device.ok_or_else(|| Reply::not_found("BlockDevice"))?;
     if device.table.is_none() {
         let message = "PartitionTable matching query does not exist.";
         return Err(Reply::error(500, message));
@@ -77,34 +77,34 @@ pub(crate) fn list_partitions(state: &mut State, call: &Call, at: usize) -> Answ
 fn check_numa_node(fields: &mut Fields<'_>) {
     match fields.text("numa_node").map(str::parse::<u64>) {
         None | Some(Ok(0)) => {}
-        Some(Ok(_)) => fields.refuse("numa_node", "Invalid NUMA node"),
-        Some(Err(_)) => fields.refuse("numa_node", "Enter a whole number."),
+        Some(Ok(_)) => fields.reject("numa_node", "Invalid NUMA node"),
+        Some(Err(_)) => fields.reject("numa_node", "Enter a whole number."),
     }
 }
 
 fn id_path(fields: &mut Fields<'_>) -> Option<String> {
     let path = fields.text("id_path")?;
     if !path.starts_with('/') {
-        fields.refuse("id_path", "Enter a valid value.");
+        fields.reject("id_path", "Enter a valid value.");
     }
     Some(path.to_owned())
 }
 
-pub(crate) fn create(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn create(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let mut fields = Fields::new(&call.form)?;
     let name = fields.required("name").unwrap_or_default().to_owned();
     let mut needed = |field: &str, least: u64| {
         fields.required(field)?;
         fields.bytes(field, least, u64::MAX)
     };
-    let size = needed("size", size::SMALLEST_DEVICE).unwrap_or(0);
+    let size = needed("size", size::MIN_DEVICE_SIZE).unwrap_or(0);
     let block_size = needed("block_size", 512).unwrap_or(0);
     let id_path = id_path(&mut fields).unwrap_or_default();
     check_numa_node(&mut fields);
     let text = |field: &str| fields.text(field).unwrap_or_default().to_owned();
     let (model, serial) = (text("model"), text("serial"));
     if id_path.is_empty() && (model.is_empty() || serial.is_empty()) {
-        fields.refuse(
+        fields.reject(
             "__all__",
             "serial/model are required if id_path is not provided.",
         );
@@ -127,11 +127,11 @@ pub(crate) fn create(state: &mut State, call: &Call, at: usize) -> Answer {
             numa_node: 0,
         },
         table: None,
-        formatted: Formatted::default(),
+        formatted: FileSystemSlots::default(),
     };
     node.plug_in(&device);
     node.storage.devices.push(device);
-    shown(node, Volume::Device(id))
+    rendered(node, Volume::Device(id))
 }
 
 /// Applies a form to a physical disk.
@@ -157,7 +157,7 @@ fn update_disk(fields: &mut Fields<'_>, changed: &mut BlockDevice, is_deployed: 
         return;
     }
     check_numa_node(fields);
-    if let Some(size) = fields.bytes("size", size::SMALLEST_DEVICE, u64::MAX) {
+    if let Some(size) = fields.bytes("size", size::MIN_DEVICE_SIZE, u64::MAX) {
         changed.size = size;
     }
     if let Some(size) = fields.bytes("block_size", 512, u64::MAX) {
@@ -176,12 +176,12 @@ fn update_virtual(
     {
         *uuid = given;
     }
-    let Some(size) = fields.bytes("size", size::SMALLEST_DEVICE, u64::MAX) else {
+    let Some(size) = fields.bytes("size", size::MIN_DEVICE_SIZE, u64::MAX) else {
         return;
     };
     if group.kind != GroupKind::VolumeGroup {
         if size != changed.size {
-            fields.refuse("size", "Size cannot be changed on this device.");
+            fields.reject("size", "Size cannot be changed on this device.");
         }
         return;
     }
@@ -193,17 +193,17 @@ fn update_virtual(
             size::human(changed.size),
             group.name
         );
-        fields.refuse("__all__", message);
+        fields.reject("__all__", message);
     }
 }
 
-pub(crate) fn update(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn update(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let node = &mut state.nodes[at];
     let id = device_id(node, call)?;
     let is_deployed = node.is_deployed();
     let storage = &mut node.storage;
     let Some(device) = storage.device(id).cloned() else {
-        return Err(Reply::no_such("BlockDevice"));
+        return Err(Reply::not_found("BlockDevice"));
     };
     if is_deployed && !device.is_disk() {
         let message = "Cannot update virtual block device because the machine is Deployed.";
@@ -225,7 +225,7 @@ pub(crate) fn update(state: &mut State, call: &Call, at: usize) -> Answer {
     if !is_deployed && let Some(kind) = fields.choice("partition_table_type", &["MBR", "GPT"]) {
         match &mut changed.table {
             Some((own, _)) => *own = kind.into(),
-            None => fields.refuse(
+            None => fields.reject(
                 "partition_table_type",
                 "Block device has no partition table",
             ),
@@ -247,9 +247,9 @@ pub(crate) fn update(state: &mut State, call: &Call, at: usize) -> Answer {
     let groups: Vec<u64> = storage.groups.iter().map(|group| group.id).collect();
     for group in groups {
         storage.check_volumes_fit(group)?;
-        storage.provide_device(group, &mut state.sequences);
+        storage.sync_virtual_device(group, &mut state.sequences);
     }
-    shown(node, Volume::Device(id))
+    rendered(node, Volume::Device(id))
 }
 
 /// The type of the group that a file system belongs to, for error messages.
@@ -290,7 +290,7 @@ impl Storage {
     }
 }
 
-pub(crate) fn delete(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn delete(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let node = &mut state.nodes[at];
     let id = device_id(node, call)?;
     let storage = &mut node.storage;
@@ -306,21 +306,21 @@ pub(crate) fn delete(state: &mut State, call: &Call, at: usize) -> Answer {
         }
         _ => {
             storage.devices.retain(|device| device.id != id);
-            storage.forget_cache_sets();
-            node.forget_tests(id);
+            storage.prune_cache_sets();
+            node.remove_disk_results(id);
         }
     }
     Ok(Reply::deleted())
 }
 
-pub(crate) fn delete_partition(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn delete_partition(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let node = &mut state.nodes[at];
     let device = device_id(node, call)?;
     let table = node
         .storage
         .device(device)
         .and_then(|own| own.table.as_ref());
-    let (_, partitions) = table.ok_or_else(|| Reply::no_such("PartitionTable"))?;
+    let (_, partitions) = table.ok_or_else(|| Reply::not_found("PartitionTable"))?;
     let ids: Vec<u64> = partitions.iter().map(|partition| partition.id).collect();
     let Volume::Partition(id) = volume(node, call)? else {
         return Err(Reply::handler_text(404, ""));
@@ -331,7 +331,7 @@ pub(crate) fn delete_partition(state: &mut State, call: &Call, at: usize) -> Ans
     }
     let storage = &mut node.storage;
     storage.check_deletable(Volume::Partition(id))?;
-    if storage.is_of_esxi(id) {
+    if storage.is_esxi_partition(id) {
         let message = "VMware ESXi partitions may not be removed. To remove select a different storage layout.";
         return Err(Reply::error(400, message));
     }
@@ -339,12 +339,12 @@ pub(crate) fn delete_partition(state: &mut State, call: &Call, at: usize) -> Ans
     Ok(Reply::deleted())
 }
 
-pub(crate) fn create_partition(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn create_partition(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let node = &mut state.nodes[at];
     let id = device_id(node, call)?;
     let storage = &mut node.storage;
     let Some(device) = storage.device(id) else {
-        return Err(Reply::no_such("BlockDevice"));
+        return Err(Reply::not_found("BlockDevice"));
     };
     let mut fields = Fields::new(&call.form)?;
     let size = fields.bytes("size", size::ALIGNMENT, device.size);
@@ -369,7 +369,7 @@ pub(crate) fn create_partition(state: &mut State, call: &Call, at: usize) -> Ans
         Some(size) if size > free => {
             "Partition cannot be saved; not enough free space on the block device."
         }
-        Some(size) if is_mbr && size > size::LARGEST_OF_MBR => {
+        Some(size) if is_mbr && size > size::MAX_MBR_PARTITION_SIZE => {
             "Partition cannot be saved; size is larger than the MBR 2TiB maximum."
         }
         _ => "",
@@ -386,7 +386,7 @@ pub(crate) fn create_partition(state: &mut State, call: &Call, at: usize) -> Ans
     if let (Some(uuid), Some(made)) = (uuid, partitions.find(|found| Some(found.id) == partition)) {
         made.uuid = uuid;
     }
-    shown(
+    rendered(
         node,
         partition.map_or(Volume::Device(id), Volume::Partition),
     )
@@ -397,45 +397,45 @@ fn change_tags(
     call: &Call,
     at: usize,
     change: impl FnOnce(&mut Vec<String>, &str),
-) -> Answer {
+) -> HandlerResult {
     let node = &mut state.nodes[at];
     let volume = volume(node, call)?;
-    let tag = call.mandatory("tag")?;
+    let tag = call.required_field("tag")?;
     for device in &mut node.storage.devices {
         if volume == Volume::Device(device.id) {
             change(&mut device.tags, tag);
-            return shown(node, volume);
+            return rendered(node, volume);
         }
         if let Some((_, partitions)) = &mut device.table {
-            let is_it = |found: &Partition| volume == Volume::Partition(found.id);
-            if let Some(place) = partitions.iter().position(is_it) {
+            let is_match = |found: &Partition| volume == Volume::Partition(found.id);
+            if let Some(place) = partitions.iter().position(is_match) {
                 // The list follows the database's order, in which an updated row comes last.
                 let mut found = partitions.remove(place);
                 change(&mut found.tags, tag);
                 partitions.push(found);
-                return shown(node, volume);
+                return rendered(node, volume);
             }
         }
     }
-    Err(Reply::no_such("BlockDevice"))
+    Err(Reply::not_found("BlockDevice"))
 }
 
-pub(crate) fn add_tag(state: &mut State, call: &Call, at: usize) -> Answer {
-    change_tags(state, call, at, add_to)
+pub(crate) fn add_tag(state: &mut State, call: &Call, at: usize) -> HandlerResult {
+    change_tags(state, call, at, add_unique_tag)
 }
 
-pub(crate) fn remove_tag(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn remove_tag(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     change_tags(state, call, at, |tags, tag| tags.retain(|own| own != tag))
 }
 
 /// Adds a tag, once.
-pub(crate) fn add_to(tags: &mut Vec<String>, tag: &str) {
+pub(crate) fn add_unique_tag(tags: &mut Vec<String>, tag: &str) {
     if !tags.iter().any(|own| own == tag) {
         tags.push(tag.to_owned());
     }
 }
 
-pub(crate) fn set_boot_disk(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn set_boot_disk(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let node = &mut state.nodes[at];
     let id = device_id(node, call)?;
     if node

@@ -1,11 +1,11 @@
 //! Bcache devices and cache sets.
 
-use super::device_group::{CACHE_MODES, check_group_name, only, usable};
+use super::device_group::{CACHE_MODES, as_member, check_group_name, retain_fields};
 use super::{Backing, Group, GroupKind, PartOf, Storage, Volume};
 use crate::call::Call;
 use crate::fields::Fields;
 use crate::node::Node;
-use crate::reply::{Answer, Reply};
+use crate::reply::{HandlerResult, Reply};
 use crate::state::State;
 
 pub(super) fn chosen_cache_set(storage: &Storage, fields: &mut Fields<'_>) -> Option<u64> {
@@ -19,7 +19,7 @@ pub(super) fn chosen_cache_set(storage: &Storage, fields: &mut Fields<'_>) -> Op
     found.map(|set| set.id)
 }
 
-pub(crate) fn create_bcache(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn create_bcache(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let node = &mut state.nodes[at];
     let mut fields = Fields::new(&call.form)?;
     fields.required("cache_set");
@@ -40,7 +40,7 @@ pub(crate) fn create_bcache(state: &mut State, call: &Call, at: usize) -> Answer
         _ => "",
     };
     if !refusal.is_empty() {
-        fields.refuse("__all__", refusal);
+        fields.reject("__all__", refusal);
     }
     let name = fields.text("name").unwrap_or_default().to_owned();
     let uuid = fields.uuid("uuid");
@@ -52,22 +52,22 @@ pub(crate) fn create_bcache(state: &mut State, call: &Call, at: usize) -> Answer
     let sequences = &mut state.sequences;
     let parts: Vec<_> = backing
         .into_iter()
-        .map(|volume| (usable(storage, volume, sequences), "bcache-backing"))
+        .map(|volume| (as_member(storage, volume, sequences), "bcache-backing"))
         .collect();
     let kind = GroupKind::Bcache {
         cache_mode,
         cache_set: cache_set.unwrap_or_default(),
     };
     let id = storage.add_group(&name, kind, &parts, sequences);
-    storage.identify(id, uuid);
+    storage.set_group_uuid(id, uuid);
     storage.check_backing(id)?;
-    let shown = node
+    let rendered = node
         .storage
         .group(id)
         .map(|group| node.storage_view().group(group));
     // MAAS renders a new bcache as a generic group, with fewer fields.
-    Ok(Reply::json(&only(
-        shown.unwrap_or_default(),
+    Ok(Reply::json(&retain_fields(
+        rendered.unwrap_or_default(),
         &[
             "id",
             "uuid",
@@ -82,7 +82,11 @@ pub(crate) fn create_bcache(state: &mut State, call: &Call, at: usize) -> Answer
 /// Reads a bcache's new backing volume. A device takes precedence over a partition.
 pub(super) fn new_backing(node: &Node, fields: &mut Fields<'_>, group: u64) -> Option<Volume> {
     let view = node.storage_view();
-    let own = view.storage.provided(group).next().map(|device| device.id);
+    let own = view
+        .storage
+        .virtual_devices(group)
+        .next()
+        .map(|device| device.id);
     let is_usable = |volume| {
         let is_own = own.map(Volume::Device) == Some(volume);
         (view.storage.is_free(volume) && !is_own)
@@ -110,7 +114,7 @@ impl Storage {
     }
 }
 
-pub(crate) fn list_cache_sets(state: &mut State, _call: &Call, at: usize) -> Answer {
+pub(crate) fn list_cache_sets(state: &mut State, _call: &Call, at: usize) -> HandlerResult {
     let view = state.nodes[at].storage_view();
     let sets = view
         .storage
@@ -125,17 +129,17 @@ pub(crate) fn cache_set_id(node: &Node, call: &Call) -> Result<u64, Reply> {
     let mut sets = node.storage.cache_sets.iter();
     sets.find(|set| set.id.to_string() == named || node.storage.cache_set_name(set.id) == named)
         .map(|set| set.id)
-        .ok_or_else(|| Reply::no_such("CacheSet"))
+        .ok_or_else(|| Reply::not_found("CacheSet"))
 }
 
-pub(crate) fn read_cache_set(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn read_cache_set(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let node = &state.nodes[at];
     Ok(Reply::json(
         &node.storage_view().cache_set(cache_set_id(node, call)?),
     ))
 }
 
-pub(crate) fn create_cache_set(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn create_cache_set(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let node = &mut state.nodes[at];
     let mut fields = Fields::new(&call.form)?;
     let view = node.storage_view();
@@ -145,26 +149,26 @@ pub(crate) fn create_cache_set(state: &mut State, call: &Call, at: usize) -> Ans
     let chosen = match (device, partition) {
         (Some(_), Some(_)) => {
             let message = "Cannot set both cache_device and cache_partition.";
-            fields.refuse("__all__", message);
+            fields.reject("__all__", message);
             None
         }
         (None, None) => {
             let message = "Either cache_device or cache_partition must be specified.";
-            fields.refuse("__all__", message);
+            fields.reject("__all__", message);
             None
         }
         _ => device.or(partition),
     };
     fields.finish()?;
     let Some(volume) = chosen else {
-        return Err(Reply::no_such("BlockDevice"));
+        return Err(Reply::not_found("BlockDevice"));
     };
-    let volume = usable(&mut node.storage, volume, &mut state.sequences);
+    let volume = as_member(&mut node.storage, volume, &mut state.sequences);
     let id = node.storage.add_cache_set(volume, &mut state.sequences);
     Ok(Reply::json(&node.storage_view().cache_set(id)))
 }
 
-pub(crate) fn update_cache_set(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn update_cache_set(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let node = &mut state.nodes[at];
     let id = cache_set_id(node, call)?;
     let mut fields = Fields::new(&call.form)?;
@@ -175,12 +179,12 @@ pub(crate) fn update_cache_set(state: &mut State, call: &Call, at: usize) -> Ans
     let partition = fields.volume("cache_partition", &view, is_usable);
     if device.is_some() && partition.is_some() {
         for field in ["cache_device", "cache_partition"] {
-            fields.refuse(field, "Cannot set both cache_device and cache_partition.");
+            fields.reject(field, "Cannot set both cache_device and cache_partition.");
         }
     }
     fields.finish()?;
     if let Some(volume) = device.or(partition) {
-        let new = usable(&mut node.storage, volume, &mut state.sequences);
+        let new = as_member(&mut node.storage, volume, &mut state.sequences);
         if new != volume && matches!(own, Some(Volume::Device(_))) {
             // MAAS creates a partition on the boot disk, but keeps its reference to the old device.
             let message = "Only one of partition, block device can be specified.";
@@ -197,7 +201,7 @@ pub(crate) fn update_cache_set(state: &mut State, call: &Call, at: usize) -> Ans
     Ok(Reply::json(&node.storage_view().cache_set(id)))
 }
 
-pub(crate) fn delete_cache_set(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn delete_cache_set(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let node = &mut state.nodes[at];
     let id = cache_set_id(node, call)?;
     let is_used = |group: &Group| matches!(group.kind, GroupKind::Bcache { cache_set, .. } if cache_set == id);

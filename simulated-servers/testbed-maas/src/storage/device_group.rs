@@ -4,12 +4,12 @@
 use serde_json::{Value, json};
 
 use super::cache::{chosen_cache_set, new_backing};
-use super::size::SMALLEST_DEVICE;
+use super::size::MIN_DEVICE_SIZE;
 use super::{Backing, Group, GroupKind, PartOf, Storage, StorageView, Volume};
 use crate::call::Call;
 use crate::fields::Fields;
 use crate::node::Node;
-use crate::reply::{Answer, Reply};
+use crate::reply::{HandlerResult, Reply};
 use crate::sequence::Sequences;
 use crate::state::State;
 
@@ -29,13 +29,13 @@ impl GroupKind {
 }
 
 /// All groups of one kind.
-pub(crate) fn list(state: &State, at: usize, noun: &str) -> Answer {
+pub(crate) fn list(state: &State, at: usize, noun: &str) -> HandlerResult {
     let node = &state.nodes[at];
     let groups = node
         .storage
         .groups
         .iter()
-        .filter(|group| group.kind.noun() == noun && node.storage.is_found(group));
+        .filter(|group| group.kind.noun() == noun && node.storage.has_members(group));
     let view = node.storage_view();
     Ok(Reply::json(
         &groups.map(|group| view.group(group)).collect::<Vec<_>>(),
@@ -50,30 +50,30 @@ pub(crate) fn find<'n>(node: &'n Node, call: &Call, noun: &str) -> Result<&'n Gr
         .find(|group| {
             group.kind.noun() == noun
                 && (group.id.to_string() == named || group.name == named)
-                && node.storage.is_found(group)
+                && node.storage.has_members(group)
         })
-        .ok_or_else(|| Reply::no_such(noun))
+        .ok_or_else(|| Reply::not_found(noun))
 }
 
-pub(crate) fn read(state: &State, call: &Call, at: usize, noun: &str) -> Answer {
+pub(crate) fn read(state: &State, call: &Call, at: usize, noun: &str) -> HandlerResult {
     let node = &state.nodes[at];
     Ok(Reply::json(
         &node.storage_view().group(find(node, call, noun)?),
     ))
 }
 
-pub(super) fn shown(node: &Node, id: u64) -> Answer {
+pub(super) fn rendered(node: &Node, id: u64) -> HandlerResult {
     let group = node.storage.group(id);
     Ok(Reply::json(
         &group.map(|group| node.storage_view().group(group)),
     ))
 }
 
-pub(crate) fn delete(state: &mut State, call: &Call, at: usize, noun: &str) -> Answer {
+pub(crate) fn delete(state: &mut State, call: &Call, at: usize, noun: &str) -> HandlerResult {
     let group = find(&state.nodes[at], call, noun)?;
     let (id, is_volume_group) = (group.id, group.kind == GroupKind::VolumeGroup);
     let storage = &mut state.nodes[at].storage;
-    if is_volume_group && storage.provided(id).next().is_some() {
+    if is_volume_group && storage.virtual_devices(id).next().is_some() {
         let message = "This volume group has logical volumes; it cannot be deleted.";
         return Err(Reply::error(400, message));
     }
@@ -82,7 +82,11 @@ pub(crate) fn delete(state: &mut State, call: &Call, at: usize, noun: &str) -> A
 }
 
 /// Returns the volume to use as a group member. The boot disk cannot be a member, so it gets a new partition.
-pub(super) fn usable(storage: &mut Storage, volume: Volume, sequences: &mut Sequences) -> Volume {
+pub(super) fn as_member(
+    storage: &mut Storage,
+    volume: Volume,
+    sequences: &mut Sequences,
+) -> Volume {
     match volume {
         Volume::Device(id) if storage.is_boot_disk(id) => storage
             .add_partition(id, None, false, sequences)
@@ -92,7 +96,11 @@ pub(super) fn usable(storage: &mut Storage, volume: Volume, sequences: &mut Sequ
 }
 
 /// Creates a partition that fills a device. A partition is returned unchanged.
-pub(super) fn filled(storage: &mut Storage, volume: Volume, sequences: &mut Sequences) -> Volume {
+pub(super) fn whole_device_partition(
+    storage: &mut Storage,
+    volume: Volume,
+    sequences: &mut Sequences,
+) -> Volume {
     match volume {
         Volume::Device(id) => storage
             .add_partition(id, None, false, sequences)
@@ -147,16 +155,18 @@ pub(super) fn check_group_name(name: &str) -> Result<(), Reply> {
     Ok(())
 }
 
-pub(crate) fn create_raid(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn create_raid(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let node = &mut state.nodes[at];
     let mut fields = Fields::new(&call.form)?;
     fields.required("level");
     let level = fields.choice("level", &RAID_LEVELS).unwrap_or_default();
     let view = node.storage_view();
     let active = members(&mut fields, &view, ["block_devices", "partitions"]);
-    if active.is_empty() && !fields.is_refused("block_devices") && !fields.is_refused("partitions")
+    if active.is_empty()
+        && !fields.has_field_error("block_devices")
+        && !fields.has_field_error("partitions")
     {
-        fields.refuse(
+        fields.reject(
             "__all__",
             "At least one block device or partition must be added to the array.",
         );
@@ -182,7 +192,7 @@ pub(crate) fn create_raid(state: &mut State, call: &Call, at: usize) -> Answer {
     for (volumes, fstype) in [(active, "raid"), (spares, "raid-spare")] {
         for volume in volumes {
             let volume = if boots {
-                filled(storage, volume, sequences)
+                whole_device_partition(storage, volume, sequences)
             } else {
                 volume
             };
@@ -190,13 +200,13 @@ pub(crate) fn create_raid(state: &mut State, call: &Call, at: usize) -> Answer {
         }
     }
     let id = storage.add_group(&name, GroupKind::Raid(level.to_owned()), &parts, sequences);
-    storage.identify(id, uuid);
-    shown(node, id)
+    storage.set_group_uuid(id, uuid);
+    rendered(node, id)
 }
 
 impl Storage {
     /// Gives a new group the UUID that was asked for.
-    pub(super) fn identify(&mut self, group: u64, uuid: Option<String>) {
+    pub(super) fn set_group_uuid(&mut self, group: u64, uuid: Option<String>) {
         let mut groups = self.groups.iter_mut();
         if let (Some(uuid), Some(group)) = (uuid, groups.find(|own| own.id == group)) {
             group.uuid = uuid;
@@ -268,7 +278,7 @@ fn member_changes(
     (added, removed)
 }
 
-pub(crate) fn update(state: &mut State, call: &Call, at: usize, noun: &str) -> Answer {
+pub(crate) fn update(state: &mut State, call: &Call, at: usize, noun: &str) -> HandlerResult {
     const PLAIN: [&str; 2] = ["block_devices", "partitions"];
     let node = &mut state.nodes[at];
     let group = find(node, call, noun)?;
@@ -315,16 +325,16 @@ pub(crate) fn update(state: &mut State, call: &Call, at: usize, noun: &str) -> A
     for MemberChange { volumes, fstype } in added {
         for volume in volumes {
             let volume = if fstype == "vmfs6" {
-                filled(storage, volume, sequences)
+                whole_device_partition(storage, volume, sequences)
             } else {
-                usable(storage, volume, sequences)
+                as_member(storage, volume, sequences)
             };
             storage.join(volume, fstype, PartOf::Group(id), sequences);
         }
     }
     if let Some(volume) = backing {
         storage.free(PartOf::Group(id));
-        let volume = usable(storage, volume, sequences);
+        let volume = as_member(storage, volume, sequences);
         storage.join(volume, "bcache-backing", PartOf::Group(id), sequences);
     }
     if let Some(group) = storage.groups.iter_mut().find(|group| group.id == id) {
@@ -333,35 +343,35 @@ pub(crate) fn update(state: &mut State, call: &Call, at: usize, noun: &str) -> A
             name.clone_into(&mut group.name);
         }
     }
-    storage.identify(id, uuid);
+    storage.set_group_uuid(id, uuid);
     storage.check_group(id)?;
-    let own = storage.provided(id).next().map(|device| device.id);
+    let own = storage.virtual_devices(id).next().map(|device| device.id);
     if let Some(name) = name.filter(|_| noun != "VolumeGroup") {
         storage.check_name(name, own)?;
     }
-    storage.provide_device(id, sequences);
-    shown(node, id)
+    storage.sync_virtual_device(id, sequences);
+    rendered(node, id)
 }
 
-pub(crate) fn create_volume_group(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn create_volume_group(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let node = &mut state.nodes[at];
     let (name, uuid, members) = named_group(node, call, |_| None)?;
     let storage = &mut node.storage;
     let sequences = &mut state.sequences;
     let parts: Vec<_> = members
         .into_iter()
-        .map(|volume| (usable(storage, volume, sequences), "lvm-pv"))
+        .map(|volume| (as_member(storage, volume, sequences), "lvm-pv"))
         .collect();
     let id = storage.add_group(&name, GroupKind::VolumeGroup, &parts, sequences);
-    storage.identify(id, uuid);
-    shown(node, id)
+    storage.set_group_uuid(id, uuid);
+    rendered(node, id)
 }
 
 /// The name, the UUID and the members of a new group that must have a name and members.
 fn named_group(
     node: &Node,
     call: &Call,
-    refuse: impl FnOnce(&Storage) -> Option<(&'static str, &'static str)>,
+    reject: impl FnOnce(&Storage) -> Option<(&'static str, &'static str)>,
 ) -> Result<(String, Option<String>, Vec<Volume>), Reply> {
     let mut fields = Fields::new(&call.form)?;
     let name = fields.required("name").unwrap_or_default().to_owned();
@@ -371,21 +381,22 @@ fn named_group(
         &node.storage_view(),
         ["block_devices", "partitions"],
     );
-    let is_wrong = ["name", "block_devices", "partitions"].map(|field| fields.is_refused(field));
-    if members.is_empty() && is_wrong == [false; 3] {
-        fields.refuse(
+    let is_invalid =
+        ["name", "block_devices", "partitions"].map(|field| fields.has_field_error(field));
+    if members.is_empty() && is_invalid == [false; 3] {
+        fields.reject(
             "__all__",
             "At least one valid block device or partition is required.",
         );
     }
-    if let Some((field, message)) = refuse(&node.storage) {
-        fields.refuse(field, message);
+    if let Some((field, message)) = reject(&node.storage) {
+        fields.reject(field, message);
     }
     fields.finish()?;
     Ok((name, uuid, members))
 }
 
-pub(crate) fn create_datastore(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn create_datastore(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let node = &mut state.nodes[at];
     let (name, uuid, members) = named_group(node, call, |storage| {
         let message = "VMFS Datastores may only be created after the VMFS6 or VMFS7 storage layout has been applied.";
@@ -396,16 +407,16 @@ pub(crate) fn create_datastore(state: &mut State, call: &Call, at: usize) -> Ans
     let sequences = &mut state.sequences;
     let mut partitions = Vec::new();
     for volume in members {
-        if let Volume::Partition(id) = filled(storage, volume, sequences) {
+        if let Volume::Partition(id) = whole_device_partition(storage, volume, sequences) {
             partitions.push(id);
         }
     }
     let id = storage.add_datastore(&name, &partitions, sequences);
-    storage.identify(id, uuid);
-    shown(node, id)
+    storage.set_group_uuid(id, uuid);
+    rendered(node, id)
 }
 
-pub(crate) fn create_logical_volume(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn create_logical_volume(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let node = &mut state.nodes[at];
     let group = find(node, call, "VolumeGroup")?;
     let (id, name_of_group) = (group.id, group.name.clone());
@@ -417,13 +428,13 @@ pub(crate) fn create_logical_volume(state: &mut State, call: &Call, at: usize) -
     let mut fields = Fields::new(&call.form)?;
     let name = fields.required("name").unwrap_or_default().to_owned();
     let mut size = None;
-    if free < SMALLEST_DEVICE {
-        fields.refuse(
+    if free < MIN_DEVICE_SIZE {
+        fields.reject(
             "__all__",
             format!("Volume group ({name_of_group}) cannot hold any more logical volumes, because it doesn't have enough free space."),
         );
     } else {
-        size = fields.bytes("size", SMALLEST_DEVICE, free);
+        size = fields.bytes("size", MIN_DEVICE_SIZE, free);
     }
     let given = fields.uuid("uuid");
     fields.finish()?;
@@ -436,13 +447,13 @@ pub(crate) fn create_logical_volume(state: &mut State, call: &Call, at: usize) -
         *uuid = given;
     }
     let view = node.storage_view();
-    let shown = node
+    let rendered = node
         .storage
         .device(volume)
         .map(|device| json!(view.device(device)));
     // The response has only those fields that a volume group has too.
-    Ok(Reply::json(&only(
-        shown.unwrap_or_default(),
+    Ok(Reply::json(&retain_fields(
+        rendered.unwrap_or_default(),
         &[
             "id",
             "uuid",
@@ -457,26 +468,26 @@ pub(crate) fn create_logical_volume(state: &mut State, call: &Call, at: usize) -
 }
 
 /// Keeps only the listed fields of an object.
-pub(super) fn only(mut object: Value, shown: &[&str]) -> Value {
+pub(super) fn retain_fields(mut object: Value, rendered: &[&str]) -> Value {
     if let Some(object) = object.as_object_mut() {
-        object.retain(|name, _| shown.contains(&name.as_str()));
+        object.retain(|name, _| rendered.contains(&name.as_str()));
     }
     object
 }
 
-pub(crate) fn delete_logical_volume(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn delete_logical_volume(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let node = &mut state.nodes[at];
     let group = find(node, call, "VolumeGroup")?.id;
-    let id = call.mandatory("id")?;
+    let id = call.required_field("id")?;
     let volume = node
         .storage
-        .provided(group)
+        .virtual_devices(group)
         .map(|device| device.id)
         .find(|volume| volume.to_string() == id);
     if let Some(id) = volume {
         node.storage.check_deletable(Volume::Device(id))?;
         node.storage.devices.retain(|device| device.id != id);
-        node.storage.forget_cache_sets();
+        node.storage.prune_cache_sets();
     }
     Ok(Reply::deleted())
 }

@@ -1,17 +1,17 @@
 //! Formats, mounts and removes file systems on disks and partitions.
 
-use super::block_device::{noun, part_of, shown, volume};
+use super::block_device::{noun, part_of, rendered, volume};
 use super::{FileSystem, MOUNTABLE, PartOf, Volume};
 use crate::call::Call;
 use crate::fields::Fields;
 use crate::node::Node;
-use crate::reply::{Answer, Reply};
+use crate::reply::{HandlerResult, Reply};
 use crate::state::State;
 
 /// Maximum length of labels, mount points and mount options, in characters.
 const MOST_LETTERS: usize = 255;
 
-pub(crate) fn format(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn format(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let node = &mut state.nodes[at];
     let volume = volume(node, call)?;
     let in_use = node.is_in_use();
@@ -25,15 +25,15 @@ pub(crate) fn format(state: &mut State, call: &Call, at: usize) -> Answer {
         Volume::Device(id) => {
             let device = storage.device(id);
             let has_partitions = device.is_some_and(|device| device.table.is_some());
-            if has_partitions && !fields.is_refused("fstype") {
-                fields.refuse(
+            if has_partitions && !fields.has_field_error("fstype") {
+                fields.reject(
                     "__all__",
                     "Cannot format block device with a partition table.",
                 );
             }
         }
-        Volume::Partition(id) if storage.is_of_esxi(id) => {
-            fields.refuse("VMFS", "Base VMFS partitions may not be formatted.");
+        Volume::Partition(id) if storage.is_esxi_partition(id) => {
+            fields.reject("VMFS", "Base VMFS partitions may not be formatted.");
         }
         Volume::Partition(_) => {}
     }
@@ -64,10 +64,10 @@ pub(crate) fn format(state: &mut State, call: &Call, at: usize) -> Answer {
     if let Some(formatted) = storage.formatted_mut(volume) {
         *formatted.new_slot(in_use) = Some(made);
     }
-    shown(node, volume)
+    rendered(node, volume)
 }
 
-pub(crate) fn unformat(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn unformat(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let node = &mut state.nodes[at];
     let volume = volume(node, call)?;
     let in_use = node.is_in_use();
@@ -92,8 +92,8 @@ pub(crate) fn unformat(state: &mut State, call: &Call, at: usize) -> Answer {
     if let Some(formatted) = node.storage.formatted_mut(volume) {
         *formatted.slot(in_use) = None;
     }
-    node.storage.forget_cache_sets();
-    shown(node, volume)
+    node.storage.prune_cache_sets();
+    rendered(node, volume)
 }
 
 /// The file system of a volume, which must have one.
@@ -114,12 +114,12 @@ pub(crate) fn mount_point(fields: &mut Fields<'_>) -> Option<String> {
     fields.required("mount_point")?;
     let mount_point = fields.short("mount_point", MOST_LETTERS)?;
     if !mount_point.starts_with('/') {
-        fields.refuse("mount_point", "Enter a valid value.");
+        fields.reject("mount_point", "Enter a valid value.");
     }
     Some(mount_point.to_owned())
 }
 
-pub(crate) fn mount(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn mount(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let node = &mut state.nodes[at];
     let volume = volume(node, call)?;
     let in_use = node.is_in_use();
@@ -127,7 +127,7 @@ pub(crate) fn mount(state: &mut State, call: &Call, at: usize) -> Answer {
     let current = current(node, volume).ok();
     let mut point = None;
     match &current {
-        None => fields.refuse(
+        None => fields.reject(
             "__all__",
             "Cannot mount an unformatted partition or block device.",
         ),
@@ -139,7 +139,7 @@ pub(crate) fn mount(state: &mut State, call: &Call, at: usize) -> Answer {
                 mount_point(&mut fields)
             };
             if matches!(current.part_of, Some(PartOf::Group(_))) {
-                fields.refuse(
+                fields.reject(
                     "__all__",
                     "Filesystem is part of a filesystem group, and cannot be mounted.",
                 );
@@ -163,10 +163,10 @@ pub(crate) fn mount(state: &mut State, call: &Call, at: usize) -> Answer {
         own.mount_point = point;
         own.mount_options = Some(options);
     }
-    shown(node, volume)
+    rendered(node, volume)
 }
 
-pub(crate) fn unmount(state: &mut State, call: &Call, at: usize) -> Answer {
+pub(crate) fn unmount(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let node = &mut state.nodes[at];
     let volume = volume(node, call)?;
     let in_use = node.is_in_use();
@@ -182,5 +182,5 @@ pub(crate) fn unmount(state: &mut State, call: &Call, at: usize) -> Answer {
         own.mount_point = None;
         own.mount_options = None;
     }
-    shown(node, volume)
+    rendered(node, volume)
 }

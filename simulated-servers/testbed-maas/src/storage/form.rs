@@ -1,6 +1,6 @@
 //! Resolves references to disks and partitions in form fields.
 
-use super::{Formatted, Storage, StorageView, Volume};
+use super::{FileSystemSlots, Storage, StorageView, Volume};
 use crate::fields::Fields;
 
 impl Fields<'_> {
@@ -76,8 +76,9 @@ impl Storage {
     /// Whether a volume has neither a file system nor partitions.
     pub(crate) fn is_free(&self, volume: Volume) -> bool {
         self.devices.iter().any(|device| {
-            let is_blank =
-                |formatted: &Formatted| formatted.own.is_none() && formatted.acquired.is_none();
+            let is_blank = |formatted: &FileSystemSlots| {
+                formatted.own.is_none() && formatted.acquired.is_none()
+            };
             match volume {
                 Volume::Device(id) => {
                     device.id == id && device.table.is_none() && is_blank(&device.formatted)

@@ -102,7 +102,7 @@ impl Storage {
         ];
         issues
             .into_iter()
-            .filter_map(|(is_so, text)| is_so.then_some(text))
+            .filter_map(|(applies, text)| applies.then_some(text))
             .collect()
     }
 }

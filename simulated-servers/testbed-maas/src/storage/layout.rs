@@ -2,7 +2,7 @@
 
 use serde_json::{Map, json};
 
-use super::size::{self, SMALLEST_DEVICE};
+use super::size::{self, MIN_DEVICE_SIZE};
 use super::{
     CacheSet, Esxi, FileSystem, Firmware, Group, GroupKind, PartOf, Partition, Storage, Volume,
 };
@@ -14,8 +14,8 @@ use crate::sequence::Sequences;
 const MIB: u64 = 1024 * 1024;
 const GIB: u64 = 1024 * MIB;
 const EFI_PARTITION: u64 = 512 * MIB;
-const SMALLEST_BOOT: u64 = 512 * MIB;
-const SMALLEST_ROOT: u64 = 3 * GIB;
+const MIN_BOOT_SIZE: u64 = 512 * MIB;
+const MIN_ROOT_SIZE: u64 = 3 * GIB;
 
 /// The layouts by name.
 const LAYOUTS: [&str; 7] = ["vmfs7", "lvm", "bcache", "flat", "vmfs6", "custom", "blank"];
@@ -98,16 +98,16 @@ impl Options {
         let mut this = Self {
             boot_size: size(
                 "boot_size",
-                SMALLEST_BOOT,
-                usable.saturating_sub(SMALLEST_ROOT),
+                MIN_BOOT_SIZE,
+                usable.saturating_sub(MIN_ROOT_SIZE),
             ),
             root_size: size(
                 "root_size",
-                SMALLEST_ROOT,
-                usable.saturating_sub(SMALLEST_BOOT),
+                MIN_ROOT_SIZE,
+                usable.saturating_sub(MIN_BOOT_SIZE),
             ),
-            volume_size: size("lv_size", SMALLEST_ROOT, usable),
-            cache_size: size("cache_size", SMALLEST_DEVICE, u64::MAX),
+            volume_size: size("lv_size", MIN_ROOT_SIZE, usable),
+            cache_size: size("cache_size", MIN_DEVICE_SIZE, u64::MAX),
             root_disk: None,
             cache_no_part: form.get("cache_no_part").is_some_and(form_bool),
         };
@@ -264,7 +264,7 @@ impl Storage {
     }
 
     /// Clears the disks and creates the boot and root partitions. Returns the root partition's ID.
-    fn lay_out_basis(
+    fn create_base_partitions(
         &mut self,
         options: &Options,
         boot_size: Option<u64>,
@@ -277,7 +277,7 @@ impl Storage {
             self.format(efi, "fat32", "efi", "/boot/efi", sequences);
         }
         let needs_boot = self.firmware == Firmware::Other;
-        let boot_size = boot_size.or_else(|| needs_boot.then_some(SMALLEST_BOOT));
+        let boot_size = boot_size.or_else(|| needs_boot.then_some(MIN_BOOT_SIZE));
         if let Some(size) = boot_size {
             let boot = self.add_partition(boot_disk, Some(size), true, sequences)?;
             self.format(boot, "ext4", "boot", "/boot", sequences);
@@ -287,7 +287,7 @@ impl Storage {
     }
 
     fn lay_out_flat(&mut self, options: &Options, sequences: &mut Sequences) {
-        if let Some(root) = self.lay_out_basis(options, options.boot_size, sequences) {
+        if let Some(root) = self.create_base_partitions(options, options.boot_size, sequences) {
             self.format(root, "ext4", "root", "/", sequences);
         }
     }
@@ -310,7 +310,7 @@ impl Storage {
         for (volume, fstype) in members {
             self.join(*volume, fstype, PartOf::Group(id), sequences);
         }
-        self.provide_device(id, sequences);
+        self.sync_virtual_device(id, sequences);
         id
     }
 
@@ -327,7 +327,7 @@ impl Storage {
         (group, volume): (String, String),
         sequences: &mut Sequences,
     ) {
-        let Some(root) = self.lay_out_basis(options, options.boot_size, sequences) else {
+        let Some(root) = self.create_base_partitions(options, options.boot_size, sequences) else {
             return;
         };
         let members = [(Volume::Partition(root), "lvm-pv")];
@@ -367,7 +367,7 @@ impl Storage {
         sequences: &mut Sequences,
     ) {
         let boot_size = options.boot_size.unwrap_or(GIB);
-        let Some(root) = self.lay_out_basis(options, Some(boot_size), sequences) else {
+        let Some(root) = self.create_base_partitions(options, Some(boot_size), sequences) else {
             return;
         };
         let cache = if options.cache_no_part {
@@ -389,7 +389,7 @@ impl Storage {
             &[(Volume::Partition(root), "bcache-backing")],
             sequences,
         );
-        let device = self.provided(group).next().map(|device| device.id);
+        let device = self.virtual_devices(group).next().map(|device| device.id);
         if let Some(device) = device {
             self.mount_root(device, sequences);
         }
@@ -407,7 +407,7 @@ impl Storage {
             .map(|id| (Volume::Partition(*id), "vmfs6"))
             .collect();
         let group = self.add_group(name, GroupKind::Vmfs, &members, sequences);
-        let device = self.provided(group).next().map(|device| device.id);
+        let device = self.virtual_devices(group).next().map(|device| device.id);
         if let Some(device) = device.and_then(|id| self.device_mut(id)) {
             let mut own = FileSystem::new("vmfs6", sequences.uuid());
             own.mount_point = Some(format!("/vmfs/volumes/{name}"));
@@ -479,7 +479,7 @@ impl Storage {
                 uuid: sequences.uuid(),
             },
             table: None,
-            formatted: super::Formatted::default(),
+            formatted: super::FileSystemSlots::default(),
         });
         id
     }

@@ -69,12 +69,12 @@ impl FileSystem {
 /// The file systems of a disk or partition: the base configuration, and the acquired copy that applies while the
 /// machine is in use.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Formatted {
+pub(crate) struct FileSystemSlots {
     pub(crate) own: Option<FileSystem>,
     pub(crate) acquired: Option<FileSystem>,
 }
 
-impl Formatted {
+impl FileSystemSlots {
     /// The effective file system.
     pub(crate) fn current(&self, in_use: bool) -> Option<&FileSystem> {
         if !in_use {
@@ -116,7 +116,7 @@ pub(crate) struct Partition {
     pub(crate) size: u64,
     pub(crate) bootable: bool,
     pub(crate) tags: Vec<String>,
-    pub(crate) formatted: Formatted,
+    pub(crate) formatted: FileSystemSlots,
 }
 
 /// The physical disk or group that backs a block device.
@@ -144,7 +144,7 @@ pub(crate) struct BlockDevice {
     pub(crate) backing: Backing,
     /// The partition table's type and partitions.
     pub(crate) table: Option<(Cow<'static, str>, Vec<Partition>)>,
-    pub(crate) formatted: Formatted,
+    pub(crate) formatted: FileSystemSlots,
 }
 
 impl BlockDevice {
@@ -167,7 +167,7 @@ impl BlockDevice {
     }
 
     /// The file system slots of the device and its partitions.
-    fn all_formatted(&mut self) -> impl Iterator<Item = &mut Formatted> {
+    fn all_formatted(&mut self) -> impl Iterator<Item = &mut FileSystemSlots> {
         let partitions = self.table.iter_mut().flat_map(|(_, partitions)| partitions);
         std::iter::once(&mut self.formatted)
             .chain(partitions.map(|partition| &mut partition.formatted))
@@ -249,7 +249,7 @@ pub(crate) struct Esxi {
 }
 
 /// Minimum size of an automatically selected boot disk, in bytes.
-const SMALLEST_BOOT_DISK: u64 = 512 * 1024 * 1024;
+const MIN_BOOT_DISK_SIZE: u64 = 512 * 1024 * 1024;
 
 impl Storage {
     pub(crate) fn disks(&self) -> impl Iterator<Item = &BlockDevice> {
@@ -260,7 +260,7 @@ impl Storage {
     pub(crate) fn boot_disk(&self) -> Option<&BlockDevice> {
         self.disks()
             .find(|disk| Some(disk.id) == self.chosen_boot_disk)
-            .or_else(|| self.disks().find(|disk| disk.size >= SMALLEST_BOOT_DISK))
+            .or_else(|| self.disks().find(|disk| disk.size >= MIN_BOOT_DISK_SIZE))
     }
 
     /// Rejects a file system directly on the boot disk, which needs room for the boot loader.
@@ -290,7 +290,7 @@ impl Storage {
     }
 
     /// Whether a partition belongs to VMware ESXi.
-    pub(crate) fn is_of_esxi(&self, id: u64) -> bool {
+    pub(crate) fn is_esxi_partition(&self, id: u64) -> bool {
         self.esxi.as_ref().is_some_and(|esxi| {
             let partitions = self
                 .device(esxi.disk)
@@ -315,7 +315,7 @@ impl Storage {
 
     /// Whether the group still has a member. MAAS finds groups through their members, whose disks may have been
     /// deleted.
-    pub(crate) fn is_found(&self, group: &Group) -> bool {
+    pub(crate) fn has_members(&self, group: &Group) -> bool {
         let cache = match group.kind {
             GroupKind::Bcache { cache_set, .. } => self.member(PartOf::CacheSet(cache_set)),
             _ => None,
@@ -331,7 +331,7 @@ impl Storage {
     }
 
     /// Forgets the cache sets whose device is gone or was unformatted.
-    pub(crate) fn forget_cache_sets(&mut self) {
+    pub(crate) fn prune_cache_sets(&mut self) {
         let sets = std::mem::take(&mut self.cache_sets);
         let has_device = |set: &CacheSet| self.member(PartOf::CacheSet(set.id)).is_some();
         let kept = sets.into_iter().filter(has_device).collect();
@@ -361,7 +361,7 @@ impl Storage {
         self.groups.iter().find(|group| group.id == id)
     }
 
-    pub(crate) fn formatted_mut(&mut self, volume: Volume) -> Option<&mut Formatted> {
+    pub(crate) fn formatted_mut(&mut self, volume: Volume) -> Option<&mut FileSystemSlots> {
         match volume {
             Volume::Device(id) => self.device_mut(id).map(|device| &mut device.formatted),
             Volume::Partition(id) => self
@@ -402,7 +402,7 @@ impl Storage {
         self.devices.retain(BlockDevice::is_disk);
         for disk in &mut self.devices {
             disk.table = None;
-            disk.formatted = Formatted::default();
+            disk.formatted = FileSystemSlots::default();
         }
         self.groups.clear();
         self.cache_sets.clear();
@@ -445,7 +445,7 @@ impl Storage {
         self.devices.retain(
             |device| !matches!(device.backing, Backing::Group { group, .. } if group == id),
         );
-        self.forget_cache_sets();
+        self.prune_cache_sets();
     }
 
     /// The next partition number. Skips 1 if the boot loader needs it, and 4 on MBR, which is the extended partition.
@@ -484,7 +484,7 @@ impl Storage {
                 device.table = None;
             }
         }
-        self.forget_cache_sets();
+        self.prune_cache_sets();
     }
 
     /// Adds an aligned partition. The size defaults to the largest that fits.
@@ -508,7 +508,7 @@ impl Storage {
             size: size::aligned(size.unwrap_or(free)),
             bootable,
             tags: Vec::new(),
-            formatted: Formatted::default(),
+            formatted: FileSystemSlots::default(),
         };
         let id = partition.id;
         device
@@ -538,7 +538,7 @@ impl Storage {
     }
 
     /// Creates or updates the virtual device of a RAID, bcache or datastore.
-    pub(crate) fn provide_device(&mut self, group: u64, sequences: &mut Sequences) {
+    pub(crate) fn sync_virtual_device(&mut self, group: u64, sequences: &mut Sequences) {
         let Some(found) = self.group(group) else {
             return;
         };
@@ -552,10 +552,10 @@ impl Storage {
             GroupKind::Bcache { .. } => self.block_size_below(group),
             _ => 512,
         };
-        let provided = self.devices.iter_mut().find(
+        let virtual_devices = self.devices.iter_mut().find(
             |device| matches!(device.backing, Backing::Group { group: of, .. } if of == group),
         );
-        if let Some(device) = provided {
+        if let Some(device) = virtual_devices {
             (device.name, device.size, device.block_size) = (name, size, block_size);
             return;
         }
@@ -570,7 +570,7 @@ impl Storage {
                 uuid: sequences.uuid(),
             },
             table: None,
-            formatted: Formatted::default(),
+            formatted: FileSystemSlots::default(),
         });
     }
 }

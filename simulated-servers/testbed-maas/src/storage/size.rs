@@ -6,9 +6,10 @@ const MIB: u64 = 1024 * 1024;
 /// Partitions and logical volumes are multiples of this.
 pub(crate) const ALIGNMENT: u64 = 4 * MIB;
 /// Minimum size of a block device, in bytes.
-pub(crate) const SMALLEST_DEVICE: u64 = 4 * MIB;
+pub(crate) const MIN_DEVICE_SIZE: u64 = 4 * MIB;
 /// The largest partition that an MBR can describe, aligned.
-pub(crate) const LARGEST_OF_MBR: u64 = (((1 << 32) - 1) * 512 - MIB) / ALIGNMENT * ALIGNMENT;
+pub(crate) const MAX_MBR_PARTITION_SIZE: u64 =
+    (((1 << 32) - 1) * 512 - MIB) / ALIGNMENT * ALIGNMENT;
 /// The metadata overhead of each RAID member, in bytes.
 const RAID_OVERHEAD: u64 = 128 * 1024;
 
@@ -44,7 +45,7 @@ pub(crate) fn free_for_partitions(device: &BlockDevice, firmware: Firmware) -> u
 pub(crate) fn largest_partition(device: &BlockDevice, firmware: Firmware) -> u64 {
     let free = free_for_partitions(device, firmware);
     match &device.table {
-        Some((kind, _)) if kind == "MBR" => free.min(LARGEST_OF_MBR),
+        Some((kind, _)) if kind == "MBR" => free.min(MAX_MBR_PARTITION_SIZE),
         _ => free,
     }
 }
@@ -146,6 +147,6 @@ impl Storage {
 
     /// The total size of a group's logical volumes.
     pub(crate) fn allocated(&self, group: u64) -> u64 {
-        self.provided(group).map(|device| device.size).sum()
+        self.virtual_devices(group).map(|device| device.size).sum()
     }
 }

@@ -255,9 +255,9 @@ impl<'a> StorageView<'a> {
     pub(crate) fn group(&self, group: &Group) -> Value {
         let id = group.id;
         let (of, size) = (PartOf::Group(id), self.storage.group_size(group));
-        let provided = || {
-            let provided = self.storage.provided(id);
-            provided
+        let virtual_devices = || {
+            let virtual_devices = self.storage.virtual_devices(id);
+            virtual_devices
                 .map(|device| json!(self.device(device)))
                 .collect::<Vec<_>>()
         };
@@ -266,7 +266,7 @@ impl<'a> StorageView<'a> {
                 "raid",
                 json!({
                     "level": level, "devices": self.parts(of, false), "spare_devices": self.parts(of, true),
-                    "virtual_device": provided().pop(),
+                    "virtual_device": virtual_devices().pop(),
                 }),
             ),
             GroupKind::VolumeGroup => {
@@ -275,7 +275,7 @@ impl<'a> StorageView<'a> {
                 (
                     "volume-group",
                     json!({
-                        "devices": self.parts(of, false), "logical_volumes": provided(),
+                        "devices": self.parts(of, false), "logical_volumes": virtual_devices(),
                         "used_size": used, "human_used_size": size::human(used),
                         "available_size": available, "human_available_size": size::human(available),
                     }),
@@ -287,14 +287,14 @@ impl<'a> StorageView<'a> {
             } => (
                 "bcache",
                 json!({
-                    "backing_device": self.parts(of, false).pop(), "virtual_device": provided().pop(),
+                    "backing_device": self.parts(of, false).pop(), "virtual_device": virtual_devices().pop(),
                     "cache_mode": cache_mode, "cache_set": self.cache_set(*cache_set),
                 }),
             ),
             GroupKind::Vmfs => {
                 let filesystem = self
                     .storage
-                    .provided(id)
+                    .virtual_devices(id)
                     .next()
                     .and_then(|device| device.formatted.own.as_ref());
                 (
@@ -306,14 +306,14 @@ impl<'a> StorageView<'a> {
                 )
             }
         };
-        let mut shown = json!({
+        let mut rendered = json!({
             "id": id, "uuid": group.uuid, "name": group.name, "system_id": self.system_id, "size": size,
             "human_size": size::human(size), "resource_uri": self.uri(&format!("{path}/{id}/")),
         });
-        if let (Some(shown), Value::Object(more)) = (shown.as_object_mut(), more) {
-            shown.extend(more);
+        if let (Some(rendered), Value::Object(more)) = (rendered.as_object_mut(), more) {
+            rendered.extend(more);
         }
-        shown
+        rendered
     }
 
     /// File systems without a device.
@@ -341,7 +341,7 @@ impl<'a> StorageView<'a> {
                 .storage
                 .groups
                 .iter()
-                .filter(|group| wanted(&group.kind) && self.storage.is_found(group));
+                .filter(|group| wanted(&group.kind) && self.storage.has_members(group));
             groups.map(|group| self.reference(group.id)).collect()
         };
         let cache_sets: Vec<Value> = self
@@ -386,7 +386,7 @@ impl Storage {
     }
 
     /// The devices that a group provides.
-    pub(crate) fn provided(&self, of: u64) -> impl Iterator<Item = &BlockDevice> {
+    pub(crate) fn virtual_devices(&self, of: u64) -> impl Iterator<Item = &BlockDevice> {
         self.devices.iter().filter(
             move |device| matches!(device.backing, Backing::Group { group, .. } if group == of),
         )
