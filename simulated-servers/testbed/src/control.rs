@@ -53,12 +53,12 @@ const ROUTES: [&str; 17] = [
     "Palette: /v1/",
 ];
 
-type Answer = Result<Response<Bytes>, Refused>;
+type HandlerResult = Result<Response<Bytes>, ControlError>;
 
 /// An error response of the control API.
-struct Refused {
+struct ControlError {
     status: StatusCode,
-    why: String,
+    reason: String,
     /// The allowed methods.
     allowed: Option<&'static str>,
 }
@@ -77,48 +77,47 @@ pub(crate) async fn answer(shared: &Shared, parts: &Parts, body: &Bytes) -> Resp
         ("GET", ["clock"]) => Ok(clock(shared)),
         ("PUT", ["clock"]) => set_clock(shared, body),
         ("POST", ["clock", "advance"]) => advance(shared, body).await,
-        ("GET", ["faults"]) => Ok(answered(&shared.faults.list())),
-        ("POST", ["faults"]) => {
-            read::<Fault>(body).map(|fault| answered(&json!({"id": shared.faults.order(fault)})))
-        }
-        ("DELETE", ["faults"]) => done(|| shared.faults.clear()),
+        ("GET", ["faults"]) => Ok(json_response(&shared.faults.list())),
+        ("POST", ["faults"]) => parse_body::<Fault>(body)
+            .map(|fault| json_response(&json!({"id": shared.faults.order(fault)}))),
+        ("DELETE", ["faults"]) => no_content_after(|| shared.faults.clear()),
         ("DELETE", ["faults", id]) => cancel_fault(shared, id),
-        ("GET", ["history"]) => Ok(answered(&shared.history.requests())),
-        ("DELETE", ["history"]) => done(|| shared.history.clear()),
-        ("POST", ["reset"]) => done(|| shared.reset()),
-        ("POST", ["stop"]) => done(|| shared.asked_to_stop.cancel()),
-        ("GET", ["leftovers"]) => Ok(answered(&shared.leftovers())),
-        ("GET", ["inventory"]) => Ok(answered(&shared.region.machines())),
+        ("GET", ["history"]) => Ok(json_response(&shared.history.requests())),
+        ("DELETE", ["history"]) => no_content_after(|| shared.history.clear()),
+        ("POST", ["reset"]) => no_content_after(|| shared.reset()),
+        ("POST", ["stop"]) => no_content_after(|| shared.asked_to_stop.cancel()),
+        ("GET", ["leftovers"]) => Ok(json_response(&shared.leftovers())),
+        ("GET", ["inventory"]) => Ok(json_response(&shared.region.machines())),
         ("PUT", ["machines", hostname, "deploy"]) => set_deploy(shared, hostname, body),
         ("PUT", ["machines", hostname, "power"]) => set_power(shared, hostname, body),
         ("PUT", ["machines", hostname, "tests"]) => set_tests(shared, hostname, body),
-        ("GET", ["machines", hostname, "disks"]) => shown_disks(shared.region.disks(hostname)),
+        ("GET", ["machines", hostname, "disks"]) => disks_response(shared.region.disks(hostname)),
         ("POST", ["machines", hostname, "disks"]) => {
-            shown_disks(shared.region.fill_disks(hostname))
+            disks_response(shared.region.fill_disks(hostname))
         }
         ("PUT", ["machines", hostname, "serial"]) => {
-            read(body).and_then(|SerialChange { serial }| {
-                shown_disks(shared.region.set_serial(hostname, &serial))
+            parse_body(body).and_then(|SerialChange { serial }| {
+                disks_response(shared.region.set_serial(hostname, &serial))
             })
         }
-        ("GET", ["palette"]) => Ok(answered(&shared.palette.describe())),
-        ("PUT", ["palette"]) => read(body).map(|settings| {
+        ("GET", ["palette"]) => Ok(json_response(&shared.palette.describe())),
+        ("PUT", ["palette"]) => parse_body(body).map(|settings| {
             shared.palette.set(&settings);
-            answered(&shared.palette.describe())
+            json_response(&shared.palette.describe())
         }),
-        _ => Err(unknown(&names)),
+        _ => Err(route_error(&names)),
     };
-    answer.unwrap_or_else(|refused| {
-        let mut response = answered(&json!({ "error": refused.why }));
-        *response.status_mut() = refused.status;
-        let allowed = refused.allowed.map(HeaderValue::from_static);
+    answer.unwrap_or_else(|control_error| {
+        let mut response = json_response(&json!({ "error": control_error.reason }));
+        *response.status_mut() = control_error.status;
+        let allowed = control_error.allowed.map(HeaderValue::from_static);
         let headers = response.headers_mut();
         headers.extend(allowed.map(|methods| (header::ALLOW, methods)));
         response
     })
 }
 
-fn answered<T: Serialize + ?Sized>(value: &T) -> Response<Bytes> {
+fn json_response<T: Serialize + ?Sized>(value: &T) -> Response<Bytes> {
     let text = serde_json::to_vec(value).unwrap_or_default();
     let mut response = Response::new(Bytes::from(text));
     let json = HeaderValue::from_static("application/json");
@@ -127,54 +126,54 @@ fn answered<T: Serialize + ?Sized>(value: &T) -> Response<Bytes> {
 }
 
 /// Runs an action, and responds with 204.
-fn done(deed: impl FnOnce()) -> Answer {
-    deed();
+fn no_content_after(action: impl FnOnce()) -> HandlerResult {
+    action();
     let mut response = Response::new(Bytes::new());
     *response.status_mut() = StatusCode::NO_CONTENT;
     Ok(response)
 }
 
-fn refused(status: StatusCode, why: impl Into<String>) -> Refused {
-    Refused {
+fn control_error(status: StatusCode, reason: impl Into<String>) -> ControlError {
+    ControlError {
         status,
-        why: why.into(),
+        reason: reason.into(),
         allowed: None,
     }
 }
 
 /// Parses a JSON request body.
-fn read<T: DeserializeOwned>(body: &[u8]) -> Result<T, Refused> {
+fn parse_body<T: DeserializeOwned>(body: &[u8]) -> Result<T, ControlError> {
     serde_json::from_slice(body).map_err(|error| {
         let status = if error.is_data() {
             StatusCode::UNPROCESSABLE_ENTITY
         } else {
             StatusCode::BAD_REQUEST
         };
-        refused(status, format!("invalid request body: {error}"))
+        control_error(status, format!("invalid request body: {error}"))
     })
 }
 
 /// Returns the error for an unmatched request. If the path exists, the error lists its allowed methods.
-fn unknown(names: &[&str]) -> Refused {
+fn route_error(names: &[&str]) -> ControlError {
     let fits = |path: &str| {
         let parts: Vec<&str> = path.split('/').skip(2).collect();
         let mut both = parts.iter().zip(names);
         parts.len() == names.len() && both.all(|(part, name)| part == name || part.starts_with('{'))
     };
-    let there_is = ROUTES.iter().find_map(|route| {
+    let allowed_methods = ROUTES.iter().find_map(|route| {
         let (methods, rest) = route.split_once(" /_testbed/")?;
         let path = format!("/_testbed/{}", rest.split(' ').next()?);
         fits(&path).then_some(methods)
     });
-    match there_is {
-        Some(methods) => Refused {
+    match allowed_methods {
+        Some(methods) => ControlError {
             allowed: Some(methods),
-            ..refused(
+            ..control_error(
                 StatusCode::METHOD_NOT_ALLOWED,
                 format!("this endpoint accepts only {methods}"),
             )
         },
-        None => refused(
+        None => control_error(
             StatusCode::NOT_FOUND,
             "unknown control endpoint; GET /_testbed/ lists the endpoints",
         ),
@@ -184,11 +183,11 @@ fn unknown(names: &[&str]) -> Refused {
 fn index(shared: &Shared) -> Response<Bytes> {
     let mut all = shared.describe();
     all["routes"] = json!(ROUTES);
-    answered(&all)
+    json_response(&all)
 }
 
 fn clock(shared: &Shared) -> Response<Bytes> {
-    answered(&json!({
+    json_response(&json!({
         "now": shared.clock.now().to_string(),
         "now_ms": shared.clock.now_millis(),
         "speed": shared.clock.speed(),
@@ -203,10 +202,10 @@ struct ClockChange {
     paused: Option<bool>,
 }
 
-fn set_clock(shared: &Shared, body: &[u8]) -> Answer {
-    let change: ClockChange = read(body)?;
+fn set_clock(shared: &Shared, body: &[u8]) -> HandlerResult {
+    let change: ClockChange = parse_body(body)?;
     if let Some(Err(error)) = change.speed.map(|speed| shared.clock.set_speed(speed)) {
-        return Err(refused(StatusCode::BAD_REQUEST, error.to_string()));
+        return Err(control_error(StatusCode::BAD_REQUEST, error.to_string()));
     }
     match change.paused {
         Some(true) => shared.clock.pause(),
@@ -222,31 +221,31 @@ struct Advance {
     seconds: f64,
 }
 
-fn duration(seconds: f64) -> Result<Duration, Refused> {
+fn duration(seconds: f64) -> Result<Duration, ControlError> {
     Duration::try_from_secs_f64(seconds).map_err(|_| {
         let message = format!("`seconds` must be 0 or more, not {seconds}");
-        refused(StatusCode::BAD_REQUEST, message)
+        control_error(StatusCode::BAD_REQUEST, message)
     })
 }
 
-async fn advance(shared: &Shared, body: &[u8]) -> Answer {
-    let Advance { seconds } = read(body)?;
+async fn advance(shared: &Shared, body: &[u8]) -> HandlerResult {
+    let Advance { seconds } = parse_body(body)?;
     shared.clock.advance(duration(seconds)?).await;
     Ok(clock(shared))
 }
 
-fn cancel_fault(shared: &Shared, id: &str) -> Answer {
+fn cancel_fault(shared: &Shared, id: &str) -> HandlerResult {
     if id.parse().is_ok_and(|id| shared.faults.cancel(id)) {
-        return done(|| ());
+        return no_content_after(|| ());
     }
     let message = format!("fault {id} does not exist");
-    Err(refused(StatusCode::NOT_FOUND, message))
+    Err(control_error(StatusCode::NOT_FOUND, message))
 }
 
-fn shown_disks(disks: Result<Vec<Disk>, RegionError>) -> Answer {
+fn disks_response(disks: Result<Vec<Disk>, RegionError>) -> HandlerResult {
     match disks {
-        Ok(disks) => Ok(answered(&disks)),
-        Err(error) => Err(refused(StatusCode::NOT_FOUND, error.message)),
+        Ok(disks) => Ok(json_response(&disks)),
+        Err(error) => Err(control_error(StatusCode::NOT_FOUND, error.message)),
     }
 }
 
@@ -263,12 +262,12 @@ struct SerialChange {
     serial: String,
 }
 
-fn check_machine(shared: &Shared, hostname: &str) -> Result<(), Refused> {
+fn check_machine(shared: &Shared, hostname: &str) -> Result<(), ControlError> {
     match shared.region.machine_named(hostname) {
         Some(_) => Ok(()),
         None => {
             let message = format!("machine '{hostname}' does not exist");
-            Err(refused(StatusCode::NOT_FOUND, message))
+            Err(control_error(StatusCode::NOT_FOUND, message))
         }
     }
 }
@@ -282,8 +281,8 @@ struct TestChange {
     times: Option<u32>,
 }
 
-fn set_tests(shared: &Shared, hostname: &str, body: &[u8]) -> Answer {
-    let change: TestChange = read(body)?;
+fn set_tests(shared: &Shared, hostname: &str, body: &[u8]) -> HandlerResult {
+    let change: TestChange = parse_body(body)?;
     check_machine(shared, hostname)?;
     match change.fail {
         Some(script) => {
@@ -293,7 +292,7 @@ fn set_tests(shared: &Shared, hostname: &str, body: &[u8]) -> Answer {
         }
         None => shared.region.pass_tests(hostname),
     }
-    done(|| ())
+    no_content_after(|| ())
 }
 
 #[derive(Deserialize)]
@@ -307,8 +306,8 @@ struct PowerChange {
     start_seconds: Option<f64>,
 }
 
-fn set_power(shared: &Shared, hostname: &str, body: &[u8]) -> Answer {
-    let change: PowerChange = read(body)?;
+fn set_power(shared: &Shared, hostname: &str, body: &[u8]) -> HandlerResult {
+    let change: PowerChange = parse_body(body)?;
     check_machine(shared, hostname)?;
     let region = &shared.region;
     if let Some(seconds) = change.start_seconds {
@@ -319,13 +318,13 @@ fn set_power(shared: &Shared, hostname: &str, body: &[u8]) -> Answer {
     }
     if let Some(is_on) = change.on {
         let switched = region.press_power_button(hostname, is_on);
-        switched.map_err(|error| refused(StatusCode::NOT_FOUND, error.message))?;
+        switched.map_err(|error| control_error(StatusCode::NOT_FOUND, error.message))?;
     }
-    done(|| ())
+    no_content_after(|| ())
 }
 
-fn set_deploy(shared: &Shared, hostname: &str, body: &[u8]) -> Answer {
-    let change: DeployChange = read(body)?;
+fn set_deploy(shared: &Shared, hostname: &str, body: &[u8]) -> HandlerResult {
+    let change: DeployChange = parse_body(body)?;
     check_machine(shared, hostname)?;
     if let Some(seconds) = change.seconds {
         shared.region.slow_deploy(hostname, duration(seconds)?);
@@ -333,5 +332,5 @@ fn set_deploy(shared: &Shared, hostname: &str, body: &[u8]) -> Answer {
     if let Some(reason) = change.fail {
         shared.region.fail_next_deploy(hostname, &reason);
     }
-    done(|| ())
+    no_content_after(|| ())
 }

@@ -183,11 +183,11 @@ pub struct OrderedFault {
 /// The set of injected faults. Clones share the same set.
 #[derive(Clone, Debug)]
 pub struct Faults {
-    inner: Arc<Mutex<Orders>>,
+    inner: Arc<Mutex<FaultRegistry>>,
 }
 
 #[derive(Debug)]
-struct Orders {
+struct FaultRegistry {
     orders: Vec<OrderedFault>,
     last_id: u64,
     rng: fastrand::Rng,
@@ -196,7 +196,7 @@ struct Orders {
 impl Faults {
     pub(crate) fn new(seed: u64) -> Self {
         Self {
-            inner: Arc::new(Mutex::new(Orders {
+            inner: Arc::new(Mutex::new(FaultRegistry {
                 orders: Vec::new(),
                 last_id: 0,
                 rng: fastrand::Rng::with_seed(seed),
@@ -242,7 +242,7 @@ impl Faults {
 
     pub(crate) fn pick(&self, method: &str, path: &str, query: &str) -> Option<Fault> {
         let mut orders = self.orders();
-        let Orders { orders, rng, .. } = &mut *orders;
+        let FaultRegistry { orders, rng, .. } = &mut *orders;
         for order in orders.iter_mut() {
             if order
                 .fault
@@ -264,7 +264,7 @@ impl Faults {
         None
     }
 
-    fn orders(&self) -> MutexGuard<'_, Orders> {
+    fn orders(&self) -> MutexGuard<'_, FaultRegistry> {
         self.inner.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }

@@ -6,9 +6,9 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use serde::Serialize;
 
 /// Maximum number of stored requests. The oldest requests are dropped.
-const KEPT: usize = 10_000;
+const MAX_REQUESTS: usize = 10_000;
 /// Maximum stored size of a request body, in bytes.
-const BODY_KEPT: usize = 16 * 1024;
+const MAX_BODY_BYTES: usize = 16 * 1024;
 
 /// A request that the testbed received.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -103,12 +103,12 @@ impl History {
             path: parts.uri.path().to_owned(),
             query: parts.uri.query().unwrap_or_default().to_owned(),
             headers,
-            body: String::from_utf8_lossy(&body[..body.len().min(BODY_KEPT)]).into_owned(),
+            body: String::from_utf8_lossy(&body[..body.len().min(MAX_BODY_BYTES)]).into_owned(),
             status: None,
             fault: None,
             power_cut: None,
         });
-        if entries.requests.len() > KEPT {
+        if entries.requests.len() > MAX_REQUESTS {
             entries.requests.pop_front();
         }
         id

@@ -28,13 +28,13 @@ use crate::control;
 use crate::fault::{Fault, FaultKind, Faults};
 use crate::history::History;
 use crate::maas::PowerCut;
-use crate::palette::{Ordered, Palette};
+use crate::palette::{InjectedTrouble, Palette};
 use crate::{Region, SimClock, TestbedError};
 
 /// Maximum size of a request body, in bytes. A larger body closes the connection.
 const BODY_LIMIT: usize = 64 * 1024 * 1024;
 /// Wall time for the peer to receive what was sent before a connection is broken on purpose.
-const FLUSH: Duration = Duration::from_millis(20);
+const FLUSH_DELAY: Duration = Duration::from_millis(20);
 
 /// Everything the servers share.
 #[derive(Clone)]
@@ -65,7 +65,7 @@ impl Shared {
 /// Makes hyper close the connection instead of completing the response.
 #[derive(Debug, thiserror::Error)]
 #[error("response dropped by an injected fault")]
-struct Withheld;
+struct ResponseDropped;
 
 /// Returns a TLS acceptor for 127.0.0.1 and localhost, and its CA certificate in PEM format.
 pub(crate) fn certificate() -> Result<(tokio_rustls::TlsAcceptor, String), TestbedError> {
@@ -119,7 +119,7 @@ pub(crate) async fn serve(
         tasks.spawn(async move {
             let _nodelay_is_an_optimisation = stream.set_nodelay(true);
             let reset = Arc::new(AtomicBool::new(false));
-            let stream = Breakable {
+            let stream = ResettableStream {
                 stream,
                 reset: Arc::clone(&reset),
             };
@@ -142,7 +142,7 @@ pub(crate) async fn serve(
 }
 
 /// A response body, which a fault may truncate.
-type Body = UnsyncBoxBody<Bytes, Withheld>;
+type Body = UnsyncBoxBody<Bytes, ResponseDropped>;
 
 async fn connection<S>(stream: S, shared: Shared, reset: Arc<AtomicBool>)
 where
@@ -161,10 +161,10 @@ async fn answer(
     shared: Shared,
     reset: Arc<AtomicBool>,
     request: Request<Incoming>,
-) -> Result<Response<Body>, Withheld> {
+) -> Result<Response<Body>, ResponseDropped> {
     let (parts, body) = request.into_parts();
     let Ok(body) = Limited::new(body, BODY_LIMIT).collect().await else {
-        return Err(Withheld);
+        return Err(ResponseDropped);
     };
     respond(&shared, &reset, parts, body.to_bytes()).await
 }
@@ -193,7 +193,7 @@ async fn respond(
     reset: &Arc<AtomicBool>,
     mut parts: Parts,
     body: Bytes,
-) -> Result<Response<Body>, Withheld> {
+) -> Result<Response<Body>, ResponseDropped> {
     let (method, path) = (parts.method.clone(), parts.uri.path().to_owned());
     let query = parts.uri.query().unwrap_or_default().to_owned();
     let seen = shared.history.begin(
@@ -221,7 +221,9 @@ async fn respond(
     }
     if let Some(FaultKind::Trouble { trouble, seconds }) = fault.as_ref().map(|fault| &fault.kind) {
         let (trouble, seconds) = (*trouble, *seconds);
-        parts.extensions.insert(Ordered { trouble, seconds });
+        parts
+            .extensions
+            .insert(InjectedTrouble { trouble, seconds });
     }
     let response = if handled {
         handle(shared, &parts, &body).await
@@ -238,7 +240,7 @@ async fn respond(
         return Ok(response.map(whole));
     };
     let name = fault.kind.name();
-    let broken = break_answer(fault.kind, response, reset);
+    let broken = apply_fault(fault.kind, response, reset);
     let status = broken
         .as_ref()
         .ok()
@@ -262,7 +264,7 @@ async fn handle(shared: &Shared, parts: &Parts, body: &Bytes) -> Response<Bytes>
     } else if within("/v1") {
         shared.palette.answer(parts, body)
     } else if within("/kubernetes") {
-        shared.palette.answer_of_cluster(parts, body)
+        shared.palette.handle_kubernetes_request(parts, body)
     } else if within("/_testbed") {
         control::answer(shared, parts, body).await
     } else {
@@ -289,13 +291,13 @@ fn whole(body: Bytes) -> Body {
         .boxed_unsync()
 }
 
-fn break_answer(
+fn apply_fault(
     kind: FaultKind,
     response: Response<Bytes>,
     reset: &Arc<AtomicBool>,
-) -> Result<Response<Body>, Withheld> {
+) -> Result<Response<Body>, ResponseDropped> {
     match kind {
-        FaultKind::Refuse => Err(Withheld),
+        FaultKind::Refuse => Err(ResponseDropped),
         FaultKind::Delay { .. } | FaultKind::Trouble { .. } => Ok(response.map(whole)),
         FaultKind::ResetAfterHeaders => {
             let mut response = truncated(response, 0, Some(Arc::clone(reset)));
@@ -356,34 +358,34 @@ fn truncated(
 ) -> Response<Body> {
     let (mut parts, whole) = response.into_parts();
     // Declare more than `keep` bytes, so that even a short body is incomplete.
-    promise(&mut parts.headers, whole.len().max(keep + 1));
+    set_content_length(&mut parts.headers, whole.len().max(keep + 1));
     let kept = whole.slice(..keep.min(whole.len()));
     let stream = futures_util::stream::unfold(Some((kept, reset)), |step| async move {
         let (bytes, reset) = step?;
         if bytes.is_empty() {
-            tokio::time::sleep(FLUSH).await;
+            tokio::time::sleep(FLUSH_DELAY).await;
             if let Some(reset) = reset {
                 reset.store(true, Ordering::SeqCst);
             }
-            return Some((Err(Withheld), None));
+            return Some((Err(ResponseDropped), None));
         }
         Some((Ok(Frame::data(bytes)), Some((Bytes::new(), reset))))
     });
     Response::from_parts(parts, StreamBody::new(stream).boxed_unsync())
 }
 
-fn promise(headers: &mut HeaderMap, length: usize) {
+fn set_content_length(headers: &mut HeaderMap, length: usize) {
     headers.remove(header::TRANSFER_ENCODING);
     headers.insert(header::CONTENT_LENGTH, HeaderValue::from(length));
 }
 
 /// A TCP stream that is reset instead of closed once the flag is set.
-struct Breakable {
+struct ResettableStream {
     stream: TcpStream,
     reset: Arc<AtomicBool>,
 }
 
-impl AsyncRead for Breakable {
+impl AsyncRead for ResettableStream {
     fn poll_read(
         mut self: Pin<&mut Self>,
         cx: &mut Context<'_>,
@@ -393,7 +395,7 @@ impl AsyncRead for Breakable {
     }
 }
 
-impl AsyncWrite for Breakable {
+impl AsyncWrite for ResettableStream {
     fn poll_write(
         mut self: Pin<&mut Self>,
         cx: &mut Context<'_>,
@@ -415,7 +417,7 @@ impl AsyncWrite for Breakable {
     }
 }
 
-impl Drop for Breakable {
+impl Drop for ResettableStream {
     fn drop(&mut self) {
         if self.reset.load(Ordering::SeqCst) {
             let _best_effort = self.stream.set_zero_linger();

@@ -74,7 +74,9 @@ struct Request<'r> {
 
 impl Request<'_> {
     fn list<'v>(&self, kind: &str, objects: impl IntoIterator<Item = &'v Value>) -> Value {
-        let objects = objects.into_iter().filter(|it| self.selector.fits(it));
+        let objects = objects
+            .into_iter()
+            .filter(|it| self.selector.matches_object(it));
         list(kind, &Vec::from_iter(objects))
     }
 }

@@ -5,14 +5,14 @@ use serde_json::Value;
 use super::reply::Failure;
 
 /// The requirements that every listed object must meet.
-pub(super) struct Selector(Vec<Condition>);
+pub(super) struct Selector(Vec<Requirement>);
 
-struct Condition {
+struct Requirement {
     /// The JSON pointer to the label or field.
-    place: String,
+    value_pointer: String,
     /// The expected value. `None` matches any existing value.
     value: Option<String>,
-    holds: bool,
+    must_match: bool,
 }
 
 impl Selector {
@@ -20,7 +20,7 @@ impl Selector {
     pub(super) fn read(query: &str) -> Result<Self, Failure> {
         let mut conditions = Vec::new();
         for (name, value) in url::form_urlencoded::parse(query.as_bytes()) {
-            let place = |key: &str| match &*name {
+            let value_pointer = |key: &str| match &*name {
                 "labelSelector" => format!("/metadata/labels/{}", key.replace('/', "~1")),
                 _ => format!("/{}", key.replace('.', "/")),
             };
@@ -44,24 +44,24 @@ impl Selector {
                     None => (part, None),
                 };
                 let is_not = key.ends_with('!') || key.starts_with('!');
-                conditions.push(Condition {
-                    place: place(key.trim_matches('!')),
+                conditions.push(Requirement {
+                    value_pointer: value_pointer(key.trim_matches('!')),
                     value,
-                    holds: !is_not,
+                    must_match: !is_not,
                 });
             }
         }
         Ok(Self(conditions))
     }
 
-    pub(super) fn fits(&self, object: &Value) -> bool {
+    pub(super) fn matches_object(&self, object: &Value) -> bool {
         self.0.iter().all(|condition| {
-            let found = object.pointer(&condition.place);
-            let is_so = match &condition.value {
+            let found = object.pointer(&condition.value_pointer);
+            let is_match = match &condition.value {
                 Some(value) => found.is_some_and(|found| found == value.as_str()),
                 None => found.is_some(),
             };
-            is_so == condition.holds
+            is_match == condition.must_match
         })
     }
 }

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 /// The column names, and the number of default columns. The remaining columns are for `-o wide`.
-const NODE: (&[&str], usize) = (
+const NODE_COLUMNS: (&[&str], usize) = (
     &[
         "Name",
         "Status",
@@ -17,7 +17,7 @@ const NODE: (&[&str], usize) = (
     ],
     5,
 );
-const POD: (&[&str], usize) = (&["Name", "Ready", "Status", "Restarts", "Age", "Node"], 5);
+const POD_COLUMNS: (&[&str], usize) = (&["Name", "Ready", "Status", "Restarts", "Age", "Node"], 5);
 
 /// Converts an object or list to a table. Kinds without columns are returned unchanged.
 pub(super) fn of(body: Value, now_ms: i64) -> Value {
@@ -26,8 +26,8 @@ pub(super) fn of(body: Value, now_ms: i64) -> Value {
         None => std::slice::from_ref(&body),
     };
     let ((columns, narrow), cells): (_, fn(&Value, &str) -> Value) = match text(&body, "kind") {
-        "Node" | "NodeList" => (NODE, node),
-        "Pod" | "PodList" => (POD, pod),
+        "Node" | "NodeList" => (NODE_COLUMNS, node),
+        "Pod" | "PodList" => (POD_COLUMNS, pod),
         _ => return body,
     };
     let columns = columns.iter().enumerate().map(|(at, name)| {

@@ -5,7 +5,7 @@ use serde_json::{Map, Value, json};
 use super::call::Call;
 use super::object::MASK;
 use super::region_client::RegionClient;
-use super::reply::{Answer, Refusal, Reply};
+use super::reply::{ApiError, HandlerResult, Reply};
 use super::state::{State, items, text};
 use crate::maas::Region;
 
@@ -31,14 +31,14 @@ pub(crate) struct Account {
 }
 
 impl Account {
-    fn from_request(state: &mut State, region: &Region, call: &Call) -> Result<Self, Refusal> {
+    fn from_request(state: &mut State, region: &Region, call: &Call) -> Result<Self, ApiError> {
         let (metadata, spec) = (&call.body["metadata"], &call.body["spec"]);
         let name = text(metadata, "name");
         if name.is_empty() {
-            return Err(Refusal::invalid("metadata.name: is required"));
+            return Err(ApiError::invalid("metadata.name: is required"));
         }
         let gateway = metadata["annotations"]["overlordUid"].as_str();
-        state.must_run(gateway.filter(|uid| !uid.is_empty()))?;
+        state.ensure_gateway_running(gateway.filter(|uid| !uid.is_empty()))?;
         let (endpoint, api_key) = (text(spec, "apiEndpoint"), text(spec, "apiKey"));
         let user = check(state, region, endpoint, api_key)?;
         Ok(Self {
@@ -71,7 +71,7 @@ impl Account {
     }
 
     /// Stores an endpoint and an API key that MAAS has accepted for `user`.
-    pub(crate) fn take_credentials(&mut self, spec: &Value, user: &str) {
+    pub(crate) fn set_credentials(&mut self, spec: &Value, user: &str) {
         text(spec, "apiEndpoint").clone_into(&mut self.endpoint);
         text(spec, "apiKey").clone_into(&mut self.api_key);
         user.clone_into(&mut self.user);
@@ -79,8 +79,8 @@ impl Account {
     }
 
     /// Whether the account is visible in the request's scope.
-    pub(crate) fn is_seen(&self, state: &State, call: &Call) -> bool {
-        state.shows(call, self.project.as_deref(), self.is_shared)
+    pub(crate) fn is_visible(&self, state: &State, call: &Call) -> bool {
+        state.is_in_scope(call, self.project.as_deref(), self.is_shared)
     }
 
     fn json(&self, state: &State) -> Value {
@@ -105,7 +105,7 @@ impl Account {
 }
 
 /// Creates a gateway's default account, and returns its UID.
-pub(crate) fn default_of(state: &mut State, gateway: &str, name: &str) -> String {
+pub(crate) fn create_default(state: &mut State, gateway: &str, name: &str) -> String {
     let uid = state.uids.next();
     let annotations = json!({"overlordUid": gateway});
     state.accounts.push(Account {
@@ -131,13 +131,13 @@ pub(crate) fn check(
     region: &Region,
     endpoint: &str,
     api_key: &str,
-) -> Result<String, Refusal> {
+) -> Result<String, ApiError> {
     let nonce = state.uids.next();
     RegionClient::new(region, &state.origin, endpoint, api_key, nonce).user()
 }
 
 /// `POST /v1/clouds/maas/account/validate`
-pub(crate) fn validate(state: &mut State, region: &Region, call: &Call) -> Answer {
+pub(crate) fn validate(state: &mut State, region: &Region, call: &Call) -> HandlerResult {
     check(
         state,
         region,
@@ -148,45 +148,49 @@ pub(crate) fn validate(state: &mut State, region: &Region, call: &Call) -> Answe
 }
 
 /// `GET /v1/cloudaccounts/maas`
-pub(crate) fn list(state: &State, call: &Call) -> Answer {
-    call.page(seen(state, call).map(|it| it.json(state)).collect())
+pub(crate) fn list(state: &State, call: &Call) -> HandlerResult {
+    call.page(
+        visible_accounts(state, call)
+            .map(|it| it.json(state))
+            .collect(),
+    )
 }
 
 /// Returns the accounts that are visible in the request's scope.
-fn seen<'s>(state: &'s State, call: &'s Call) -> impl Iterator<Item = &'s Account> {
+fn visible_accounts<'s>(state: &'s State, call: &'s Call) -> impl Iterator<Item = &'s Account> {
     let accounts = state.accounts.iter();
-    accounts.filter(|account| account.is_seen(state, call))
+    accounts.filter(|account| account.is_visible(state, call))
 }
 
 /// `GET /v1/cloudaccounts/summary`
-pub(crate) fn summary(state: &State, call: &Call) -> Answer {
+pub(crate) fn summary(state: &State, call: &Call) -> HandlerResult {
     let entry = |account: &Account| {
         let json = account.json(state);
         json!({"kind": "maas", "metadata": json["metadata"], "specSummary": {"accountId": ""}, "status": json["status"]})
     };
-    call.page(seen(state, call).map(entry).collect())
+    call.page(visible_accounts(state, call).map(entry).collect())
 }
 
 /// `GET /v1/dashboard/cloudaccounts/metadata`
-pub(crate) fn metadata(state: &State, call: &Call) -> Answer {
+pub(crate) fn metadata(state: &State, call: &Call) -> HandlerResult {
     let is_maas = call
         .query("environment")
         .is_none_or(|environment| environment == "maas");
     let entry =
         |account: &Account| json!({"kind": "maas", "metadata": account.json(state)["metadata"]});
     Ok(Reply::ok(
-        json!({"items": seen(state, call).filter(|_| is_maas).map(entry).collect::<Vec<_>>()}),
+        json!({"items": visible_accounts(state, call).filter(|_| is_maas).map(entry).collect::<Vec<_>>()}),
     ))
 }
 
 /// `POST /v1/cloudaccounts/maas`
-pub(crate) fn create(state: &mut State, region: &Region, call: &Call) -> Answer {
+pub(crate) fn create(state: &mut State, region: &Region, call: &Call) -> HandlerResult {
     let account = Account::from_request(state, region, call)?;
     let is_taken =
         |known: &Account| (&known.name, &known.project) == (&account.name, &account.project);
     if state.accounts.iter().any(is_taken) {
         let message = format!("Cloud account with name '{}' already exists", account.name);
-        return Err(Refusal::new(409, "CloudAccountAlreadyExists", message));
+        return Err(ApiError::new(409, "CloudAccountAlreadyExists", message));
     }
     let uid = account.uid.clone();
     state.accounts.push(account);
@@ -194,7 +198,7 @@ pub(crate) fn create(state: &mut State, region: &Region, call: &Call) -> Answer 
 }
 
 /// `GET /v1/cloudaccounts/maas/{uid}`
-pub(crate) fn read(state: &State, call: &Call) -> Answer {
+pub(crate) fn read(state: &State, call: &Call) -> HandlerResult {
     Ok(Reply::ok(
         account_for(state, call, call.id("uid"))?.json(state),
     ))
@@ -205,16 +209,16 @@ pub(crate) fn account_for<'s>(
     state: &'s State,
     call: &Call,
     uid: &str,
-) -> Result<&'s Account, Refusal> {
+) -> Result<&'s Account, ApiError> {
     let account = state.account(uid)?;
-    match account.is_seen(state, call) {
+    match account.is_visible(state, call) {
         true => Ok(account),
-        false => Err(Refusal::not_found("cloudaccount", uid)),
+        false => Err(ApiError::not_found("cloudaccount", uid)),
     }
 }
 
 /// `PUT /v1/cloudaccounts/maas/{uid}`
-pub(crate) fn update(state: &mut State, region: &Region, call: &Call) -> Answer {
+pub(crate) fn update(state: &mut State, region: &Region, call: &Call) -> HandlerResult {
     let uid = state.account(call.id("uid"))?.uid.clone();
     let fresh = Account::from_request(state, region, call)?;
     if let Some(account) = state.accounts.iter_mut().find(|account| account.uid == uid) {
@@ -232,7 +236,7 @@ pub(crate) fn update(state: &mut State, region: &Region, call: &Call) -> Answer 
 }
 
 /// `PATCH /v1/cloudaccounts/maas/{uid}`: applies a JSON Patch. The API key changes only if the patch sets it.
-pub(crate) fn patch(state: &mut State, region: &Region, call: &Call) -> Answer {
+pub(crate) fn patch(state: &mut State, region: &Region, call: &Call) -> HandlerResult {
     let account = state.account(call.id("uid"))?;
     let mut whole = json!({
         "metadata": account.metadata, "spec": {"apiEndpoint": account.endpoint, "apiKey": account.api_key},
@@ -243,7 +247,7 @@ pub(crate) fn patch(state: &mut State, region: &Region, call: &Call) -> Answer {
         let path = text(change, "path");
         let (parent, field) = path.rsplit_once('/').unwrap_or_default();
         let Some(parent) = whole.pointer_mut(parent).and_then(Value::as_object_mut) else {
-            return Err(Refusal::invalid(format!(
+            return Err(ApiError::invalid(format!(
                 "[{at}].path: '{path}' does not exist"
             )));
         };
@@ -253,7 +257,7 @@ pub(crate) fn patch(state: &mut State, region: &Region, call: &Call) -> Answer {
             other => {
                 let message =
                     format!("[{at}].op: '{other}' is not simulated, only add, replace and remove");
-                return Err(Refusal::invalid(message));
+                return Err(ApiError::invalid(message));
             }
         }
     }
@@ -265,7 +269,7 @@ pub(crate) fn patch(state: &mut State, region: &Region, call: &Call) -> Answer {
 }
 
 /// `DELETE /v1/cloudaccounts/maas/{uid}`
-pub(crate) fn delete(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn delete(state: &mut State, call: &Call) -> HandlerResult {
     let account = state.account(call.id("uid"))?;
     let (uid, name) = (account.uid.clone(), account.name.clone());
     let users = state
@@ -276,7 +280,7 @@ pub(crate) fn delete(state: &mut State, call: &Call) -> Answer {
         .map(|cluster| format!("cluster '{}'", cluster.name))
         .collect();
     if !users.is_empty() {
-        return Err(Refusal::in_use("Cloud account", &name, &users));
+        return Err(ApiError::in_use("Cloud account", &name, &users));
     }
     state.accounts.retain(|account| account.uid != uid);
     Ok(Reply::no_content())
@@ -284,13 +288,13 @@ pub(crate) fn delete(state: &mut State, call: &Call) -> Answer {
 
 /// `GET /v1/cloudaccounts/maas/{uid}/properties/…` and `GET /v1/clouds/maas/…?cloudAccountUid=`: queries MAAS through
 /// the gateway.
-pub(crate) fn look_up(state: &mut State, region: &Region, call: &Call) -> Answer {
+pub(crate) fn look_up(state: &mut State, region: &Region, call: &Call) -> HandlerResult {
     let what = call.url.rsplit('/').next().unwrap_or_default();
     let uid = call
         .query("cloudAccountUid")
         .unwrap_or_else(|| call.id("uid"));
     let account = account_for(state, call, uid)?.clone();
-    state.must_run(account.gateway())?;
+    state.ensure_gateway_running(account.gateway())?;
     let (origin, nonce) = (std::sync::Arc::clone(&state.origin), state.uids.next());
     let maas = RegionClient::new(region, &origin, &account.endpoint, &account.api_key, nonce);
     let resource = match what {

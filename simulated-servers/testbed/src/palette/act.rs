@@ -5,7 +5,7 @@ use lifecycle_core::{Action, Decision, DeployMode, Erase, Planner, RecordField, 
 use super::node::{self, CLUSTER_ANNOTATION, NODE_ANNOTATION, Node, POOL_ANNOTATION};
 use super::state::State;
 use super::trouble::Trouble;
-use super::vm_host::{ON_VM_HOST, is_unmade};
+use super::vm_host::{ON_VM_HOST, delete_if_undeployed};
 use crate::maas::{Region, RegionError};
 
 /// The reason why an action failed.
@@ -26,7 +26,7 @@ impl From<RegionError> for Failure {
 
 impl State {
     /// Executes the actions, and returns whether any of them changed anything.
-    pub(crate) fn carry_out(&mut self, region: &Region, decision: &Decision) -> bool {
+    pub(crate) fn execute_actions(&mut self, region: &Region, decision: &Decision) -> bool {
         let now_ms = self.now_ms;
         let mut acted = false;
         for action in &decision.actions {
@@ -80,7 +80,7 @@ impl State {
                 | Verb::PowerOn { .. }
                 | Verb::PowerCycle { .. }
         ) {
-            self.must_be_let_in(region, uid)?;
+            self.ensure_key_accepted(region, uid)?;
         }
         match &action.verb {
             Verb::Allocate {
@@ -95,7 +95,7 @@ impl State {
                 revision,
                 mode,
             } => {
-                let cluster = self.cluster_or(uid)?;
+                let cluster = self.target_cluster(uid)?;
                 let fails = cluster.has(Trouble::FailedDeployments, now_ms);
                 if let Some(host) = self.edge_hosts.get_mut(system_id) {
                     host.install(now_ms, fails);
@@ -110,7 +110,7 @@ impl State {
                     region.deploy(system_id, "")?;
                 }
                 let (version, inplace) =
-                    self.made_from(uid, action.pool().unwrap_or_default(), revision);
+                    self.versions_for_revision(uid, action.pool().unwrap_or_default(), revision);
                 let node = self.node_mut(uid, node)?;
                 node.revision = Some(revision.clone());
                 node.k8s_version = version;
@@ -125,12 +125,12 @@ impl State {
                 }
                 (RecordField::JoinedMs, None) => return Err(Failure::Missing),
                 (RecordField::ProvisionedMs, _) => {
-                    self.cluster_or(uid)?.provisioned_ms = Some(*value);
+                    self.target_cluster(uid)?.provisioned_ms = Some(*value);
                 }
                 // UIDs are never reused, so a record cannot belong to an earlier cluster.
                 (RecordField::RequestedMs, _) => return Ok(false),
                 (RecordField::UpdateStartedMs, _) => {
-                    self.cluster_or(uid)?.update_started_ms = Some(*value);
+                    self.target_cluster(uid)?.update_started_ms = Some(*value);
                 }
             },
             Verb::AttachEndpoint { node } => self.node_mut(uid, node)?.is_attached = true,
@@ -143,7 +143,7 @@ impl State {
                     "node '{}' of pool '{}' is being drained",
                     node.hostname, node.pool
                 );
-                self.cluster_or(uid)?
+                self.target_cluster(uid)?
                     .event(now_ms, "Normal", "NodeDraining", message);
             }
             Verb::CancelDrain { node } => {
@@ -156,13 +156,13 @@ impl State {
                 node::remove_member(&mut self.nodes, uid, member_id);
             }
             Verb::Release { system_id, erase } => {
-                if self.cluster_or(uid)?.has_vm_hosts() {
+                if self.target_cluster(uid)?.has_vm_hosts() {
                     region.end_vm_host(system_id)?;
                 }
                 let mut nodes = self.nodes.iter();
                 let is_virtual = nodes.any(|it| it.system_id == *system_id && it.vm_host.is_some());
                 let message = match (self.edge_hosts.get_mut(system_id), self.planner) {
-                    (None, _) if is_virtual && is_unmade(region, system_id) => {
+                    (None, _) if is_virtual && delete_if_undeployed(region, system_id) => {
                         format!("machine '{system_id}' was removed before it was created")
                     }
                     (Some(host), _) => {
@@ -185,7 +185,7 @@ impl State {
                 if let Some(node) = its.filter(|_| self.planner == Planner::ClusterApi) {
                     node.released_ms = Some(now_ms);
                 }
-                self.cluster_or(uid)?
+                self.target_cluster(uid)?
                     .event(now_ms, "Normal", "MachineReleased", message);
             }
             Verb::DeleteNodeObject { node } => {
@@ -212,7 +212,7 @@ impl State {
             }
             Verb::FinishDeleted { orphans, .. } => {
                 self.nodes.retain(|node| node.cluster != uid);
-                let cluster = self.cluster_or(uid)?;
+                let cluster = self.target_cluster(uid)?;
                 cluster.deleted_ms = Some(now_ms);
                 cluster.orphans.clone_from(orphans);
                 cluster.event(
@@ -227,7 +227,7 @@ impl State {
                     .iter()
                     .map(|(name, value)| format!("{name}={value}"))
                     .collect();
-                self.cluster_or(uid)?
+                self.target_cluster(uid)?
                     .event(now_ms, "Warning", code, args.join(" "));
                 return Ok(false);
             }
@@ -237,7 +237,7 @@ impl State {
     }
 
     /// MAAS rejects requests with an unknown API key.
-    fn must_be_let_in(&mut self, region: &Region, uid: &str) -> Result<(), Failure> {
+    fn ensure_key_accepted(&mut self, region: &Region, uid: &str) -> Result<(), Failure> {
         let now_ms = self.now_ms;
         let cluster = self.cluster(uid).map_err(|_| Failure::Missing)?;
         if cluster.is_on_edge {
@@ -276,7 +276,7 @@ impl State {
             .any(|known| known.name == pool && known.is_control_plane);
         let account = self.account(&cluster.account_uid);
         let user = account.map(|account| account.user.clone());
-        let marks = [
+        let owner_annotations = [
             (CLUSTER_ANNOTATION, uid),
             (POOL_ANNOTATION, pool),
             (NODE_ANNOTATION, id),
@@ -284,13 +284,13 @@ impl State {
         let vm_host = system_id.strip_prefix(ON_VM_HOST);
         let vm_host = vm_host.and_then(|id| id.parse().ok());
         let machine = if let Some(vm_host) = vm_host {
-            self.compose(region, (uid, pool, id), vm_host, &marks)?
+            self.compose(region, (uid, pool, id), vm_host, &owner_annotations)?
         } else if let Some(host) = self.edge_hosts.get_mut(system_id) {
-            host.allocate(marks);
+            host.allocate(owner_annotations);
             host.machine.clone()
         } else {
             region.allocate(system_id, &user.map_err(|_| Failure::Missing)?, uid)?;
-            region.annotate(system_id, marks)?
+            region.annotate(system_id, owner_annotations)?
         };
         let node = Node {
             uid: self.uids.next(),
@@ -319,13 +319,13 @@ impl State {
             node.hostname, node.zone
         );
         self.nodes.push(node);
-        self.cluster_or(uid)?
+        self.target_cluster(uid)?
             .event(now_ms, "Normal", "MachineAllocated", message);
         Ok(())
     }
 
     /// Returns the Kubernetes version and in-place revision for a new node with this revision.
-    fn made_from(
+    fn versions_for_revision(
         &self,
         uid: &str,
         pool: &str,
@@ -353,7 +353,7 @@ impl State {
             .ok_or(Failure::Missing)
     }
 
-    fn cluster_or(&mut self, uid: &str) -> Result<&mut super::cluster::Cluster, Failure> {
+    fn target_cluster(&mut self, uid: &str) -> Result<&mut super::cluster::Cluster, Failure> {
         self.cluster_mut(uid).map_err(|_| Failure::Missing)
     }
 }

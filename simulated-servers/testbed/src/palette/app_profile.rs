@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use super::call::Call;
 use super::object::{self, Object};
-use super::reply::{Answer, Refusal, Reply};
+use super::reply::{ApiError, HandlerResult, Reply};
 use super::state::{State, items, text};
 
 /// Builds a stored tier: the request's fields, plus the copies that responses need.
@@ -25,7 +25,7 @@ fn tier(state: &mut State, uid: String, wanted: &Value) -> Value {
 }
 
 /// Assigns UIDs to new tiers, and stores the tiers in both fields that clients read.
-pub(crate) fn check(state: &mut State, _: &Call, profile: &mut Object) -> Result<(), Refusal> {
+pub(crate) fn check(state: &mut State, _: &Call, profile: &mut Object) -> Result<(), ApiError> {
     let tiers = items(&profile.spec["template"]["appTiers"]).to_vec();
     let tiers = tiers.iter().map(|wanted| match text(wanted, "uid") {
         "" => {
@@ -42,7 +42,7 @@ pub(crate) fn check(state: &mut State, _: &Call, profile: &mut Object) -> Result
 }
 
 /// `POST /v1/appProfiles/{uid}/tiers`, `PUT` and `DELETE …/{tierUid}`
-pub(crate) fn change_tiers(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn change_tiers(state: &mut State, call: &Call) -> HandlerResult {
     let (uid, tier_uid) = (call.id("uid"), call.id("tierUid"));
     let fresh_uid = match tier_uid {
         "" => state.uids.next(),
@@ -50,8 +50,8 @@ pub(crate) fn change_tiers(state: &mut State, call: &Call) -> Answer {
     };
     let fresh = tier(state, fresh_uid.clone(), &call.body);
     let mut profiles = state.objects.iter_mut();
-    let profile = profiles.find(|it| it.noun == "appprofile" && it.uid == uid);
-    let profile = profile.ok_or_else(|| Refusal::not_found("appprofile", uid))?;
+    let profile = profiles.find(|it| it.kind_name == "appprofile" && it.uid == uid);
+    let profile = profile.ok_or_else(|| ApiError::not_found("appprofile", uid))?;
     let mut tiers = items(&profile.spec["appTiers"]).to_vec();
     let at = tiers.iter().position(|tier| tier["uid"] == tier_uid);
     match (call.operation.method, at) {
@@ -66,7 +66,7 @@ pub(crate) fn change_tiers(state: &mut State, call: &Call) -> Answer {
             }
             tiers[at] = changed;
         }
-        (_, None) => return Err(Refusal::not_found("appTier", tier_uid)),
+        (_, None) => return Err(ApiError::not_found("appTier", tier_uid)),
     }
     profile.spec["template"]["appTiers"] = tiers.clone().into();
     profile.spec["appTiers"] = tiers.into();
@@ -77,23 +77,23 @@ pub(crate) fn change_tiers(state: &mut State, call: &Call) -> Answer {
 }
 
 /// `GET /v1/appProfiles/{uid}/tiers/{tierUid}/manifests/{manifestUid}`
-pub(crate) fn manifest(state: &State, call: &Call) -> Answer {
+pub(crate) fn manifest(state: &State, call: &Call) -> HandlerResult {
     let uid = call.id("manifestUid");
     let profiles = state.objects_of("appprofile");
     let tiers = profiles.flat_map(|profile| items(&profile.spec["appTiers"]));
     let mut manifests = tiers.flat_map(|tier| items(&tier["spec"]["manifests"]));
     let found = manifests.find(|manifest| manifest["uid"] == uid);
-    let found = found.ok_or_else(|| Refusal::not_found("manifest", uid))?;
+    let found = found.ok_or_else(|| ApiError::not_found("manifest", uid))?;
     let content = json!({"content": found["content"]});
-    call.shaped(
+    call.shaped_reply(
         state,
         &json!({"metadata": found, "spec": {"published": content}}),
     )
 }
 
 /// `POST /v1/dashboard/appProfiles`
-pub(crate) fn search(state: &State, call: &Call) -> Answer {
-    let mut page = call.cut(object::listed(state, "appprofile", call))?;
+pub(crate) fn search(state: &State, call: &Call) -> HandlerResult {
+    let mut page = call.paginate(object::listed(state, "appprofile", call))?;
     page["appProfiles"] = page["items"].take();
-    call.shaped(state, &page)
+    call.shaped_reply(state, &page)
 }

@@ -3,11 +3,11 @@
 use serde_json::{Value, json};
 
 use super::call::Call;
-use super::reply::{Answer, Refusal};
+use super::reply::{ApiError, HandlerResult};
 use super::state::State;
 
 /// Maximum number of stored audit records.
-const KEPT: usize = 1000;
+const MAX_RECORDS: usize = 1000;
 
 /// The audit record of one change.
 #[derive(Clone, Debug)]
@@ -40,7 +40,7 @@ impl State {
             kind: permission.split('.').next().unwrap_or_default().to_owned(),
             resource: resource.to_owned(),
         });
-        if self.audits.len() > KEPT {
+        if self.audits.len() > MAX_RECORDS {
             self.audits.remove(0);
         }
     }
@@ -61,7 +61,7 @@ fn json(state: &State, record: &Record) -> Value {
 }
 
 /// `GET /v1/audits`, the newest first
-pub(crate) fn list(state: &State, call: &Call) -> Answer {
+pub(crate) fn list(state: &State, call: &Call) -> HandlerResult {
     let time = |name: &str| call.query(name)?.parse::<jiff::Timestamp>().ok();
     let (start, end) = (time("startTime"), time("endTime"));
     let is = |name: &str, found: &str| call.query(name).is_none_or(|wanted| wanted == found);
@@ -78,9 +78,9 @@ pub(crate) fn list(state: &State, call: &Call) -> Answer {
 }
 
 /// `GET /v1/audits/{uid}` and `…/sysMsg`
-pub(crate) fn read(state: &State, call: &Call) -> Answer {
+pub(crate) fn read(state: &State, call: &Call) -> HandlerResult {
     let uid = call.id("uid");
     let found = state.audits.iter().find(|record| record.uid == uid);
-    let found = found.ok_or_else(|| Refusal::not_found("audit", uid))?;
-    call.shaped(state, &json(state, found))
+    let found = found.ok_or_else(|| ApiError::not_found("audit", uid))?;
+    call.shaped_reply(state, &json(state, found))
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
-use super::reply::{Answer, Refusal, Reply};
+use super::reply::{ApiError, HandlerResult, Reply};
 use super::spec::{Operation, Spec};
 use super::state::State;
 
@@ -21,13 +21,13 @@ pub(crate) struct Call {
     pub(crate) path: BTreeMap<String, String>,
     pub(crate) query: Vec<(String, String)>,
     /// Whether the client accepts a response that is not JSON.
-    pub(crate) takes_files: bool,
+    pub(crate) accepts_files: bool,
     /// `null` without a body.
     pub(crate) body: Value,
 }
 
 /// Default and maximum number of items per page.
-const PAGE: usize = 50;
+const PAGE_SIZE: usize = 50;
 
 impl Call {
     /// A path parameter.
@@ -49,7 +49,7 @@ impl Call {
     }
 
     /// Responds with 200, and shapes the body to the operation's response schema.
-    pub(crate) fn shaped(&self, state: &State, body: &Value) -> Answer {
+    pub(crate) fn shaped_reply(&self, state: &State, body: &Value) -> HandlerResult {
         let name_of = |uid: &str| state.name_of(uid);
         Ok(Reply::ok(Spec::published().shape(
             self.operation,
@@ -59,31 +59,31 @@ impl Call {
     }
 
     /// Responds with a list, which is paginated if the operation supports it.
-    pub(crate) fn list(&self, state: &State, items: Vec<Value>) -> Answer {
+    pub(crate) fn list(&self, state: &State, items: Vec<Value>) -> HandlerResult {
         let mut items = self.filtered(items)?;
         if let Some(order) = self.query("orderBy") {
             sort(&mut items, order)?;
         }
         if self.operation.has_pages() {
-            return self.shaped(state, &self.cut(items)?);
+            return self.shaped_reply(state, &self.paginate(items)?);
         }
-        self.shaped(
+        self.shaped_reply(
             state,
             &serde_json::json!({"items": items, "summaries": items}),
         )
     }
 
     /// Responds with one page, applying `filters`, `orderBy`, `limit`, `offset` and `continue`.
-    pub(crate) fn page(&self, items: Vec<Value>) -> Result<Reply, Refusal> {
+    pub(crate) fn page(&self, items: Vec<Value>) -> Result<Reply, ApiError> {
         let mut items = self.filtered(items)?;
         if let Some(order) = self.query("orderBy") {
             sort(&mut items, order)?;
         }
-        Ok(Reply::ok(self.cut(items)?))
+        Ok(Reply::ok(self.paginate(items)?))
     }
 
     /// Returns the items that match the `filters` parameter.
-    pub(crate) fn filtered(&self, items: Vec<Value>) -> Result<Vec<Value>, Refusal> {
+    pub(crate) fn filtered(&self, items: Vec<Value>) -> Result<Vec<Value>, ApiError> {
         let Some(filters) = self.query("filters").filter(|filters| !filters.is_empty()) else {
             return Ok(items);
         };
@@ -94,26 +94,26 @@ impl Call {
         }
         let fits = |item: &Value| {
             let mut alternatives = alternatives.iter();
-            alternatives.any(|conditions| conditions.iter().all(|it| it.holds(item)))
+            alternatives.any(|conditions| conditions.iter().all(|it| it.matches_item(item)))
         };
         Ok(items.into_iter().filter(fits).collect())
     }
 
     /// Returns the requested page as `{items, listmeta}`.
-    pub(crate) fn cut(&self, items: Vec<Value>) -> Result<Value, Refusal> {
+    pub(crate) fn paginate(&self, items: Vec<Value>) -> Result<Value, ApiError> {
         let number = |name: &str| {
             self.query(name)
                 .and_then(|value| value.parse::<usize>().ok())
         };
         let limit = match number("limit") {
             Some(0) => items.len().max(1),
-            limit => limit.unwrap_or(PAGE).min(PAGE),
+            limit => limit.unwrap_or(PAGE_SIZE).min(PAGE_SIZE),
         };
         let start = match self.query("continue").filter(|token| !token.is_empty()) {
             Some(token) => token
                 .strip_prefix("after-")
                 .and_then(|start| start.parse().ok())
-                .ok_or_else(|| Refusal::invalid("continue: unknown token"))?,
+                .ok_or_else(|| ApiError::invalid("continue: unknown token"))?,
             None => number("offset").unwrap_or(0),
         };
         let count = items.len();
@@ -141,11 +141,11 @@ struct Condition<'a> {
 }
 
 impl<'a> Condition<'a> {
-    fn read(text: &'a str) -> Result<Self, Refusal> {
+    fn read(text: &'a str) -> Result<Self, ApiError> {
         let (list, newer) = (text.split_once("_in_"), text.split_once('>'));
         let is_newer = list.is_none() && newer.is_some();
         let Some((path, values)) = list.or(newer).or_else(|| text.split_once('=')) else {
-            return Err(Refusal::invalid(format!(
+            return Err(ApiError::invalid(format!(
                 "filters: '{text}' is not of the form path=value, path>version or path_in_value,value"
             )));
         };
@@ -160,8 +160,8 @@ impl<'a> Condition<'a> {
         })
     }
 
-    fn holds(&self, item: &Value) -> bool {
-        let is_it = |found: &Value| {
+    fn matches_item(&self, item: &Value) -> bool {
+        let is_match = |found: &Value| {
             let found = text(found);
             if self.is_newer {
                 numbers(&found) > numbers(self.values[0])
@@ -170,8 +170,8 @@ impl<'a> Condition<'a> {
             }
         };
         match at(item, self.path) {
-            Some(Value::Array(found)) => found.iter().any(is_it),
-            Some(found) => is_it(found),
+            Some(Value::Array(found)) => found.iter().any(is_match),
+            Some(found) => is_match(found),
             None => false,
         }
     }
@@ -184,14 +184,14 @@ pub(crate) fn numbers(version: &str) -> Vec<u64> {
 }
 
 /// `orderBy=metadata.name=1,metadata.uid=-1`
-fn sort(items: &mut [Value], order: &str) -> Result<(), Refusal> {
+fn sort(items: &mut [Value], order: &str) -> Result<(), ApiError> {
     let mut keys = Vec::new();
     for key in order.split(',') {
         match key.split_once('=') {
             Some((path, "1")) => keys.push((path, false)),
             Some((path, "-1")) => keys.push((path, true)),
             _ => {
-                return Err(Refusal::invalid(format!(
+                return Err(ApiError::invalid(format!(
                     "orderBy: '{key}' is not of the form path=1 or path=-1"
                 )));
             }
@@ -199,10 +199,14 @@ fn sort(items: &mut [Value], order: &str) -> Result<(), Refusal> {
     }
     items.sort_by(|a, b| {
         keys.iter()
-            .map(|(path, falling)| {
+            .map(|(path, is_descending)| {
                 let text = |item| at(item, path).map(text).unwrap_or_default();
                 let order = text(a).cmp(&text(b));
-                if *falling { order.reverse() } else { order }
+                if *is_descending {
+                    order.reverse()
+                } else {
+                    order
+                }
             })
             .find(|order| order.is_ne())
             .unwrap_or(std::cmp::Ordering::Equal)

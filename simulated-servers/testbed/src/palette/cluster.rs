@@ -13,7 +13,7 @@ use super::pool::Pool;
 use super::profile::Profile;
 use super::repave::Repave;
 use super::state::{State, text, time};
-use super::trouble::{Begun, Trouble};
+use super::trouble::{ActiveTrouble, Trouble};
 
 /// A cluster.
 #[derive(Clone, Debug, Default)]
@@ -27,7 +27,7 @@ pub(crate) struct Cluster {
     /// Whether this is a gateway's own cluster.
     pub(crate) is_gateway: bool,
     /// Whether the controllers skip this cluster. A built-in cluster is dormant until a request changes it.
-    pub(crate) is_asleep: bool,
+    pub(crate) is_dormant: bool,
     /// Whether its nodes are edge hosts instead of MAAS machines.
     pub(crate) is_on_edge: bool,
     /// Whether this is a virtual cluster inside a host cluster.
@@ -48,7 +48,7 @@ pub(crate) struct Cluster {
     /// The attached profiles, with pack value overrides applied.
     pub(crate) profiles: Vec<Profile>,
     /// Profiles that wait for a separate apply request, and when their download started.
-    pub(crate) later: Option<(i64, Vec<Profile>)>,
+    pub(crate) deferred_profiles: Option<(i64, Vec<Profile>)>,
     /// `actionType` of the last change of profiles: whether it applies them, or only downloads them.
     pub(crate) apply_action: String,
     /// When the deferred profile change was applied.
@@ -64,10 +64,10 @@ pub(crate) struct Cluster {
     /// The time up to which schedules have been processed.
     pub(crate) scheduled_ms: Option<i64>,
     pub(crate) certificates_ms: Option<i64>,
-    pub(crate) troubles: Vec<Begun>,
+    pub(crate) troubles: Vec<ActiveTrouble>,
     pub(crate) repave: Repave,
     /// When the agent receives the latest change that replaces all nodes.
-    pub(crate) hears_ms: i64,
+    pub(crate) agent_sync_ms: i64,
     pub(crate) api_server: ApiServer,
     /// `v1ClusterBackupConfig`
     pub(crate) backup: Option<Value>,
@@ -110,9 +110,9 @@ pub(crate) struct Condition {
 /// How long the status of a new cluster is missing, milliseconds.
 const STATUS_AFTER_MS: i64 = 2_000;
 /// A cluster is unhealthy after its agent has been unreachable for this long.
-pub(crate) const SILENT_MS: i64 = 600_000;
+pub(crate) const AGENT_TIMEOUT_MS: i64 = 600_000;
 /// Delay until the agent receives a change. Changes within this period are rolled out together.
-pub(crate) const HEARS_AFTER_MS: i64 = 20_000;
+pub(crate) const AGENT_SYNC_DELAY_MS: i64 = 20_000;
 /// Time that the agent needs to download packs.
 const DOWNLOAD_MS: i64 = 30_000;
 /// Time from the end of provisioning until add-ons are deployed.
@@ -325,7 +325,7 @@ impl Cluster {
     pub(crate) fn apply_json(&self, state: &State) -> Value {
         let downloading = |(since_ms, _): &(i64, _)| state.now_ms < since_ms + DOWNLOAD_MS;
         let can_be_applied = self.state() == "Running"
-            && !self.later.as_ref().is_some_and(downloading)
+            && !self.deferred_profiles.as_ref().is_some_and(downloading)
             && !self.has(Trouble::SilentAgent, state.now_ms);
         let action = match self.apply_action.as_str() {
             "" => "DownloadAndInstall",
@@ -459,7 +459,7 @@ impl Cluster {
                 })
             })
             .collect();
-        if silent_ms.is_some_and(|at| state.now_ms >= at + SILENT_MS) {
+        if silent_ms.is_some_and(|at| state.now_ms >= at + AGENT_TIMEOUT_MS) {
             sick.push(json!({
                 "type": "AgentNotReporting", "message": "the cluster's agent has not reported for 10 minutes",
                 "relatedObject": {"kind": "spectrocluster", "name": self.name, "uid": self.uid},

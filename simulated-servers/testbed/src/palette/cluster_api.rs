@@ -14,7 +14,7 @@ use lifecycle_core::{
 
 use super::cluster::Cluster;
 use super::health_check::HealthCheck;
-use super::host::is_worked_on;
+use super::host::needs_reconcile;
 use super::node::{DRAIN_MS, Node};
 use super::state::State;
 use super::vm_host::ON_VM_HOST;
@@ -35,13 +35,17 @@ impl State {
         let mut controllers = Controllers {
             state: self,
             free,
-            vm_hosts: runs(vm_hosts, machines),
+            vm_hosts: running_vm_hosts(vm_hosts, machines),
             decision: Decision {
                 memory: self.memory.clone(),
                 ..Decision::default()
             },
         };
-        for cluster in self.clusters.iter().filter(|cluster| is_worked_on(cluster)) {
+        for cluster in self
+            .clusters
+            .iter()
+            .filter(|cluster| needs_reconcile(cluster))
+        {
             controllers.reconcile(cluster);
         }
         controllers.decision
@@ -55,7 +59,7 @@ impl State {
 }
 
 /// The interval at which the MAAS provider polls a machine.
-const LOOKS_AFTER_MS: i64 = 60_000;
+const POLL_INTERVAL_MS: i64 = 60_000;
 
 /// One pass over all clusters.
 struct Controllers<'s> {
@@ -98,8 +102,8 @@ impl Pool<'_> {
         revision.is_some_and(|revision| *revision != self.revision)
     }
 
-    fn count(&self, is_meant: impl Fn(&Node) -> bool) -> u32 {
-        let count = self.nodes.iter().filter(|node| is_meant(node)).count();
+    fn count(&self, is_selected: impl Fn(&Node) -> bool) -> u32 {
+        let count = self.nodes.iter().filter(|node| is_selected(node)).count();
         u32::try_from(count).unwrap_or(u32::MAX)
     }
 
@@ -136,7 +140,7 @@ impl<'s> Controllers<'s> {
             .nodes
             .iter()
             .filter(|node| {
-                node.cluster == cluster.uid && node.gone_ms.is_none() && !node.is_adopted
+                node.cluster == cluster.uid && node.gone_ms.is_none() && !node.needs_annotations
             })
             .collect();
         if cluster.cluster_config["lifecycleConfig"]["pause"] == true {
@@ -146,10 +150,10 @@ impl<'s> Controllers<'s> {
             return self.delete(cluster, &nodes);
         }
         for node in &nodes {
-            self.provide(cluster, node);
+            self.reconcile_machine(cluster, node);
         }
-        if self.state.now_ms < cluster.hears_ms {
-            return self.wake_up(cluster.hears_ms);
+        if self.state.now_ms < cluster.agent_sync_ms {
+            return self.wake_up(cluster.agent_sync_ms);
         }
         let pools = cluster.pools.iter().map(|pool| {
             let spec = pool.spec(cluster);
@@ -164,11 +168,11 @@ impl<'s> Controllers<'s> {
             }
         });
         let (control_plane, workers): (Vec<_>, Vec<_>) = pools.partition(|pool| {
-            let is_it = |known: &&super::pool::Pool| known.name == pool.spec.id;
+            let is_match = |known: &&super::pool::Pool| known.name == pool.spec.id;
             cluster
                 .pools
                 .iter()
-                .find(is_it)
+                .find(is_match)
                 .is_some_and(|known| known.is_control_plane)
         });
         let is_complete = control_plane.iter().chain(&workers).all(Pool::is_settled);
@@ -215,16 +219,16 @@ impl<'s> Controllers<'s> {
     }
 
     /// Reconciles one machine, as the MAAS provider does.
-    fn provide(&mut self, cluster: &Cluster, node: &Node) {
+    fn reconcile_machine(&mut self, cluster: &Cluster, node: &Node) {
         let now_ms = self.state.now_ms;
         let drained = node
             .drain_started_ms
             .is_some_and(|at| now_ms >= at + DRAIN_MS);
-        let looks_at_ms = node.machine_status_since_ms + LOOKS_AFTER_MS;
+        let next_poll_ms = node.machine_status_since_ms + POLL_INTERVAL_MS;
         match node.machine_status.as_str() {
             _ if drained => self.release(cluster, node),
             // The machine is still Allocated if MAAS rejected the deployment.
-            "Allocated" | "Failed deployment" if now_ms >= looks_at_ms => {
+            "Allocated" | "Failed deployment" if now_ms >= next_poll_ms => {
                 let machines = &mut self.decision.memory.machines;
                 let known = machines.entry(node.system_id.clone()).or_default();
                 known.failures.push(now_ms);
@@ -232,9 +236,9 @@ impl<'s> Controllers<'s> {
             }
             "Allocated" | "Ready" if node.drain_started_ms.is_none() => {
                 self.deploy(cluster, node);
-                self.wake_up(looks_at_ms);
+                self.wake_up(next_poll_ms);
             }
-            "Failed deployment" => self.wake_up(looks_at_ms),
+            "Failed deployment" => self.wake_up(next_poll_ms),
             "Deployed" if node.is_ready() && !node.has_joined() && !node.is_learner() => {
                 self.record(cluster, Some(node), RecordField::JoinedMs);
             }
@@ -245,19 +249,19 @@ impl<'s> Controllers<'s> {
     /// Changes one control plane machine at a time. Waits while any machine is being created, being deleted or
     /// unhealthy.
     fn control_plane(&mut self, cluster: &Cluster, pool: &Pool<'_>) {
-        let is_at_rest = |node: &&Node| node.has_joined() && node.is_ready() && !node.is_leaving();
-        if !pool.nodes.iter().all(is_at_rest) {
+        let is_stable = |node: &&Node| node.has_joined() && node.is_ready() && !node.is_leaving();
+        if !pool.nodes.iter().all(is_stable) {
             return;
         }
         let (surge, _) = pool.limits();
-        let (there, outdated) = (
+        let (node_count, outdated) = (
             pool.count(|_| true),
             pool.count(|node| pool.is_outdated(node)),
         );
         let most = pool.spec.size + if outdated > 0 { surge } else { 0 };
-        if there < most {
+        if node_count < most {
             self.create(cluster, pool, 1);
-        } else if outdated > 0 || there > pool.spec.size {
+        } else if outdated > 0 || node_count > pool.spec.size {
             let candidates = pool
                 .nodes
                 .iter()
@@ -280,7 +284,7 @@ impl<'s> Controllers<'s> {
         let (surge, unavailable) = pool.limits();
         let is_live = |node: &Node| !node.is_leaving();
         let is_new = |node: &Node| !pool.is_outdated(node);
-        let there = pool.count(|_| true);
+        let node_count = pool.count(|_| true);
         let surplus = pool
             .count(|node| is_live(node) && is_new(node))
             .saturating_sub(size);
@@ -288,7 +292,7 @@ impl<'s> Controllers<'s> {
         if !is_ready {
             return;
         }
-        let room = (size + surge).saturating_sub(there);
+        let room = (size + surge).saturating_sub(node_count);
         let missing = room.min(size.saturating_sub(pool.count(is_new)));
         self.create(cluster, pool, missing);
 
@@ -301,7 +305,7 @@ impl<'s> Controllers<'s> {
                 && rested_ms(node) <= self.state.now_ms
         };
         let least = size.saturating_sub(unavailable);
-        let leaving = there - pool.count(is_live);
+        let leaving = node_count - pool.count(is_live);
         let old_leaving = pool.count(|node| !is_live(node) && !is_new(node));
         // Nodes that are being deleted are subtracted twice, because they may have been counted as available.
         let spare = (pool.count(is_live) + missing).saturating_sub(leaving + least);
@@ -312,7 +316,7 @@ impl<'s> Controllers<'s> {
         } else {
             spare
         };
-        let is_stuck = leave == 0 && there > size && leaving == 0 && missing == 0;
+        let is_stuck = leave == 0 && node_count > size && leaving == 0 && missing == 0;
         if is_stuck
             && pool
                 .nodes
@@ -341,10 +345,10 @@ impl<'s> Controllers<'s> {
             return;
         };
         let HealthCheck { silent_ms, most } = known.health_check();
-        let is_well = |node: &Node| node.has_joined() && node.is_ready() && !node.is_leaving();
-        let there = pool.count(|_| true);
-        let too_many = there - pool.count(is_well) > most.down(there);
-        if too_many || !self.state.replaces_failed(cluster) {
+        let is_healthy = |node: &Node| node.has_joined() && node.is_ready() && !node.is_leaving();
+        let node_count = pool.count(|_| true);
+        let too_many = node_count - pool.count(is_healthy) > most.down(node_count);
+        if too_many || !self.state.is_remediation_enabled(cluster) {
             return;
         }
         let is_silent = |node: &&&Node| node.has_joined() && !node.is_ready() && !node.is_leaving();
@@ -377,12 +381,12 @@ impl<'s> Controllers<'s> {
         cluster: &Cluster,
         pool: &Pool<'_>,
         count: u32,
-        is_meant: impl Fn(&Node) -> bool,
+        is_selected: impl Fn(&Node) -> bool,
     ) {
         let nodes = pool
             .nodes
             .iter()
-            .filter(|node| is_meant(node) && !node.is_leaving());
+            .filter(|node| is_selected(node) && !node.is_leaving());
         let mut nodes: Vec<&&Node> = nodes.collect();
         nodes.sort_by_key(|node| (node.is_ready(), &node.uid));
         for node in nodes
@@ -408,18 +412,19 @@ impl<'s> Controllers<'s> {
             let node = format!("{id}-{number}");
             if pool.spec.reservation.is_some() {
                 if !self.compose(cluster, pool, &node) {
-                    return self.is_short(cluster, id);
+                    return self.report_shortage(cluster, id);
                 }
                 continue;
             }
             let candidates = self.free.iter().enumerate();
-            let candidates = candidates.filter(|(_, machine)| fits(machine, &pool.spec));
+            let candidates =
+                candidates.filter(|(_, machine)| meets_constraints(machine, &pool.spec));
             let spread = |machine: &MachineSummary| zones.get(machine.zone.as_str()).copied();
             // Any candidate may be allocated. Machines that failed before come last, so that the cluster makes
             // progress.
             let order = |machine: &MachineSummary| (self.state.failures(machine), spread(machine));
             let Some((at, _)) = candidates.min_by_key(|(_, machine)| order(machine)) else {
-                return self.is_short(cluster, id);
+                return self.report_shortage(cluster, id);
             };
             let machine = self.free.remove(at);
             *zones.entry(&machine.zone).or_default() += 1;
@@ -432,7 +437,7 @@ impl<'s> Controllers<'s> {
         }
     }
 
-    fn is_short(&mut self, cluster: &Cluster, pool: &str) {
+    fn report_shortage(&mut self, cluster: &Cluster, pool: &str) {
         let status = self.decision.status.clusters.entry(cluster.uid.clone());
         status.or_default().conditions.push(Condition {
             code: ConditionCode::CapacityShort,
@@ -530,7 +535,10 @@ impl<'s> Controllers<'s> {
 }
 
 /// Returns the VM hosts whose machines are deployed and powered on.
-fn runs(vm_hosts: Vec<VmHostSummary>, machines: &[MachineSummary]) -> Vec<VmHostSummary> {
+fn running_vm_hosts(
+    vm_hosts: Vec<VmHostSummary>,
+    machines: &[MachineSummary],
+) -> Vec<VmHostSummary> {
     let serves = |host: &VmHostSummary| {
         let mut machines = machines.iter();
         let server = machines.find(|machine| machine.system_id == host.system_id);
@@ -541,7 +549,7 @@ fn runs(vm_hosts: Vec<VmHostSummary>, machines: &[MachineSummary]) -> Vec<VmHost
 
 /// Whether the machine meets the pool's constraints. The vendor's provider sends CPU, memory, zone, resource pool and
 /// only the last tag.
-fn fits(machine: &MachineSummary, pool: &PoolSpec) -> bool {
+fn meets_constraints(machine: &MachineSummary, pool: &PoolSpec) -> bool {
     let number = u64::from;
     let is_any = pool.resource_pool.is_empty() && !machine.pool.is_empty();
     (is_any || machine.pool == pool.resource_pool)

@@ -7,7 +7,7 @@ use super::call::Call;
 use super::cluster::Cluster;
 use super::pool::{self, Pool};
 use super::profile::Profile;
-use super::reply::{Answer, Refusal, Reply};
+use super::reply::{ApiError, HandlerResult, Reply};
 use super::state::{State, items, text};
 use super::{cluster_profile, cluster_setting};
 
@@ -16,16 +16,16 @@ const FORCE_DELETE_AFTER_MS: i64 = 900_000;
 
 impl Cluster {
     /// Rejects a change while the cluster is being created or deleted.
-    pub(crate) fn must_take_changes(&self) -> Result<(), Refusal> {
+    pub(crate) fn ensure_updatable(&self) -> Result<(), ApiError> {
         match self.state() {
             "Running" => Ok(()),
-            "Deleted" => Err(Refusal::not_found("spectrocluster", &self.uid)),
+            "Deleted" => Err(ApiError::not_found("spectrocluster", &self.uid)),
             state => {
                 let message = format!(
                     "Cluster '{}' cannot be updated while its status is {state}",
                     self.name
                 );
-                Err(Refusal::forbidden_by_rule(
+                Err(ApiError::forbidden_by_rule(
                     "ClusterUpdateNotAllowed",
                     message,
                 ))
@@ -35,7 +35,7 @@ impl Cluster {
 }
 
 /// Rejects a name that is invalid or already used in the project.
-pub(crate) fn check_name(state: &State, call: &Call, name: &str) -> Result<(), Refusal> {
+pub(crate) fn check_name(state: &State, call: &Call, name: &str) -> Result<(), ApiError> {
     if !lifecycle_core::is_id(name)
         || name.starts_with('-')
         || name.ends_with('-')
@@ -44,42 +44,42 @@ pub(crate) fn check_name(state: &State, call: &Call, name: &str) -> Result<(), R
         let message = format!(
             "metadata.name: '{name}' must start with a letter and contain only lowercase letters, digits and '-'"
         );
-        return Err(Refusal::new(400, "InvalidClusterName", message));
+        return Err(ApiError::new(400, "InvalidClusterName", message));
     }
     let is_taken = |cluster: &Cluster| {
         cluster.name == name && cluster.project == call.project && !cluster.is_deleted()
     };
     if state.clusters.iter().any(is_taken) {
         let message = format!("Cluster with name '{name}' already exists");
-        return Err(Refusal::new(400, "ClusterNameAlreadyExists", message));
+        return Err(ApiError::new(400, "ClusterNameAlreadyExists", message));
     }
     Ok(())
 }
 
 /// `GET /v1/spectroclusters/validate/name`
-pub(crate) fn validate_name(state: &State, call: &Call) -> Answer {
+pub(crate) fn validate_name(state: &State, call: &Call) -> HandlerResult {
     check_name(state, call, call.query("name").unwrap_or_default())?;
     Ok(Reply::no_content())
 }
 
 /// `POST /v1/spectroclusters/maas/validate`: reports pool and profile errors in the response body. Other errors fail
 /// the request.
-pub(crate) fn validate(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn validate(state: &mut State, call: &Call) -> HandlerResult {
     let mut results: Vec<Value> = items(&call.body["spec"]["machinepoolconfig"])
         .iter()
         .filter_map(|pool| {
-            let refusal = Pool::read(pool, "").err()?;
-            Some(result(text(&pool["poolConfig"], "name"), &refusal))
+            let api_error = Pool::read(pool, "").err()?;
+            Some(result(text(&pool["poolConfig"], "name"), &api_error))
         })
         .collect();
-    let profiles = checked(state, &call.body["spec"]["profiles"]);
-    let is_right = |profile: &Value| items(&profile["packs"]["results"]).is_empty();
-    if results.is_empty() && profiles.iter().all(is_right) {
-        match wanted(state, call) {
-            Err(refusal) if refusal.is("InvalidMachinePoolConfig") => {
-                results.push(result("", &refusal));
+    let profiles = validate_profiles(state, &call.body["spec"]["profiles"]);
+    let is_valid_value = |profile: &Value| items(&profile["packs"]["results"]).is_empty();
+    if results.is_empty() && profiles.iter().all(is_valid_value) {
+        match cluster_from_request(state, call) {
+            Err(api_error) if api_error.is("InvalidMachinePoolConfig") => {
+                results.push(result("", &api_error));
             }
-            Err(refusal) => return Err(refusal),
+            Err(api_error) => return Err(api_error),
             Ok(_) => {}
         }
     }
@@ -89,32 +89,35 @@ pub(crate) fn validate(state: &mut State, call: &Call) -> Answer {
 }
 
 /// `v1SpectroClusterProfileValidatorResponse` of each profile
-fn checked(state: &State, profiles: &Value) -> Vec<Value> {
+fn validate_profiles(state: &State, profiles: &Value) -> Vec<Value> {
     let profiles = items(profiles).iter().map(|profile| {
-        let refusal = cluster_profile::resolved(state, profile, "profile").err();
-        let errors: Vec<Value> = refusal.iter().map(|refusal| result("", refusal)).collect();
+        let api_error = cluster_profile::resolve_profile(state, profile, "profile").err();
+        let errors: Vec<Value> = api_error
+            .iter()
+            .map(|api_error| result("", api_error))
+            .collect();
         json!({"uid": text(profile, "uid"), "packs": {"results": errors}})
     });
     profiles.collect()
 }
 
 /// `POST /v1/spectroclusters/validate/packs` and `…/{uid}/validate/packs`
-pub(crate) fn validate_packs(state: &State, call: &Call) -> Answer {
-    let profiles = checked(state, &call.body["profiles"]);
+pub(crate) fn validate_packs(state: &State, call: &Call) -> HandlerResult {
+    let profiles = validate_profiles(state, &call.body["profiles"]);
     Ok(Reply::ok(
         json!({"machinePools": {"results": []}, "profiles": profiles}),
     ))
 }
 
 /// `v1ConstraintValidatorResult`
-fn result(name: &str, refusal: &Refusal) -> Value {
-    let error = json!({"code": refusal.word(), "message": refusal.message});
+fn result(name: &str, api_error: &ApiError) -> Value {
+    let error = json!({"code": api_error.word(), "message": api_error.message});
     json!({"name": name, "displayName": name, "errors": [error]})
 }
 
 /// `POST /v1/spectroclusters/maas`
-pub(crate) fn create(state: &mut State, call: &Call) -> Answer {
-    let mut cluster = wanted(state, call)?;
+pub(crate) fn create(state: &mut State, call: &Call) -> HandlerResult {
+    let mut cluster = cluster_from_request(state, call)?;
     let message = format!("cluster '{}' was created", cluster.name);
     cluster.event(state.now_ms, "Normal", "ClusterCreated", message);
     let uid = cluster.uid.clone();
@@ -140,10 +143,10 @@ pub(crate) fn named(state: &mut State, call: &Call) -> Cluster {
 }
 
 /// Validates a request, and builds the cluster that it describes.
-fn wanted(state: &mut State, call: &Call) -> Result<Cluster, Refusal> {
+fn cluster_from_request(state: &mut State, call: &Call) -> Result<Cluster, ApiError> {
     let spec = &call.body["spec"];
     if spec.is_null() {
-        return Err(Refusal::invalid("spec: is required"));
+        return Err(ApiError::invalid("spec: is required"));
     }
     check_name(state, call, text(&call.body["metadata"], "name"))?;
     let is_on_edge = call.operation.template.contains("/edge-native");
@@ -153,7 +156,7 @@ fn wanted(state: &mut State, call: &Call) -> Result<Cluster, Refusal> {
         let account = account::account_for(state, call, account_uid)?;
         gateway_uid = account.gateway().map(str::to_owned);
         if text(&spec["cloudConfig"], "domain").is_empty() {
-            return Err(Refusal::invalid(
+            return Err(ApiError::invalid(
                 "spec.cloudConfig.domain: must not be empty",
             ));
         }
@@ -172,7 +175,7 @@ fn wanted(state: &mut State, call: &Call) -> Result<Cluster, Refusal> {
             cluster_profile::of_template(state, &template.spec, items(&spec["profiles"]))?
         }
         None if !template_uid.is_empty() => {
-            return Err(Refusal::not_found("clusterTemplate", template_uid));
+            return Err(ApiError::not_found("clusterTemplate", template_uid));
         }
         None => profiles(state, spec)?,
     };
@@ -204,10 +207,10 @@ fn wanted(state: &mut State, call: &Call) -> Result<Cluster, Refusal> {
     Ok(cluster)
 }
 
-fn profiles(state: &State, spec: &Value) -> Result<Vec<Profile>, Refusal> {
+fn profiles(state: &State, spec: &Value) -> Result<Vec<Profile>, ApiError> {
     let mut profiles = Vec::new();
     for (at, profile) in items(&spec["profiles"]).iter().enumerate() {
-        profiles.push(cluster_profile::resolved(
+        profiles.push(cluster_profile::resolve_profile(
             state,
             profile,
             &format!("spec.profiles[{at}]"),
@@ -218,36 +221,36 @@ fn profiles(state: &State, spec: &Value) -> Result<Vec<Profile>, Refusal> {
 }
 
 /// `GET /v1/spectroclusters/{uid}`
-pub(crate) fn read(state: &State, call: &Call) -> Answer {
+pub(crate) fn read(state: &State, call: &Call) -> HandlerResult {
     Ok(Reply::ok(state.cluster(call.id("uid"))?.json(state)))
 }
 
 /// `GET /v1/spectroclusters/{uid}/status`
-pub(crate) fn status(state: &State, call: &Call) -> Answer {
+pub(crate) fn status(state: &State, call: &Call) -> HandlerResult {
     Ok(Reply::ok(
         json!({"status": {"state": state.cluster(call.id("uid"))?.state()}}),
     ))
 }
 
 /// `GET /v1/spectroclusters/{uid}/status/spcApply`
-pub(crate) fn spc_apply(state: &State, call: &Call) -> Answer {
+pub(crate) fn spc_apply(state: &State, call: &Call) -> HandlerResult {
     let cluster = state.cluster(call.id("uid"))?;
     Ok(Reply::ok(cluster.apply_json(state)))
 }
 
 /// `POST /v1/spectroclusters/{uid}/status/spcApply`: applies the deferred profile change.
-pub(crate) fn apply(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn apply(state: &mut State, call: &Call) -> HandlerResult {
     let now_ms = state.now_ms;
     let cluster = state.cluster_mut(call.id("uid"))?;
-    if let Some((_, profiles)) = cluster.later.take() {
+    if let Some((_, profiles)) = cluster.deferred_profiles.take() {
         cluster.applied_ms = Some(now_ms);
-        cluster.take_profiles(profiles, now_ms);
+        cluster.apply_profiles(profiles, now_ms);
     }
     Ok(Reply::accepted())
 }
 
 /// `PATCH /v1/spectroclusters/{uid}/metadata`
-pub(crate) fn update_metadata(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn update_metadata(state: &mut State, call: &Call) -> HandlerResult {
     let (now_ms, renames) = (state.now_ms, state.rules.renames_clusters);
     let metadata = &call.body["metadata"];
     let name = text(metadata, "name");
@@ -258,7 +261,7 @@ pub(crate) fn update_metadata(state: &mut State, call: &Call) -> Answer {
     let cluster = state.cluster_mut(call.id("uid"))?;
     if is_renamed {
         if !renames {
-            return Err(Refusal::invalid(
+            return Err(ApiError::invalid(
                 "metadata.name: a cluster cannot be renamed",
             ));
         }
@@ -275,12 +278,12 @@ pub(crate) fn update_metadata(state: &mut State, call: &Call) -> Answer {
 }
 
 /// `DELETE /v1/spectroclusters/{uid}`: deletes a cluster, aborts its provisioning, or forces a stuck deletion.
-pub(crate) fn delete(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn delete(state: &mut State, call: &Call) -> HandlerResult {
     let (now_ms, uid, is_forced) = (state.now_ms, call.id("uid"), call.flag("forceDelete"));
     let status = state.rules.early_force_delete;
     let cluster = state.cluster_mut(uid)?;
     let too_early = |message: String| {
-        Err(Refusal::new(
+        Err(ApiError::new(
             status,
             "ClusterForceDeleteNotAllowed",
             message,
@@ -290,7 +293,7 @@ pub(crate) fn delete(state: &mut State, call: &Call) -> Answer {
         _ if cluster.is_deleted() => {}
         _ if cluster.is_gateway => {
             let message = "The cluster of a private gateway is deleted with the gateway";
-            return Err(Refusal::forbidden_by_rule("OperationForbidden", message));
+            return Err(ApiError::forbidden_by_rule("OperationForbidden", message));
         }
         Some(since_ms) if is_forced => {
             let left_ms = since_ms + FORCE_DELETE_AFTER_MS - now_ms;
@@ -301,7 +304,7 @@ pub(crate) fn delete(state: &mut State, call: &Call) -> Answer {
                     cluster.name
                 ));
             }
-            state.give_up(uid);
+            state.force_delete(uid);
         }
         Some(_) => {}
         None if is_forced => {
@@ -318,7 +321,7 @@ pub(crate) fn delete(state: &mut State, call: &Call) -> Answer {
 
 impl State {
     /// Marks a cluster as deleted without releasing its machines in MAAS.
-    fn give_up(&mut self, uid: &str) {
+    fn force_delete(&mut self, uid: &str) {
         let now_ms = self.now_ms;
         let orphans: Vec<String> = self
             .nodes
@@ -344,7 +347,7 @@ impl State {
 }
 
 /// `GET /v1/dashboard/spectroclusters/{uid}` and `…/overview`
-pub(crate) fn overview(state: &State, call: &Call) -> Answer {
+pub(crate) fn overview(state: &State, call: &Call) -> HandlerResult {
     let cluster = state.cluster(call.id("uid"))?;
     let account = state
         .account(&cluster.account_uid)
@@ -390,7 +393,7 @@ pub(crate) fn overview(state: &State, call: &Call) -> Answer {
 
 /// `POST /v1/spectroclusters/maas/rate` and `GET /v1/spectroclusters/{uid}/rate`: on-premises machines have no hourly
 /// cost.
-pub(crate) fn rate(state: &State, call: &Call) -> Answer {
+pub(crate) fn rate(state: &State, call: &Call) -> HandlerResult {
     let free = json!({"compute": {"rate": 0, "type": ""}, "storage": [], "total": 0});
     let pool = |name: &str, size: u32| json!({"name": name, "nodesCount": size, "rate": free});
     let pools: Vec<Value> = match call.id("uid") {
@@ -404,5 +407,5 @@ pub(crate) fn rate(state: &State, call: &Call) -> Answer {
         }
     };
     let rate = json!({"compute": 0, "storage": 0, "total": 0});
-    call.shaped(state, &json!({"machinePools": pools, "rate": rate}))
+    call.shaped_reply(state, &json!({"machinePools": pools, "rate": rate}))
 }

@@ -4,11 +4,11 @@ use serde_json::{Map, Value, json};
 
 use super::call::Call;
 use super::job;
-use super::reply::{Answer, Refusal, Reply};
+use super::reply::{ApiError, HandlerResult, Reply};
 use super::state::{State, text};
 
 /// Rejects a backup policy that names a location that does not exist.
-pub(crate) fn check_backup(state: &State, backup: &Value) -> Result<(), Refusal> {
+pub(crate) fn check_backup(state: &State, backup: &Value) -> Result<(), ApiError> {
     let uid = text(backup, "backupLocationUid");
     if state
         .objects_of("location")
@@ -16,18 +16,18 @@ pub(crate) fn check_backup(state: &State, backup: &Value) -> Result<(), Refusal>
     {
         return Ok(());
     }
-    Err(Refusal::not_found("backup location", uid))
+    Err(ApiError::not_found("backup location", uid))
 }
 
 /// `GET /v1/spectroclusters/{uid}/features/backup`
-pub(crate) fn backup(state: &State, call: &Call) -> Answer {
+pub(crate) fn backup(state: &State, call: &Call) -> HandlerResult {
     let cluster = state.cluster(call.id("uid"))?;
     let request = call
         .query("backupRequestUid")
         .filter(|request| !request.is_empty());
     let backups = job::backups(state, cluster, request);
     if cluster.backup.is_none() && backups.is_empty() {
-        return Err(Refusal::new(
+        return Err(ApiError::new(
             404,
             "BackupNotConfigured",
             format!("Backup of cluster '{}' is not configured", cluster.name),
@@ -43,12 +43,12 @@ pub(crate) fn backup(state: &State, call: &Call) -> Answer {
 }
 
 /// `POST` and `PUT /v1/spectroclusters/{uid}/features/backup`
-pub(crate) fn set_backup(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn set_backup(state: &mut State, call: &Call) -> HandlerResult {
     let is_new = call.operation.method == "POST";
     check_backup(state, &call.body)?;
     let cluster = state.cluster_mut(call.id("uid"))?;
     if !is_new && cluster.backup.is_none() {
-        return Err(Refusal::new(
+        return Err(ApiError::new(
             404,
             "BackupNotConfigured",
             format!("Backup of cluster '{}' is not configured", cluster.name),
@@ -63,13 +63,13 @@ pub(crate) fn set_backup(state: &mut State, call: &Call) -> Answer {
 }
 
 /// `DELETE /v1/spectroclusters/{uid}/features/backup`
-pub(crate) fn delete_backup(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn delete_backup(state: &mut State, call: &Call) -> HandlerResult {
     state.cluster_mut(call.id("uid"))?.backup = None;
     Ok(Reply::no_content())
 }
 
 /// `GET /v1/spectroclusters/{uid}/features/complianceScan`
-pub(crate) fn scan(state: &State, call: &Call) -> Answer {
+pub(crate) fn scan(state: &State, call: &Call) -> HandlerResult {
     let cluster = state.cluster(call.id("uid"))?;
     let drivers: Map<String, Value> = cluster
         .scan
@@ -90,7 +90,7 @@ pub(crate) fn scan(state: &State, call: &Call) -> Answer {
 }
 
 /// `POST` and `PUT /v1/spectroclusters/{uid}/features/complianceScan`
-pub(crate) fn set_scan(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn set_scan(state: &mut State, call: &Call) -> HandlerResult {
     let is_new = call.operation.method == "POST";
     let cluster = state.cluster_mut(call.id("uid"))?;
     cluster.scan = Some(call.body.clone());
@@ -102,7 +102,7 @@ pub(crate) fn set_scan(state: &mut State, call: &Call) -> Answer {
 }
 
 /// `GET /v1/spectroclusters/features/backup/locations/{uid}`: lists the clusters that use this backup location.
-pub(crate) fn users_of_location(state: &State, call: &Call) -> Answer {
+pub(crate) fn users_of_location(state: &State, call: &Call) -> HandlerResult {
     let uid = call.id("uid");
     let uses = |backup: &Value| backup["backupLocationUid"] == uid;
     let clusters = state
@@ -112,5 +112,5 @@ pub(crate) fn users_of_location(state: &State, call: &Call) -> Answer {
     let clusters: Vec<Value> = clusters
         .map(|it| json!({"kind": "spectrocluster", "name": it.name, "uid": it.uid}))
         .collect();
-    call.shaped(state, &json!({"clusters": clusters}))
+    call.shaped_reply(state, &json!({"clusters": clusters}))
 }

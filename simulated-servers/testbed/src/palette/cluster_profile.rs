@@ -6,11 +6,15 @@ use super::call::Call;
 use super::cluster::Cluster;
 use super::object::merge_named;
 use super::profile::{self, Profile};
-use super::reply::{Answer, Refusal, Reply};
+use super::reply::{ApiError, HandlerResult, Reply};
 use super::state::{State, items, text};
 
 /// A profile with the pack values that the request overrides.
-pub(crate) fn resolved(state: &State, wanted: &Value, place: &str) -> Result<Profile, Refusal> {
+pub(crate) fn resolve_profile(
+    state: &State,
+    wanted: &Value,
+    place: &str,
+) -> Result<Profile, ApiError> {
     let uid = text(wanted, "uid");
     let mut profile = state.profile(uid)?.clone();
     profile.draft = None;
@@ -21,7 +25,7 @@ pub(crate) fn resolved(state: &State, wanted: &Value, place: &str) -> Result<Pro
                 "{place}.packValues[{at}].name: profile '{}' has no pack '{name}'",
                 profile.name
             );
-            return Err(Refusal::forbidden_by_rule("InvalidPack", message));
+            return Err(ApiError::forbidden_by_rule("InvalidPack", message));
         };
         match text(values, "tag") {
             "" => {}
@@ -31,7 +35,7 @@ pub(crate) fn resolved(state: &State, wanted: &Value, place: &str) -> Result<Pro
                     "{place}.packValues[{at}].tag: pack '{name}' of this profile has the tag '{}', not '{tag}'",
                     pack.tag
                 );
-                return Err(Refusal::forbidden_by_rule("InvalidPack", message));
+                return Err(ApiError::forbidden_by_rule("InvalidPack", message));
             }
         }
         pack.take(values);
@@ -42,7 +46,7 @@ pub(crate) fn resolved(state: &State, wanted: &Value, place: &str) -> Result<Pro
 }
 
 /// Requires exactly one profile with a Kubernetes layer.
-pub(crate) fn check_all(profiles: &[Profile], place: &str) -> Result<(), Refusal> {
+pub(crate) fn check_all(profiles: &[Profile], place: &str) -> Result<(), ApiError> {
     let infras = profiles
         .iter()
         .filter(|it| it.layer("k8s").is_some())
@@ -53,19 +57,19 @@ pub(crate) fn check_all(profiles: &[Profile], place: &str) -> Result<(), Refusal
     let message = format!(
         "{place}: a cluster must have exactly one profile with a Kubernetes layer, not {infras}"
     );
-    Err(Refusal::forbidden_by_rule(
+    Err(ApiError::forbidden_by_rule(
         "ClusterProfilesNotSupported",
         message,
     ))
 }
 
 /// Returns a cluster's profiles after a request. `PUT` replaces the existing profiles, and `PATCH` merges with them.
-pub(crate) fn merged(
+pub(crate) fn merge_profiles(
     state: &State,
     cluster: &Cluster,
     wanted: &Value,
     only: bool,
-) -> Result<Vec<Profile>, Refusal> {
+) -> Result<Vec<Profile>, ApiError> {
     let mut profiles = if only {
         Vec::new()
     } else {
@@ -73,13 +77,13 @@ pub(crate) fn merged(
     };
     for (at, wanted) in items(wanted).iter().enumerate() {
         let place = format!("profiles[{at}]");
-        let profile = resolved(state, wanted, &place)?;
+        let profile = resolve_profile(state, wanted, &place)?;
         let replaced = text(wanted, "replaceWithProfile");
         if !replaced.is_empty() {
             if !cluster.profiles.iter().any(|known| known.uid == replaced) {
                 let message =
                     format!("{place}.replaceWithProfile: the cluster has no profile '{replaced}'");
-                return Err(Refusal::forbidden_by_rule("InvalidProfile", message));
+                return Err(ApiError::forbidden_by_rule("InvalidProfile", message));
             }
             profiles.retain(|known| known.uid != replaced);
         }
@@ -95,14 +99,14 @@ pub(crate) fn of_template(
     state: &State,
     template: &Value,
     given: &[Value],
-) -> Result<Vec<Profile>, Refusal> {
+) -> Result<Vec<Profile>, ApiError> {
     let wanted = items(&template["profiles"]);
     let is_known = |it: &Value| wanted.iter().any(|known| known["uid"] == it["uid"]);
     if let Some(unknown) = given.iter().position(|it| !is_known(it)) {
         let message = format!(
             "spec.profiles[{unknown}].uid: the cluster template has no such profile; set variables only for the template's profiles"
         );
-        return Err(Refusal::forbidden_by_rule("InvalidProfile", message));
+        return Err(ApiError::forbidden_by_rule("InvalidProfile", message));
     }
     let mut profiles = Vec::new();
     for (at, wanted) in wanted.iter().enumerate() {
@@ -110,14 +114,18 @@ pub(crate) fn of_template(
         if let Some(own) = given.iter().find(|it| it["uid"] == wanted["uid"]) {
             merge_named(&mut wanted["variables"], items(&own["variables"]), "name");
         }
-        profiles.push(resolved(state, &wanted, &format!("spec.profiles[{at}]"))?);
+        profiles.push(resolve_profile(
+            state,
+            &wanted,
+            &format!("spec.profiles[{at}]"),
+        )?);
     }
     check_all(&profiles, "spec.profiles")?;
     Ok(profiles)
 }
 
 /// `GET /v1/spectroclusters/{uid}/profiles`
-pub(crate) fn list(state: &State, call: &Call) -> Answer {
+pub(crate) fn list(state: &State, call: &Call) -> HandlerResult {
     let cluster = state.cluster(call.id("uid"))?;
     let profiles: Vec<Value> = cluster
         .profiles
@@ -134,7 +142,7 @@ pub(crate) fn list(state: &State, call: &Call) -> Answer {
 }
 
 /// `GET /v1/spectroclusters/{uid}/variables`
-pub(crate) fn variables(state: &State, call: &Call) -> Answer {
+pub(crate) fn variables(state: &State, call: &Call) -> HandlerResult {
     let cluster = state.cluster(call.id("uid"))?;
     let profiles: Vec<Value> = cluster
         .profiles
@@ -143,19 +151,19 @@ pub(crate) fn variables(state: &State, call: &Call) -> Answer {
             json!({"profileUid": profile.uid, "variables": profile::with_values(state, profile)})
         })
         .collect();
-    call.shaped(state, &Value::from(profiles))
+    call.shaped_reply(state, &Value::from(profiles))
 }
 
 /// `PATCH /v1/spectroclusters/{uid}/variables`
-pub(crate) fn set_variables(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn set_variables(state: &mut State, call: &Call) -> HandlerResult {
     let now_ms = state.now_ms;
     let cluster = state.cluster(call.id("uid"))?;
-    cluster.must_take_changes()?;
+    cluster.ensure_updatable()?;
     let mut profiles = cluster.profiles.clone();
     for (at, wanted) in items(&call.body).iter().enumerate() {
         let uid = text(wanted, "profileUid");
         let profile = profiles.iter_mut().find(|profile| profile.uid == uid);
-        let profile = profile.ok_or_else(|| Refusal::not_found("clusterprofile", uid))?;
+        let profile = profile.ok_or_else(|| ApiError::not_found("clusterprofile", uid))?;
         let fresh = items(&wanted["variables"]);
         let is_fresh = |known: &Value| fresh.iter().any(|it| it["name"] == known["name"]);
         profile.variables.retain(|known| !is_fresh(known));
@@ -164,12 +172,12 @@ pub(crate) fn set_variables(state: &mut State, call: &Call) -> Answer {
     }
     state
         .cluster_mut(call.id("uid"))?
-        .take_profiles(profiles, now_ms);
+        .apply_profiles(profiles, now_ms);
     Ok(Reply::no_content())
 }
 
 /// Rejects a Kubernetes downgrade, or an upgrade by more than one minor version.
-fn check_step(cluster: &Cluster, profiles: &[Profile]) -> Result<(), Refusal> {
+fn check_kubernetes_upgrade(cluster: &Cluster, profiles: &[Profile]) -> Result<(), ApiError> {
     let version = |profiles: &[Profile]| {
         let mut layers = profiles.iter().filter_map(|profile| profile.layer("k8s"));
         layers.find_map(|pack| pack.tag.parse::<lifecycle_core::Version>().ok())
@@ -188,48 +196,48 @@ fn check_step(cluster: &Cluster, profiles: &[Profile]) -> Result<(), Refusal> {
     } else {
         return Ok(());
     };
-    Err(Refusal::new(400, "K8sUpgradeNotSupported", message))
+    Err(ApiError::new(400, "K8sUpgradeNotSupported", message))
 }
 
 /// Changes a cluster's profiles, either immediately or on a later apply request.
-fn change(state: &mut State, call: &Call, profiles: Vec<Profile>) -> Answer {
+fn change(state: &mut State, call: &Call, profiles: Vec<Profile>) -> HandlerResult {
     let now_ms = state.now_ms;
     let is_later = call.body["spcApplySettings"]["actionType"] == "DownloadAndInstallLater";
     let cluster = state.cluster_mut(call.id("uid"))?;
-    check_step(cluster, &profiles)?;
+    check_kubernetes_upgrade(cluster, &profiles)?;
     if let Some(action) = call.body["spcApplySettings"]["actionType"].as_str() {
         action.clone_into(&mut cluster.apply_action);
     }
     cluster.applied_ms = None;
     if is_later {
-        cluster.later = Some((now_ms, profiles));
+        cluster.deferred_profiles = Some((now_ms, profiles));
     } else {
-        cluster.later = None;
-        cluster.take_profiles(profiles, now_ms);
+        cluster.deferred_profiles = None;
+        cluster.apply_profiles(profiles, now_ms);
     }
     Ok(Reply::no_content())
 }
 
 /// `PUT` (replace) and `PATCH` (merge) `/v1/spectroclusters/{uid}/profiles`
-pub(crate) fn update(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn update(state: &mut State, call: &Call) -> HandlerResult {
     let cluster = state.cluster(call.id("uid"))?;
-    cluster.must_take_changes()?;
+    cluster.ensure_updatable()?;
     let only = call.operation.method == "PUT";
-    let profiles = merged(state, cluster, &call.body["profiles"], only)?;
+    let profiles = merge_profiles(state, cluster, &call.body["profiles"], only)?;
     change(state, call, profiles)
 }
 
 /// `DELETE /v1/spectroclusters/{uid}/profiles`
-pub(crate) fn detach(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn detach(state: &mut State, call: &Call) -> HandlerResult {
     let cluster = state.cluster(call.id("uid"))?;
-    cluster.must_take_changes()?;
+    cluster.ensure_updatable()?;
     let mut profiles = cluster.profiles.clone();
     for uid in items(&call.body["profileUids"])
         .iter()
         .filter_map(Value::as_str)
     {
         if !profiles.iter().any(|profile| profile.uid == uid) {
-            return Err(Refusal::not_found("clusterprofile", uid));
+            return Err(ApiError::not_found("clusterprofile", uid));
         }
         profiles.retain(|profile| profile.uid != uid);
     }
@@ -261,22 +269,22 @@ impl State {
 }
 
 /// `GET /v1/spectroclusters/{uid}/profileUpdates`
-pub(crate) fn updates(state: &State, call: &Call) -> Answer {
+pub(crate) fn updates(state: &State, call: &Call) -> HandlerResult {
     let updates = state.updates(state.cluster(call.id("uid"))?);
     let profiles: Vec<Value> = updates.into_iter().map(Profile::template).collect();
-    call.shaped(state, &json!({"profiles": profiles}))
+    call.shaped_reply(state, &json!({"profiles": profiles}))
 }
 
 /// `PATCH /v1/spectroclusters/{uid}/packRefs`: applies the published updates with the request's values. For a gateway,
 /// this also approves the repave.
-pub(crate) fn take_updates(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn apply_updates(state: &mut State, call: &Call) -> HandlerResult {
     let (uid, now_ms) = (call.id("uid"), state.now_ms);
     let cluster = state.cluster(uid)?;
-    cluster.must_take_changes()?;
+    cluster.ensure_updatable()?;
     if let Some(notice) = call.query("notify")
         && state.notice(cluster).as_deref() != Some(notice)
     {
-        return Err(Refusal::not_found("notification", notice));
+        return Err(ApiError::not_found("notification", notice));
     }
     let mut profiles = cluster.profiles.clone();
     for fresh in state.updates(cluster) {
@@ -290,14 +298,14 @@ pub(crate) fn take_updates(state: &mut State, call: &Call) -> Answer {
             .map_or(Value::Null, |taken| taken.variables.clone().into());
         let wanted = json!({"uid": fresh.uid, "packValues": packs, "variables": variables});
         if let Some(taken) = taken {
-            *taken = resolved(state, &wanted, "profiles")?;
+            *taken = resolve_profile(state, &wanted, "profiles")?;
         }
     }
-    check_step(cluster, &profiles)?;
+    check_kubernetes_upgrade(cluster, &profiles)?;
     let cluster = state.cluster_mut(uid)?;
-    cluster.take_profiles(profiles, now_ms);
+    cluster.apply_profiles(profiles, now_ms);
     if cluster.is_gateway {
-        cluster.is_asleep = false;
+        cluster.is_dormant = false;
         cluster.approve(now_ms);
     }
     Ok(Reply::no_content())
@@ -305,12 +313,12 @@ pub(crate) fn take_updates(state: &mut State, call: &Call) -> Answer {
 
 /// `PATCH /v1/spectroclusters/clusterTemplates/{uid}/clusters/upgrade`: updates clusters to their current template.
 /// Default: all running clusters that use the template.
-pub(crate) fn take_template(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn apply_template(state: &mut State, call: &Call) -> HandlerResult {
     let (uid, now_ms) = (call.id("uid"), state.now_ms);
     let template = state
         .objects_of("clusterTemplate")
         .find(|template| template.uid == uid)
-        .ok_or_else(|| Refusal::not_found("clusterTemplate", uid))?;
+        .ok_or_else(|| ApiError::not_found("clusterTemplate", uid))?;
     let template = template.spec.clone();
     let named = items(&call.body["clusterUids"])
         .iter()
@@ -324,7 +332,7 @@ pub(crate) fn take_template(state: &mut State, call: &Call) -> Answer {
     }
     for uid in clusters {
         let cluster = state.cluster(&uid)?;
-        cluster.must_take_changes()?;
+        cluster.ensure_updatable()?;
         let known = cluster.profiles.iter();
         let known = known.filter(|known| {
             items(&template["profiles"])
@@ -335,8 +343,8 @@ pub(crate) fn take_template(state: &mut State, call: &Call) -> Answer {
             .map(|known| json!({"uid": known.uid, "variables": known.variables}))
             .collect();
         let profiles = of_template(state, &template, &given)?;
-        check_step(cluster, &profiles)?;
-        state.cluster_mut(&uid)?.take_profiles(profiles, now_ms);
+        check_kubernetes_upgrade(cluster, &profiles)?;
+        state.cluster_mut(&uid)?.apply_profiles(profiles, now_ms);
     }
     Ok(Reply::no_content())
 }
@@ -372,7 +380,7 @@ fn notifications_of(state: &State, cluster: &Cluster) -> Vec<Value> {
 }
 
 /// `GET /v1/notifications/` and `GET /v1/notifications/{objectKind}/{objectUid}`
-pub(crate) fn notifications(state: &State, call: &Call) -> Answer {
+pub(crate) fn notifications(state: &State, call: &Call) -> HandlerResult {
     let uid = call.id("objectUid");
     if !uid.is_empty() && call.id("objectKind") == "spectrocluster" {
         state.cluster(uid)?;
@@ -391,14 +399,14 @@ pub(crate) fn notifications(state: &State, call: &Call) -> Answer {
 }
 
 /// `PATCH /v1/notifications/{uid}/ack` and `…/done`
-pub(crate) fn mark_notification(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn mark_notification(state: &mut State, call: &Call) -> HandlerResult {
     let uid = call.id("uid");
     if !state
         .clusters
         .iter()
         .any(|cluster| state.notice(cluster).as_deref() == Some(uid))
     {
-        return Err(Refusal::not_found("notification", uid));
+        return Err(ApiError::not_found("notification", uid));
     }
     let key = format!("/v1/notifications/{uid}");
     let mut mark = state.document(&key, "{}");

@@ -4,9 +4,9 @@ use serde_json::{Value, json};
 
 use super::call::Call;
 use super::cluster::Cluster;
-use super::object::text_fits;
+use super::object::text_matches;
 use super::profile::Profile;
-use super::reply::{Answer, Refusal, Reply};
+use super::reply::{ApiError, HandlerResult, Reply};
 use super::state::{State, items, text};
 
 /// The filterable properties and their types.
@@ -42,7 +42,7 @@ fn property(state: &State, cluster: &Cluster, name: &str) -> Value {
 
 impl State {
     /// Whether a cluster is visible in the request's scope. The tenant scope includes all clusters.
-    pub(crate) fn shows_cluster(&self, call: &Call, cluster: &Cluster) -> bool {
+    pub(crate) fn is_cluster_in_scope(&self, call: &Call, cluster: &Cluster) -> bool {
         call.project.is_none() || cluster.project == call.project
     }
 }
@@ -63,19 +63,19 @@ pub(crate) fn fits(
     filter: &Value,
     known: &[(&str, &str)],
     property: &dyn Fn(&str) -> Value,
-) -> Result<bool, Refusal> {
+) -> Result<bool, ApiError> {
     let mut groups = Vec::new();
     for group in items(&filter["filterGroups"]) {
         let mut results = Vec::new();
         for item in items(&group["filters"]) {
-            results.push(fits_item(item, known, property)?);
+            results.push(matches_filter_item(item, known, property)?);
         }
-        groups.push(joined(&results, &group["conjunction"]));
+        groups.push(combine_results(&results, &group["conjunction"]));
     }
-    Ok(joined(&groups, &filter["conjunction"]))
+    Ok(combine_results(&groups, &filter["conjunction"]))
 }
 
-fn joined(results: &[bool], conjunction: &Value) -> bool {
+fn combine_results(results: &[bool], conjunction: &Value) -> bool {
     if conjunction == "or" && !results.is_empty() {
         results.contains(&true)
     } else {
@@ -83,20 +83,20 @@ fn joined(results: &[bool], conjunction: &Value) -> bool {
     }
 }
 
-fn fits_item(
+fn matches_filter_item(
     item: &Value,
     known: &[(&str, &str)],
     property: &dyn Fn(&str) -> Value,
-) -> Result<bool, Refusal> {
+) -> Result<bool, ApiError> {
     let name = text(item, "property");
     let Some((_, kind)) = known.iter().find(|(known, _)| *known == name) else {
-        return Err(Refusal::invalid(format!(
+        return Err(ApiError::invalid(format!(
             "filter: the property '{name}' is not known"
         )));
     };
     let condition = &item["condition"][kind];
     if condition.is_null() {
-        return Err(Refusal::invalid(format!(
+        return Err(ApiError::invalid(format!(
             "filter: the property '{name}' needs a condition.{kind}"
         )));
     }
@@ -128,14 +128,14 @@ fn fits_item(
             })
         })
         .collect();
-    let fits = joined(&results, &condition["match"]["conjunction"]);
+    let fits = combine_results(&results, &condition["match"]["conjunction"]);
     Ok(fits != (condition["negation"] == true))
 }
 
 /// Returns the matching clusters in the requested order. Omits deleted clusters unless the filter uses `isDeleted`.
-fn found<'s>(state: &'s State, call: &Call) -> Result<Vec<&'s Cluster>, Refusal> {
+fn matching_clusters<'s>(state: &'s State, call: &Call) -> Result<Vec<&'s Cluster>, ApiError> {
     let filter = &call.body["filter"];
-    let speaks_of_deleted = items(&filter["filterGroups"])
+    let filters_on_deleted = items(&filter["filterGroups"])
         .iter()
         .flat_map(|group| items(&group["filters"]))
         .any(|item| item["property"] == "isDeleted");
@@ -143,10 +143,10 @@ fn found<'s>(state: &'s State, call: &Call) -> Result<Vec<&'s Cluster>, Refusal>
     let clusters = state
         .clusters
         .iter()
-        .filter(|cluster| !cluster.is_gateway && state.shows_cluster(call, cluster));
+        .filter(|cluster| !cluster.is_gateway && state.is_cluster_in_scope(call, cluster));
     for cluster in clusters {
         let property = |name: &str| property(state, cluster, name);
-        if (speaks_of_deleted || !cluster.is_deleted()) && fits(filter, &PROPERTIES, &property)? {
+        if (filters_on_deleted || !cluster.is_deleted()) && fits(filter, &PROPERTIES, &property)? {
             found.push(cluster);
         }
     }
@@ -207,44 +207,44 @@ fn summary(state: &State, cluster: &Cluster) -> Value {
 }
 
 /// `POST /v1/dashboard/spectroclusters/search`
-pub(crate) fn search(state: &State, call: &Call) -> Answer {
-    let found: Vec<Value> = found(state, call)?
+pub(crate) fn search(state: &State, call: &Call) -> HandlerResult {
+    let found: Vec<Value> = matching_clusters(state, call)?
         .into_iter()
         .map(|cluster| summary(state, cluster))
         .collect();
-    Ok(Reply::ok(call.cut(found)?))
+    Ok(Reply::ok(call.paginate(found)?))
 }
 
 /// `GET /v1/dashboard/spectroclusters/repaveStatus`
-pub(crate) fn by_repave(state: &State, call: &Call) -> Answer {
+pub(crate) fn by_repave(state: &State, call: &Call) -> HandlerResult {
     let found: Vec<Value> = state
         .clusters
         .iter()
         .filter(|cluster| {
             !cluster.is_deleted()
-                && state.shows_cluster(call, cluster)
+                && state.is_cluster_in_scope(call, cluster)
                 && cluster.repave.state() == Some(call.query("repaveState").unwrap_or("Pending"))
         })
         .map(|cluster| summary(state, cluster))
         .collect();
-    Ok(Reply::ok(call.cut(found)?))
+    Ok(Reply::ok(call.paginate(found)?))
 }
 
 /// `GET /v1/dashboard/spectroclusters/metadata`
-pub(crate) fn metadata(state: &State, call: &Call) -> Answer {
+pub(crate) fn metadata(state: &State, call: &Call) -> HandlerResult {
     let name = &call.body["filter"]["name"];
     let items: Vec<Value> = state
         .clusters
         .iter()
-        .filter(|cluster| text_fits(name, &cluster.name))
-        .filter(|it| !it.is_deleted() && !it.is_gateway && state.shows_cluster(call, it))
+        .filter(|cluster| text_matches(name, &cluster.name))
+        .filter(|it| !it.is_deleted() && !it.is_gateway && state.is_cluster_in_scope(call, it))
         .map(|cluster| cluster.metadata(state))
         .collect();
     Ok(Reply::ok(json!({"items": items})))
 }
 
 /// `GET /v1/dashboard/spectroclusters/search/schema`
-pub(crate) fn schema(_: &State, _: &Call) -> Answer {
+pub(crate) fn schema(_: &State, _: &Call) -> HandlerResult {
     let properties: Vec<Value> = PROPERTIES
         .iter()
         .map(|(name, kind)| json!({"name": name, "displayName": name, "type": kind, "isDeprecated": false}))
@@ -253,11 +253,11 @@ pub(crate) fn schema(_: &State, _: &Call) -> Answer {
 }
 
 /// `GET /v1/spectroclusters/tags`
-pub(crate) fn tags(state: &State, call: &Call) -> Answer {
+pub(crate) fn tags(state: &State, call: &Call) -> HandlerResult {
     let clusters = state
         .clusters
         .iter()
-        .filter(|it| state.shows_cluster(call, it));
+        .filter(|it| state.is_cluster_in_scope(call, it));
     let tags = clusters.flat_map(|it| items(&property(state, it, "tags")).to_vec());
     let mut tags: Vec<String> = tags
         .map(|tag| tag.as_str().unwrap_or_default().to_owned())
@@ -283,13 +283,13 @@ fn brief(state: &State, cluster: &Cluster) -> Value {
 }
 
 /// `POST /v1/dashboard/spectroclusters/metadata/search`
-pub(crate) fn search_metadata(state: &State, call: &Call) -> Answer {
-    let found = found(state, call)?.into_iter();
+pub(crate) fn search_metadata(state: &State, call: &Call) -> HandlerResult {
+    let found = matching_clusters(state, call)?.into_iter();
     call.list(state, found.map(|cluster| brief(state, cluster)).collect())
 }
 
 /// `GET /v1/dashboard/spectroclusters/meta`
-pub(crate) fn meta(state: &State, call: &Call) -> Answer {
-    let found = found(state, call)?.into_iter();
-    call.shaped(state, &found.map(|cluster| brief(state, cluster)).collect())
+pub(crate) fn meta(state: &State, call: &Call) -> HandlerResult {
+    let found = matching_clusters(state, call)?.into_iter();
+    call.shaped_reply(state, &found.map(|cluster| brief(state, cluster)).collect())
 }

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use super::call::Call;
 use super::cluster::Cluster;
 use super::object::merge;
-use super::reply::{Answer, Refusal, Reply};
+use super::reply::{ApiError, HandlerResult, Reply};
 use super::state::{State, items, text, time};
 
 /// The lists of resources that Palette keeps in a cluster.
@@ -14,10 +14,10 @@ pub(crate) const LISTS: [&str; 2] = ["namespaces", "rbacs"];
 const YEAR_MS: i64 = 365 * 86_400_000;
 
 /// `PATCH /v1/spectroclusters/{uid}/clusterConfig/…`: updates the fields in the body.
-pub(crate) fn configure(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn configure(state: &mut State, call: &Call) -> HandlerResult {
     let now_ms = state.now_ms;
     let cluster = state.cluster_mut(call.id("uid"))?;
-    cluster.must_take_changes()?;
+    cluster.ensure_updatable()?;
     if cluster.cluster_config.is_null() {
         cluster.cluster_config = json!({});
     }
@@ -56,8 +56,8 @@ pub(crate) fn set_resources(
 
 /// Returns the resource list that the request path refers to.
 fn list_of(call: &Call) -> &'static str {
-    let is_it = |list: &&&str| call.url.split('/').any(|word| word == **list);
-    LISTS.iter().find(is_it).copied().unwrap_or_default()
+    let is_match = |list: &&&str| call.url.split('/').any(|word| word == **list);
+    LISTS.iter().find(is_match).copied().unwrap_or_default()
 }
 
 /// Returns the API representation of a resource.
@@ -82,20 +82,20 @@ fn resource_json(state: &State, cluster: &Cluster, list: &str, resource: &Value)
 }
 
 /// `GET /v1/spectroclusters/{uid}/config/namespaces` and `…/rbacs`
-pub(crate) fn resources(state: &State, call: &Call) -> Answer {
+pub(crate) fn resources(state: &State, call: &Call) -> HandlerResult {
     let (cluster, list) = (state.cluster(call.id("uid"))?, list_of(call));
     let all = cluster.resources.get(list).into_iter().flatten();
     let all: Vec<Value> = all
         .map(|resource| resource_json(state, cluster, list, resource))
         .collect();
-    call.shaped(state, &json!({"items": all}))
+    call.shaped_reply(state, &json!({"items": all}))
 }
 
 /// `PUT /v1/spectroclusters/{uid}/config/namespaces` and `…/rbacs`: replaces all of them.
-pub(crate) fn replace_resources(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn replace_resources(state: &mut State, call: &Call) -> HandlerResult {
     let list = list_of(call);
     let mut cluster = state.cluster(call.id("uid"))?.clone();
-    cluster.must_take_changes()?;
+    cluster.ensure_updatable()?;
     set_resources(state, &mut cluster, list, items(&call.body[list]));
     *state.cluster_mut(call.id("uid"))? = cluster;
     Ok(Reply::no_content())
@@ -109,7 +109,7 @@ fn resource_uid(call: &Call) -> &str {
 }
 
 /// `GET /v1/spectroclusters/{uid}/config/namespaces/{namespaceUid}` and `…/rbacs/{rbacUid}`
-pub(crate) fn resource(state: &State, call: &Call) -> Answer {
+pub(crate) fn resource(state: &State, call: &Call) -> HandlerResult {
     let (cluster, list, uid) = (
         state.cluster(call.id("uid"))?,
         list_of(call),
@@ -117,31 +117,31 @@ pub(crate) fn resource(state: &State, call: &Call) -> Answer {
     );
     let mut all = cluster.resources.get(list).into_iter().flatten();
     let found = all.find(|resource| resource["metadata"]["uid"] == uid);
-    let found = found.ok_or_else(|| Refusal::not_found(list, uid))?;
-    call.shaped(state, &resource_json(state, cluster, list, found))
+    let found = found.ok_or_else(|| ApiError::not_found(list, uid))?;
+    call.shaped_reply(state, &resource_json(state, cluster, list, found))
 }
 
 /// `PUT /v1/spectroclusters/{uid}/config/namespaces/{namespaceUid}` and `…/rbacs/{rbacUid}`
-pub(crate) fn replace_resource(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn replace_resource(state: &mut State, call: &Call) -> HandlerResult {
     let (list, uid) = (list_of(call), resource_uid(call));
     let cluster = state.cluster_mut(call.id("uid"))?;
-    cluster.must_take_changes()?;
+    cluster.ensure_updatable()?;
     let mut all = cluster.resources.get_mut(list).into_iter().flatten();
     let found = all.find(|resource| resource["metadata"]["uid"] == uid);
-    let found = found.ok_or_else(|| Refusal::not_found(list, uid))?;
+    let found = found.ok_or_else(|| ApiError::not_found(list, uid))?;
     *found = call.body.clone();
     found["metadata"]["uid"] = uid.into();
     Ok(Reply::no_content())
 }
 
 /// `PUT /v1/spectroclusters/{uid}/location`
-pub(crate) fn locate(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn locate(state: &mut State, call: &Call) -> HandlerResult {
     state.cluster_mut(call.id("uid"))?.location = call.body["location"].clone();
     Ok(Reply::no_content())
 }
 
 /// `POST /v1/spectroclusters/{uid}/upgrade/settings`: whether Palette may upgrade its agents in the cluster.
-pub(crate) fn lock_agents(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn lock_agents(state: &mut State, call: &Call) -> HandlerResult {
     let is_locked = call.body["spectroComponents"] == "lock";
     let cluster = state.cluster_mut(call.id("uid"))?;
     let name = "spectroComponentsUpgradeForbidden".to_owned();
@@ -152,7 +152,7 @@ pub(crate) fn lock_agents(state: &mut State, call: &Call) -> Answer {
 }
 
 /// `GET /v1/spectroclusters/{uid}/k8certificates`
-pub(crate) fn certificates(state: &State, call: &Call) -> Answer {
+pub(crate) fn certificates(state: &State, call: &Call) -> HandlerResult {
     let cluster = state.cluster(call.id("uid"))?;
     let nodes = state.nodes.iter().filter(|node| {
         node.cluster == cluster.uid && node.is_control_plane && node.joined_ms.is_some()
@@ -171,17 +171,17 @@ pub(crate) fn certificates(state: &State, call: &Call) -> Answer {
             authority("front-proxy-ca", &["front-proxy-client"]),
         ]})
     });
-    call.shaped(
+    call.shaped_reply(
         state,
         &json!({"machineCertificates": machines.collect::<Vec<_>>()}),
     )
 }
 
 /// `PATCH /v1/spectroclusters/{uid}/k8certificates/renew`
-pub(crate) fn renew_certificates(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn renew_certificates(state: &mut State, call: &Call) -> HandlerResult {
     let now_ms = state.now_ms;
     let cluster = state.cluster_mut(call.id("uid"))?;
-    cluster.must_take_changes()?;
+    cluster.ensure_updatable()?;
     cluster.certificates_ms = Some(now_ms);
     cluster.event(
         now_ms,
@@ -193,7 +193,7 @@ pub(crate) fn renew_certificates(state: &mut State, call: &Call) -> Answer {
 }
 
 /// `GET /v1/spectroclusters/{uid}/namespaces`: lists the built-in and configured namespaces.
-pub(crate) fn all_namespaces(state: &State, call: &Call) -> Answer {
+pub(crate) fn all_namespaces(state: &State, call: &Call) -> HandlerResult {
     let cluster = state.cluster(call.id("uid"))?;
     let own = cluster.resources.get("namespaces").into_iter().flatten();
     let own = own.map(|it| text(&it["metadata"], "name"));
@@ -203,5 +203,5 @@ pub(crate) fn all_namespaces(state: &State, call: &Call) -> Answer {
         .chain(own)
         .map(|name| json!({"namespace": name, "pvcCount": 0}))
         .collect();
-    call.shaped(state, &json!({"namespaces": all}))
+    call.shaped_reply(state, &json!({"namespaces": all}))
 }

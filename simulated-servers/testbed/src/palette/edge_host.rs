@@ -8,16 +8,16 @@ use super::cluster::Cluster;
 use super::cluster_search::{fits, tags_of};
 use super::object::{self, Object};
 use super::pool::Pool;
-use super::reply::{Answer, Refusal};
+use super::reply::{ApiError, HandlerResult};
 use super::state::{State, text};
 use crate::maas::MachineSummary;
 
 /// Time from registration until the agent's first report.
-const PAIRS_MS: i64 = 60_000;
+const PAIRING_MS: i64 = 60_000;
 /// Time that a host needs to install a profile.
-const INSTALLS_MS: i64 = 600_000;
+const INSTALL_MS: i64 = 600_000;
 /// Time that a host needs to reset after its cluster releases it.
-const RESETS_MS: i64 = 60_000;
+const RESET_MS: i64 = 60_000;
 
 /// An edge host as the cluster controllers see it: like a MAAS machine that only one pool can allocate.
 #[derive(Clone, Debug, Default)]
@@ -28,15 +28,16 @@ pub(crate) struct EdgeHost {
 }
 
 impl EdgeHost {
-    fn works(&mut self, status: &str, until_ms: i64, then: &'static str) {
+    fn start_transition(&mut self, status: &str, until_ms: i64, then: &'static str) {
         status.clone_into(&mut self.machine.status);
         self.next = Some((until_ms, then));
     }
 
     /// Allocates the host to a cluster node.
-    pub(crate) fn allocate(&mut self, marks: [(&str, &str); 3]) {
-        let marks = marks.map(|(name, value)| (name.to_owned(), value.to_owned()));
-        self.machine.annotations = marks.into();
+    pub(crate) fn allocate(&mut self, owner_annotations: [(&str, &str); 3]) {
+        let owner_annotations =
+            owner_annotations.map(|(name, value)| (name.to_owned(), value.to_owned()));
+        self.machine.annotations = owner_annotations.into();
         "Allocated".clone_into(&mut self.machine.status);
     }
 
@@ -46,11 +47,11 @@ impl EdgeHost {
         } else {
             "Deployed"
         };
-        self.works("Deploying", now_ms + INSTALLS_MS, end);
+        self.start_transition("Deploying", now_ms + INSTALL_MS, end);
     }
 
     pub(crate) fn reset(&mut self, now_ms: i64) {
-        self.works("Releasing", now_ms + RESETS_MS, "Ready");
+        self.start_transition("Releasing", now_ms + RESET_MS, "Ready");
     }
 
     fn advance(&mut self, now_ms: i64) {
@@ -94,18 +95,18 @@ fn users<'s>(state: &'s State, uid: &str) -> impl Iterator<Item = (&'s Cluster, 
 }
 
 /// Rejects pools whose hosts are unregistered or belong to another pool.
-pub(crate) fn check_pools(state: &State, cluster: &str, pools: &[Pool]) -> Result<(), Refusal> {
+pub(crate) fn check_pools(state: &State, cluster: &str, pools: &[Pool]) -> Result<(), ApiError> {
     for pool in pools {
         for uid in pool.edge_hosts().iter().map(|host| text(host, "hostUid")) {
             if !state.edge_hosts.contains_key(uid) {
                 let message = format!("Edge host '{uid}' is not registered");
-                return Err(Refusal::new(400, "EdgeHostDeviceNotRegistered", message));
+                return Err(ApiError::new(400, "EdgeHostDeviceNotRegistered", message));
             }
             let is_twice = pools.iter().filter(|it| it.lists_host(uid)).count() > 1;
             let mut others = users(state, uid).filter(|(user, _)| user.uid != cluster);
             if is_twice || others.next().is_some() {
                 let message = format!("machinepoolconfig: another pool has edge host '{uid}'");
-                return Err(Refusal::new(400, "InvalidMachinePoolConfig", message));
+                return Err(ApiError::new(400, "InvalidMachinePoolConfig", message));
             }
         }
     }
@@ -113,7 +114,7 @@ pub(crate) fn check_pools(state: &State, cluster: &str, pools: &[Pool]) -> Resul
 }
 
 /// Adds the details that a host's agent reports to the client's registration.
-pub(crate) fn check(state: &mut State, call: &Call, host: &mut Object) -> Result<(), Refusal> {
+pub(crate) fn check(state: &mut State, call: &Call, host: &mut Object) -> Result<(), ApiError> {
     let now_ms = state.now_ms;
     let is_free = |address: &String| {
         let mut hosts = state.edge_hosts.values();
@@ -129,7 +130,7 @@ pub(crate) fn check(state: &mut State, call: &Call, host: &mut Object) -> Result
         machine.power_state = "on".to_owned();
         (machine.cpu_count, machine.memory_mib) = (8, 16384);
         machine.ip_addresses = free.into_iter().collect();
-        fresh.works("New", now_ms + PAIRS_MS, "Ready");
+        fresh.start_transition("New", now_ms + PAIRING_MS, "Ready");
         fresh
     });
     let machine = &known.machine;
@@ -159,7 +160,7 @@ pub(crate) fn status(state: &State, host: &Object) -> Value {
     let users = users(state, &host.uid);
     let users = users.map(|(cluster, _)| json!({"name": cluster.name, "uid": cluster.uid}));
     let users: Vec<Value> = users.collect();
-    let pairs_ms = host.created_ms + PAIRS_MS;
+    let pairs_ms = host.created_ms + PAIRING_MS;
     let (word, health) = match state.now_ms < pairs_ms {
         true => ("unpaired", json!({})),
         false if users.is_empty() => ("ready", json!({"state": "healthy"})),
@@ -178,7 +179,7 @@ const PROPERTIES: [(&str, &str); 5] = [
 ];
 
 /// `POST /v1/dashboard/edgehosts/search`
-pub(crate) fn search(state: &State, call: &Call) -> Answer {
+pub(crate) fn search(state: &State, call: &Call) -> HandlerResult {
     let mut found = Vec::new();
     for host in object::listed(state, "edgehost", call) {
         let property = |name: &str| match name {

@@ -4,11 +4,11 @@ use serde_json::{Value, json};
 
 use super::call::Call;
 use super::cluster::Cluster;
-use super::reply::{Answer, Refusal};
+use super::reply::{ApiError, HandlerResult};
 use super::state::{State, time};
 
 /// Maximum number of stored events per cluster.
-const KEPT: usize = 1000;
+const MAX_EVENTS: usize = 1000;
 
 /// An event.
 #[derive(Clone, Debug)]
@@ -65,7 +65,7 @@ impl Cluster {
             message,
             severity,
         });
-        if self.events.len() > KEPT {
+        if self.events.len() > MAX_EVENTS {
             self.events.remove(0);
         }
     }
@@ -85,9 +85,9 @@ fn json(cluster: &Cluster, event: &Event) -> Value {
 }
 
 /// `GET /v1/events/components/{objectKind}/{objectUid}`
-pub(crate) fn of_object(state: &State, call: &Call) -> Answer {
+pub(crate) fn of_object(state: &State, call: &Call) -> HandlerResult {
     if call.id("objectKind") != "spectrocluster" {
-        return Err(Refusal::not_found(
+        return Err(ApiError::not_found(
             call.id("objectKind"),
             call.id("objectUid"),
         ));
@@ -104,11 +104,11 @@ pub(crate) fn of_object(state: &State, call: &Call) -> Answer {
 }
 
 /// `GET /v1/events/components`
-pub(crate) fn of_all(state: &State, call: &Call) -> Answer {
+pub(crate) fn of_all(state: &State, call: &Call) -> HandlerResult {
     let mut events: Vec<(i64, Value)> = state
         .clusters
         .iter()
-        .filter(|cluster| !cluster.is_gateway && state.shows_cluster(call, cluster))
+        .filter(|cluster| !cluster.is_gateway && state.is_cluster_in_scope(call, cluster))
         .flat_map(|cluster| {
             cluster
                 .events

@@ -12,7 +12,7 @@ use super::node::Node;
 use super::object::merge;
 use super::pool::Pool;
 use super::profile::{self, Profile};
-use super::reply::{Answer, Refusal, Reply};
+use super::reply::{ApiError, HandlerResult, Reply};
 use super::rules::{GatewayResize, Rules};
 use super::state::{State, text};
 use crate::maas::{MachineSummary, Region};
@@ -46,8 +46,8 @@ pub(crate) struct Gateway {
     /// The gateway's own cluster. Empty until the gateway is configured.
     pub(crate) cluster_uid: String,
     /// The state that a test has injected, and when it expires.
-    pub(crate) ordered: GatewayState,
-    pub(crate) ordered_until_ms: Option<i64>,
+    pub(crate) injected: GatewayState,
+    pub(crate) injected_until_ms: Option<i64>,
 }
 
 impl Gateway {
@@ -64,12 +64,12 @@ const POOL: &str = "control-plane";
 /// The recorded machine on which the first gateway runs.
 const HOST: &str = "static-deployed-admin";
 /// Time from applying the manifest until the gateway registers.
-const REGISTERS_MS: i64 = 30_000;
+const REGISTRATION_MS: i64 = 30_000;
 
 /// Adds the built-in gateway, with its account and single-node cluster.
-pub(crate) fn furnish(state: &mut State, machines: &[MachineSummary]) {
+pub(crate) fn add_builtins(state: &mut State, machines: &[MachineSummary]) {
     let (uid, cluster_uid) = (state.uids.next(), state.uids.next());
-    let account_uid = account::default_of(state, &uid, NAME);
+    let account_uid = account::create_default(state, &uid, NAME);
     state.gateways.push(Gateway {
         uid: uid.clone(),
         name: NAME.to_owned(),
@@ -82,7 +82,7 @@ pub(crate) fn furnish(state: &mut State, machines: &[MachineSummary]) {
         "size": 1, "clusterConfig": {"domain": "maas"},
         "machineConfig": {"resourcePool": host.map_or("default", |host| host.pool.as_str())},
     });
-    let Ok(mut cluster) = own_cluster(state, &uid, &config) else {
+    let Ok(mut cluster) = build_gateway_cluster(state, &uid, &config) else {
         return;
     };
     let long_ago = state.started_ms - 86_400_000;
@@ -91,7 +91,7 @@ pub(crate) fn furnish(state: &mut State, machines: &[MachineSummary]) {
     cluster.created_ms = long_ago;
     cluster.provisioned_ms = Some(long_ago);
     (cluster.is_started, cluster.is_initialized) = (true, true);
-    cluster.is_asleep = true;
+    cluster.is_dormant = true;
     if let Some(host) = host {
         let spec = cluster.pools[0].spec(&cluster);
         state.nodes.push(Node {
@@ -113,7 +113,7 @@ pub(crate) fn furnish(state: &mut State, machines: &[MachineSummary]) {
             is_init: true,
             has_object: true,
             is_attached: true,
-            is_adopted: true,
+            needs_annotations: true,
             ready: Tri::True,
             ready_since_ms: Some(long_ago),
             member: Some(super::node::Member::first(&host.system_id)),
@@ -126,22 +126,26 @@ pub(crate) fn furnish(state: &mut State, machines: &[MachineSummary]) {
 }
 
 /// The cluster on which a gateway runs, as `v1OverlordMaasCloudConfig` describes it.
-fn own_cluster(state: &mut State, gateway: &str, config: &Value) -> Result<Cluster, Refusal> {
+fn build_gateway_cluster(
+    state: &mut State,
+    gateway: &str,
+    config: &Value,
+) -> Result<Cluster, ApiError> {
     let size = config["size"].as_i64().unwrap_or(1);
     if ![1, 3].contains(&size) {
-        return Err(Refusal::invalid(format!(
+        return Err(ApiError::invalid(format!(
             "size: a gateway must have 1 or 3 nodes, not {size}"
         )));
     }
     if text(&config["clusterConfig"], "domain").is_empty() {
-        return Err(Refusal::invalid("clusterConfig.domain: must not be empty"));
+        return Err(ApiError::invalid("clusterConfig.domain: must not be empty"));
     }
     let pool = Pool::read(&pool_of(config, size), "")?;
     let wanted = &config["clusterProfiles"][0];
     let mut profile = state.gateway_profile()?.clone();
     if !wanted.is_null() {
         let named = json!({"uid": profile.uid, "packValues": wanted["packValues"], "variables": wanted["variables"]});
-        profile = cluster_profile::resolved(state, &named, "clusterProfiles[0]")?;
+        profile = cluster_profile::resolve_profile(state, &named, "clusterProfiles[0]")?;
     }
     let name = state.gateway(gateway)?.name.clone();
     Ok(Cluster {
@@ -179,29 +183,31 @@ fn pool_of(config: &Value, size: i64) -> Value {
 
 impl State {
     /// A gateway that has registered.
-    pub(crate) fn gateway(&self, uid: &str) -> Result<&Gateway, Refusal> {
+    pub(crate) fn gateway(&self, uid: &str) -> Result<&Gateway, ApiError> {
         let found = self.gateways.iter().find(|gateway| gateway.uid == uid);
         found
             .filter(|gateway| gateway.registers_ms <= self.now_ms)
-            .ok_or_else(|| Refusal::not_found("overlord", uid))
+            .ok_or_else(|| ApiError::not_found("overlord", uid))
     }
 
-    fn gateway_mut(&mut self, uid: &str) -> Result<&mut Gateway, Refusal> {
+    fn gateway_mut(&mut self, uid: &str) -> Result<&mut Gateway, ApiError> {
         self.gateway(uid)?;
         let found = self.gateways.iter_mut().find(|gateway| gateway.uid == uid);
-        found.ok_or_else(|| Refusal::not_found("overlord", uid))
+        found.ok_or_else(|| ApiError::not_found("overlord", uid))
     }
 
     /// Returns the read-only system profile for gateways.
-    pub(crate) fn gateway_profile(&self) -> Result<&Profile, Refusal> {
+    pub(crate) fn gateway_profile(&self) -> Result<&Profile, ApiError> {
         let found = self.profiles.iter().find(|it| it.name == profile::GATEWAY);
-        found.ok_or_else(|| Refusal::not_found("clusterprofile", profile::GATEWAY))
+        found.ok_or_else(|| ApiError::not_found("clusterprofile", profile::GATEWAY))
     }
 
     /// Returns the state that the gateway reports.
-    pub(crate) fn gateway_word(&self, gateway: &Gateway) -> &'static str {
-        let is_over = gateway.ordered_until_ms.is_some_and(|at| at <= self.now_ms);
-        match gateway.ordered {
+    pub(crate) fn gateway_state_name(&self, gateway: &Gateway) -> &'static str {
+        let is_over = gateway
+            .injected_until_ms
+            .is_some_and(|at| at <= self.now_ms);
+        match gateway.injected {
             GatewayState::Upgrading if !is_over => return "Upgrading",
             GatewayState::Stopped if !is_over => return "Error",
             _ => {}
@@ -234,12 +240,12 @@ impl State {
     pub(crate) fn gateway_runs(&self, uid: Option<&str>) -> bool {
         uid.is_none_or(|uid| {
             self.gateway(uid)
-                .is_ok_and(|gateway| self.gateway_word(gateway) == "Running")
+                .is_ok_and(|gateway| self.gateway_state_name(gateway) == "Running")
         })
     }
 
     /// Fails if the request needs a gateway that is not running.
-    pub(crate) fn must_run(&self, uid: Option<&str>) -> Result<(), Refusal> {
+    pub(crate) fn ensure_gateway_running(&self, uid: Option<&str>) -> Result<(), ApiError> {
         let Some(uid) = uid else { return Ok(()) };
         let gateway = self.gateway(uid)?;
         if self.gateway_runs(Some(uid)) {
@@ -248,13 +254,13 @@ impl State {
         let message = format!(
             "no subscriber found for private gateway '{}' (state {})",
             gateway.name,
-            self.gateway_word(gateway)
+            self.gateway_state_name(gateway)
         );
-        Err(Refusal::new(500, "OperationFailed", message))
+        Err(ApiError::new(500, "OperationFailed", message))
     }
 
     /// Returns the names of the clusters that use a gateway.
-    fn behind(&self, uid: &str) -> Vec<String> {
+    fn clusters_using_gateway(&self, uid: &str) -> Vec<String> {
         let clusters = self.clusters.iter().filter(|cluster| {
             !cluster.is_gateway
                 && !cluster.is_deleted()
@@ -282,12 +288,12 @@ impl State {
     pub(crate) fn offer_gateway_upgrade(&mut self) {
         let profiles = self.profiles.iter_mut();
         for profile in profiles.filter(|profile| profile.name == profile::GATEWAY) {
-            profile.renew_kubernetes();
+            profile.upgrade_kubernetes();
         }
     }
 
     fn gateway_json(&self, gateway: &Gateway) -> Value {
-        let word = self.gateway_word(gateway);
+        let word = self.gateway_state_name(gateway);
         let is_running = word == "Running";
         let health = if word == "Error" {
             "UnHealthy"
@@ -331,7 +337,7 @@ impl State {
 }
 
 /// `GET /v1/overlords`
-pub(crate) fn list(state: &State, call: &Call) -> Answer {
+pub(crate) fn list(state: &State, call: &Call) -> HandlerResult {
     let mut all = state.gateways_json();
     let name = call.query("name").filter(|name| !name.is_empty());
     all.retain(|gateway| name.is_none_or(|name| gateway["metadata"]["name"] == name));
@@ -339,22 +345,22 @@ pub(crate) fn list(state: &State, call: &Call) -> Answer {
 }
 
 /// `POST /v1/dashboard/pcgs/search`
-pub(crate) fn search(state: &State, call: &Call) -> Answer {
-    Ok(Reply::ok(call.cut(state.gateways_json())?))
+pub(crate) fn search(state: &State, call: &Call) -> HandlerResult {
+    Ok(Reply::ok(call.paginate(state.gateways_json())?))
 }
 
 /// `GET /v1/overlords/{uid}`
-pub(crate) fn read(state: &State, call: &Call) -> Answer {
+pub(crate) fn read(state: &State, call: &Call) -> HandlerResult {
     Ok(Reply::ok(
         state.gateway_json(state.gateway(call.id("uid"))?),
     ))
 }
 
 /// `GET /v1/overlords/pairing/code`
-pub(crate) fn pairing_code(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn pairing_code(state: &mut State, call: &Call) -> HandlerResult {
     let cloud = call.query("cloudType").unwrap_or("maas");
     if cloud != "maas" {
-        return Err(Refusal::invalid(format!(
+        return Err(ApiError::invalid(format!(
             "cloudType: gateways for '{cloud}' are not simulated, only for 'maas'"
         )));
     }
@@ -370,16 +376,16 @@ pub(crate) fn pairing_code(state: &mut State, call: &Call) -> Answer {
 }
 
 /// `GET /v1/overlords/maas/manifest`
-pub(crate) fn manifest(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn manifest(state: &mut State, call: &Call) -> HandlerResult {
     let code = call.query("pairingCode").unwrap_or_default();
     let (origin, now_ms) = (state.origin.clone(), state.now_ms);
     let is_applied = state.rules.applies_manifests;
     let mut gateways = state.gateways.iter_mut();
     let gateway = gateways
         .find(|gateway| !code.is_empty() && gateway.pairing_code == code)
-        .ok_or_else(|| Refusal::new(404, "ResourceNotFound", "The pairing code is not known"))?;
+        .ok_or_else(|| ApiError::new(404, "ResourceNotFound", "The pairing code is not known"))?;
     if is_applied {
-        gateway.registers_ms = gateway.registers_ms.min(now_ms + REGISTERS_MS);
+        gateway.registers_ms = gateway.registers_ms.min(now_ms + REGISTRATION_MS);
     }
     let manifest = format!(
         "apiVersion: v1\nkind: Namespace\nmetadata:\n  name: jet-system\n---\n\
@@ -391,27 +397,27 @@ pub(crate) fn manifest(state: &mut State, call: &Call) -> Answer {
 }
 
 /// `POST /v1/overlords/maas/{uid}/account/validate`
-pub(crate) fn validate_account(state: &mut State, region: &Region, call: &Call) -> Answer {
+pub(crate) fn validate_account(state: &mut State, region: &Region, call: &Call) -> HandlerResult {
     let uid = call.id("uid");
     let gateway = state.gateway(uid)?;
     // During setup, the gateway reaches MAAS from the installer's host.
     if !gateway.cluster_uid.is_empty() {
-        state.must_run(Some(uid))?;
+        state.ensure_gateway_running(Some(uid))?;
     }
     check_account(state, region, &call.body["account"])?;
     Ok(Reply::no_content())
 }
 
-fn check_account(state: &mut State, region: &Region, account: &Value) -> Result<String, Refusal> {
+fn check_account(state: &mut State, region: &Region, account: &Value) -> Result<String, ApiError> {
     if account.is_null() {
-        return Err(Refusal::invalid("account: is required"));
+        return Err(ApiError::invalid("account: is required"));
     }
     let (endpoint, key) = (text(account, "apiEndpoint"), text(account, "apiKey"));
     account::check(state, region, endpoint, key)
 }
 
 /// `POST` and `PUT /v1/overlords/maas/{uid}/account`: the gateway's own account, which every project sees if it is shared.
-pub(crate) fn set_account(state: &mut State, region: &Region, call: &Call) -> Answer {
+pub(crate) fn set_account(state: &mut State, region: &Region, call: &Call) -> HandlerResult {
     let gateway = state.gateway(call.id("uid"))?.clone();
     let user = check_account(state, region, &call.body["account"])?;
     let is_new = call.operation.method == "POST";
@@ -421,9 +427,9 @@ pub(crate) fn set_account(state: &mut State, region: &Region, call: &Call) -> An
                 "Private gateway '{}' already has a cloud account",
                 gateway.name
             );
-            return Err(Refusal::new(409, "CloudAccountAlreadyExists", message));
+            return Err(ApiError::new(409, "CloudAccountAlreadyExists", message));
         }
-        (false, false) => return Err(Refusal::not_found("cloudaccount", &gateway.uid)),
+        (false, false) => return Err(ApiError::not_found("cloudaccount", &gateway.uid)),
         _ => {}
     }
     let mut account_uid = gateway.account_uid.clone();
@@ -435,9 +441,9 @@ pub(crate) fn set_account(state: &mut State, region: &Region, call: &Call) -> An
         let is_taken = |other: &Gateway| other.uid != gateway.uid && other.name == name;
         if state.gateways.iter().any(is_taken) {
             let message = format!("Private gateway with name '{name}' already exists");
-            return Err(Refusal::new(409, "OverlordAlreadyExists", message));
+            return Err(ApiError::new(409, "OverlordAlreadyExists", message));
         }
-        account_uid = account::default_of(state, &gateway.uid, &name);
+        account_uid = account::create_default(state, &gateway.uid, &name);
         let gateway = state.gateway_mut(&gateway.uid)?;
         gateway.account_uid.clone_from(&account_uid);
         gateway.name = name;
@@ -445,7 +451,7 @@ pub(crate) fn set_account(state: &mut State, region: &Region, call: &Call) -> An
     let is_shared = call.body["shareWithProjects"] == true;
     let accounts = state.accounts.iter_mut();
     for account in accounts.filter(|account| account.uid == account_uid) {
-        account.take_credentials(&call.body["account"], &user);
+        account.set_credentials(&call.body["account"], &user);
         account.is_shared = is_shared;
     }
     Ok(match is_new {
@@ -455,28 +461,28 @@ pub(crate) fn set_account(state: &mut State, region: &Region, call: &Call) -> An
 }
 
 /// `GET /v1/overlords/maas/{uid}/clusterprofile`
-pub(crate) fn cluster_profile(state: &State, call: &Call) -> Answer {
+pub(crate) fn cluster_profile(state: &State, call: &Call) -> HandlerResult {
     state.gateway(call.id("uid"))?;
     Ok(Reply::ok(state.gateway_profile()?.json(state)))
 }
 
 /// `POST` and `PUT /v1/overlords/maas/{uid}/cloudconfig`: builds the gateway's cluster, or resizes it.
-pub(crate) fn set_cloud_config(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn set_cloud_config(state: &mut State, call: &Call) -> HandlerResult {
     let gateway = state.gateway(call.id("uid"))?.clone();
     state.account(&gateway.account_uid).map_err(|_| {
         let message = format!(
             "Private gateway '{}' has no cloud account yet",
             gateway.name
         );
-        Refusal::forbidden_by_rule("InvalidOverlord", message)
+        ApiError::forbidden_by_rule("InvalidOverlord", message)
     })?;
-    let mut fresh = own_cluster(state, &gateway.uid, &call.body)?;
+    let mut fresh = build_gateway_cluster(state, &gateway.uid, &call.body)?;
     let known = state.cluster(&gateway.cluster_uid);
     let known = known.ok().filter(|it| it.terminating_since_ms().is_none());
     if let Some(known) = known {
         if call.operation.method == "POST" {
             let message = format!("Private gateway '{}' is already configured", gateway.name);
-            return Err(Refusal::new(
+            return Err(ApiError::new(
                 409,
                 "OverlordCloudConfigAlreadyExists",
                 message,
@@ -484,7 +490,7 @@ pub(crate) fn set_cloud_config(state: &mut State, call: &Call) -> Answer {
         }
         let uid = known.uid.clone();
         if state.rules.gateway_resize == GatewayResize::NodePool {
-            return Err(Refusal::forbidden_by_rule(
+            return Err(ApiError::forbidden_by_rule(
                 "OperationForbidden",
                 "To resize a running gateway, update its node pool",
             ));
@@ -495,7 +501,7 @@ pub(crate) fn set_cloud_config(state: &mut State, call: &Call) -> Answer {
         let cluster = state.cluster_mut(&uid)?;
         cluster.pools = vec![pool];
         cluster.modified_ms = now_ms;
-        cluster.is_asleep = false;
+        cluster.is_dormant = false;
         return Ok(Reply::no_content());
     }
     let uid = fresh.uid.clone();
@@ -520,16 +526,16 @@ pub(crate) fn set_cloud_config(state: &mut State, call: &Call) -> Answer {
 }
 
 /// Rejects an unsupported gateway size or scale-down.
-pub(crate) fn check_resize(rules: &Rules, cluster: &Cluster, fresh: &Pool) -> Result<(), Refusal> {
+pub(crate) fn check_resize(rules: &Rules, cluster: &Cluster, fresh: &Pool) -> Result<(), ApiError> {
     let old = cluster.pools.first().map_or(0, |pool| pool.size);
     if ![1, 3].contains(&fresh.size) {
-        return Err(Refusal::invalid(format!(
+        return Err(ApiError::invalid(format!(
             "size: a gateway must have 1 or 3 nodes, not {}",
             fresh.size
         )));
     }
     if fresh.size < old && !rules.gateways_shrink {
-        return Err(Refusal::forbidden_by_rule(
+        return Err(ApiError::forbidden_by_rule(
             "OperationForbidden",
             "A gateway cannot be scaled down from 3 nodes to 1; delete and reinstall it",
         ));
@@ -538,13 +544,13 @@ pub(crate) fn check_resize(rules: &Rules, cluster: &Cluster, fresh: &Pool) -> Re
 }
 
 /// `PUT /v1/overlords/{uid}/metadata`
-pub(crate) fn update_metadata(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn update_metadata(state: &mut State, call: &Call) -> HandlerResult {
     let given = &call.body["metadata"];
     let name = text(given, "name");
     let is_taken = |other: &Gateway| other.uid != call.id("uid") && other.name == name;
     if state.gateways.iter().any(is_taken) {
         let message = format!("Private gateway with name '{name}' already exists");
-        return Err(Refusal::new(409, "OverlordAlreadyExists", message));
+        return Err(ApiError::new(409, "OverlordAlreadyExists", message));
     }
     let gateway = state.gateway_mut(call.id("uid"))?;
     if !name.is_empty() {
@@ -555,12 +561,12 @@ pub(crate) fn update_metadata(state: &mut State, call: &Call) -> Answer {
 }
 
 /// Fails if clusters still use the gateway.
-fn must_be_free(state: &State, gateway: &Gateway) -> Result<(), Refusal> {
-    let users = state.behind(&gateway.uid);
+fn ensure_unused(state: &State, gateway: &Gateway) -> Result<(), ApiError> {
+    let users = state.clusters_using_gateway(&gateway.uid);
     if users.is_empty() || !state.rules.guards_gateways {
         return Ok(());
     }
-    Err(Refusal::in_use("Private gateway", &gateway.name, &users))
+    Err(ApiError::in_use("Private gateway", &gateway.name, &users))
 }
 
 /// Deletes the gateway's default account, unless a cluster uses it.
@@ -572,12 +578,12 @@ fn drop_account(state: &mut State, uid: &str) {
 }
 
 /// `PUT /v1/overlords/{uid}/reset`: releases the gateway's resources, so that it can be configured again.
-pub(crate) fn reset(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn reset(state: &mut State, call: &Call) -> HandlerResult {
     let gateway = state.gateway(call.id("uid"))?.clone();
-    must_be_free(state, &gateway)?;
+    ensure_unused(state, &gateway)?;
     let now_ms = state.now_ms;
     if let Ok(cluster) = state.cluster_mut(&gateway.cluster_uid) {
-        cluster.is_asleep = false;
+        cluster.is_dormant = false;
         cluster.end(now_ms);
     }
     let gateway = state.gateway_mut(&gateway.uid)?;
@@ -588,9 +594,9 @@ pub(crate) fn reset(state: &mut State, call: &Call) -> Answer {
 }
 
 /// `DELETE /v1/overlords/{uid}`: the machines of its cluster stay as they are in MAAS.
-pub(crate) fn delete(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn delete(state: &mut State, call: &Call) -> HandlerResult {
     let gateway = state.gateway(call.id("uid"))?.clone();
-    must_be_free(state, &gateway)?;
+    ensure_unused(state, &gateway)?;
     state
         .clusters
         .retain(|cluster| cluster.uid != gateway.cluster_uid);
@@ -600,7 +606,7 @@ pub(crate) fn delete(state: &mut State, call: &Call) -> Answer {
     state.gateways.retain(|known| known.uid != gateway.uid);
     state
         .objects
-        .retain(|object| object.noun != "ippool" || object.parent != gateway.uid);
+        .retain(|object| object.kind_name != "ippool" || object.parent != gateway.uid);
     drop_account(state, &gateway.account_uid);
     let message = format!(
         "private gateway '{}' is deleted; its machines stay in MAAS",
@@ -610,13 +616,13 @@ pub(crate) fn delete(state: &mut State, call: &Call) -> Answer {
 }
 
 /// `POST /v1/overlords/migrate`
-pub(crate) fn migrate(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn migrate(state: &mut State, call: &Call) -> HandlerResult {
     let (source, target) = (text(&call.body, "sourceUid"), text(&call.body, "targetUid"));
     if source == target {
-        return Err(Refusal::invalid("targetUid: must differ from sourceUid"));
+        return Err(ApiError::invalid("targetUid: must differ from sourceUid"));
     }
-    state.must_run(Some(source))?;
-    state.must_run(Some(target))?;
+    state.ensure_gateway_running(Some(source))?;
+    state.ensure_gateway_running(Some(target))?;
     for cluster in state
         .clusters
         .iter_mut()

@@ -17,14 +17,14 @@ pub(crate) struct HealthCheck {
 
 impl HealthCheck {
     /// The default for pools without an override. The API cannot change it for a whole cluster.
-    const OF_CLUSTERS: Self = Self {
+    const CLUSTER_DEFAULT: Self = Self {
         silent_ms: 600_000,
         most: Pct::Percent(100),
     };
 
     /// `v1MachineHealthCheckConfig`
     pub(crate) fn json() -> Value {
-        let Self { silent_ms, most } = Self::OF_CLUSTERS;
+        let Self { silent_ms, most } = Self::CLUSTER_DEFAULT;
         let time = format!("{}m", silent_ms / 60_000);
         json!({
             "healthCheckMaxUnhealthy": most.to_string(), "networkReadyHealthCheckDuration": time, "nodeReadyHealthCheckDuration": time,
@@ -45,15 +45,15 @@ impl HealthCheck {
                 .map(Pct::Count),
         };
         Self {
-            silent_ms: silent.map_or(Self::OF_CLUSTERS.silent_ms, |it| it.as_secs() * 1000),
-            most: most.unwrap_or(Self::OF_CLUSTERS.most),
+            silent_ms: silent.map_or(Self::CLUSTER_DEFAULT.silent_ms, |it| it.as_secs() * 1000),
+            most: most.unwrap_or(Self::CLUSTER_DEFAULT.most),
         }
     }
 }
 
 impl State {
     /// Whether auto-remediation is enabled in the cluster's project, or in the tenant for a tenant cluster.
-    pub(crate) fn replaces_failed(&self, cluster: &Cluster) -> bool {
+    pub(crate) fn is_remediation_enabled(&self, cluster: &Cluster) -> bool {
         let whose = match &cluster.project {
             Some(uid) => format!("projects/{uid}"),
             None => format!("tenants/{}", self.tenant.uid),

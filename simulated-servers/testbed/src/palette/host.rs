@@ -18,11 +18,11 @@ use super::trouble::Trouble;
 use crate::maas::{MachineSummary, Region};
 
 /// Time from the request until the gateway starts provisioning.
-const TAKE_ON_MS: i64 = 5_000;
+const START_DELAY_MS: i64 = 5_000;
 /// Maximum number of plan-and-execute rounds per step, in case a planner does not converge.
-const ROUNDS: usize = 64;
+const MAX_ROUNDS: usize = 64;
 /// Minimum delay before an idle planner runs again.
-const REST_MS: i64 = 5_000;
+const MIN_REQUEUE_MS: i64 = 5_000;
 /// The resync interval of Cluster API's controllers. MAAS sends no notification of power or tag changes.
 const RESYNC_MS: i64 = 600_000;
 
@@ -31,31 +31,31 @@ impl State {
     pub(crate) fn step(&mut self, region: &Region, now_ms: i64) {
         self.now_ms = self.now_ms.max(now_ms);
         self.adopt(region);
-        self.take_on();
+        self.start_pending_operations();
         self.run_schedules();
-        self.forget_projects();
+        self.prune_orphaned_accounts();
         let mut wakeup_ms = None;
-        for _ in 0..ROUNDS {
+        for _ in 0..MAX_ROUNDS {
             // Use one snapshot for both. Otherwise the controllers would act on changes that they have not observed.
-            let looks_on = self.nodes.iter().any(|node| !node.is_adopted)
-                || self.clusters.iter().any(is_worked_on);
-            let mut machines = if looks_on {
+            let needs_machines = self.nodes.iter().any(|node| !node.needs_annotations)
+                || self.clusters.iter().any(needs_reconcile);
+            let mut machines = if needs_machines {
                 region.machines()
             } else {
                 Vec::new()
             };
             machines.extend(self.edge_machines());
-            let physics_ms = self.advance(&machines);
+            let next_transition_ms = self.advance(&machines);
             let decision = self.decide(region, &machines);
-            let acted = self.carry_out(region, &decision);
+            let acted = self.execute_actions(region, &decision);
             wakeup_ms = [
-                physics_ms,
+                next_transition_ms,
                 decision
                     .next_wakeup_ms
-                    .map(|at| at.max(self.now_ms + REST_MS)),
+                    .map(|at| at.max(self.now_ms + MIN_REQUEUE_MS)),
                 self.clusters
                     .iter()
-                    .any(is_worked_on)
+                    .any(needs_reconcile)
                     .then_some(self.now_ms + RESYNC_MS),
             ]
             .into_iter()
@@ -67,16 +67,16 @@ impl State {
                 break;
             }
         }
-        self.name_api_servers(region);
+        self.update_api_dns_records(region);
         self.make_vm_hosts(region);
         let clusters = self
             .clusters
             .iter()
-            .filter_map(|cluster| self.next_own_due(cluster));
+            .filter_map(|cluster| self.next_cluster_timer_ms(cluster));
         let gateways = self
             .gateways
             .iter()
-            .filter_map(|gateway| gateway.ordered_until_ms);
+            .filter_map(|gateway| gateway.injected_until_ms);
         let hosts = self.edge_hosts.values();
         let hosts = hosts.filter_map(|host| host.next.map(|(at_ms, _)| at_ms));
         let own_ms = clusters
@@ -87,11 +87,11 @@ impl State {
 
     /// Points each API server's DNS record in MAAS to its control plane machines. Like the provider, this never deletes
     /// the record.
-    fn name_api_servers(&mut self, region: &Region) {
+    fn update_api_dns_records(&mut self, region: &Region) {
         let (now_ms, nodes) = (self.now_ms, &self.nodes);
         for cluster in &mut self.clusters {
             let is_in_maas = cluster.environment() == "maas" && cluster.orphans.is_empty();
-            if !cluster.is_started || cluster.is_asleep || !is_in_maas {
+            if !cluster.is_started || cluster.is_dormant || !is_in_maas {
                 continue;
             }
             let serves = |node: &&Node| {
@@ -120,32 +120,32 @@ impl State {
 
     /// Sets the ownership annotations on the machines of a built-in cluster, once it is no longer dormant.
     fn adopt(&mut self, region: &Region) {
-        let asleep: Vec<&str> = self.asleep().collect();
-        for node in self.nodes.iter().filter(|node| node.is_adopted) {
-            if !asleep.contains(&node.cluster.as_str()) {
-                let marks = [
+        let dormant_clusters: Vec<&str> = self.dormant_clusters().collect();
+        for node in self.nodes.iter().filter(|node| node.needs_annotations) {
+            if !dormant_clusters.contains(&node.cluster.as_str()) {
+                let owner_annotations = [
                     (CLUSTER_ANNOTATION, node.cluster.as_str()),
                     (POOL_ANNOTATION, node.pool.as_str()),
                     (NODE_ANNOTATION, node.id.as_str()),
                 ];
-                if let Err(error) = region.annotate(&node.system_id, marks) {
+                if let Err(error) = region.annotate(&node.system_id, owner_annotations) {
                     tracing::debug!(%error, "a gateway's machine changed unexpectedly");
                 }
             }
         }
-        let asleep: Vec<String> = self.asleep().map(str::to_owned).collect();
+        let dormant_clusters: Vec<String> = self.dormant_clusters().map(str::to_owned).collect();
         for node in &mut self.nodes {
-            node.is_adopted &= asleep.contains(&node.cluster);
+            node.needs_annotations &= dormant_clusters.contains(&node.cluster);
         }
     }
 
-    fn asleep(&self) -> impl Iterator<Item = &str> {
-        let clusters = self.clusters.iter().filter(|cluster| cluster.is_asleep);
+    fn dormant_clusters(&self) -> impl Iterator<Item = &str> {
+        let clusters = self.clusters.iter().filter(|cluster| cluster.is_dormant);
         clusters.map(|cluster| cluster.uid.as_str())
     }
 
     /// Starts pending creations and deletions of clusters whose gateways are running.
-    fn take_on(&mut self) {
+    fn start_pending_operations(&mut self) {
         let now_ms = self.now_ms;
         let clusters = self.clusters.iter().filter(|it| !it.is_gateway);
         let waiting: Vec<String> = clusters
@@ -186,7 +186,7 @@ impl State {
                         "the cluster's agent is reporting",
                     );
                 }
-            } else if !cluster.is_started && now_ms >= cluster.created_ms + TAKE_ON_MS {
+            } else if !cluster.is_started && now_ms >= cluster.created_ms + START_DELAY_MS {
                 if gateway_runs {
                     cluster.is_started = true;
                     cluster.event(
@@ -208,13 +208,13 @@ impl State {
     }
 
     /// Returns the time of the cluster's next timer, excluding node timers.
-    fn next_own_due(&self, cluster: &Cluster) -> Option<i64> {
-        let takes_on_ms = (!cluster.is_started).then_some(cluster.created_ms + TAKE_ON_MS);
+    fn next_cluster_timer_ms(&self, cluster: &Cluster) -> Option<i64> {
+        let takes_on_ms = (!cluster.is_started).then_some(cluster.created_ms + START_DELAY_MS);
         let complete_ms = cluster
             .provisioned_ms
             .into_iter()
             .flat_map(|at| [at + ADD_ONS_MS, at + HEALTHY_MS]);
-        let troubles = cluster.troubles.iter().filter_map(|begun| begun.until_ms);
+        let troubles = cluster.troubles.iter().filter_map(|active| active.until_ms);
         let reports_ms = cluster.import.as_ref().and_then(Import::reports_ms);
         let due = takes_on_ms
             .into_iter()
@@ -240,7 +240,7 @@ impl State {
             for node in self
                 .nodes
                 .iter_mut()
-                .filter(|node| node.is_init == founders && !node.is_adopted)
+                .filter(|node| node.is_init == founders && !node.needs_annotations)
             {
                 let Some(cluster) = self
                     .clusters
@@ -278,7 +278,7 @@ impl State {
                 }
             }
         }
-        self.nodes.retain(|node| !node.is_forgotten(now_ms));
+        self.nodes.retain(|node| !node.is_fully_removed(now_ms));
         for cluster in &self.clusters {
             node::elect(&mut self.nodes, &cluster.uid);
         }
@@ -292,7 +292,7 @@ impl State {
         for node in self
             .nodes
             .iter()
-            .filter(|node| node.gone_ms.is_none() && !node.is_adopted)
+            .filter(|node| node.gone_ms.is_none() && !node.needs_annotations)
         {
             let machine = machines.iter().find(|machine| node.owns(machine));
             let status = machine.map_or("not allocated to the cluster", |machine| {
@@ -312,7 +312,7 @@ impl State {
                 .iter()
                 .find(|cluster| Some(&cluster.uid) == uid);
             let is_known = cluster.is_none_or(|cluster| {
-                is_given_back(&machine.status)
+                has_release_started(&machine.status)
                     || cluster.orphans.contains(&machine.system_id)
                     || self.nodes.iter().any(|node| node.owns(machine))
             });
@@ -327,7 +327,11 @@ impl State {
     }
 
     fn decide(&self, region: &Region, machines: &[MachineSummary]) -> Decision {
-        if self.clusters.iter().all(|cluster| !is_worked_on(cluster)) {
+        if self
+            .clusters
+            .iter()
+            .all(|cluster| !needs_reconcile(cluster))
+        {
             return Decision::default();
         }
         match self.planner {
@@ -339,10 +343,13 @@ impl State {
     /// Builds the engine's input for all clusters, or for the cluster in `only`.
     pub(crate) fn world(&self, machines: &[MachineSummary], only: Option<&str>) -> World {
         let now_ms = self.now_ms;
-        let is_meant = |uid: &str| only.is_none_or(|only| only == uid);
+        let is_selected = |uid: &str| only.is_none_or(|only| only == uid);
         let started = || {
-            let clusters = self.clusters.iter().filter(|cluster| is_worked_on(cluster));
-            clusters.filter(|cluster| is_meant(&cluster.uid))
+            let clusters = self
+                .clusters
+                .iter()
+                .filter(|cluster| needs_reconcile(cluster));
+            clusters.filter(|cluster| is_selected(&cluster.uid))
         };
         let nodes: BTreeMap<&str, &Node> = self
             .nodes
@@ -366,7 +373,8 @@ impl State {
                 .nodes
                 .iter()
                 .filter(|node| {
-                    is_meant(&node.cluster) && !self.asleep().any(|uid| uid == node.cluster)
+                    is_selected(&node.cluster)
+                        && !self.dormant_clusters().any(|uid| uid == node.cluster)
                 })
                 .map(|node| node.observed(now_ms))
                 .collect(),
@@ -425,7 +433,7 @@ impl State {
 }
 
 /// Whether this status means that a release has started, so Palette no longer tracks the machine.
-fn is_given_back(status: &str) -> bool {
+fn has_release_started(status: &str) -> bool {
     [
         "Releasing",
         "Disk erasing",
@@ -436,8 +444,8 @@ fn is_given_back(status: &str) -> bool {
 }
 
 /// Whether the planner reconciles this cluster.
-pub(super) fn is_worked_on(cluster: &Cluster) -> bool {
-    cluster.is_started && !cluster.is_deleted() && !cluster.is_asleep
+pub(super) fn needs_reconcile(cluster: &Cluster) -> bool {
+    cluster.is_started && !cluster.is_deleted() && !cluster.is_dormant
 }
 
 /// Converts the cluster's desired state to the engine's type.

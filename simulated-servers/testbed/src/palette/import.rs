@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use super::call::Call;
 use super::cluster::Cluster;
 use super::cluster_call;
-use super::reply::{Answer, Reply};
+use super::reply::{HandlerResult, Reply};
 use super::state::{State, text};
 
 /// The state of a cluster import.
@@ -17,12 +17,12 @@ pub(crate) struct Import {
 }
 
 /// Time from applying the manifest until the agent's first report.
-const REPORTS_MS: i64 = 120_000;
+const FIRST_REPORT_MS: i64 = 120_000;
 
 impl Import {
     /// When the agent reports for the first time.
     pub(crate) fn reports_ms(&self) -> Option<i64> {
-        self.manifest_ms.map(|at| at + REPORTS_MS)
+        self.manifest_ms.map(|at| at + FIRST_REPORT_MS)
     }
 
     /// `v1ClusterImport`
@@ -35,7 +35,7 @@ impl Import {
 }
 
 /// `POST /v1/spectroclusters/maas/import` and `…/generic/import`
-pub(crate) fn create(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn create(state: &mut State, call: &Call) -> HandlerResult {
     let metadata = &call.body["metadata"];
     cluster_call::check_name(state, call, text(metadata, "name"))?;
     let mode = text(&call.body["spec"]["clusterConfig"], "importMode");
@@ -55,12 +55,12 @@ pub(crate) fn create(state: &mut State, call: &Call) -> Answer {
 }
 
 /// `GET /v1/spectroclusters/{uid}/import/manifest`
-pub(crate) fn manifest(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn manifest(state: &mut State, call: &Call) -> HandlerResult {
     let (origin, now_ms) = (state.origin.clone(), state.now_ms);
     let cluster = state.cluster_mut(call.id("uid"))?;
     let (name, uid) = (cluster.name.clone(), cluster.uid.clone());
     let Some(import) = &mut cluster.import else {
-        return Err(super::reply::Refusal::forbidden_by_rule(
+        return Err(super::reply::ApiError::forbidden_by_rule(
             "ClusterNotImported",
             format!("Cluster '{name}' was created by Palette, so it has no import manifest"),
         ));
@@ -80,7 +80,7 @@ pub(crate) fn manifest(state: &mut State, call: &Call) -> Answer {
 }
 
 /// `PATCH /v1/spectroclusters/{uid}/import/upgrade`: upgrades a read-only import to full permissions.
-pub(crate) fn upgrade(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn upgrade(state: &mut State, call: &Call) -> HandlerResult {
     if let Some(import) = &mut state.cluster_mut(call.id("uid"))?.import {
         import.is_read_only = false;
     }

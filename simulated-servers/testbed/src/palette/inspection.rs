@@ -77,7 +77,7 @@ impl Palette {
     pub fn inject(&self, cluster_uid: &str, trouble: Trouble, seconds: u64) {
         let mut state = self.state();
         state.now_ms = state.now_ms.max(self.inner.clock.now_millis());
-        state.strike(cluster_uid, trouble, Some(seconds));
+        state.inject_trouble(cluster_uid, trouble, Some(seconds));
         drop(state);
         self.inner.changed.give();
     }

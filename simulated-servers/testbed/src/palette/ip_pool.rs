@@ -7,42 +7,44 @@ use serde_json::{Value, json};
 
 use super::call::Call;
 use super::object::Object;
-use super::reply::Refusal;
+use super::reply::ApiError;
 use super::state::{State, text};
 
 /// Maximum number of listed addresses.
-const LISTED: u32 = 1024;
+const MAX_LISTED_ADDRESSES: u32 = 1024;
 
 /// Returns the addresses of a `v1Pool`: its start-to-end range, or the host addresses of its subnet.
-fn addresses(pool: &Value) -> Result<Vec<Ipv4Addr>, Refusal> {
+fn addresses(pool: &Value) -> Result<Vec<Ipv4Addr>, ApiError> {
     let field = |name: &str| {
         text(pool, name).parse::<Ipv4Addr>().map_err(|_| {
             let message = format!("spec.pool.{name}: '{}' is not an address", text(pool, name));
-            Refusal::invalid(message)
+            ApiError::invalid(message)
         })
     };
     let subnet = text(pool, "subnet");
     if !subnet.is_empty() {
         let subnet: Ipv4Net = subnet.parse().map_err(|_| {
-            Refusal::invalid(format!(
+            ApiError::invalid(format!(
                 "spec.pool.subnet: '{subnet}' is not a range such as 10.1.0.0/24"
             ))
         })?;
-        return Ok(subnet.hosts().take(LISTED as usize).collect());
+        return Ok(subnet.hosts().take(MAX_LISTED_ADDRESSES as usize).collect());
     }
     let (start, end) = (u32::from(field("start")?), u32::from(field("end")?));
     if end < start {
-        return Err(Refusal::invalid(
+        return Err(ApiError::invalid(
             "spec.pool.end: must not be lower than spec.pool.start",
         ));
     }
-    Ok((start..=end.min(start.saturating_add(LISTED)))
-        .map(Ipv4Addr::from)
-        .collect())
+    Ok(
+        (start..=end.min(start.saturating_add(MAX_LISTED_ADDRESSES)))
+            .map(Ipv4Addr::from)
+            .collect(),
+    )
 }
 
 /// Rejects an invalid address range, or a range that overlaps another pool.
-pub(crate) fn check(state: &mut State, _: &Call, pool: &mut Object) -> Result<(), Refusal> {
+pub(crate) fn check(state: &mut State, _: &Call, pool: &mut Object) -> Result<(), ApiError> {
     state.gateway(&pool.parent)?;
     let own = addresses(&pool.spec["pool"])?;
     for other in state
@@ -52,7 +54,7 @@ pub(crate) fn check(state: &mut State, _: &Call, pool: &mut Object) -> Result<()
         let theirs = addresses(&other.spec["pool"]).unwrap_or_default();
         if let Some(address) = own.iter().find(|address| theirs.contains(address)) {
             let message = format!("spec.pool: {address} belongs to IP pool '{}'", other.name());
-            return Err(Refusal::invalid(message));
+            return Err(ApiError::invalid(message));
         }
     }
     pool.spec["priavetGatewayUid"] = pool.parent.clone().into();

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use super::call::Call;
 use super::cluster::Cluster;
 use super::object::progress;
-use super::reply::{Answer, Refusal, Reply};
+use super::reply::{ApiError, HandlerResult, Reply};
 use super::state::{State, items, text, time};
 
 /// A job of a cluster.
@@ -43,7 +43,7 @@ pub(crate) const SCANS: [(Task, &str); 4] = [
 ];
 
 impl Task {
-    fn lasts_ms(self) -> i64 {
+    fn duration_ms(self) -> i64 {
         match self {
             Self::Logs => 30_000,
             Self::KubeBench => 120_000,
@@ -56,15 +56,15 @@ impl Task {
 
 impl Job {
     fn ends_ms(&self) -> i64 {
-        self.started_ms + self.task.lasts_ms()
+        self.started_ms + self.task.duration_ms()
     }
 
-    fn word(&self, state: &State) -> &'static str {
-        progress(self.started_ms, self.task.lasts_ms(), state.now_ms)
+    fn state_name(&self, state: &State) -> &'static str {
+        progress(self.started_ms, self.task.duration_ms(), state.now_ms)
     }
 
     fn is_done(&self, state: &State) -> bool {
-        self.word(state) == "Completed"
+        self.state_name(state) == "Completed"
     }
 
     fn actor(&self) -> Value {
@@ -84,10 +84,14 @@ impl Cluster {
     }
 }
 
-fn begin(state: &mut State, call: &Call, tasks: impl IntoIterator<Item = (Task, Value)>) -> Answer {
+fn begin(
+    state: &mut State,
+    call: &Call,
+    tasks: impl IntoIterator<Item = (Task, Value)>,
+) -> HandlerResult {
     let request_uid = state.uids.next();
     let now_ms = state.now_ms;
-    state.cluster(call.id("uid"))?.must_take_changes()?;
+    state.cluster(call.id("uid"))?.ensure_updatable()?;
     for (task, config) in tasks {
         let job = Job {
             task,
@@ -103,7 +107,7 @@ fn begin(state: &mut State, call: &Call, tasks: impl IntoIterator<Item = (Task, 
 }
 
 /// `POST /v1/spectroclusters/{uid}/features/backup/onDemand`
-pub(crate) fn back_up(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn back_up(state: &mut State, call: &Call) -> HandlerResult {
     super::cluster_feature::check_backup(state, &call.body)?;
     begin(state, call, [(Task::Backup, call.body.clone())])
 }
@@ -125,7 +129,7 @@ pub(crate) fn backups(state: &State, cluster: &Cluster, request: Option<&str>) -
     });
     backups
         .map(|job| {
-            let (config, word) = (&job.config, job.word(state));
+            let (config, state_name) = (&job.config, job.state_name(state));
             let location = text(config, "backupLocationUid");
             let hours = config["durationInHours"].as_i64().unwrap_or(0);
             let restores = state.clusters.iter().flat_map(|target| {
@@ -134,18 +138,18 @@ pub(crate) fn backups(state: &State, cluster: &Cluster, request: Option<&str>) -
                 });
                 own.map(move |restore| {
                     let target = json!({"kind": "spectrocluster", "name": target.name, "uid": target.uid});
-                    json!({"backupName": backup_name(job), "destinationClusterRef": target, "restoreState": restore.word(state)})
+                    json!({"backupName": backup_name(job), "destinationClusterRef": target, "restoreState": restore.state_name(state)})
                 })
             });
             json!({
-                "actor": job.actor(), "backupRequestUid": job.request_uid, "state": word,
+                "actor": job.actor(), "backupRequestUid": job.request_uid, "state": state_name,
                 "backupConfig": {
                     "includeAllDisks": config["includeAllDisks"] == true, "namespaces": items(&config["namespaces"]),
                 },
                 "backupLocationConfig": {"uid": location, "name": state.name_of(location).unwrap_or_default(), "type": "s3"},
                 "backupStatusMeta": [{
                     "backupName": backup_name(job), "backupedNamespaces": items(&config["namespaces"]),
-                    "backupState": {"backupTime": time(job.started_ms), "deleteState": "", "msg": "", "state": word},
+                    "backupState": {"backupTime": time(job.started_ms), "deleteState": "", "msg": "", "state": state_name},
                     "expiryDate": time(job.started_ms + hours * 3_600_000),
                 }],
                 "restoreStatusMeta": restores.collect::<Vec<_>>(),
@@ -155,21 +159,21 @@ pub(crate) fn backups(state: &State, cluster: &Cluster, request: Option<&str>) -
 }
 
 /// `DELETE /v1/spectroclusters/{uid}/features/backup/{backupName}/request/{requestUid}`
-pub(crate) fn delete_backup(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn delete_backup(state: &mut State, call: &Call) -> HandlerResult {
     let (name, request) = (call.id("backupName"), call.id("requestUid"));
     let cluster = state.cluster_mut(call.id("uid"))?;
-    let is_it = |job: &Job| {
+    let is_match = |job: &Job| {
         job.task == Task::Backup && job.request_uid == request && backup_name(job) == name
     };
-    let at = cluster.jobs.iter().position(is_it);
-    let at = at.ok_or_else(|| Refusal::not_found("backup", request))?;
+    let at = cluster.jobs.iter().position(is_match);
+    let at = at.ok_or_else(|| ApiError::not_found("backup", request))?;
     cluster.jobs.remove(at);
     Ok(Reply::no_content())
 }
 
 /// `POST /v1/spectroclusters/{uid}/features/restore/onDemand`: restores a backup of the cluster in the path, possibly
 /// into another cluster.
-pub(crate) fn restore(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn restore(state: &mut State, call: &Call) -> HandlerResult {
     let (name, request) = (
         text(&call.body, "backupName"),
         text(&call.body, "backupRequestUid"),
@@ -178,13 +182,13 @@ pub(crate) fn restore(state: &mut State, call: &Call) -> Answer {
     let mut backups = source.jobs.iter().filter(|job| job.task == Task::Backup);
     let backup = backups
         .find(|job| job.request_uid == request && backup_name(job) == name)
-        .ok_or_else(|| Refusal::not_found("backup", request))?;
+        .ok_or_else(|| ApiError::not_found("backup", request))?;
     if !backup.is_done(state) {
         let message = format!(
             "Backup '{name}' is {} and cannot be restored yet",
-            backup.word(state)
+            backup.state_name(state)
         );
-        return Err(Refusal::forbidden_by_rule("BackupNotCompleted", message));
+        return Err(ApiError::forbidden_by_rule("BackupNotCompleted", message));
     }
     let mut config = call.body.clone();
     config["source"] = json!({"kind": "spectrocluster", "name": source.name, "uid": source.uid});
@@ -195,7 +199,7 @@ pub(crate) fn restore(state: &mut State, call: &Call) -> Answer {
 }
 
 /// `GET /v1/spectroclusters/{uid}/features/restore`: lists the restores into this cluster.
-pub(crate) fn restores(state: &State, call: &Call) -> Answer {
+pub(crate) fn restores(state: &State, call: &Call) -> HandlerResult {
     let cluster = state.cluster(call.id("uid"))?;
     let request = call.query("restoreRequestUid");
     let restores = cluster.jobs.iter().rev().filter(|job| {
@@ -211,11 +215,11 @@ pub(crate) fn restores(state: &State, call: &Call) -> Answer {
             json!({
                 "actor": job.actor(), "backupName": job.config["backupName"], "backupRequestUid": job.config["backupRequestUid"],
                 "restoreRequestUid": job.request_uid, "restoreStatusMeta": meta, "sourceClusterRef": job.config["source"],
-                "state": job.word(state),
+                "state": job.state_name(state),
             })
         })
         .collect();
-    call.shaped(
+    call.shaped_reply(
         state,
         &json!({
             "metadata": cluster.metadata(state), "spec": {"clusterUid": cluster.uid}, "status": {"clusterRestoreStatuses": restores},
@@ -224,14 +228,16 @@ pub(crate) fn restores(state: &State, call: &Call) -> Answer {
 }
 
 /// `POST /v1/spectroclusters/{uid}/features/complianceScan/onDemand`
-pub(crate) fn scan(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn scan(state: &mut State, call: &Call) -> HandlerResult {
     let wanted: Vec<(Task, Value)> = SCANS
         .into_iter()
         .filter(|(_, name)| call.body[*name]["runScan"] == true)
         .map(|(task, name)| (task, call.body[name].clone()))
         .collect();
     if wanted.is_empty() {
-        return Err(Refusal::invalid("body: at least one scan must set runScan"));
+        return Err(ApiError::invalid(
+            "body: at least one scan must set runScan",
+        ));
     }
     begin(state, call, wanted)
 }
@@ -257,7 +263,7 @@ fn scan_json(state: &State, cluster: &Cluster, job: &Job) -> Value {
         "metadata": metadata, "spec": {"clusterUid": cluster.uid, "driverType": name},
         "status": {
             "actor": job.actor(), "message": message, "reports": reports, "requestUid": job.request_uid, "scanTime": times,
-            "state": job.word(state), "scanContext": job.config["config"], "location": job.config["config"]["location"],
+            "state": job.state_name(state), "scanContext": job.config["config"], "location": job.config["config"]["location"],
         },
     })
 }
@@ -309,44 +315,44 @@ fn report(state: &State, cluster: &Cluster, job: &Job) -> Value {
 }
 
 /// `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/drivers`
-pub(crate) fn scans(state: &State, call: &Call) -> Answer {
+pub(crate) fn scans(state: &State, call: &Call) -> HandlerResult {
     let cluster = state.cluster(call.id("uid"))?;
     let all = SCANS.iter().map(|(task, name)| {
         let own = cluster.jobs.iter().rev().filter(|job| job.task == *task);
         let own: Vec<Value> = own.map(|job| scan_json(state, cluster, job)).collect();
         (format!("{name}Logs"), Value::from(own))
     });
-    call.shaped(state, &all.collect())
+    call.shaped_reply(state, &all.collect())
 }
 
-fn scan_of<'s>(state: &'s State, call: &Call) -> Result<(&'s Cluster, &'s Job), Refusal> {
+fn scan_of<'s>(state: &'s State, call: &Call) -> Result<(&'s Cluster, &'s Job), ApiError> {
     let cluster = state.cluster(call.id("uid"))?;
     let uid = call.id("logUid");
     let found = cluster.jobs.iter().find(|job| job.uid == uid);
     Ok((
         cluster,
-        found.ok_or_else(|| Refusal::not_found("scan log", uid))?,
+        found.ok_or_else(|| ApiError::not_found("scan log", uid))?,
     ))
 }
 
 /// `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}/drivers/…`
-pub(crate) fn read_scan(state: &State, call: &Call) -> Answer {
+pub(crate) fn read_scan(state: &State, call: &Call) -> HandlerResult {
     let (cluster, job) = scan_of(state, call)?;
-    call.shaped(state, &scan_json(state, cluster, job))
+    call.shaped_reply(state, &scan_json(state, cluster, job))
 }
 
 /// `GET …/drivers/{driver}/download` and `…/syft/sbom`: the report as a file.
-pub(crate) fn download_scan(state: &State, call: &Call) -> Answer {
+pub(crate) fn download_scan(state: &State, call: &Call) -> HandlerResult {
     let (cluster, job) = scan_of(state, call)?;
     if !job.is_done(state) {
-        return Err(Refusal::not_found("scan report", &job.uid));
+        return Err(ApiError::not_found("scan report", &job.uid));
     }
     let report = scan_json(state, cluster, job)["status"]["reports"].to_string();
     Ok(Reply::file(&format!("{}-report", cluster.name), report))
 }
 
 /// `DELETE /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}`
-pub(crate) fn delete_scan(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn delete_scan(state: &mut State, call: &Call) -> HandlerResult {
     scan_of(state, call)?;
     let cluster = state.cluster_mut(call.id("uid"))?;
     cluster.jobs.retain(|job| job.uid != call.id("logUid"));
@@ -354,12 +360,12 @@ pub(crate) fn delete_scan(state: &mut State, call: &Call) -> Answer {
 }
 
 /// `POST /v1/spectroclusters/{uid}/features/logFetcher`
-pub(crate) fn fetch_logs(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn fetch_logs(state: &mut State, call: &Call) -> HandlerResult {
     begin(state, call, [(Task::Logs, call.body.clone())])
 }
 
 /// `GET /v1/spectroclusters/{uid}/features/logFetcher`: returns the requested log job. Default: the latest job.
-pub(crate) fn logs(state: &State, call: &Call) -> Answer {
+pub(crate) fn logs(state: &State, call: &Call) -> HandlerResult {
     let cluster = state.cluster(call.id("uid"))?;
     let request = call
         .query("requestId")
@@ -370,26 +376,26 @@ pub(crate) fn logs(state: &State, call: &Call) -> Answer {
         .rev()
         .filter(|job| job.task == Task::Logs);
     let found = all.find(|job| request.is_none_or(|request| job.request_uid == request));
-    let job = found.ok_or_else(|| Refusal::not_found("log request", request.unwrap_or("")))?;
+    let job = found.ok_or_else(|| ApiError::not_found("log request", request.unwrap_or("")))?;
     let mut metadata = cluster.metadata(state);
     metadata["uid"] = job.request_uid.clone().into();
-    call.shaped(
+    call.shaped_reply(
         state,
         &json!({
-            "metadata": metadata, "spec": {"clusterUid": cluster.uid, "log": ""}, "status": {"state": job.word(state)},
+            "metadata": metadata, "spec": {"clusterUid": cluster.uid, "log": ""}, "status": {"state": job.state_name(state)},
         }),
     )
 }
 
 /// `GET /v1/spectroclusters/features/logFetcher/{uid}/download`
-pub(crate) fn download_logs(state: &State, call: &Call) -> Answer {
+pub(crate) fn download_logs(state: &State, call: &Call) -> HandlerResult {
     let uid = call.id("uid");
     let mut all = state.clusters.iter().flat_map(|cluster| {
         let jobs = cluster.jobs.iter().filter(|job| job.task == Task::Logs);
         jobs.map(move |job| (cluster, job))
     });
     let found = all.find(|(_, job)| job.request_uid == uid && job.is_done(state));
-    let (cluster, _) = found.ok_or_else(|| Refusal::not_found("logs", uid))?;
+    let (cluster, _) = found.ok_or_else(|| ApiError::not_found("logs", uid))?;
     let lines = cluster.events.iter().map(super::event::Event::line);
     let text = lines.collect::<Vec<_>>().join("\n");
     let name = call.query("fileName").unwrap_or("logs.txt");

@@ -3,13 +3,13 @@
 use serde_json::{Value, json};
 
 use super::object::{Kind, Object, sync_status};
-use super::reply::Refusal;
+use super::reply::ApiError;
 use super::state::{State, items, text};
 use super::{app_profile, edge_host, virtual_cluster};
 
 pub(crate) static KINDS: &[Kind] = &[
     Kind {
-        is_tenants: true,
+        is_tenant_scoped: true,
         check: |_, call, object| {
             // Requests set `logoUid`, but responses have `logoUrl`.
             object.spec["logoUrl"] = call.body["spec"]["logoUid"].clone();
@@ -35,7 +35,7 @@ pub(crate) static KINDS: &[Kind] = &[
     Kind {
         key: "poolUid",
         parent: Some("uid"),
-        is_tenants: true,
+        is_tenant_scoped: true,
         check: super::ip_pool::check,
         status: super::ip_pool::status,
         users: super::ip_pool::users,
@@ -52,7 +52,7 @@ pub(crate) static KINDS: &[Kind] = &[
         )
     },
     Kind {
-        is_tenants: true,
+        is_tenant_scoped: true,
         check: |state, _, map| {
             let gateway = text(&map.spec, "privateGatewayUid");
             state.gateway(gateway).map(drop)
@@ -74,7 +74,7 @@ pub(crate) static KINDS: &[Kind] = &[
             "/config/credentials/secretToken",
         ],
         check: |_, _, object| {
-            let storage = object.variety;
+            let storage = object.subtype;
             object.spec["storage"] = storage.into();
             object.spec["type"] = storage.into();
             Ok(())
@@ -108,7 +108,7 @@ pub(crate) static KINDS: &[Kind] = &[
     Kind {
         secrets: &["/auth/password", "/auth/token", "/credentials/secretKey"],
         check: |_, _, registry| {
-            registry.spec["registryType"] = registry.variety.into();
+            registry.spec["registryType"] = registry.subtype.into();
             Ok(())
         },
         status: |state, registry| {
@@ -149,7 +149,7 @@ pub(crate) static KINDS: &[Kind] = &[
         )
     },
     Kind {
-        shares_names: true,
+        allows_duplicate_names: true,
         check: app_profile::check,
         ..Kind::new(
             "appprofile",
@@ -166,14 +166,14 @@ pub(crate) static KINDS: &[Kind] = &[
         )
     },
     Kind {
-        has_own_uid: true,
+        has_client_uid: true,
         check: edge_host::check,
         status: edge_host::status,
         users: edge_host::clusters_of,
         ..Kind::new("edgehost", &["/v1/edgehosts"], &["/v1/edgehosts/{uid}"])
     },
     Kind {
-        is_tenants: true,
+        is_tenant_scoped: true,
         check: |state, _, token| {
             if token.spec["token"].is_null() {
                 token.spec["token"] = state.uids.word(32).into();
@@ -189,7 +189,7 @@ pub(crate) static KINDS: &[Kind] = &[
         )
     },
     Kind {
-        is_tenants: true,
+        is_tenant_scoped: true,
         ..Kind::new(
             "filter",
             &["/v1/filters", "/v1/filters/tag"],
@@ -204,7 +204,7 @@ pub(crate) static KINDS: &[Kind] = &[
             for policy in items(&template.spec["policies"]) {
                 let uid = text(policy, "uid");
                 if !state.objects_of("policy").any(|known| known.uid == uid) {
-                    return Err(Refusal::not_found("policy", uid));
+                    return Err(ApiError::not_found("policy", uid));
                 }
             }
             Ok(())
@@ -292,8 +292,8 @@ pub(crate) static KINDS: &[Kind] = &[
         )
     },
     Kind {
-        is_tenants: true,
-        is_single: true,
+        is_tenant_scoped: true,
+        is_singleton: true,
         secrets: &["/auditDataSinks/0/cloudWatch/credentials/secretKey"],
         ..Kind::new(
             "datasink",
@@ -302,8 +302,8 @@ pub(crate) static KINDS: &[Kind] = &[
         )
     },
     Kind {
-        is_tenants: true,
-        is_single: true,
+        is_tenant_scoped: true,
+        is_singleton: true,
         secrets: &["/token"],
         ..Kind::new(
             "splunksink",
@@ -312,9 +312,9 @@ pub(crate) static KINDS: &[Kind] = &[
         )
     },
     Kind {
-        is_tenants: true,
+        is_tenant_scoped: true,
         check: |_, _, role| match role.is_builtin {
-            true => Err(Refusal::new(
+            true => Err(ApiError::new(
                 500,
                 "OperationForbidden",
                 format!(
@@ -328,12 +328,12 @@ pub(crate) static KINDS: &[Kind] = &[
         ..Kind::new("role", &["/v1/roles"], &["/v1/roles/{uid}"])
     },
     Kind {
-        is_tenants: true,
+        is_tenant_scoped: true,
         ..Kind::new("team", &["/v1/teams"], &["/v1/teams/{uid}"])
     },
     Kind {
-        is_tenants: true,
-        shares_names: true,
+        is_tenant_scoped: true,
+        allows_duplicate_names: true,
         check: super::user::check,
         status: |_, user| json!({"isActive": user.is_builtin, "activationLink": ""}),
         ..Kind::new(
@@ -343,8 +343,8 @@ pub(crate) static KINDS: &[Kind] = &[
         )
     },
     Kind {
-        is_tenants: true,
-        shares_names: true,
+        is_tenant_scoped: true,
+        allows_duplicate_names: true,
         secrets: &["/key"],
         ..Kind::new("apiKey", &["/v1/apiKeys"], &["/v1/apiKeys/{uid}"])
     },

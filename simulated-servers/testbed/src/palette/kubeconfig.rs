@@ -4,11 +4,11 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 
 use super::call::Call;
-use super::reply::{Answer, Refusal, Reply};
+use super::reply::{ApiError, HandlerResult, Reply};
 use super::state::State;
 
 /// `GET /v1/spectroclusters/{uid}/assets/adminKubeconfig`, `…/kubeconfig`, `…/kubeconfigclient`
-pub(crate) fn read(state: &State, call: &Call) -> Answer {
+pub(crate) fn read(state: &State, call: &Call) -> HandlerResult {
     let user = if call.url.ends_with("client") {
         "client"
     } else {
@@ -16,7 +16,7 @@ pub(crate) fn read(state: &State, call: &Call) -> Answer {
     };
     let cluster = state.cluster(call.id("uid"))?;
     if !cluster.has_kubeconfig() {
-        return Err(Refusal::not_found("kubeconfig", &cluster.uid));
+        return Err(ApiError::not_found("kubeconfig", &cluster.uid));
     }
     let (name, token) = (&cluster.name, cluster.token(user));
     let server = format!("{}/kubernetes/{}", state.origin, cluster.uid);

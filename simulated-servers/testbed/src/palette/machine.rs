@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use super::call::Call;
 use super::node::{DRAIN_MS, Node};
 use super::object::progress;
-use super::reply::{Answer, Refusal, Reply};
+use super::reply::{ApiError, HandlerResult, Reply};
 use super::state::{State, time};
 
 impl Node {
@@ -36,12 +36,12 @@ impl Node {
         let Some((is_on, since_ms)) = self.maintenance else {
             return json!({"action": "", "message": "", "state": ""});
         };
-        let (action, lasts_ms) = if is_on {
+        let (action, duration_ms) = if is_on {
             ("cordon", DRAIN_MS)
         } else {
             ("uncordon", 10_000)
         };
-        json!({"action": action, "message": "", "state": progress(since_ms, lasts_ms, now_ms)})
+        json!({"action": action, "message": "", "state": progress(since_ms, duration_ms, now_ms)})
     }
 
     /// `v1MaasMachine` and `v1EdgeNativeMachine`
@@ -84,11 +84,11 @@ impl Node {
 }
 
 /// The nodes of a pool that still have a machine.
-fn of_pool<'s>(state: &'s State, call: &Call) -> Result<Vec<&'s Node>, Refusal> {
+fn of_pool<'s>(state: &'s State, call: &Call) -> Result<Vec<&'s Node>, ApiError> {
     let cluster = state.cluster_of_config(call.id("configUid"))?;
     let pool = call.id("machinePoolName");
     if !cluster.pools.iter().any(|known| known.name == pool) {
-        return Err(Refusal::not_found("machinepool", pool));
+        return Err(ApiError::not_found("machinepool", pool));
     }
     let is_of_pool =
         |node: &&Node| node.cluster == cluster.uid && node.pool == pool && node.gone_ms.is_none();
@@ -96,23 +96,23 @@ fn of_pool<'s>(state: &'s State, call: &Call) -> Result<Vec<&'s Node>, Refusal> 
 }
 
 /// `GET /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}/machines`
-pub(crate) fn list(state: &State, call: &Call) -> Answer {
+pub(crate) fn list(state: &State, call: &Call) -> HandlerResult {
     let nodes = of_pool(state, call)?.into_iter();
     call.list(state, nodes.map(|node| node.json(state)).collect())
 }
 
 /// `GET /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}/machines/{machineUid}`
-pub(crate) fn read(state: &State, call: &Call) -> Answer {
+pub(crate) fn read(state: &State, call: &Call) -> HandlerResult {
     let uid = call.id("machineUid");
     let found = of_pool(state, call)?
         .into_iter()
         .find(|node| node.uid == uid);
-    let node = found.ok_or_else(|| Refusal::not_found("machine", uid))?;
-    call.shaped(state, &node.json(state))
+    let node = found.ok_or_else(|| ApiError::not_found("machine", uid))?;
+    call.shaped_reply(state, &node.json(state))
 }
 
 /// `GET /v1/cloudconfigs/{configUid}/machinePools/machineUids`
-pub(crate) fn uids(state: &State, call: &Call) -> Answer {
+pub(crate) fn uids(state: &State, call: &Call) -> HandlerResult {
     let cluster = state.cluster_of_config(call.id("configUid"))?;
     let mut pools = serde_json::Map::new();
     for pool in &cluster.pools {
@@ -130,24 +130,24 @@ pub(crate) fn uids(state: &State, call: &Call) -> Answer {
 }
 
 /// Returns the index of the node that the request path refers to.
-fn place(state: &State, call: &Call) -> Result<usize, Refusal> {
+fn node_index(state: &State, call: &Call) -> Result<usize, ApiError> {
     let config = call.id("configUid");
     let cluster = state.cluster_of_config(config)?;
-    cluster.must_take_changes()?;
+    cluster.ensure_updatable()?;
     let uid = call.id("machineUid");
-    let is_it =
+    let is_match =
         |node: &Node| node.cluster == cluster.uid && node.uid == uid && node.gone_ms.is_none();
-    let found = state.nodes.iter().position(is_it);
-    found.ok_or_else(|| Refusal::not_found("machine", uid))
+    let found = state.nodes.iter().position(is_match);
+    found.ok_or_else(|| ApiError::not_found("machine", uid))
 }
 
 /// `PUT /v1/cloudconfigs/{cloudType}/{configUid}/machinePools/{machinePoolName}/machines/{machineUid}/maintenance`
-pub(crate) fn maintain(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn maintain(state: &mut State, call: &Call) -> HandlerResult {
     let cluster = state.cluster_of_config(call.id("configUid"))?;
     if call.id("cloudType") != cluster.environment() {
-        return Err(Refusal::not_found("cloudconfig", call.id("configUid")));
+        return Err(ApiError::not_found("cloudconfig", call.id("configUid")));
     }
-    let (at, now_ms) = (place(state, call)?, state.now_ms);
+    let (at, now_ms) = (node_index(state, call)?, state.now_ms);
     let is_on = call.body["action"] == "cordon";
     let node = &mut state.nodes[at];
     if node.is_in_maintenance() != is_on {
@@ -163,20 +163,20 @@ pub(crate) fn maintain(state: &mut State, call: &Call) -> Answer {
 }
 
 /// `DELETE /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}/machines/{machineUid}`: replaces the node.
-pub(crate) fn replace(state: &mut State, call: &Call) -> Answer {
-    let at = place(state, call)?;
+pub(crate) fn replace(state: &mut State, call: &Call) -> HandlerResult {
+    let at = node_index(state, call)?;
     let planner = state.planner;
     let node = &mut state.nodes[at];
     if planner == Planner::ClusterApi && !node.is_control_plane {
         node.is_cordoned = true;
         node.drain_started_ms.get_or_insert(state.now_ms);
     } else {
-        node.revision = Some(Node::UNWANTED.to_owned());
+        node.revision = Some(Node::REPLACE_REVISION.to_owned());
     }
     let (uid, now_ms) = (state.nodes[at].cluster.clone(), state.now_ms);
     let message = format!("node '{}' will be replaced", state.nodes[at].hostname);
     let cluster = state.cluster_mut(&uid)?;
-    cluster.is_asleep = false;
+    cluster.is_dormant = false;
     cluster.event(now_ms, "Normal", "MachineDeleting", message);
     Ok(Reply::no_content())
 }

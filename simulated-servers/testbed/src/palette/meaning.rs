@@ -12,7 +12,7 @@ pub(crate) fn wrong(place: &str, body: &Value) -> Option<String> {
             } else {
                 format!("{place}.{name}")
             };
-            let is_right = match (name.as_str(), value) {
+            let is_valid_value = match (name.as_str(), value) {
                 ("schedule" | "scheduledRunTime", Value::String(text)) => {
                     text.is_empty() || Schedule::try_from(text.clone()).is_ok()
                 }
@@ -21,7 +21,7 @@ pub(crate) fn wrong(place: &str, body: &Value) -> Option<String> {
                 ("longitude", Value::Number(angle)) => is_within(angle, 180.0),
                 _ => return wrong(&place, value),
             };
-            (!is_right).then(|| format!("{place}: {value} is not a valid {name}"))
+            (!is_valid_value).then(|| format!("{place}: {value} is not a valid {name}"))
         }),
         Value::Array(items) => {
             let mut items = items.iter().enumerate();

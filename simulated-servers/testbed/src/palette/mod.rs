@@ -97,12 +97,12 @@ use tokio_util::task::TaskTracker;
 
 use self::cluster::Cluster;
 pub use self::gateway::GatewayState;
-use self::reply::Refusal;
+use self::reply::ApiError;
 pub use self::route::PublishedOperation;
 pub use self::rules::{GatewayResize, Rules};
 pub use self::schedule::next_run;
 use self::state::State;
-pub(crate) use self::trouble::Ordered;
+pub(crate) use self::trouble::InjectedTrouble;
 pub use self::trouble::Trouble;
 pub use self::user::PaletteUser;
 use crate::maas::Region;
@@ -240,7 +240,7 @@ impl Palette {
             return version(&parts.headers);
         }
         if body.len() > BODY_LIMIT {
-            return Refusal::router(413, "the body is too large").into_response("");
+            return ApiError::router(413, "the body is too large").into_response("");
         }
         let inner = &self.inner;
         let mut state = self.state();
@@ -259,7 +259,7 @@ impl Palette {
     }
 
     /// Handles a request for a cluster's Kubernetes API.
-    pub(crate) fn answer_of_cluster(&self, parts: &Parts, body: &Bytes) -> Response<Bytes> {
+    pub(crate) fn handle_kubernetes_request(&self, parts: &Parts, body: &Bytes) -> Response<Bytes> {
         // Step first, because the region sends no notification of power changes.
         self.step();
         api_server::answer(&mut self.state(), &self.inner.region, parts, body)
@@ -301,7 +301,7 @@ impl Palette {
         json!({
             "url": &*self.inner.origin, "api_key": state.tenant.api_key,
             "project": {"name": tenant::PROJECT, "uid": state.tenant.project_uid},
-            "gateway": state.gateways.first().map(|it| json!({"name": it.name, "uid": it.uid, "state": it.ordered})),
+            "gateway": state.gateways.first().map(|it| json!({"name": it.name, "uid": it.uid, "state": it.injected})),
             "profiles": profiles, "backup_location": {"name": tenant::LOCATION, "uid": state.tenant.location_uid},
             "planner": state.planner, "rate_limits": state.limits.is_on, "rules": state.rules, "packs": state.added_packs, "users": user::describe(&state),
         })
@@ -337,7 +337,7 @@ impl Palette {
         let profiles = state.profiles.iter().filter(|it| !it.is_builtin);
         let profiles = profiles.map(|it| rest("cluster_profile", &it.uid, &it.name));
         let objects = state.objects.iter().filter(|it| !it.is_builtin);
-        let objects = objects.map(|it| rest(it.noun, &it.uid, it.name()));
+        let objects = objects.map(|it| rest(it.kind_name, &it.uid, it.name()));
         let all = clusters.chain(accounts).chain(gateways);
         all.chain(profiles).chain(objects).collect()
     }
@@ -432,13 +432,13 @@ impl Palette {
         state
             .gateways
             .first()
-            .map_or_else(GatewayState::default, |it| it.ordered)
+            .map_or_else(GatewayState::default, |it| it.injected)
     }
 
     /// Sets the state of the gateway. While it is not running, new clusters stay Pending and deletions do not proceed.
     pub fn set_gateway_state(&self, gateway: GatewayState) {
         if let Some(first) = self.state().gateways.first_mut() {
-            (first.ordered, first.ordered_until_ms) = (gateway, None);
+            (first.injected, first.injected_until_ms) = (gateway, None);
         }
         self.inner.changed.give();
     }
@@ -470,7 +470,7 @@ impl Palette {
             provisioned_ms: Some(now_ms),
             is_started: true,
             is_initialized: true,
-            is_asleep: true,
+            is_dormant: true,
             is_nested: true,
             ..Cluster::default()
         };
@@ -588,7 +588,7 @@ impl Testbed {
 fn version(headers: &http::HeaderMap) -> Response<Bytes> {
     if headers.contains_key("ApiKey") || headers.contains_key("Authorization") {
         let message = "the request has no credentials";
-        return Refusal::forbidden_by_rule("InternalServerError", message).into_response("");
+        return ApiError::forbidden_by_rule("InternalServerError", message).into_response("");
     }
     reply::Reply::ok(json!({"version": {"installedVersion": VERSION}})).into_response(None)
 }

@@ -12,9 +12,9 @@ const PROMOTE_MS: i64 = 30_000;
 pub(crate) const DRAIN_MS: i64 = 180_000;
 /// Maximum time that a machine stays in its cluster after the release starts. The provider does not wait for MAAS
 /// (`finalizeMachineDeletion` in `maasmachine_controller.go`), but Cluster API's controllers add a delay.
-const LEAVES_MS: i64 = 120_000;
+const REMOVAL_DELAY_MS: i64 = 120_000;
 /// How long a node object outlives its machine, unless it is deleted explicitly.
-const FORGET_MS: i64 = 300_000;
+const ORPHAN_NODE_TTL_MS: i64 = 300_000;
 /// The number of pods per node.
 const PODS: u32 = 24;
 
@@ -51,7 +51,7 @@ pub(crate) struct Node {
     pub(crate) released_ms: Option<i64>,
     pub(crate) gone_ms: Option<i64>,
     /// Whether the machine still lacks its ownership annotations.
-    pub(crate) is_adopted: bool,
+    pub(crate) needs_annotations: bool,
     /// Whether the node initializes the control plane.
     pub(crate) is_init: bool,
     pub(crate) has_object: bool,
@@ -74,7 +74,7 @@ pub(crate) struct Member {
     id: String,
     is_learner: bool,
     added_ms: i64,
-    leads: bool,
+    is_leader: bool,
 }
 
 impl Member {
@@ -84,14 +84,14 @@ impl Member {
             id: super::state::digest(name),
             is_learner: false,
             added_ms: 0,
-            leads: true,
+            is_leader: true,
         }
     }
 }
 
 impl Node {
     /// A revision that never matches the desired revision, which forces the node's replacement.
-    pub(crate) const UNWANTED: &str = "to-be-replaced";
+    pub(crate) const REPLACE_REVISION: &str = "to-be-replaced";
 
     /// Whether the machine's ID and annotations match this node.
     pub(crate) fn owns(&self, machine: &MachineSummary) -> bool {
@@ -112,7 +112,7 @@ impl Node {
     }
 
     /// Whether the node is cordoned, draining or in maintenance mode.
-    pub(crate) fn is_out(&self) -> bool {
+    pub(crate) fn is_unschedulable(&self) -> bool {
         self.is_cordoned || self.drain_started_ms.is_some() || self.is_in_maintenance()
     }
 
@@ -137,17 +137,17 @@ impl Node {
         let Some(machine) = machine else {
             self.gone_ms.get_or_insert(now_ms);
             self.set_ready(Tri::Unknown, now_ms);
-            return self.gone_ms.map(|gone| gone + FORGET_MS);
+            return self.gone_ms.map(|gone| gone + ORPHAN_NODE_TTL_MS);
         };
         self.addresses.clone_from(&machine.ip_addresses);
         if status != "Deployed" {
             let was_up = self.joined_ms.is_some() || self.has_object;
             self.set_ready(if was_up { Tri::Unknown } else { Tri::False }, now_ms);
-            let leaves_ms = self.released_ms? + LEAVES_MS;
+            let leaves_ms = self.released_ms? + REMOVAL_DELAY_MS;
             if now_ms < leaves_ms {
                 return Some(leaves_ms);
             }
-            return Some(*self.gone_ms.get_or_insert(now_ms) + FORGET_MS);
+            return Some(*self.gone_ms.get_or_insert(now_ms) + ORPHAN_NODE_TTL_MS);
         }
         let deployed_ms = *self.deployed_ms.get_or_insert(now_ms);
         // With manual power control the state is unknown. A deployed machine is assumed to be on.
@@ -173,7 +173,7 @@ impl Node {
                     id: super::state::digest(&self.uid),
                     is_learner: !self.is_init,
                     added_ms: now_ms,
-                    leads: self.is_init,
+                    is_leader: self.is_init,
                 });
             }
         }
@@ -193,9 +193,9 @@ impl Node {
     }
 
     /// Whether both the machine and the node object are gone.
-    pub(crate) fn is_forgotten(&self, now_ms: i64) -> bool {
+    pub(crate) fn is_fully_removed(&self, now_ms: i64) -> bool {
         self.gone_ms
-            .is_some_and(|gone| !self.has_object || now_ms >= gone + FORGET_MS)
+            .is_some_and(|gone| !self.has_object || now_ms >= gone + ORPHAN_NODE_TTL_MS)
     }
 
     fn set_ready(&mut self, ready: Tri, now_ms: i64) {
@@ -256,14 +256,14 @@ pub(crate) fn elect(nodes: &mut [Node], cluster: &str) {
         .collect();
     if members
         .iter()
-        .any(|node| can_lead(node) && node.member.as_ref().is_some_and(|member| member.leads))
+        .any(|node| can_lead(node) && node.member.as_ref().is_some_and(|member| member.is_leader))
     {
         return;
     }
     let elected = members.iter().position(|node| can_lead(node));
     for (at, node) in members.iter_mut().enumerate() {
         if let Some(member) = &mut node.member {
-            member.leads = Some(at) == elected;
+            member.is_leader = Some(at) == elected;
         }
     }
 }
@@ -290,7 +290,7 @@ pub(crate) fn etcd_view(nodes: &[Node], cluster: &str, now_ms: i64) -> EtcdView 
                 } else {
                     Tri::False
                 },
-                leader: member.leads && node.is_ready(),
+                leader: member.is_leader && node.is_ready(),
             })
         })
         .collect();
@@ -304,9 +304,9 @@ pub(crate) fn etcd_view(nodes: &[Node], cluster: &str, now_ms: i64) -> EtcdView 
 /// Moves the leadership between two nodes of a cluster.
 pub(crate) fn move_leader(nodes: &mut [Node], cluster: &str, to: &str) {
     for node in nodes.iter_mut().filter(|node| node.cluster == cluster) {
-        let is_it = node.id == to;
+        let is_match = node.id == to;
         if let Some(member) = &mut node.member {
-            member.leads = is_it;
+            member.is_leader = is_match;
         }
     }
 }

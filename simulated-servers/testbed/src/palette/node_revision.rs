@@ -23,17 +23,17 @@ pub(crate) struct NodeRevision {
 }
 
 /// A cache key: whether the pack is the Kubernetes layer, its `name:tag`, and its values.
-type Written = (bool, String, String);
+type CacheKey = (bool, String, String);
 
-const MOST_KNOWN: usize = 100;
+const MAX_CACHE_ENTRIES: usize = 100;
 
 thread_local! {
     /// A cache, because every poll of a pool or gateway needs the same few revisions.
-    static KNOWN: RefCell<BTreeMap<Written, NodeRevision>> = RefCell::default();
+    static CACHE: RefCell<BTreeMap<CacheKey, NodeRevision>> = RefCell::default();
 }
 
 impl NodeRevision {
-    fn of_pack((is_kubernetes, pack, written): &Written) -> Self {
+    fn of_pack((is_kubernetes, pack, written): &CacheKey) -> Self {
         let values = yaml::read(written).unwrap_or_else(|| written.as_str().into());
         let made_from = |values: &Value| digest(&format!("{pack}:{values}"));
         Self {
@@ -73,8 +73,8 @@ impl Profile {
         };
         let Pack { name, tag, .. } = pack;
         let written = self.with_variables(&pack.values);
-        KNOWN.with_borrow_mut(|known| {
-            if known.len() > MOST_KNOWN {
+        CACHE.with_borrow_mut(|known| {
+            if known.len() > MAX_CACHE_ENTRIES {
                 known.clear();
             }
             let known = known.entry((layer == "k8s", format!("{name}:{tag}"), written));

@@ -6,13 +6,13 @@ use serde_json::{Map, Value, json};
 
 use super::call::Call;
 use super::kinds::KINDS;
-use super::reply::{Answer, Refusal, Reply};
+use super::reply::{ApiError, HandlerResult, Reply};
 use super::state::{State, items, text, time};
 
 /// A kind of stored object.
 pub(crate) struct Kind {
     /// The kind's name in error messages.
-    pub(crate) noun: &'static str,
+    pub(crate) kind_name: &'static str,
     /// The paths for creating, listing and searching objects.
     pub(crate) lists: &'static [&'static str],
     /// The paths of a single object. Longer paths are its subresources.
@@ -22,17 +22,17 @@ pub(crate) struct Kind {
     /// The path parameter that identifies the parent object, if any.
     pub(crate) parent: Option<&'static str>,
     /// Whether its objects always belong to the tenant, regardless of the request's scope.
-    pub(crate) is_tenants: bool,
+    pub(crate) is_tenant_scoped: bool,
     /// Whether duplicate names are allowed.
-    pub(crate) shares_names: bool,
+    pub(crate) allows_duplicate_names: bool,
     /// Whether at most one object can exist.
-    pub(crate) is_single: bool,
+    pub(crate) is_singleton: bool,
     /// Whether the client chooses the UID.
-    pub(crate) has_own_uid: bool,
+    pub(crate) has_client_uid: bool,
     /// Fields of `spec` that are never returned.
     pub(crate) secrets: &'static [&'static str],
     /// Validates an object and fills in derived fields.
-    pub(crate) check: fn(&mut State, &Call, &mut Object) -> Result<(), Refusal>,
+    pub(crate) check: fn(&mut State, &Call, &mut Object) -> Result<(), ApiError>,
     /// Builds the object's `status` field.
     pub(crate) status: fn(&State, &Object) -> Value,
     /// Returns the names of the resources that use an object and prevent its deletion.
@@ -42,9 +42,9 @@ pub(crate) struct Kind {
 /// A stored object.
 #[derive(Clone, Debug)]
 pub(crate) struct Object {
-    pub(crate) noun: &'static str,
+    pub(crate) kind_name: &'static str,
     /// The subtype from the path of the create request, such as `helm`.
-    pub(crate) variety: &'static str,
+    pub(crate) subtype: &'static str,
     pub(crate) uid: String,
     pub(crate) parent: String,
     /// The UID of the owning project, or `None` for tenant scope.
@@ -64,20 +64,20 @@ pub(crate) const MASK: &str = "********";
 impl Kind {
     /// Defines a kind that exists in both project and tenant scope.
     pub(crate) const fn new(
-        noun: &'static str,
+        kind_name: &'static str,
         lists: &'static [&'static str],
         items: &'static [&'static str],
     ) -> Self {
         Self {
-            noun,
+            kind_name,
             lists,
             items,
             key: "uid",
             parent: None,
-            is_tenants: false,
-            shares_names: false,
-            is_single: false,
-            has_own_uid: false,
+            is_tenant_scoped: false,
+            allows_duplicate_names: false,
+            is_singleton: false,
+            has_client_uid: false,
             secrets: &[],
             check: |_, _, _| Ok(()),
             status: |_, object| object.status.clone(),
@@ -97,11 +97,11 @@ impl Kind {
 
 impl Object {
     /// Creates an object for the simulator's initial state.
-    pub(crate) fn builtin(noun: &'static str, uid: String, name: &str, spec: Value) -> Self {
+    pub(crate) fn builtin(kind_name: &'static str, uid: String, name: &str, spec: Value) -> Self {
         let metadata = Map::from_iter([("name".to_owned(), name.into())]);
         Self {
-            noun,
-            variety: "",
+            kind_name,
+            subtype: "",
             uid,
             parent: String::new(),
             project: None,
@@ -131,8 +131,8 @@ impl Object {
 
     /// Whether objects of this kind can belong to a project.
     pub(crate) fn belongs_to_projects(&self) -> bool {
-        let kind = KINDS.iter().find(|kind| kind.noun == self.noun);
-        kind.is_some_and(|kind| !kind.is_tenants)
+        let kind = KINDS.iter().find(|kind| kind.kind_name == self.kind_name);
+        kind.is_some_and(|kind| !kind.is_tenant_scoped)
     }
 
     /// Merges a request body into the object.
@@ -163,7 +163,7 @@ impl Object {
         }
         let scope = self.scope();
         let mut json = json!({
-            "kind": self.variety, "name": self.name(), "uid": self.uid, "projectUid": self.project, "scope": scope,
+            "kind": self.subtype, "name": self.name(), "uid": self.uid, "projectUid": self.project, "scope": scope,
             "metadata": metadata, "specSummary": spec, "spec": spec, "status": (kind.status)(state, self),
         });
         // Some responses have the `spec` fields at the top level.
@@ -201,7 +201,7 @@ pub(crate) fn merge_named(into: &mut Value, from: &[Value], key: &str) {
 }
 
 /// Whether a string matches `{eq, ne, contains, beginsWith, ignoreCase}`.
-pub(crate) fn text_fits(condition: &Value, found: &str) -> bool {
+pub(crate) fn text_matches(condition: &Value, found: &str) -> bool {
     let fold = |text: &str| match condition["ignoreCase"].as_bool() {
         Some(true) => text.to_lowercase(),
         _ => text.to_owned(),
@@ -229,23 +229,23 @@ fn fits(object: &Value, filter: &Value) -> bool {
         };
         found
             .as_str()
-            .is_none_or(|found| text_fits(condition, found))
+            .is_none_or(|found| text_matches(condition, found))
     })
 }
 
 /// Handles an operation on stored objects. Returns `None` for other operations.
-pub(crate) fn serve(state: &mut State, call: &Call) -> Option<Answer> {
+pub(crate) fn serve(state: &mut State, call: &Call) -> Option<HandlerResult> {
     let template = call.operation.template.as_str();
-    let creates = call.operation.method == "POST" && call.operation.answers_with(201);
+    let creates = call.operation.method == "POST" && call.operation.documents_status(201);
     match KINDS.iter().find(|kind| kind.lists.contains(&template)) {
         Some(kind) if creates => return Some(create(state, kind, call)),
-        Some(kind) if !kind.is_single => return Some(list(state, kind, call)),
+        Some(kind) if !kind.is_singleton => return Some(list(state, kind, call)),
         _ => {}
     }
     let (kind, part) = KINDS
         .iter()
         .find_map(|kind| Some((kind, kind.part(template)?)))?;
-    Some(one(state, kind, part, call))
+    Some(handle_item(state, kind, part, call))
 }
 
 /// Whether [`serve`] handles this path template.
@@ -255,7 +255,7 @@ pub(crate) fn serves(template: &str) -> bool {
         .any(|kind| kind.lists.contains(&template) || kind.part(template).is_some())
 }
 
-fn variety(kind: &Kind, template: &str) -> &'static str {
+fn subtype(kind: &Kind, template: &str) -> &'static str {
     let words = ["helm", "pack", "basic", "ecr", "minio", "s3", "oci"];
     let of_kind =
         |word: &&&str| kind.lists.len() > 1 && template.split('/').any(|part| part == **word);
@@ -265,64 +265,66 @@ fn variety(kind: &Kind, template: &str) -> &'static str {
 impl State {
     pub(crate) fn objects_of<'s>(
         &'s self,
-        noun: &'static str,
+        kind_name: &'static str,
     ) -> impl Iterator<Item = &'s Object> + use<'s> {
         self.objects
             .iter()
-            .filter(move |object| object.noun == noun)
+            .filter(move |object| object.kind_name == kind_name)
     }
 }
 
-fn list(state: &State, kind: &Kind, call: &Call) -> Answer {
+fn list(state: &State, kind: &Kind, call: &Call) -> HandlerResult {
     let fits = |object: &Value| {
         let name = call.query("name").filter(|name| !name.is_empty());
         fits(object, &call.body["filter"])
             && name.is_none_or(|name| object["metadata"]["name"] == name)
     };
-    let found = shown(state, kind, call).into_iter().filter(fits);
+    let found = visible_objects(state, kind, call).into_iter().filter(fits);
     call.list(state, found.collect())
 }
 
 /// Returns the API representation of a kind's objects in the request's scope.
-pub(crate) fn listed(state: &State, noun: &str, call: &Call) -> Vec<Value> {
-    let kind = KINDS.iter().find(|kind| kind.noun == noun);
-    kind.map_or_else(Vec::new, |kind| shown(state, kind, call))
+pub(crate) fn listed(state: &State, kind_name: &str, call: &Call) -> Vec<Value> {
+    let kind = KINDS.iter().find(|kind| kind.kind_name == kind_name);
+    kind.map_or_else(Vec::new, |kind| visible_objects(state, kind, call))
 }
 
-fn shown(state: &State, kind: &Kind, call: &Call) -> Vec<Value> {
+fn visible_objects(state: &State, kind: &Kind, call: &Call) -> Vec<Value> {
     let template = call.operation.template.as_str();
-    let variety = variety(kind, template);
+    let subtype = subtype(kind, template);
     let parent = kind.parent.map_or("", |parent| call.id(parent));
     state
-        .objects_of(kind.noun)
+        .objects_of(kind.kind_name)
         .filter(|object| object.parent == parent)
-        .filter(|object| kind.is_tenants || state.shows(call, object.project.as_deref(), true))
         .filter(|object| {
-            let is_oci = ["basic", "ecr"].contains(&object.variety);
-            variety.is_empty() || object.variety == variety || variety == "oci" && is_oci
+            kind.is_tenant_scoped || state.is_in_scope(call, object.project.as_deref(), true)
+        })
+        .filter(|object| {
+            let is_oci = ["basic", "ecr"].contains(&object.subtype);
+            subtype.is_empty() || object.subtype == subtype || subtype == "oci" && is_oci
         })
         .map(|object| object.json(state, kind))
         .collect()
 }
 
-fn create(state: &mut State, kind: &Kind, call: &Call) -> Answer {
+fn create(state: &mut State, kind: &Kind, call: &Call) -> HandlerResult {
     let uid = match text(&call.body["metadata"], "uid") {
-        uid if kind.has_own_uid && !uid.is_empty() => uid.to_owned(),
+        uid if kind.has_client_uid && !uid.is_empty() => uid.to_owned(),
         _ => state.uids.next(),
     };
     let mut object = Object {
-        variety: variety(kind, &call.operation.template),
+        subtype: subtype(kind, &call.operation.template),
         parent: kind.parent.map_or("", |parent| call.id(parent)).to_owned(),
-        project: call.project.clone().filter(|_| !kind.is_tenants),
+        project: call.project.clone().filter(|_| !kind.is_tenant_scoped),
         created_ms: state.now_ms,
         modified_ms: state.now_ms,
         is_builtin: false,
-        ..Object::builtin(kind.noun, uid.clone(), "", json!({}))
+        ..Object::builtin(kind.kind_name, uid.clone(), "", json!({}))
     };
     object.take(&call.body);
-    if kind.is_single && state.objects_of(kind.noun).next().is_some() {
-        let message = format!("A {} already exists", kind.noun);
-        return Err(Refusal::new(409, "SinkAlreadyExists", message));
+    if kind.is_singleton && state.objects_of(kind.kind_name).next().is_some() {
+        let message = format!("A {} already exists", kind.kind_name);
+        return Err(ApiError::new(409, "SinkAlreadyExists", message));
     }
     check(state, kind, call, &mut object)?;
     state.objects.push(object);
@@ -332,18 +334,18 @@ fn create(state: &mut State, kind: &Kind, call: &Call) -> Answer {
 /// Stores an object that a dedicated handler has created.
 pub(crate) fn store(
     state: &mut State,
-    noun: &'static str,
+    kind_name: &'static str,
     call: &Call,
     spec: Value,
-) -> Result<String, Refusal> {
+) -> Result<String, ApiError> {
     let mut object = Object {
         created_ms: state.now_ms,
         modified_ms: state.now_ms,
         is_builtin: false,
-        ..Object::builtin(noun, state.uids.next(), "", spec)
+        ..Object::builtin(kind_name, state.uids.next(), "", spec)
     };
     object.take(&json!({"metadata": call.body["metadata"]}));
-    if let Some(kind) = KINDS.iter().find(|kind| kind.noun == noun) {
+    if let Some(kind) = KINDS.iter().find(|kind| kind.kind_name == kind_name) {
         check(state, kind, call, &mut object)?;
     }
     let uid = object.uid.clone();
@@ -351,54 +353,58 @@ pub(crate) fn store(
     Ok(uid)
 }
 
-fn check(state: &mut State, kind: &Kind, call: &Call, object: &mut Object) -> Result<(), Refusal> {
-    if object.name().is_empty() && !kind.shares_names {
-        return Err(Refusal::invalid("metadata.name: is required"));
+fn check(state: &mut State, kind: &Kind, call: &Call, object: &mut Object) -> Result<(), ApiError> {
+    if object.name().is_empty() && !kind.allows_duplicate_names {
+        return Err(ApiError::invalid("metadata.name: is required"));
     }
     let is_taken = |other: &Object| {
         other.uid != object.uid
             && other.name() == object.name()
             && (&other.parent, &other.project) == (&object.parent, &object.project)
     };
-    if !kind.shares_names && state.objects_of(kind.noun).any(is_taken) {
-        let message = format!("{} with name '{}' already exists", kind.noun, object.name());
-        return Err(Refusal::new(409, "ResourceAlreadyExists", message));
+    if !kind.allows_duplicate_names && state.objects_of(kind.kind_name).any(is_taken) {
+        let message = format!(
+            "{} with name '{}' already exists",
+            kind.kind_name,
+            object.name()
+        );
+        return Err(ApiError::new(409, "ResourceAlreadyExists", message));
     }
     (kind.check)(state, call, object)
 }
 
-fn one(state: &mut State, kind: &Kind, part: &str, call: &Call) -> Answer {
+fn handle_item(state: &mut State, kind: &Kind, part: &str, call: &Call) -> HandlerResult {
     let (uid, method) = (call.id(kind.key), call.operation.method);
     let place = state
         .objects
         .iter()
         .position(|object| {
             // The path for one registry type does not find registries of another type.
-            let is_kind = !["/basic", "/ecr"].contains(&part) || part[1..] == *object.variety;
-            object.noun == kind.noun && (object.uid == uid || uid.is_empty()) && is_kind
+            let is_kind = !["/basic", "/ecr"].contains(&part) || part[1..] == *object.subtype;
+            object.kind_name == kind.kind_name && (object.uid == uid || uid.is_empty()) && is_kind
         })
-        .ok_or_else(|| Refusal::not_found(kind.noun, uid))?;
+        .ok_or_else(|| ApiError::not_found(kind.kind_name, uid))?;
     let mut object = state.objects[place].clone();
     match (method, part) {
-        ("GET", _) => return call.shaped(state, &object.json(state, kind)),
+        ("GET", _) => return call.shaped_reply(state, &object.json(state, kind)),
         ("DELETE", "" | "/basic" | "/ecr") => {
             let users = (kind.users)(state, &object);
             if !users.is_empty() {
-                return Err(Refusal::in_use(kind.noun, object.name(), &users));
+                return Err(ApiError::in_use(kind.kind_name, object.name(), &users));
             }
             state.objects.remove(place);
             let path = &call.url;
             state.documents.retain(|key, _| !key.starts_with(path));
             return Ok(Reply::no_content());
         }
-        ("DELETE", _) => return Err(Refusal::not_found(kind.noun, part)),
+        ("DELETE", _) => return Err(ApiError::not_found(kind.kind_name, part)),
         ("PUT", "" | "/basic" | "/ecr") | (_, "/metadata") => object.take(&call.body),
         // Subresources update a field of the object's `spec`, metadata or status.
         (_, "/default") => {
             for other in state
                 .objects
                 .iter_mut()
-                .filter(|other| other.noun == kind.noun)
+                .filter(|other| other.kind_name == kind.kind_name)
             {
                 other.spec["isDefault"] = (other.uid == uid).into();
             }
@@ -509,7 +515,7 @@ fn document_of(template: &str) -> Option<(&'static str, &'static str, &str)> {
 }
 
 /// Whether tenant and projects each have a document of their own at the same path.
-fn is_of_either(template: &str) -> bool {
+fn is_per_scope(template: &str) -> bool {
     template == "/v1/spectroclusters/upgrade/settings"
 }
 
@@ -519,7 +525,7 @@ pub(crate) fn serves_document(template: &str) -> bool {
 }
 
 /// Handles an operation on a singleton document. Returns `None` for other operations.
-pub(crate) fn serve_document(state: &mut State, call: &Call) -> Option<Answer> {
+pub(crate) fn serve_document(state: &mut State, call: &Call) -> Option<HandlerResult> {
     let (_, first, below) = document_of(&call.operation.template)?;
     let parts = below.split('/').skip(1).count();
     let mut key = call
@@ -532,7 +538,7 @@ pub(crate) fn serve_document(state: &mut State, call: &Call) -> Option<Answer> {
     if let Some(project) = call
         .project
         .as_ref()
-        .filter(|_| is_of_either(&call.operation.template))
+        .filter(|_| is_per_scope(&call.operation.template))
     {
         key.push_str(&format!("?project={project}"));
     }
@@ -547,7 +553,7 @@ impl State {
     }
 }
 
-fn document(state: &mut State, call: &Call, key: &str, first: &str, below: &str) -> Answer {
+fn document(state: &mut State, call: &Call, key: &str, first: &str, below: &str) -> HandlerResult {
     let mut document = state.document(key, first);
     let below = below.trim_start_matches('/');
     let given = call.body.as_object().into_iter().flatten();
@@ -556,7 +562,7 @@ fn document(state: &mut State, call: &Call, key: &str, first: &str, below: &str)
             if let Some(secret) = document.get_mut("clientSecret").filter(|it| **it != "") {
                 *secret = MASK.into();
             }
-            return call.shaped(state, &document);
+            return call.shaped_reply(state, &document);
         }
         // Change a single role binding in the list.
         "POST" | "PATCH" | "DELETE" if key.ends_with("/resourceRoles") => {
@@ -566,7 +572,7 @@ fn document(state: &mut State, call: &Call, key: &str, first: &str, below: &str)
             };
             let known = items(&document["resourceRoles"]);
             if !below.is_empty() && !known.iter().any(|role| role["uid"] == uid.as_str()) {
-                return Err(Refusal::not_found("resourceRole", &uid));
+                return Err(ApiError::not_found("resourceRole", &uid));
             }
             let mut all: Vec<Value> = known.to_vec();
             all.retain(|role| role["uid"] != uid.as_str());
@@ -606,9 +612,9 @@ fn document(state: &mut State, call: &Call, key: &str, first: &str, below: &str)
 }
 
 /// Returns the state of a long-running task, as the Palette console names it.
-pub(crate) fn progress(started_ms: i64, lasts_ms: i64, now_ms: i64) -> &'static str {
+pub(crate) fn progress(started_ms: i64, duration_ms: i64, now_ms: i64) -> &'static str {
     match now_ms - started_ms {
-        passed if passed >= lasts_ms => "Completed",
+        passed if passed >= duration_ms => "Completed",
         passed if passed >= 5_000 => "InProgress",
         _ => "Initiated",
     }
@@ -617,7 +623,7 @@ pub(crate) fn progress(started_ms: i64, lasts_ms: i64, now_ms: i64) -> &'static 
 /// Whether Palette syncs a registry's contents. It skips private Helm registries, and OCI registries without
 /// `isSyncSupported`.
 pub(crate) fn is_synchronised(registry: &Object) -> bool {
-    match registry.variety {
+    match registry.subtype {
         "basic" | "ecr" => registry.spec["isSyncSupported"] == true,
         "helm" => registry.spec["isPrivate"] != true,
         _ => true,

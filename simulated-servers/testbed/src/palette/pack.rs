@@ -3,9 +3,9 @@
 use serde_json::{Value, json};
 
 use super::call::Call;
-use super::object::{MASK, Object, is_synchronised, text_fits};
+use super::object::{MASK, Object, is_synchronised, text_matches};
 use super::profile::Profile;
-use super::reply::{Answer, Refusal, Reply};
+use super::reply::{ApiError, HandlerResult, Reply};
 use super::state::{State, digest, items, text};
 
 /// A layer of a profile.
@@ -31,7 +31,7 @@ pub(crate) struct Manifest {
 }
 
 /// A pack of the catalogue.
-pub(crate) struct Listed {
+pub(crate) struct CatalogEntry {
     pub(crate) name: &'static str,
     display: &'static str,
     pub(crate) layer: &'static str,
@@ -46,8 +46,8 @@ pub(crate) struct Listed {
 pub(crate) const REGISTRY: &str = "Public Repo";
 
 /// Every pack of the registry; those without an add-on type are the core layers of a cluster on MAAS.
-pub(crate) static CATALOGUE: [Listed; 12] = [
-    Listed {
+pub(crate) static CATALOGUE: [CatalogEntry; 12] = [
+    CatalogEntry {
         name: "ubuntu-maas",
         display: "Ubuntu",
         layer: "os",
@@ -55,7 +55,7 @@ pub(crate) static CATALOGUE: [Listed; 12] = [
         tags: &["22.04", "24.04"],
         values: "kubeadmconfig:\n  preKubeadmCommands:\n    - echo \"node is about to join\"\n  postKubeadmCommands: []\n  files: []\n",
     },
-    Listed {
+    CatalogEntry {
         name: "kubernetes",
         display: "Palette eXtended Kubernetes",
         layer: "k8s",
@@ -64,7 +64,7 @@ pub(crate) static CATALOGUE: [Listed; 12] = [
         values: "pack:\n  k8sHardening: true\n  podCIDR: \"10.244.0.0/16\"\n  serviceClusterIpRange: \"10.96.0.0/12\"\n\
                  kubeadmconfig:\n  apiServer:\n    extraArgs:\n      profiling: \"false\"\n  kubeletExtraArgs:\n    read-only-port: \"0\"\n",
     },
-    Listed {
+    CatalogEntry {
         name: "cni-calico",
         display: "Calico",
         layer: "cni",
@@ -72,7 +72,7 @@ pub(crate) static CATALOGUE: [Listed; 12] = [
         tags: &["3.29.4", "3.30.2"],
         values: "pack:\n  namespace: kube-system\nmanifests:\n  calico:\n    encapsulationType: CALICO_IPV4POOL_VXLAN\n",
     },
-    Listed {
+    CatalogEntry {
         name: "cni-cilium-oss",
         display: "Cilium",
         layer: "cni",
@@ -80,7 +80,7 @@ pub(crate) static CATALOGUE: [Listed; 12] = [
         tags: &["1.17.6"],
         values: "pack:\n  namespace: kube-system\ncharts:\n  cilium:\n    ipam:\n      mode: cluster-pool\n",
     },
-    Listed {
+    CatalogEntry {
         name: "csi-rook-ceph-helm",
         display: "Rook Ceph",
         layer: "csi",
@@ -88,7 +88,7 @@ pub(crate) static CATALOGUE: [Listed; 12] = [
         tags: &["1.16.8", "1.17.5"],
         values: "pack:\n  namespace: rook-ceph\ncluster:\n  mon:\n    count: 3\n",
     },
-    Listed {
+    CatalogEntry {
         name: "lb-metallb-helm",
         display: "MetalLB",
         layer: "addon",
@@ -96,7 +96,7 @@ pub(crate) static CATALOGUE: [Listed; 12] = [
         tags: &["0.14.9", "0.15.2"],
         values: "pack:\n  namespace: metallb-system\ncharts:\n  metallb-full:\n    configuration:\n      ipaddresspools: {}\n",
     },
-    Listed {
+    CatalogEntry {
         name: "nginx",
         display: "Nginx",
         layer: "addon",
@@ -104,7 +104,7 @@ pub(crate) static CATALOGUE: [Listed; 12] = [
         tags: &["1.12.3", "1.13.1"],
         values: "pack:\n  namespace: nginx\ncharts:\n  ingress-nginx:\n    controller:\n      replicaCount: 2\n",
     },
-    Listed {
+    CatalogEntry {
         name: "prometheus-operator",
         display: "Prometheus - Grafana",
         layer: "addon",
@@ -112,7 +112,7 @@ pub(crate) static CATALOGUE: [Listed; 12] = [
         tags: &["75.9.0"],
         values: "pack:\n  namespace: monitoring\ncharts:\n  kube-prometheus-stack:\n    grafana:\n      enabled: true\n",
     },
-    Listed {
+    CatalogEntry {
         name: "k8s-dashboard",
         display: "Kubernetes Dashboard",
         layer: "addon",
@@ -120,7 +120,7 @@ pub(crate) static CATALOGUE: [Listed; 12] = [
         tags: &["7.13.0"],
         values: "pack:\n  namespace: kubernetes-dashboard\ncharts:\n  kubernetes-dashboard: {}\n",
     },
-    Listed {
+    CatalogEntry {
         name: "kubernetes-rke2",
         display: "RKE2",
         layer: "k8s",
@@ -128,7 +128,7 @@ pub(crate) static CATALOGUE: [Listed; 12] = [
         tags: &["1.32.8"],
         values: "pack:\n  podCIDR: \"10.244.0.0/16\"\n  serviceClusterIpRange: \"10.96.0.0/12\"\n",
     },
-    Listed {
+    CatalogEntry {
         name: "edge-native-byoi",
         display: "BYOS Edge OS",
         layer: "os",
@@ -136,7 +136,7 @@ pub(crate) static CATALOGUE: [Listed; 12] = [
         tags: &["2.1.0"],
         values: "pack:\n  content:\n    images: []\noptions:\n  system.uri: \"\"\n",
     },
-    Listed {
+    CatalogEntry {
         name: "edge-k3s",
         display: "Palette Optimized K3s",
         layer: "k8s",
@@ -160,7 +160,7 @@ pub(crate) fn uid_of(name: &str) -> String {
     format!("{}{}", digest(name), &digest(&format!("{name}."))[..8])
 }
 
-impl Listed {
+impl CatalogEntry {
     /// Returns one version of the pack as a profile layer.
     pub(crate) fn pack(&self, tag: &str) -> Pack {
         Pack {
@@ -177,7 +177,7 @@ impl Listed {
 }
 
 /// A pack as a registry offers it.
-struct Offer<'s> {
+struct RegistryPack<'s> {
     /// Its versions as layers, the oldest first.
     versions: Vec<Pack>,
     display: &'s str,
@@ -188,11 +188,11 @@ struct Offer<'s> {
 
 impl State {
     /// Returns the available packs: the catalog, plus `added_packs` for each synced registry that a client has added.
-    fn offers(&self) -> Vec<Offer<'_>> {
+    fn offers(&self) -> Vec<RegistryPack<'_>> {
         let mut offers = Vec::new();
         for registry in self.objects_of("registry") {
             if registry.is_builtin {
-                offers.extend(CATALOGUE.iter().map(|listed| Offer {
+                offers.extend(CATALOGUE.iter().map(|listed| RegistryPack {
                     versions: listed.tags.iter().map(|tag| listed.pack(tag)).collect(),
                     display: listed.display,
                     addon: listed.addon,
@@ -200,12 +200,17 @@ impl State {
                     registry,
                 }));
             } else if is_synchronised(registry) {
-                offers.extend(self.added_packs.iter().map(|(name, tags)| Offer {
-                    versions: tags.iter().map(|tag| added(registry, name, tag)).collect(),
-                    display: name,
-                    addon: "",
-                    clouds: &["all"],
-                    registry,
+                offers.extend(self.added_packs.iter().map(|(name, tags)| {
+                    RegistryPack {
+                        versions: tags
+                            .iter()
+                            .map(|tag| custom_pack(registry, name, tag))
+                            .collect(),
+                        display: name,
+                        addon: "",
+                        clouds: &["all"],
+                        registry,
+                    }
                 }));
             }
         }
@@ -214,8 +219,8 @@ impl State {
 }
 
 /// A version of a pack or chart in a registry that a request has added.
-fn added(registry: &Object, name: &str, tag: &str) -> Pack {
-    let kind = match registry.variety {
+fn custom_pack(registry: &Object, name: &str, tag: &str) -> Pack {
+    let kind = match registry.subtype {
         "helm" => "helm",
         "pack" => "spectro",
         _ => "oci",
@@ -232,7 +237,7 @@ fn added(registry: &Object, name: &str, tag: &str) -> Pack {
     }
 }
 
-impl Offer<'_> {
+impl RegistryPack<'_> {
     fn name(&self) -> &str {
         self.versions.first().map_or("", |pack| &pack.name)
     }
@@ -287,7 +292,7 @@ impl Offer<'_> {
 
 impl Pack {
     /// Parses a pack from a request, with defaults from its registry. `place` is the field path for errors.
-    pub(crate) fn read(state: &State, wanted: &Value, place: &str) -> Result<Self, Refusal> {
+    pub(crate) fn read(state: &State, wanted: &Value, place: &str) -> Result<Self, ApiError> {
         let name = text(wanted, "name");
         let kind = match text(wanted, "type") {
             "" => "spectro",
@@ -319,7 +324,7 @@ impl Pack {
                     pack.tag,
                     tags.join(", ")
                 );
-                Refusal::forbidden_by_rule("InvalidPackVersion", message)
+                ApiError::forbidden_by_rule("InvalidPackVersion", message)
             })?;
             pack = Self {
                 name: pack.name,
@@ -328,7 +333,7 @@ impl Pack {
             };
         } else if kind == "spectro" {
             let message = format!("{place}.name: no registry has a pack '{name}'");
-            return Err(Refusal::forbidden_by_rule("PackNotSupported", message));
+            return Err(ApiError::forbidden_by_rule("PackNotSupported", message));
         } else if pack.uid.is_empty() {
             pack.uid = uid_of(&format!("pack/{}/{name}/{}", pack.registry_uid, pack.tag));
         }
@@ -427,7 +432,7 @@ impl Manifest {
 }
 
 /// `GET /v1/packs`
-pub(crate) fn list(state: &State, call: &Call) -> Answer {
+pub(crate) fn list(state: &State, call: &Call) -> HandlerResult {
     let offers = state.offers();
     let all = offers.iter().flat_map(|offer| {
         let versions = offer.versions.iter();
@@ -437,7 +442,7 @@ pub(crate) fn list(state: &State, call: &Call) -> Answer {
 }
 
 /// `POST /v1/packs/search`: lists a pack once, even if several registries have it.
-pub(crate) fn search(state: &State, call: &Call) -> Answer {
+pub(crate) fn search(state: &State, call: &Call) -> HandlerResult {
     let filter = &call.body["filter"];
     let is_one_of = |name: &str, found: &str| {
         let wanted = items(&filter[name]);
@@ -451,8 +456,8 @@ pub(crate) fn search(state: &State, call: &Call) -> Answer {
         let Some(latest) = offer.versions.last() else {
             continue;
         };
-        let fits = text_fits(&filter["name"], &latest.name)
-            && text_fits(&filter["displayName"], offer.display)
+        let fits = text_matches(&filter["name"], &latest.name)
+            && text_matches(&filter["displayName"], offer.display)
             && is_one_of("layer", &latest.layer)
             && is_one_of("type", &latest.kind)
             && (offer.clouds.iter())
@@ -478,25 +483,25 @@ pub(crate) fn search(state: &State, call: &Call) -> Answer {
 }
 
 /// `GET /v1/packs/{packName}/registries/{registryUid}`
-pub(crate) fn of_registry(state: &State, call: &Call) -> Answer {
+pub(crate) fn of_registry(state: &State, call: &Call) -> HandlerResult {
     let (name, registry) = (call.id("packName"), call.id("registryUid"));
     let mut offers = state.offers().into_iter();
     let found = offers.find(|offer| offer.registry.uid == registry && offer.name() == name);
     let found = found.ok_or_else(|| {
-        let mut refusal = Refusal::not_found("pack", name);
+        let mut api_error = ApiError::not_found("pack", name);
         let added = state.objects_of("registry").filter(|it| !it.is_builtin);
         if added.into_iter().any(|it| it.uid == registry) {
-            refusal.message += &format!(
+            api_error.message += &format!(
                 ". To simulate a pack from your own registry, send PUT /_testbed/palette {{\"packs\": {{\"{name}\": [\"1.0.0\"]}}}}"
             );
         }
-        refusal
+        api_error
     })?;
-    call.shaped(state, &found.tags_json(&found.versions))
+    call.shaped_reply(state, &found.tags_json(&found.versions))
 }
 
 /// Returns the `v1PackTagEntity` for one version's UID. Packs in a private registry are found once a profile uses them.
-fn version(state: &State, uid: &str) -> Result<Value, Refusal> {
+fn version(state: &State, uid: &str) -> Result<Value, ApiError> {
     let offers = state.offers();
     let with_uid = |pack: &&Pack| pack.uid == uid;
     let mut offered = offers.iter().filter_map(|offer| {
@@ -504,10 +509,10 @@ fn version(state: &State, uid: &str) -> Result<Value, Refusal> {
         Some(offer.tags_json(std::slice::from_ref(pack)))
     });
     let taken = || {
-        let mut packs = state.profiles.iter().flat_map(Profile::work);
+        let mut packs = state.profiles.iter().flat_map(Profile::current_packs);
         let pack = packs.find(with_uid)?;
         let mut registries = state.objects_of("registry");
-        let offer = Offer {
+        let offer = RegistryPack {
             versions: vec![pack.clone()],
             display: &pack.name,
             addon: "",
@@ -517,16 +522,16 @@ fn version(state: &State, uid: &str) -> Result<Value, Refusal> {
         Some(offer.tags_json(&offer.versions))
     };
     let found = offered.next().or_else(taken);
-    found.ok_or_else(|| Refusal::not_found("pack", uid))
+    found.ok_or_else(|| ApiError::not_found("pack", uid))
 }
 
 /// `GET /v1/packs/{uid}`
-pub(crate) fn read(state: &State, call: &Call) -> Answer {
-    call.shaped(state, &version(state, call.id("uid"))?)
+pub(crate) fn read(state: &State, call: &Call) -> HandlerResult {
+    call.shaped_reply(state, &version(state, call.id("uid"))?)
 }
 
 /// `GET /v1/packs/{uid}/readme`
-pub(crate) fn readme(state: &State, call: &Call) -> Answer {
+pub(crate) fn readme(state: &State, call: &Call) -> HandlerResult {
     let version = version(state, call.id("uid"))?;
     Ok(Reply::ok(
         json!({"readme": version["packValues"][0]["readme"]}),

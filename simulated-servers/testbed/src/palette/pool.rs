@@ -5,13 +5,13 @@ use lifecycle_core::{Pct, PoolRole, PoolSpec, Strategy, Taint, Version};
 use serde_json::{Map, Value, json};
 
 use super::call::Call;
-use super::cluster::{Cluster, HEARS_AFTER_MS};
+use super::cluster::{AGENT_SYNC_DELAY_MS, Cluster};
 use super::edge_host;
 use super::gateway;
 use super::health_check::HealthCheck;
 use super::node::Node;
 use super::profile::Profile;
-use super::reply::{Answer, Refusal, Reply};
+use super::reply::{ApiError, HandlerResult, Reply};
 use super::rules::GatewayResize;
 use super::state::{State, digest, items, text};
 
@@ -29,10 +29,10 @@ pub(crate) struct Pool {
 
 impl Pool {
     /// Parses a pool from a request. `place` is the field path for errors.
-    pub(crate) fn read(body: &Value, place: &str) -> Result<Self, Refusal> {
+    pub(crate) fn read(body: &Value, place: &str) -> Result<Self, ApiError> {
         let (config, cloud) = (&body["poolConfig"], &body["cloudConfig"]);
         let wrong = |message: String| {
-            Refusal::new(400, "InvalidMachinePoolConfig", format!("{place}{message}"))
+            ApiError::new(400, "InvalidMachinePoolConfig", format!("{place}{message}"))
         };
         if config.is_null() {
             return Err(wrong("poolConfig: is required".to_owned()));
@@ -93,7 +93,7 @@ impl Pool {
             )));
         }
         if pool.number("minCPU") == 0 && pool.edge_hosts().is_empty() {
-            return Err(Refusal::new(
+            return Err(ApiError::new(
                 400,
                 "MachinePoolWithMinCpuRequired",
                 format!("{place}cloudConfig.instanceType.minCPU: must be at least 1"),
@@ -175,7 +175,7 @@ impl Pool {
     }
 
     /// Whether the control plane nodes also run workloads.
-    pub(crate) fn takes_workloads(&self) -> bool {
+    pub(crate) fn runs_workloads(&self) -> bool {
         self.config["useControlPlaneAsWorker"] == true
     }
 
@@ -292,7 +292,7 @@ impl Pool {
         spec.inplace_revision = Some(digest(
             &json!([self.config["additionalLabels"], self.config["taints"]]).to_string(),
         ));
-        spec.allow_workloads = self.is_control_plane && self.takes_workloads();
+        spec.allow_workloads = self.is_control_plane && self.runs_workloads();
         spec
     }
 
@@ -300,7 +300,7 @@ impl Pool {
     fn json(&self, state: &State) -> Value {
         let mut json = json!({
             "name": self.name, "size": self.size, "isControlPlane": self.is_control_plane,
-            "useControlPlaneAsWorker": self.takes_workloads(), "useLxdVm": self.is_virtual(),
+            "useControlPlaneAsWorker": self.runs_workloads(), "useLxdVm": self.is_virtual(),
             "instanceType": self.cloud["instanceType"], "resourcePool": text(&self.cloud, "resourcePool"),
             "machinePoolProperties": {"archType": self.arch()}, "hosts": edge_host::of_pool(state, self),
         });
@@ -350,8 +350,8 @@ impl Pool {
 }
 
 /// Checks the pools of one cluster together.
-pub(crate) fn check_all(state: &State, cluster: &str, pools: &[Pool]) -> Result<(), Refusal> {
-    let wrong = |message: String| Err(Refusal::new(400, "InvalidMachinePoolConfig", message));
+pub(crate) fn check_all(state: &State, cluster: &str, pools: &[Pool]) -> Result<(), ApiError> {
+    let wrong = |message: String| Err(ApiError::new(400, "InvalidMachinePoolConfig", message));
     let control_planes = pools.iter().filter(|pool| pool.is_control_plane).count();
     if control_planes != 1 {
         return wrong(format!(
@@ -370,7 +370,7 @@ pub(crate) fn check_all(state: &State, cluster: &str, pools: &[Pool]) -> Result<
 }
 
 /// `GET /v1/cloudconfigs/maas/{configUid}` and its `edge-native` equivalent
-pub(crate) fn cloud_config(state: &State, call: &Call) -> Answer {
+pub(crate) fn cloud_config(state: &State, call: &Call) -> HandlerResult {
     let cluster = state.cluster_of_config(call.id("configUid"))?;
     let account = state
         .account(&cluster.account_uid)
@@ -385,27 +385,27 @@ pub(crate) fn cloud_config(state: &State, call: &Call) -> Answer {
         },
         "status": {"conditions": [], "isAddonLayer": false, "useCapiImage": false},
     });
-    call.shaped(state, &config)
+    call.shaped_reply(state, &config)
 }
 
 /// `PUT /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}`
-pub(crate) fn update(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn update(state: &mut State, call: &Call) -> HandlerResult {
     let (now_ms, rules) = (state.now_ms, state.rules);
     let cluster = state.cluster_of_config(call.id("configUid"))?;
-    cluster.must_take_changes()?;
+    cluster.ensure_updatable()?;
     if cluster.is_gateway && rules.gateway_resize == GatewayResize::CloudConfig {
         let message = "To resize a gateway, update its cloud configuration";
-        return Err(Refusal::forbidden_by_rule("OperationForbidden", message));
+        return Err(ApiError::forbidden_by_rule("OperationForbidden", message));
     }
     let name = call.id("machinePoolName");
     let Some(at) = cluster.pools.iter().position(|pool| pool.name == name) else {
-        return Err(Refusal::not_found("machinepool", name));
+        return Err(ApiError::not_found("machinepool", name));
     };
     let mut fresh = Pool::read(&call.body, "")?;
     let old = &cluster.pools[at];
     fresh.held = old.held.clone().filter(|_| fresh.skips_upgrades());
     if fresh.name != old.name || fresh.is_control_plane != old.is_control_plane {
-        return Err(Refusal::new(
+        return Err(ApiError::new(
             400,
             "InvalidMachinePoolConfig",
             "poolConfig: name and isControlPlane cannot be changed",
@@ -418,7 +418,7 @@ pub(crate) fn update(state: &mut State, call: &Call) -> Answer {
             "poolConfig.size: the control plane cannot be scaled down from {} to {}",
             old.size, fresh.size
         );
-        return Err(Refusal::new(400, "InvalidMachinePoolConfig", message));
+        return Err(ApiError::new(400, "InvalidMachinePoolConfig", message));
     }
     let is_changed = fresh.template() != old.template();
     let (cluster_uid, mut pools) = (cluster.uid.clone(), cluster.pools.clone());
@@ -428,7 +428,7 @@ pub(crate) fn update(state: &mut State, call: &Call) -> Answer {
         let of_pool = |node: &&mut Node| node.cluster == cluster_uid && node.pool == fresh.name;
         for node in state.nodes.iter_mut().filter(of_pool) {
             if !fresh.lists_host(&node.system_id) {
-                node.revision = Some(Node::UNWANTED.to_owned());
+                node.revision = Some(Node::REPLACE_REVISION.to_owned());
             }
         }
     }
@@ -446,15 +446,15 @@ pub(crate) fn update(state: &mut State, call: &Call) -> Answer {
     );
     cluster.pools = pools;
     cluster.modified_ms = now_ms;
-    cluster.is_asleep = false;
+    cluster.is_dormant = false;
     Ok(Reply::no_content())
 }
 
 /// `POST /v1/cloudconfigs/maas/{configUid}/machinePools`
-pub(crate) fn create(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn create(state: &mut State, call: &Call) -> HandlerResult {
     let now_ms = state.now_ms;
     let cluster = state.cluster_of_config(call.id("configUid"))?;
-    cluster.must_take_changes()?;
+    cluster.ensure_updatable()?;
     let (cluster_uid, mut pools) = (cluster.uid.clone(), cluster.pools.clone());
     pools.push(Pool::read(&call.body, "")?);
     check_all(state, &cluster_uid, &pools)?;
@@ -466,17 +466,17 @@ pub(crate) fn create(state: &mut State, call: &Call) -> Answer {
 }
 
 /// `DELETE /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}`: drains and releases the pool's nodes.
-pub(crate) fn delete(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn delete(state: &mut State, call: &Call) -> HandlerResult {
     let now_ms = state.now_ms;
     let cluster_uid = state.cluster_of_config(call.id("configUid"))?.uid.clone();
     let cluster = state.cluster_mut(&cluster_uid)?;
-    cluster.must_take_changes()?;
+    cluster.ensure_updatable()?;
     let name = call.id("machinePoolName");
     let found = cluster.pools.iter().find(|pool| pool.name == name);
-    let pool = found.ok_or_else(|| Refusal::not_found("machinepool", name))?;
+    let pool = found.ok_or_else(|| ApiError::not_found("machinepool", name))?;
     if pool.is_control_plane {
         let message = format!("machine pool '{name}' is the control plane and cannot be deleted");
-        return Err(Refusal::forbidden_by_rule(
+        return Err(ApiError::forbidden_by_rule(
             "InvalidMachinePoolConfig",
             message,
         ));
@@ -489,15 +489,15 @@ pub(crate) fn delete(state: &mut State, call: &Call) -> Answer {
 }
 
 /// `PUT /v1/cloudconfigs/maas/{configUid}/clusterConfig`: changing the SSH keys or NTP servers replaces every node.
-pub(crate) fn update_config(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn update_config(state: &mut State, call: &Call) -> HandlerResult {
     let now_ms = state.now_ms;
     let cluster_uid = state.cluster_of_config(call.id("configUid"))?.uid.clone();
     let cluster = state.cluster_mut(&cluster_uid)?;
-    cluster.must_take_changes()?;
+    cluster.ensure_updatable()?;
     let fresh = &call.body["clusterConfig"];
     if fresh["domain"] != cluster.cloud_config["domain"] {
         let message = "clusterConfig.domain: the DNS domain of a cluster cannot be changed";
-        return Err(Refusal::forbidden_by_rule(
+        return Err(ApiError::forbidden_by_rule(
             "ClusterUpdateNotAllowed",
             message,
         ));
@@ -514,7 +514,7 @@ pub(crate) fn update_config(state: &mut State, call: &Call) -> Answer {
     if revision(cluster) != old {
         let why = "SSH keys or time servers changed: all nodes are replaced".to_owned();
         cluster.upgrades.push((now_ms, why));
-        cluster.hears_ms = now_ms + HEARS_AFTER_MS;
+        cluster.agent_sync_ms = now_ms + AGENT_SYNC_DELAY_MS;
     }
     Ok(Reply::no_content())
 }

@@ -4,7 +4,7 @@ use serde_json::{Map, Value, json};
 
 use super::cluster::Cluster;
 use super::pack::{CATALOGUE, Pack};
-use super::reply::Refusal;
+use super::reply::ApiError;
 use super::state::{State, text};
 use super::tenant::Uids;
 
@@ -74,7 +74,7 @@ impl Profile {
     }
 
     /// Publishes the profile with the next Kubernetes version.
-    pub(crate) fn renew_kubernetes(&mut self) {
+    pub(crate) fn upgrade_kubernetes(&mut self) {
         let listed = CATALOGUE.iter().find(|listed| listed.layer == "k8s");
         let pack = self.packs.iter_mut().find(|pack| pack.layer == "k8s");
         if let (Some(listed), Some(pack)) = (listed, pack) {
@@ -197,12 +197,12 @@ impl Profile {
     }
 
     /// Returns the draft's packs, or the published packs if there is no draft.
-    pub(crate) fn work(&self) -> &[Pack] {
+    pub(crate) fn current_packs(&self) -> &[Pack] {
         self.draft.as_deref().unwrap_or(&self.packs)
     }
 
     /// Rejects a set of packs that is invalid for the profile type.
-    pub(crate) fn check_layers(&self, packs: &[Pack]) -> Result<(), Refusal> {
+    pub(crate) fn check_layers(&self, packs: &[Pack]) -> Result<(), ApiError> {
         check_layers(&self.kind, packs)
     }
 
@@ -222,7 +222,7 @@ impl Profile {
     /// Returns the profile in the import format.
     pub(super) fn export(&self) -> Value {
         let packs: Vec<Value> = self
-            .work()
+            .current_packs()
             .iter()
             .map(|pack| {
                 let manifests = pack.manifests.iter();
@@ -243,8 +243,8 @@ impl Profile {
 }
 
 /// Rejects a set of packs that is invalid for the profile type.
-pub(super) fn check_layers(kind: &str, packs: &[Pack]) -> Result<(), Refusal> {
-    let wrong = |code, message: String| Err(Refusal::forbidden_by_rule(code, message));
+pub(super) fn check_layers(kind: &str, packs: &[Pack]) -> Result<(), ApiError> {
+    let wrong = |code, message: String| Err(ApiError::forbidden_by_rule(code, message));
     for (at, pack) in packs.iter().enumerate() {
         if packs[..at].iter().any(|other| other.name == pack.name) {
             return wrong(
@@ -316,7 +316,7 @@ pub(crate) fn check_variables(
     profile: &Profile,
     given: &[Value],
     place: &str,
-) -> Result<(), Refusal> {
+) -> Result<(), ApiError> {
     let named = |name: &Value| given.iter().find(|it| it["name"] == *name);
     for definition in &profile.definitions {
         let value = named(&definition["name"]).map_or("", |it| text(it, "value"));
@@ -326,7 +326,7 @@ pub(crate) fn check_variables(
                 "{place}.variables: '{}' needs a value",
                 text(definition, "name")
             );
-            return Err(Refusal::forbidden_by_rule(
+            return Err(ApiError::forbidden_by_rule(
                 "ClusterProfileVariableRequired",
                 message,
             ));

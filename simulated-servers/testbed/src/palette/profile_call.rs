@@ -3,18 +3,18 @@
 use serde_json::{Value, json};
 
 use super::call::Call;
-use super::object::text_fits;
+use super::object::text_matches;
 use super::pack::Pack;
 use super::profile::{Profile, check_layers};
-use super::reply::{Answer, Refusal, Reply};
+use super::reply::{ApiError, HandlerResult, Reply};
 use super::state::{State, items, text};
 
 /// Rejects an invalid version, or a version that already exists.
-fn check_version(state: &State, call: &Call, name: &str, version: &str) -> Result<(), Refusal> {
+fn check_version(state: &State, call: &Call, name: &str, version: &str) -> Result<(), ApiError> {
     let core = version.split(['-', '+']).next().unwrap_or_default();
     if core.parse::<lifecycle_core::Version>().is_err() {
         let message = format!("spec.version: '{version}' is not a version such as 1.0.0");
-        return Err(Refusal::forbidden_by_rule("VersionParseFailure", message));
+        return Err(ApiError::forbidden_by_rule("VersionParseFailure", message));
     }
     let is_taken = |profile: &Profile| {
         (profile.name.as_str(), profile.version.as_str()) == (name, version)
@@ -22,12 +22,12 @@ fn check_version(state: &State, call: &Call, name: &str, version: &str) -> Resul
     };
     if state.profiles.iter().any(is_taken) {
         let message = format!("Cluster profile '{name}' with version '{version}' already exists");
-        return Err(Refusal::new(409, "ClusterProfileAlreadyExists", message));
+        return Err(ApiError::new(409, "ClusterProfileAlreadyExists", message));
     }
     Ok(())
 }
 
-fn packs_of(state: &State, template: &Value) -> Result<Vec<Pack>, Refusal> {
+fn packs_of(state: &State, template: &Value) -> Result<Vec<Pack>, ApiError> {
     let packs = items(&template["packs"]).iter().enumerate();
     packs
         .map(|(at, pack)| Pack::read(state, pack, &format!("spec.template.packs[{at}]")))
@@ -42,11 +42,11 @@ fn version_of(spec: &Value) -> &str {
 }
 
 /// Builds a profile from a `v1ClusterProfileEntity` or from the similar import format.
-fn make(state: &mut State, call: &Call, wanted: &Value) -> Result<Profile, Refusal> {
+fn build_profile(state: &mut State, call: &Call, wanted: &Value) -> Result<Profile, ApiError> {
     let (metadata, spec) = (&wanted["metadata"], &wanted["spec"]);
     let name = text(metadata, "name");
     if name.is_empty() {
-        return Err(Refusal::invalid("metadata.name: is required"));
+        return Err(ApiError::invalid("metadata.name: is required"));
     }
     check_version(state, call, name, version_of(spec))?;
     let kind = match text(&spec["template"], "type") {
@@ -58,7 +58,7 @@ fn make(state: &mut State, call: &Call, wanted: &Value) -> Result<Profile, Refus
         let message = format!(
             "spec.template.cloudType: profiles for '{cloud}' are not simulated, only for 'maas' and 'edge-native'"
         );
-        return Err(Refusal::invalid(message));
+        return Err(ApiError::invalid(message));
     }
     let packs = packs_of(state, &spec["template"])?;
     check_layers(kind, &packs)?;
@@ -78,8 +78,8 @@ fn make(state: &mut State, call: &Call, wanted: &Value) -> Result<Profile, Refus
     })
 }
 
-fn add(state: &mut State, call: &Call, wanted: &Value) -> Answer {
-    let mut profile = make(state, call, wanted)?;
+fn add(state: &mut State, call: &Call, wanted: &Value) -> HandlerResult {
+    let mut profile = build_profile(state, call, wanted)?;
     if call.flag("publish") {
         profile.publish();
     }
@@ -89,26 +89,26 @@ fn add(state: &mut State, call: &Call, wanted: &Value) -> Answer {
 }
 
 /// `POST /v1/clusterprofiles` and `…/import`
-pub(crate) fn create(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn create(state: &mut State, call: &Call) -> HandlerResult {
     add(state, call, &call.body)
 }
 
 /// `POST /v1/clusterprofiles/import/file`: YAML or JSON in a form.
-pub(crate) fn import_file(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn import_file(state: &mut State, call: &Call) -> HandlerResult {
     let content = text(&call.body, "importFile");
     let wanted = super::yaml::read(content)
-        .ok_or_else(|| Refusal::invalid("importFile: is neither YAML nor JSON"))?;
+        .ok_or_else(|| ApiError::invalid("importFile: is neither YAML nor JSON"))?;
     add(state, call, &wanted)
 }
 
 /// `POST /v1/clusterprofiles/import/validate`: validates like `create`, but stores nothing.
-pub(crate) fn validate_import(state: &mut State, call: &Call) -> Answer {
-    make(state, call, &call.body)?;
-    call.shaped(state, &call.body)
+pub(crate) fn validate_import(state: &mut State, call: &Call) -> HandlerResult {
+    build_profile(state, call, &call.body)?;
+    call.shaped_reply(state, &call.body)
 }
 
 /// `GET /v1/clusterprofiles/validate/name` and `POST …/{uid}/clone/validate`
-pub(crate) fn validate_name(state: &State, call: &Call) -> Answer {
+pub(crate) fn validate_name(state: &State, call: &Call) -> HandlerResult {
     let given = |name: &str| call.query(name).unwrap_or_else(|| text(&call.body, name));
     let version = match given("version") {
         "" => "1.0.0",
@@ -119,23 +119,23 @@ pub(crate) fn validate_name(state: &State, call: &Call) -> Answer {
 }
 
 /// `POST /v1/clusterprofiles/validate/packs` and `…/{uid}/validate/packs`
-pub(crate) fn validate_packs(state: &State, call: &Call) -> Answer {
+pub(crate) fn validate_packs(state: &State, call: &Call) -> HandlerResult {
     let mut results = Vec::new();
-    let mut add = |name: &str, refusal: &Refusal| {
-        let error = json!({"code": refusal.word(), "message": refusal.message});
+    let mut add = |name: &str, api_error: &ApiError| {
+        let error = json!({"code": api_error.word(), "message": api_error.message});
         results.push(json!({"name": name, "displayName": name, "errors": [error]}));
     };
     let mut packs = Vec::new();
     for (at, wanted) in items(&call.body["packs"]).iter().enumerate() {
         match Pack::read(state, wanted, &format!("packs[{at}]")) {
             Ok(pack) => packs.push(pack),
-            Err(refusal) => add(text(wanted, "name"), &refusal),
+            Err(api_error) => add(text(wanted, "name"), &api_error),
         }
     }
-    if let Err(refusal) = check_layers(text(&call.body, "type"), &packs) {
-        add("", &refusal);
+    if let Err(api_error) = check_layers(text(&call.body, "type"), &packs) {
+        add("", &api_error);
     }
-    call.shaped(state, &json!({"packs": {"results": results}}))
+    call.shaped_reply(state, &json!({"packs": {"results": results}}))
 }
 
 impl State {
@@ -145,19 +145,19 @@ impl State {
             .profiles
             .iter()
             .filter(|profile| profile.kind != "system");
-        profiles.filter(|profile| self.shows(call, profile.project.as_deref(), true))
+        profiles.filter(|profile| self.is_in_scope(call, profile.project.as_deref(), true))
     }
 
-    pub(crate) fn profile_mut(&mut self, uid: &str) -> Result<&mut Profile, Refusal> {
+    pub(crate) fn profile_mut(&mut self, uid: &str) -> Result<&mut Profile, ApiError> {
         let now_ms = self.now_ms;
         let found = self.profiles.iter_mut().find(|profile| profile.uid == uid);
-        let profile = found.ok_or_else(|| Refusal::not_found("clusterprofile", uid))?;
+        let profile = found.ok_or_else(|| ApiError::not_found("clusterprofile", uid))?;
         if profile.kind == "system" {
             let message = format!(
                 "Cluster profile '{}' belongs to the system and cannot be changed",
                 profile.name
             );
-            return Err(Refusal::forbidden_by_rule("OperationForbidden", message));
+            return Err(ApiError::forbidden_by_rule("OperationForbidden", message));
         }
         profile.modified_ms = now_ms;
         Ok(profile)
@@ -165,7 +165,7 @@ impl State {
 }
 
 /// `GET /v1/dashboard/clusterprofiles/metadata`
-pub(crate) fn metadata(state: &State, call: &Call) -> Answer {
+pub(crate) fn metadata(state: &State, call: &Call) -> HandlerResult {
     let brief = |profile: &Profile| {
         json!({
             "metadata": {"name": profile.name, "uid": profile.uid},
@@ -177,13 +177,13 @@ pub(crate) fn metadata(state: &State, call: &Call) -> Answer {
 }
 
 /// `POST /v1/dashboard/clusterprofiles`
-pub(crate) fn search(state: &State, call: &Call) -> Answer {
+pub(crate) fn search(state: &State, call: &Call) -> HandlerResult {
     let filter = &call.body["filter"];
     let kinds = items(&filter["profileType"]);
     let scope = filter["scope"].as_str();
     let found = state.profiles_for(call).filter(|profile| {
-        text_fits(&filter["profileName"], &profile.name)
-            && text_fits(&filter["version"], &profile.version)
+        text_matches(&filter["profileName"], &profile.name)
+            && text_matches(&filter["version"], &profile.version)
             && (kinds.is_empty() || kinds.iter().any(|kind| *kind == profile.kind))
             && scope.is_none_or(|scope| scope == profile.scope())
     });
@@ -192,17 +192,17 @@ pub(crate) fn search(state: &State, call: &Call) -> Answer {
 }
 
 /// `GET /v1/dashboard/clusterprofiles/{uid}`
-pub(crate) fn summary(state: &State, call: &Call) -> Answer {
-    call.shaped(state, &state.profile(call.id("uid"))?.summary(state))
+pub(crate) fn summary(state: &State, call: &Call) -> HandlerResult {
+    call.shaped_reply(state, &state.profile(call.id("uid"))?.summary(state))
 }
 
 /// `GET /v1/clusterprofiles/{uid}`
-pub(crate) fn read(state: &State, call: &Call) -> Answer {
+pub(crate) fn read(state: &State, call: &Call) -> HandlerResult {
     Ok(Reply::ok(state.profile(call.id("uid"))?.json(state)))
 }
 
 /// `PUT /v1/clusterprofiles/{uid}`: updates the draft, even if the version is published.
-pub(crate) fn update(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn update(state: &mut State, call: &Call) -> HandlerResult {
     let uid = call.id("uid");
     let known = state.profile(uid)?;
     let (kind, name) = (known.kind.clone(), known.name.clone());
@@ -222,7 +222,7 @@ pub(crate) fn update(state: &mut State, call: &Call) -> Answer {
 }
 
 /// `PATCH /v1/clusterprofiles/{uid}/metadata`
-pub(crate) fn update_metadata(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn update_metadata(state: &mut State, call: &Call) -> HandlerResult {
     let (metadata, version) = (&call.body["metadata"], text(&call.body["spec"], "version"));
     let known = state.profile(call.id("uid"))?;
     let name = match text(metadata, "name") {
@@ -244,18 +244,18 @@ pub(crate) fn update_metadata(state: &mut State, call: &Call) -> Answer {
 }
 
 /// `PATCH /v1/clusterprofiles/{uid}/publish`
-pub(crate) fn publish(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn publish(state: &mut State, call: &Call) -> HandlerResult {
     state.profile_mut(call.id("uid"))?.publish();
     Ok(Reply::no_content())
 }
 
 /// `DELETE /v1/clusterprofiles/{uid}`
-pub(crate) fn delete(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn delete(state: &mut State, call: &Call) -> HandlerResult {
     remove(state, call.id("uid"))?;
     Ok(Reply::no_content())
 }
 
-fn remove(state: &mut State, uid: &str) -> Result<(), Refusal> {
+fn remove(state: &mut State, uid: &str) -> Result<(), ApiError> {
     let name = state.profile_mut(uid)?.name.clone();
     let users: Vec<String> = state
         .profile(uid)?
@@ -263,21 +263,21 @@ fn remove(state: &mut State, uid: &str) -> Result<(), Refusal> {
         .map(|cluster| format!("cluster '{}'", cluster.name))
         .collect();
     if !users.is_empty() {
-        return Err(Refusal::in_use("Cluster profile", &name, &users));
+        return Err(ApiError::in_use("Cluster profile", &name, &users));
     }
     state.profiles.retain(|profile| profile.uid != uid);
     Ok(())
 }
 
 /// `DELETE /v1/clusterprofiles/bulk`
-pub(crate) fn delete_all(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn delete_all(state: &mut State, call: &Call) -> HandlerResult {
     let (mut deleted, mut failures) = (0, Vec::new());
     for uid in items(&call.body["uids"]).iter().filter_map(Value::as_str) {
         let name = state.name_of(uid).unwrap_or_default();
         match remove(state, uid) {
             Ok(()) => deleted += 1,
-            Err(refusal) => {
-                failures.push(json!({"uid": uid, "name": name, "errMsg": refusal.message}));
+            Err(api_error) => {
+                failures.push(json!({"uid": uid, "name": name, "errMsg": api_error.message}));
             }
         }
     }
@@ -288,7 +288,7 @@ pub(crate) fn delete_all(state: &mut State, call: &Call) -> Answer {
 }
 
 /// `POST /v1/clusterprofiles/{uid}/clone`
-pub(crate) fn clone(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn clone(state: &mut State, call: &Call) -> HandlerResult {
     let wanted = &call.body["metadata"];
     let source = state.profile(call.id("uid"))?.clone();
     let target = &wanted["target"];
@@ -318,9 +318,9 @@ pub(crate) fn clone(state: &mut State, call: &Call) -> Answer {
 }
 
 /// `GET /v1/clusterprofiles/{uid}/export`: JSON, which is YAML too.
-pub(crate) fn export(state: &State, call: &Call) -> Answer {
+pub(crate) fn export(state: &State, call: &Call) -> HandlerResult {
     let profile = state.profile(call.id("uid"))?;
-    if !call.takes_files {
+    if !call.accepts_files {
         return Ok(Reply::ok(json!({"Reader": {}})));
     }
     let format = call.query("format").unwrap_or("yaml");
@@ -329,7 +329,7 @@ pub(crate) fn export(state: &State, call: &Call) -> Answer {
 }
 
 /// `GET /v1/clusterprofiles/{uid}/spc/download` and `POST /v1/spectroclusters/spc/download`
-pub(crate) fn download(state: &State, call: &Call) -> Answer {
+pub(crate) fn download(state: &State, call: &Call) -> HandlerResult {
     let uid = match call.id("uid") {
         "" => text(&call.body["spec"]["profiles"][0], "uid"),
         uid => uid,
@@ -341,53 +341,53 @@ pub(crate) fn download(state: &State, call: &Call) -> Answer {
 }
 
 /// `GET /v1/clusterprofiles/{uid}/packs`
-pub(crate) fn packs(state: &State, call: &Call) -> Answer {
+pub(crate) fn packs(state: &State, call: &Call) -> HandlerResult {
     let profile = state.profile(call.id("uid"))?;
     let packs: Vec<Value> = profile
-        .work()
+        .current_packs()
         .iter()
         .map(|pack| pack.entity(state))
         .collect();
     Ok(Reply::ok(json!({"items": packs})))
 }
 
-fn pack<'s>(state: &'s State, call: &Call) -> Result<&'s Pack, Refusal> {
+fn pack<'s>(state: &'s State, call: &Call) -> Result<&'s Pack, ApiError> {
     let name = call.id("packName");
-    let mut packs = state.profile(call.id("uid"))?.work().iter();
+    let mut packs = state.profile(call.id("uid"))?.current_packs().iter();
     packs
         .find(|pack| pack.name == name)
-        .ok_or_else(|| Refusal::not_found("pack", name))
+        .ok_or_else(|| ApiError::not_found("pack", name))
 }
 
 /// `GET /v1/clusterprofiles/{uid}/packs/{packName}/manifests`
-pub(crate) fn manifests(state: &State, call: &Call) -> Answer {
+pub(crate) fn manifests(state: &State, call: &Call) -> HandlerResult {
     let manifests = pack(state, call)?.manifests.iter();
     let manifests: Vec<Value> = manifests.map(|manifest| manifest.json(state)).collect();
-    call.shaped(state, &json!({"items": manifests}))
+    call.shaped_reply(state, &json!({"items": manifests}))
 }
 
 /// `GET /v1/clusterprofiles/{uid}/packs/{packName}`
-pub(crate) fn read_pack(state: &State, call: &Call) -> Answer {
+pub(crate) fn read_pack(state: &State, call: &Call) -> HandlerResult {
     let pack = pack(state, call)?;
     let entity = pack.entity(state);
     let mut registries = state.objects_of("registry");
     let registry = registries.find(|it| it.uid == pack.registry_uid);
     let registry = registry.map(
-        |it| json!({"name": it.name(), "uid": it.uid, "kind": it.variety, "scope": it.scope()}),
+        |it| json!({"name": it.name(), "uid": it.uid, "kind": it.subtype, "scope": it.scope()}),
     );
-    call.shaped(
+    call.shaped_reply(
         state,
         &json!({"metadata": entity["metadata"], "spec": {"pack": entity["spec"], "registry": registry}}),
     )
 }
 
 /// `GET`, `PUT`, `PATCH` and `DELETE /v1/clusterprofiles/{uid}/variables`
-pub(crate) fn variables(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn variables(state: &mut State, call: &Call) -> HandlerResult {
     let uid = call.id("uid");
     let given = items(&call.body["variables"]);
     if call.operation.method == "GET" {
         let all = &state.profile(uid)?.definitions;
-        return call.shaped(state, &json!({"variables": all}));
+        return call.shaped_reply(state, &json!({"variables": all}));
     }
     let definitions = &mut state.profile_mut(uid)?.definitions;
     match call.operation.method {

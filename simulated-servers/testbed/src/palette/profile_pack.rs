@@ -5,31 +5,31 @@ use serde_json::{Value, json};
 use super::call::Call;
 use super::pack::{Manifest, Pack};
 use super::profile::Profile;
-use super::reply::{Answer, Refusal, Reply};
+use super::reply::{ApiError, HandlerResult, Reply};
 use super::state::{State, text};
 
 /// Edits a profile's packs, validates the result, and saves it as the draft.
 fn change<T>(
     state: &mut State,
     call: &Call,
-    act: impl FnOnce(&mut Vec<Pack>) -> Result<T, Refusal>,
-) -> Result<T, Refusal> {
+    act: impl FnOnce(&mut Vec<Pack>) -> Result<T, ApiError>,
+) -> Result<T, ApiError> {
     let profile = state.profile(call.id("uid"))?;
-    let mut packs = profile.work().to_vec();
+    let mut packs = profile.current_packs().to_vec();
     let done = act(&mut packs)?;
     profile.check_layers(&packs)?;
     state.profile_mut(call.id("uid"))?.draft(packs);
     Ok(done)
 }
 
-fn named<'p>(packs: &'p mut [Pack], call: &Call) -> Result<&'p mut Pack, Refusal> {
+fn find_pack<'p>(packs: &'p mut [Pack], call: &Call) -> Result<&'p mut Pack, ApiError> {
     let name = call.id("packName");
     let found = packs.iter_mut().find(|pack| pack.name == name);
-    found.ok_or_else(|| Refusal::not_found("pack", name))
+    found.ok_or_else(|| ApiError::not_found("pack", name))
 }
 
 /// `POST /v1/clusterprofiles/{uid}/packs`
-pub(crate) fn add(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn add(state: &mut State, call: &Call) -> HandlerResult {
     let pack = Pack::read(state, &call.body["pack"], "pack")?;
     let uid = pack.uid.clone();
     change(state, call, |packs| {
@@ -40,10 +40,10 @@ pub(crate) fn add(state: &mut State, call: &Call) -> Answer {
 }
 
 /// `PUT /v1/clusterprofiles/{uid}/packs/{packName}`
-pub(crate) fn update(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn update(state: &mut State, call: &Call) -> HandlerResult {
     let wanted = Pack::read(state, &call.body["pack"], "pack")?;
     change(state, call, |packs| {
-        let pack = named(packs, call)?;
+        let pack = find_pack(packs, call)?;
         let manifests = std::mem::take(&mut pack.manifests);
         *pack = Pack {
             manifests,
@@ -55,9 +55,9 @@ pub(crate) fn update(state: &mut State, call: &Call) -> Answer {
 }
 
 /// `DELETE /v1/clusterprofiles/{uid}/packs/{packName}`
-pub(crate) fn remove(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn remove(state: &mut State, call: &Call) -> HandlerResult {
     change(state, call, |packs| {
-        let name = named(packs, call)?.name.clone();
+        let name = find_pack(packs, call)?.name.clone();
         packs.retain(|pack| pack.name != name);
         Ok(())
     })?;
@@ -65,7 +65,7 @@ pub(crate) fn remove(state: &mut State, call: &Call) -> Answer {
 }
 
 /// `POST /v1/clusterprofiles/{uid}/packs/{packName}/manifests`
-pub(crate) fn add_manifest(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn add_manifest(state: &mut State, call: &Call) -> HandlerResult {
     let uid = state.uids.next();
     let manifest = Manifest {
         uid: uid.clone(),
@@ -73,30 +73,30 @@ pub(crate) fn add_manifest(state: &mut State, call: &Call) -> Answer {
         content: text(&call.body, "content").to_owned(),
     };
     change(state, call, |packs| {
-        named(packs, call)?.manifests.push(manifest);
+        find_pack(packs, call)?.manifests.push(manifest);
         Ok(())
     })?;
     Ok(Reply::created(&uid))
 }
 
-fn manifest<'p>(pack: &'p mut Pack, call: &Call) -> Result<&'p mut Manifest, Refusal> {
+fn manifest<'p>(pack: &'p mut Pack, call: &Call) -> Result<&'p mut Manifest, ApiError> {
     let uid = call.id("manifestUid");
     let found = pack
         .manifests
         .iter_mut()
         .find(|manifest| manifest.uid == uid);
-    found.ok_or_else(|| Refusal::not_found("manifest", uid))
+    found.ok_or_else(|| ApiError::not_found("manifest", uid))
 }
 
 /// `GET`, `PUT` and `DELETE /v1/clusterprofiles/{uid}/packs/{packName}/manifests/{manifestUid}`
-pub(crate) fn one_manifest(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn one_manifest(state: &mut State, call: &Call) -> HandlerResult {
     if call.operation.method == "GET" {
-        let mut packs = state.profile(call.id("uid"))?.work().to_vec();
-        let found = manifest(named(&mut packs, call)?, call)?.json(state);
-        return call.shaped(state, &found);
+        let mut packs = state.profile(call.id("uid"))?.current_packs().to_vec();
+        let found = manifest(find_pack(&mut packs, call)?, call)?.json(state);
+        return call.shaped_reply(state, &found);
     }
     change(state, call, |packs| {
-        let pack = named(packs, call)?;
+        let pack = find_pack(packs, call)?;
         let known = manifest(pack, call)?;
         if call.operation.method == "DELETE" {
             let uid = known.uid.clone();
@@ -111,7 +111,7 @@ pub(crate) fn one_manifest(state: &mut State, call: &Call) -> Answer {
 
 /// The packs of a profile with the contents of their manifests.
 fn with_manifests(state: &State, profile: &Profile) -> Value {
-    let packs = profile.work().iter().map(|pack| {
+    let packs = profile.current_packs().iter().map(|pack| {
         let mut entity = pack.entity(state);
         let manifests = pack.manifests.iter().map(|manifest| manifest.json(state));
         entity["spec"]["manifests"] = manifests.collect();
@@ -123,20 +123,20 @@ fn with_manifests(state: &State, profile: &Profile) -> Value {
 }
 
 /// `GET /v1/clusterprofiles/{uid}/packs/manifests`
-pub(crate) fn manifests(state: &State, call: &Call) -> Answer {
+pub(crate) fn manifests(state: &State, call: &Call) -> HandlerResult {
     let profile = state.profile(call.id("uid"))?;
-    call.shaped(state, &with_manifests(state, profile))
+    call.shaped_reply(state, &with_manifests(state, profile))
 }
 
 /// `GET /v1/spectroclusters/{uid}/profiles/packs/manifests`
-pub(crate) fn manifests_of_cluster(state: &State, call: &Call) -> Answer {
+pub(crate) fn manifests_of_cluster(state: &State, call: &Call) -> HandlerResult {
     let profiles = state.cluster(call.id("uid"))?.profiles.iter();
     let profiles: Vec<Value> = profiles.map(|it| with_manifests(state, it)).collect();
-    call.shaped(state, &json!({"profiles": profiles}))
+    call.shaped_reply(state, &json!({"profiles": profiles}))
 }
 
 /// `GET /v1/spectroclusters/{uid}/manifests`, and one of them by its uid
-pub(crate) fn attached_manifests(state: &State, call: &Call) -> Answer {
+pub(crate) fn attached_manifests(state: &State, call: &Call) -> HandlerResult {
     let packs = state
         .cluster(call.id("uid"))?
         .profiles
@@ -146,9 +146,9 @@ pub(crate) fn attached_manifests(state: &State, call: &Call) -> Answer {
     let uid = call.id("manifestUid");
     if !uid.is_empty() {
         let found = all.find(|manifest| manifest.uid == uid);
-        let found = found.ok_or_else(|| Refusal::not_found("manifest", uid))?;
-        return call.shaped(state, &found.json(state));
+        let found = found.ok_or_else(|| ApiError::not_found("manifest", uid))?;
+        return call.shaped_reply(state, &found.json(state));
     }
     let all: Vec<Value> = all.map(|manifest| manifest.json(state)).collect();
-    call.shaped(state, &json!({"manifests": all}))
+    call.shaped_reply(state, &json!({"manifests": all}))
 }

@@ -13,8 +13,8 @@ fn shortages(cluster: &Cluster, decision: &Decision) -> Vec<(bool, String)> {
     let short = conditions.filter(|condition| condition.code == ConditionCode::CapacityShort);
     let pools = short.filter_map(|condition| {
         let name = condition.args.get("pool")?.to_string();
-        let is_meant = |pool: &&Pool| pool.name == name.trim_matches('"');
-        cluster.pools.iter().find(is_meant)
+        let is_selected = |pool: &&Pool| pool.name == name.trim_matches('"');
+        cluster.pools.iter().find(is_selected)
     });
     pools
         .map(|pool| {
@@ -44,7 +44,7 @@ impl State {
         for cluster in self
             .clusters
             .iter_mut()
-            .filter(|cluster| cluster.is_started && !cluster.is_deleted() && !cluster.is_asleep)
+            .filter(|cluster| cluster.is_started && !cluster.is_deleted() && !cluster.is_dormant)
         {
             let nodes: Vec<_> = self
                 .nodes

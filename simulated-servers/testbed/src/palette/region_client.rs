@@ -4,7 +4,7 @@ use bytes::Bytes;
 use http::{Request, header};
 use serde_json::Value;
 
-use super::reply::Refusal;
+use super::reply::ApiError;
 use crate::maas::Region;
 
 /// A MAAS endpoint and its API key.
@@ -39,7 +39,7 @@ impl<'r> RegionClient<'r> {
     ///
     /// # Errors
     /// Fails if the endpoint is unreachable, the API key is rejected, or MAAS responds with an error.
-    pub(crate) fn get(&self, resource: &str) -> Result<Value, Refusal> {
+    pub(crate) fn get(&self, resource: &str) -> Result<Value, ApiError> {
         let parts: Vec<&str> = self.api_key.split(':').collect();
         let [consumer, token, secret] = parts[..] else {
             return Err(invalid(
@@ -79,20 +79,20 @@ impl<'r> RegionClient<'r> {
     ///
     /// # Errors
     /// As [`get`](Self::get).
-    pub(crate) fn user(&self) -> Result<String, Refusal> {
+    pub(crate) fn user(&self) -> Result<String, ApiError> {
         let user = self.get("users/?op=whoami")?;
         Ok(user["username"].as_str().unwrap_or_default().to_owned())
     }
 }
 
-fn invalid(reason: &str) -> Refusal {
-    Refusal::new(
+fn invalid(reason: &str) -> ApiError {
+    ApiError::new(
         400,
         "InvalidCloudAccount",
         format!("Cloud account validation failed: {reason}"),
     )
 }
 
-fn failed(reason: &str) -> Refusal {
-    Refusal::new(500, "OperationFailed", reason)
+fn failed(reason: &str) -> ApiError {
+    ApiError::new(500, "OperationFailed", reason)
 }

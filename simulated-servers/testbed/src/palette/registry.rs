@@ -5,29 +5,29 @@ use serde_json::{Value, json};
 use super::call::Call;
 use super::object::{Object, sync_status};
 use super::pack::{REGISTRY, uid_of};
-use super::reply::{Answer, Refusal, Reply};
+use super::reply::{ApiError, HandlerResult, Reply};
 use super::state::{State, text};
 
 /// Adds the built-in registry.
-pub(crate) fn furnish(state: &mut State) {
+pub(crate) fn add_builtins(state: &mut State) {
     let spec = json!({
         "endpoint": "https://registry.example", "name": REGISTRY, "isPrivate": false, "private": false, "scope": "system",
         "auth": {"type": "noAuth"},
     });
     let registry = Object {
-        variety: "pack",
+        subtype: "pack",
         ..Object::builtin("registry", uid_of(REGISTRY), REGISTRY, spec)
     };
     state.objects.push(registry);
 }
 
 /// `POST /v1/registries/…/validate`: assumes that every well-formed endpoint is reachable.
-pub(crate) fn validate(_: &State, call: &Call) -> Answer {
+pub(crate) fn validate(_: &State, call: &Call) -> HandlerResult {
     let endpoint = text(&call.body, "endpoint");
     if endpoint.is_empty() || endpoint.contains(char::is_whitespace) {
         let message =
             format!("endpoint: '{endpoint}' is not a URL such as https://registry.example");
-        return Err(Refusal::forbidden_by_rule(
+        return Err(ApiError::forbidden_by_rule(
             "InvalidRegistryEndpoint",
             message,
         ));
@@ -35,16 +35,16 @@ pub(crate) fn validate(_: &State, call: &Call) -> Answer {
     Ok(Reply::no_content())
 }
 
-fn registry<'s>(state: &'s State, call: &Call) -> Result<&'s Object, Refusal> {
+fn registry<'s>(state: &'s State, call: &Call) -> Result<&'s Object, ApiError> {
     let uid = call.id("uid");
     let found = state
         .objects_of("registry")
         .find(|registry| registry.uid == uid);
-    found.ok_or_else(|| Refusal::not_found("registry", uid))
+    found.ok_or_else(|| ApiError::not_found("registry", uid))
 }
 
 /// `POST /v1/registries/…/{uid}/sync`
-pub(crate) fn synchronise(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn synchronise(state: &mut State, call: &Call) -> HandlerResult {
     let (uid, now_ms) = (registry(state, call)?.uid.clone(), state.now_ms);
     for registry in state
         .objects
@@ -57,19 +57,19 @@ pub(crate) fn synchronise(state: &mut State, call: &Call) -> Answer {
 }
 
 /// `GET /v1/registries/…/{uid}/sync/status`
-pub(crate) fn status(state: &State, call: &Call) -> Answer {
+pub(crate) fn status(state: &State, call: &Call) -> HandlerResult {
     let registry = registry(state, call)?;
-    call.shaped(state, &sync_status(state, registry))
+    call.shaped_reply(state, &sync_status(state, registry))
 }
 
 /// `GET /v1/registries/{registryName}/config`
-pub(crate) fn config(state: &State, call: &Call) -> Answer {
+pub(crate) fn config(state: &State, call: &Call) -> HandlerResult {
     let name = call.id("registryName");
     let found = state
         .objects_of("registry")
         .find(|registry| registry.name() == name);
     let spec: &Value = &found
-        .ok_or_else(|| Refusal::not_found("registry", name))?
+        .ok_or_else(|| ApiError::not_found("registry", name))?
         .spec;
-    call.shaped(state, &json!({"config": {"name": name, "endpoint": spec["endpoint"], "auth": {"type": spec["auth"]["type"]}}}))
+    call.shaped_reply(state, &json!({"config": {"name": name, "endpoint": spec["endpoint"], "auth": {"type": spec["auth"]["type"]}}}))
 }

@@ -4,12 +4,12 @@ use lifecycle_core::Version;
 use serde_json::{Value, json};
 
 use super::call::Call;
-use super::cluster::{Cluster, HEARS_AFTER_MS};
+use super::cluster::{AGENT_SYNC_DELAY_MS, Cluster};
 use super::cluster_profile;
 use super::node_revision::{LAYERS, NodeRevision};
 use super::pack::Pack;
 use super::profile::Profile;
-use super::reply::{Answer, Refusal, Reply};
+use super::reply::{ApiError, HandlerResult, Reply};
 use super::state::{State, time};
 
 /// The approval state of a cluster's latest repave.
@@ -114,7 +114,7 @@ fn reasons(changes: &[PackChange]) -> Vec<Value> {
 impl Cluster {
     /// Applies the profiles. A change that replaces nodes waits for approval. Reverting to the approved revision
     /// cancels the pending repave.
-    pub(crate) fn take_profiles(&mut self, profiles: Vec<Profile>, now_ms: i64) {
+    pub(crate) fn apply_profiles(&mut self, profiles: Vec<Profile>, now_ms: i64) {
         let revision_of = |cluster: &Self| {
             cluster
                 .infra()
@@ -176,7 +176,7 @@ impl Cluster {
         self.repave.state = Some("Approved");
         self.repave.changed_ms = now_ms;
         self.repave.approved = None;
-        self.hears_ms = now_ms + HEARS_AFTER_MS;
+        self.agent_sync_ms = now_ms + AGENT_SYNC_DELAY_MS;
         let why: Vec<String> = self
             .repave
             .reasons()
@@ -194,11 +194,11 @@ impl Cluster {
 }
 
 /// `GET /v1/spectroclusters/{uid}/repave/status`: responds with 404 before the first repave.
-pub(crate) fn status(state: &State, call: &Call) -> Answer {
+pub(crate) fn status(state: &State, call: &Call) -> HandlerResult {
     let cluster = state.cluster(call.id("uid"))?;
     let repave = &cluster.repave;
     let Some(name) = repave.state else {
-        return Err(Refusal::not_found("repave", &cluster.uid));
+        return Err(ApiError::not_found("repave", &cluster.uid));
     };
     let status =
         json!({"message": "", "state": name, "repaveTransitionTime": time(repave.changed_ms)});
@@ -209,11 +209,11 @@ pub(crate) fn status(state: &State, call: &Call) -> Answer {
 }
 
 /// `PATCH /v1/spectroclusters/{uid}/repave/approve`
-pub(crate) fn approve(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn approve(state: &mut State, call: &Call) -> HandlerResult {
     let now_ms = state.now_ms;
     let cluster = state.cluster_mut(call.id("uid"))?;
     if !cluster.repave.is_pending() {
-        return Err(Refusal::forbidden_by_rule(
+        return Err(ApiError::forbidden_by_rule(
             "RepaveNotPending",
             "The cluster has no pending repave",
         ));
@@ -223,9 +223,9 @@ pub(crate) fn approve(state: &mut State, call: &Call) -> Answer {
 }
 
 /// `POST /v1/spectroclusters/{uid}/validate/repave`
-pub(crate) fn validate(state: &State, call: &Call) -> Answer {
+pub(crate) fn validate(state: &State, call: &Call) -> HandlerResult {
     let cluster = state.cluster(call.id("uid"))?;
-    let wanted = cluster_profile::merged(state, cluster, &call.body["profiles"], false)?;
+    let wanted = cluster_profile::merge_profiles(state, cluster, &call.body["profiles"], false)?;
     let infra = wanted.iter().find(|profile| profile.layer("k8s").is_some());
     let changes = changes(cluster.infra(), infra);
     Ok(Reply::ok(

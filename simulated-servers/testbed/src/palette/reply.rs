@@ -19,7 +19,7 @@ enum Content {
 }
 
 /// The result of a handler.
-pub(crate) type Answer = Result<Reply, Refusal>;
+pub(crate) type HandlerResult = Result<Reply, ApiError>;
 
 impl Reply {
     /// 200 with a body.
@@ -110,7 +110,7 @@ impl Reply {
 
 /// An error response with a code and a message.
 #[derive(Debug)]
-pub(crate) struct Refusal {
+pub(crate) struct ApiError {
     pub(crate) status: u16,
     code: Code,
     pub(crate) message: String,
@@ -123,7 +123,7 @@ enum Code {
     Number(u16),
 }
 
-impl Refusal {
+impl ApiError {
     pub(crate) fn new(status: u16, code: &'static str, message: impl Into<String>) -> Self {
         Self {
             status,

@@ -7,11 +7,11 @@ use serde_json::Value;
 
 use super::call::Call;
 use super::meaning;
-use super::reply::{Refusal, Reply};
+use super::reply::{ApiError, Reply};
 use super::route;
 use super::spec::{self, Operation, Route, Spec};
 use super::state::State;
-use super::trouble::Ordered;
+use super::trouble::InjectedTrouble;
 use crate::maas::Form;
 use crate::maas::Region;
 
@@ -23,13 +23,13 @@ pub(crate) fn answer(
     body: &Bytes,
 ) -> (Response<Bytes>, bool) {
     let reference = state.references.next();
-    let served = admitted(state, parts, body).and_then(|call| {
+    let served = validate_request(state, parts, body).and_then(|call| {
         let reply = route::serve(state, region, &call)?;
         Ok((call, reply))
     });
     let (call, mut reply) = match served {
         Ok(served) => served,
-        Err(refusal) => return (refusal.into_response(&format!("ref-{reference}")), false),
+        Err(api_error) => return (api_error.into_response(&format!("ref-{reference}")), false),
     };
     let named = ["uid", "configUid"].map(|name| call.id(name));
     let named = named.into_iter().find(|uid| !uid.is_empty());
@@ -37,22 +37,22 @@ pub(crate) fn answer(
     if call.operation.method != "GET" {
         state.record(&call, &reference, &resource);
     }
-    let ordered = parts.extensions.get::<Ordered>();
-    if let Some(Ordered { trouble, seconds }) = ordered {
-        state.strike(&resource, *trouble, *seconds);
+    let injected = parts.extensions.get::<InjectedTrouble>();
+    if let Some(InjectedTrouble { trouble, seconds }) = injected {
+        state.inject_trouble(&resource, *trouble, *seconds);
     }
     if state.rules.null_lists {
-        reply.empty_lists_are_null();
+        reply.replace_empty_lists_with_null();
     }
     let audit_uid = call
         .operation
         .has_audit_uid(reply.status)
         .then_some(reference.as_str());
-    let has_changed = route::changes(call.operation) || ordered.is_some();
+    let has_changed = route::changes(call.operation) || injected.is_some();
     (reply.into_response(audit_uid), has_changed)
 }
 
-fn admitted(state: &mut State, parts: &Parts, body: &Bytes) -> Result<Call, Refusal> {
+fn validate_request(state: &mut State, parts: &Parts, body: &Bytes) -> Result<Call, ApiError> {
     let (method, path) = (parts.method.as_str(), parts.uri.path());
     let published = Spec::published();
     let found = published.route(method, path);
@@ -70,12 +70,12 @@ fn admitted(state: &mut State, parts: &Parts, body: &Bytes) -> Result<Call, Refu
                 "method {method} is not allowed, but [{}] are",
                 methods.join(",")
             );
-            return Err(Refusal::router(405, message));
+            return Err(ApiError::router(405, message));
         }
-        Route::Unknown => return Err(Refusal::router(404, format!("path {path} was not found"))),
+        Route::Unknown => return Err(ApiError::router(404, format!("path {path} was not found"))),
     };
     if !state.limits.admit(path, tokio::time::Instant::now()) {
-        return Err(Refusal::new(
+        return Err(ApiError::new(
             429,
             "TooManyRequests",
             "Too many requests, retry after a few moments",
@@ -100,7 +100,7 @@ fn admitted(state: &mut State, parts: &Parts, body: &Bytes) -> Result<Call, Refu
         user,
         path: values,
         query,
-        takes_files: accepted.contains("octet-stream") || accepted.contains("*/*"),
+        accepts_files: accepted.contains("octet-stream") || accepted.contains("*/*"),
         body: Value::Null,
     };
     if !is_open {
@@ -113,16 +113,16 @@ fn admitted(state: &mut State, parts: &Parts, body: &Bytes) -> Result<Call, Refu
         .check_path(&call.path)
         .or_else(|| operation.check_query(&call.query))
     {
-        return Err(Refusal::schema(&wrong));
+        return Err(ApiError::schema(&wrong));
     }
     let wrong = published.check_body(operation, Some(&call.body).filter(|body| !body.is_null()));
     let ignores = state.rules.drops_unknown_fields;
     let mut wrong = wrong.iter();
     if let Some(wrong) = wrong.find(|wrong| !(ignores && wrong.is_unknown_field())) {
-        return Err(Refusal::schema(wrong));
+        return Err(ApiError::schema(wrong));
     }
     match meaning::wrong("", &call.body) {
-        Some(wrong) => Err(Refusal::invalid(wrong)),
+        Some(wrong) => Err(ApiError::invalid(wrong)),
         None => Ok(call),
     }
 }
@@ -132,14 +132,14 @@ fn text<'h>(headers: &'h HeaderMap, name: &str) -> Option<&'h str> {
 }
 
 /// Parses the body. An empty body becomes `null`, and a form becomes an object of strings.
-fn read(operation: &Operation, parts: &Parts, body: &Bytes) -> Result<Value, Refusal> {
+fn read(operation: &Operation, parts: &Parts, body: &Bytes) -> Result<Value, ApiError> {
     if body.is_empty() {
         return Ok(Value::Null);
     }
     let kind = text(&parts.headers, header::CONTENT_TYPE.as_str()).unwrap_or_default();
     if operation.takes_form() && kind.starts_with("multipart/form-data") {
         let form = Form::multipart(kind, body.clone())
-            .ok_or_else(|| Refusal::router(400, "parsing the form failed"))?;
+            .ok_or_else(|| ApiError::router(400, "parsing the form failed"))?;
         let files = form.files.into_iter();
         let files = files.map(|(name, file)| (name, String::from_utf8_lossy(&file).into()));
         let fields = form
@@ -149,13 +149,13 @@ fn read(operation: &Operation, parts: &Parts, body: &Bytes) -> Result<Value, Ref
         return Ok(Value::Object(fields.chain(files).collect()));
     }
     if !kind.starts_with("application/json") {
-        return Err(Refusal::router(
+        return Err(ApiError::router(
             415,
             format!("unsupported media type '{kind}', only [application/json] are allowed"),
         ));
     }
     serde_json::from_slice(body)
-        .map_err(|error| Refusal::router(400, format!("parsing body failed: {error}")))
+        .map_err(|error| ApiError::router(400, format!("parsing body failed: {error}")))
 }
 
 /// Validates and returns the `ProjectUid` header, if present.
@@ -163,7 +163,7 @@ fn project(
     state: &State,
     operation: &Operation,
     headers: &HeaderMap,
-) -> Result<Option<String>, Refusal> {
+) -> Result<Option<String>, ApiError> {
     let Some(uid) = text(headers, "ProjectUid").filter(|uid| !uid.is_empty()) else {
         return Ok(None);
     };
@@ -172,17 +172,17 @@ fn project(
         .any(|project| project.uid == uid)
     {
         let message = format!("Project with uid '{uid}' was not found in the tenant");
-        return Err(Refusal::new(404, "ProjectNotFoundInTenant", message));
+        return Err(ApiError::new(404, "ProjectNotFoundInTenant", message));
     }
     if operation.template.starts_with("/v1/filters") {
         let message = "This is a resource of the tenant: send no ProjectUid";
-        return Err(Refusal::new(403, "ProjectUidIsNotEmpty", message));
+        return Err(ApiError::new(403, "ProjectUidIsNotEmpty", message));
     }
     Ok(Some(uid.to_owned()))
 }
 
 /// Rejects a request whose path or body refers to a project that does not exist.
-fn check_projects_exist(state: &State, call: &Call) -> Result<(), Refusal> {
+fn check_projects_exist(state: &State, call: &Call) -> Result<(), ApiError> {
     let in_path = call
         .url
         .starts_with("/v1/projects/")
@@ -199,13 +199,13 @@ fn check_projects_exist(state: &State, call: &Call) -> Result<(), Refusal> {
             .any(|project| project.uid == uid)
     };
     match uids.find(|uid| !uid.is_empty() && !exists(uid)) {
-        Some(uid) => Err(Refusal::not_found("project", uid)),
+        Some(uid) => Err(ApiError::not_found("project", uid)),
         None => Ok(()),
     }
 }
 
 /// Rejects access to a project's resources from other scopes, and changes to tenant resources from a project.
-fn check_scope(state: &State, call: &Call) -> Result<(), Refusal> {
+fn check_scope(state: &State, call: &Call) -> Result<(), ApiError> {
     // Clients call these endpoints without a project, even for project resources.
     let is_anywhere = ["/v1/events/", "/v1/notifications/", "/v1/projects/"]
         .iter()
@@ -217,14 +217,14 @@ fn check_scope(state: &State, call: &Call) -> Result<(), Refusal> {
     for uid in call.path.values() {
         match (state.owner(uid), call.project.as_deref()) {
             (Some(Some(owner)), Some(asked)) if owner != asked => {
-                let noun = permission.split('.').next().unwrap_or_default();
-                return Err(Refusal::not_found(noun, uid));
+                let kind_name = permission.split('.').next().unwrap_or_default();
+                return Err(ApiError::not_found(kind_name, uid));
             }
             (Some(Some(_)), None) => {
                 let message = format!(
                     "Operation '{permission}' is forbidden for this user in the tenant scope"
                 );
-                return Err(Refusal::new(
+                return Err(ApiError::new(
                     state.rules.scope,
                     "OperationForbidden",
                     message,
@@ -233,7 +233,7 @@ fn check_scope(state: &State, call: &Call) -> Result<(), Refusal> {
             (Some(None), Some(_)) if call.operation.method != "GET" => {
                 let message =
                     format!("'{uid}' belongs to the tenant and cannot be changed from a project");
-                return Err(Refusal::forbidden_by_rule("ResourceAccessDenied", message));
+                return Err(ApiError::forbidden_by_rule("ResourceAccessDenied", message));
             }
             _ => {}
         }
@@ -248,7 +248,7 @@ impl Reply {
     }
 
     /// Replaces empty lists with `null`, as some Go servers do.
-    fn empty_lists_are_null(&mut self) {
+    fn replace_empty_lists_with_null(&mut self) {
         fn walk(value: &mut Value) {
             match value {
                 Value::Array(items) if items.is_empty() => *value = Value::Null,

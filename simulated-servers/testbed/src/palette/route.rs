@@ -1,7 +1,7 @@
 //! Maps operations to handlers. Other operations go to the generic object store, or fail with an error that names them.
 
 use super::call::Call;
-use super::reply::{Answer, Refusal};
+use super::reply::{ApiError, HandlerResult};
 use super::spec::{self, Operation, Spec};
 use super::state::State;
 use super::{
@@ -13,16 +13,16 @@ use super::{
 use crate::maas::Region;
 
 /// A handler function, grouped by the access that it needs.
-enum Run {
-    Read(fn(&State, &Call) -> Answer),
-    Change(fn(&mut State, &Call) -> Answer),
+enum Handler {
+    Read(fn(&State, &Call) -> HandlerResult),
+    Change(fn(&mut State, &Call) -> HandlerResult),
     /// Also needs the MAAS region.
-    Maas(fn(&mut State, &Region, &Call) -> Answer),
+    Maas(fn(&mut State, &Region, &Call) -> HandlerResult),
 }
-use Run::{Change, Maas, Read};
+use Handler::{Change, Maas, Read};
 
 /// A list of `operationId` values and their handler.
-type Entry = (&'static [&'static str], Run);
+type Entry = (&'static [&'static str], Handler);
 
 static ROUTES: &[Entry] = &[
     (&["v1AuditsList"], Read(audit::list)),
@@ -415,7 +415,7 @@ static ROUTES: &[Entry] = &[
     ),
     (
         &["v1SpectroClustersPacksRefUpdate"],
-        Change(cluster_profile::take_updates),
+        Change(cluster_profile::apply_updates),
     ),
     (
         &["v1SpectroClustersUidVariablesGet"],
@@ -423,7 +423,7 @@ static ROUTES: &[Entry] = &[
     ),
     (
         &["V1SpectroClustersTemplatesUidClustersUpgrade"],
-        Change(cluster_profile::take_template),
+        Change(cluster_profile::apply_template),
     ),
     (
         &["v1SpectroClustersUidVariablesPatch"],
@@ -694,9 +694,9 @@ static ROUTES: &[Entry] = &[
     ),
 ];
 
-fn route(operation: &Operation) -> Option<&'static Run> {
-    let is_meant = |ids: &[&str]| ids.contains(&operation.id.as_str());
-    let found = ROUTES.iter().find(|(ids, _)| is_meant(ids));
+fn route(operation: &Operation) -> Option<&'static Handler> {
+    let is_selected = |ids: &[&str]| ids.contains(&operation.id.as_str());
+    let found = ROUTES.iter().find(|(ids, _)| is_selected(ids));
     found.map(|(_, run)| run)
 }
 
@@ -706,7 +706,7 @@ pub(crate) fn changes(operation: &Operation) -> bool {
 }
 
 /// Dispatches a validated request to its handler.
-pub(crate) fn serve(state: &mut State, region: &Region, call: &Call) -> Answer {
+pub(crate) fn serve(state: &mut State, region: &Region, call: &Call) -> HandlerResult {
     match route(call.operation) {
         Some(Read(run)) => run(state, call),
         Some(Change(run)) => run(state, call),
@@ -751,8 +751,8 @@ pub(crate) fn operations() -> Vec<PublishedOperation> {
 }
 
 /// Uses status 400, because the vendor's clients retry a status above 500 for more than an hour.
-pub(crate) fn not_simulated(method: &str, template: &str) -> Refusal {
-    Refusal::new(
+pub(crate) fn not_simulated(method: &str, template: &str) -> ApiError {
+    ApiError::new(
         400,
         "NotSimulated",
         format!(

@@ -16,10 +16,10 @@ const FIELDS: [(i8, &str); 5] = [
     (7, "sunmontuewedthufrisat"),
 ];
 /// Maximum number of days to search. An expression without a match, such as 30 February, never fires.
-const DAYS: i32 = 1500;
+const MAX_SEARCH_DAYS: i32 = 1500;
 
 /// Whether a cron field matches a value.
-fn holds(field: &str, (most, names): (i8, &str), value: i8) -> bool {
+fn field_matches(field: &str, (most, names): (i8, &str), value: i8) -> bool {
     let number = |text: &str| {
         let word = text.to_lowercase();
         let named = names.find(&word).filter(|_| word.len() == 3);
@@ -53,24 +53,24 @@ pub fn next_run(expression: &str, after: Timestamp) -> Option<Timestamp> {
     let after = after.to_zoned(TimeZone::UTC).datetime();
     let is_day = |at: DateTime| {
         let weekday = at.weekday().to_sunday_zero_offset();
-        let by_day = holds(days, FIELDS[2], at.day());
-        let by_weekday =
-            holds(weekdays, FIELDS[4], weekday) || weekday == 0 && holds(weekdays, FIELDS[4], 7);
+        let by_day = field_matches(days, FIELDS[2], at.day());
+        let by_weekday = field_matches(weekdays, FIELDS[4], weekday)
+            || weekday == 0 && field_matches(weekdays, FIELDS[4], 7);
         let is_either = days != "*" && weekdays != "*";
-        holds(months, FIELDS[3], at.month())
+        field_matches(months, FIELDS[3], at.month())
             && if is_either {
                 by_day || by_weekday
             } else {
                 by_day && by_weekday
             }
     };
-    for day in 0..DAYS {
+    for day in 0..MAX_SEARCH_DAYS {
         let date = after.date().checked_add(day.days()).ok()?;
         if !is_day(date.at(0, 0, 0, 0)) {
             continue;
         }
-        for hour in (0..24).filter(|hour| holds(hours, FIELDS[1], *hour)) {
-            for minute in (0..60).filter(|minute| holds(minutes, FIELDS[0], *minute)) {
+        for hour in (0..24).filter(|hour| field_matches(hours, FIELDS[1], *hour)) {
+            for minute in (0..60).filter(|minute| field_matches(minutes, FIELDS[0], *minute)) {
                 let at = date.at(hour, minute, 0, 0);
                 if at > after {
                     let at = at.to_zoned(TimeZone::UTC).ok()?;

@@ -64,24 +64,24 @@ const UNKNOWN: u16 = 616;
 
 /// Validates a value, and returns all violations.
 pub(super) fn check(definitions: &Definitions, schema: &Value, value: &Value) -> Vec<Violation> {
-    let mut found = Found {
+    let mut found = Validator {
         definitions,
-        wrong: Vec::new(),
+        violations: Vec::new(),
     };
     found.check("", schema, value);
-    found.wrong
+    found.violations
 }
 
-struct Found<'d> {
+struct Validator<'d> {
     definitions: &'d Definitions,
-    wrong: Vec<Violation>,
+    violations: Vec<Violation>,
 }
 
-impl Found<'_> {
-    fn tell(&mut self, place: &str, code: u16, what: &str) {
+impl Validator<'_> {
+    fn report(&mut self, place: &str, code: u16, what: &str) {
         let place = if place.is_empty() { "body" } else { place };
         let text = format!("{place}: {what}");
-        self.wrong.push(Violation { code, text });
+        self.violations.push(Violation { code, text });
     }
 
     fn check(&mut self, place: &str, schema: &Value, value: &Value) {
@@ -89,7 +89,7 @@ impl Found<'_> {
             let name = path.trim_start_matches("#/definitions/");
             return match self.definitions.get(name) {
                 Some(schema) => self.check(place, schema, value),
-                None => self.tell(place, TYPE, &format!("the specification lacks {name}")),
+                None => self.report(place, TYPE, &format!("the specification lacks {name}")),
             };
         }
         let types = schema["type"].as_array();
@@ -103,23 +103,23 @@ impl Found<'_> {
             Some("string") => (value.is_string(), "text"),
             _ => (true, ""),
         });
-        if !judged.clone().any(|(is_right, _)| is_right) {
+        if !judged.clone().any(|(is_valid_value, _)| is_valid_value) {
             let kinds: Vec<&str> = judged.map(|(_, kind)| kind).collect();
-            return self.tell(place, TYPE, &format!("must be {}", kinds.join(" or ")));
+            return self.report(place, TYPE, &format!("must be {}", kinds.join(" or ")));
         }
         if let Some(values) = schema["enum"].as_array()
             && !values.contains(value)
         {
             let values: Vec<String> = values.iter().map(ToString::to_string).collect();
             let what = format!("must be one of {}", values.join(", "));
-            self.tell(place, ENUM, &what);
+            self.report(place, ENUM, &what);
         }
         match value {
             Value::Object(fields) => self.fields(place, schema, fields),
             Value::Array(items) => {
                 let is_repeated = |(at, item)| items[..at].contains(item);
                 if schema["uniqueItems"] == true && items.iter().enumerate().any(is_repeated) {
-                    self.tell(place, UNIQUE, "must not contain duplicates");
+                    self.report(place, UNIQUE, "must not contain duplicates");
                 }
                 for (at, item) in items.iter().enumerate() {
                     self.check(&within(place, &at.to_string()), &schema["items"], item);
@@ -129,7 +129,7 @@ impl Found<'_> {
             Value::String(text)
                 if schema["format"] == "date-time" && text.parse::<jiff::Timestamp>().is_err() =>
             {
-                self.tell(place, TYPE, "must be a timestamp");
+                self.report(place, TYPE, "must be a timestamp");
             }
             _ => {}
         }
@@ -143,7 +143,7 @@ impl Found<'_> {
                 .get(name)
                 .is_none_or(|value| value.is_null() && !is_list)
             {
-                self.tell(&within(place, name), REQUIRED, "is required");
+                self.report(&within(place, name), REQUIRED, "is required");
             }
         }
         let (known, others) = (&schema["properties"], &schema["additionalProperties"]);
@@ -153,7 +153,7 @@ impl Found<'_> {
                 Some(schema) => self.check(&within(place, name), schema, value),
                 None if others.is_object() => self.check(&within(place, name), others, value),
                 None if known.is_object() && others != true || others == false => {
-                    self.tell(&within(place, name), UNKNOWN, "is not a known field");
+                    self.report(&within(place, name), UNKNOWN, "is not a known field");
                 }
                 None => {}
             }
@@ -164,10 +164,10 @@ impl Found<'_> {
         let (least, most) = (schema["minimum"].as_f64(), schema["maximum"].as_f64());
         let is_least_out = schema["exclusiveMinimum"] == true && number == least;
         if least.is_some_and(|least| number < Some(least) || is_least_out) {
-            self.tell(place, MINIMUM, "is too small");
+            self.report(place, MINIMUM, "is too small");
         }
         if most.is_some_and(|most| number > Some(most)) {
-            self.tell(place, MAXIMUM, "is too large");
+            self.report(place, MAXIMUM, "is too large");
         }
     }
 }

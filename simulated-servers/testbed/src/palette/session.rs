@@ -10,7 +10,7 @@ use jiff::Timestamp;
 use serde_json::{Value, json};
 
 use super::call::Call;
-use super::reply::{Answer, Refusal, Reply};
+use super::reply::{ApiError, HandlerResult, Reply};
 use super::state::{State, text};
 use super::tenant::ORGANISATION;
 
@@ -27,13 +27,13 @@ struct Session {
     token: String,
     user: String,
     /// The expiry in simulated time, as stated in the token.
-    ends_ms: i64,
+    expires_ms: i64,
     /// The expiry in real time, in Unix seconds.
-    ends_s: i64,
+    expires_s: i64,
 }
 
-fn refused(why: &str) -> Refusal {
-    Refusal::new(
+fn unauthorized(why: &str) -> ApiError {
+    ApiError::new(
         401,
         "UnAuthorizedAccess",
         format!("Unauthorized access: {why}"),
@@ -42,22 +42,23 @@ fn refused(why: &str) -> Refusal {
 
 impl State {
     /// The user whose credentials a request carries.
-    pub(crate) fn caller(&self, headers: &HeaderMap) -> Result<String, Refusal> {
+    pub(crate) fn caller(&self, headers: &HeaderMap) -> Result<String, ApiError> {
         let header = |name| headers.get(name)?.to_str().ok();
         if let Some(token) = header("Authorization") {
             return self.session(token).map(|session| session.user.clone());
         }
-        let key = header("ApiKey").ok_or_else(|| refused("an API key or a session is needed"))?;
+        let key =
+            header("ApiKey").ok_or_else(|| unauthorized("an API key or a session is needed"))?;
         self.user_of_key(key)
-            .ok_or_else(|| refused("the API key is not valid"))
+            .ok_or_else(|| unauthorized("the API key is not valid"))
     }
 
-    fn session(&self, token: &str) -> Result<&Session, Refusal> {
+    fn session(&self, token: &str) -> Result<&Session, ApiError> {
         let now_s = Timestamp::now().as_second();
         let found = self.sessions.all.iter().find(|it| it.token == token);
-        let found = found.ok_or_else(|| refused("the session is not known"))?;
-        if found.ends_s <= now_s && found.ends_ms <= self.now_ms {
-            return Err(refused("the session has expired"));
+        let found = found.ok_or_else(|| unauthorized("the session is not known"))?;
+        if found.expires_s <= now_s && found.expires_ms <= self.now_ms {
+            return Err(unauthorized("the session has expired"));
         }
         Ok(found)
     }
@@ -79,7 +80,7 @@ impl State {
     /// Expires all sessions.
     pub(crate) fn end_sessions(&mut self) {
         for session in &mut self.sessions.all {
-            (session.ends_ms, session.ends_s) = (0, 0);
+            (session.expires_ms, session.expires_s) = (0, 0);
         }
     }
 
@@ -89,66 +90,68 @@ impl State {
             .as_i64()
             .unwrap_or(15);
         let lifetime_s = self.sessions.lifetime_s.unwrap_or(minutes * 60);
-        let ends_s = Timestamp::now().as_second().saturating_add(lifetime_s);
-        let ends_ms = self.now_ms.saturating_add(lifetime_s.saturating_mul(1000));
+        let expires_s = Timestamp::now().as_second().saturating_add(lifetime_s);
+        let expires_ms = self.now_ms.saturating_add(lifetime_s.saturating_mul(1000));
         let part = |value: Value| BASE64_URL_SAFE_NO_PAD.encode(value.to_string());
         let token = format!(
             "{}.{}.{}",
             part(json!({"alg": "HS256", "typ": "JWT"})),
-            part(json!({"exp": ends_ms / 1000, "userUid": user, "tenantUid": self.tenant.uid})),
+            part(json!({"exp": expires_ms / 1000, "userUid": user, "tenantUid": self.tenant.uid})),
             self.references.word(43)
         );
         self.sessions.all.push(Session {
             token: token.clone(),
             user,
-            ends_ms,
-            ends_s,
+            expires_ms,
+            expires_s,
         });
         Reply::ok(json!({"Authorization": token, "isMfa": false}))
     }
 }
 
 /// `POST /v1/auth/authenticate`
-pub(crate) fn log_in(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn log_in(state: &mut State, call: &Call) -> HandlerResult {
     let org = text(&call.body, "org");
-    let is_he = |user: &&super::object::Object| {
+    let has_credentials = |user: &&super::object::Object| {
         user.spec["emailId"] == call.body["emailId"]
             && user.spec["password"] == call.body["password"]
             && user.spec["password"].is_string()
     };
-    let user = state.objects_of("user").find(is_he);
+    let user = state.objects_of("user").find(has_credentials);
     match user.filter(|_| org.is_empty() || org == ORGANISATION) {
         Some(user) => {
             let uid = user.uid.clone();
             Ok(state.begin_session(uid))
         }
-        None => Err(refused("e-mail address, password or organisation is wrong")),
+        None => Err(unauthorized(
+            "e-mail address, password or organisation is wrong",
+        )),
     }
 }
 
 /// `GET /v1/auth/refresh/{token}`
-pub(crate) fn refresh(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn refresh(state: &mut State, call: &Call) -> HandlerResult {
     let user = state.session(call.id("token"))?.user.clone();
     Ok(state.begin_session(user))
 }
 
 /// `GET /v1/auth/org`
-pub(crate) fn organisation(state: &State, call: &Call) -> Answer {
+pub(crate) fn organisation(state: &State, call: &Call) -> HandlerResult {
     let name = call.query("orgName").unwrap_or(ORGANISATION);
     if name != ORGANISATION {
-        return Err(Refusal::not_found("organization", name));
+        return Err(ApiError::not_found("organization", name));
     }
-    call.shaped(state, &json!({"authType": "password", "orgName": name}))
+    call.shaped_reply(state, &json!({"authType": "password", "orgName": name}))
 }
 
 /// `GET /v1/auth/orgs`
-pub(crate) fn organisations(state: &State, call: &Call) -> Answer {
+pub(crate) fn organisations(state: &State, call: &Call) -> HandlerResult {
     let ours = json!({"authType": "password", "name": ORGANISATION});
-    call.shaped(state, &json!({"organizations": [ours]}))
+    call.shaped_reply(state, &json!({"organizations": [ours]}))
 }
 
 /// `POST /v1/apiKeys`: only this response contains the key.
-pub(crate) fn create_key(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn create_key(state: &mut State, call: &Call) -> HandlerResult {
     let user = match text(&call.body["spec"], "userUid") {
         "" => call.user.clone(),
         user => user.to_owned(),

@@ -25,8 +25,8 @@ pub(crate) fn not_simulated() -> impl Iterator<Item = (&'static str, &'static st
 /// The operations of the specification.
 pub(crate) struct Spec {
     operations: Vec<Operation>,
-    /// Indices into `operations`, keyed by the [`outline`] of the path.
-    by_outline: BTreeMap<(usize, String), Vec<usize>>,
+    /// Indices into `operations`, keyed by the [`route_key`] of the path.
+    by_route_key: BTreeMap<(usize, String), Vec<usize>>,
     definitions: Definitions,
 }
 
@@ -42,7 +42,7 @@ pub(crate) struct Operation {
     query: Vec<Parameter>,
     body: Option<Value>,
     takes_form: bool,
-    answers: BTreeMap<u16, Answer>,
+    responses: BTreeMap<u16, ResponseSpec>,
 }
 
 impl std::fmt::Debug for Operation {
@@ -52,7 +52,7 @@ impl std::fmt::Debug for Operation {
 }
 
 /// A documented response.
-struct Answer {
+struct ResponseSpec {
     schema: Option<Value>,
     has_audit_uid: bool,
 }
@@ -100,14 +100,14 @@ impl Spec {
             Value::Object(definitions) => definitions,
             _ => Definitions::default(),
         };
-        let mut by_outline = BTreeMap::<_, Vec<usize>>::new();
+        let mut by_route_key = BTreeMap::<_, Vec<usize>>::new();
         for (at, operation) in operations.iter().enumerate() {
-            let similar = by_outline.entry(outline(&operation.template));
+            let similar = by_route_key.entry(route_key(&operation.template));
             similar.or_default().push(at);
         }
         Self {
             operations,
-            by_outline,
+            by_route_key,
             definitions,
         }
     }
@@ -119,8 +119,8 @@ impl Spec {
 
     /// Shapes a success body to the operation's response schema.
     pub(crate) fn shape(&self, operation: &Operation, body: &Value, name_of: NameOf<'_>) -> Value {
-        let mut answers = operation.answers.values();
-        let schema = answers.find_map(|answer| answer.schema.as_ref());
+        let mut responses = operation.responses.values();
+        let schema = responses.find_map(|answer| answer.schema.as_ref());
         schema.map_or(Value::Null, |schema| {
             schema::shape(&self.definitions, schema, body, name_of)
         })
@@ -130,7 +130,12 @@ impl Spec {
     pub(crate) fn route(&self, method: &str, path: &str) -> Route<'_> {
         let mut best: Option<(Vec<bool>, &Operation, BTreeMap<String, String>)> = None;
         let mut others = Vec::new();
-        for &at in self.by_outline.get(&outline(path)).into_iter().flatten() {
+        for &at in self
+            .by_route_key
+            .get(&route_key(path))
+            .into_iter()
+            .flatten()
+        {
             let operation = &self.operations[at];
             let Some((literal, parameters)) = fits(&operation.template, path) else {
                 continue;
@@ -187,7 +192,7 @@ impl Spec {
         let Route::Found(operation, _) = self.route(method, path) else {
             return vec![format!("{method} {path} is not in the specification")];
         };
-        let Some(answer) = operation.answers.get(&status) else {
+        let Some(answer) = operation.responses.get(&status) else {
             return vec![format!(
                 "{method} {} has no documented response {status}",
                 operation.template
@@ -221,10 +226,10 @@ fn texts(wrong: Vec<Violation>) -> Vec<String> {
 }
 
 /// Returns a lookup key that a path shares with its templates: the segment count, and the segment after the version.
-fn outline(path: &str) -> (usize, String) {
+fn route_key(path: &str) -> (usize, String) {
     let segments: Vec<&str> = path.split('/').collect();
-    let noun = segments.get(2).copied().unwrap_or_default();
-    (segments.len(), noun.to_owned())
+    let kind_name = segments.get(2).copied().unwrap_or_default();
+    (segments.len(), kind_name.to_owned())
 }
 
 /// Matches a path against a template. Returns which segments are literal, and the parameter values.
@@ -274,13 +279,13 @@ impl Operation {
             .iter()
             .find(|parameter| parameter["in"] == "body")
             .map(|parameter| parameter["schema"].clone());
-        let answers = object(&operation["responses"])
+        let responses = object(&operation["responses"])
             .filter_map(|(status, answer)| {
                 let schema = answer.get("schema").filter(|_| status != "204").cloned();
                 let has_audit_uid = answer["headers"]["AuditUid"].is_object();
                 Some((
                     status.parse().ok()?,
-                    Answer {
+                    ResponseSpec {
                         schema,
                         has_audit_uid,
                     },
@@ -300,7 +305,7 @@ impl Operation {
                 .iter()
                 .any(|parameter| parameter["in"] == "formData"),
             body,
-            answers,
+            responses,
         }
     }
 
@@ -354,8 +359,8 @@ impl Operation {
     }
 
     /// Whether the specification documents this response status.
-    pub(crate) fn answers_with(&self, status: u16) -> bool {
-        self.answers.contains_key(&status)
+    pub(crate) fn documents_status(&self, status: u16) -> bool {
+        self.responses.contains_key(&status)
     }
 
     /// Whether its body is a form.
@@ -372,7 +377,7 @@ impl Operation {
 
     /// Whether a response with this status has the `AuditUid` header.
     pub(crate) fn has_audit_uid(&self, status: u16) -> bool {
-        self.answers
+        self.responses
             .get(&status)
             .is_some_and(|answer| answer.has_audit_uid)
     }

@@ -16,7 +16,7 @@ use super::limit::Limits;
 use super::node::Node;
 use super::object::Object;
 use super::profile::Profile;
-use super::reply::Refusal;
+use super::reply::ApiError;
 use super::rules::Rules;
 use super::session::Sessions;
 use super::tenant::{Tenant, Uids};
@@ -94,8 +94,8 @@ impl State {
             tenant,
             uids,
         };
-        super::tenant::furnish(&mut state);
-        gateway::furnish(&mut state, machines);
+        super::tenant::add_builtins(&mut state);
+        gateway::add_builtins(&mut state, machines);
         state
     }
 
@@ -131,7 +131,7 @@ impl State {
 
     /// Whether a resource is visible in the request's scope. `project` is `None` for a tenant resource, which may be
     /// shared with all projects.
-    pub(crate) fn shows(&self, call: &Call, project: Option<&str>, is_shared: bool) -> bool {
+    pub(crate) fn is_in_scope(&self, call: &Call, project: Option<&str>, is_shared: bool) -> bool {
         project == call.project.as_deref() || project.is_none() && is_shared
     }
 
@@ -161,33 +161,33 @@ impl State {
             .map(|(_, project)| project.as_deref())
     }
 
-    pub(crate) fn cluster(&self, uid: &str) -> Result<&Cluster, Refusal> {
+    pub(crate) fn cluster(&self, uid: &str) -> Result<&Cluster, ApiError> {
         let found = self.clusters.iter().find(|cluster| cluster.uid == uid);
-        found.ok_or_else(|| Refusal::not_found("spectrocluster", uid))
+        found.ok_or_else(|| ApiError::not_found("spectrocluster", uid))
     }
 
-    pub(crate) fn cluster_mut(&mut self, uid: &str) -> Result<&mut Cluster, Refusal> {
+    pub(crate) fn cluster_mut(&mut self, uid: &str) -> Result<&mut Cluster, ApiError> {
         let found = self.clusters.iter_mut().find(|cluster| cluster.uid == uid);
-        found.ok_or_else(|| Refusal::not_found("spectrocluster", uid))
+        found.ok_or_else(|| ApiError::not_found("spectrocluster", uid))
     }
 
     /// The cluster that has this cloud config.
-    pub(crate) fn cluster_of_config(&self, config_uid: &str) -> Result<&Cluster, Refusal> {
+    pub(crate) fn cluster_of_config(&self, config_uid: &str) -> Result<&Cluster, ApiError> {
         let found = self
             .clusters
             .iter()
             .find(|cluster| cluster.config_uid == config_uid);
-        found.ok_or_else(|| Refusal::not_found("cloudconfig", config_uid))
+        found.ok_or_else(|| ApiError::not_found("cloudconfig", config_uid))
     }
 
-    pub(crate) fn profile(&self, uid: &str) -> Result<&Profile, Refusal> {
+    pub(crate) fn profile(&self, uid: &str) -> Result<&Profile, ApiError> {
         let found = self.profiles.iter().find(|profile| profile.uid == uid);
-        found.ok_or_else(|| Refusal::not_found("clusterprofile", uid))
+        found.ok_or_else(|| ApiError::not_found("clusterprofile", uid))
     }
 
-    pub(crate) fn account(&self, uid: &str) -> Result<&Account, Refusal> {
+    pub(crate) fn account(&self, uid: &str) -> Result<&Account, ApiError> {
         let found = self.accounts.iter().find(|account| account.uid == uid);
-        found.ok_or_else(|| Refusal::not_found("cloudaccount", uid))
+        found.ok_or_else(|| ApiError::not_found("cloudaccount", uid))
     }
 }
 

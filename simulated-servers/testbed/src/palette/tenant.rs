@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use super::call::Call;
 use super::object::Object;
-use super::reply::{Answer, Refusal, Reply};
+use super::reply::{ApiError, HandlerResult, Reply};
 use super::state::{State, items};
 use super::{registry, user};
 
@@ -76,7 +76,7 @@ impl Tenant {
 }
 
 /// Adds the built-in project, backup location, users, roles and registry.
-pub(crate) fn furnish(state: &mut State) {
+pub(crate) fn add_builtins(state: &mut State) {
     let Tenant {
         project_uid,
         location_uid,
@@ -89,7 +89,7 @@ pub(crate) fn furnish(state: &mut State) {
         json!({"logoUrl": ""}),
     );
     let location = Object {
-        variety: "s3",
+        subtype: "s3",
         project: Some(project_uid),
         ..Object::builtin(
             "location",
@@ -102,24 +102,24 @@ pub(crate) fn furnish(state: &mut State) {
         )
     };
     state.objects.extend([project, location]);
-    user::furnish(state);
-    registry::furnish(state);
+    user::add_builtins(state);
+    registry::add_builtins(state);
 }
 
 /// `GET /v1/users/info`
-pub(crate) fn who_am_i(state: &State, call: &Call) -> Answer {
+pub(crate) fn who_am_i(state: &State, call: &Call) -> HandlerResult {
     Ok(Reply::ok(
         json!({"orgName": ORGANISATION, "tenantUid": state.tenant.uid, "userUid": call.user}),
     ))
 }
 
 /// `GET /v1/health/ping`, `GET /v1/health/ready`
-pub(crate) fn health(_: &State, _: &Call) -> Answer {
+pub(crate) fn health(_: &State, _: &Call) -> HandlerResult {
     Ok(Reply::ok(json!({"msg": "ok"})))
 }
 
 /// `DELETE /v1/projects/{uid}/validate`: lists the resources that prevent deleting the project.
-pub(crate) fn active_resources(state: &State, call: &Call) -> Answer {
+pub(crate) fn active_resources(state: &State, call: &Call) -> HandlerResult {
     let uid = call.id("uid");
     let clusters = state
         .clusters
@@ -129,7 +129,7 @@ pub(crate) fn active_resources(state: &State, call: &Call) -> Answer {
         .map(|it| json!({"clusterRef": {"name": it.name, "uid": it.uid}, "state": it.state()}))
         .collect();
     let none = json!({"count": 0});
-    call.shaped(
+    call.shaped_reply(
         state,
         &json!({
             "clusters": {"count": clusters.len(), "clusters": clusters}, "appDeployments": none, "virtualClusters": none,
@@ -138,15 +138,15 @@ pub(crate) fn active_resources(state: &State, call: &Call) -> Answer {
 }
 
 /// `PUT /v1/projects/{uid}/alerts/{component}`: an empty channel list removes the alert.
-pub(crate) fn set_alert(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn set_alert(state: &mut State, call: &Call) -> HandlerResult {
     let (uid, component) = (call.id("uid"), call.id("component"));
     let mut channels = items(&call.body["channels"]).to_vec();
     for channel in &mut channels {
         channel["uid"] = state.uids.next().into();
     }
     let mut projects = state.objects.iter_mut();
-    let project = projects.find(|it| it.noun == "project" && it.uid == uid);
-    let project = project.ok_or_else(|| Refusal::not_found("project", uid))?;
+    let project = projects.find(|it| it.kind_name == "project" && it.uid == uid);
+    let project = project.ok_or_else(|| ApiError::not_found("project", uid))?;
     let mut alerts = items(&project.spec["alerts"]).to_vec();
     alerts.retain(|alert| alert["component"] != component);
     if !channels.is_empty() {
@@ -157,13 +157,13 @@ pub(crate) fn set_alert(state: &mut State, call: &Call) -> Answer {
 }
 
 /// Validates accounts for other clouds and services. Accepts every request that matches the schema.
-pub(crate) fn accept(_: &State, _: &Call) -> Answer {
+pub(crate) fn accept(_: &State, _: &Call) -> HandlerResult {
     Ok(Reply::no_content())
 }
 
 impl State {
     /// Removes the accounts of deleted projects, once no cluster uses them.
-    pub(crate) fn forget_projects(&mut self) {
+    pub(crate) fn prune_orphaned_accounts(&mut self) {
         let projects = self.objects_of("project");
         let projects: Vec<String> = projects.map(|project| project.uid.clone()).collect();
         let clusters = &self.clusters;
@@ -178,7 +178,7 @@ impl State {
 }
 
 /// `DELETE /v1/projects/{uid}`: with `cleanupProjectResources`, also deletes the project's resources.
-pub(crate) fn delete_project(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn delete_project(state: &mut State, call: &Call) -> HandlerResult {
     let (uid, now_ms) = (call.id("uid"), state.now_ms);
     if call.flag("cleanupProjectResources") {
         let clusters = state.clusters.iter_mut();
@@ -190,5 +190,5 @@ pub(crate) fn delete_project(state: &mut State, call: &Call) -> Answer {
             .retain(|object| object.uid != uid && object.project.as_deref() != Some(uid));
         return Ok(Reply::no_content());
     }
-    super::object::serve(state, call).unwrap_or_else(|| Err(Refusal::not_found("project", uid)))
+    super::object::serve(state, call).unwrap_or_else(|| Err(ApiError::not_found("project", uid)))
 }

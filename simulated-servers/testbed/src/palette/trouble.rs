@@ -29,7 +29,7 @@ pub enum Trouble {
 
 /// A failure that a request triggers.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Ordered {
+pub(crate) struct InjectedTrouble {
     pub(crate) trouble: Trouble,
     /// The duration. `None` means permanent.
     pub(crate) seconds: Option<u64>,
@@ -37,7 +37,7 @@ pub(crate) struct Ordered {
 
 /// An injected failure. It is permanent if `until_ms` is `None`.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Begun {
+pub(crate) struct ActiveTrouble {
     trouble: Trouble,
     since_ms: i64,
     pub(crate) until_ms: Option<i64>,
@@ -46,10 +46,10 @@ pub(crate) struct Begun {
 impl Cluster {
     /// Returns when this failure started, if it is still active.
     pub(crate) fn troubled_since_ms(&self, trouble: Trouble, now_ms: i64) -> Option<i64> {
-        let mut lasting = self.troubles.iter().filter(|begun| {
-            begun.trouble == trouble && begun.until_ms.is_none_or(|until| until > now_ms)
+        let mut lasting = self.troubles.iter().filter(|active| {
+            active.trouble == trouble && active.until_ms.is_none_or(|until| until > now_ms)
         });
-        lasting.next().map(|begun| begun.since_ms)
+        lasting.next().map(|active| active.since_ms)
     }
 
     pub(crate) fn has(&self, trouble: Trouble, now_ms: i64) -> bool {
@@ -59,16 +59,17 @@ impl Cluster {
 
 impl State {
     /// Injects a failure into the cluster or gateway with this UID. Ignores other UIDs.
-    pub(crate) fn strike(&mut self, uid: &str, trouble: Trouble, seconds: Option<u64>) {
+    pub(crate) fn inject_trouble(&mut self, uid: &str, trouble: Trouble, seconds: Option<u64>) {
         let now_ms = self.now_ms;
-        let lasts_ms = seconds.map(|s| i64::try_from(s.saturating_mul(1000)).unwrap_or(i64::MAX));
-        let until_ms = lasts_ms.map(|lasts| now_ms.saturating_add(lasts));
+        let duration_ms =
+            seconds.map(|s| i64::try_from(s.saturating_mul(1000)).unwrap_or(i64::MAX));
+        let until_ms = duration_ms.map(|lasts| now_ms.saturating_add(lasts));
         let gateway_uid = self
             .clusters
             .iter_mut()
             .find(|cluster| cluster.uid == uid || cluster.config_uid == uid)
             .map(|cluster| {
-                cluster.troubles.push(Begun {
+                cluster.troubles.push(ActiveTrouble {
                     trouble,
                     since_ms: now_ms,
                     until_ms,
@@ -76,13 +77,13 @@ impl State {
                 cluster.gateway_uid.clone().unwrap_or_default()
             });
         let gateway_uid = gateway_uid.as_deref().unwrap_or(uid);
-        let ordered = match trouble {
+        let injected = match trouble {
             Trouble::GatewayDown => GatewayState::Stopped,
             Trouble::GatewayRestarting => GatewayState::Upgrading,
             _ => return,
         };
         for gateway in self.gateways.iter_mut().filter(|it| it.uid == gateway_uid) {
-            (gateway.ordered, gateway.ordered_until_ms) = (ordered, until_ms);
+            (gateway.injected, gateway.injected_until_ms) = (injected, until_ms);
         }
     }
 }

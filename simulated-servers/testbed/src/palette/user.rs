@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use super::call::Call;
 use super::object::Object;
 use super::pack::uid_of;
-use super::reply::{Answer, Refusal};
+use super::reply::{ApiError, HandlerResult};
 use super::state::{State, items, text};
 
 /// The verbs of permissions.
@@ -41,7 +41,7 @@ const RESOURCES: [(&str, &str); 25] = [
     ("tenants", "tenant"),
 ];
 /// The number of leading `RESOURCES` entries that have project scope.
-const PROJECTS: usize = 15;
+const PROJECT_RESOURCE_COUNT: usize = 15;
 
 /// The roles of the built-in users: name, scope and verbs.
 const ROLES: [(&str, &str, &[&str]); 4] = [
@@ -57,7 +57,7 @@ const ROLES: [(&str, &str, &[&str]); 4] = [
 
 /// Built-in roles without users: name, scope, resources (empty means all) and verbs. The names come from the vendor's
 /// documentation of tenant, project and resource roles. The permissions are inferred from the names.
-const MORE_ROLES: [(&str, &str, &[&str], &[&str]); 26] = [
+const UNASSIGNED_ROLES: [(&str, &str, &[&str], &[&str]); 26] = [
     ("Tenant Viewer", "tenant", &[], &["get", "list"]),
     ("Tenant Project Admin", "tenant", &[], &VERBS),
     (
@@ -76,7 +76,7 @@ const MORE_ROLES: [(&str, &str, &[&str], &[&str]); 26] = [
         "Tenant Cluster Group Editor",
         "tenant",
         &["clusterGroup"],
-        &EDITS,
+        &EDIT_VERBS,
     ),
     (
         "Tenant Cluster Group Viewer",
@@ -88,7 +88,7 @@ const MORE_ROLES: [(&str, &str, &[&str], &[&str]); 26] = [
     ("Tenant Team Admin", "tenant", &["team"], &VERBS),
     ("Tenant User Admin", "tenant", &["user"], &VERBS),
     ("Cluster Admin", "project", &["cluster"], &VERBS),
-    ("Cluster Editor", "project", &["cluster"], &EDITS),
+    ("Cluster Editor", "project", &["cluster"], &EDIT_VERBS),
     ("Cluster Viewer", "project", &["cluster"], &["get", "list"]),
     (
         "Cluster Profile Admin",
@@ -100,7 +100,7 @@ const MORE_ROLES: [(&str, &str, &[&str], &[&str]); 26] = [
         "Cluster Profile Editor",
         "project",
         &["clusterProfile"],
-        &EDITS,
+        &EDIT_VERBS,
     ),
     (
         "Cluster Profile Viewer",
@@ -109,7 +109,12 @@ const MORE_ROLES: [(&str, &str, &[&str], &[&str]); 26] = [
         &["get", "list"],
     ),
     ("Cloud Account Admin", "project", &["cloudaccount"], &VERBS),
-    ("Cloud Account Editor", "project", &["cloudaccount"], &EDITS),
+    (
+        "Cloud Account Editor",
+        "project",
+        &["cloudaccount"],
+        &EDIT_VERBS,
+    ),
     (
         "Cloud Account Viewer",
         "project",
@@ -117,9 +122,19 @@ const MORE_ROLES: [(&str, &str, &[&str], &[&str]); 26] = [
         &["get", "list"],
     ),
     ("Workspace Admin", "project", &["workspace"], &VERBS),
-    ("Workspace Operator", "project", &["workspace"], &EDITS),
-    ("Resource Cluster Admin", "resource", &["cluster"], &MANAGES),
-    ("Resource Cluster Editor", "resource", &["cluster"], &EDITS),
+    ("Workspace Operator", "project", &["workspace"], &EDIT_VERBS),
+    (
+        "Resource Cluster Admin",
+        "resource",
+        &["cluster"],
+        &MANAGE_VERBS,
+    ),
+    (
+        "Resource Cluster Editor",
+        "resource",
+        &["cluster"],
+        &EDIT_VERBS,
+    ),
     (
         "Resource Cluster Viewer",
         "resource",
@@ -130,13 +145,13 @@ const MORE_ROLES: [(&str, &str, &[&str], &[&str]); 26] = [
         "Resource Cluster Profile Admin",
         "resource",
         &["clusterProfile"],
-        &MANAGES,
+        &MANAGE_VERBS,
     ),
     (
         "Resource Cluster Profile Editor",
         "resource",
         &["clusterProfile"],
-        &EDITS,
+        &EDIT_VERBS,
     ),
     (
         "Resource Cluster Profile Viewer",
@@ -145,13 +160,13 @@ const MORE_ROLES: [(&str, &str, &[&str], &[&str]); 26] = [
         &["get", "list"],
     ),
 ];
-const EDITS: [&str; 3] = ["get", "list", "update"];
-const MANAGES: [&str; 4] = ["delete", "get", "list", "update"];
+const EDIT_VERBS: [&str; 3] = ["get", "list", "update"];
+const MANAGE_VERBS: [&str; 4] = ["delete", "get", "list", "update"];
 
 fn permissions(scope: &str, verbs: &[&str]) -> Vec<String> {
     let resources = match scope {
         "tenant" => &RESOURCES[..],
-        _ => &RESOURCES[..PROJECTS],
+        _ => &RESOURCES[..PROJECT_RESOURCE_COUNT],
     };
     let mut all: Vec<String> = resources
         .iter()
@@ -163,8 +178,8 @@ fn permissions(scope: &str, verbs: &[&str]) -> Vec<String> {
 }
 
 /// Adds the built-in roles, and one user for each entry in `ROLES`.
-pub(crate) fn furnish(state: &mut State) {
-    for (name, scope, resources, verbs) in MORE_ROLES {
+pub(crate) fn add_builtins(state: &mut State) {
+    for (name, scope, resources, verbs) in UNASSIGNED_ROLES {
         let mut permissions = permissions(scope, verbs);
         let is_its = |permission: &String| {
             let resource = permission.split('.').next().unwrap_or_default();
@@ -249,10 +264,10 @@ pub(crate) fn describe(state: &State) -> Vec<PaletteUser> {
 }
 
 /// Validates a user. The email address identifies a user, not the name.
-pub(crate) fn check(state: &mut State, _: &Call, user: &mut Object) -> Result<(), Refusal> {
+pub(crate) fn check(state: &mut State, _: &Call, user: &mut Object) -> Result<(), ApiError> {
     let address = text(&user.spec, "emailId");
     if !address.contains('@') {
-        return Err(Refusal::invalid(
+        return Err(ApiError::invalid(
             "spec.emailId: an e-mail address is needed",
         ));
     }
@@ -262,14 +277,14 @@ pub(crate) fn check(state: &mut State, _: &Call, user: &mut Object) -> Result<()
             .any(|known| *role == known.uid.as_str())
     });
     if let Some(role) = unknown {
-        return Err(Refusal::invalid(format!(
+        return Err(ApiError::invalid(format!(
             "spec.roles: there is no role with uid {role}"
         )));
     }
     let is_taken = |other: &Object| other.uid != user.uid && other.spec["emailId"] == address;
     if state.objects_of("user").any(is_taken) {
         let message = format!("User with emailId '{address}' already exists");
-        return Err(Refusal::new(409, "UserAlreadyExists", message));
+        return Err(ApiError::new(409, "UserAlreadyExists", message));
     }
     let name = format!(
         "{} {}",
@@ -306,7 +321,7 @@ impl State {
     }
 
     /// Whether a user has one of the permissions in a project, or in the tenant.
-    fn may(&self, user: &str, project: Option<&str>, permission: &str) -> bool {
+    fn has_permission(&self, user: &str, project: Option<&str>, permission: &str) -> bool {
         let roles = self.roles_of(user, project);
         self.objects_of("role")
             .filter(|role| roles.contains(&role.uid))
@@ -318,11 +333,11 @@ impl State {
     }
 
     /// Rejects a user who lacks the permission for an operation.
-    pub(crate) fn check_permission(&self, call: &Call) -> Result<(), Refusal> {
+    pub(crate) fn check_permission(&self, call: &Call) -> Result<(), ApiError> {
         let permission = permission(call);
         if call.user == self.tenant.user_uid
             || permission.is_empty()
-            || self.may(&call.user, call.project.as_deref(), &permission)
+            || self.has_permission(&call.user, call.project.as_deref(), &permission)
         {
             return Ok(());
         }
@@ -332,10 +347,10 @@ impl State {
                 .is_empty()
         {
             let message = "You have no role in this project";
-            return Err(Refusal::forbidden_by_rule("ResourceAccessDenied", message));
+            return Err(ApiError::forbidden_by_rule("ResourceAccessDenied", message));
         }
         let message = format!("Your role does not have the permission '{permission}'");
-        Err(Refusal::new(403, "AccessDenied", message))
+        Err(ApiError::new(403, "AccessDenied", message))
     }
 }
 
@@ -353,9 +368,9 @@ pub(crate) fn permission(call: &Call) -> String {
     let verb = match call.operation.method {
         "GET" => "get",
         "DELETE" => "delete",
-        "POST" if call.operation.answers_with(201) => "create",
+        "POST" if call.operation.documents_status(201) => "create",
         // A search or validation only reads.
-        "POST" if call.operation.answers_with(200) || template.contains("/validate") => "get",
+        "POST" if call.operation.documents_status(200) || template.contains("/validate") => "get",
         _ => "update",
     };
     // Every user can read projects, and the gateways that their accounts need.
@@ -367,7 +382,7 @@ pub(crate) fn permission(call: &Call) -> String {
 }
 
 /// Returns a resource's display name, such as `App Deployment`.
-fn titled(resource: &str) -> String {
+fn display_name(resource: &str) -> String {
     let mut title = String::new();
     for letter in resource.chars() {
         if title.is_empty() {
@@ -381,7 +396,7 @@ fn titled(resource: &str) -> String {
 }
 
 /// `GET /v1/permissions`
-pub(crate) fn list_permissions(state: &State, call: &Call) -> Answer {
+pub(crate) fn list_permissions(state: &State, call: &Call) -> HandlerResult {
     let scope = call.query("scope");
     let all: Vec<Value> = ["tenant", "project"]
         .into_iter()
@@ -395,16 +410,16 @@ pub(crate) fn list_permissions(state: &State, call: &Call) -> Answer {
                     .iter()
                     .filter(|it| it.split('.').next() == Some(name))
                     .collect();
-                let json = json!({"name": titled(name), "scope": scope, "permissions": own});
+                let json = json!({"name": display_name(name), "scope": scope, "permissions": own});
                 (!own.is_empty()).then_some(json)
             })
         })
         .collect();
-    call.shaped(state, &Value::from(all))
+    call.shaped_reply(state, &Value::from(all))
 }
 
 /// `GET /v1/users/{uid}/projects` and `GET /v1/teams/{uid}/projects`: returns the stored roles with project names.
-pub(crate) fn projects_of(state: &State, call: &Call) -> Answer {
+pub(crate) fn projects_of(state: &State, call: &Call) -> HandlerResult {
     let stored = state.document(&call.url, "{}");
     let projects: Vec<Value> = items(&stored["projects"])
         .iter()
@@ -413,11 +428,11 @@ pub(crate) fn projects_of(state: &State, call: &Call) -> Answer {
             json!({"uid": uid, "name": state.name_of(uid), "roles": project["roles"], "inheritedRoles": []})
         })
         .collect();
-    call.shaped(state, &json!({"projects": projects}))
+    call.shaped_reply(state, &json!({"projects": projects}))
 }
 
 /// `GET /v1/workspaces/users/{userUid}/roles` and its team equivalent: lists workspace roles by project.
-pub(crate) fn workspaces_of(state: &State, call: &Call) -> Answer {
+pub(crate) fn workspaces_of(state: &State, call: &Call) -> HandlerResult {
     let stored = state.document(&call.url, "{}");
     let roles_in = |uid: &str| {
         let mut stored = items(&stored["workspaces"]).iter();
@@ -435,14 +450,14 @@ pub(crate) fn workspaces_of(state: &State, call: &Call) -> Answer {
         let json = json!({"uid": project.uid, "name": project.name(), "workspaces": workspaces});
         (!workspaces.is_empty()).then_some(json)
     });
-    call.shaped(state, &json!({"projects": projects.collect::<Vec<_>>()}))
+    call.shaped_reply(state, &json!({"projects": projects.collect::<Vec<_>>()}))
 }
 
 /// `GET /v1/users/{uid}/roles`: lists the user's tenant roles.
-pub(crate) fn roles_of(state: &State, call: &Call) -> Answer {
+pub(crate) fn roles_of(state: &State, call: &Call) -> HandlerResult {
     let uid = call.id("uid");
     if !state.objects_of("user").any(|user| user.uid == uid) {
-        return Err(Refusal::not_found("user", uid));
+        return Err(ApiError::not_found("user", uid));
     }
-    call.shaped(state, &json!({"roles": state.roles_of(uid, None)}))
+    call.shaped_reply(state, &json!({"roles": state.roles_of(uid, None)}))
 }

@@ -5,13 +5,13 @@ use serde_json::{Value, json};
 use super::call::Call;
 use super::cluster::Cluster;
 use super::object::Object;
-use super::reply::{Answer, Refusal, Reply};
+use super::reply::{ApiError, HandlerResult, Reply};
 use super::state::{State, items, text};
 use super::{cluster_call, cluster_profile};
 
 impl State {
     /// Returns the UID of the host cluster: the first cluster of `group`, or else `host`.
-    fn host_cluster(&self, host: &str, group: &str) -> Result<String, Refusal> {
+    fn host_cluster(&self, host: &str, group: &str) -> Result<String, ApiError> {
         let mut groups = self.objects_of("clustergroup");
         let group = groups.find(|known| known.uid == group);
         let first = group.and_then(|group| items(&group.spec["clusterRefs"]).first());
@@ -21,14 +21,14 @@ impl State {
 }
 
 /// `POST /v1/spectroclusters/virtual`
-pub(crate) fn create(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn create(state: &mut State, call: &Call) -> HandlerResult {
     let spec = &call.body["spec"];
     cluster_call::check_name(state, call, text(&call.body["metadata"], "name"))?;
     let places = &spec["clusterConfig"]["hostClusterConfig"];
     let place = |name: &str| text(&places[name], "uid");
     let host = state.host_cluster(place("hostCluster"), place("clusterGroup"))?;
     let profiles = items(&spec["profiles"]).iter();
-    let profiles = profiles.map(|it| cluster_profile::resolved(state, it, "spec.profiles"));
+    let profiles = profiles.map(|it| cluster_profile::resolve_profile(state, it, "spec.profiles"));
     let profiles = profiles.collect::<Result<_, _>>()?;
     let cluster = Cluster {
         is_nested: true,
@@ -47,22 +47,22 @@ pub(crate) fn create(state: &mut State, call: &Call) -> Answer {
 }
 
 /// `GET /v1/cloudconfigs/virtual/{configUid}`
-pub(crate) fn cloud_config(state: &State, call: &Call) -> Answer {
+pub(crate) fn cloud_config(state: &State, call: &Call) -> HandlerResult {
     let cluster = state.cluster_of_config(call.id("configUid"))?;
     let mut spec = cluster.cloud_config.clone();
     spec["machinePoolConfig"] = json!([{"name": "virtual", "instanceType": spec["instanceType"]}]);
     let metadata = cluster.metadata(state);
-    call.shaped(
+    call.shaped_reply(
         state,
         &json!({"kind": "virtual", "metadata": metadata, "spec": spec}),
     )
 }
 
 /// `PUT /v1/cloudconfigs/virtual/{configUid}/resize`
-pub(crate) fn resize(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn resize(state: &mut State, call: &Call) -> HandlerResult {
     let uid = state.cluster_of_config(call.id("configUid"))?.uid.clone();
     let cluster = state.cluster_mut(&uid)?;
-    cluster.must_take_changes()?;
+    cluster.ensure_updatable()?;
     cluster.cloud_config["instanceType"] = call.body["instanceType"].clone();
     Ok(Reply::no_content())
 }
@@ -72,7 +72,7 @@ pub(crate) fn check_application(
     state: &mut State,
     call: &Call,
     application: &mut Object,
-) -> Result<(), Refusal> {
+) -> Result<(), ApiError> {
     let (profile, target) = (
         text(&call.body["spec"]["profile"], "appProfileUid"),
         &call.body["spec"]["config"]["targetSpec"],
@@ -80,7 +80,7 @@ pub(crate) fn check_application(
     let known = state
         .objects_of("appprofile")
         .find(|known| known.uid == profile);
-    let profile = known.ok_or_else(|| Refusal::not_found("appprofile", profile))?;
+    let profile = known.ok_or_else(|| ApiError::not_found("appprofile", profile))?;
     let tiers = profile.spec["appTiers"].clone();
     let profile = json!({
         "metadata": {"name": profile.name(), "uid": profile.uid, "version": profile.spec["version"]}, "template": profile.spec["template"],

@@ -3,25 +3,25 @@
 use serde_json::{Value, json};
 
 use super::call::Call;
-use super::reply::{Answer, Refusal, Reply};
+use super::reply::{ApiError, HandlerResult, Reply};
 use super::state::{State, items, text};
 
 /// Returns the index of the requested VM, by namespace and name. The vendor's provider detects a deleted VM by the
 /// exact error message.
-fn place(machines: &[Value], call: &Call) -> Result<usize, Refusal> {
+fn vm_index(machines: &[Value], call: &Call) -> Result<usize, ApiError> {
     let (name, namespace) = (call.id("vmName"), call.query("namespace"));
-    let is_it = |machine: &Value| {
+    let is_match = |machine: &Value| {
         let metadata = &machine["metadata"];
         metadata["name"] == name && metadata["namespace"] == namespace.unwrap_or("default")
     };
-    machines.iter().position(is_it).ok_or_else(|| {
+    machines.iter().position(is_match).ok_or_else(|| {
         let message = format!("Failed to get virtual machine '{name}'");
-        Refusal::forbidden_by_rule("OperationFailed", message)
+        ApiError::forbidden_by_rule("OperationFailed", message)
     })
 }
 
 /// Whether the VM's spec requires it to run.
-fn runs(machine: &Value) -> bool {
+fn should_run(machine: &Value) -> bool {
     let strategy = text(&machine["spec"], "runStrategy");
     machine["spec"]["running"] == true || ["Always", "RerunOnFailure"].contains(&strategy)
 }
@@ -33,10 +33,10 @@ fn set_status(machine: &mut Value, status: &str) {
 }
 
 /// Adds a VM to the request's cluster.
-fn add(state: &mut State, call: &Call, mut machine: Value) -> Answer {
+fn add(state: &mut State, call: &Call, mut machine: Value) -> HandlerResult {
     let (uid, now) = (state.uids.next(), state.now());
     let cluster = state.cluster_mut(call.id("uid"))?;
-    cluster.must_take_changes()?;
+    cluster.ensure_updatable()?;
     let metadata = &mut machine["metadata"];
     metadata["namespace"] = call.query("namespace").unwrap_or("default").into();
     metadata["uid"] = uid.into();
@@ -52,16 +52,20 @@ fn add(state: &mut State, call: &Call, mut machine: Value) -> Answer {
             "virtual machine {} already exists",
             machine["metadata"]["name"]
         );
-        return Err(Refusal::new(409, "ResourceAlreadyExists", message));
+        return Err(ApiError::new(409, "ResourceAlreadyExists", message));
     }
-    let status = if runs(&machine) { "Running" } else { "Stopped" };
+    let status = if should_run(&machine) {
+        "Running"
+    } else {
+        "Stopped"
+    };
     set_status(&mut machine, status);
     cluster.virtual_machines.push(machine.clone());
-    call.shaped(state, &machine)
+    call.shaped_reply(state, &machine)
 }
 
 /// `GET /v1/spectroclusters/{uid}/vms`
-pub(crate) fn list(state: &State, call: &Call) -> Answer {
+pub(crate) fn list(state: &State, call: &Call) -> HandlerResult {
     let machines = state.cluster(call.id("uid"))?.virtual_machines.iter();
     let namespace = call.query("namespace").filter(|it| !it.is_empty());
     let is_there =
@@ -70,28 +74,28 @@ pub(crate) fn list(state: &State, call: &Call) -> Answer {
 }
 
 /// `POST /v1/spectroclusters/{uid}/vms`
-pub(crate) fn create(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn create(state: &mut State, call: &Call) -> HandlerResult {
     add(state, call, call.body.clone())
 }
 
 /// `GET /v1/spectroclusters/{uid}/vms/{vmName}`
-pub(crate) fn read(state: &State, call: &Call) -> Answer {
+pub(crate) fn read(state: &State, call: &Call) -> HandlerResult {
     let machines = &state.cluster(call.id("uid"))?.virtual_machines;
-    call.shaped(state, &machines[place(machines, call)?])
+    call.shaped_reply(state, &machines[vm_index(machines, call)?])
 }
 
 /// `POST /v1/spectroclusters/{uid}/vms/{vmName}/clone`
-pub(crate) fn clone(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn clone(state: &mut State, call: &Call) -> HandlerResult {
     let machines = &state.cluster(call.id("uid"))?.virtual_machines;
-    let mut machine = machines[place(machines, call)?].clone();
+    let mut machine = machines[vm_index(machines, call)?].clone();
     machine["metadata"]["name"] = call.body["cloneName"].clone();
     add(state, call, machine)
 }
 
 /// `PUT` and `DELETE /v1/spectroclusters/{uid}/vms/{vmName}`, and actions such as `…/start`.
-pub(crate) fn change(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn change(state: &mut State, call: &Call) -> HandlerResult {
     let machines = &mut state.cluster_mut(call.id("uid"))?.virtual_machines;
-    let at = place(machines, call)?;
+    let at = vm_index(machines, call)?;
     let machine = &mut machines[at];
     let action = call.operation.template.rsplit('/').next();
     match (call.operation.method, action.unwrap_or_default()) {
@@ -111,10 +115,14 @@ pub(crate) fn change(state: &mut State, call: &Call) -> Answer {
             for field in ["namespace", "name", "uid", "creationTimestamp"] {
                 machine["metadata"][field] = known[field].clone();
             }
-            let status = if runs(machine) { "Running" } else { "Stopped" };
+            let status = if should_run(machine) {
+                "Running"
+            } else {
+                "Stopped"
+            };
             set_status(machine, status);
             let machine = machine.clone();
-            return call.shaped(state, &machine);
+            return call.shaped_reply(state, &machine);
         }
     }
     Ok(Reply::no_content())

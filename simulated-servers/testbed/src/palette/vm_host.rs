@@ -36,10 +36,9 @@ impl State {
             return;
         }
         let known = region.vm_hosts();
-        let nodes = self
-            .nodes
-            .iter()
-            .filter(|node| clusters.contains(&&*node.cluster) && node.is_ready() && !node.is_out());
+        let nodes = self.nodes.iter().filter(|node| {
+            clusters.contains(&&*node.cluster) && node.is_ready() && !node.is_unschedulable()
+        });
         for node in nodes {
             if known.iter().all(|host| host.system_id != node.system_id) {
                 let name = format!("lxd-host-{}", node.hostname.to_lowercase());
@@ -56,7 +55,7 @@ impl State {
         region: &Region,
         (uid, pool, node): (&str, &str, &str),
         vm_host: u64,
-        marks: &[(&str, &str)],
+        owner_annotations: &[(&str, &str)],
     ) -> Result<MachineSummary, RegionError> {
         let missing = || RegionError::new(404, format!("there is no pool {pool}"));
         let cluster = self.cluster(uid).map_err(|_| missing())?;
@@ -69,12 +68,12 @@ impl State {
             ("memory", spec.min_mem_mib.to_string()),
             ("storage", spec.min_disk_gb.max(VIRTUAL_DISK_GB).to_string()),
         ];
-        region.compose(vm_host, &wanted, marks)
+        region.compose(vm_host, &wanted, owner_annotations)
     }
 }
 
 /// Deletes a composed VM that was never deployed, because MAAS has nothing to release. Returns whether it was deleted.
-pub(super) fn is_unmade(region: &Region, system_id: &str) -> bool {
+pub(super) fn delete_if_undeployed(region: &Region, system_id: &str) -> bool {
     let status = region.machine(system_id).map(|machine| machine.status);
     let was_installed = !matches!(
         status.as_deref(),

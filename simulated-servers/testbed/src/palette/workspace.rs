@@ -4,11 +4,11 @@ use serde_json::{Value, json};
 
 use super::call::Call;
 use super::object::Object;
-use super::reply::{Answer, Refusal, Reply};
+use super::reply::{ApiError, HandlerResult, Reply};
 use super::state::{State, items, text};
 
 /// Assigns UIDs to role bindings, and adds the field aliases that list responses use.
-pub(crate) fn check(state: &mut State, _: &Call, workspace: &mut Object) -> Result<(), Refusal> {
+pub(crate) fn check(state: &mut State, _: &Call, workspace: &mut Object) -> Result<(), ApiError> {
     let spec = &mut workspace.spec;
     for rbac in spec["clusterRbacs"].as_array_mut().into_iter().flatten() {
         if text(&rbac["metadata"], "uid").is_empty() {
@@ -34,15 +34,15 @@ pub(crate) fn check(state: &mut State, _: &Call, workspace: &mut Object) -> Resu
 }
 
 impl State {
-    fn workspace(&mut self, uid: &str) -> Result<&mut Object, Refusal> {
+    fn workspace(&mut self, uid: &str) -> Result<&mut Object, ApiError> {
         let mut objects = self.objects.iter_mut();
-        let found = objects.find(|object| object.noun == "workspace" && object.uid == uid);
-        found.ok_or_else(|| Refusal::not_found("workspace", uid))
+        let found = objects.find(|object| object.kind_name == "workspace" && object.uid == uid);
+        found.ok_or_else(|| ApiError::not_found("workspace", uid))
     }
 }
 
 /// `POST /v1/workspaces/{uid}/clusterRbacs`, `PUT` and `DELETE …/{clusterRbacUid}`
-pub(crate) fn set_rbac(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn set_rbac(state: &mut State, call: &Call) -> HandlerResult {
     let is_new = call.operation.method == "POST";
     let uid = match is_new {
         true => state.uids.next(),
@@ -53,7 +53,7 @@ pub(crate) fn set_rbac(state: &mut State, call: &Call) -> Answer {
     let known = all.len();
     all.retain(|rbac| rbac["metadata"]["uid"] != uid.as_str());
     if !is_new && all.len() == known {
-        return Err(Refusal::not_found("clusterRbac", &uid));
+        return Err(ApiError::not_found("clusterRbac", &uid));
     }
     if call.operation.method != "DELETE" {
         let mut rbac = call.body.clone();
@@ -67,30 +67,30 @@ pub(crate) fn set_rbac(state: &mut State, call: &Call) -> Answer {
     })
 }
 
-fn no_backup(workspace: &str) -> Refusal {
+fn no_backup(workspace: &str) -> ApiError {
     let message = format!("Backup of workspace '{workspace}' is not configured");
-    Refusal::new(404, "BackupNotConfigured", message)
+    ApiError::new(404, "BackupNotConfigured", message)
 }
 
 /// `GET /v1/workspaces/{uid}/backup`
-pub(crate) fn backup(state: &State, call: &Call) -> Answer {
+pub(crate) fn backup(state: &State, call: &Call) -> HandlerResult {
     let uid = call.id("uid");
     let mut workspaces = state.objects_of("workspace");
     let workspace = workspaces.find(|it| it.uid == uid);
-    let workspace = workspace.ok_or_else(|| Refusal::not_found("workspace", uid))?;
+    let workspace = workspace.ok_or_else(|| ApiError::not_found("workspace", uid))?;
     let policy = &workspace.spec["policies"]["backupPolicy"];
     if !policy.is_object() {
         return Err(no_backup(workspace.name()));
     }
     let metadata = json!({"name": workspace.name(), "uid": uid});
-    call.shaped(
+    call.shaped_reply(
         state,
         &json!({"metadata": metadata, "spec": {"config": policy, "workspaceUid": uid}, "status": {}}),
     )
 }
 
 /// `POST` and `PUT /v1/workspaces/{uid}/backup`
-pub(crate) fn set_backup(state: &mut State, call: &Call) -> Answer {
+pub(crate) fn set_backup(state: &mut State, call: &Call) -> HandlerResult {
     let workspace = state.workspace(call.id("uid"))?;
     let is_new = call.operation.method == "POST";
     if !is_new && !workspace.spec["policies"]["backupPolicy"].is_object() {

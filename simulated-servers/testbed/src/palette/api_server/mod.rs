@@ -31,7 +31,7 @@ impl Cluster {
         format!("{uid}{}", digest(&self.config_uid))
     }
 
-    fn lets_in(&self, headers: &HeaderMap, is_tls: bool) -> bool {
+    fn is_authenticated(&self, headers: &HeaderMap, is_tls: bool) -> bool {
         let Some(given) = headers.get(header::AUTHORIZATION) else {
             return !is_tls;
         };
@@ -63,12 +63,12 @@ fn serve(
     let cluster = cluster.filter(|at| state.clusters[*at].has_kubeconfig());
     let at = cluster.ok_or_else(|| Failure::unavailable("the cluster does not exist"))?;
     let cluster = &state.clusters[at];
-    if !cluster.lets_in(&parts.headers, state.origin.starts_with("https")) {
+    if !cluster.is_authenticated(&parts.headers, state.origin.starts_with("https")) {
         return Err(Failure::new(401, "Unauthorized", "Unauthorized"));
     }
     let nodes: Vec<&Node> = state.nodes.iter().filter(|it| it.cluster == uid).collect();
-    let leads = |node: &&Node| node.is_control_plane && node.is_ready();
-    if !cluster.is_nested && !nodes.iter().any(leads) {
+    let is_leader = |node: &&Node| node.is_control_plane && node.is_ready();
+    if !cluster.is_nested && !nodes.iter().any(is_leader) {
         return Err(Failure::unavailable("no control plane node is running"));
     }
     if parts.method == Method::DELETE && path.starts_with("api/v1/nodes/") {
@@ -112,7 +112,7 @@ impl ApiServer {
             if let Some(patch) = self.patches.get(text(&object["metadata"], "uid")) {
                 merge(&mut object, patch);
             }
-            if node.is_out() {
+            if node.is_unschedulable() {
                 object["spec"]["unschedulable"] = true.into();
             }
             self.objects.nodes.insert(node.hostname.clone(), object);

@@ -37,7 +37,7 @@ pub(super) fn object(node: &Node, cluster: &Cluster, region: &Region, now_ms: i6
     if node.is_control_plane {
         let role = "node-role.kubernetes.io/control-plane";
         label(role, "");
-        if pool.is_none_or(|pool| !pool.takes_workloads()) {
+        if pool.is_none_or(|pool| !pool.runs_workloads()) {
             taints.push(json!({"key": role, "effect": "NoSchedule"}));
         }
     }
