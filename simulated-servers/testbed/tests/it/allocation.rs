@@ -6,7 +6,7 @@ use crate::common::{Maas, start};
 use crate::hardware::machine::Machine;
 
 #[tokio::test]
-async fn a_disk_for_data_is_one_that_nothing_is_on() {
+async fn data_disk_constraint_matches_only_unused_disks() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let allocate = "machines/?op=allocate";
@@ -28,7 +28,7 @@ async fn a_disk_for_data_is_one_that_nothing_is_on() {
 }
 
 #[tokio::test]
-async fn a_verbose_answer_names_what_fits_in_every_machine() {
+async fn verbose_allocation_lists_matches_for_every_machine() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let form = "dry_run=true&verbose=true&storage=root:240&interfaces=nic:name=eth1";

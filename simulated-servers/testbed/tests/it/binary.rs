@@ -27,7 +27,7 @@ fn names(lines: impl Iterator<Item = std::io::Result<String>>) -> Vec<String> {
 }
 
 #[test]
-fn it_prints_addresses_and_keys_and_stops_at_ctrl_c() {
+fn prints_urls_and_keys_and_stops_on_ctrl_c() {
     let mut child = testbed(&["--speed", "100", "--seed", "3"])
         .spawn()
         .expect("starts");
@@ -51,7 +51,7 @@ fn it_prints_addresses_and_keys_and_stops_at_ctrl_c() {
 }
 
 #[test]
-fn it_names_the_files_for_other_programs() {
+fn prints_clock_and_certificate_paths() {
     let mut child = testbed(&["--tls"]).spawn().expect("starts");
     let stdout = BufReader::new(child.stdout.take().expect("stdout")).lines();
     let mut found = stdout.map(|line| line.expect("text")).filter_map(|line| {
@@ -73,7 +73,7 @@ fn it_names_the_files_for_other_programs() {
 }
 
 #[test]
-fn it_says_what_is_wrong() {
+fn invalid_arguments_exit_with_an_error() {
     let output = testbed(&["--speed", "0"]).output().expect("ends");
     assert_eq!(output.status.code(), Some(1));
     let text = String::from_utf8_lossy(&output.stderr).into_owned();

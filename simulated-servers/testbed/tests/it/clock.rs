@@ -11,7 +11,7 @@ fn clock(speed: f64) -> SimClock {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_fast_clock_sleeps_short() {
+async fn fast_clock_shortens_real_sleep_time() {
     let clock = clock(2000.0);
     let wall = tokio::time::Instant::now();
     let before = clock.now_millis();
@@ -74,7 +74,7 @@ async fn an_unpolled_timer_does_not_hold_up_advance() {
 }
 
 #[test]
-fn a_speed_that_is_no_speed_is_refused() {
+fn non_positive_or_non_finite_speed_is_rejected() {
     for speed in [0.0, -1.0, f64::NAN, f64::INFINITY] {
         assert!(matches!(
             SimClock::new(Timestamp::UNIX_EPOCH, speed),

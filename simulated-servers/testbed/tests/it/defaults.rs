@@ -8,7 +8,7 @@ use crate::common::{Maas, start};
 use crate::hardware::machine::Machine;
 
 #[tokio::test]
-async fn disks_are_laid_out_as_the_region_is_set() {
+async fn commissioning_applies_the_default_storage_layout() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let setting = "name=default_storage_layout&value=lvm";
@@ -33,7 +33,7 @@ async fn disks_are_laid_out_as_the_region_is_set() {
 }
 
 #[tokio::test]
-async fn a_cache_can_be_a_whole_disk() {
+async fn bcache_layout_can_use_a_whole_disk_as_cache() {
     let testbed = start().await;
     let machine = Machine::new(&testbed, "node02");
     let layout = "?op=set_storage_layout";

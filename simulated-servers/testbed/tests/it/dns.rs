@@ -3,10 +3,10 @@
 use serde_json::{Value, json};
 
 use crate::common::{Maas, start};
-use crate::hardware::machine::each;
+use crate::hardware::machine::field_values;
 
 #[tokio::test]
-async fn a_name_is_changed_as_it_is_made() {
+async fn dns_update_accepts_the_same_fields_as_create() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let made = maas
@@ -23,14 +23,17 @@ async fn a_name_is_changed_as_it_is_made() {
     ] {
         let changed = maas.put_json(&item, form).await;
         assert_eq!(changed["fqdn"], fqdn, "{form}");
-        assert_eq!(each(&changed["ip_addresses"], "ip"), ["10.10.0.151"]);
+        assert_eq!(
+            field_values(&changed["ip_addresses"], "ip"),
+            ["10.10.0.151"]
+        );
     }
 }
 
 /// MAAS does not delete a DNS resource's addresses (`maasserver/models/signals/dnsresource.py`). The vendor's Terraform
 /// provider therefore releases them after deleting the resource (`resource_maas_dns_record.go`).
 #[tokio::test]
-async fn an_address_outlives_its_names_until_it_is_released() {
+async fn ip_stays_reserved_after_its_dns_resources_are_deleted() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let create = async |name: &str| {
@@ -42,7 +45,7 @@ async fn an_address_outlives_its_names_until_it_is_released() {
     let reserved = async || -> Value { maas.get("ipaddresses/?ip=10.99.0.1").await };
     assert_eq!(maas.delete(&one).await, 204);
     let left = maas.get(&two).await;
-    assert_eq!(each(&left["ip_addresses"], "ip"), ["10.99.0.1"]);
+    assert_eq!(field_values(&left["ip_addresses"], "ip"), ["10.99.0.1"]);
     assert_eq!(reserved().await.as_array().map(Vec::len), Some(1));
     assert_eq!(maas.delete(&two).await, 204);
     assert_eq!(reserved().await[0]["alloc_type_name"], "User reserved");
@@ -62,7 +65,7 @@ async fn an_address_outlives_its_names_until_it_is_released() {
 }
 
 #[tokio::test]
-async fn the_full_name_of_a_service_has_three_labels_before_its_domain() {
+async fn srv_fqdn_needs_three_labels_before_the_domain() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let create = async |name: &str| {
@@ -87,13 +90,13 @@ async fn the_full_name_of_a_service_has_three_labels_before_its_domain() {
 
 /// `_generate_synthetic_rrdata` in `src/maasserver/api/dnsresources.py` lists the addresses of names once more.
 #[tokio::test]
-async fn all_names_are_listed_with_their_addresses_alone() {
+async fn listing_all_dns_resources_includes_synthetic_address_records() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let form = "fqdn=web.example.com&ip_addresses=10.20.0.210";
     let made = maas.post_json("dnsresources/", form).await;
     let found = maas.get("dnsresources/?all=true&domain=example.com").await;
-    assert_eq!(each(&found, "id"), [&json!(-1), &made["id"]]);
+    assert_eq!(field_values(&found, "id"), [&json!(-1), &made["id"]]);
     let record = &found[0]["resource_records"][0];
     assert_eq!(
         [&record["rrdata"], &record["dnsresource_id"]],

@@ -12,7 +12,7 @@ const TEAPOT: FaultKind = FaultKind::Status {
 };
 
 #[tokio::test]
-async fn a_fault_counts_skips_and_matches_operations() {
+async fn fault_respects_count_skip_and_operation() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     testbed.faults().order(
@@ -34,7 +34,7 @@ async fn a_fault_counts_skips_and_matches_operations() {
 }
 
 #[tokio::test]
-async fn a_seed_repeats_the_dice() {
+async fn same_seed_gives_the_same_random_faults() {
     let run = async |seed| {
         let testbed = Testbed::builder().seed(seed).start().await.expect("starts");
         let maas = Maas::new(&testbed);
@@ -55,7 +55,7 @@ async fn a_seed_repeats_the_dice() {
 }
 
 #[test]
-fn the_json_form_is_flat() {
+fn fault_deserializes_from_flat_json() {
     let fault: Fault = serde_json::from_str(
         r#"{"method":"GET","path":"/v1/*","kind":"status","status":503,"retry_after":2,"count":3}"#,
     )

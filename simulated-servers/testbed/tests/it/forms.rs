@@ -31,7 +31,7 @@ async fn a_storage_constraint_is_a_list_of_disks() {
 }
 
 #[tokio::test]
-async fn every_spelling_of_a_mac_address_becomes_the_same() {
+async fn mac_address_formats_are_normalized() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let create = "architecture=amd64/generic&power_type=manual&mac_addresses=";
@@ -176,7 +176,7 @@ async fn multipart_fields_may_be_written_in_base64() {
 }
 
 #[tokio::test]
-async fn paths_find_their_endpoint() {
+async fn paths_are_routed_to_their_endpoints() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let status = async |method: Method, path: &str| {
@@ -193,7 +193,7 @@ async fn paths_find_their_endpoint() {
 }
 
 #[tokio::test]
-async fn what_is_made_gets_a_random_uuid() {
+async fn new_partition_gets_a_v4_uuid() {
     let testbed = start().await;
     let machine = Machine::new(&testbed, "node03");
     let disk = machine
@@ -206,7 +206,7 @@ async fn what_is_made_gets_a_random_uuid() {
 }
 
 #[tokio::test]
-async fn outputs_of_scripts_come_as_an_archive() {
+async fn script_output_downloads_as_tar_xz() {
     let testbed = start().await;
     let machine = Machine::new(&testbed, "node03");
     let path = machine.path("results/current-commissioning/?op=download&filetype=tar.xz");

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use testbed::Testbed;
 
 use crate::common::{Maas, start};
-use crate::hardware::machine::each;
+use crate::hardware::machine::field_values;
 
 /// Adds a machine, waits until it is commissioned and returns it.
 async fn add(testbed: &Testbed, form: &str) -> Value {
@@ -33,13 +33,13 @@ async fn commissioning_finds_hardware_so_that_a_new_machine_can_be_deployed() {
     assert!(machine["memory"].as_u64() >= Some(4096), "{machine}");
     assert_eq!(machine["storage_test_status_name"], "Passed");
     assert_eq!(
-        each(&machine["boot_disk"]["partitions"], "bootable"),
+        field_values(&machine["boot_disk"]["partitions"], "bootable"),
         [&json!(true), &json!(false)]
     );
     let cards = machine["interface_set"].as_array().expect("cards");
     let modes: Vec<_> = cards
         .iter()
-        .map(|card| each(&card["links"], "mode"))
+        .map(|card| field_values(&card["links"], "mode"))
         .collect();
     assert_eq!(modes, [[&json!("auto")], [&json!("link_up")]]);
 
@@ -58,7 +58,7 @@ async fn commissioning_finds_hardware_so_that_a_new_machine_can_be_deployed() {
 }
 
 #[tokio::test]
-async fn what_was_said_of_a_machine_is_what_is_found() {
+async fn commissioning_keeps_the_declared_cpu_and_memory() {
     let testbed = start().await;
     let form =
         "power_type=ipmi&power_parameters_power_address=10.0.1.99&cpu_count=64&memory=131072";
@@ -94,7 +94,7 @@ async fn a_machine_that_is_added_again_has_the_same_hardware() {
 }
 
 #[tokio::test]
-async fn the_boot_interface_is_linked_as_the_region_is_set() {
+async fn boot_interface_uses_the_default_link_type() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let setting = "name=default_boot_interface_link_type&value=static";

@@ -9,7 +9,7 @@ use testbed::Testbed;
 use crate::common::{Maas, http, start};
 
 #[tokio::test]
-async fn a_request_says_whose_power_it_has_cut() {
+async fn history_records_which_machine_a_request_powered_off() {
     let testbed = start().await;
     let (maas, region, clock) = (Maas::new(&testbed), testbed.region(), testbed.clock());
     let id = region.machine_named("node03").unwrap().system_id;
@@ -56,7 +56,7 @@ async fn a_request_says_whose_power_it_has_cut() {
 
 /// Uses the control API, as a stub for `ssh … poweroff` in any language would.
 #[tokio::test]
-async fn a_system_is_shut_down_from_inside() {
+async fn control_api_simulates_an_os_shutdown() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let region = testbed.region();

@@ -3,7 +3,7 @@
 use crate::common::{Maas, start};
 
 #[tokio::test]
-async fn each_form_names_what_is_wrong() {
+async fn invalid_forms_return_specific_errors() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     for (path, form, words) in [
@@ -49,7 +49,7 @@ async fn each_form_names_what_is_wrong() {
 
 /// Unusual values and the responses of MAAS 3.7.3.
 #[tokio::test]
-async fn unusual_values_are_refused_in_the_words_of_maas() {
+async fn unusual_values_fail_with_the_maas_error_messages() {
     const ALLOCATE: &str = "machines/?op=allocate";
     const BOND: &str = "nodes/p77gwg/interfaces/?op=create_bond";
     const SETTING: &str = "maas/?op=set_config";
@@ -232,7 +232,7 @@ async fn unusual_values_are_refused_in_the_words_of_maas() {
 
 /// `reserve` in `api/ip_addresses.py` works in one transaction.
 #[tokio::test]
-async fn an_address_whose_name_is_refused_stays_free() {
+async fn failed_ip_reservation_leaves_the_address_free() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let reserve = "ipaddresses/?op=reserve";
@@ -245,7 +245,7 @@ async fn an_address_whose_name_is_refused_stays_free() {
 
 /// `forms/__init__.py` defaults an omitted parent to its numeric ID, and then fails to look it up.
 #[tokio::test]
-async fn a_device_with_a_parent_is_changed_only_with_it() {
+async fn updating_a_child_device_requires_the_parent_field() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let device = maas

@@ -18,7 +18,7 @@ fn names(list: &Value) -> BTreeSet<&str> {
 }
 
 #[tokio::test]
-async fn annotations_last_until_ready_and_the_agents_name_until_the_release_begins() {
+async fn release_clears_agent_name_immediately_and_annotations_when_ready() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let region = testbed.region();
@@ -80,7 +80,7 @@ async fn annotations_last_until_ready_and_the_agents_name_until_the_release_begi
 }
 
 #[tokio::test]
-async fn a_user_works_with_free_machines_and_its_own_only() {
+async fn non_admin_can_use_only_free_and_own_machines() {
     let testbed = start().await;
     let (admin, user) = (
         Maas::new(&testbed),
@@ -135,7 +135,7 @@ async fn a_user_works_with_free_machines_and_its_own_only() {
 }
 
 #[tokio::test]
-async fn of_four_who_want_one_machine_one_gets_it() {
+async fn only_one_concurrent_allocation_of_a_machine_succeeds() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let allocate = || maas.post_text("machines/?op=allocate", "name=node09");
@@ -172,7 +172,7 @@ async fn the_cheapest_machine_that_fits_is_allocated() {
 }
 
 #[tokio::test]
-async fn the_change_feed_tells_every_transition_once_and_in_order() {
+async fn change_feed_reports_every_transition_once_in_order() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let follow = async |after: u64| {
@@ -253,7 +253,7 @@ async fn the_change_feed_tells_every_transition_once_and_in_order() {
 }
 
 #[tokio::test]
-async fn a_release_of_several_is_all_or_nothing() {
+async fn bulk_release_is_atomic() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let id = |name: &str| {
@@ -295,7 +295,7 @@ async fn a_release_of_several_is_all_or_nothing() {
 }
 
 #[tokio::test]
-async fn a_failed_deployment_says_why_for_good_and_can_be_released() {
+async fn failed_deployment_keeps_its_error_after_release() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let region = testbed.region();
@@ -430,7 +430,7 @@ async fn a_renamed_zone_is_renamed_in_its_machines() {
 }
 
 #[tokio::test]
-async fn every_name_of_a_status_filters() {
+async fn machines_can_be_filtered_by_status_name() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     for (name, code, label) in [
@@ -469,7 +469,7 @@ async fn every_name_of_a_status_filters() {
 }
 
 #[tokio::test]
-async fn only_a_transient_conflict_says_when_to_retry() {
+async fn only_transient_conflicts_have_retry_after() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let taken = maas.post("machines/?op=allocate", "system_id=zzzzzz").await;
@@ -493,7 +493,7 @@ async fn only_a_transient_conflict_says_when_to_retry() {
 }
 
 #[tokio::test]
-async fn a_release_of_which_nothing_is_heard_fails_after_five_minutes() {
+async fn stuck_release_fails_after_five_minutes() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let id = maas.get("machines/?hostname=static-releasing").await[0]["system_id"].clone();
@@ -513,7 +513,7 @@ async fn a_release_of_which_nothing_is_heard_fails_after_five_minutes() {
 }
 
 #[tokio::test]
-async fn a_list_shows_what_has_changed_since_the_last_one() {
+async fn machine_list_reflects_changes_since_the_previous_request() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let id = testbed
@@ -551,7 +551,7 @@ async fn a_list_shows_what_has_changed_since_the_last_one() {
 }
 
 #[tokio::test]
-async fn copies_have_names_and_addresses_of_their_own() {
+async fn generated_machines_have_unique_ids_hostnames_and_macs() {
     let testbed = Testbed::builder()
         .machines(200)
         .start()

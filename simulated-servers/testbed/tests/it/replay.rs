@@ -19,10 +19,10 @@ use jiff::Timestamp;
 use reqwest::{Client, Method};
 use testbed::Testbed;
 
-use self::comparison::{Answer, compare};
+use self::comparison::{ActualResponse, compare};
 use self::ids::Ids;
 use self::recording::{Recording, authorization, body, path, recordings};
-use self::setting::{between, further_objects, prepare, timings};
+use self::setting::{additional_objects, prepare, send_unrecorded_requests, timings};
 
 /// Each folder of recordings, and the number of responses that must match. Never lower these numbers.
 const FOLDERS: [(&str, usize); 3] = [
@@ -32,7 +32,7 @@ const FOLDERS: [(&str, usize); 3] = [
 ];
 
 /// Returns the resource type in a recording's path.
-fn family(recording: &Recording) -> String {
+fn resource_type(recording: &Recording) -> String {
     let path = recording.text("path");
     let rest = path.split("/api/2.0/").nth(1).unwrap_or(path);
     let mut parts = rest.split(['/', '?']);
@@ -49,17 +49,17 @@ fn family(recording: &Recording) -> String {
 }
 
 #[tokio::test]
-async fn the_first_recordings() {
+async fn responses_match_the_base_recordings() {
     replay(FOLDERS[0]).await;
 }
 
 #[tokio::test]
-async fn more_recordings() {
+async fn responses_match_the_additional_recordings() {
     replay(FOLDERS[1]).await;
 }
 
 #[tokio::test]
-async fn recordings_about_rules() {
+async fn responses_match_the_rules_recordings() {
     replay(FOLDERS[2]).await;
 }
 
@@ -73,7 +73,7 @@ async fn replay((folder, reached): (&str, usize)) {
         .paused(true)
         .start_time(start_time)
         .timings(timings(folder))
-        .objects(further_objects(folder, &recordings))
+        .objects(additional_objects(folder, &recordings))
         .start()
         .await
         .expect("testbed starts");
@@ -96,12 +96,16 @@ async fn replay((folder, reached): (&str, usize)) {
     let mut same = 0;
     let mut passed = Duration::ZERO;
     for recording in &recordings {
-        between(folder, recording.number, &client, &testbed).await;
+        send_unrecorded_requests(folder, recording.number, &client, &testbed).await;
         let at = Duration::from_secs_f64((recording.at() - start).max(0.0));
         testbed.clock().advance(at.saturating_sub(passed)).await;
         passed = passed.max(at);
 
-        let url = format!("{}{}", testbed.palette_url(), ids.to_own(&path(recording)));
+        let url = format!(
+            "{}{}",
+            testbed.palette_url(),
+            ids.to_simulated(&path(recording))
+        );
         let method: Method = recording.text("method").parse().expect("method");
         let mut request = client.request(method.clone(), url);
         if let Some(header) = authorization(recording, &testbed) {
@@ -121,15 +125,15 @@ async fn replay((folder, reached): (&str, usize)) {
             let body = body(recording);
             let body = match String::from_utf8(body) {
                 Ok(text) if recording.text("path").contains("/interfaces/") => {
-                    ids.to_own_link(&text).into_bytes()
+                    ids.to_simulated_link(&text).into_bytes()
                 }
-                Ok(text) => ids.to_own(&text).into_bytes(),
+                Ok(text) => ids.to_simulated(&text).into_bytes(),
                 Err(error) => error.into_bytes(),
             };
             request = request.body(body);
         }
         let response = request.send().await.expect("an answer");
-        let answer = Answer {
+        let answer = ActualResponse {
             status: response.status().as_u16(),
             headers: response
                 .headers()
@@ -155,7 +159,7 @@ async fn replay((folder, reached): (&str, usize)) {
             && answer.body.starts_with(b"Unknown API endpoint")
             && recording.response["status"] != 404;
         if answer.status == 501 || unknown {
-            *not_served.entry(family(recording)).or_default() += 1;
+            *not_served.entry(resource_type(recording)).or_default() += 1;
             continue;
         }
         let found = compare(recording, &answer, &ids);

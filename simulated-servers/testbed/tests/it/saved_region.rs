@@ -5,7 +5,7 @@ use testbed::TestbedError;
 use testbed::maas::SavedRegion;
 
 #[test]
-fn what_is_written_can_be_read_and_what_is_newer_is_refused() {
+fn snapshot_round_trips_and_newer_format_is_rejected() {
     let text = br#"{"tags/": [], "zones/": [{"name": "a\"b"}, {"name": "c"}]}"#;
     let first = SavedRegion::read(text).unwrap();
     let region = SavedRegion::read(first.write().as_bytes()).unwrap();

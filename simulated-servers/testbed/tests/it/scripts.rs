@@ -22,7 +22,7 @@ fn script(name: &str, kind: &str) -> String {
 }
 
 #[tokio::test]
-async fn scripts_that_a_release_names_run_before_the_machine_is_free() {
+async fn requested_release_scripts_run_before_the_machine_is_ready() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     maas.post_json("scripts/", &script("goodbye", "release"))
@@ -52,7 +52,7 @@ async fn scripts_that_a_release_names_run_before_the_machine_is_free() {
 }
 
 #[tokio::test]
-async fn a_script_for_other_hardware_loses_its_former_tag() {
+async fn changing_hardware_type_replaces_the_script_tag() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let form = format!("{}&hardware_type=cpu&tags=own", script("heat", "testing"));

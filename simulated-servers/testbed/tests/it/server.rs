@@ -81,7 +81,7 @@ async fn a_machine_is_allocated_deployed_and_released_on_simulated_time() {
 }
 
 #[tokio::test]
-async fn faults_happen_on_the_wire() {
+async fn injected_faults_reach_the_http_client() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let zones = "/MAAS/api/2.0/zones/";
@@ -141,7 +141,7 @@ async fn faults_happen_on_the_wire() {
 }
 
 #[tokio::test]
-async fn the_deed_can_be_done_although_the_answer_is_lost() {
+async fn request_can_take_effect_although_its_response_is_lost() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let create = |name: &'static str| {
@@ -166,7 +166,7 @@ async fn the_deed_can_be_done_although_the_answer_is_lost() {
 }
 
 #[tokio::test]
-async fn the_testbed_is_controlled_from_outside() {
+async fn testbed_is_controlled_over_http() {
     let testbed = start().await;
     let base = format!("{}/_testbed", testbed.palette_url());
     let http = http();
@@ -271,7 +271,7 @@ async fn the_testbed_is_controlled_from_outside() {
 }
 
 #[tokio::test]
-async fn https_is_served_with_an_authority_of_its_own() {
+async fn https_uses_a_generated_ca() {
     let testbed = Testbed::builder()
         .tls()
         .start()
@@ -287,7 +287,7 @@ async fn https_is_served_with_an_authority_of_its_own() {
 }
 
 #[tokio::test]
-async fn a_taken_port_is_said_to_be_taken() {
+async fn port_in_use_error_names_the_port() {
     let testbed = start().await;
     let port = testbed
         .maas_url()
@@ -304,7 +304,7 @@ async fn a_taken_port_is_said_to_be_taken() {
 }
 
 #[tokio::test]
-async fn a_region_may_begin_with_more_than_the_recorded_one() {
+async fn region_can_start_with_additional_objects() {
     let testbed = Testbed::builder()
         .objects([
             (
@@ -333,7 +333,7 @@ async fn a_region_may_begin_with_more_than_the_recorded_one() {
 }
 
 #[tokio::test]
-async fn every_call_that_the_region_describes_is_answered() {
+async fn every_described_maas_operation_is_implemented() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let description = maas.get("describe/").await;

@@ -11,7 +11,7 @@ use crate::common::{http, start};
 use testbed::Testbed;
 
 /// Calls `whoami` with this `Authorization` header, and returns the status and body.
-async fn answer(testbed: &Testbed, header: &str) -> (u16, String) {
+async fn whoami(testbed: &Testbed, header: &str) -> (u16, String) {
     let url = format!("{}/api/2.0/users/?op=whoami", testbed.maas_url());
     let request = http().get(url).header("Authorization", header);
     let answer = request.send().await.expect("answer");
@@ -28,7 +28,7 @@ fn header(ampersand: &str, timestamp: i64, nonce: &str) -> String {
     )
 }
 
-fn fresh() -> String {
+fn new_nonce() -> String {
     static NONCE: AtomicU64 = AtomicU64::new(0);
     format!("signature{}", NONCE.fetch_add(1, Ordering::Relaxed))
 }
@@ -41,20 +41,20 @@ fn now() -> i64 {
 async fn both_spellings_of_the_ampersand_are_accepted() {
     let testbed = start().await;
     for ampersand in ["%26", "&"] {
-        let (status, text) = answer(&testbed, &header(ampersand, now(), &fresh())).await;
+        let (status, text) = whoami(&testbed, &header(ampersand, now(), &new_nonce())).await;
         assert_eq!(status, 200, "{ampersand}: {text}");
     }
 }
 
 #[tokio::test]
-async fn time_runs_out_after_three_hundred_seconds_but_may_lie_ahead() {
+async fn timestamp_expires_after_300_seconds_but_may_be_in_the_future() {
     let testbed = start().await;
     for seconds in [-290, 8000] {
-        let (status, text) = answer(&testbed, &header("%26", now() + seconds, &fresh())).await;
+        let (status, text) = whoami(&testbed, &header("%26", now() + seconds, &new_nonce())).await;
         assert_eq!(status, 200, "{seconds}: {text}");
     }
     let given = now() - 301;
-    let (status, text) = answer(&testbed, &header("%26", given, &fresh())).await;
+    let (status, text) = whoami(&testbed, &header("%26", given, &new_nonce())).await;
     assert_eq!(status, 401);
     let wrong = format!("Authorization Error: 'Expired timestamp: given {given} and now ");
     assert!(text.starts_with(&wrong), "{text}");
@@ -65,20 +65,20 @@ async fn time_runs_out_after_three_hundred_seconds_but_may_lie_ahead() {
 }
 
 #[tokio::test]
-async fn a_nonce_serves_once_even_with_a_wrong_signature() {
+async fn nonce_is_consumed_even_with_a_wrong_signature() {
     let testbed = start().await;
-    let (nonce, now) = (fresh(), now());
+    let (nonce, now) = (new_nonce(), now());
     assert_eq!(
-        answer(&testbed, &header("%26wrong", now, &nonce)).await.0,
+        whoami(&testbed, &header("%26wrong", now, &nonce)).await.0,
         401
     );
-    let (status, text) = answer(&testbed, &header("%26", now, &nonce)).await;
+    let (status, text) = whoami(&testbed, &header("%26", now, &nonce)).await;
     assert_eq!(status, 401);
     assert!(text.contains("Nonce already used"), "{text}");
 }
 
 #[tokio::test]
-async fn an_incomplete_header_is_no_header() {
+async fn incomplete_header_is_treated_as_missing() {
     let testbed = start().await;
     let without = http().get(format!("{}/api/2.0/users/?op=whoami", testbed.maas_url()));
     let without = without.send().await.expect("answer");
@@ -88,13 +88,13 @@ async fn an_incomplete_header_is_no_header() {
     );
     assert_eq!(without.0, 401);
     for header in ["Basic YWJj", "OAuth oauth_token=\"tk\""] {
-        assert_eq!(answer(&testbed, header).await, without, "{header}");
+        assert_eq!(whoami(&testbed, header).await, without, "{header}");
     }
 }
 
 /// Builds a header with the HMAC signature of `text`, after substituting `{now}` and `{nonce}`.
-fn signed(text: &str) -> String {
-    let (now, nonce) = (now().to_string(), fresh());
+fn hmac_header(text: &str) -> String {
+    let (now, nonce) = (now().to_string(), new_nonce());
     let text = text.replace("{now}", &now).replace("{nonce}", &nonce);
     let key: Vec<&str> = testbed::maas::ADMIN_KEY.split(':').collect();
     let secrets = format!("&{}", key[2]);
@@ -111,7 +111,7 @@ fn signed(text: &str) -> String {
 }
 
 /// Returns the signature base string from a real region, adapted to the testbed's port.
-fn recorded(testbed: &Testbed) -> String {
+fn recorded_base_string(testbed: &Testbed) -> String {
     let recording =
         include_str!("../../../../tests/recordings/maas-3.7.3/731-err-hmac-sha1-garbage.json");
     let recording: Value = serde_json::from_str(recording).expect("JSON");
@@ -125,14 +125,14 @@ fn recorded(testbed: &Testbed) -> String {
 }
 
 #[tokio::test]
-async fn a_signature_by_hmac_over_what_a_real_region_expects_is_accepted() {
+async fn hmac_signature_of_the_recorded_base_string_is_accepted() {
     let testbed = start().await;
     let zones = format!("{}/api/2.0/zones/", testbed.maas_url());
-    let text = recorded(&testbed);
+    let text = recorded_base_string(&testbed);
     let ask = |header: String| http().get(&zones).header("Authorization", header).send();
-    assert_eq!(ask(signed(&text)).await.expect("answer").status(), 200);
+    assert_eq!(ask(hmac_header(&text)).await.expect("answer").status(), 200);
     // A signature for another path is rejected, and the response shows the expected base string.
-    let wrong = ask(signed(&text.replace("zones", "users"))).await;
+    let wrong = ask(hmac_header(&text.replace("zones", "users"))).await;
     let wrong = wrong.expect("answer");
     assert_eq!(wrong.status(), 401);
     let wrong = wrong.text().await.expect("text");
@@ -140,9 +140,9 @@ async fn a_signature_by_hmac_over_what_a_real_region_expects_is_accepted() {
 }
 
 #[tokio::test]
-async fn a_signature_by_hmac_covers_the_fields_of_a_post_and_not_those_of_a_put() {
+async fn hmac_signature_covers_post_fields_but_not_put_fields() {
     let testbed = start().await;
-    let text = recorded(&testbed);
+    let text = recorded_base_string(&testbed);
     let url = format!("{}/api/2.0/zones/", testbed.maas_url());
     let fields = "name=zone-9&description=a+b";
     let form = |request: reqwest::RequestBuilder| {
@@ -154,12 +154,12 @@ async fn a_signature_by_hmac_covers_the_fields_of_a_post_and_not_those_of_a_put(
         "&description%3Da%2520b%26name%3Dzone-9%26oauth_consumer",
     );
     let made = form(http().post(&url));
-    let made = made.header("Authorization", signed(&post));
+    let made = made.header("Authorization", hmac_header(&post));
     assert_eq!(made.send().await.expect("answer").status(), 200);
     let put = text
         .replace("GET&", "PUT&")
         .replace("zones%2F", "zones%2Fzone-9%2F");
     let changed = form(http().put(format!("{url}zone-9/")));
-    let changed = changed.header("Authorization", signed(&put));
+    let changed = changed.header("Authorization", hmac_header(&put));
     assert_eq!(changed.send().await.expect("answer").status(), 200);
 }

@@ -108,7 +108,7 @@ fn pool(name: &str, size: usize, is_control_plane: bool, resource_pool: &str) ->
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn clusters_come_and_go_together_and_leave_nothing() {
+async fn concurrent_cluster_lifecycles_leak_no_resources() {
     let count = if std::env::var_os("PROVE").is_some() {
         100
     } else {

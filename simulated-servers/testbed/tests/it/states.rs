@@ -21,7 +21,7 @@ async fn state(maas: &Maas, id: &str) -> (Value, Value) {
     (machine["status_name"].clone(), machine["owner"].clone())
 }
 
-async fn act(maas: &Maas, id: &str, op: &str, form: &str) -> Value {
+async fn run_operation(maas: &Maas, id: &str, op: &str, form: &str) -> Value {
     maas.post_json(&format!("machines/{id}/?op={op}"), form)
         .await
 }
@@ -42,13 +42,13 @@ async fn events(maas: &Maas, id: &str, limit: usize) -> Vec<String> {
 /// `Node.abort_deploying` changes only the status. The network configuration is reset on release
 /// (`src/maasserver/models/node.py`).
 #[tokio::test]
-async fn an_aborted_deployment_keeps_its_choices() {
+async fn aborted_deployment_keeps_owner_and_distro_series() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let id = id_of(&testbed, "node03");
-    act(&maas, &id, "deploy", "distro_series=jammy").await;
+    run_operation(&maas, &id, "deploy", "distro_series=jammy").await;
     testbed.clock().advance(Duration::from_secs(60)).await;
-    act(&maas, &id, "abort", "comment=too+soon").await;
+    run_operation(&maas, &id, "abort", "comment=too+soon").await;
     let machine = maas.get(&format!("machines/{id}/")).await;
     assert_eq!(
         [
@@ -72,20 +72,20 @@ async fn an_aborted_deployment_keeps_its_choices() {
 
 /// `_start_deployment` and `clean` of the machine's form (`src/maasserver/forms/__init__.py`) look for a kernel only if the machine has none.
 #[tokio::test]
-async fn an_aborted_deployment_leaves_its_kernel() {
+async fn kernel_of_an_aborted_deployment_is_reused() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let id = id_of(&testbed, "node03");
-    act(&maas, &id, "deploy", "distro_series=noble").await;
+    run_operation(&maas, &id, "deploy", "distro_series=noble").await;
     testbed.clock().advance(Duration::from_secs(10)).await;
-    act(&maas, &id, "abort", "").await;
-    let machine = act(&maas, &id, "deploy", "distro_series=jammy").await;
+    run_operation(&maas, &id, "abort", "").await;
+    let machine = run_operation(&maas, &id, "deploy", "distro_series=jammy").await;
     assert_eq!(machine["hwe_kernel"], "ga-24.04");
 }
 
 /// `Test` and `Commission` in `src/maasserver/node_action.py` allow fewer statuses than the state machine does.
 #[tokio::test]
-async fn a_machine_is_commissioned_or_tested_and_not_both() {
+async fn commissioning_and_testing_are_mutually_exclusive() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     for (name, op) in [
@@ -108,7 +108,7 @@ async fn an_administrator_deploys_a_machine_for_its_owner() {
     user.post_json("machines/?op=allocate", "name=node03").await;
     let maas = Maas::new(&testbed);
     let id = id_of(&testbed, "node03");
-    let machine = act(&maas, &id, "deploy", "").await;
+    let machine = run_operation(&maas, &id, "deploy", "").await;
     assert_eq!(
         [&machine["status_name"], &machine["owner"]],
         ["Deploying", "user1"]
@@ -117,11 +117,11 @@ async fn an_administrator_deploys_a_machine_for_its_owner() {
 
 /// `end_deployment` in `src/maasserver/models/node.py` sets the time of the first report.
 #[tokio::test]
-async fn a_synchronised_machine_says_when_it_reported() {
+async fn hardware_sync_updates_last_sync() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let id = id_of(&testbed, "node03");
-    act(&maas, &id, "deploy", "enable_hw_sync=true").await;
+    run_operation(&maas, &id, "deploy", "enable_hw_sync=true").await;
     testbed.clock().advance(Duration::from_secs(1800)).await;
     let first = maas.get(&format!("machines/{id}/")).await;
     assert!(first["last_sync"].is_string(), "{}", first["last_sync"]);
@@ -132,7 +132,7 @@ async fn a_synchronised_machine_says_when_it_reported() {
 
 /// `get_gateways_by_priority` in `src/maasserver/models/node.py`: a `link_up` interface also has a subnet.
 #[tokio::test]
-async fn the_next_interface_brings_the_default_gateway() {
+async fn default_gateway_falls_back_to_the_next_interface() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let id = id_of(&testbed, "node03");
@@ -147,13 +147,13 @@ async fn the_next_interface_brings_the_default_gateway() {
 
 /// `get_status_from_qs` in `src/maasserver/models/scriptset.py` leaves aborted runs out.
 #[tokio::test]
-async fn aborted_tests_say_nothing_of_the_machine() {
+async fn aborted_tests_leave_testing_status_unknown() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let id = id_of(&testbed, "node05");
-    act(&maas, &id, "test", "").await;
+    run_operation(&maas, &id, "test", "").await;
     assert_eq!(state(&maas, &id).await, (json!("Testing"), json!("admin")));
-    act(&maas, &id, "abort", "").await;
+    run_operation(&maas, &id, "abort", "").await;
     let machine = maas.get(&format!("machines/{id}/")).await;
     assert_eq!(
         [&machine["status_name"], &machine["testing_status_name"]],
@@ -164,38 +164,38 @@ async fn aborted_tests_say_nothing_of_the_machine() {
 
 /// `Node.abort_commissioning` always ends in New.
 #[tokio::test]
-async fn an_aborted_commissioning_leaves_a_new_machine() {
+async fn aborted_commissioning_sets_status_new() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let id = id_of(&testbed, "node05");
-    act(&maas, &id, "commission", "").await;
-    act(&maas, &id, "abort", "").await;
+    run_operation(&maas, &id, "commission", "").await;
+    run_operation(&maas, &id, "abort", "").await;
     assert_eq!(state(&maas, &id).await, (json!("New"), Value::Null));
 }
 
 /// `_process_testing` in `src/metadataserver/api.py`, and `Node.mark_fixed` in `src/maasserver/models/node.py`.
 #[tokio::test]
-async fn a_broken_machine_is_free_after_tests_and_deployed_after_a_repair() {
+async fn broken_machine_is_ready_after_tests_and_deployed_after_mark_fixed() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let tested = id_of(&testbed, "node06");
     // Only the owner may mark a machine Broken.
     maas.post_json("machines/?op=allocate", "name=node06").await;
-    act(&maas, &tested, "mark_broken", "comment=smoke").await;
-    act(&maas, &tested, "test", "").await;
+    run_operation(&maas, &tested, "mark_broken", "comment=smoke").await;
+    run_operation(&maas, &tested, "test", "").await;
     testbed.clock().advance(Duration::from_secs(900)).await;
     assert_eq!(state(&maas, &tested).await, (json!("Ready"), Value::Null));
 
     let repaired = id_of(&testbed, "node07");
-    act(&maas, &repaired, "deploy", "").await;
+    run_operation(&maas, &repaired, "deploy", "").await;
     testbed.clock().advance(Duration::from_secs(1800)).await;
-    act(&maas, &repaired, "mark_broken", "comment=smoke").await;
+    run_operation(&maas, &repaired, "mark_broken", "comment=smoke").await;
     testbed.clock().advance(Duration::from_secs(60)).await;
     assert_eq!(
         maas.get(&format!("machines/{repaired}/")).await["error_description"],
         "smoke"
     );
-    let machine = act(&maas, &repaired, "mark_fixed", "").await;
+    let machine = run_operation(&maas, &repaired, "mark_fixed", "").await;
     assert_eq!(
         [
             &machine["status_name"],
@@ -208,20 +208,20 @@ async fn a_broken_machine_is_free_after_tests_and_deployed_after_a_repair() {
 
 /// `Node._start_rescue_mode` makes the requesting user the owner.
 #[tokio::test]
-async fn rescue_mode_takes_the_machine_from_its_owner() {
+async fn rescue_mode_transfers_ownership_to_the_caller() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let user = Maas::with_key(&testbed, testbed.maas_user_api_key());
     let id = id_of(&testbed, "node09");
-    act(&user, &id, "deploy", "").await;
+    run_operation(&user, &id, "deploy", "").await;
     testbed.clock().advance(Duration::from_secs(1800)).await;
-    let machine = act(&maas, &id, "rescue_mode", "").await;
+    let machine = run_operation(&maas, &id, "rescue_mode", "").await;
     assert_eq!(
         [&machine["status_name"], &machine["owner"]],
         ["Entering rescue mode", "admin"]
     );
     testbed.clock().advance(Duration::from_secs(300)).await;
-    act(&maas, &id, "exit_rescue_mode", "").await;
+    run_operation(&maas, &id, "exit_rescue_mode", "").await;
     testbed.clock().advance(Duration::from_secs(300)).await;
     assert_eq!(
         state(&maas, &id).await,
@@ -236,7 +236,7 @@ async fn a_failed_commissioning_has_no_owner_and_no_tests() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let id = id_of(&testbed, "node22");
-    act(&maas, &id, "commission", "").await;
+    run_operation(&maas, &id, "commission", "").await;
     testbed.clock().advance(Duration::from_secs(900)).await;
     let machine = maas.get(&format!("machines/{id}/")).await;
     assert_eq!(
@@ -258,11 +258,11 @@ async fn a_failed_commissioning_has_no_owner_and_no_tests() {
 
 /// `src/maasserver/api/scriptresults.py`
 #[tokio::test]
-async fn results_are_picked_and_downloaded() {
+async fn script_results_can_be_filtered_and_downloaded() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let id = id_of(&testbed, "node10");
-    act(&maas, &id, "commission", "").await;
+    run_operation(&maas, &id, "commission", "").await;
     testbed.clock().advance(Duration::from_secs(900)).await;
     let results = format!("nodes/{id}/results");
     let all = maas.get(&format!("{results}/")).await;
@@ -324,7 +324,7 @@ async fn results_are_picked_and_downloaded() {
 
 /// `src/maasserver/api/events.py`
 #[tokio::test]
-async fn pages_of_events_lead_to_the_next_and_forget_deleted_machines() {
+async fn event_pages_link_to_the_next_page_and_handle_deleted_machines() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let id = id_of(&testbed, "node11");
@@ -354,7 +354,7 @@ async fn pages_of_events_lead_to_the_next_and_forget_deleted_machines() {
 
 /// `create_audit_event` in `src/maasserver/api/bcache_cacheset.py`. Other storage changes are not audited.
 #[tokio::test]
-async fn auditors_see_changes_of_caches() {
+async fn cache_set_changes_create_audit_events() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let id = id_of(&testbed, "node01");
@@ -379,14 +379,14 @@ async fn auditors_see_changes_of_caches() {
 
 /// `Node.lock` and `Node.unlock`
 #[tokio::test]
-async fn locks_are_in_the_events() {
+async fn lock_and_unlock_create_events() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let id = id_of(&testbed, "node09");
-    act(&maas, &id, "deploy", "").await;
+    run_operation(&maas, &id, "deploy", "").await;
     testbed.clock().advance(Duration::from_secs(1800)).await;
-    act(&maas, &id, "lock", "comment=ours").await;
-    act(&maas, &id, "unlock", "").await;
+    run_operation(&maas, &id, "lock", "comment=ours").await;
+    run_operation(&maas, &id, "unlock", "").await;
     assert_eq!(
         events(&maas, &id, 2).await,
         [
@@ -459,7 +459,7 @@ async fn a_deployment_without_an_address_leaves_the_machine_allocated() {
 
 /// Controllers are also nodes, but have no meaningful status and run few scripts.
 #[tokio::test]
-async fn a_rack_controller_tells_its_hardware_and_no_status() {
+async fn rack_controller_reports_hardware_but_no_status() {
     // `requires_networking` in `src/maasserver/node_action.py`: the recorded controller has no NIC.
     let testbed = start().await;
     let rack = "rackcontrollers/hpr887/?op=test";
@@ -487,7 +487,7 @@ async fn a_rack_controller_tells_its_hardware_and_no_status() {
 
 /// `test_POST_returns_limited_fields` in `src/maasserver/api/tests/test_enlistment.py`
 #[tokio::test]
-async fn who_enlists_a_machine_without_a_key_sees_little_of_it() {
+async fn anonymous_enlistment_returns_limited_fields() {
     let testbed = start().await;
     let answer = http()
         .post(format!("{}/api/2.0/machines/", testbed.maas_url()))
@@ -527,7 +527,7 @@ async fn who_enlists_a_machine_without_a_key_sees_little_of_it() {
 
 /// `describe` in `src/maasserver/api/doc_handler.py` and `api_version` in `src/maasserver/urls.py` are views of their own, not handlers.
 #[tokio::test]
-async fn views_beside_the_api_have_headers_of_their_own() {
+async fn describe_and_version_views_omit_api_headers() {
     let testbed = start().await;
     for (path, content_type) in [
         ("api/2.0/describe/", "application/json"),
@@ -552,15 +552,15 @@ async fn views_beside_the_api_have_headers_of_their_own() {
 /// `_process_testing` of `src/metadataserver/api.py` and `Node.override_failed_testing`: a passing test after a failed
 /// test removes the owner, unless the failure was overridden first.
 #[tokio::test]
-async fn a_deployed_machine_is_lost_by_a_second_test_unless_the_failure_was_overridden() {
+async fn passing_retest_frees_a_deployed_machine_unless_the_failure_was_overridden() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let id = id_of(&testbed, "node03");
-    act(&maas, &id, "deploy", "distro_series=jammy").await;
+    run_operation(&maas, &id, "deploy", "distro_series=jammy").await;
     testbed.clock().advance(Duration::from_secs(7200)).await;
     let owner = state(&maas, &id).await.1;
     let test = async || {
-        act(&maas, &id, "test", "testing_scripts=memtester").await;
+        run_operation(&maas, &id, "test", "testing_scripts=memtester").await;
         testbed.clock().advance(Duration::from_secs(7200)).await;
         state(&maas, &id).await
     };
@@ -581,7 +581,7 @@ async fn a_deployed_machine_is_lost_by_a_second_test_unless_the_failure_was_over
         .post_text(&format!("machines/{id}/?op=release"), "")
         .await;
     assert_eq!(release.0, 409);
-    act(&maas, &id, "override_failed_testing", "").await;
+    run_operation(&maas, &id, "override_failed_testing", "").await;
     assert_eq!(state(&maas, &id).await, ("Deployed".into(), owner));
 
     assert_eq!(test().await.0, "Failed testing");
@@ -590,7 +590,7 @@ async fn a_deployed_machine_is_lost_by_a_second_test_unless_the_failure_was_over
 
 /// `TestForm.is_valid` in `src/maasserver/forms/ephemeral.py`.
 #[tokio::test]
-async fn tests_that_write_on_disks_are_refused_for_deployed_machines() {
+async fn destructive_tests_are_rejected_on_deployed_machines() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let id = id_of(&testbed, "static-deployed");
@@ -615,11 +615,11 @@ async fn tests_that_write_on_disks_are_refused_for_deployed_machines() {
 /// `Node._start` in `src/maasserver/models/node.py` releases the addresses that it claimed for scripts if the power call
 /// fails, even if a running system was using them.
 #[tokio::test]
-async fn a_test_that_cannot_begin_costs_a_running_server_its_addresses() {
+async fn test_that_cannot_start_releases_the_ips_of_a_deployed_machine() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let id = id_of(&testbed, "node03");
-    act(&maas, &id, "deploy", "distro_series=jammy").await;
+    run_operation(&maas, &id, "deploy", "distro_series=jammy").await;
     testbed.clock().advance(Duration::from_secs(7200)).await;
     let script = "#!/bin/bash\n# --- Start MAAS 1.0 script metadata ---\n# name: dns\n# script_type: test\n# apply_configured_networking: true\n# --- End MAAS 1.0 script metadata ---\n";
     let form = reqwest::Url::parse_with_params("http://form", [("script", script)]).expect("valid");
@@ -644,7 +644,7 @@ async fn a_test_that_cannot_begin_costs_a_running_server_its_addresses() {
 /// Follows `resource_cleaner` in MAAS's `maasserver/bootresources.py`. Terraform's `maas_boot_source_selection` waits
 /// for this result.
 #[tokio::test]
-async fn an_import_gets_what_is_selected_and_removes_the_rest() {
+async fn image_import_adds_selected_images_and_removes_the_rest() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let url = "http%3A%2F%2Fimages.maas.io%2Fephemeral-v3%2Fstable%2F";
@@ -673,7 +673,7 @@ async fn an_import_gets_what_is_selected_and_removes_the_rest() {
 
 /// `ensure_boot_source_definition` in MAAS's `maasserver/bootsources.py`. `maas_boot_source` of the Terraform provider changes this one source.
 #[tokio::test]
-async fn a_healthy_region_gets_images_from_the_usual_source() {
+async fn healthy_region_has_the_default_boot_source() {
     let testbed = Testbed::builder().healthy(true).paused(true);
     let testbed = testbed.start().await.expect("testbed starts");
     let maas = Maas::new(&testbed);

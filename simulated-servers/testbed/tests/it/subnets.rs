@@ -5,7 +5,7 @@ use serde_json::json;
 use crate::common::{Maas, start};
 
 #[tokio::test]
-async fn zero_is_no_word_for_false_but_where_dns_and_proxy_are_allowed() {
+async fn zero_means_false_only_for_allow_dns_and_allow_proxy() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let form = "managed=0&active_discovery=false&allow_dns=0&allow_proxy=yes";

@@ -3,10 +3,10 @@
 use reqwest::Method;
 
 use crate::common::{Maas, start};
-use crate::hardware::machine::each;
+use crate::hardware::machine::field_values;
 
 #[tokio::test]
-async fn what_a_user_has_goes_to_another_one() {
+async fn deleting_a_user_can_transfer_their_resources() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let user = Maas::with_key(&testbed, testbed.maas_user_api_key());
@@ -26,7 +26,10 @@ async fn what_a_user_has_goes_to_another_one() {
         204
     );
     let after = maas.get("machines/?owner=user2").await;
-    assert_eq!(each(&after, "hostname"), each(&before, "hostname"));
+    assert_eq!(
+        field_values(&after, "hostname"),
+        field_values(&before, "hostname")
+    );
     let addresses = maas.get("ipaddresses/?owner=user2").await;
     assert_eq!(addresses.as_array().map(Vec::len), Some(1));
 }

@@ -15,7 +15,7 @@ async fn compose(maas: &Maas, host: &Value, form: &str) -> Value {
 }
 
 #[tokio::test]
-async fn a_host_makes_machines_of_what_it_has() {
+async fn vm_host_composes_machines_from_its_resources() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let host = maas.post_json("vm-hosts/40/?op=refresh", "").await;
@@ -50,7 +50,7 @@ async fn a_host_makes_machines_of_what_it_has() {
 }
 
 #[tokio::test]
-async fn a_host_refuses_what_it_does_not_have() {
+async fn vm_host_rejects_invalid_or_oversized_machines() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let compose = "vm-hosts/41/?op=compose";
@@ -73,7 +73,7 @@ async fn a_host_refuses_what_it_does_not_have() {
 }
 
 #[tokio::test]
-async fn a_machine_is_deployed_as_a_host() {
+async fn machine_is_deployed_as_a_vm_host() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let id = testbed
@@ -124,7 +124,7 @@ async fn a_machine_is_deployed_as_a_host() {
 }
 
 #[tokio::test]
-async fn a_host_is_described_once() {
+async fn vm_host_is_registered_once_and_can_be_updated() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let create = "type=virsh&power_address=qemu%2Bssh://a@10.1.1.1/system&name=";
@@ -168,7 +168,7 @@ async fn a_host_is_described_once() {
 /// `src/maasserver/api/machines.py`, `get_allocated_composed_machine`: the hardware constraints are passed to the VM
 /// host, but the name is not.
 #[tokio::test]
-async fn an_allocation_that_no_free_machine_matches_makes_one() {
+async fn allocation_composes_a_vm_if_no_free_machine_matches() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let allocate = "machines/?op=allocate";
@@ -216,7 +216,7 @@ async fn an_allocation_that_no_free_machine_matches_makes_one() {
 
 /// `Node._release` deletes the devices whose parent the machine is.
 #[tokio::test]
-async fn devices_on_a_machine_go_with_its_system() {
+async fn release_deletes_child_devices() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let region = testbed.region();
@@ -232,7 +232,7 @@ async fn devices_on_a_machine_go_with_its_system() {
 }
 
 #[tokio::test]
-async fn the_server_of_a_host_is_released_with_it() {
+async fn force_releasing_an_lxd_host_deletes_only_its_machine() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let host = "type=lxd&power_address=10.1.1.2&name=server";

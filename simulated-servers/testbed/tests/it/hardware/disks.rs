@@ -7,7 +7,7 @@ use serde_json::Value;
 use testbed::Testbed;
 use testbed::maas::Disk;
 
-use super::machine::{Machine, each};
+use super::machine::{Machine, field_values};
 use crate::common::{self, Maas, start};
 
 const NAME: &str = "node12";
@@ -16,7 +16,7 @@ fn disks(testbed: &Testbed) -> Vec<Disk> {
     testbed.region().disks(NAME).expect("node12")
 }
 
-fn survivors(testbed: &Testbed) -> Vec<String> {
+fn intact_disks(testbed: &Testbed) -> Vec<String> {
     let disks = disks(testbed).into_iter();
     disks
         .filter(|disk| disk.survived)
@@ -29,11 +29,11 @@ fn path(testbed: &Testbed) -> String {
     format!("machines/{}/", machine.system_id)
 }
 
-async fn pass(testbed: &Testbed, seconds: u64) {
+async fn advance_seconds(testbed: &Testbed, seconds: u64) {
     testbed.clock().advance(Duration::from_secs(seconds)).await;
 }
 
-async fn forget_disk(testbed: &Testbed, maas: &Maas, name: &str) {
+async fn delete_disk_record(testbed: &Testbed, maas: &Maas, name: &str) {
     let machine = testbed.region().machine_named(NAME).expect("node12");
     let path = format!("nodes/{}/blockdevices/{name}/", machine.system_id);
     let answer = maas.request(Method::DELETE, &path).send().await;
@@ -42,15 +42,15 @@ async fn forget_disk(testbed: &Testbed, maas: &Maas, name: &str) {
 
 /// MAAS, `preseed_storage.py`: every physical disk that MAAS knows is wiped, even if the layout does not use it.
 #[tokio::test]
-async fn a_deployment_clears_every_disk_that_maas_knows_and_no_other() {
+async fn deployment_wipes_only_disks_known_to_maas() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let path = path(&testbed);
-    assert_eq!(survivors(&testbed), ["sda", "sdb"]);
+    assert_eq!(intact_disks(&testbed), ["sda", "sdb"]);
     maas.post_json(&format!("{path}?op=deploy"), "distro_series=jammy")
         .await;
-    assert_eq!(survivors(&testbed), ["sda", "sdb"], "it is still off");
-    pass(&testbed, 1200).await;
+    assert_eq!(intact_disks(&testbed), ["sda", "sdb"], "it is still off");
+    advance_seconds(&testbed, 1200).await;
     let second = disks(&testbed).remove(1);
     assert!(second.known && !second.survived, "nothing was put on it");
     assert_eq!(
@@ -60,28 +60,28 @@ async fn a_deployment_clears_every_disk_that_maas_knows_and_no_other() {
     assert!(second.wiped_at_ms < Some(testbed.clock().now_millis()));
 
     maas.post_json(&format!("{path}?op=release"), "").await;
-    pass(&testbed, 120).await;
+    advance_seconds(&testbed, 120).await;
     testbed.region().fill_disks(NAME).expect("node12");
-    forget_disk(&testbed, &maas, "sdb").await;
+    delete_disk_record(&testbed, &maas, "sdb").await;
     maas.post_json(&format!("{path}?op=deploy"), "").await;
-    pass(&testbed, 1200).await;
-    assert_eq!(survivors(&testbed), ["sdb"]);
+    advance_seconds(&testbed, 1200).await;
+    assert_eq!(intact_disks(&testbed), ["sdb"]);
     assert!(!disks(&testbed)[1].known, "only the machine has it");
 }
 
 /// MAAS, `release_scripts/maas_wipe.py`: the disks to erase are those that the machine's kernel lists.
 #[tokio::test]
-async fn erasing_reaches_the_disks_that_maas_forgot() {
+async fn erase_wipes_disks_that_were_deleted_from_maas() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let path = path(&testbed);
-    forget_disk(&testbed, &maas, "sdb").await;
+    delete_disk_record(&testbed, &maas, "sdb").await;
     maas.post_json(&format!("{path}?op=deploy"), "").await;
-    pass(&testbed, 1200).await;
-    assert_eq!(survivors(&testbed), ["sdb"]);
+    advance_seconds(&testbed, 1200).await;
+    assert_eq!(intact_disks(&testbed), ["sdb"]);
     maas.post_json(&format!("{path}?op=release"), "quick_erase=true")
         .await;
-    pass(&testbed, 300).await;
+    advance_seconds(&testbed, 300).await;
     let forgotten = disks(&testbed).remove(1);
     assert_eq!(forgotten.wiped_by.as_deref(), Some("disk erasing"));
     assert!(!forgotten.known);
@@ -89,7 +89,7 @@ async fn erasing_reaches_the_disks_that_maas_forgot() {
 
 /// MAAS, `builtin_scripts/hooks.py`: commissioning and hardware sync make an entry for every disk that they find.
 #[tokio::test]
-async fn a_forgotten_disk_comes_back_with_its_content() {
+async fn deleted_disk_is_rediscovered_with_its_data() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let path = path(&testbed);
@@ -99,10 +99,10 @@ async fn a_forgotten_disk_comes_back_with_its_content() {
         ("?op=commission", 1200),
         ("?op=deploy&enable_hw_sync=true", 2100),
     ] {
-        forget_disk(&testbed, &maas, "sdb").await;
+        delete_disk_record(&testbed, &maas, "sdb").await;
         let (op, form) = act.split_once('&').unwrap_or((act, ""));
         maas.post_json(&format!("{path}{op}"), form).await;
-        pass(&testbed, lasts).await;
+        advance_seconds(&testbed, lasts).await;
         let second = disks(&testbed).remove(1);
         assert!(second.known && second.survived, "{act}");
         let shown = maas.get(&path).await["physicalblockdevice_set"][1].clone();
@@ -112,12 +112,16 @@ async fn a_forgotten_disk_comes_back_with_its_content() {
         );
     }
     let disks = machine.get("blockdevices/").await;
-    assert_eq!(each(&disks, "name"), ["sda", "sdb"], "as they are found");
+    assert_eq!(
+        field_values(&disks, "name"),
+        ["sda", "sdb"],
+        "as they are found"
+    );
 }
 
 /// MAAS, `models/node.py`: storage is not configured for a deployment to memory.
 #[tokio::test]
-async fn memory_deployments_and_failed_starts_clear_nothing() {
+async fn ephemeral_deployments_and_failed_boots_wipe_no_disks() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     maas.post_json(
@@ -125,12 +129,12 @@ async fn memory_deployments_and_failed_starts_clear_nothing() {
         "ephemeral_deploy=true",
     )
     .await;
-    pass(&testbed, 1200).await;
-    assert_eq!(survivors(&testbed), ["sda", "sdb"]);
+    advance_seconds(&testbed, 1200).await;
+    assert_eq!(intact_disks(&testbed), ["sda", "sdb"]);
     let region = testbed.region();
     let unpowered = region.machine_named("node23").expect("node23").system_id;
     region.deploy(&unpowered, "").expect("it is free");
-    pass(&testbed, 1200).await;
+    advance_seconds(&testbed, 1200).await;
     let disks = region.disks("node23").expect("node23");
     assert!(disks.iter().all(|disk| disk.survived));
 }
@@ -145,12 +149,12 @@ async fn a_destructive_test_clears_the_disk_it_tests() {
         "testing_scripts=fio&fio_storage=sdb",
     )
     .await;
-    assert_eq!(survivors(&testbed), ["sda"]);
+    assert_eq!(intact_disks(&testbed), ["sda"]);
     assert_eq!(disks(&testbed)[1].wiped_by.as_deref(), Some("test fio"));
 }
 
 #[tokio::test]
-async fn other_processes_ask_for_disks_too() {
+async fn control_api_lists_disks() {
     let testbed = start().await;
     let url = |name: &str| format!("{}/_testbed/machines/{name}/disks", testbed.palette_url());
     let http = common::http();

@@ -22,13 +22,13 @@ impl Machine {
     }
 
     /// Returns the path of a machine subresource.
-    pub(crate) fn path(&self, below: &str) -> String {
-        format!("{}{below}", self.path)
+    pub(crate) fn path(&self, subpath: &str) -> String {
+        format!("{}{subpath}", self.path)
     }
 
     /// Sends a request to a subresource, and returns the status and body.
-    pub(crate) async fn send(&self, method: Method, below: &str, form: &str) -> (u16, Value) {
-        let path = self.path(below);
+    pub(crate) async fn send(&self, method: Method, subpath: &str, form: &str) -> (u16, Value) {
+        let path = self.path(subpath);
         let mut request = self.maas.request(method.clone(), &path);
         if method != Method::GET {
             request = request
@@ -43,53 +43,54 @@ impl Machine {
     }
 
     /// Sends a GET request, and returns the JSON response.
-    pub(crate) async fn get(&self, below: &str) -> Value {
-        let (status, body) = self.send(Method::GET, below, "").await;
-        assert_eq!(status, 200, "{below}: {body}");
+    pub(crate) async fn get(&self, subpath: &str) -> Value {
+        let (status, body) = self.send(Method::GET, subpath, "").await;
+        assert_eq!(status, 200, "{subpath}: {body}");
         body
     }
 
-    async fn accepted(&self, method: Method, below: &str, form: &str) -> Value {
-        let (status, body) = self.send(method, below, form).await;
+    async fn send_ok(&self, method: Method, subpath: &str, form: &str) -> Value {
+        let (status, body) = self.send(method, subpath, form).await;
         assert!(
             matches!(status, 200 | 204),
-            "{below} {form}: {status} {body}"
+            "{subpath} {form}: {status} {body}"
         );
         body
     }
 
-    pub(crate) async fn post(&self, below: &str, form: &str) -> Value {
-        self.accepted(Method::POST, below, form).await
+    pub(crate) async fn post(&self, subpath: &str, form: &str) -> Value {
+        self.send_ok(Method::POST, subpath, form).await
     }
 
-    pub(crate) async fn put(&self, below: &str, form: &str) -> Value {
-        self.accepted(Method::PUT, below, form).await
+    pub(crate) async fn put(&self, subpath: &str, form: &str) -> Value {
+        self.send_ok(Method::PUT, subpath, form).await
     }
 
-    pub(crate) async fn delete(&self, below: &str) {
-        self.accepted(Method::DELETE, below, "").await;
+    pub(crate) async fn delete(&self, subpath: &str) {
+        self.send_ok(Method::DELETE, subpath, "").await;
     }
 
     /// Asserts that the request fails with this status and message, and leaves the machine unchanged.
-    pub(crate) async fn refuses(
+    pub(crate) async fn assert_rejected(
         &self,
         method: Method,
-        below: &str,
+        subpath: &str,
         form: &str,
         status: u16,
         words: &str,
     ) {
         let before = self.get("").await;
-        let (found, body) = self.send(method, below, form).await;
-        assert_eq!(found, status, "{below} {form}: {body}");
-        assert!(body.to_string().contains(words), "{below} {form}: {body}");
-        assert_eq!(self.get("").await, before, "{below} {form}");
+        let (found, body) = self.send(method, subpath, form).await;
+        assert_eq!(found, status, "{subpath} {form}: {body}");
+        assert!(body.to_string().contains(words), "{subpath} {form}: {body}");
+        assert_eq!(self.get("").await, before, "{subpath} {form}");
     }
 
     /// Asserts that each request fails with status 400 and a message that contains the given text.
-    pub(crate) async fn refuses_all(&self, refused: &[(Method, &str, &str, &str)]) {
-        for (method, below, form, words) in refused {
-            self.refuses(method.clone(), below, form, 400, words).await;
+    pub(crate) async fn assert_all_rejected(&self, refused: &[(Method, &str, &str, &str)]) {
+        for (method, subpath, form, words) in refused {
+            self.assert_rejected(method.clone(), subpath, form, 400, words)
+                .await;
         }
     }
 
@@ -101,7 +102,7 @@ impl Machine {
 }
 
 /// One field of each element of a list.
-pub(crate) fn each<'v>(list: &'v Value, field: &str) -> Vec<&'v Value> {
+pub(crate) fn field_values<'v>(list: &'v Value, field: &str) -> Vec<&'v Value> {
     let list = list.as_array().expect("a list");
     list.iter().map(|element| &element[field]).collect()
 }

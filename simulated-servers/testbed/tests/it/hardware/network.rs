@@ -3,7 +3,7 @@
 use reqwest::Method;
 use serde_json::{Value, json};
 
-use super::machine::{Machine, each};
+use super::machine::{Machine, field_values};
 use crate::common::start;
 
 const POST: Method = Method::POST;
@@ -18,24 +18,24 @@ async fn id(machine: &Machine, name: &str) -> u64 {
 }
 
 /// VLAN and modes of the links of an interface.
-async fn place(machine: &Machine, name: &str) -> (Value, Value) {
+async fn vlan_and_link_modes(machine: &Machine, name: &str) -> (Value, Value) {
     let shown = machine.get(&format!("interfaces/{name}/")).await;
     (
         shown["vlan"]["id"].clone(),
-        json!(each(&shown["links"], "mode")),
+        json!(field_values(&shown["links"], "mode")),
     )
 }
 
 /// `forms/interface.py` `BondInterfaceForm`, `models/interface.py` `BondInterface`.
 #[tokio::test]
-async fn bonds_take_free_cards_of_one_vlan() {
+async fn bond_requires_unused_nics_on_one_vlan() {
     let testbed = start().await;
     let machine = Machine::new(&testbed, "node01");
     let (eth0, eth1) = (id(&machine, "eth0").await, id(&machine, "eth1").await);
     let both = format!("parents={eth0}&parents={eth1}");
     let create = "interfaces/?op=create_bond";
     machine
-        .refuses_all(&[
+        .assert_all_rejected(&[
             (
                 POST,
                 create,
@@ -86,9 +86,12 @@ async fn bonds_take_free_cards_of_one_vlan() {
     let bond = machine
         .post(create, &format!("name=bond0&{both}&mtu=9000"))
         .await;
-    assert_eq!(each(&bond["links"], "mode"), ["link_up"]);
+    assert_eq!(field_values(&bond["links"], "mode"), ["link_up"]);
     for card in ["eth0", "eth1"] {
-        assert_eq!(place(&machine, card).await, (json!(UNTAGGED), json!([])));
+        assert_eq!(
+            vlan_and_link_modes(&machine, card).await,
+            (json!(UNTAGGED), json!([]))
+        );
         let shown = machine.get(&format!("interfaces/{card}/")).await;
         assert_eq!(
             shown["params"],
@@ -98,7 +101,7 @@ async fn bonds_take_free_cards_of_one_vlan() {
     }
     let link = "interfaces/eth0/?op=link_subnet";
     machine
-        .refuses_all(&[
+        .assert_all_rejected(&[
             (
                 POST,
                 create,
@@ -129,11 +132,17 @@ async fn bonds_take_free_cards_of_one_vlan() {
     machine
         .put("interfaces/bond0/", &format!("vlan={TAGGED}"))
         .await;
-    assert_eq!(place(&machine, "eth1").await, (json!(TAGGED), json!([])));
+    assert_eq!(
+        vlan_and_link_modes(&machine, "eth1").await,
+        (json!(TAGGED), json!([]))
+    );
     machine
         .put("interfaces/eth1/", &format!("vlan={UNTAGGED}"))
         .await;
-    assert_eq!(place(&machine, "eth1").await, (json!(TAGGED), json!([])));
+    assert_eq!(
+        vlan_and_link_modes(&machine, "eth1").await,
+        (json!(TAGGED), json!([]))
+    );
     // The bond survives losing one NIC, and is deleted with its last NIC.
     let left = machine
         .put("interfaces/bond0/", &format!("parents={eth1}"))
@@ -143,7 +152,10 @@ async fn bonds_take_free_cards_of_one_vlan() {
         (&json!(["eth1"]), &json!("52:54:00:00:01:02"))
     );
     machine.delete("interfaces/eth1/").await;
-    assert_eq!(each(&machine.get("interfaces/").await, "name"), ["eth0"]);
+    assert_eq!(
+        field_values(&machine.get("interfaces/").await, "name"),
+        ["eth0"]
+    );
 }
 
 /// `forms/interface.py` `VLANInterfaceForm` and `BridgeInterfaceForm`, `api/interfaces.py`.
@@ -158,12 +170,12 @@ async fn vlan_interfaces_and_bridges_have_one_parent() {
         .await;
     let storage = id(&machine, "storage").await;
     assert_eq!(
-        place(&machine, "eth0").await.1,
+        vlan_and_link_modes(&machine, "eth0").await.1,
         json!(["auto"]),
         "it keeps its links"
     );
     machine
-        .refuses_all(&[
+        .assert_all_rejected(&[
             (
                 POST,
                 vlan,
@@ -211,15 +223,15 @@ async fn vlan_interfaces_and_bridges_have_one_parent() {
     let made = machine
         .post(bridge, &format!("name=br0&parents={eth0}&vlan={TAGGED}"))
         .await;
-    assert_eq!(each(&made["links"], "mode"), ["link_up"]);
+    assert_eq!(field_values(&made["links"], "mode"), ["link_up"]);
     assert_eq!(
-        place(&machine, "eth0").await,
+        vlan_and_link_modes(&machine, "eth0").await,
         (json!(TAGGED), json!([])),
         "it follows its bridge"
     );
     let br0 = id(&machine, "br0").await;
     machine
-        .refuses_all(&[
+        .assert_all_rejected(&[
             (
                 POST,
                 bridge,
@@ -236,7 +248,7 @@ async fn vlan_interfaces_and_bridges_have_one_parent() {
         .await;
     machine.post("interfaces/eth1/?op=disconnect", "").await;
     machine
-        .refuses(
+        .assert_rejected(
             POST,
             vlan,
             &format!("parent={eth1}&vlan={TAGGED}"),
@@ -248,30 +260,36 @@ async fn vlan_interfaces_and_bridges_have_one_parent() {
 
 /// `models/signals/interfaces.py`: an interface loses its links when it changes VLAN or is disabled.
 #[tokio::test]
-async fn links_go_with_the_vlan_and_when_a_card_is_disabled() {
+async fn changing_vlan_or_disabling_a_nic_removes_its_links() {
     let testbed = start().await;
     let machine = Machine::new(&testbed, "node01");
     machine
         .put("interfaces/eth0/", &format!("vlan={UNTAGGED}"))
         .await;
     assert_eq!(
-        place(&machine, "eth0").await.1,
+        vlan_and_link_modes(&machine, "eth0").await.1,
         json!(["auto"]),
         "it was there"
     );
     machine
         .put("interfaces/eth0/", &format!("vlan={TAGGED}"))
         .await;
-    assert_eq!(place(&machine, "eth0").await, (json!(TAGGED), json!([])));
+    assert_eq!(
+        vlan_and_link_modes(&machine, "eth0").await,
+        (json!(TAGGED), json!([]))
+    );
     machine.put("interfaces/eth1/", "enabled=false").await;
-    assert_eq!(place(&machine, "eth1").await.1, json!([]));
+    assert_eq!(vlan_and_link_modes(&machine, "eth1").await.1, json!([]));
     machine.put("interfaces/eth1/", "enabled=true").await;
-    assert_eq!(place(&machine, "eth1").await.1, json!(["link_up"]));
+    assert_eq!(
+        vlan_and_link_modes(&machine, "eth1").await.1,
+        json!(["link_up"])
+    );
 }
 
 /// `models/signals/interfaces.py` `interface_mtu_params_update`.
 #[tokio::test]
-async fn an_mtu_fits_through_parents_and_children() {
+async fn mtu_changes_propagate_to_parents_and_children() {
     let testbed = start().await;
     let machine = Machine::new(&testbed, "node01");
     let eth0 = id(&machine, "eth0").await;
@@ -288,7 +306,7 @@ async fn an_mtu_fits_through_parents_and_children() {
     machine.put("interfaces/eth0/", "mtu=1500").await;
     assert_eq!(mtu("eth0.10").await, 1500, "the child gives way");
     machine
-        .refuses_all(&[(
+        .assert_all_rejected(&[(
             PUT,
             "interfaces/eth0/",
             "mtu=551",
@@ -301,12 +319,12 @@ async fn an_mtu_fits_through_parents_and_children() {
 
 /// `forms/interface_link.py`, `models/interface.py` `link_subnet`.
 #[tokio::test]
-async fn links_fit_their_interface_and_their_subnet() {
+async fn links_are_validated_against_interface_and_subnet() {
     let testbed = start().await;
     let machine = Machine::new(&testbed, "node01");
     let link = "interfaces/eth0/?op=link_subnet";
     machine
-        .refuses_all(&[
+        .assert_all_rejected(&[
             (POST, link, "mode=auto&subnet=2", "None found with id=2."),
             (POST, link, "mode=auto", "This field is required."),
             (
@@ -332,14 +350,14 @@ async fn links_fit_their_interface_and_their_subnet() {
     let other = testbed.region().machine_named("node02").expect("node02");
     let taken = format!("mode=static&subnet=1&ip_address={}", other.ip_addresses[0]);
     machine
-        .refuses(POST, link, &taken, 404, "IP address is already in use.")
+        .assert_rejected(POST, link, &taken, 404, "IP address is already in use.")
         .await;
     let maas = crate::common::Maas::new(&testbed);
     let reserved = "ip=10.10.0.78&mac_address=52:54:00:00:99:01";
     maas.post_json("reservedips/", reserved).await;
     let taken = "mode=static&subnet=1&ip_address=10.10.0.78";
     machine
-        .refuses(
+        .assert_rejected(
             POST,
             link,
             taken,
@@ -353,15 +371,18 @@ async fn links_fit_their_interface_and_their_subnet() {
             "mode=static&subnet=1&ip_address=10.10.0.77&default_gateway=true",
         )
         .await;
-    assert_eq!(place(&machine, "eth0").await.1, json!(["auto", "static"]));
+    assert_eq!(
+        vlan_and_link_modes(&machine, "eth0").await.1,
+        json!(["auto", "static"])
+    );
     // With `force`, the interface moves to the subnet's VLAN and keeps only the new link.
     machine.post(link, "mode=dhcp&subnet=2&force=true").await;
     assert_eq!(
-        place(&machine, "eth0").await,
+        vlan_and_link_modes(&machine, "eth0").await,
         (json!(TAGGED), json!(["dhcp"]))
     );
     machine
-        .refuses_all(&[(
+        .assert_all_rejected(&[(
             POST,
             link,
             "mode=dhcp&subnet=2",
@@ -375,13 +396,16 @@ async fn links_fit_their_interface_and_their_subnet() {
             &format!("id={}", shown["links"][0]["id"]),
         )
         .await;
-    assert_eq!(place(&machine, "eth0").await.1, json!(["link_up"]));
+    assert_eq!(
+        vlan_and_link_modes(&machine, "eth0").await.1,
+        json!(["link_up"])
+    );
 }
 
 /// `api/interfaces.py` `ALLOWED_STATES`, `DeployedInterfaceForm`: on a deployed machine, an interface's name and MAC
 /// address can change.
 #[tokio::test]
-async fn interfaces_change_while_nothing_runs_on_them() {
+async fn machine_status_restricts_interface_changes() {
     let testbed = start().await;
     let tested = Machine::new(&testbed, "static-failed-testing");
     tested.put("interfaces/eth0/", "tags=uplink").await;
@@ -399,10 +423,10 @@ async fn interfaces_change_while_nothing_runs_on_them() {
         "the letters are kept, the VLAN too"
     );
     machine
-        .refuses(POST, "interfaces/ens3/?op=disconnect", "", 409, "Cannot disconnect interface because the machine is not New, Ready, Allocated, or Broken.")
+        .assert_rejected(POST, "interfaces/ens3/?op=disconnect", "", 409, "Cannot disconnect interface because the machine is not New, Ready, Allocated, or Broken.")
         .await;
     machine
-        .refuses(
+        .assert_rejected(
             POST,
             "interfaces/ens9/?op=disconnect",
             "",
@@ -411,7 +435,7 @@ async fn interfaces_change_while_nothing_runs_on_them() {
         )
         .await;
     machine
-        .refuses_all(&[(
+        .assert_all_rejected(&[(
             PUT,
             "interfaces/ens3/",
             "mac_address=52-54-00-ab-cd-e0",

@@ -3,7 +3,7 @@
 use reqwest::Method;
 use serde_json::{Value, json};
 
-use super::machine::{Machine, each};
+use super::machine::{Machine, field_values};
 use crate::common::start;
 
 const GB: u64 = 1_000_000_000;
@@ -13,13 +13,13 @@ const PUT: Method = Method::PUT;
 
 /// `models/partition.py`, `models/partitiontable.py` and `models/signals/partitions.py`.
 #[tokio::test]
-async fn partitions_are_renumbered_and_the_last_one_takes_the_table_along() {
+async fn deleting_partitions_renumbers_the_rest_and_removes_an_empty_table() {
     let testbed = start().await;
     let machine = Machine::new(&testbed, "node03");
     let partitions = "blockdevices/sdb/partitions/";
     let paths = async || {
         let shown = machine.get("blockdevices/sdb/").await["partitions"].clone();
-        let paths = each(&shown, "path").into_iter();
+        let paths = field_values(&shown, "path").into_iter();
         let numbers = paths.map(|path| {
             path.as_str()
                 .expect("path")
@@ -65,7 +65,7 @@ async fn partitions_are_renumbered_and_the_last_one_takes_the_table_along() {
 
 /// `forms/__init__.py` `AddPartitionForm`, `models/partition.py`.
 #[tokio::test]
-async fn partitions_need_room_and_the_right_table() {
+async fn partitions_require_free_space_and_a_suitable_table_type() {
     let testbed = start().await;
     let machine = Machine::new(&testbed, "node01");
     let partitions = "blockdevices/sdb/partitions/";
@@ -83,7 +83,7 @@ async fn partitions_need_room_and_the_right_table() {
         )
         .await;
     machine
-        .refuses_all(&[
+        .assert_all_rejected(&[
             (
                 POST,
                 partitions,
@@ -121,7 +121,7 @@ async fn partitions_need_room_and_the_right_table() {
     machine.post(partitions, "").await;
     // A full disk gives a different error message than a disk with too little space.
     machine
-        .refuses_all(&[(POST, partitions, "", "greater than or equal to 4194304")])
+        .assert_all_rejected(&[(POST, partitions, "", "greater than or equal to 4194304")])
         .await;
     // A partition can be formatted through another disk's path, but deleted only through its own disk.
     machine
@@ -131,7 +131,7 @@ async fn partitions_need_room_and_the_right_table() {
         )
         .await;
     machine
-        .refuses_all(&[(
+        .assert_all_rejected(&[(
             DELETE,
             "blockdevices/sdc/partition/sdb-part1",
             "",
@@ -142,7 +142,7 @@ async fn partitions_need_room_and_the_right_table() {
 
 /// `models/filesystem.py` `clean`, `forms/filesystem.py`, `api/blockdevices.py`.
 #[tokio::test]
-async fn file_systems_have_their_places() {
+async fn format_and_mount_requests_are_validated() {
     let testbed = start().await;
     let machine = Machine::new(&testbed, "node01");
     machine.add_disk("sdc", 100 * GB).await;
@@ -159,7 +159,7 @@ async fn file_systems_have_their_places() {
     assert_eq!(swap["filesystem"]["mount_point"], "none");
     let boot = "blockdevices/sda/partition/sda-part2";
     machine
-        .refuses_all(&[
+        .assert_all_rejected(&[
             (
                 POST,
                 "blockdevices/sda/?op=format",
@@ -218,7 +218,7 @@ async fn file_systems_have_their_places() {
         .await;
     let long = format!("mount_point=/{}", "x".repeat(255));
     machine
-        .refuses_all(&[(
+        .assert_all_rejected(&[(
             POST,
             &format!("{sdb}?op=mount"),
             &long,
@@ -230,7 +230,7 @@ async fn file_systems_have_their_places() {
 /// `models/filesystem.py` `clean` and `models/node.py` `_create_acquired_filesystems`: allocation copies and validates
 /// each file system.
 #[tokio::test]
-async fn a_formatted_disk_that_becomes_the_boot_disk_keeps_the_machine_from_its_users() {
+async fn file_system_directly_on_the_boot_disk_blocks_allocation() {
     let testbed = start().await;
     let machine = Machine::new(&testbed, "node01");
     machine
@@ -239,7 +239,7 @@ async fn a_formatted_disk_that_becomes_the_boot_disk_keeps_the_machine_from_its_
     machine.post("blockdevices/sdb/?op=set_boot_disk", "").await;
     let words = "Cannot place filesystem directly on the boot disk.";
     machine
-        .refuses_all(&[(
+        .assert_all_rejected(&[(
             POST,
             "blockdevices/sdb/?op=mount",
             "mount_point=/srv",
@@ -256,7 +256,7 @@ async fn a_formatted_disk_that_becomes_the_boot_disk_keeps_the_machine_from_its_
 
 /// `forms/__init__.py` `CreateRaidForm` and `UpdateRaidForm`, `models/filesystemgroup.py` `_validate_raid`.
 #[tokio::test]
-async fn raids_are_whole_after_each_step() {
+async fn raid_must_stay_valid_after_each_change() {
     let testbed = start().await;
     let machine = Machine::new(&testbed, "node01");
     for name in ["sdc", "sdd", "sde"] {
@@ -264,7 +264,7 @@ async fn raids_are_whole_after_each_step() {
     }
     let two = "block_devices=sdc&block_devices=sdd";
     machine
-        .refuses_all(&[
+        .assert_all_rejected(&[
             (
                 POST,
                 "raids/",
@@ -302,7 +302,7 @@ async fn raids_are_whole_after_each_step() {
         .await;
     let path = format!("raid/{}/", raid["id"]);
     machine
-        .refuses_all(&[
+        .assert_all_rejected(&[
             // A single call cannot replace a disk.
             (
                 PUT,
@@ -338,7 +338,7 @@ async fn raids_are_whole_after_each_step() {
         .await;
     machine.put(&path, "add_block_devices=sde").await;
     let changed = machine.put(&path, "remove_block_devices=sdd").await;
-    assert_eq!(each(&changed["devices"], "name"), ["sdc", "sde"]);
+    assert_eq!(field_values(&changed["devices"], "name"), ["sdc", "sde"]);
     // Renaming the block device also renames its RAID.
     machine.put("blockdevices/md0/", "name=md7").await;
     assert_eq!(machine.get(&path).await["name"], "md7");
@@ -349,7 +349,7 @@ async fn raids_are_whole_after_each_step() {
 
 /// `forms/__init__.py` `CreateVolumeGroupForm` and `CreateLogicalVolumeForm`, `models/filesystemgroup.py`, `models/virtualblockdevice.py`.
 #[tokio::test]
-async fn volume_groups_hold_their_volumes() {
+async fn volume_group_must_have_room_for_its_logical_volumes() {
     let testbed = start().await;
     let machine = Machine::new(&testbed, "node01");
     for name in ["sdc", "sdd"] {
@@ -365,7 +365,7 @@ async fn volume_groups_hold_their_volumes() {
     let create = format!("{path}?op=create_logical_volume");
     machine.post(&create, "name=lv0&size=150G").await;
     machine
-        .refuses_all(&[
+        .assert_all_rejected(&[
             (
                 POST,
                 &create,
@@ -415,7 +415,7 @@ async fn volume_groups_hold_their_volumes() {
     machine.put(&path, "remove_block_devices=sdd").await;
     machine.delete("blockdevices/lv0/").await;
     machine
-        .refuses_all(&[(
+        .assert_all_rejected(&[(
             PUT,
             &path,
             "remove_block_devices=sdc",
@@ -427,7 +427,7 @@ async fn volume_groups_hold_their_volumes() {
 
 /// `models/blockdevice.py` `delete`: MAAS checks only the disk itself, not its partitions.
 #[tokio::test]
-async fn a_disk_goes_with_the_volume_group_on_its_partition() {
+async fn deleting_a_disk_deletes_the_volume_group_on_its_partition() {
     let testbed = start().await;
     let machine = Machine::new(&testbed, "node01");
     machine.post("blockdevices/sdb/partitions/", "").await;
@@ -437,7 +437,7 @@ async fn a_disk_goes_with_the_volume_group_on_its_partition() {
     let create = format!("volume-group/{}/?op=create_logical_volume", group["id"]);
     machine.post(&create, "name=lv0").await;
     machine
-        .refuses_all(&[(
+        .assert_all_rejected(&[(
             DELETE,
             "blockdevices/sdb/partition/sdb-part1",
             "",
@@ -448,7 +448,7 @@ async fn a_disk_goes_with_the_volume_group_on_its_partition() {
     assert_eq!(machine.get("volume-groups/").await, json!([]));
     let left = machine.get("blockdevices/").await;
     assert_eq!(
-        each(&left, "name"),
+        field_values(&left, "name"),
         ["sda", "vg0-lv0"],
         "a volume on nothing"
     );
@@ -456,7 +456,7 @@ async fn a_disk_goes_with_the_volume_group_on_its_partition() {
 
 /// `forms/__init__.py` `CreateCacheSetForm` and `CreateBcacheForm`, `models/filesystemgroup.py` `_validate_bcache`.
 #[tokio::test]
-async fn bcaches_have_one_disk_behind_and_one_before_them() {
+async fn bcache_requires_one_backing_device_and_one_cache_device() {
     let testbed = start().await;
     let machine = Machine::new(&testbed, "node01");
     for name in ["sdc", "sdd"] {
@@ -476,7 +476,7 @@ async fn bcaches_have_one_disk_behind_and_one_before_them() {
         .await;
     let bcache = "name=bcache0&cache_set=cache0&cache_mode=writeback";
     machine
-        .refuses_all(&[
+        .assert_all_rejected(&[
             (
                 POST,
                 "bcaches/",
@@ -503,7 +503,7 @@ async fn bcaches_have_one_disk_behind_and_one_before_them() {
         machine.delete(first).await;
     }
     machine
-        .refuses_all(&[(
+        .assert_all_rejected(&[(
             PUT,
             "bcache-cache-set/cache0/",
             "cache_device=sda",
@@ -514,7 +514,7 @@ async fn bcaches_have_one_disk_behind_and_one_before_them() {
         .post("bcaches/", &format!("{bcache}&backing_device=sdb"))
         .await;
     machine
-        .refuses_all(&[
+        .assert_all_rejected(&[
             (DELETE, "bcache-cache-set/cache0/", "", "currently in use"),
             (
                 POST,
@@ -533,7 +533,7 @@ async fn bcaches_have_one_disk_behind_and_one_before_them() {
 /// `api/blockdevices.py`, `api/partitions.py`, `api/volume_groups.py`: MAAS looks up the object before it checks the
 /// status. Changes need Ready, but file system changes also allow Allocated.
 #[tokio::test]
-async fn each_change_has_its_statuses() {
+async fn machine_status_restricts_storage_changes() {
     let testbed = start().await;
     let machine = Machine::new(&testbed, "node01");
     machine.post("blockdevices/sdb/partitions/", "").await;
@@ -579,7 +579,9 @@ async fn each_change_has_its_statuses() {
             "",
         ),
     ] {
-        machine.refuses(method, path, "", status, words).await;
+        machine
+            .assert_rejected(method, path, "", status, words)
+            .await;
     }
     let partition = "blockdevices/sdb/partition/sdb-part1";
     machine

@@ -10,7 +10,7 @@ use testbed::{Fault, FaultKind, Testbed};
 use super::console::Console;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn every_operation_that_is_served_answers_as_published() {
+async fn responses_match_the_published_specification() {
     let console = Console::start(1500.0).await;
     let uid = console.healthy_cluster("demo", 1, 1).await;
     let config = console.config_uid(&uid).await;
@@ -95,15 +95,15 @@ async fn every_operation_that_is_served_answers_as_published() {
             console.cluster_body("c2", &account, 2, 1),
         ),
     ] {
-        console.done(Method::POST, &path, Some(body)).await;
+        console.send_ok(Method::POST, &path, Some(body)).await;
     }
 
     let (_, code, _) = console
-        .refused(Method::GET, &format!("{cluster}/features/backup"), None)
+        .send_expecting_error(Method::GET, &format!("{cluster}/features/backup"), None)
         .await;
     assert_eq!(code, "BackupNotConfigured");
     let (status, _, _) = console
-        .refused(Method::GET, &format!("{cluster}/repave/status"), None)
+        .send_expecting_error(Method::GET, &format!("{cluster}/repave/status"), None)
         .await;
     assert_eq!(status, 404, "no change has ever replaced nodes");
     let backup = json!({
@@ -111,7 +111,7 @@ async fn every_operation_that_is_served_answers_as_published() {
         "includeAllDisks": true, "schedule": {"scheduledRunTime": "0 2 * * *"},
     });
     console
-        .done(
+        .send_ok(
             Method::POST,
             &format!("{cluster}/features/backup"),
             Some(backup.clone()),
@@ -123,7 +123,7 @@ async fn every_operation_that_is_served_answers_as_published() {
     );
     let elsewhere = json!({"backupLocationUid": "nowhere"});
     console
-        .refused(
+        .send_expecting_error(
             Method::PUT,
             &format!("{cluster}/features/backup"),
             Some(elsewhere),
@@ -131,7 +131,7 @@ async fn every_operation_that_is_served_answers_as_published() {
         .await;
     let labels = json!({"metadata": {"name": "demo", "labels": {"team": "b"}}});
     console
-        .done(Method::PATCH, &format!("{cluster}/metadata"), Some(labels))
+        .send_ok(Method::PATCH, &format!("{cluster}/metadata"), Some(labels))
         .await;
     assert_eq!(
         console.get(&cluster).await["metadata"]["labels"],
@@ -143,7 +143,7 @@ async fn every_operation_that_is_served_answers_as_published() {
         let from = if to == "1.1.0" { "1.0.0" } else { "1.1.0" };
         let change = json!({"profiles": [{"uid": console.profile(to), "replaceWithProfile": console.profile(from)}]});
         console
-            .done(Method::PATCH, &format!("{cluster}/profiles"), Some(change))
+            .send_ok(Method::PATCH, &format!("{cluster}/profiles"), Some(change))
             .await;
         assert_eq!(
             console.get(&cluster).await["status"]["repave"]["state"],
@@ -151,7 +151,7 @@ async fn every_operation_that_is_served_answers_as_published() {
         );
     }
     let (_, code, _) = console
-        .refused(Method::PATCH, &format!("{cluster}/repave/approve"), None)
+        .send_expecting_error(Method::PATCH, &format!("{cluster}/repave/approve"), None)
         .await;
     assert_eq!(code, "RepaveNotPending");
     let after = console.machines(&config, "workers").await;
@@ -159,13 +159,13 @@ async fn every_operation_that_is_served_answers_as_published() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_cluster_that_finds_no_machine_says_so() {
+async fn cluster_reports_a_machine_shortage() {
     let console = Console::start(1500.0).await;
     let account = console.account().await;
     let mut body = console.cluster_body("demo", &account, 1, 1);
     body["spec"]["machinepoolconfig"][0]["cloudConfig"]["instanceType"]["minCPU"] = json!(640);
     let uid = console
-        .done(Method::POST, "/v1/spectroclusters/maas", Some(body))
+        .send_ok(Method::POST, "/v1/spectroclusters/maas", Some(body))
         .await["uid"]
         .as_str()
         .expect("uid")
@@ -187,7 +187,7 @@ async fn a_cluster_that_finds_no_machine_says_so() {
         })
         .await;
     console
-        .done(Method::DELETE, &format!("/v1/spectroclusters/{uid}"), None)
+        .send_ok(Method::DELETE, &format!("/v1/spectroclusters/{uid}"), None)
         .await;
     console
         .until("Deleted", async |console| {
@@ -197,7 +197,7 @@ async fn a_cluster_that_finds_no_machine_says_so() {
 }
 
 #[tokio::test]
-async fn a_clock_that_is_moved_by_hand_carries_a_cluster_through() {
+async fn manually_advanced_clock_provisions_a_cluster() {
     let testbed = Testbed::builder()
         .paused(true)
         .seed(3)
@@ -208,7 +208,7 @@ async fn a_clock_that_is_moved_by_hand_carries_a_cluster_through() {
     let account = console.account().await;
     let body = console.cluster_body("demo", &account, 1, 1);
     let uid = console
-        .done(Method::POST, "/v1/spectroclusters/maas", Some(body))
+        .send_ok(Method::POST, "/v1/spectroclusters/maas", Some(body))
         .await["uid"]
         .as_str()
         .expect("uid")
@@ -230,7 +230,7 @@ async fn a_clock_that_is_moved_by_hand_carries_a_cluster_through() {
 }
 
 #[tokio::test]
-async fn faults_control_and_reset_reach_palette() {
+async fn faults_control_api_and_reset_apply_to_palette() {
     let console = Console::start(1.0).await;
     let (key, gateway) = (
         console.testbed.palette_api_key(),

@@ -106,7 +106,7 @@ async fn nodes_are_cordoned_drained_and_started_again() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_kubeconfig_works_as_long_as_its_cluster() {
+async fn kubeconfig_works_until_the_cluster_is_deleted() {
     let console = Console::start(1500.0).await;
     let uid = console.healthy_cluster("demo", 1, 0).await;
     let mut kubectl = Kubectl::of(&console, &uid).await;
@@ -128,7 +128,7 @@ async fn a_kubeconfig_works_as_long_as_its_cluster() {
     );
 
     let path = format!("/v1/spectroclusters/{uid}");
-    console.done(Method::DELETE, &path, None).await;
+    console.send_ok(Method::DELETE, &path, None).await;
     let (status, _) = kubectl.send(Method::GET, "/version", &Value::Null).await;
     assert_eq!(status, 503);
 }

@@ -107,14 +107,14 @@ impl Console {
     }
 
     /// A request that must succeed.
-    pub(crate) async fn done(&self, method: Method, path: &str, body: Option<Value>) -> Value {
+    pub(crate) async fn send_ok(&self, method: Method, path: &str, body: Option<Value>) -> Value {
         let (status, answer) = self.send(method.clone(), path, body).await;
         assert!(status < 300, "{method} {path}: {status} {answer}");
         answer
     }
 
     /// Sends a request that must fail, and returns the status, error code and message.
-    pub(crate) async fn refused(
+    pub(crate) async fn send_expecting_error(
         &self,
         method: Method,
         path: &str,
@@ -138,7 +138,7 @@ impl Console {
     /// Creates a cloud account for the region, and returns its UID.
     pub(crate) async fn account(&self) -> String {
         let body = self.account_body(self.testbed.maas_api_key());
-        self.done(Method::POST, "/v1/cloudaccounts/maas", Some(body))
+        self.send_ok(Method::POST, "/v1/cloudaccounts/maas", Some(body))
             .await["uid"]
             .as_str()
             .expect("uid")
@@ -181,9 +181,9 @@ impl Console {
     }
 
     /// Polls until the predicate is true. `what` describes it in the timeout message.
-    pub(crate) async fn until(&self, what: &str, mut is_so: impl AsyncFnMut(&Self) -> bool) {
+    pub(crate) async fn until(&self, what: &str, mut predicate: impl AsyncFnMut(&Self) -> bool) {
         let started = Instant::now();
-        while !is_so(self).await {
+        while !predicate(self).await {
             assert!(
                 started.elapsed() < Duration::from_secs(60),
                 "waited in vain: {what}"
@@ -215,7 +215,7 @@ impl Console {
         let account = self.account().await;
         let body = self.cluster_body(name, &account, control_plane, workers);
         let uid = self
-            .done(Method::POST, "/v1/spectroclusters/maas", Some(body))
+            .send_ok(Method::POST, "/v1/spectroclusters/maas", Some(body))
             .await["uid"]
             .as_str()
             .expect("uid")

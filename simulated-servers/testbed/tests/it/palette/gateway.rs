@@ -43,7 +43,7 @@ impl Console {
     }
 
     /// Pairs a gateway as the installer does, and returns its UID.
-    async fn paired(&self) -> String {
+    async fn pair_gateway(&self) -> String {
         let code = self.get("/v1/overlords/pairing/code?cloudType=maas").await;
         let code = text(&code, "/pairingCode").to_owned();
         let manifest = self
@@ -66,7 +66,7 @@ impl Console {
 async fn a_gateway_is_paired_configured_resized_upgraded_and_deleted() {
     let mut console = Console::start(SPEED).await;
     console.project = None;
-    let uid = console.paired().await;
+    let uid = console.pair_gateway().await;
     assert_eq!(console.gateway(&uid).await["status"]["state"], "Pending");
     let path = format!("/v1/overlords/maas/{uid}");
     let config = json!({
@@ -74,7 +74,7 @@ async fn a_gateway_is_paired_configured_resized_upgraded_and_deleted() {
         "machineConfig": {"azs": ["zone-a", "zone-b", "default"], "resourcePool": "default", "instanceType": {"minCPU": 4, "minMemInMB": 8192}},
     });
     let (_, code, _) = console
-        .refused(
+        .send_expecting_error(
             Method::POST,
             &format!("{path}/cloudconfig"),
             Some(config.clone()),
@@ -84,7 +84,7 @@ async fn a_gateway_is_paired_configured_resized_upgraded_and_deleted() {
 
     let account = console.credentials();
     console
-        .done(
+        .send_ok(
             Method::POST,
             &format!("{path}/account/validate"),
             Some(json!({"account": account})),
@@ -92,12 +92,12 @@ async fn a_gateway_is_paired_configured_resized_upgraded_and_deleted() {
         .await;
     let wrong = json!({"account": {"apiEndpoint": console.testbed.maas_url(), "apiKey": "a:b:c"}, "name": "edge"});
     let (_, code, _) = console
-        .refused(Method::POST, &format!("{path}/account"), Some(wrong))
+        .send_expecting_error(Method::POST, &format!("{path}/account"), Some(wrong))
         .await;
     assert_eq!(code, "InvalidCloudAccount");
     let wanted = json!({"account": account, "name": "edge", "shareWithProjects": true});
     let account = console
-        .done(Method::POST, &format!("{path}/account"), Some(wanted))
+        .send_ok(Method::POST, &format!("{path}/account"), Some(wanted))
         .await;
     let gateway = console.gateway(&uid).await;
     assert_eq!(gateway["metadata"]["name"], "edge");
@@ -112,10 +112,10 @@ async fn a_gateway_is_paired_configured_resized_upgraded_and_deleted() {
     );
     let two = json!({"size": 2, "clusterConfig": {"domain": "maas"}, "machineConfig": {"resourcePool": "default"}});
     console
-        .refused(Method::POST, &format!("{path}/cloudconfig"), Some(two))
+        .send_expecting_error(Method::POST, &format!("{path}/cloudconfig"), Some(two))
         .await;
     console
-        .done(
+        .send_ok(
             Method::POST,
             &format!("{path}/cloudconfig"),
             Some(config.clone()),
@@ -130,7 +130,7 @@ async fn a_gateway_is_paired_configured_resized_upgraded_and_deleted() {
     assert_eq!(shared["items"][0]["metadata"]["uid"], account["uid"]);
     let body = console.cluster_body("tenant1", text(&account, "/uid"), 1, 1);
     let cluster = console
-        .done(Method::POST, "/v1/spectroclusters/maas", Some(body))
+        .send_ok(Method::POST, "/v1/spectroclusters/maas", Some(body))
         .await;
     let cluster = text(&cluster, "/uid").to_owned();
     console.until_healthy(&cluster).await;
@@ -141,7 +141,7 @@ async fn a_gateway_is_paired_configured_resized_upgraded_and_deleted() {
     let mut three = config.clone();
     three["size"] = json!(3);
     console
-        .done(Method::PUT, &format!("{path}/cloudconfig"), Some(three))
+        .send_ok(Method::PUT, &format!("{path}/cloudconfig"), Some(three))
         .await;
     console
         .until("three nodes", async |console| {
@@ -150,7 +150,7 @@ async fn a_gateway_is_paired_configured_resized_upgraded_and_deleted() {
         .await;
     assert_eq!(console.gateway(&uid).await["status"]["state"], "Running");
     console
-        .done(Method::PUT, &format!("{path}/cloudconfig"), Some(config))
+        .send_ok(Method::PUT, &format!("{path}/cloudconfig"), Some(config))
         .await;
     console
         .until("one node", async |console| {
@@ -174,7 +174,7 @@ async fn a_gateway_is_paired_configured_resized_upgraded_and_deleted() {
         .await;
     assert_eq!(updates["profiles"][0]["packs"][1]["tag"], "1.33.4");
     console
-        .done(
+        .send_ok(
             Method::PATCH,
             &format!("/v1/spectroclusters/{own}/packRefs?notify={notice}"),
             Some(json!({"profiles": []})),
@@ -186,12 +186,14 @@ async fn a_gateway_is_paired_configured_resized_upgraded_and_deleted() {
     console.until_gateway(&uid, "Running").await;
 
     let overlord = format!("/v1/overlords/{uid}");
-    let (status, code, message) = console.refused(Method::DELETE, &overlord, None).await;
+    let (status, code, message) = console
+        .send_expecting_error(Method::DELETE, &overlord, None)
+        .await;
     assert_eq!((status, code.as_str()), (500, "DeletionResourceInUseError"));
     assert!(message.contains("cluster 'tenant1'"), "{message}");
     console.project = Some(console.testbed.palette_project_uid());
     console
-        .done(
+        .send_ok(
             Method::DELETE,
             &format!("/v1/spectroclusters/{cluster}"),
             None,
@@ -204,7 +206,7 @@ async fn a_gateway_is_paired_configured_resized_upgraded_and_deleted() {
         .await;
     console.project = None;
     console
-        .done(Method::PUT, &format!("{overlord}/reset"), None)
+        .send_ok(Method::PUT, &format!("{overlord}/reset"), None)
         .await;
     console
         .until("the gateway's cluster is deleted", async |console| {
@@ -214,12 +216,12 @@ async fn a_gateway_is_paired_configured_resized_upgraded_and_deleted() {
                 .any(|left| left.kind == "machine" || left.kind == "cluster")
         })
         .await;
-    console.done(Method::DELETE, &overlord, None).await;
+    console.send_ok(Method::DELETE, &overlord, None).await;
     assert_eq!(console.testbed.leftovers(), []);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn the_first_gateway_has_an_account_and_a_cluster_on_a_machine_of_the_region() {
+async fn builtin_gateway_has_an_account_and_a_cluster_on_a_maas_machine() {
     let mut console = Console::start(SPEED).await;
     console.project = None;
     let uid = console.testbed.palette_gateway_uid();
@@ -249,10 +251,10 @@ async fn the_first_gateway_has_an_account_and_a_cluster_on_a_machine_of_the_regi
     rules.gateway_resize = GatewayResize::CloudConfig;
     palette.set_rules(rules);
     console
-        .refused(Method::PUT, &path, Some(wanted.clone()))
+        .send_expecting_error(Method::PUT, &path, Some(wanted.clone()))
         .await;
     palette.set_rules(Rules::default());
-    console.done(Method::PUT, &path, Some(wanted)).await;
+    console.send_ok(Method::PUT, &path, Some(wanted)).await;
     console
         .until("three nodes", async |console| {
             console.gateway_nodes(&uid).await.len() == 3
@@ -267,12 +269,12 @@ async fn the_first_gateway_has_an_account_and_a_cluster_on_a_machine_of_the_regi
 }
 
 #[tokio::test]
-async fn what_a_gateway_cannot_be_is_refused() {
+async fn invalid_gateway_requests_are_rejected() {
     let mut console = Console::start(1.0).await;
     console.project = None;
     let uid = console.testbed.palette_gateway_uid();
     console
-        .refused(
+        .send_expecting_error(
             Method::GET,
             "/v1/overlords/maas/manifest?pairingCode=nothing",
             None,
@@ -297,14 +299,14 @@ async fn what_a_gateway_cannot_be_is_refused() {
 
     let rename = |name: &str| Some(json!({"metadata": {"name": name}}));
     console
-        .refused(
+        .send_expecting_error(
             Method::PUT,
             &format!("/v1/overlords/{fresh}/metadata"),
             rename("maas-gateway"),
         )
         .await;
     console
-        .done(
+        .send_ok(
             Method::PUT,
             &format!("/v1/overlords/{fresh}/metadata"),
             rename("second"),
@@ -318,19 +320,19 @@ async fn what_a_gateway_cannot_be_is_refused() {
     );
     let migrate = json!({"sourceUid": uid, "targetUid": fresh});
     let (_, _, message) = console
-        .refused(Method::POST, "/v1/overlords/migrate", Some(migrate))
+        .send_expecting_error(Method::POST, "/v1/overlords/migrate", Some(migrate))
         .await;
     assert!(message.contains("no subscriber found"), "{message}");
     console
-        .done(Method::DELETE, &format!("/v1/overlords/{fresh}"), None)
+        .send_ok(Method::DELETE, &format!("/v1/overlords/{fresh}"), None)
         .await;
     console
-        .refused(Method::GET, &format!("/v1/overlords/{fresh}"), None)
+        .send_expecting_error(Method::GET, &format!("/v1/overlords/{fresh}"), None)
         .await;
 }
 
 #[tokio::test]
-async fn addresses_belong_to_one_pool() {
+async fn ip_pools_cannot_overlap() {
     let mut console = Console::start(1.0).await;
     console.project = None;
     let uid = console.testbed.palette_gateway_uid();
@@ -345,7 +347,7 @@ async fn addresses_belong_to_one_pool() {
     };
     let range = json!({"gateway": "10.0.0.1", "prefix": 24, "start": "10.0.0.10", "end": "10.0.0.19", "nameserver": {"addresses": ["10.0.0.2"], "search": null}});
     let first = console
-        .done(Method::POST, &vsphere, pool("first", range))
+        .send_ok(Method::POST, &vsphere, pool("first", range))
         .await;
     let first = text(&first, "/uid");
     for wrong in [
@@ -355,7 +357,7 @@ async fn addresses_belong_to_one_pool() {
         json!({"start": "ten"}),
     ] {
         console
-            .refused(Method::POST, &maas, pool("second", wrong))
+            .send_expecting_error(Method::POST, &maas, pool("second", wrong))
             .await;
     }
     let all = console.get(&maas).await;
@@ -374,14 +376,14 @@ async fn addresses_belong_to_one_pool() {
     );
     let smaller = json!({"start": "10.0.0.10", "end": "10.0.0.11"});
     console
-        .done(
+        .send_ok(
             Method::PUT,
             &format!("{vsphere}/{first}"),
             pool("first", smaller),
         )
         .await;
     console
-        .done(Method::DELETE, &format!("{vsphere}/{first}"), None)
+        .send_ok(Method::DELETE, &format!("{vsphere}/{first}"), None)
         .await;
     assert_eq!(console.get(&vsphere).await["items"], json!([]));
 }
@@ -395,16 +397,18 @@ async fn accounts_belong_to_a_project_or_to_the_tenant() {
     let path = format!("/v1/cloudaccounts/maas/{tenant}");
     let seen = console.get(&path).await;
     assert_eq!(text(&seen, "/metadata/annotations/scope"), "tenant");
-    let (_, code, _) = console.refused(Method::DELETE, &path, None).await;
+    let (_, code, _) = console
+        .send_expecting_error(Method::DELETE, &path, None)
+        .await;
     assert_eq!(code, "ResourceAccessDenied");
 
     let own = console.account().await;
     let patch = json!([{"op": "replace", "path": "/metadata/name", "value": "renamed"}]);
     let path = format!("/v1/cloudaccounts/maas/{own}");
-    console.done(Method::PATCH, &path, Some(patch)).await;
+    console.send_ok(Method::PATCH, &path, Some(patch)).await;
     assert_eq!(text(&console.get(&path).await, "/metadata/name"), "renamed");
     console.project = None;
-    let (status, code, _) = console.refused(Method::GET, &path, None).await;
+    let (status, code, _) = console.send_expecting_error(Method::GET, &path, None).await;
     assert_eq!((status, code.as_str()), (500, "OperationForbidden"));
     console
         .testbed

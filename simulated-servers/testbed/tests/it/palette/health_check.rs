@@ -24,7 +24,7 @@ async fn survives(console: &Console, config: &str, minutes: u64) -> bool {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn silent_workers_are_replaced_when_their_time_is_over() {
+async fn unreachable_workers_are_replaced_after_the_timeout() {
     let mut console = Console::start(1500.0).await;
     let uid = console.healthy_cluster("demo", 1, 2).await;
     let config = console.config_uid(&uid).await;
@@ -38,7 +38,7 @@ async fn silent_workers_are_replaced_when_their_time_is_over() {
     for is_off in [true, false] {
         console.project = None;
         let value = json!({"disableNodesAutoRemediation": is_off, "isEnabled": !is_off});
-        console.done(Method::PUT, &setting, Some(value)).await;
+        console.send_ok(Method::PUT, &setting, Some(value)).await;
         console.project = Some(project.clone());
         if is_off {
             assert!(survives(&console, &config, 30).await);
@@ -62,7 +62,7 @@ async fn silent_workers_are_replaced_when_their_time_is_over() {
         let mut body = pool("workers", 2, false);
         body["poolConfig"]["overrideHealthCheckConfiguration"] = own.into();
         let path = format!("/v1/cloudconfigs/maas/{config}/machinePools/workers");
-        console.done(Method::PUT, &path, Some(body)).await;
+        console.send_ok(Method::PUT, &path, Some(body)).await;
         let survives = survives(&console, &config, minutes).await;
         assert_eq!(survives, is_kept, "{own}");
 

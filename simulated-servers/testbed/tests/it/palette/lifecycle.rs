@@ -27,12 +27,12 @@ fn condition<'v>(status: &'v Value, kind: &str) -> Option<&'v Value> {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_cluster_is_created_rolled_and_deleted_and_nothing_is_left() {
+async fn cluster_is_created_repaved_and_deleted_without_leftovers() {
     let console = Console::start(SPEED).await;
     let account = console.account().await;
     let body = console.cluster_body("demo", &account, 3, 2);
     let uid = console
-        .done(Method::POST, "/v1/spectroclusters/maas", Some(body))
+        .send_ok(Method::POST, "/v1/spectroclusters/maas", Some(body))
         .await["uid"]
         .as_str()
         .expect("uid")
@@ -40,7 +40,7 @@ async fn a_cluster_is_created_rolled_and_deleted_and_nothing_is_left() {
     let path = format!("/v1/spectroclusters/{uid}");
     assert_eq!(
         console
-            .refused(Method::GET, &format!("{path}/assets/adminKubeconfig"), None)
+            .send_expecting_error(Method::GET, &format!("{path}/assets/adminKubeconfig"), None)
             .await
             .0,
         404
@@ -52,7 +52,7 @@ async fn a_cluster_is_created_rolled_and_deleted_and_nothing_is_left() {
         .await;
     let change = json!({"profiles": [{"uid": console.profile("1.1.0"), "replaceWithProfile": console.profile("1.0.0")}]});
     let (_, code, _) = console
-        .refused(
+        .send_expecting_error(
             Method::PUT,
             &format!("{path}/profiles"),
             Some(change.clone()),
@@ -106,7 +106,7 @@ async fn a_cluster_is_created_rolled_and_deleted_and_nothing_is_left() {
 
     // The change waits for an approval, then replaces every node, Expand First.
     let preview = console
-        .done(
+        .send_ok(
             Method::POST,
             &format!("{path}/validate/repave"),
             Some(change.clone()),
@@ -114,7 +114,7 @@ async fn a_cluster_is_created_rolled_and_deleted_and_nothing_is_left() {
         .await;
     assert_eq!(preview["isRepaveRequired"], true);
     console
-        .done(Method::PUT, &format!("{path}/profiles"), Some(change))
+        .send_ok(Method::PUT, &format!("{path}/profiles"), Some(change))
         .await;
     let repave = console.get(&format!("{path}/repave/status")).await;
     assert_eq!(repave["status"]["state"], "Pending");
@@ -133,7 +133,7 @@ async fn a_cluster_is_created_rolled_and_deleted_and_nothing_is_left() {
         "nothing moves before the approval"
     );
     console
-        .done(Method::PATCH, &format!("{path}/repave/approve"), None)
+        .send_ok(Method::PATCH, &format!("{path}/repave/approve"), None)
         .await;
 
     let gone = live(&old[0])
@@ -194,17 +194,17 @@ async fn a_cluster_is_created_rolled_and_deleted_and_nothing_is_left() {
 
     let clock = console.testbed.clock();
     clock.pause();
-    console.done(Method::DELETE, &path, None).await;
+    console.send_ok(Method::DELETE, &path, None).await;
     assert_eq!(console.state(&uid).await, "Deleting");
     let (status, code, message) = console
-        .refused(Method::DELETE, &format!("{path}?forceDelete=true"), None)
+        .send_expecting_error(Method::DELETE, &format!("{path}?forceDelete=true"), None)
         .await;
     assert_eq!(
         (status, code.as_str()),
         (500, "ClusterForceDeleteNotAllowed")
     );
     assert!(message.ends_with("in 15m"), "{message}");
-    console.done(Method::DELETE, &path, None).await;
+    console.send_ok(Method::DELETE, &path, None).await;
     clock.resume();
     console
         .until("Deleted", async |console| {
@@ -212,7 +212,7 @@ async fn a_cluster_is_created_rolled_and_deleted_and_nothing_is_left() {
         })
         .await;
     console
-        .done(
+        .send_ok(
             Method::DELETE,
             &format!("/v1/cloudaccounts/maas/{account}"),
             None,
@@ -220,7 +220,7 @@ async fn a_cluster_is_created_rolled_and_deleted_and_nothing_is_left() {
         .await;
     assert_eq!(console.testbed.leftovers(), []);
     let found = console
-        .done(
+        .send_ok(
             Method::POST,
             "/v1/dashboard/spectroclusters/search",
             Some(json!({})),
@@ -236,7 +236,7 @@ async fn a_cluster_that_is_still_being_provisioned_is_aborted() {
     let account = console.account().await;
     let body = console.cluster_body("demo", &account, 3, 2);
     let uid = console
-        .done(Method::POST, "/v1/spectroclusters/maas", Some(body))
+        .send_ok(Method::POST, "/v1/spectroclusters/maas", Some(body))
         .await["uid"]
         .as_str()
         .expect("uid")
@@ -248,7 +248,7 @@ async fn a_cluster_that_is_still_being_provisioned_is_aborted() {
         })
         .await;
     console
-        .done(Method::DELETE, &format!("/v1/spectroclusters/{uid}"), None)
+        .send_ok(Method::DELETE, &format!("/v1/spectroclusters/{uid}"), None)
         .await;
     assert!(
         console.get(&format!("/v1/spectroclusters/{uid}")).await["status"]["abortTimestamp"]
@@ -270,14 +270,14 @@ async fn a_cluster_that_is_still_being_provisioned_is_aborted() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn clusters_wait_for_a_gateway_that_does_not_run() {
+async fn clusters_wait_while_their_gateway_is_unavailable() {
     let console = Console::start(SPEED).await;
     let account = console.account().await;
     let palette = console.testbed.palette();
     palette.set_gateway_state(GatewayState::Upgrading);
     let body = console.cluster_body("demo", &account, 1, 1);
     let uid = console
-        .done(Method::POST, "/v1/spectroclusters/maas", Some(body))
+        .send_ok(Method::POST, "/v1/spectroclusters/maas", Some(body))
         .await["uid"]
         .as_str()
         .expect("uid")
@@ -295,9 +295,9 @@ async fn clusters_wait_for_a_gateway_that_does_not_run() {
     palette.set_gateway_state(GatewayState::Stopped);
     let path = format!("/v1/spectroclusters/{uid}");
     console
-        .refused(Method::DELETE, &format!("{path}?forceDelete=true"), None)
+        .send_expecting_error(Method::DELETE, &format!("{path}?forceDelete=true"), None)
         .await;
-    console.done(Method::DELETE, &path, None).await;
+    console.send_ok(Method::DELETE, &path, None).await;
     console
         .testbed
         .clock()
@@ -305,7 +305,7 @@ async fn clusters_wait_for_a_gateway_that_does_not_run() {
         .await;
     assert_eq!(console.state(&uid).await, "Deleting");
     console
-        .done(Method::DELETE, &format!("{path}?forceDelete=true"), None)
+        .send_ok(Method::DELETE, &format!("{path}?forceDelete=true"), None)
         .await;
     assert_eq!(console.state(&uid).await, "Deleted");
     let left = console.testbed.leftovers();
@@ -333,7 +333,9 @@ async fn a_worker_pool_is_rolled_contract_first_and_scaled_by_either_planner() {
         wanted["poolConfig"]["updateStrategy"]["type"] = json!("RollingUpdateScaleIn");
         wanted["cloudConfig"]["instanceType"]["minCPU"] = json!(2);
         let path = format!("/v1/cloudconfigs/maas/{config}/machinePools/workers");
-        console.done(Method::PUT, &path, Some(wanted.clone())).await;
+        console
+            .send_ok(Method::PUT, &path, Some(wanted.clone()))
+            .await;
         console
             .until("all workers replaced", async |console| {
                 let machines = console.machines(&config, "workers").await;
@@ -347,14 +349,14 @@ async fn a_worker_pool_is_rolled_contract_first_and_scaled_by_either_planner() {
             })
             .await;
         wanted["poolConfig"]["size"] = json!(3);
-        console.done(Method::PUT, &path, Some(wanted)).await;
+        console.send_ok(Method::PUT, &path, Some(wanted)).await;
         console
             .until("three workers", async |console| {
                 live(&console.machines(&config, "workers").await).0.len() == 3
             })
             .await;
         console
-            .done(Method::DELETE, &format!("/v1/spectroclusters/{uid}"), None)
+            .send_ok(Method::DELETE, &format!("/v1/spectroclusters/{uid}"), None)
             .await;
         console
             .until("Deleted", async |console| {
@@ -375,7 +377,7 @@ async fn a_machine_that_fails_to_deploy_is_replaced() {
     let account = console.account().await;
     let body = console.cluster_body("demo", &account, 1, 1);
     let uid = console
-        .done(Method::POST, "/v1/spectroclusters/maas", Some(body))
+        .send_ok(Method::POST, "/v1/spectroclusters/maas", Some(body))
         .await["uid"]
         .as_str()
         .expect("uid")

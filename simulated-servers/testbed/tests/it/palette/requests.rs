@@ -17,7 +17,7 @@ async fn keys_and_scopes_are_checked() {
     console.project = None;
     console.get("/v1/overlords").await;
     let (status, code, message) = console
-        .refused(
+        .send_expecting_error(
             Method::GET,
             &format!("/v1/cloudaccounts/maas/{account}"),
             None,
@@ -30,12 +30,16 @@ async fn keys_and_scopes_are_checked() {
     );
 
     console.project = Some("0123456789abcdef01234567".to_owned());
-    let (status, code, _) = console.refused(Method::GET, "/v1/users/info", None).await;
+    let (status, code, _) = console
+        .send_expecting_error(Method::GET, "/v1/users/info", None)
+        .await;
     assert_eq!((status, code.as_str()), (404, "ProjectNotFoundInTenant"));
 
     for key in [None, Some("wrong".to_owned())] {
         console.api_key = key;
-        let (status, code, message) = console.refused(Method::GET, "/v1/users/info", None).await;
+        let (status, code, message) = console
+            .send_expecting_error(Method::GET, "/v1/users/info", None)
+            .await;
         assert_eq!((status, code.as_str()), (401, "UnAuthorizedAccess"));
         assert!(!message.contains("wrong"));
     }
@@ -44,15 +48,17 @@ async fn keys_and_scopes_are_checked() {
 #[tokio::test]
 async fn the_specification_is_enforced() {
     let console = Console::start(1.0).await;
-    let (status, code, _) = console.refused(Method::GET, "/v1/nothing", None).await;
+    let (status, code, _) = console
+        .send_expecting_error(Method::GET, "/v1/nothing", None)
+        .await;
     assert_eq!((status, code.as_str()), (404, "404"));
     let (status, code, message) = console
-        .refused(Method::PUT, "/v1/spectroclusters/abc/repave/approve", None)
+        .send_expecting_error(Method::PUT, "/v1/spectroclusters/abc/repave/approve", None)
         .await;
     assert_eq!((status, code.as_str()), (405, "405"));
     assert_eq!(message, "method PUT is not allowed, but [PATCH] are");
     let (status, _, message) = console
-        .refused(Method::GET, "/v1/cloudaccounts/maas?limt=3", None)
+        .send_expecting_error(Method::GET, "/v1/cloudaccounts/maas?limt=3", None)
         .await;
     assert_eq!(status, 422);
     assert!(
@@ -60,11 +66,11 @@ async fn the_specification_is_enforced() {
         "{message}"
     );
     let (_, _, message) = console
-        .refused(Method::GET, "/v1/cloudaccounts/maas?limit=many", None)
+        .send_expecting_error(Method::GET, "/v1/cloudaccounts/maas?limit=many", None)
         .await;
     assert!(message.contains("'many' is not an integer"), "{message}");
     let (status, code, message) = console
-        .refused(Method::POST, "/v1/cloudaccounts/maas", None)
+        .send_expecting_error(Method::POST, "/v1/cloudaccounts/maas", None)
         .await;
     assert_eq!(
         (status, code.as_str(), message.as_str()),
@@ -74,7 +80,7 @@ async fn the_specification_is_enforced() {
     let mut body = console.cluster_body("c1", "a", 3, 2);
     body["spec"]["cloudAccountUuid"] = json!("a");
     let (status, _, message) = console
-        .refused(Method::POST, "/v1/spectroclusters/maas", Some(body.clone()))
+        .send_expecting_error(Method::POST, "/v1/spectroclusters/maas", Some(body.clone()))
         .await;
     assert_eq!(status, 422);
     assert!(message.contains("cloudAccountUuid"), "{message}");
@@ -82,11 +88,11 @@ async fn the_specification_is_enforced() {
     rules.drops_unknown_fields = true;
     console.testbed.palette().set_rules(rules);
     let (status, code, _) = console
-        .refused(Method::POST, "/v1/spectroclusters/maas", Some(body))
+        .send_expecting_error(Method::POST, "/v1/spectroclusters/maas", Some(body))
         .await;
     assert_eq!((status, code.as_str()), (404, "ResourceNotFound"));
     let (status, code, _) = console
-        .refused(Method::GET, "/v1/registries/oci/image", None)
+        .send_expecting_error(Method::GET, "/v1/registries/oci/image", None)
         .await;
     assert_eq!((status, code.as_str()), (400, "NotSimulated"));
 }
@@ -98,7 +104,7 @@ async fn an_account_is_checked_against_the_region() {
     let path = format!("/v1/overlords/maas/{gateway}/account/validate");
     let good = console.account_body(console.testbed.maas_api_key());
     console
-        .done(Method::POST, &path, Some(json!({"account": good["spec"]})))
+        .send_ok(Method::POST, &path, Some(json!({"account": good["spec"]})))
         .await;
 
     for (key, reason) in [
@@ -107,18 +113,18 @@ async fn an_account_is_checked_against_the_region() {
     ] {
         let body = console.account_body(key);
         let (status, code, message) = console
-            .refused(Method::POST, &path, Some(json!({"account": body["spec"]})))
+            .send_expecting_error(Method::POST, &path, Some(json!({"account": body["spec"]})))
             .await;
         assert_eq!((status, code.as_str()), (400, "InvalidCloudAccount"));
         assert!(message.contains(reason), "{message}");
         console
-            .refused(Method::POST, "/v1/cloudaccounts/maas", Some(body))
+            .send_expecting_error(Method::POST, "/v1/cloudaccounts/maas", Some(body))
             .await;
     }
     let mut elsewhere = good.clone();
     elsewhere["spec"]["apiEndpoint"] = json!("http://127.0.0.1:1/MAAS");
     let (_, _, message) = console
-        .refused(Method::POST, "/v1/cloudaccounts/maas", Some(elsewhere))
+        .send_expecting_error(Method::POST, "/v1/cloudaccounts/maas", Some(elsewhere))
         .await;
     assert!(message.contains("cannot reach"), "{message}");
 
@@ -150,7 +156,7 @@ async fn an_account_is_checked_against_the_region() {
     );
     assert_eq!(console.testbed.leftovers().len(), 1);
     console
-        .done(
+        .send_ok(
             Method::DELETE,
             &format!("/v1/cloudaccounts/maas/{uid}"),
             None,
@@ -163,7 +169,7 @@ async fn an_account_is_checked_against_the_region() {
         .palette()
         .set_gateway_state(GatewayState::Stopped);
     let (status, _, message) = console
-        .refused(Method::POST, &path, Some(json!({"account": good["spec"]})))
+        .send_expecting_error(Method::POST, &path, Some(json!({"account": good["spec"]})))
         .await;
     assert_eq!(status, 500);
     assert!(message.contains("no subscriber found"), "{message}");
@@ -172,13 +178,15 @@ async fn an_account_is_checked_against_the_region() {
 }
 
 #[tokio::test]
-async fn clusters_that_cannot_be_are_refused_by_field() {
+async fn invalid_cluster_error_names_the_field() {
     let console = Console::start(1.0).await;
     let account = console.account().await;
     let path = "/v1/spectroclusters/maas";
     for size in [0, 2, 4] {
         let body = console.cluster_body("c1", &account, size, 2);
-        let (status, code, message) = console.refused(Method::POST, path, Some(body)).await;
+        let (status, code, message) = console
+            .send_expecting_error(Method::POST, path, Some(body))
+            .await;
         assert_eq!((status, code.as_str()), (400, "InvalidMachinePoolConfig"));
         assert!(
             message.starts_with("spec.machinepoolconfig[0].poolConfig.size"),
@@ -187,9 +195,11 @@ async fn clusters_that_cannot_be_are_refused_by_field() {
     }
     let mut two = console.cluster_body("c1", &account, 3, 2);
     two["spec"]["machinepoolconfig"][1] = pool("second", 1, true);
-    console.refused(Method::POST, path, Some(two)).await;
+    console
+        .send_expecting_error(Method::POST, path, Some(two))
+        .await;
     let (status, code, _) = console
-        .refused(
+        .send_expecting_error(
             Method::POST,
             path,
             Some(console.cluster_body("c1", "nothing", 3, 2)),
@@ -198,19 +208,21 @@ async fn clusters_that_cannot_be_are_refused_by_field() {
     assert_eq!((status, code.as_str()), (404, "ResourceNotFound"));
     let mut pack = console.cluster_body("c1", &account, 3, 2);
     pack["spec"]["profiles"][0]["packValues"] = json!([{"name": "kubernets", "values": "a: 1"}]);
-    let (_, code, message) = console.refused(Method::POST, path, Some(pack)).await;
+    let (_, code, message) = console
+        .send_expecting_error(Method::POST, path, Some(pack))
+        .await;
     assert_eq!(code, "InvalidPack");
     assert!(message.contains("kubernets"), "{message}");
 
     console
-        .done(
+        .send_ok(
             Method::POST,
             path,
             Some(console.cluster_body("c1", &account, 3, 2)),
         )
         .await;
     let (_, code, _) = console
-        .refused(
+        .send_expecting_error(
             Method::POST,
             path,
             Some(console.cluster_body("c1", &account, 3, 2)),
@@ -218,7 +230,7 @@ async fn clusters_that_cannot_be_are_refused_by_field() {
         .await;
     assert_eq!(code, "ClusterNameAlreadyExists");
     let (_, code, _) = console
-        .refused(
+        .send_expecting_error(
             Method::GET,
             "/v1/spectroclusters/validate/name?name=c1",
             None,
@@ -226,7 +238,7 @@ async fn clusters_that_cannot_be_are_refused_by_field() {
         .await;
     assert_eq!(code, "ClusterNameAlreadyExists");
     console
-        .done(
+        .send_ok(
             Method::GET,
             "/v1/spectroclusters/validate/name?name=c2",
             None,
@@ -241,14 +253,14 @@ async fn lists_come_in_pages_of_at_most_fifty() {
     for number in 0..53 {
         let body = console.cluster_body(&format!("c{number}"), &account, 1, 1);
         console
-            .done(Method::POST, "/v1/spectroclusters/maas", Some(body))
+            .send_ok(Method::POST, "/v1/spectroclusters/maas", Some(body))
             .await;
     }
     let (mut token, mut names, mut pages) = (String::new(), Vec::new(), 0);
     loop {
         let path = format!("/v1/dashboard/spectroclusters/search?limit=50&continue={token}");
         let body = json!({"sort": [{"field": "clusterName", "order": "asc"}]});
-        let page = console.done(Method::POST, &path, Some(body)).await;
+        let page = console.send_ok(Method::POST, &path, Some(body)).await;
         let items = page["items"].as_array().expect("items").clone();
         names.extend(
             items
@@ -267,7 +279,7 @@ async fn lists_come_in_pages_of_at_most_fifty() {
     assert_eq!((names.len(), pages), (53, 2));
     assert!(names.is_sorted());
     console
-        .refused(
+        .send_expecting_error(
             Method::POST,
             "/v1/dashboard/spectroclusters/search?limit=51",
             Some(json!({})),
@@ -278,7 +290,7 @@ async fn lists_come_in_pages_of_at_most_fifty() {
         "condition": {"string": {"operator": "eq", "match": {"values": ["c7"]}}},
     }]}]}});
     let found = console
-        .done(
+        .send_ok(
             Method::POST,
             "/v1/dashboard/spectroclusters/search",
             Some(filter),
@@ -288,7 +300,7 @@ async fn lists_come_in_pages_of_at_most_fifty() {
 }
 
 #[tokio::test]
-async fn rate_limits_answer_429_once_switched_on() {
+async fn enabled_rate_limits_respond_with_429() {
     let console = Console::start(1.0).await;
     console.testbed.palette().set_rate_limits(true);
     let requests = (0..120).map(|_| console.send(Method::GET, "/v1/overlords", None));
@@ -345,7 +357,7 @@ async fn every_published_operation_is_served() {
     }
     assert_eq!(count, 491);
     let (status, _, _) = console
-        .refused(Method::GET, "/v1/projects/a/b/c", None)
+        .send_expecting_error(Method::GET, "/v1/projects/a/b/c", None)
         .await;
     assert_eq!(status, 404);
 }
@@ -355,7 +367,7 @@ async fn a_misspelt_field_is_named_and_no_value_is_printed() {
     let console = Console::start(1.0).await;
     let body = json!({"metadata": {"name": "a"}, "spec": {"apiEndpoint": "x", "apiKey": "k:e:y", "apikey": "k:e:y"}});
     let (_, _, message) = console
-        .refused(Method::POST, "/v1/cloudaccounts/maas", Some(body.clone()))
+        .send_expecting_error(Method::POST, "/v1/cloudaccounts/maas", Some(body.clone()))
         .await;
     assert!(
         message.contains("apikey") && !message.contains("k:e:y"),

@@ -24,14 +24,14 @@ fn by_name(name: &str) -> Value {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn go_logs_in_and_finds_changes_and_deletes_a_cluster() {
+async fn go_sdk_logs_in_then_finds_updates_and_deletes_a_cluster() {
     let mut console = Console::start(SPEED).await;
     let users = console.testbed.describe()["palette"]["users"].clone();
     console.api_key = None;
     let project = console.project.take();
     let login = json!({"emailId": users[0]["email"], "password": users[0]["password"]});
     let token = console
-        .done(Method::POST, "/v1/auth/authenticate", Some(login))
+        .send_ok(Method::POST, "/v1/auth/authenticate", Some(login))
         .await;
     assert_eq!(token["isMfa"], false);
     console.token = Some(text(&token["Authorization"]));
@@ -41,7 +41,7 @@ async fn go_logs_in_and_finds_changes_and_deletes_a_cluster() {
 
     let cluster = console.healthy_cluster("c1", 1, 2).await;
     let found = console
-        .done(
+        .send_ok(
             Method::POST,
             "/v1/dashboard/spectroclusters/search",
             Some(by_name("c1")),
@@ -66,9 +66,9 @@ async fn go_logs_in_and_finds_changes_and_deletes_a_cluster() {
     let path = format!("/v1/spectroclusters/{cluster}");
     console.get(&path).await;
     console.testbed.clock().pause();
-    console.done(Method::DELETE, &path, None).await;
+    console.send_ok(Method::DELETE, &path, None).await;
     let (status, _, message) = console
-        .refused(Method::DELETE, &format!("{path}?forceDelete=true"), None)
+        .send_expecting_error(Method::DELETE, &format!("{path}?forceDelete=true"), None)
         .await;
     assert_eq!(status, 500);
     assert!(message.contains("15 minutes"), "{message}");
@@ -79,7 +79,7 @@ async fn go_logs_in_and_finds_changes_and_deletes_a_cluster() {
         })
         .await;
     let found = console
-        .done(
+        .send_ok(
             Method::POST,
             "/v1/dashboard/spectroclusters/search",
             Some(by_name("c1")),
@@ -89,20 +89,20 @@ async fn go_logs_in_and_finds_changes_and_deletes_a_cluster() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn typescript_checks_a_cluster_before_it_creates_it() {
+async fn typescript_sdk_validates_a_cluster_before_creating_it() {
     let console = Console::start(SPEED).await;
     let account = console.account().await;
     let good = console.cluster_body("c1", &account, 1, 1);
     let validate = "/v1/spectroclusters/maas/validate";
     let answer = console
-        .done(Method::POST, validate, Some(good.clone()))
+        .send_ok(Method::POST, validate, Some(good.clone()))
         .await;
     assert_eq!(answer["machinePools"]["results"], json!([]));
 
     // `validate` detects everything that `create` rejects, either in its results or with an error status.
     let pools = good["spec"]["machinepoolconfig"].clone();
     let pack = json!({"uid": console.profile("1.0.0"), "packValues": [{"name": "nothing", "values": "a: 1"}]});
-    let spoils = [
+    let invalid_edits = [
         ("/spec/machinepoolconfig", json!([pools[1]])),
         ("/spec/profiles", json!([])),
         ("/spec/profiles/0", pack),
@@ -119,9 +119,9 @@ async fn typescript_checks_a_cluster_before_it_creates_it() {
             json!({"backupPolicy": {"backupLocationUid": "nowhere"}}),
         ),
     ];
-    for (what, spoilt) in spoils {
+    for (what, mutations) in invalid_edits {
         let mut body = good.clone();
-        *body.pointer_mut(what).expect("field") = spoilt;
+        *body.pointer_mut(what).expect("field") = mutations;
         let (status, answer) = console
             .send(Method::POST, validate, Some(body.clone()))
             .await;
@@ -131,11 +131,11 @@ async fn typescript_checks_a_cluster_before_it_creates_it() {
             "{what} was not found: {said}"
         );
         console
-            .refused(Method::POST, "/v1/spectroclusters/maas", Some(body))
+            .send_expecting_error(Method::POST, "/v1/spectroclusters/maas", Some(body))
             .await;
     }
     let uid = console
-        .done(Method::POST, "/v1/spectroclusters/maas", Some(good))
+        .send_ok(Method::POST, "/v1/spectroclusters/maas", Some(good))
         .await;
     console.until_healthy(&text(&uid["uid"])).await;
 }

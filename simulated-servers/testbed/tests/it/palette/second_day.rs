@@ -15,7 +15,7 @@ fn text(value: &Value) -> String {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn backups_scans_and_logs_take_their_time_and_can_be_read() {
+async fn backup_scan_and_log_jobs_complete_in_simulated_time() {
     let console = Console::start(SPEED).await;
     let cluster = console.healthy_cluster("demo", 1, 1).await;
     let path = format!("/v1/spectroclusters/{cluster}");
@@ -24,7 +24,7 @@ async fn backups_scans_and_logs_take_their_time_and_can_be_read() {
     clock.pause();
     let backup = json!({"backupLocationUid": console.testbed.palette().backup_location_uid(), "backupPrefix": "now", "durationInHours": 24, "includeAllDisks": true});
     let request = console
-        .done(
+        .send_ok(
             Method::POST,
             &format!("{features}/backup/onDemand"),
             Some(backup),
@@ -38,7 +38,7 @@ async fn backups_scans_and_logs_take_their_time_and_can_be_read() {
     let restore = json!({"backupName": name, "backupRequestUid": request, "destinationClusterUid": cluster, "restorePVs": true});
     let restore_path = format!("{features}/restore/onDemand");
     let (_, code, _) = console
-        .refused(Method::POST, &restore_path, Some(restore.clone()))
+        .send_expecting_error(Method::POST, &restore_path, Some(restore.clone()))
         .await;
     assert_eq!(code, "BackupNotCompleted");
     clock.advance(Duration::from_secs(400)).await;
@@ -47,7 +47,7 @@ async fn backups_scans_and_logs_take_their_time_and_can_be_read() {
         "Completed"
     );
     console
-        .done(Method::POST, &restore_path, Some(restore))
+        .send_ok(Method::POST, &restore_path, Some(restore))
         .await;
     clock.advance(Duration::from_secs(400)).await;
     let restored = console.get(&format!("{features}/restore")).await;
@@ -57,7 +57,7 @@ async fn backups_scans_and_logs_take_their_time_and_can_be_read() {
     );
 
     let (_, _, _) = console
-        .refused(
+        .send_expecting_error(
             Method::POST,
             &format!("{features}/complianceScan/onDemand"),
             Some(json!({})),
@@ -65,7 +65,7 @@ async fn backups_scans_and_logs_take_their_time_and_can_be_read() {
         .await;
     let all = json!({"kubeBench": {"runScan": true}, "kubeHunter": {"runScan": true}, "sonobuoy": {"runScan": true}, "syft": {"runScan": true, "config": {"format": "spdx-json", "scope": "cluster"}}});
     console
-        .done(
+        .send_ok(
             Method::POST,
             &format!("{features}/complianceScan/onDemand"),
             Some(all),
@@ -96,11 +96,11 @@ async fn backups_scans_and_logs_take_their_time_and_can_be_read() {
         console
             .get(&format!("{log}/drivers/{driver}/download?fileFormat=csv"))
             .await;
-        console.done(Method::DELETE, &log, None).await;
+        console.send_ok(Method::DELETE, &log, None).await;
     }
 
     let request = console
-        .done(
+        .send_ok(
             Method::POST,
             &format!("{features}/logFetcher"),
             Some(json!({"noOfLines": 100})),
@@ -120,7 +120,7 @@ async fn backups_scans_and_logs_take_their_time_and_can_be_read() {
         Some(1)
     );
     console
-        .done(
+        .send_ok(
             Method::DELETE,
             &format!(
                 "{features}/backup/{name}/request/{}",
@@ -132,7 +132,7 @@ async fn backups_scans_and_logs_take_their_time_and_can_be_read() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_profile_is_made_published_taken_changed_and_given_up() {
+async fn profile_is_created_published_attached_updated_and_removed() {
     let console = Console::start(SPEED).await;
     let packs = console
         .get("/v1/packs?filters=spec.name=kubernetesANDspec.cloudTypes_in_maas,all&limit=50")
@@ -152,7 +152,7 @@ async fn a_profile_is_made_published_taken_changed_and_given_up() {
         .await;
     assert_eq!(tags["tags"].as_array().map(Vec::len), Some(4));
     let found = console
-        .done(
+        .send_ok(
             Method::POST,
             "/v1/packs/search",
             Some(json!({"filter": {"layer": ["addon"]}})),
@@ -166,7 +166,7 @@ async fn a_profile_is_made_published_taken_changed_and_given_up() {
     };
     let nginx = json!([{"name": "nginx", "tag": "1.13.1", "type": "spectro", "layer": "addon", "registryUid": registry}]);
     let profile = console
-        .done(
+        .send_ok(
             Method::POST,
             "/v1/clusterprofiles",
             Some(body("1.0.0", nginx.clone())),
@@ -183,7 +183,7 @@ async fn a_profile_is_made_published_taken_changed_and_given_up() {
         (&json!(false), true)
     );
     let (status, code, _) = console
-        .refused(
+        .send_expecting_error(
             Method::POST,
             "/v1/clusterprofiles",
             Some(body("1.0.0", nginx.clone())),
@@ -208,7 +208,7 @@ async fn a_profile_is_made_published_taken_changed_and_given_up() {
         ),
     ] {
         let refused = console
-            .refused(
+            .send_expecting_error(
                 Method::POST,
                 "/v1/clusterprofiles",
                 Some(body(version, packs)),
@@ -217,7 +217,7 @@ async fn a_profile_is_made_published_taken_changed_and_given_up() {
         assert_eq!((refused.0, refused.1.as_str()), (500, code));
     }
     console
-        .done(Method::PATCH, &format!("{path}/publish"), None)
+        .send_ok(Method::PATCH, &format!("{path}/publish"), None)
         .await;
 
     let cluster = console.healthy_cluster("demo", 1, 1).await;
@@ -225,7 +225,7 @@ async fn a_profile_is_made_published_taken_changed_and_given_up() {
     let attach =
         |variables: Value| Some(json!({"profiles": [{"uid": profile, "variables": variables}]}));
     let (_, code, _) = console
-        .refused(
+        .send_expecting_error(
             Method::PATCH,
             &format!("{cluster_path}/profiles"),
             attach(json!([])),
@@ -234,7 +234,7 @@ async fn a_profile_is_made_published_taken_changed_and_given_up() {
     assert_eq!(code, "ClusterProfileVariableRequired");
     let three = json!([{"name": "replicas", "value": "3"}]);
     console
-        .done(
+        .send_ok(
             Method::PATCH,
             &format!("{cluster_path}/profiles"),
             attach(three),
@@ -244,7 +244,7 @@ async fn a_profile_is_made_published_taken_changed_and_given_up() {
     assert_eq!(variables[1]["variables"][0]["value"], "3");
     let five = json!([{"profileUid": profile, "variables": [{"name": "replicas", "value": "5"}]}]);
     console
-        .done(
+        .send_ok(
             Method::PATCH,
             &format!("{cluster_path}/variables"),
             Some(five),
@@ -254,7 +254,7 @@ async fn a_profile_is_made_published_taken_changed_and_given_up() {
     // A republished profile is offered to the clusters that use it.
     let manifest = json!([{"name": "nginx", "tag": "1.13.1", "values": "a: 1", "manifests": [{"name": "extra", "content": "kind: ConfigMap"}]}]);
     let change = json!({"metadata": {"name": "web"}, "spec": {"version": "1.0.0", "template": {"type": "add-on", "packs": manifest}}});
-    console.done(Method::PUT, &path, Some(change)).await;
+    console.send_ok(Method::PUT, &path, Some(change)).await;
     assert_eq!(
         console.get(&format!("{path}/packs/nginx/manifests")).await["items"][0]["metadata"]["name"],
         "extra"
@@ -266,11 +266,11 @@ async fn a_profile_is_made_published_taken_changed_and_given_up() {
         "a draft is nobody's"
     );
     console
-        .done(Method::PATCH, &format!("{path}/publish"), None)
+        .send_ok(Method::PATCH, &format!("{path}/publish"), None)
         .await;
     let notice = text(&console.get(&notices).await["items"][0]["metadata"]["uid"]);
     console
-        .done(
+        .send_ok(
             Method::PATCH,
             &format!("{cluster_path}/packRefs?notify={notice}"),
             Some(json!({"profiles": [{"uid": profile, "packs": []}]})),
@@ -286,7 +286,7 @@ async fn a_profile_is_made_published_taken_changed_and_given_up() {
     let mut exported: Value = serde_json::from_str(&exported).expect("JSON");
     exported["metadata"]["name"] = json!("web-copy");
     let copy = console
-        .done(
+        .send_ok(
             Method::POST,
             "/v1/clusterprofiles/import?publish=true",
             Some(exported),
@@ -295,19 +295,21 @@ async fn a_profile_is_made_published_taken_changed_and_given_up() {
     let clone =
         json!({"metadata": {"name": "web", "version": "2.0.0", "target": {"scope": "project"}}});
     let clone = console
-        .done(Method::POST, &format!("{path}/clone"), Some(clone))
+        .send_ok(Method::POST, &format!("{path}/clone"), Some(clone))
         .await;
-    let (_, code, _) = console.refused(Method::DELETE, &path, None).await;
+    let (_, code, _) = console
+        .send_expecting_error(Method::DELETE, &path, None)
+        .await;
     assert_eq!(code, "DeletionResourceInUseError");
     console
-        .done(
+        .send_ok(
             Method::DELETE,
             &format!("{cluster_path}/profiles"),
             Some(json!({"profileUids": [profile]})),
         )
         .await;
     let bulk = console
-        .done(
+        .send_ok(
             Method::DELETE,
             "/v1/clusterprofiles/bulk",
             Some(json!({"uids": [profile, copy["uid"], clone["uid"], "nothing"]})),
@@ -343,7 +345,7 @@ async fn a_file_with_a_profile_is_imported() {
         .expect("answer");
     assert_eq!(answer.status(), 201);
     let found = console
-        .done(
+        .send_ok(
             Method::POST,
             "/v1/dashboard/clusterprofiles",
             Some(json!({"filter": {"profileName": {"eq": "from-file"}}})),
@@ -353,7 +355,7 @@ async fn a_file_with_a_profile_is_imported() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn what_is_ordered_to_go_wrong_goes_wrong() {
+async fn injected_failures_affect_the_cluster() {
     let console = Console::start(SPEED).await;
     let order = |method: &str, path: &str, trouble: Trouble, seconds: Option<u64>| {
         let fault = Fault::new(method, path, FaultKind::Trouble { trouble, seconds });
@@ -396,7 +398,7 @@ async fn what_is_ordered_to_go_wrong_goes_wrong() {
     console.until_healthy(&cluster).await;
 
     order("DELETE", &path, Trouble::StuckDeletion, None);
-    console.done(Method::DELETE, &path, None).await;
+    console.send_ok(Method::DELETE, &path, None).await;
     console
         .testbed
         .clock()
@@ -404,7 +406,7 @@ async fn what_is_ordered_to_go_wrong_goes_wrong() {
         .await;
     assert_eq!(console.state(&cluster).await, "Deleting");
     console
-        .done(Method::DELETE, &format!("{path}?forceDelete=true"), None)
+        .send_ok(Method::DELETE, &format!("{path}?forceDelete=true"), None)
         .await;
     assert_eq!(console.state(&cluster).await, "Deleted");
 
@@ -420,7 +422,7 @@ async fn what_is_ordered_to_go_wrong_goes_wrong() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_deletion_waits_for_a_key_that_maas_accepts() {
+async fn deletion_waits_for_a_valid_maas_api_key() {
     let console = Console::start(SPEED).await;
     let cluster = console.healthy_cluster("demo", 1, 1).await;
     let path = format!("/v1/spectroclusters/{cluster}");
@@ -432,7 +434,7 @@ async fn a_deletion_waits_for_a_key_that_maas_accepts() {
         .testbed
         .faults()
         .order(Fault::new("DELETE", &path, expired).times(1));
-    console.done(Method::DELETE, &path, None).await;
+    console.send_ok(Method::DELETE, &path, None).await;
     console
         .testbed
         .clock()
@@ -454,12 +456,12 @@ async fn a_deletion_waits_for_a_key_that_maas_accepts() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_cluster_that_palette_did_not_make_is_imported() {
+async fn external_cluster_is_imported() {
     let console = Console::start(SPEED).await;
     let body = json!({"metadata": {"name": "old"}, "spec": {"clusterConfig": {"importMode": "read-only"}}});
     let cluster = text(
         &console
-            .done(Method::POST, "/v1/spectroclusters/maas/import", Some(body))
+            .send_ok(Method::POST, "/v1/spectroclusters/maas/import", Some(body))
             .await["uid"],
     );
     console
@@ -474,7 +476,7 @@ async fn a_cluster_that_palette_did_not_make_is_imported() {
     assert!(text(&manifest).contains(&cluster));
     console.until_healthy(&cluster).await;
     console
-        .done(
+        .send_ok(
             Method::DELETE,
             &format!("/v1/spectroclusters/{cluster}"),
             None,
@@ -489,7 +491,7 @@ async fn a_cluster_that_palette_did_not_make_is_imported() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_schedule_is_followed() {
+async fn scheduled_scan_runs_daily() {
     let console = Console::start(SPEED).await;
     let cluster = console.healthy_cluster("demo", 1, 1).await;
     let logs = format!("/v1/spectroclusters/{cluster}/features/complianceScan/logs/drivers");
@@ -509,38 +511,42 @@ async fn a_schedule_is_followed() {
 }
 
 #[tokio::test]
-async fn single_packs_of_a_profile_are_changed_and_every_change_is_on_record() {
+async fn individual_pack_changes_are_applied_and_audited() {
     let mut console = Console::start(1.0).await;
     let body = json!({"metadata": {"name": "web"}, "spec": {"template": {"type": "add-on", "packs": [{"name": "nginx", "tag": "1.12.3"}]}}});
     let profile = text(
         &console
-            .done(Method::POST, "/v1/clusterprofiles", Some(body))
+            .send_ok(Method::POST, "/v1/clusterprofiles", Some(body))
             .await["uid"],
     );
     let packs = format!("/v1/clusterprofiles/{profile}/packs");
     let add = |name: &str, tag: &str| Some(json!({"pack": {"name": name, "tag": tag, "uid": ""}}));
     console
-        .done(Method::POST, &packs, add("k8s-dashboard", "7.13.0"))
+        .send_ok(Method::POST, &packs, add("k8s-dashboard", "7.13.0"))
         .await;
     console
-        .refused(Method::POST, &packs, add("kubernetes", "1.33.4"))
+        .send_expecting_error(Method::POST, &packs, add("kubernetes", "1.33.4"))
         .await;
     console
-        .done(
+        .send_ok(
             Method::PUT,
             &format!("{packs}/nginx"),
             add("nginx", "1.13.1"),
         )
         .await;
     console
-        .done(Method::DELETE, &format!("{packs}/k8s-dashboard"), None)
+        .send_ok(Method::DELETE, &format!("{packs}/k8s-dashboard"), None)
         .await;
     let manifests = format!("{packs}/nginx/manifests");
     let manifest = json!({"name": "extra", "content": "kind: ConfigMap"});
-    let manifest = text(&console.done(Method::POST, &manifests, Some(manifest)).await["uid"]);
+    let manifest = text(
+        &console
+            .send_ok(Method::POST, &manifests, Some(manifest))
+            .await["uid"],
+    );
     let one = format!("{manifests}/{manifest}");
     console
-        .done(
+        .send_ok(
             Method::PUT,
             &one,
             Some(json!({"name": "extra", "content": "kind: Secret"})),
@@ -556,8 +562,8 @@ async fn single_packs_of_a_profile_are_changed_and_every_change_is_on_record() {
         all["spec"]["packs"][0]["spec"]["manifests"][0]["content"],
         "kind: Secret"
     );
-    console.done(Method::DELETE, &one, None).await;
-    console.refused(Method::GET, &one, None).await;
+    console.send_ok(Method::DELETE, &one, None).await;
+    console.send_expecting_error(Method::GET, &one, None).await;
 
     console.project = None;
     let audits = console
@@ -576,7 +582,7 @@ async fn single_packs_of_a_profile_are_changed_and_every_change_is_on_record() {
 }
 
 #[test]
-fn expressions_name_instants() {
+fn cron_expressions_give_the_next_run_time() {
     let at = |text: &str| text.parse::<jiff::Timestamp>().expect("timestamp");
     let from = at("2026-12-19T10:07:30Z");
     for (expression, next) in [

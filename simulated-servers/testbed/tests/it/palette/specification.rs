@@ -7,8 +7,8 @@ use testbed::palette::Palette;
 type Definitions = Map<String, Value>;
 
 /// Keywords that do not affect validation.
-const SILENT: &[&str] = &["default", "description", "example", "title"];
-const CHECKED: &[&str] = &[
+const ANNOTATION_KEYWORDS: &[&str] = &["default", "description", "example", "title"];
+const VALIDATED_KEYWORDS: &[&str] = &[
     "$ref",
     "additionalProperties",
     "enum",
@@ -31,12 +31,12 @@ fn definitions() -> Definitions {
 }
 
 /// Expresses the simulator's rules in plain JSON Schema: no unknown fields, and nullable arrays and optional fields.
-fn hardened(schema: &Value) -> Value {
+fn strict_schema(schema: &Value) -> Value {
     let mut hard = Map::new();
     for (keyword, value) in schema.as_object().unwrap() {
         assert!(
-            CHECKED.contains(&&**keyword)
-                || SILENT.contains(&&**keyword)
+            VALIDATED_KEYWORDS.contains(&&**keyword)
+                || ANNOTATION_KEYWORDS.contains(&&**keyword)
                 || keyword.starts_with("x-"),
             "{keyword} is not checked"
         );
@@ -50,13 +50,13 @@ fn hardened(schema: &Value) -> Value {
                         .is_some_and(|all| all.contains(&json!(name)))
                 };
                 fields
-                    .map(|(name, field)| match hardened(field) {
+                    .map(|(name, field)| match strict_schema(field) {
                         hard if is_required(name) => (name.clone(), hard),
                         hard => (name.clone(), json!({"anyOf": [{"type": "null"}, hard]})),
                     })
                     .collect()
             }
-            ("items" | "additionalProperties", Value::Object(_)) => hardened(value),
+            ("items" | "additionalProperties", Value::Object(_)) => strict_schema(value),
             ("type", kind) if kind == "array" => json!(["array", "null"]),
             _ => value.clone(),
         };
@@ -95,7 +95,7 @@ fn sample(all: &Definitions, schema: &Value, is_full: bool) -> Value {
 }
 
 /// Returns variants of a value that each differ in one place.
-fn spoilt(value: &Value) -> Vec<Value> {
+fn mutations(value: &Value) -> Vec<Value> {
     let mut all = vec![
         json!(null),
         json!(true),
@@ -112,7 +112,7 @@ fn spoilt(value: &Value) -> Vec<Value> {
                 let mut without = fields.clone();
                 without.remove(name);
                 all.push(without.into());
-                for other in spoilt(field) {
+                for other in mutations(field) {
                     let mut with = fields.clone();
                     with.insert(name.clone(), other);
                     all.push(with.into());
@@ -124,7 +124,7 @@ fn spoilt(value: &Value) -> Vec<Value> {
         }
         Value::Array(items) => {
             all.push([&items[..], items].concat().into());
-            for item in items.iter().flat_map(spoilt) {
+            for item in items.iter().flat_map(mutations) {
                 all.push(json!([item]));
             }
         }
@@ -134,9 +134,12 @@ fn spoilt(value: &Value) -> Vec<Value> {
 }
 
 #[test]
-fn judges_as_a_complete_validator_does() {
+fn validation_agrees_with_a_full_json_schema_validator() {
     let all = definitions();
-    let hard: Map<_, _> = all.iter().map(|(n, s)| (n.clone(), hardened(s))).collect();
+    let hard: Map<_, _> = all
+        .iter()
+        .map(|(n, s)| (n.clone(), strict_schema(s)))
+        .collect();
     let fields: Map<_, _> = all
         .keys()
         .map(|name| {
@@ -153,7 +156,7 @@ fn judges_as_a_complete_validator_does() {
     let (mut right, mut wrong) = (0, 0);
     for (name, schema) in &all {
         let whole = sample(&all, schema, true);
-        for value in spoilt(&whole).into_iter().chain([whole]) {
+        for value in mutations(&whole).into_iter().chain([whole]) {
             let found = Palette::check_value(name, &value);
             let is_valid = validator.is_valid(&json!({name: value}));
             assert_eq!(found.is_empty(), is_valid, "{name}: {value}: {found:?}");

@@ -6,7 +6,7 @@ use reqwest::Method;
 use serde_json::{Value, json};
 
 const SPEED: f64 = 1500.0;
-const NEVER: &str = "0001-01-01T00:00:00.000Z";
+const ZERO_TIME: &str = "0001-01-01T00:00:00.000Z";
 
 fn metadata(mut more: Value) -> Value {
     for name in [
@@ -14,7 +14,7 @@ fn metadata(mut more: Value) -> Value {
         "deletionTimestamp",
         "lastModifiedTimestamp",
     ] {
-        more[name] = json!(NEVER);
+        more[name] = json!(ZERO_TIME);
     }
     more
 }
@@ -58,11 +58,11 @@ impl Console {
         assert_eq!(overlord["status"]["state"], "Running");
         let spec = json!({"apiEndpoint": self.testbed.maas_url(), "apiKey": self.testbed.maas_api_key(), "preferredSubnets": null});
         let path = format!("/v1/overlords/maas/{gateway}/account/validate");
-        self.done(Method::POST, &path, Some(json!({"account": spec})))
+        self.send_ok(Method::POST, &path, Some(json!({"account": spec})))
             .await;
         let account = json!({"metadata": metadata(json!({"name": "tf", "annotations": {"overlordUid": gateway}})), "spec": spec});
         uid(&self
-            .done(Method::POST, "/v1/cloudaccounts/maas", Some(account))
+            .send_ok(Method::POST, "/v1/cloudaccounts/maas", Some(account))
             .await)
     }
 
@@ -109,7 +109,7 @@ impl Console {
     }
 
     /// Waits as the provider does, and fails immediately on an unexpected state.
-    async fn until_terraform_is_content(&self, cluster: &str) {
+    async fn wait_like_terraform(&self, cluster: &str) {
         self.until("Running-Healthy", async |console| {
             let read = console.get(&format!("/v1/spectroclusters/{cluster}")).await;
             let Some(state) = read["status"]["state"].as_str() else {
@@ -144,10 +144,10 @@ async fn terraform_creates_refreshes_changes_and_deletes_a_cluster() {
         },
     });
     let cluster = uid(&console
-        .done(Method::POST, "/v1/spectroclusters/maas", Some(body))
+        .send_ok(Method::POST, "/v1/spectroclusters/maas", Some(body))
         .await);
     let path = format!("/v1/spectroclusters/{cluster}");
-    console.until_terraform_is_content(&cluster).await;
+    console.wait_like_terraform(&cluster).await;
     let config = console.refresh(&cluster).await;
     let config_uid = config["metadata"]["uid"].as_str().expect("uid").to_owned();
     let cloud = format!("/v1/cloudconfigs/maas/{config_uid}");
@@ -156,18 +156,18 @@ async fn terraform_creates_refreshes_changes_and_deletes_a_cluster() {
     let old = console.machines(&config_uid, "w").await[0]["metadata"]["uid"].clone();
     let logins = json!({"clusterConfig": {"domain": "maas.example", "enableLxdVm": false, "ntpServers": ["pool.ntp.org"], "sshKeys": ["ssh-ed25519 AAAA a"], "overrideClusterAPIConfig": "", "staticIp": false}});
     console
-        .done(Method::PUT, &format!("{cloud}/clusterConfig"), Some(logins))
+        .send_ok(Method::PUT, &format!("{cloud}/clusterConfig"), Some(logins))
         .await;
     let mut extra = pool("extra", 1, false);
     extra["poolConfig"]["overrideHealthCheckConfiguration"] = json!("");
     extra["poolConfig"]["overrideClusterAPIConfig"] = json!("");
     console
-        .done(Method::POST, &format!("{cloud}/machinePools"), Some(extra))
+        .send_ok(Method::POST, &format!("{cloud}/machinePools"), Some(extra))
         .await;
     let mut wider = pool("w", 2, false);
     wider["poolConfig"]["additionalLabels"] = json!({"tier": "web"});
     console
-        .done(Method::PUT, &format!("{cloud}/machinePools/w"), Some(wider))
+        .send_ok(Method::PUT, &format!("{cloud}/machinePools/w"), Some(wider))
         .await;
     console
         .until("two workers with other SSH keys", async |console| {
@@ -189,7 +189,7 @@ async fn terraform_creates_refreshes_changes_and_deletes_a_cluster() {
     assert!(console.get(&machine).await["status"]["maintenanceStatus"]["action"].is_string());
     for action in ["cordon", "uncordon"] {
         console
-            .done(
+            .send_ok(
                 Method::PUT,
                 &format!("{machine}/maintenance"),
                 Some(json!({"action": action})),
@@ -204,18 +204,18 @@ async fn terraform_creates_refreshes_changes_and_deletes_a_cluster() {
             .await;
     }
     console
-        .done(Method::DELETE, &format!("{cloud}/machinePools/extra"), None)
+        .send_ok(Method::DELETE, &format!("{cloud}/machinePools/extra"), None)
         .await;
 
     let described = json!({"metadata": {"name": "c1", "labels": {"gpu": "spectro__tag", "env": "test"}, "annotations": {"description": "mine"}}});
     console
-        .done(Method::PATCH, &format!("{path}/metadata"), Some(described))
+        .send_ok(Method::PATCH, &format!("{path}/metadata"), Some(described))
         .await;
     let namespaces = json!({"namespaces": [{
         "metadata": {"name": "team-a"}, "spec": {"isRegex": false, "resourceAllocation": {"cpuCores": 2, "memoryMiB": 1024}},
     }]});
     console
-        .done(
+        .send_ok(
             Method::PUT,
             &format!("{path}/config/namespaces"),
             Some(namespaces),
@@ -226,11 +226,11 @@ async fn terraform_creates_refreshes_changes_and_deletes_a_cluster() {
         "subjects": [{"type": "User", "name": "ada", "namespace": ""}],
     }]}}]});
     console
-        .done(Method::PUT, &format!("{path}/config/rbacs"), Some(roles))
+        .send_ok(Method::PUT, &format!("{path}/config/rbacs"), Some(roles))
         .await;
-    let patch = json!({"osPatchConfig": {"patchOnBoot": true, "rebootIfRequired": false, "schedule": "0 1 * * *", "onDemandPatchAfter": NEVER}});
+    let patch = json!({"osPatchConfig": {"patchOnBoot": true, "rebootIfRequired": false, "schedule": "0 1 * * *", "onDemandPatchAfter": ZERO_TIME}});
     console
-        .done(
+        .send_ok(
             Method::PATCH,
             &format!("{path}/clusterConfig/osPatch"),
             Some(patch),
@@ -244,7 +244,7 @@ async fn terraform_creates_refreshes_changes_and_deletes_a_cluster() {
         "spcApplySettings": {"actionType": "DownloadAndInstall"},
     });
     console
-        .done(
+        .send_ok(
             Method::PATCH,
             &format!("{path}/profiles?resolveNotification=true"),
             Some(newer),
@@ -262,7 +262,7 @@ async fn terraform_creates_refreshes_changes_and_deletes_a_cluster() {
     let why = console.get(&format!("{path}/repave/status")).await;
     assert!(why["spec"]["reasons"][0]["message"].is_string());
     console
-        .done(Method::PATCH, &format!("{path}/repave/approve"), None)
+        .send_ok(Method::PATCH, &format!("{path}/repave/approve"), None)
         .await;
     assert_eq!(
         console.get(&path).await["status"]["repave"]["state"],
@@ -274,7 +274,7 @@ async fn terraform_creates_refreshes_changes_and_deletes_a_cluster() {
         "namespaces": null, "schedule": {"scheduledRunTime": "0 2 * * *"},
     });
     console
-        .done(
+        .send_ok(
             Method::POST,
             &format!("{path}/features/backup"),
             Some(backup),
@@ -282,7 +282,7 @@ async fn terraform_creates_refreshes_changes_and_deletes_a_cluster() {
         .await;
     let scans = json!({"kubeBench": {"schedule": {"scheduledRunTime": "0 3 * * *"}}, "sonobuoy": {"schedule": {"scheduledRunTime": ""}}});
     console
-        .done(
+        .send_ok(
             Method::POST,
             &format!("{path}/features/complianceScan"),
             Some(scans),
@@ -316,11 +316,11 @@ async fn terraform_creates_refreshes_changes_and_deletes_a_cluster() {
         ),
     ] {
         console
-            .done(method, &format!("{path}/{what}"), Some(body))
+            .send_ok(method, &format!("{path}/{what}"), Some(body))
             .await;
     }
     console
-        .done(Method::PATCH, &format!("{path}/k8certificates/renew"), None)
+        .send_ok(Method::PATCH, &format!("{path}/k8certificates/renew"), None)
         .await;
     console.refresh(&cluster).await;
     let read = console.get(&path).await;
@@ -334,7 +334,7 @@ async fn terraform_creates_refreshes_changes_and_deletes_a_cluster() {
     let patching = &read["spec"]["clusterConfig"]["machineManagementConfig"]["osPatchConfig"];
     assert_eq!(patching["schedule"], "0 1 * * *");
 
-    console.done(Method::DELETE, &path, None).await;
+    console.send_ok(Method::DELETE, &path, None).await;
     console
         .until("gone", async |console| {
             let state = console.get(&path).await["status"]["state"].clone();
@@ -343,7 +343,7 @@ async fn terraform_creates_refreshes_changes_and_deletes_a_cluster() {
         })
         .await;
     console
-        .done(
+        .send_ok(
             Method::DELETE,
             &format!("/v1/cloudaccounts/maas/{account}"),
             None,
@@ -353,7 +353,7 @@ async fn terraform_creates_refreshes_changes_and_deletes_a_cluster() {
 }
 
 #[tokio::test]
-async fn terraform_keeps_accounts_of_a_project_and_of_the_tenant() {
+async fn terraform_manages_project_and_tenant_accounts() {
     let mut console = Console::start(1.0).await;
     console.begin_terraform().await;
     let project = console.project.clone();
@@ -370,10 +370,12 @@ async fn terraform_keeps_accounts_of_a_project_and_of_the_tenant() {
             "spec": {"apiEndpoint": console.testbed.maas_url(), "apiKey": console.testbed.maas_api_key(), "preferredSubnets": null},
         });
         console
-            .done(Method::PUT, &path, Some(changed.clone()))
+            .send_ok(Method::PUT, &path, Some(changed.clone()))
             .await;
         changed["spec"]["apiKey"] = json!("a:b:c");
-        console.refused(Method::PUT, &path, Some(changed)).await;
+        console
+            .send_expecting_error(Method::PUT, &path, Some(changed))
+            .await;
         let all = console.get("/v1/cloudaccounts/maas?limit=0").await;
         let all = all["items"].as_array().expect("items");
         assert!(all.iter().any(|it| it["metadata"]["name"] == "tf2"));
@@ -384,8 +386,14 @@ async fn terraform_keeps_accounts_of_a_project_and_of_the_tenant() {
             .find(|it| it["metadata"]["uid"] == account.as_str())
             .expect("account");
         assert_eq!(own["metadata"]["annotations"]["scope"], scope);
-        console.done(Method::DELETE, &path, None).await;
-        assert_eq!(console.refused(Method::GET, &path, None).await.0, 404);
+        console.send_ok(Method::DELETE, &path, None).await;
+        assert_eq!(
+            console
+                .send_expecting_error(Method::GET, &path, None)
+                .await
+                .0,
+            404
+        );
     }
 }
 
@@ -406,15 +414,17 @@ async fn terraform_looks_up_a_gateway_and_manages_its_addresses() {
             json!({"metadata": metadata(json!({"name": "p"})), "spec": {"pool": pool, "restrictToSingleCluster": false}}),
         )
     };
-    let pool = uid(&console.done(Method::POST, &path, body("10.9.0.20")).await);
+    let pool = uid(&console
+        .send_ok(Method::POST, &path, body("10.9.0.20"))
+        .await);
     console
-        .done(Method::PUT, &format!("{path}/{pool}"), body("10.9.0.30"))
+        .send_ok(Method::PUT, &format!("{path}/{pool}"), body("10.9.0.30"))
         .await;
     let all = console.get(&path).await;
     assert_eq!(all["items"][0]["metadata"]["uid"], pool.as_str());
     assert_eq!(all["items"][0]["spec"]["pool"]["end"], "10.9.0.30");
     console
-        .done(Method::DELETE, &format!("{path}/{pool}"), None)
+        .send_ok(Method::DELETE, &format!("{path}/{pool}"), None)
         .await;
 }
 
@@ -445,14 +455,20 @@ async fn terraform_finds_registries_packs_and_roles() {
         "spec": {"endpoint": "https://harbor.example", "providerType": "helm", "auth": {"type": "noAuth"}},
     });
     let path = "/v1/registries/oci/basic?skipPackSync=true";
-    let created = console.done(Method::POST, path, Some(registry)).await;
+    let created = console.send_ok(Method::POST, path, Some(registry)).await;
     let uid = created["uid"].as_str().unwrap();
     let basic = console
         .get(&format!("/v1/registries/oci/{uid}/basic"))
         .await;
     assert_eq!(basic["status"]["syncStatus"]["isSyncSupported"], false);
     let as_ecr = format!("/v1/registries/oci/{uid}/ecr");
-    assert_eq!(console.refused(Method::GET, &as_ecr, None).await.0, 404);
+    assert_eq!(
+        console
+            .send_expecting_error(Method::GET, &as_ecr, None)
+            .await
+            .0,
+        404
+    );
     let roles = console.get("/v1/roles?limit=200").await.to_string();
     for name in [
         "Tenant Viewer",
@@ -476,7 +492,7 @@ async fn terraform_finds_registries_packs_and_roles() {
 /// `dataSourcePackRead`). It sends no UID for an unsynced registry, such as a protected registry
 /// (docs.spectrocloud.com/registries-and-packs/helm-charts).
 #[tokio::test]
-async fn terraform_takes_charts_from_a_registry_that_it_adds() {
+async fn terraform_uses_charts_from_an_added_registry() {
     let mut console = Console::start(1.0).await;
     let project = console.project.take();
     let mut registries = Vec::new();
@@ -486,7 +502,7 @@ async fn terraform_takes_charts_from_a_registry_that_it_adds() {
             "spec": {"name": name, "endpoint": "https://charts.example", "isPrivate": is_private, "auth": {"type": "noAuth"}},
         });
         let path = "/v1/registries/helm";
-        let registry = uid(&console.done(Method::POST, path, Some(registry)).await);
+        let registry = uid(&console.send_ok(Method::POST, path, Some(registry)).await);
         let status = console.get(&format!("{path}/{registry}/sync/status")).await;
         assert_eq!(status["isSyncSupported"], !is_private);
         registries.push(registry);
@@ -494,7 +510,9 @@ async fn terraform_takes_charts_from_a_registry_that_it_adds() {
     console.project = project;
     let (open, protected) = (&registries[0], &registries[1]);
     let versions = format!("/v1/packs/redis/registries/{open}?cloudType=all");
-    let (status, _, message) = console.refused(Method::GET, &versions, None).await;
+    let (status, _, message) = console
+        .send_expecting_error(Method::GET, &versions, None)
+        .await;
     assert_eq!(status, 404);
     assert!(message.contains("/_testbed/palette"), "{message}");
 
@@ -514,7 +532,7 @@ async fn terraform_takes_charts_from_a_registry_that_it_adds() {
     assert_eq!(named["items"].as_array().map(Vec::len), Some(1));
     let search = json!({"filter": {"name": {"eq": "redis"}, "type": ["helm"], "environment": ["maas"], "registryUid": [open]}});
     let search = console
-        .done(Method::POST, "/v1/packs/search", Some(search))
+        .send_ok(Method::POST, "/v1/packs/search", Some(search))
         .await;
     let latest = &search["items"][0]["spec"]["registries"][0];
     assert_eq!(latest["latestVersion"], "19.10.0");
@@ -528,7 +546,7 @@ async fn terraform_takes_charts_from_a_registry_that_it_adds() {
     };
     let path = "/v1/clusterprofiles?publish=true";
     let made = profile("redis", "19.9.1", &pack["packUid"], open);
-    let made = uid(&console.done(Method::POST, path, made).await);
+    let made = uid(&console.send_ok(Method::POST, path, made).await);
     let made = console.get(&format!("/v1/clusterprofiles/{made}")).await;
     let layer = &made["spec"]["published"]["packs"][0];
     assert_eq!(
@@ -536,7 +554,7 @@ async fn terraform_takes_charts_from_a_registry_that_it_adds() {
         (&json!("helm"), &json!(open))
     );
     let private = profile("in-house", "0.1.0", &json!(""), protected);
-    let private = uid(&console.done(Method::POST, path, private).await);
+    let private = uid(&console.send_ok(Method::POST, path, private).await);
     // The next plan is empty only if the pack leads back to its registry (`GetPackRegistry`).
     let private = console.get(&format!("/v1/clusterprofiles/{private}")).await;
     let pack = &private["spec"]["published"]["packs"][0]["packUid"];
@@ -544,20 +562,22 @@ async fn terraform_takes_charts_from_a_registry_that_it_adds() {
     let pack = console.get(&format!("/v1/packs/{pack}")).await;
     assert_eq!(pack["registryUid"], protected.as_str());
     let wrong = profile("redis", "1.0.0", &json!(""), open);
-    let (_, code, _) = console.refused(Method::POST, path, wrong).await;
+    let (_, code, _) = console
+        .send_expecting_error(Method::POST, path, wrong)
+        .await;
     assert_eq!(code, "InvalidPackVersion");
 }
 
 /// A profile can have a pack twice: the second one is named `another--nginx` (`data_source_pack.go`).
 #[tokio::test]
-async fn terraform_takes_a_pack_twice() {
+async fn terraform_adds_the_same_pack_twice() {
     let console = Console::start(1.0).await;
     let pack = |name: &str| json!({"name": name, "tag": "1.13.1", "type": "spectro", "values": ""});
     let template = json!({"type": "add-on", "cloudType": "all", "packs": [pack("nginx"), pack("another--nginx")]});
     let profile =
         json!({"metadata": {"name": "two"}, "spec": {"version": "1.0.0", "template": template}});
     console
-        .done(
+        .send_ok(
             Method::POST,
             "/v1/clusterprofiles?publish=true",
             Some(profile),
@@ -583,7 +603,7 @@ async fn terraform_sets_up_single_sign_on() {
     for scopes in [json!(["openid", "email"]), json!(["openid"])] {
         config["scopes"] = scopes.clone();
         console
-            .done(Method::POST, &oidc, Some(config.clone()))
+            .send_ok(Method::POST, &oidc, Some(config.clone()))
             .await;
         let read = console.get(&oidc).await;
         assert_eq!(
@@ -606,7 +626,9 @@ async fn terraform_sets_up_single_sign_on() {
     ] {
         let path = format!("{tenant}/{part}");
         console.get(&path).await;
-        console.done(Method::POST, &path, Some(body.clone())).await;
+        console
+            .send_ok(Method::POST, &path, Some(body.clone()))
+            .await;
         let read = console.get(&path).await;
         for (name, value) in body.as_object().expect("object") {
             assert_eq!(read[name], *value, "{part}");
@@ -616,7 +638,7 @@ async fn terraform_sets_up_single_sign_on() {
 
 /// `spectrocloud_registration_token` (`resource_registration_token.go`): the token is read from the list right after its creation, and then switched on.
 #[tokio::test]
-async fn terraform_makes_tokens_for_edge_hosts() {
+async fn terraform_creates_edge_registration_tokens() {
     let mut console = Console::start(1.0).await;
     let project = console.project.take();
     let body = |days: &str| {
@@ -625,47 +647,47 @@ async fn terraform_makes_tokens_for_edge_hosts() {
     };
     let path = "/v1/edgehosts/tokens";
     let created = body("2030-01-02T00:00:00.000Z");
-    let token = uid(&console.done(Method::POST, path, created).await);
+    let token = uid(&console.send_ok(Method::POST, path, created).await);
     let listed = console.get(path).await["items"][0].clone();
     assert_eq!(listed["status"]["isActive"], true);
     let one = format!("{path}/{token}");
     for is_active in [false, true] {
         let state = json!({"isActive": is_active});
         console
-            .done(Method::PUT, &format!("{one}/state"), Some(state))
+            .send_ok(Method::PUT, &format!("{one}/state"), Some(state))
             .await;
         assert_eq!(console.get(&one).await["status"]["isActive"], is_active);
     }
     let later = body("2031-01-02T00:00:00.000Z");
-    console.done(Method::PUT, &one, later).await;
+    console.send_ok(Method::PUT, &one, later).await;
     let read = console.get(&one).await;
     assert_eq!(read["spec"]["token"], listed["spec"]["token"]);
     assert_eq!(read["spec"]["expiry"], "2031-01-02T00:00:00.000Z");
     assert_eq!(read["spec"]["defaultProject"]["name"], "Default");
-    console.done(Method::DELETE, &one, None).await;
+    console.send_ok(Method::DELETE, &one, None).await;
 }
 
 /// `spectrocloud_appliance` (`resource_appliance.go`) and `spectrocloud_cluster_edge_native` (`resource_cluster_edge_native.go`): hosts are registered under uids
 /// of their own, and a cluster names them.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn terraform_makes_a_cluster_of_edge_hosts() {
+async fn terraform_creates_an_edge_cluster() {
     let mut console = Console::start(SPEED).await;
     console.begin_terraform().await;
     for host in ["edge-1", "edge-2", "edge-3"] {
         let metadata = json!({"name": host, "uid": host, "labels": {"rack": "one"}});
         let body = json!({"metadata": metadata, "spec": {"archType": "amd64"}});
         let created = console
-            .done(Method::POST, "/v1/edgehosts", Some(body))
+            .send_ok(Method::POST, "/v1/edgehosts", Some(body))
             .await;
         assert_eq!(uid(&created), host);
         let path = format!("/v1/edgehosts/{host}");
         let meta = json!({"metadata": {"name": host, "uid": host, "labels": {"rack": "two"}}});
         console
-            .done(Method::PUT, &format!("{path}/meta"), Some(meta))
+            .send_ok(Method::PUT, &format!("{path}/meta"), Some(meta))
             .await;
         let shell = json!({"remoteSsh": "enabled", "remoteSshTempUser": "disabled"});
         console
-            .done(Method::PATCH, &format!("{path}/tunnelConfig"), Some(shell))
+            .send_ok(Method::PATCH, &format!("{path}/tunnelConfig"), Some(shell))
             .await;
         console
             .until("ready_healthy", async |console| {
@@ -684,7 +706,9 @@ async fn terraform_makes_a_cluster_of_edge_hosts() {
         Some(json!({"filter": {"conjunction": "and", "filterGroups": groups}}))
     };
     let search = "/v1/dashboard/edgehosts/search";
-    let found = console.done(Method::POST, search, filter("edge-2")).await;
+    let found = console
+        .send_ok(Method::POST, search, filter("edge-2"))
+        .await;
     assert_eq!(found["items"].as_array().map(Vec::len), Some(1));
 
     let packs = [
@@ -698,7 +722,7 @@ async fn terraform_makes_a_cluster_of_edge_hosts() {
     let profile =
         json!({"metadata": {"name": "edge"}, "spec": {"version": "1.0.0", "template": template}});
     let path = "/v1/clusterprofiles?publish=true";
-    let profile = uid(&console.done(Method::POST, path, Some(profile)).await);
+    let profile = uid(&console.send_ok(Method::POST, path, Some(profile)).await);
     let pool = |name: &str, hosts: &[&str]| {
         let mut pool = pool(name, 1, name == "cp");
         pool["poolConfig"]["size"] = json!(hosts.len());
@@ -720,9 +744,11 @@ async fn terraform_makes_a_cluster_of_edge_hosts() {
     let mut wrong = body.clone();
     wrong["spec"]["machinepoolconfig"][1] = pool("w", &["edge-1"]);
     let path = "/v1/spectroclusters/edge-native";
-    console.refused(Method::POST, path, Some(wrong)).await;
-    let cluster = uid(&console.done(Method::POST, path, Some(body)).await);
-    console.until_terraform_is_content(&cluster).await;
+    console
+        .send_expecting_error(Method::POST, path, Some(wrong))
+        .await;
+    let cluster = uid(&console.send_ok(Method::POST, path, Some(body)).await);
+    console.wait_like_terraform(&cluster).await;
     let path = format!("/v1/spectroclusters/{cluster}");
     let read = console.get(&path).await;
     assert_eq!(read["spec"]["cloudType"], "edge-native");
@@ -734,14 +760,14 @@ async fn terraform_makes_a_cluster_of_edge_hosts() {
     let host = console.get("/v1/edgehosts/edge-2").await;
     assert_eq!(host["status"]["inUseClusters"][0]["name"], "shop");
     let (_, code, _) = console
-        .refused(Method::DELETE, "/v1/edgehosts/edge-2", None)
+        .send_expecting_error(Method::DELETE, "/v1/edgehosts/edge-2", None)
         .await;
     assert_eq!(code, "DeletionResourceInUseError");
 
     // Another host takes the place of the worker.
     let other = Some(pool("w", &["edge-3"]));
     let workers = format!("{config}/machinePools/w");
-    console.done(Method::PUT, &workers, other).await;
+    console.send_ok(Method::PUT, &workers, other).await;
     let workers = format!("{workers}/machines");
     console
         .until("the other host", async |console| {
@@ -751,7 +777,7 @@ async fn terraform_makes_a_cluster_of_edge_hosts() {
             hosts == ["edge-3"] && machines[0]["status"]["instanceState"] == "Running"
         })
         .await;
-    console.done(Method::DELETE, &path, None).await;
+    console.send_ok(Method::DELETE, &path, None).await;
     console
         .until("gone", async |console| {
             console.state(&cluster).await == "Deleted"
@@ -759,7 +785,7 @@ async fn terraform_makes_a_cluster_of_edge_hosts() {
         .await;
     for host in ["edge-1", "edge-2", "edge-3"] {
         let path = format!("/v1/edgehosts/{host}");
-        console.done(Method::DELETE, &path, None).await;
+        console.send_ok(Method::DELETE, &path, None).await;
     }
 }
 
@@ -767,7 +793,7 @@ async fn terraform_makes_a_cluster_of_edge_hosts() {
 /// `resource_user.go` reads every workspace, and `profileVariablesMapFromAPI` in `common_cluster_profile.go` reads
 /// every value.
 #[tokio::test]
-async fn terraform_reads_back_what_it_gave() {
+async fn terraform_reads_back_only_the_values_it_set() {
     let mut console = Console::start(1.0).await;
     let variable = |name: &str| json!({"name": name, "displayName": name, "defaultValue": "here"});
     let pack = json!({"name": "nginx", "tag": "1.13.1", "type": "spectro", "values": ""});
@@ -776,13 +802,13 @@ async fn terraform_reads_back_what_it_gave() {
     });
     let profile = Some(json!({"metadata": {"name": "web"}, "spec": spec}));
     let path = "/v1/clusterprofiles?publish=true";
-    let profile = uid(&console.done(Method::POST, path, profile).await);
+    let profile = uid(&console.send_ok(Method::POST, path, profile).await);
     let account = console.account().await;
     let mut body = console.cluster_body("shop", &account, 1, 0);
     let add_on = json!({"uid": profile, "variables": [{"name": "site", "value": "north"}]});
     body["spec"]["profiles"] = json!([{"uid": console.profile("1.0.0")}, add_on]);
     let path = "/v1/spectroclusters/maas";
-    let cluster = uid(&console.done(Method::POST, path, Some(body)).await);
+    let cluster = uid(&console.send_ok(Method::POST, path, Some(body)).await);
     let path = format!("/v1/spectroclusters/{cluster}/variables");
     let read = console.get(&path).await[1]["variables"].clone();
     assert_eq!(
@@ -793,16 +819,16 @@ async fn terraform_reads_back_what_it_gave() {
 
     let workspace = json!({"metadata": {"name": "team-a"}, "spec": {"clusterRefs": [], "clusterNamespaces": [], "clusterRbacs": []}});
     let workspace = uid(&console
-        .done(Method::POST, "/v1/workspaces", Some(workspace))
+        .send_ok(Method::POST, "/v1/workspaces", Some(workspace))
         .await);
     console.project = None;
     let user = json!({"spec": {"emailId": "ada@example.com", "firstName": "Ada", "lastName": "L"}});
-    let user = uid(&console.done(Method::POST, "/v1/users", Some(user)).await);
+    let user = uid(&console.send_ok(Method::POST, "/v1/users", Some(user)).await);
     let path = format!("/v1/workspaces/users/{user}/roles");
     assert_eq!(console.get(&path).await["projects"], json!([]));
     let role = console.get("/v1/roles?limit=1").await["items"][0]["metadata"]["uid"].clone();
     let given = json!({"workspaces": [{"uid": workspace, "roles": [role]}]});
-    console.done(Method::PUT, &path, Some(given)).await;
+    console.send_ok(Method::PUT, &path, Some(given)).await;
     let read = console.get(&path).await["projects"].clone();
     assert_eq!(read[0]["workspaces"][0]["uid"], workspace.as_str());
 }
@@ -818,7 +844,7 @@ async fn terraform_runs_virtual_machines_in_a_cluster() {
     let template = json!({"spec": {"domain": {"devices": {"disks": []}}, "volumes": []}});
     let body = json!({"metadata": {"name": "web", "namespace": "shop"}, "spec": {"running": true, "template": template}});
     let create = format!("{path}?namespace=shop");
-    let created = console.done(Method::POST, &create, Some(body)).await;
+    let created = console.send_ok(Method::POST, &create, Some(body)).await;
     assert_eq!(created["status"]["printableStatus"], "Running");
     let one = |action: &str| format!("{path}/web{action}?namespace=shop");
     for (action, state) in [
@@ -827,7 +853,7 @@ async fn terraform_runs_virtual_machines_in_a_cluster() {
         ("pause", "Paused"),
     ] {
         let path = one(&format!("/{action}"));
-        console.done(Method::PUT, &path, None).await;
+        console.send_ok(Method::PUT, &path, None).await;
         let read = console.get(&one("")).await;
         assert_eq!(read["status"]["printableStatus"], state);
     }
@@ -838,7 +864,7 @@ async fn terraform_runs_virtual_machines_in_a_cluster() {
         "dataVolumeTemplate": {"metadata": {"name": "data", "namespace": "shop"}, "spec": {}},
     });
     console
-        .done(Method::PUT, &one("/addVolume"), Some(volume))
+        .send_ok(Method::PUT, &one("/addVolume"), Some(volume))
         .await;
     let read = console.get(&one("")).await;
     assert_eq!(
@@ -847,12 +873,14 @@ async fn terraform_runs_virtual_machines_in_a_cluster() {
     );
     let volume = json!({"persist": true, "removeVolumeOptions": {"name": "data"}});
     console
-        .done(Method::PUT, &one("/removeVolume"), Some(volume))
+        .send_ok(Method::PUT, &one("/removeVolume"), Some(volume))
         .await;
     let read = console.get(&one("")).await;
     assert_eq!(read["spec"]["template"]["spec"]["volumes"], json!([]));
-    console.done(Method::DELETE, &one(""), None).await;
-    let (status, _, message) = console.refused(Method::GET, &one(""), None).await;
+    console.send_ok(Method::DELETE, &one(""), None).await;
+    let (status, _, message) = console
+        .send_expecting_error(Method::GET, &one(""), None)
+        .await;
     assert_eq!(status, 500);
     assert!(
         message.contains("Failed to get virtual machine 'web'"),
@@ -862,7 +890,7 @@ async fn terraform_runs_virtual_machines_in_a_cluster() {
 
 /// `spectrocloud_application_profile` (`resource_application_profile.go`) reads the profile, its tiers, and the content of each manifest.
 #[tokio::test]
-async fn terraform_keeps_application_profiles() {
+async fn terraform_manages_application_profiles() {
     let console = Console::start(1.0).await;
     let tier = |name: &str, order: u32| {
         let manifest = json!({"name": "a", "content": format!("kind: {name}")});
@@ -872,15 +900,15 @@ async fn terraform_keeps_application_profiles() {
     let body =
         json!({"metadata": {"name": "shop"}, "spec": {"version": "1.0.0", "template": template}});
     let path = "/v1/appProfiles";
-    let profile = uid(&console.done(Method::POST, path, Some(body)).await);
+    let profile = uid(&console.send_ok(Method::POST, path, Some(body)).await);
     let path = format!("{path}/{profile}");
     let tiers = format!("{path}/tiers");
     let store = uid(&console
-        .done(Method::POST, &tiers, Some(tier("store", 1)))
+        .send_ok(Method::POST, &tiers, Some(tier("store", 1)))
         .await);
     let changed = json!({"name": "store", "installOrder": 5, "manifests": [{"name": "b", "content": "kind: Job"}]});
     let one = format!("{tiers}/{store}");
-    console.done(Method::PUT, &one, Some(changed)).await;
+    console.send_ok(Method::PUT, &one, Some(changed)).await;
     assert_eq!(
         console.get(&path).await["spec"]["template"]["appTiers"][0]["name"],
         "web"
@@ -894,13 +922,13 @@ async fn terraform_keeps_application_profiles() {
     let manifest = console.get(&format!("{one}/manifests/{manifest}")).await;
     assert_eq!(manifest["spec"]["published"]["content"], "kind: Job");
     let search = "/v1/dashboard/appProfiles?limit=0";
-    let found = console.done(Method::POST, search, None).await;
+    let found = console.send_ok(Method::POST, search, None).await;
     let version = &found["appProfiles"][0]["spec"]["versions"][0];
     assert_eq!(version["uid"], profile.as_str());
-    console.done(Method::DELETE, &one, None).await;
+    console.send_ok(Method::DELETE, &one, None).await;
     let left = console.get(&tiers).await["spec"]["appTiers"].clone();
     assert_eq!(left.as_array().map(Vec::len), Some(1));
-    console.done(Method::DELETE, &path, None).await;
+    console.send_ok(Method::DELETE, &path, None).await;
 }
 
 /// `spectrocloud_virtual_cluster` (`resource_cluster_virtual.go`) and `spectrocloud_application` (`resource_application.go`), which waits until all tiers are
@@ -920,8 +948,8 @@ async fn terraform_deploys_an_application_in_a_virtual_cluster() {
         },
     });
     let path = "/v1/spectroclusters/virtual";
-    let inner = uid(&console.done(Method::POST, path, Some(body)).await);
-    console.until_terraform_is_content(&inner).await;
+    let inner = uid(&console.send_ok(Method::POST, path, Some(body)).await);
+    console.wait_like_terraform(&inner).await;
     let config = console.config_uid(&inner).await;
     let config = format!("/v1/cloudconfigs/virtual/{config}");
     let read = console.get(&config).await["spec"].clone();
@@ -931,14 +959,14 @@ async fn terraform_deploys_an_application_in_a_virtual_cluster() {
     let tier = json!({"name": "web", "type": "manifest", "manifests": [], "properties": []});
     let profile = json!({"metadata": {"name": "shop"}, "spec": {"version": "1.0.0", "template": {"appTiers": [tier]}}});
     let profile = uid(&console
-        .done(Method::POST, "/v1/appProfiles", Some(profile))
+        .send_ok(Method::POST, "/v1/appProfiles", Some(profile))
         .await);
     let target = json!({"targetSpec": {"clusterUid": inner}});
     let body = json!({"metadata": {"name": "shop"}, "spec": {"config": target, "profile": {"appProfileUid": profile}}});
     let path = "/v1/appDeployments";
     let path = format!(
         "{path}/{}",
-        uid(&console.done(Method::POST, path, Some(body)).await)
+        uid(&console.send_ok(Method::POST, path, Some(body)).await)
     );
     let read = console.get(&path).await;
     assert_eq!(
@@ -947,9 +975,9 @@ async fn terraform_deploys_an_application_in_a_virtual_cluster() {
     );
     assert_eq!(read["status"]["state"], "Deployed");
     assert_eq!(read["status"]["appTiers"][0]["condition"]["type"], "Ready");
-    console.done(Method::DELETE, &path, None).await;
+    console.send_ok(Method::DELETE, &path, None).await;
     let path = format!("/v1/spectroclusters/{inner}");
-    console.done(Method::DELETE, &path, None).await;
+    console.send_ok(Method::DELETE, &path, None).await;
     console
         .until("gone", async |console| {
             console.state(&inner).await == "Deleted"
@@ -969,18 +997,24 @@ async fn terraform_maps_a_search_domain_to_a_network_of_a_gateway() {
     };
     let path = "/v1/users/assets/vsphere/dnsMappings";
     let body = map("lab.example.com", &gateway);
-    let one = uid(&console.done(Method::POST, path, Some(body)).await);
+    let one = uid(&console.send_ok(Method::POST, path, Some(body)).await);
     let filter = |of: &str| format!("{path}?filters=spec.privateGatewayUid%3D{of}");
     let found = console.get(&filter(&gateway)).await;
     assert_eq!(found["items"][0]["spec"]["dnsName"], "lab.example.com");
     assert_eq!(console.get(&filter("another")).await["items"], json!([]));
     let (one, body) = (format!("{path}/{one}"), map("dev.example.com", &gateway));
-    console.done(Method::PUT, &one, Some(body)).await;
+    console.send_ok(Method::PUT, &one, Some(body)).await;
     assert_eq!(
         console.get(&one).await["spec"]["dnsName"],
         "dev.example.com"
     );
     let nowhere = Some(map("lab.example.com", "another"));
-    assert_eq!(console.refused(Method::POST, path, nowhere).await.0, 404);
-    console.done(Method::DELETE, &one, None).await;
+    assert_eq!(
+        console
+            .send_expecting_error(Method::POST, path, nowhere)
+            .await
+            .0,
+        404
+    );
+    console.send_ok(Method::DELETE, &one, None).await;
 }

@@ -12,7 +12,7 @@ fn text(value: &Value) -> String {
 }
 
 #[tokio::test]
-async fn a_session_ends_and_is_renewed_before() {
+async fn session_can_be_refreshed_until_it_expires() {
     let mut console = Console::start(1.0).await;
     let user = console.testbed.describe()["palette"]["users"][0].clone();
     console.api_key = None;
@@ -20,13 +20,15 @@ async fn a_session_ends_and_is_renewed_before() {
         Some(json!({"emailId": user["email"], "password": password, "org": "testbed"}))
     };
     console
-        .refused(
+        .send_expecting_error(
             Method::POST,
             "/v1/auth/authenticate",
             login(&json!("wrong")),
         )
         .await;
-    console.refused(Method::GET, "/v1/users/info", None).await;
+    console
+        .send_expecting_error(Method::GET, "/v1/users/info", None)
+        .await;
     let url = format!("{}/v1/mgmt/app/version", console.testbed.palette_url());
     let version: Value = reqwest::get(url)
         .await
@@ -36,7 +38,7 @@ async fn a_session_ends_and_is_renewed_before() {
         .expect("JSON");
     assert!(version["version"]["installedVersion"].is_string());
     let first = console
-        .done(
+        .send_ok(
             Method::POST,
             "/v1/auth/authenticate?setCookie=false",
             login(&user["password"]),
@@ -53,10 +55,12 @@ async fn a_session_ends_and_is_renewed_before() {
     );
     assert_ne!(first, second);
     console.testbed.palette().end_sessions();
-    let (status, code, _) = console.refused(Method::GET, "/v1/users/info", None).await;
+    let (status, code, _) = console
+        .send_expecting_error(Method::GET, "/v1/users/info", None)
+        .await;
     assert_eq!((status, code.as_str()), (401, "UnAuthorizedAccess"));
     console
-        .refused(Method::GET, &format!("/v1/auth/refresh/{second}"), None)
+        .send_expecting_error(Method::GET, &format!("/v1/auth/refresh/{second}"), None)
         .await;
 
     console
@@ -64,7 +68,7 @@ async fn a_session_ends_and_is_renewed_before() {
         .palette()
         .set_session_lifetime(Some(Duration::from_secs(1)));
     let short = console
-        .done(
+        .send_ok(
             Method::POST,
             "/v1/auth/authenticate",
             login(&user["password"]),
@@ -72,11 +76,13 @@ async fn a_session_ends_and_is_renewed_before() {
         .await;
     console.token = Some(text(&short["Authorization"]));
     tokio::time::sleep(Duration::from_millis(1100)).await;
-    console.refused(Method::GET, "/v1/users/info", None).await;
+    console
+        .send_expecting_error(Method::GET, "/v1/users/info", None)
+        .await;
 }
 
 #[tokio::test]
-async fn a_role_decides_what_a_key_can_do() {
+async fn role_determines_api_key_permissions() {
     let mut console = Console::start(1.0).await;
     let account = console.account().await;
     let users = console.testbed.describe()["palette"]["users"].clone();
@@ -92,7 +98,7 @@ async fn a_role_decides_what_a_key_can_do() {
     console.get("/v1/overlords").await;
     let body = console.cluster_body("c1", &account, 1, 1);
     let (status, code, message) = console
-        .refused(Method::POST, "/v1/spectroclusters/maas", Some(body))
+        .send_expecting_error(Method::POST, "/v1/spectroclusters/maas", Some(body))
         .await;
     assert_eq!((status, code.as_str()), (403, "AccessDenied"));
     assert!(message.contains("cluster.create"), "{message}");
@@ -105,13 +111,13 @@ async fn a_role_decides_what_a_key_can_do() {
         json!({"metadata": {"name": "lab"}, "spec": {"logoUid": "", "teams": [], "users": []}});
     let project = text(
         &console
-            .done(Method::POST, "/v1/projects", Some(project))
+            .send_ok(Method::POST, "/v1/projects", Some(project))
             .await["uid"],
     );
     console.project = Some(project.clone());
     console.api_key = Some(text(&viewer["api_key"]));
     let (status, code, _) = console
-        .refused(Method::GET, "/v1/cloudaccounts/maas", None)
+        .send_expecting_error(Method::GET, "/v1/cloudaccounts/maas", None)
         .await;
     assert_eq!((status, code.as_str()), (500, "ResourceAccessDenied"));
     console.api_key.clone_from(&admin);
@@ -125,7 +131,7 @@ async fn a_role_decides_what_a_key_can_do() {
     let role = text(&role.expect("role")["metadata"]["uid"]);
     let projects = format!("/v1/users/{me}/projects");
     console
-        .done(
+        .send_ok(
             Method::PUT,
             &projects,
             Some(json!({"projects": [{"projectUid": project, "roles": [role]}]})),
@@ -148,21 +154,23 @@ async fn a_role_decides_what_a_key_can_do() {
     let account = console.account().await;
     let body = console.cluster_body("c1", &account, 1, 1);
     console
-        .done(Method::POST, "/v1/spectroclusters/maas", Some(body))
+        .send_ok(Method::POST, "/v1/spectroclusters/maas", Some(body))
         .await;
     console.project = home;
     let path = format!("/v1/projects/{project}");
-    let (_, code, _) = console.refused(Method::DELETE, &path, None).await;
+    let (_, code, _) = console
+        .send_expecting_error(Method::DELETE, &path, None)
+        .await;
     assert_eq!(code, "DeletionResourceInUseError");
     let active = console
-        .done(Method::DELETE, &format!("{path}/validate"), None)
+        .send_ok(Method::DELETE, &format!("{path}/validate"), None)
         .await;
     assert_eq!(
         active["clusters"]["clusters"][0]["clusterRef"]["name"],
         "c1"
     );
     let all = format!("{path}?cleanupProjectResources=true");
-    console.done(Method::DELETE, &all, None).await;
+    console.send_ok(Method::DELETE, &all, None).await;
     console
         .testbed
         .clock()
@@ -177,7 +185,7 @@ async fn a_role_decides_what_a_key_can_do() {
 
 /// Covers every kind of stored object.
 #[tokio::test]
-async fn what_is_stored_is_read_back() {
+async fn stored_objects_round_trip() {
     let mut console = Console::start(1.0).await;
     let tenant = text(&console.get("/v1/users/info").await["tenantUid"]);
     let tls = json!({"type": "noAuth"});
@@ -248,7 +256,7 @@ async fn what_is_stored_is_read_back() {
     for (list, item, spec) in stored {
         if list.starts_with("/v1/filters") {
             let (status, code, _) = console
-                .refused(
+                .send_expecting_error(
                     Method::POST,
                     list,
                     Some(json!({"metadata": {"name": "n"}, "spec": spec})),
@@ -258,9 +266,13 @@ async fn what_is_stored_is_read_back() {
             console.project = None;
         }
         let body = json!({"metadata": {"name": "n", "labels": {"a": "b"}}, "spec": spec});
-        let uid = text(&console.done(Method::POST, list, Some(body.clone())).await["uid"]);
+        let uid = text(
+            &console
+                .send_ok(Method::POST, list, Some(body.clone()))
+                .await["uid"],
+        );
         let (status, _, _) = console
-            .refused(Method::POST, list, Some(body.clone()))
+            .send_expecting_error(Method::POST, list, Some(body.clone()))
             .await;
         assert_eq!(status, 409, "{list}");
         let path = item.replace("{}", &uid);
@@ -278,26 +290,32 @@ async fn what_is_stored_is_read_back() {
             assert!(same, "{path}: {name} is {kept}");
         }
         if !path.starts_with("/v1/clusterTemplates") {
-            console.done(Method::PUT, &path, Some(body)).await;
+            console.send_ok(Method::PUT, &path, Some(body)).await;
         }
         let deleted = path
             .replace("/v1/spcPolicies/maintenance", "/v1/spcPolicies")
             .replace("locations/minio", "locations");
-        console.done(Method::DELETE, &deleted, None).await;
-        assert_eq!(console.refused(Method::GET, &path, None).await.0, 404);
+        console.send_ok(Method::DELETE, &deleted, None).await;
+        assert_eq!(
+            console
+                .send_expecting_error(Method::GET, &path, None)
+                .await
+                .0,
+            404
+        );
     }
     let macros = format!("/v1/tenants/{tenant}/macros");
     let two = json!({"macros": [{"name": "a", "value": "1"}, {"name": "b", "value": "2"}]});
-    console.done(Method::POST, &macros, Some(two)).await;
+    console.send_ok(Method::POST, &macros, Some(two)).await;
     console
-        .done(
+        .send_ok(
             Method::PATCH,
             &macros,
             Some(json!({"macros": [{"name": "a", "value": "3"}]})),
         )
         .await;
     console
-        .done(
+        .send_ok(
             Method::DELETE,
             &macros,
             Some(json!({"macros": [{"name": "b"}]})),
@@ -310,7 +328,7 @@ async fn what_is_stored_is_read_back() {
     let settings = format!("/v1/tenants/{tenant}/preferences/clusterSettings");
     let off = json!({"disableNodesAutoRemediation": true, "isEnabled": false});
     console
-        .done(
+        .send_ok(
             Method::PUT,
             &format!("{settings}/nodesAutoRemediationSetting"),
             Some(off.clone()),
@@ -323,12 +341,12 @@ async fn what_is_stored_is_read_back() {
 }
 
 #[tokio::test]
-async fn a_setting_of_a_project_is_not_that_of_the_tenant() {
+async fn project_and_tenant_settings_are_independent() {
     let mut console = Console::start(1000.0).await;
     let settings = "/v1/spectroclusters/upgrade/settings";
     let locked = json!({"spectroComponents": "lock"});
     console
-        .done(Method::POST, settings, Some(locked.clone()))
+        .send_ok(Method::POST, settings, Some(locked.clone()))
         .await;
     assert_eq!(console.get(settings).await, locked);
     console.project = None;
@@ -337,7 +355,7 @@ async fn a_setting_of_a_project_is_not_that_of_the_tenant() {
 }
 
 #[test]
-fn operations_that_others_use_are_simulated() {
+fn operations_used_by_other_clients_are_simulated() {
     let operations = Palette::operations();
     let used = include_str!("../../../spec/used-operations.txt");
     let mut count = 0;

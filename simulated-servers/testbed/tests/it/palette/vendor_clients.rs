@@ -28,16 +28,16 @@ async fn add_on(console: &Console) -> String {
         },
     });
     let created = console
-        .done(Method::POST, "/v1/clusterprofiles", Some(profile))
+        .send_ok(Method::POST, "/v1/clusterprofiles", Some(profile))
         .await;
     let uid = uid(&created);
     let publish = format!("/v1/clusterprofiles/{uid}/publish");
-    console.done(Method::PATCH, &publish, None).await;
+    console.send_ok(Method::PATCH, &publish, None).await;
     uid
 }
 
 #[tokio::test]
-async fn an_add_on_for_all_clouds_stays_one() {
+async fn add_on_profile_keeps_cloud_type_all() {
     let console = Console::start(1.0).await;
     let uid = add_on(&console).await;
     let profile = console.get(&format!("/v1/clusterprofiles/{uid}")).await;
@@ -53,7 +53,7 @@ async fn a_cluster_made_from_a_template_keeps_its_own_variables() {
         "spec": {"cloudType": "maas", "profiles": [{"uid": infra}, {"uid": web}]},
     });
     let template = console
-        .done(Method::POST, "/v1/clusterTemplates", Some(template))
+        .send_ok(Method::POST, "/v1/clusterTemplates", Some(template))
         .await;
     let template = uid(&template);
     let account = console.account().await;
@@ -64,11 +64,11 @@ async fn a_cluster_made_from_a_template_keeps_its_own_variables() {
     let mut wrong = body.clone();
     wrong["spec"]["profiles"][1]["uid"] = json!("0123456789abcdef01234567");
     let (_, code, message) = console
-        .refused(Method::POST, "/v1/spectroclusters/maas", Some(wrong))
+        .send_expecting_error(Method::POST, "/v1/spectroclusters/maas", Some(wrong))
         .await;
     assert_eq!(code, "InvalidProfile", "{message}");
     let cluster = console
-        .done(Method::POST, "/v1/spectroclusters/maas", Some(body))
+        .send_ok(Method::POST, "/v1/spectroclusters/maas", Some(body))
         .await;
     let cluster = uid(&cluster);
     let site = async |console: &Console| {
@@ -82,7 +82,7 @@ async fn a_cluster_made_from_a_template_keeps_its_own_variables() {
     console.until_healthy(&cluster).await;
     // The SDK omits the cluster list, which selects all clusters.
     let path = format!("/v1/spectroclusters/clusterTemplates/{template}/clusters/upgrade");
-    console.done(Method::PATCH, &path, None).await;
+    console.send_ok(Method::PATCH, &path, None).await;
     assert_eq!(site(&console).await, "north");
 }
 
@@ -103,7 +103,7 @@ async fn a_profile_that_was_only_downloaded_can_be_applied() {
         "spcApplySettings": {"actionType": "DownloadAndInstallLater"},
     });
     let profiles = format!("{path}/profiles?resolveNotification=true");
-    console.done(Method::PATCH, &profiles, Some(later)).await;
+    console.send_ok(Method::PATCH, &profiles, Some(later)).await;
     let downloading = json!({"actionType": "DownloadAndInstallLater", "canBeApplied": false});
     assert_eq!(apply(&console).await, downloading);
     console.testbed.clock().resume();
@@ -117,15 +117,15 @@ async fn a_profile_that_was_only_downloaded_can_be_applied() {
     };
     assert_eq!(version(&console).await, "1.0.0");
     let status = format!("{path}/status/spcApply");
-    console.done(Method::POST, &status, None).await;
+    console.send_ok(Method::POST, &status, None).await;
     assert_eq!(version(&console).await, "1.1.0");
 
     console
-        .done(Method::PATCH, &format!("{path}/repave/approve"), None)
+        .send_ok(Method::PATCH, &format!("{path}/repave/approve"), None)
         .await;
     let back = json!({"profiles": [{"uid": console.profile("1.0.0"), "replaceWithProfile": console.profile("1.1.0")}]});
     let (_, code, message) = console
-        .refused(Method::PATCH, &format!("{path}/profiles"), Some(back))
+        .send_expecting_error(Method::PATCH, &format!("{path}/profiles"), Some(back))
         .await;
     assert_eq!(code, "K8sUpgradeNotSupported");
     assert!(
@@ -141,20 +141,20 @@ async fn a_search_needs_no_filter() {
         "/v1/dashboard/spcPolicies?limit=0",
         "/v1/dashboard/clusterTemplates?limit=0",
     ] {
-        let found = console.done(Method::POST, path, None).await;
+        let found = console.send_ok(Method::POST, path, None).await;
         assert_eq!(found["items"], json!([]), "{path}");
     }
 }
 
 #[tokio::test]
-async fn a_pool_without_machines_says_what_it_lacks() {
+async fn pool_without_machines_reports_its_unmet_constraints() {
     let console = Console::start(SPEED).await;
     let account = console.account().await;
     let mut body = console.cluster_body("demo", &account, 1, 1);
     let wanted = &mut body["spec"]["machinepoolconfig"][1]["cloudConfig"];
     wanted["instanceType"]["minCPU"] = json!(4000);
     let cluster = console
-        .done(Method::POST, "/v1/spectroclusters/maas", Some(body))
+        .send_ok(Method::POST, "/v1/spectroclusters/maas", Some(body))
         .await;
     let path = format!("/v1/spectroclusters/{}", uid(&cluster));
     console
@@ -170,7 +170,7 @@ async fn a_pool_without_machines_says_what_it_lacks() {
 }
 
 #[tokio::test]
-async fn operations_for_other_things_are_refused_by_name() {
+async fn unsimulated_operation_is_named_in_the_error() {
     let console = Console::start(1.0).await;
     let others = include_str!("../../../spec/not-simulated.txt");
     let operations = Palette::operations();
@@ -183,7 +183,7 @@ async fn operations_for_other_things_are_refused_by_name() {
         assert!(known.is_some_and(|it| !it.is_simulated), "{line}");
         let path = path.replace(['{', '}'], "");
         let method = method.parse().expect("method");
-        let (status, code, message) = console.refused(method, &path, None).await;
+        let (status, code, message) = console.send_expecting_error(method, &path, None).await;
         assert_eq!((status, code.as_str()), (400, "NotSimulated"), "{line}");
         assert!(message.contains(line), "{message}");
         count += 1;
@@ -193,7 +193,7 @@ async fn operations_for_other_things_are_refused_by_name() {
 
 /// The MAAS provider allocates by CPU, memory, zone, resource pool and the last tag. It never deletes DNS records.
 #[tokio::test]
-async fn machines_are_chosen_by_the_last_tag_and_the_api_servers_name_stays() {
+async fn allocation_uses_the_last_tag_and_deletion_keeps_the_dns_record() {
     let console = Console::start(SPEED).await;
     let account = console.account().await;
     let mut body = console.cluster_body("demo", &account, 1, 0);
@@ -202,7 +202,7 @@ async fn machines_are_chosen_by_the_last_tag_and_the_api_servers_name_stays() {
     control_plane["cloudConfig"]["instanceType"]["minDiskSizeInGB"] = json!(1_000_000);
     body["spec"]["machinepoolconfig"] = json!([control_plane]);
     let created = console
-        .done(Method::POST, "/v1/spectroclusters/maas", Some(body))
+        .send_ok(Method::POST, "/v1/spectroclusters/maas", Some(body))
         .await;
     let uid = uid(&created);
     console.until_healthy(&uid).await;
@@ -223,7 +223,7 @@ async fn machines_are_chosen_by_the_last_tag_and_the_api_servers_name_stays() {
     let first = machine.ip_addresses[0].clone();
     assert_eq!(addresses(&maas.get(&names).await), BTreeSet::from([first]));
     console
-        .done(Method::DELETE, &format!("/v1/spectroclusters/{uid}"), None)
+        .send_ok(Method::DELETE, &format!("/v1/spectroclusters/{uid}"), None)
         .await;
     console
         .until("Deleted", async |console| {

@@ -140,13 +140,13 @@ pub(crate) fn differences(path: &str, expected: &Value, found: &Value, out: &mut
     }
 }
 
-pub(crate) struct Answer {
+pub(crate) struct ActualResponse {
     pub(crate) status: u16,
     pub(crate) headers: HashMap<String, String>,
     pub(crate) body: Vec<u8>,
 }
 
-pub(crate) fn compare(recording: &Recording, answer: &Answer, ids: &Ids) -> Vec<String> {
+pub(crate) fn compare(recording: &Recording, answer: &ActualResponse, ids: &Ids) -> Vec<String> {
     let expected = &recording.response;
     let mut out = Vec::new();
     let text = ids.to_recorded(&String::from_utf8_lossy(&answer.body));

@@ -4,7 +4,7 @@ use std::collections::HashMap;
 
 use serde_json::Value;
 
-use super::comparison::Answer;
+use super::comparison::ActualResponse;
 use super::recording::{Recording, hashes};
 /// Nodes that were added during recording get different IDs and generated names in the simulator.
 pub(crate) struct Ids {
@@ -33,7 +33,7 @@ impl Ids {
     }
 
     /// Extracts the simulated IDs of new objects from a response.
-    pub(crate) fn learn(&mut self, recording: &Recording, answer: &Answer) {
+    pub(crate) fn learn(&mut self, recording: &Recording, answer: &ActualResponse) {
         let path = recording.text("path");
         if path.ends_with("/events/?op=query&level=DEBUG&limit=1") {
             let events: Value = serde_json::from_slice(&answer.body).unwrap_or_default();
@@ -130,7 +130,7 @@ impl Ids {
     }
 
     /// Replaces the recorded number of a link in a form.
-    pub(crate) fn to_own_link(&self, form: &str) -> String {
+    pub(crate) fn to_simulated_link(&self, form: &str) -> String {
         let name = if form.starts_with("link_id=") {
             "link_id"
         } else {
@@ -149,7 +149,7 @@ impl Ids {
     }
 
     /// Replaces recorded ids by those of this region.
-    pub(crate) fn to_own(&self, text: &str) -> String {
+    pub(crate) fn to_simulated(&self, text: &str) -> String {
         let pairs = self.pairs.iter();
         let text = pairs.fold(text.to_owned(), |text, (own, recorded)| {
             text.replace(recorded, own)

@@ -12,7 +12,7 @@ use super::recording::{Recording, sign};
 /// Unrecorded requests between two exchanges of the first folder: the next exchange, the method, the path and the form.
 /// A hostname in braces stands for its machine.
 /// They allocated, released and repaired machines to prepare the next exchange, as the recorded responses show.
-pub(crate) const BETWEEN: &[(u32, &str, &str, &str)] = &[
+pub(crate) const UNRECORDED_REQUESTS: &[(u32, &str, &str, &str)] = &[
     (
         151,
         "POST",
@@ -55,7 +55,7 @@ pub(crate) fn timings(folder: &str) -> Timings {
 }
 
 /// Returns the objects that the recorded region had in addition to the sample data.
-pub(crate) fn further_objects(
+pub(crate) fn additional_objects(
     folder: &str,
     recordings: &[Recording],
 ) -> Vec<(&'static str, Value)> {
@@ -101,11 +101,16 @@ pub(crate) fn prepare(folder: &str, region: &Region) {
     }
 }
 
-pub(crate) async fn between(folder: &str, number: u32, client: &Client, testbed: &Testbed) {
+pub(crate) async fn send_unrecorded_requests(
+    folder: &str,
+    number: u32,
+    client: &Client,
+    testbed: &Testbed,
+) {
     if folder != "maas-3.7.3" {
         return;
     }
-    for (index, (_, method, path, form)) in BETWEEN
+    for (index, (_, method, path, form)) in UNRECORDED_REQUESTS
         .iter()
         .enumerate()
         .filter(|(_, step)| step.0 == number)
