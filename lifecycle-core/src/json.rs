@@ -13,7 +13,7 @@ use crate::{
 };
 
 /// Field names that are reserved for future features and reported as unsupported.
-const LATER: [&str; 14] = [
+const RESERVED_FIELDS: [&str; 14] = [
     "delete_hint",
     "ip_address",
     "ip_addresses",
@@ -149,7 +149,7 @@ fn unknown(path: &str, message: &str) -> Option<Refusal> {
         Some(last) if last == pointer_token(name) => path.to_owned(),
         _ => format!("{path}/{}", pointer_token(name)),
     };
-    let (code, message, hint) = if LATER.contains(&name) {
+    let (code, message, hint) = if RESERVED_FIELDS.contains(&name) {
         let message = format!("{path}: field `{shown}` is not supported yet");
         (Code::Unsupported, message, "remove the field".to_owned())
     } else {
@@ -165,7 +165,7 @@ fn unknown(path: &str, message: &str) -> Option<Refusal> {
     Some(Refusal::new(code, message).hint(hint).args(args))
 }
 
-fn written<T: Serialize + ?Sized>(value: &T) -> Result<String, Refusal> {
+fn to_canonical_json<T: Serialize + ?Sized>(value: &T) -> Result<String, Refusal> {
     canonical_json(value).map_err(|error| Refusal::new(Code::Invalid, error.to_string()))
 }
 
@@ -175,7 +175,7 @@ fn written<T: Serialize + ?Sized>(value: &T) -> Result<String, Refusal> {
 /// # Errors
 /// Fails like [`read_json`] if the input is invalid.
 pub fn validate_json(desired: &str) -> Result<String, Refusal> {
-    written(&crate::validate(&read_json::<Desired>(desired)?))
+    to_canonical_json(&crate::validate(&read_json::<Desired>(desired)?))
 }
 
 /// Checks whether a request is allowed, as [`admit`](crate::admit) does, but with JSON text. Takes a [`Request`] and a
@@ -185,7 +185,7 @@ pub fn validate_json(desired: &str) -> Result<String, Refusal> {
 /// Fails like [`read_json`] if the input is invalid, and like `admit` if the request is rejected.
 pub fn admit_json(request: &str, world: &str) -> Result<String, Refusal> {
     let request: Request = read_json(request)?;
-    written(&crate::admit(&request, &read_json(world)?)?)
+    to_canonical_json(&crate::admit(&request, &read_json(world)?)?)
 }
 
 /// Returns the next actions, as [`decide`](crate::decide) does, but with JSON text. Takes a [`World`] and returns a
@@ -207,7 +207,7 @@ pub fn admit_json(request: &str, world: &str) -> Result<String, Refusal> {
 /// # Errors
 /// Fails like [`read_json`] if the input is invalid.
 pub fn decide_json(world: &str) -> Result<String, Refusal> {
-    written(&crate::decide(&read_json::<World>(world)?))
+    to_canonical_json(&crate::decide(&read_json::<World>(world)?))
 }
 
 /// Plans a request, as [`preview`](crate::preview()) does, but with JSON text. Takes a [`World`], a [`Request`] and
@@ -225,7 +225,7 @@ pub fn preview_json(
     let options: Option<PreviewOptions> = options.map(read_json).transpose()?;
     let world = read_json(world)?;
     let options = options.unwrap_or_default();
-    written(&crate::preview(&world, request.as_ref(), &options))
+    to_canonical_json(&crate::preview(&world, request.as_ref(), &options))
 }
 
 /// Calculates the IP addresses needed, as [`plan_network`](crate::plan_network) does, but with JSON text. Takes a
@@ -234,5 +234,5 @@ pub fn preview_json(
 /// # Errors
 /// Fails like [`read_json`] if the input is invalid.
 pub fn plan_network_json(input: &str) -> Result<String, Refusal> {
-    written(&crate::plan_network(&read_json::<NetworkInput>(input)?))
+    to_canonical_json(&crate::plan_network(&read_json::<NetworkInput>(input)?))
 }

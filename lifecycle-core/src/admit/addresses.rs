@@ -11,7 +11,7 @@ impl AdmissionContext<'_> {
     /// Rejects overlapping ranges and exhausted subnets under `path`, and returns the warnings for that path.
     pub(super) fn addresses(&self, desired: &Desired, path: &str) -> Result<Vec<Finding>, Refusal> {
         let subnets = &self.w.observed.subnets;
-        let held = self.held(desired);
+        let held = self.without_deleted_resources(desired);
         let mut findings = range_findings(&held, subnets, &self.w.policy);
         findings.extend(usage(&held, subnets, &self.w.policy, &self.in_use()).findings);
         findings.retain(|finding| is_below(finding, path));

@@ -1,13 +1,13 @@
 //! Admission of requests to approve or revert a repave.
 
-use super::{AdmissionContext, Answer, refuse};
+use super::{AdmissionContext, AdmissionResult, refuse};
 use crate::prelude::*;
 use crate::{ClusterSpec, Code, PoolSpec, Refusal, Repave};
 
 impl AdmissionContext<'_> {
     /// Returns the cluster's spec if a repave awaits approval: a pool differs from its approved revision, or has none.
     fn pending(&self, id: &str) -> Result<&ClusterSpec, Refusal> {
-        let spec = self.standing(id)?;
+        let spec = self.non_terminating_spec(id)?;
         let waits = |p: &PoolSpec| match spec.repave {
             Repave::Approved => false,
             Repave::Pending => !p.is_approved(),
@@ -24,7 +24,7 @@ impl AdmissionContext<'_> {
         refuse(Code::RepaveNotApproved, message, hint, args)
     }
 
-    pub(super) fn approve(&self, id: &str) -> Answer {
+    pub(super) fn approve(&self, id: &str) -> AdmissionResult {
         let mut approved = self.pending(id)?.clone();
         self.fresh()?;
         approved.repave = Repave::Approved;
@@ -34,7 +34,7 @@ impl AdmissionContext<'_> {
         Ok(admission)
     }
 
-    pub(super) fn revert(&self, id: &str) -> Answer {
+    pub(super) fn revert(&self, id: &str) -> AdmissionResult {
         self.pending(id)?;
         Ok(self.with(id, |spec| spec.repave = Repave::Reverted))
     }

@@ -3,7 +3,7 @@
 use core::fmt;
 
 use crate::fleet::capacity::{forecast, is_free, unavailable};
-use crate::fleet::pool::Turn;
+use crate::fleet::pool::RemovalKey;
 use crate::fleet::{Cluster, Fleet, Pool, States, SyntheticSpecs};
 use crate::model::{SHORTAGE_HINT, excluded_by, shortage_message};
 use crate::prelude::*;
@@ -123,7 +123,7 @@ impl fmt::Display for CapacityReport {
 pub fn check_capacity(cluster: &ClusterSpec, world: &World) -> CapacityReport {
     let synthetic = SyntheticSpecs::new(world);
     let fleet = Fleet::new(world, &synthetic, Planner::Engine);
-    let mut supply = Supply::after_others(&fleet, &cluster.id);
+    let mut supply = Supply::remaining_after_other_clusters(&fleet, &cluster.id);
     supply.serve(&fleet, cluster)
 }
 
@@ -164,7 +164,7 @@ impl<'a> Supply<'a> {
     /// Returns the machines that remain after all other clusters are served: classes 1 to 4 of rule 3.5.5, then
     /// provisioning clusters, then the queue. A queued cluster that cannot start holds every machine that matches one
     /// of its pools.
-    pub(crate) fn after_others(fleet: &Fleet<'a>, subject: &str) -> Self {
+    pub(crate) fn remaining_after_other_clusters(fleet: &Fleet<'a>, subject: &str) -> Self {
         let mut supply = Self::all(fleet);
         let states = States::new(fleet);
         let of = |is_meant: fn(State) -> bool| {
@@ -198,11 +198,11 @@ impl<'a> Supply<'a> {
     }
 
     /// Adds the machines that the change releases from shrinking or removed pools.
-    pub(crate) fn take_back(&mut self, cluster: &Cluster<'a>, wanted: &ClusterSpec) {
+    pub(crate) fn add_released_machines(&mut self, cluster: &Cluster<'a>, wanted: &ClusterSpec) {
         for pool in &cluster.pools {
             let size = wanted.pool(&pool.spec.id).map_or(0, |p| p.size);
             let surplus = to_usize(pool.staying.saturating_sub(size));
-            let going = pool.first_victims(surplus, &|_| true, &|_| Turn::default());
+            let going = pool.first_victims(surplus, &|_| true, &|_| RemovalKey::default());
             let machines = going.into_iter().take(surplus).filter_map(|x| x.machine);
             self.free.extend(machines.filter(|m| !m.locked));
         }

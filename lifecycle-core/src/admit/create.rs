@@ -1,14 +1,14 @@
 //! Admission of requests to create a cluster.
 
 use super::capacity::{CapacityReport, Supply};
-use super::{AdmissionContext, Answer, refusal, refuse, shown, terminating};
-use crate::fleet::palette::gateway_word;
+use super::{AdmissionContext, AdmissionResult, refusal, refuse, shown, terminating};
+use crate::fleet::palette::convert_gateway_state;
 use crate::model::is_deleted;
 use crate::prelude::*;
 use crate::{ClusterObs, ClusterSpec, Code, Desired, Finding, Millis, Refusal, State};
 
 impl<'a> AdmissionContext<'a> {
-    pub(super) fn create(&self, wanted: &ClusterSpec, queue_if_short: bool) -> Answer {
+    pub(super) fn create(&self, wanted: &ClusterSpec, queue_if_short: bool) -> AdmissionResult {
         self.name_is_free(&wanted.id)?;
         let mut spec = ClusterSpec {
             requested_ms: self.clock.t,
@@ -27,8 +27,8 @@ impl<'a> AdmissionContext<'a> {
         let path = format!("/clusters/{}", desired.clusters.len());
         desired.clusters.push(spec.clone());
         let mut warnings = self.validated(&desired, &path)?;
-        self.gateway_takes(&spec)?;
-        self.has_places(&spec, None, &desired, &path, &mut warnings)?;
+        self.check_gateway_accepts(&spec)?;
+        self.check_zones_and_networks(&spec, None, &desired, &path, &mut warnings)?;
         let report = self.supply(&spec.id).serve(self.fleet, &spec);
         if let Some(short) = self.shortage(&spec, &report, &path) {
             if !queue_if_short {
@@ -42,7 +42,7 @@ impl<'a> AdmissionContext<'a> {
 
     /// Returns the free machines that remain for `subject` after higher-priority demands are served.
     pub(super) fn supply(&self, subject: &str) -> Supply<'a> {
-        Supply::after_others(self.fleet, subject)
+        Supply::remaining_after_other_clusters(self.fleet, subject)
     }
 
     /// Returns the desired state without any earlier cluster or gateway of this name.
@@ -77,7 +77,7 @@ impl<'a> AdmissionContext<'a> {
     }
 
     /// Checks that the cluster's gateway exists and is not being deleted. A busy gateway only delays the cluster.
-    pub(super) fn gateway_takes(&self, spec: &ClusterSpec) -> Result<(), Refusal> {
+    pub(super) fn check_gateway_accepts(&self, spec: &ClusterSpec) -> Result<(), Refusal> {
         let Some(id) = &spec.pcg_id else {
             return Ok(());
         };
@@ -85,7 +85,7 @@ impl<'a> AdmissionContext<'a> {
         let ours = named.filter(|g| g.is_pcg).map(|g| self.state(g));
         // A gateway that Palette manages is known only from the observed state.
         let observed = self.w.observed.pcgs.get(id);
-        let theirs = || observed.map(|_| gateway_word(observed, false));
+        let theirs = || observed.map(|_| convert_gateway_state(observed, false));
         let another = "use another gateway";
         let (message, hint) = match ours.or_else(theirs) {
             Some(State::Deleted) => (format!("gateway \"{id}\" has been deleted"), another),

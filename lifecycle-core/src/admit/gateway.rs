@@ -1,9 +1,11 @@
 //! Admission of requests to create, resize, upgrade or delete a gateway.
 
 use super::remove::orphans;
-use super::{AdmissionContext, Answer, refusal, refuse, shown, some_of, state_name, update};
+use super::{
+    AdmissionContext, AdmissionResult, join_truncated, refusal, refuse, shown, state_name, update,
+};
 use crate::fleet::etcd::View;
-use crate::fleet::gateway::{is_healthy, only_waits, users_left};
+use crate::fleet::gateway::{is_healthy, only_waits_for_machine, users_left};
 use crate::fleet::{Cluster, NodeView, Pool, States, gateway_as_cluster};
 use crate::model::counted;
 use crate::prelude::*;
@@ -14,7 +16,7 @@ use crate::{
 };
 
 impl<'a> AdmissionContext<'a> {
-    pub(super) fn create_gateway(&self, wanted: &PcgSpec) -> Answer {
+    pub(super) fn create_gateway(&self, wanted: &PcgSpec) -> AdmissionResult {
         self.name_is_free(&wanted.id)?;
         let spec = PcgSpec {
             requested_ms: self.clock.t,
@@ -27,12 +29,12 @@ impl<'a> AdmissionContext<'a> {
         desired.pcgs.push(spec.clone());
         let mut warnings = self.validated(&desired, &path)?;
         let as_cluster = gateway_as_cluster(&spec);
-        self.has_places(&as_cluster, None, &desired, &path, &mut warnings)?;
+        self.check_zones_and_networks(&as_cluster, None, &desired, &path, &mut warnings)?;
         self.has_machines(&as_cluster, &path)?;
         Ok(Admission { desired, warnings })
     }
 
-    pub(super) fn resize_gateway(&self, id: &str, size: u32) -> Answer {
+    pub(super) fn resize_gateway(&self, id: &str, size: u32) -> AdmissionResult {
         let (gateway, spec) = self.gateway(id)?;
         let was = spec.pool.size;
         if size == was {
@@ -87,7 +89,7 @@ impl<'a> AdmissionContext<'a> {
         id: &str,
         revision: &str,
         version: Option<Version>,
-    ) -> Answer {
+    ) -> AdmissionResult {
         let (gateway, spec) = self.gateway(id)?;
         let mut wanted = spec.clone();
         wanted.pool.revision = revision.to_owned();
@@ -117,7 +119,7 @@ impl<'a> AdmissionContext<'a> {
         Ok(admission)
     }
 
-    pub(super) fn delete_gateway(&self, id: &str) -> Answer {
+    pub(super) fn delete_gateway(&self, id: &str) -> AdmissionResult {
         let gateway = self.named_gateway(id)?;
         if matches!(self.state(gateway), State::Deleting | State::Deleted) {
             return self.unchanged();
@@ -139,7 +141,7 @@ impl<'a> AdmissionContext<'a> {
         let clusters = counted(users.len(), "cluster", "clusters");
         let message = format!(
             "gateway \"{id}\" is still used by {clusters}: {}",
-            some_of(&list)
+            join_truncated(&list)
         );
         let hint = if unfinished {
             "abort the clusters that are still being provisioned, and delete the others"
@@ -203,7 +205,7 @@ impl<'a> AdmissionContext<'a> {
             State::Resizing => "resized",
             _ => return Ok(()),
         };
-        if only_waits(self.fleet, gateway) {
+        if only_waits_for_machine(self.fleet, gateway) {
             return Ok(());
         }
         let message = format!("gateway \"{id}\" is being {doing}");

@@ -1,6 +1,6 @@
 //! Admission of maintenance requests and power-off confirmations.
 
-use super::{AdmissionContext, Answer, refuse, shown, stale};
+use super::{AdmissionContext, AdmissionResult, refuse, shown, stale};
 use crate::fleet::etcd::{View, quorum};
 use crate::fleet::node::count;
 use crate::fleet::{Cluster, NodeView};
@@ -10,7 +10,7 @@ use crate::{Code, Finding, MachineSet};
 
 impl AdmissionContext<'_> {
     /// Starts a maintenance, unless etcd would lose quorum or a pool would lose its last available node.
-    pub(super) fn begin_maintenance(&self, machines: &MachineSet) -> Answer {
+    pub(super) fn begin_maintenance(&self, machines: &MachineSet) -> AdmissionResult {
         let mut admission = self.unchanged()?;
         if self.w.desired.maintenance.contains(machines) {
             return Ok(admission);
@@ -38,7 +38,7 @@ impl AdmissionContext<'_> {
                 continue;
             }
             // Include nodes that an earlier maintenance request covers.
-            let goes = |node: &NodeView<'_>| is_new(node) || node.is_called_for;
+            let goes = |node: &NodeView<'_>| is_new(node) || node.is_maintenance_requested;
             let voters = count(&pool.nodes, |node| goes(node) && node.is_healthy_voter());
             let left = cluster.etcd.healthy.saturating_sub(voters);
             if voters > 0 && left < quorum(cluster.etcd.voters) {
@@ -79,14 +79,14 @@ impl AdmissionContext<'_> {
         Ok(admission)
     }
 
-    pub(super) fn end_maintenance(&self, machines: &MachineSet) -> Answer {
+    pub(super) fn end_maintenance(&self, machines: &MachineSet) -> AdmissionResult {
         let mut admission = self.unchanged()?;
         admission.desired.maintenance.retain(|set| set != machines);
         Ok(admission)
     }
 
     /// Records that a node is powered off. Rejects the request if the node is still Ready.
-    pub(super) fn confirm_off(&self, id: &str, node: &str) -> Answer {
+    pub(super) fn confirm_off(&self, id: &str, node: &str) -> AdmissionResult {
         let cluster = self.cluster(id)?;
         let nodes = cluster.nodes();
         let known: BTreeMap<&str, bool> = nodes.map(|n| (n.id, n.ready().is_true())).collect();

@@ -97,7 +97,7 @@ struct AdmissionContext<'a> {
     clock: Clock,
 }
 
-type Answer = Result<Admission, Refusal>;
+type AdmissionResult = Result<Admission, Refusal>;
 
 impl<'a> AdmissionContext<'a> {
     /// Looks up a cluster by name. Fails if the name is unknown or belongs to a gateway.
@@ -183,13 +183,13 @@ impl<'a> AdmissionContext<'a> {
         })
     }
 
-    fn unchanged(&self) -> Answer {
+    fn unchanged(&self) -> AdmissionResult {
         Ok(self.changed(|_| {}))
     }
 
     /// Checks that the zones, subnets and IP addresses that `spec` newly requires exist. `path` is the spec's JSON
     /// pointer.
-    fn has_places(
+    fn check_zones_and_networks(
         &self,
         spec: &ClusterSpec,
         old: Option<&ClusterSpec>,
@@ -210,7 +210,7 @@ impl<'a> AdmissionContext<'a> {
     }
 
     /// Returns `desired` without the pools and networks of deleted clusters, which use no resources.
-    fn held(&self, desired: &Desired) -> Desired {
+    fn without_deleted_resources(&self, desired: &Desired) -> Desired {
         let mut held = desired.clone();
         for cluster in &mut held.clusters {
             let state = self.fleet.find(&cluster.id).map(|known| self.state(known));
@@ -225,7 +225,7 @@ impl<'a> AdmissionContext<'a> {
 
     /// Rejects any error that [`validate`](crate::validate) finds under `path`, and returns the warnings for that path.
     fn validated(&self, desired: &Desired, path: &str) -> Result<Vec<Finding>, Refusal> {
-        let mut findings = validate_under(&self.held(desired), &self.w.policy);
+        let mut findings = validate_under(&self.without_deleted_resources(desired), &self.w.policy);
         findings.retain(|finding| finding.code == Code::Limit || is_below(finding, path));
         let machines = self.w.observed.machines.len() as u64;
         let most = self.w.policy.limits.machines;
@@ -295,10 +295,10 @@ fn state_name(state: State) -> String {
 }
 
 /// Joins the first ten names, as in `a, b, c and 4 more`.
-fn some_of(names: &[String]) -> String {
-    const MOST: usize = 10;
-    match names.len().checked_sub(MOST) {
+fn join_truncated(names: &[String]) -> String {
+    const MAX_NAMES: usize = 10;
+    match names.len().checked_sub(MAX_NAMES) {
         None | Some(0) => names.join(", "),
-        Some(more) => format!("{} and {more} more", names[..MOST].join(", ")),
+        Some(more) => format!("{} and {more} more", names[..MAX_NAMES].join(", ")),
     }
 }

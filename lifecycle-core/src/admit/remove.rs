@@ -1,13 +1,13 @@
 //! Admission of delete, abort and force delete requests (rules 3.4 and 3.7).
 
-use super::{AdmissionContext, Answer, refuse, some_of, state_name, terminating};
+use super::{AdmissionContext, AdmissionResult, join_truncated, refuse, state_name, terminating};
 use crate::fleet::clock;
 use crate::model::{DisplayNames, counted};
 use crate::prelude::*;
 use crate::{Code, FORCE_DELETE_AFTER_MS, Finding, ForceDelete, Refusal, Role, State, clock_text};
 
 impl AdmissionContext<'_> {
-    pub(super) fn delete(&self, id: &str) -> Answer {
+    pub(super) fn delete(&self, id: &str) -> AdmissionResult {
         let cluster = self.cluster(id)?;
         match self.state(cluster) {
             State::Pending | State::Provisioning => {
@@ -25,7 +25,7 @@ impl AdmissionContext<'_> {
         }
     }
 
-    pub(super) fn abort(&self, id: &str) -> Answer {
+    pub(super) fn abort(&self, id: &str) -> AdmissionResult {
         let cluster = self.cluster(id)?;
         match self.state(cluster) {
             State::Pending | State::Provisioning => {
@@ -42,7 +42,7 @@ impl AdmissionContext<'_> {
         }
     }
 
-    pub(super) fn force_delete(&self, id: &str, role: Role, reason: &str) -> Answer {
+    pub(super) fn force_delete(&self, id: &str, role: Role, reason: &str) -> AdmissionResult {
         let cluster = self.cluster(id)?;
         if !matches!(role, Role::TenantAdmin | Role::ProjectAdmin) {
             let message = "a force delete requires the tenant admin or project admin role";
@@ -107,7 +107,7 @@ pub(super) fn orphans(names: DisplayNames<'_>, id: &str, left: Vec<String>) -> F
             let names: Vec<String> = names.map(str::to_owned).collect();
             format!(
                 "deleting \"{id}\" leaves {machines} allocated in MAAS: {}",
-                some_of(&names)
+                join_truncated(&names)
             )
         }
     };

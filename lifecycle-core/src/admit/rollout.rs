@@ -26,7 +26,7 @@ impl AdmissionContext<'_> {
             let Some(now) = cluster.pool(&pool.id) else {
                 continue;
             };
-            let outdated = pick(&now.nodes, |node| leaves(node, now, pool));
+            let outdated = pick(&now.nodes, |node| requires_replacement(node, now, pool));
             if outdated.is_empty() || pool.skip_update {
                 continue;
             }
@@ -43,18 +43,21 @@ impl AdmissionContext<'_> {
             if surge > 0 {
                 // A surge that is under way has its machine already.
                 if now.live <= pool.size {
-                    let back = free > 0 || self.comes_back(cluster.id, pool, &outdated).is_ok();
+                    let back = free > 0
+                        || self
+                            .check_machines_reusable(cluster.id, pool, &outdated)
+                            .is_ok();
                     warnings.extend(self.spare(cluster, pool, free, back, supply, &path)?);
                 }
             } else if free == 0 {
-                self.comes_back(cluster.id, pool, &outdated)?;
+                self.check_machines_reusable(cluster.id, pool, &outdated)?;
             }
         }
         Ok(warnings)
     }
 
     /// Fails with `E_CONTRACT_WOULD_LOSE_CAPACITY` if an outdated node's own machine no longer matches the pool.
-    fn comes_back(
+    fn check_machines_reusable(
         &self,
         cluster: &str,
         pool: &PoolSpec,
@@ -77,7 +80,7 @@ impl AdmissionContext<'_> {
             let hint = "add a machine that the pool can use";
             (format!("cannot be redeployed: {reason}"), hint)
         } else {
-            let (has, have, needs, need) = why.misfit(machine, pool);
+            let (has, have, needs, need) = why.actual_and_required(machine, pool);
             args.extend(facts! {"have": have, "need": need});
             let hint = "add a machine that meets the pool's new requirements, or lower them";
             (
@@ -183,7 +186,7 @@ impl AdmissionContext<'_> {
 }
 
 /// Returns whether the new pool spec requires replacing this node.
-fn leaves(node: &NodeView<'_>, now: &Pool<'_>, pool: &PoolSpec) -> bool {
+fn requires_replacement(node: &NodeView<'_>, now: &Pool<'_>, pool: &PoolSpec) -> bool {
     if !node.is_joined() || !node.phase.is_staying() || node.left_alone.is_some() {
         return false;
     }

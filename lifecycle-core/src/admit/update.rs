@@ -1,6 +1,6 @@
 //! Admission of requests to update a cluster.
 
-use super::{AdmissionContext, Answer, refuse, shown, terminating};
+use super::{AdmissionContext, AdmissionResult, refuse, shown, terminating};
 use crate::fleet::etcd::{View, member_node};
 use crate::fleet::node::count;
 use crate::fleet::{Cluster, NodeView, Pool};
@@ -9,7 +9,7 @@ use crate::validate::skew;
 use crate::{ClusterSpec, Code, PoolSpec, Refusal, Repave, State, Version};
 
 impl AdmissionContext<'_> {
-    pub(super) fn update(&self, wanted: &ClusterSpec) -> Answer {
+    pub(super) fn update(&self, wanted: &ClusterSpec) -> AdmissionResult {
         let id = wanted.id.as_str();
         let cluster = self.cluster(id)?;
         let old = cluster.spec;
@@ -21,9 +21,9 @@ impl AdmissionContext<'_> {
         if spec == *old {
             return self.unchanged();
         }
-        kept(old, &spec, state)?;
+        check_immutable_fields(old, &spec, state)?;
         if spec.pcg_id != old.pcg_id {
-            self.gateway_takes(&spec)?;
+            self.check_gateway_accepts(&spec)?;
         }
 
         let mut admission = self.with(id, |place| *place = spec.clone());
@@ -35,11 +35,11 @@ impl AdmissionContext<'_> {
             versions(cluster, old.control_plane.as_ref(), pool)?;
             shrink(cluster, pool)?;
         }
-        self.has_places(&spec, Some(old), &admission.desired, &path, &mut warnings)?;
+        self.check_zones_and_networks(&spec, Some(old), &admission.desired, &path, &mut warnings)?;
         // The capacity of a queued cluster is checked when it leaves the queue.
         if state != State::Pending {
             let mut supply = self.supply(id);
-            supply.take_back(cluster, &spec);
+            supply.add_released_machines(cluster, &spec);
             let mut grown = spec.clone();
             for pool in grown.control_plane.iter_mut().chain(&mut grown.workers) {
                 // Check only the requested growth. Replacing missing nodes needs no admission.
@@ -104,7 +104,11 @@ fn merged(old: &ClusterSpec, wanted: &ClusterSpec) -> ClusterSpec {
 }
 
 /// Rejects changes to fields that are immutable on an existing cluster.
-fn kept(old: &ClusterSpec, spec: &ClusterSpec, state: State) -> Result<(), Refusal> {
+fn check_immutable_fields(
+    old: &ClusterSpec,
+    spec: &ClusterSpec,
+    state: State,
+) -> Result<(), Refusal> {
     let fixed = |field: &str| {
         let message = format!("`{field}` cannot be changed on an existing cluster");
         let (hint, args) = (

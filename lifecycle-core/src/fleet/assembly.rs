@@ -10,7 +10,7 @@ use crate::fleet::etcd::{EtcdTerms, NodeContext, member_node};
 use crate::fleet::evidence::{Known, Source};
 use crate::fleet::index::is_free_status;
 use crate::fleet::lookup::{Ids, in_order};
-use crate::fleet::node::LeftAlone;
+use crate::fleet::node::NodeOverride;
 use crate::fleet::phase::{derive, left_alone};
 use crate::fleet::pool::{mark_revision, target};
 use crate::fleet::{
@@ -320,7 +320,7 @@ impl<'p, 'a> Finder<'p, 'a> {
             joined_ms: n.joined_ms,
             drain_ms: (n.drain.by == DrainBy::Engine)
                 .then(|| n.drain.started_ms.unwrap_or(index.now)),
-            is_called_for: machine.is_some_and(|m| index.is_called_for(m)),
+            is_maintenance_requested: machine.is_some_and(|m| index.is_maintenance_requested(m)),
             is_off: !n.ready.is_true() && self.spec.confirmed_off.contains(&n.id),
             pending: !pending.is_empty(),
             phase: Phase::Gone,
@@ -339,7 +339,7 @@ impl<'p, 'a> Finder<'p, 'a> {
             }
         }
         node.left_alone =
-            left_alone(index, self.spec, &node).or_else(|| self.misplaced(n, machine));
+            left_alone(index, self.spec, &node).or_else(|| self.protect_misplaced_node(n, machine));
         if node.is_absent() {
             node.drain_ms = None;
         }
@@ -380,12 +380,12 @@ impl<'p, 'a> Finder<'p, 'a> {
             None => self.claimed_beside.insert(id),
         };
         if !is_first {
-            self.doubt(DiagnosticCode::MachineOwnedTwice, n, id);
+            self.report_inconsistency(DiagnosticCode::MachineOwnedTwice, n, id);
         }
         is_first.then_some(m)
     }
 
-    fn doubt(&mut self, code: DiagnosticCode, n: &Node, system_id: &str) {
+    fn report_inconsistency(&mut self, code: DiagnosticCode, n: &Node, system_id: &str) {
         let args = facts! {"system_id": system_id, "node": format!("{}/{}", n.cluster, n.id)};
         let doubt = Diagnostic::new(code, args);
         if !self.diagnostics.contains(&doubt) {
@@ -394,25 +394,31 @@ impl<'p, 'a> Finder<'p, 'a> {
     }
 
     /// Protects a Ready node whose machine MAAS does not list, or lists with a different owner.
-    fn misplaced(&mut self, n: &Node, machine: Option<&Machine>) -> Option<LeftAlone<'a>> {
+    fn protect_misplaced_node(
+        &mut self,
+        n: &Node,
+        machine: Option<&Machine>,
+    ) -> Option<NodeOverride<'a>> {
         let reports = n.object && n.ready.is_true() && n.joined_ms.is_some();
         if machine.is_some() || self.is_palette || !reports {
             return None;
         }
-        const fn found(why: &'static str) -> LeftAlone<'static> {
-            LeftAlone::new(why, "find out which machine runs the node", true)
+        const fn unknown_machine_override(why: &'static str) -> NodeOverride<'static> {
+            NodeOverride::new(why, "find out which machine runs the node", true)
         }
         let id = n.system_id.as_deref().unwrap_or("");
         match self.index.machine(id) {
             None => {
                 if !self.index.observed.unread.contains("machines") {
-                    self.doubt(DiagnosticCode::MachineNotListed, n, id);
+                    self.report_inconsistency(DiagnosticCode::MachineNotListed, n, id);
                 }
-                Some(found("on a machine that MAAS does not list"))
+                Some(unknown_machine_override(
+                    "on a machine that MAAS does not list",
+                ))
             }
             Some(m) if is_held(m) => {
-                self.doubt(DiagnosticCode::MachineOwnedTwice, n, id);
-                Some(found(
+                self.report_inconsistency(DiagnosticCode::MachineOwnedTwice, n, id);
+                Some(unknown_machine_override(
                     "on a machine that is allocated to another owner in MAAS",
                 ))
             }

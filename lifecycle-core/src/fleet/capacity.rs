@@ -9,7 +9,7 @@ use crate::fleet::{Cluster, Fleet, Phase, Pool, returning};
 
 /// Returns whether the machine is requested or tagged for maintenance.
 fn is_needed(fleet: &Fleet<'_>, m: &Machine) -> bool {
-    fleet.index.is_called_for(m) || m.tags.contains(&fleet.index.policy.maintenance_tag)
+    fleet.index.is_maintenance_requested(m) || m.tags.contains(&fleet.index.policy.maintenance_tag)
 }
 
 /// Returns why no pool may allocate this machine now, or `None` if it is free.
@@ -75,18 +75,22 @@ pub(crate) fn free_ips(fleet: &Fleet<'_>, subnet: Option<&str>) -> Option<u32> {
 }
 
 /// Returns how many nodes this pool could create now, limited by machines and addresses.
-pub(crate) fn free_fits(
+pub(crate) fn creatable_node_count(
     fleet: &Fleet<'_>,
     memory: &Memory,
     cluster: &Cluster<'_>,
     pool: &Pool<'_>,
 ) -> u32 {
-    let fitting = fitting_any(fleet, memory, core::slice::from_ref(pool));
+    let fitting = count_matching_any_pool(fleet, memory, core::slice::from_ref(pool));
     free_ips(fleet, cluster.subnet(pool.spec)).map_or(fitting, |ips| fitting.min(ips))
 }
 
 /// Counts the free machines that match any of these pools.
-pub(crate) fn fitting_any(fleet: &Fleet<'_>, memory: &Memory, pools: &[Pool<'_>]) -> u32 {
+pub(crate) fn count_matching_any_pool(
+    fleet: &Fleet<'_>,
+    memory: &Memory,
+    pools: &[Pool<'_>],
+) -> u32 {
     let kinds: BTreeSet<usize> = pools.iter().map(|p| p.kind).collect();
     let kinds: Vec<usize> = kinds.into_iter().collect();
     let known = fleet.supply.fitting.borrow().get(&kinds).copied();

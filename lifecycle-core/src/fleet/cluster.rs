@@ -3,7 +3,7 @@ use crate::prelude::*;
 use crate::{ClusterObs, ClusterSpec, Machine, Millis, PoolSpec, Repave};
 
 use crate::fleet::etcd::{EtcdTerms, NodeContext};
-use crate::fleet::evidence::{Doubt, Source};
+use crate::fleet::evidence::{Source, UntrustedSource};
 use crate::fleet::{NodeView, Pool};
 
 /// A cluster, or a gateway treated as a cluster.
@@ -32,7 +32,7 @@ pub(crate) struct Cluster<'a> {
     /// Machines that an earlier cluster of this name orphaned. They are never changed.
     pub(crate) left: Vec<&'a Machine>,
     /// Sources that are unread or too incomplete to trust.
-    pub(crate) doubts: Vec<Doubt>,
+    pub(crate) doubts: Vec<UntrustedSource>,
     /// Whether an operator has confirmed that the missing objects are really gone.
     pub(crate) is_confirmed: bool,
     pub(crate) provisioned_ms: Option<Millis>,
@@ -91,7 +91,7 @@ impl<'a> Cluster<'a> {
     }
 
     /// Returns whether the machine or node list is too incomplete to plan with.
-    pub(crate) fn is_unseen(&self) -> bool {
+    pub(crate) fn is_observation_incomplete(&self) -> bool {
         self.doubts.iter().any(|d| d.source != Source::Etcd)
     }
 

@@ -40,7 +40,7 @@ impl Source {
 
 /// A source that cannot be trusted at present.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Doubt {
+pub(crate) struct UntrustedSource {
     pub(crate) source: Source,
     /// Number of objects that other sources report. `None` if this source was not read.
     pub(crate) known: Option<usize>,
@@ -58,7 +58,7 @@ pub(crate) struct Known {
 
 impl Known {
     /// Returns whether the gap is implausible: the source is empty, or lacks at least two objects and at least half.
-    fn is_doubtful(self) -> bool {
+    fn is_implausible(self) -> bool {
         let many = self.missing >= 2 && self.missing.saturating_mul(2) >= self.all;
         self.missing > 0 && (self.is_empty || many)
     }
@@ -87,7 +87,7 @@ pub(crate) fn doubts(
     index: &WorldIndex<'_>,
     spec: &ClusterSpec,
     known: [(Source, Known); 3],
-) -> (Vec<Doubt>, bool) {
+) -> (Vec<UntrustedSource>, bool) {
     let unread = &index.observed.unread;
     let since = index
         .world
@@ -106,13 +106,13 @@ pub(crate) fn doubts(
                 Source::Etcd => unread.contains(&format!("etcd/{}", spec.id)),
             };
         let (all, missing) = (Some(k.all).filter(|_| !is_unread), k.missing);
-        let is_doubted = is_unread || (k.is_doubtful() && !is_confirmed);
-        is_doubted.then_some(Doubt {
+        let is_doubted = is_unread || (k.is_implausible() && !is_confirmed);
+        is_doubted.then_some(UntrustedSource {
             source,
             known: all,
             missing,
         })
     };
-    let is_confirmed = is_confirmed && known.iter().any(|(_, k)| k.is_doubtful());
+    let is_confirmed = is_confirmed && known.iter().any(|(_, k)| k.is_implausible());
     (known.into_iter().filter_map(doubt).collect(), is_confirmed)
 }

@@ -17,8 +17,9 @@ pub(crate) fn is_healthy(fleet: &Fleet<'_>, g: &Cluster<'_>) -> bool {
 }
 
 /// Returns whether the gateway is healthy, idle and only waiting for a machine, which does not count as busy.
-pub(crate) fn only_waits(fleet: &Fleet<'_>, g: &Cluster<'_>) -> bool {
-    let stands = |node: &NodeView<'_>| node.phase == Phase::Active || node.is_over() || node.stuck;
+pub(crate) fn only_waits_for_machine(fleet: &Fleet<'_>, g: &Cluster<'_>) -> bool {
+    let stands =
+        |node: &NodeView<'_>| node.phase == Phase::Active || node.is_fully_removed() || node.stuck;
     let memory = &fleet.index.memory;
     let free = |p: &Pool<'_>| {
         let mut ready = fleet.index.ready.iter();
@@ -36,7 +37,9 @@ pub(crate) fn only_waits(fleet: &Fleet<'_>, g: &Cluster<'_>) -> bool {
 fn is_blocking(fleet: &Fleet<'_>, g: &Cluster<'_>, state: State, is_going: bool) -> bool {
     match state {
         State::Deleting if is_going && !g.is_palette => !is_healthy(fleet, g),
-        State::Upgrading | State::Resizing if !g.is_palette && only_waits(fleet, g) => false,
+        State::Upgrading | State::Resizing if !g.is_palette && only_waits_for_machine(fleet, g) => {
+            false
+        }
         State::Installing | State::Upgrading | State::Deleting | State::Deleted => true,
         State::Resizing => fleet.index.policy.queue_while_resizing || !is_healthy(fleet, g),
         _ => !is_healthy(fleet, g),
@@ -57,7 +60,7 @@ pub(crate) fn blocker<'s>(
         }
         // Palette manages this gateway, so only the observed state is known.
         None => fleet.index.observed.pcgs.get(id).is_some_and(|observed| {
-            let state = palette::gateway_word(Some(observed), false);
+            let state = palette::convert_gateway_state(Some(observed), false);
             !observed.healthy || state != State::Running
         }),
     };
@@ -66,14 +69,14 @@ pub(crate) fn blocker<'s>(
 
 /// The reason why a gateway blocks its clusters.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Trouble {
+pub(crate) enum BlockingReason {
     /// The gateway is deleted, so its clusters can never start.
     Deleted,
     Unwell,
     Busy,
 }
 
-impl Trouble {
+impl BlockingReason {
     pub(crate) const fn text(self) -> &'static str {
         match self {
             Self::Deleted => "is deleted",
@@ -83,19 +86,19 @@ impl Trouble {
     }
 }
 
-pub(crate) fn trouble(fleet: &Fleet<'_>, states: &States, id: &str) -> Trouble {
+pub(crate) fn trouble(fleet: &Fleet<'_>, states: &States, id: &str) -> BlockingReason {
     let observed = fleet.index.observed.pcgs.get(id);
     let (state, healthy) = match fleet.find(id).filter(|g| g.is_pcg) {
         Some(g) => (states.of(g), is_healthy(fleet, g)),
         None => {
             let healthy = observed.is_some_and(|observed| observed.healthy);
-            (palette::gateway_word(observed, false), healthy)
+            (palette::convert_gateway_state(observed, false), healthy)
         }
     };
     match state {
-        State::Deleted => Trouble::Deleted,
-        State::Running | State::Upgrading | State::Resizing if !healthy => Trouble::Unwell,
-        _ => Trouble::Busy,
+        State::Deleted => BlockingReason::Deleted,
+        State::Running | State::Upgrading | State::Resizing if !healthy => BlockingReason::Unwell,
+        _ => BlockingReason::Busy,
     }
 }
 

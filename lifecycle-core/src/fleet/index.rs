@@ -5,7 +5,7 @@ use crate::{
     Observed, Planner, Policy, Subnet, Verb, World,
 };
 
-use crate::fleet::lookup::{Ids, beginning, in_order};
+use crate::fleet::lookup::{Ids, id_prefix, in_order};
 
 /// Polling interval for waits that have no known end time.
 pub(crate) const POLL_MS: Millis = 30_000;
@@ -36,7 +36,7 @@ pub(crate) fn exclusion<'m>(memory: &'m Memory, m: &'m Machine, now: Millis) -> 
         .or_else(entry)
 }
 
-/// A machine with the [`beginning`] of its ID and its status.
+/// A machine with the [`id_prefix`] of its ID and its status.
 type SortEntry<'a> = (u64, MachineStatus, &'a Machine);
 
 /// The indexed input that every rule can read.
@@ -73,17 +73,17 @@ pub(crate) struct WorldIndex<'a> {
 impl<'a> WorldIndex<'a> {
     pub(crate) fn new(w: &'a World, planner: Planner) -> Self {
         // The status is copied into each entry, because reading the machines themselves in ID order is much slower.
-        let entry = |m: &'a Machine| (beginning(&m.system_id), m.status, m);
+        let entry = |m: &'a Machine| (id_prefix(&m.system_id), m.status, m);
         let mut machines: Vec<SortEntry<'_>> = w.observed.machines.iter().map(entry).collect();
         let by_id = |a: &SortEntry<'_>, b: &SortEntry<'_>| {
             (a.0.cmp(&b.0)).then_with(|| a.2.system_id.cmp(&b.2.system_id))
         };
         // Sort by the numeric ID prefix first. Few entries then need a string comparison.
-        machines.sort_unstable_by_key(|(beginning, ..)| *beginning);
+        machines.sort_unstable_by_key(|(id_prefix, ..)| *id_prefix);
         in_order(&mut machines, by_id);
         machines.dedup_by(|b, a| by_id(a, b).is_eq());
         let machine_ids = machines.iter().map(|(b, _, m)| (*b, m.system_id.as_str()));
-        let machine_ids = Ids::of_beginnings(machine_ids);
+        let machine_ids = Ids::from_prefixes(machine_ids);
         let with_status = |p: &dyn Fn(MachineStatus) -> bool| {
             let matching = machines.iter().filter(|(_, status, _)| p(*status));
             matching.map(|(_, _, m)| *m).collect()
@@ -165,7 +165,7 @@ impl<'a> WorldIndex<'a> {
     }
 
     /// Returns whether a requested maintenance covers the machine.
-    pub(crate) fn is_called_for(&self, m: &Machine) -> bool {
+    pub(crate) fn is_maintenance_requested(&self, m: &Machine) -> bool {
         self.world.desired.maintenance.iter().any(|set| set.has(m))
     }
 

@@ -19,7 +19,7 @@ pub(crate) fn in_order<T: Serialize>(list: &mut [T], by: impl Fn(&T, &T) -> Orde
 }
 
 /// Returns the first eight bytes of an ID as an integer with the same ordering.
-pub(crate) fn beginning(id: &str) -> u64 {
+pub(crate) fn id_prefix(id: &str) -> u64 {
     let mut head = [0; 8];
     let n = id.len().min(head.len());
     head[..n].copy_from_slice(&id.as_bytes()[..n]);
@@ -28,51 +28,51 @@ pub(crate) fn beginning(id: &str) -> u64 {
 
 /// A sorted index of unique IDs. MAAS system IDs fit in the eight-byte prefix, so their lookup compares only integers.
 pub(crate) struct Ids<'a> {
-    beginnings: Vec<u64>,
+    id_prefixes: Vec<u64>,
     ids: Vec<&'a str>,
 }
 
 impl<'a> Ids<'a> {
     pub(crate) fn new(ascending: impl Iterator<Item = &'a str>) -> Self {
-        Self::of_beginnings(ascending.map(|id| (beginning(id), id)))
+        Self::from_prefixes(ascending.map(|id| (id_prefix(id), id)))
     }
 
-    /// Builds the index from IDs whose [`beginning`] is already computed.
-    pub(crate) fn of_beginnings(ascending: impl Iterator<Item = (u64, &'a str)>) -> Self {
-        let (beginnings, ids) = ascending.unzip();
-        Self { beginnings, ids }
+    /// Builds the index from IDs whose [`id_prefix`] is already computed.
+    pub(crate) fn from_prefixes(ascending: impl Iterator<Item = (u64, &'a str)>) -> Self {
+        let (id_prefixes, ids) = ascending.unzip();
+        Self { id_prefixes, ids }
     }
 
     /// Returns the index of `id`.
     pub(crate) fn find(&self, id: &str) -> Option<usize> {
-        let key = beginning(id);
-        let from = self.beginnings.partition_point(|k| *k < key);
+        let key = id_prefix(id);
+        let from = self.id_prefixes.partition_point(|k| *k < key);
         if self.is_at(from, key, id) {
             return Some(from);
         }
-        let len = self.beginnings[from..].partition_point(|k| *k == key);
+        let len = self.id_prefixes[from..].partition_point(|k| *k == key);
         let alike = &self.ids[from..from + len];
         Some(from + alike.binary_search(&id).ok()?)
     }
 
     /// Like `find`, but tries index `at` first.
     pub(crate) fn find_near(&self, at: usize, id: &str) -> Option<usize> {
-        if self.is_at(at, beginning(id), id) {
+        if self.is_at(at, id_prefix(id), id) {
             Some(at)
         } else {
             self.find(id)
         }
     }
 
-    fn is_at(&self, at: usize, beginning: u64, id: &str) -> bool {
-        let (Some(b), Some(known)) = (self.beginnings.get(at), self.ids.get(at)) else {
+    fn is_at(&self, at: usize, id_prefix: u64, id: &str) -> bool {
+        let (Some(b), Some(known)) = (self.id_prefixes.get(at), self.ids.get(at)) else {
             return false;
         };
-        *b == beginning && known.len() == id.len() && (id.len() <= 8 || *known == id)
+        *b == id_prefix && known.len() == id.len() && (id.len() <= 8 || *known == id)
     }
 
     /// Groups the items by ID, preserving their order. Also returns the items that match no ID.
-    pub(crate) fn share_out<'t, T>(
+    pub(crate) fn group_by_id<'t, T>(
         &self,
         list: &[&'t T],
         of: impl Fn(&T) -> &str,

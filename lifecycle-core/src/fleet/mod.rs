@@ -41,7 +41,7 @@ use crate::{
 
 use crate::fleet::assembly::{Parts, is_held};
 use crate::fleet::index::duplicate_machines;
-use crate::fleet::lookup::{Ids, beginning, in_order};
+use crate::fleet::lookup::{Ids, id_prefix, in_order};
 use crate::fleet::supply::Supply;
 
 /// Specs that the engine synthesizes: gateways as clusters, and size-0 pools for nodes whose pool was removed.
@@ -142,17 +142,17 @@ impl<'a> Fleet<'a> {
         let specs = specs(world, synthetic, &mut diagnostics);
         let ids = Ids::new(specs.iter().map(|(c, _)| c.id.as_str()));
         let observed: Vec<&Node> = world.observed.nodes.iter().collect();
-        let (mut nodes, _) = ids.share_out(&observed, |n| &n.cluster);
+        let (mut nodes, _) = ids.group_by_id(&observed, |n| &n.cluster);
         let owned = snapshot
             .in_input_order
             .iter()
             .copied()
             .filter(|m| m.owner.is_some());
         let owned: Vec<&Machine> = owned.collect();
-        let (mut machines, mut strangers) = ids.share_out(&owned, owner);
+        let (mut machines, mut strangers) = ids.group_by_id(&owned, owner);
         for own in &mut machines {
             if !own.is_sorted_by_key(|m| &m.system_id) {
-                own.sort_by_cached_key(|m| (beginning(&m.system_id), &m.system_id));
+                own.sort_by_cached_key(|m| (id_prefix(&m.system_id), &m.system_id));
             }
         }
         let mut pending: BTreeMap<&str, Vec<&crate::PendingAction>> = BTreeMap::new();
@@ -174,7 +174,7 @@ impl<'a> Fleet<'a> {
                 .clusters
                 .get(id)
                 .unwrap_or(&synthetic.nothing);
-            let is_new = is_of_another(record, spec);
+            let is_new = belongs_to_earlier_cluster(record, spec);
             let mut own = core::mem::take(&mut nodes[number]);
             let mut machines = core::mem::take(&mut machines[number]);
             let mut left = Vec::new();
@@ -184,7 +184,7 @@ impl<'a> Fleet<'a> {
                 let mine = machines.extract_if(.., |m| was_left(&m.system_id));
                 left = mine.filter(|m| is_held(m)).collect();
             }
-            one_of_each(&mut own, id, &mut diagnostics);
+            sort_and_deduplicate(&mut own, id, &mut diagnostics);
             let parts = Parts {
                 index: &snapshot,
                 omitted,
@@ -260,29 +260,31 @@ fn specs<'a>(
             });
         }
     }
-    specs.dedup_by(|b, a| a.0.id == b.0.id && say_twice("cluster", b.0.id.clone(), diagnostics));
+    specs.dedup_by(|b, a| {
+        a.0.id == b.0.id && report_duplicate("cluster", b.0.id.clone(), diagnostics)
+    });
     specs
 }
 
 /// Sorts nodes by ID. Among duplicates, keeps the oldest.
-fn one_of_each(nodes: &mut Vec<&Node>, cluster: &str, diagnostics: &mut Vec<Diagnostic>) {
+fn sort_and_deduplicate(nodes: &mut Vec<&Node>, cluster: &str, diagnostics: &mut Vec<Diagnostic>) {
     if !nodes.is_sorted_by(|a, b| a.id < b.id) {
         in_order(nodes, |a, b| {
             (&a.id, a.created_ms).cmp(&(&b.id, b.created_ms))
         });
         let name = |n: &Node| format!("{cluster}/{}", n.id);
-        nodes.dedup_by(|b, a| a.id == b.id && say_twice("node", name(b), diagnostics));
+        nodes.dedup_by(|b, a| a.id == b.id && report_duplicate("node", name(b), diagnostics));
     }
 }
 
-fn say_twice(kind: &str, id: String, diagnostics: &mut Vec<Diagnostic>) -> bool {
+fn report_duplicate(kind: &str, id: String, diagnostics: &mut Vec<Diagnostic>) -> bool {
     let args = facts! {"kind": kind, "id": id};
     diagnostics.push(Diagnostic::new(DiagnosticCode::DuplicateId, args));
     true
 }
 
 /// Returns whether the record belongs to an earlier, deleted cluster of this name.
-fn is_of_another(record: &ClusterObs, spec: &ClusterSpec) -> bool {
+fn belongs_to_earlier_cluster(record: &ClusterObs, spec: &ClusterSpec) -> bool {
     let moments = [
         record.requested_ms,
         record.provisioned_ms,

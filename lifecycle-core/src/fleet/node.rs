@@ -83,7 +83,7 @@ impl Phase {
 
 /// An override that stops the engine from changing a node.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct LeftAlone<'a> {
+pub(crate) struct NodeOverride<'a> {
     /// Description of the override, such as `cordoned`.
     pub(crate) why: &'a str,
     /// The operator action that ends the override.
@@ -92,7 +92,7 @@ pub(crate) struct LeftAlone<'a> {
     pub(crate) serves: bool,
 }
 
-impl<'a> LeftAlone<'a> {
+impl<'a> NodeOverride<'a> {
     pub(crate) const fn new(why: &'a str, back: &'static str, serves: bool) -> Self {
         Self { why, back, serves }
     }
@@ -117,9 +117,9 @@ pub(crate) struct NodeView<'a> {
     pub(crate) unhealthy: bool,
     pub(crate) settled: bool,
     /// An override by an operator or the caller. No rule changes such a node.
-    pub(crate) left_alone: Option<LeftAlone<'a>>,
+    pub(crate) left_alone: Option<NodeOverride<'a>>,
     /// Whether a requested maintenance covers the node's machine.
-    pub(crate) is_called_for: bool,
+    pub(crate) is_maintenance_requested: bool,
     /// Whether an operator has confirmed that the node is powered off.
     pub(crate) is_off: bool,
     /// Whether the node has the pool's target revision.
@@ -202,7 +202,7 @@ impl<'a> NodeView<'a> {
     }
 
     /// Returns whether the node has neither a Node object nor a machine, so nothing is left to do.
-    pub(crate) fn is_over(&self) -> bool {
+    pub(crate) fn is_fully_removed(&self) -> bool {
         self.phase == Phase::Gone && self.observed.is_some_and(|n| !n.object)
     }
 
@@ -217,17 +217,17 @@ impl<'a> NodeView<'a> {
     }
 
     /// Returns whether the power state of the node's machine is known. If it is not, the engine waits longer.
-    pub(crate) fn answers(&self) -> bool {
+    pub(crate) fn is_power_state_known(&self) -> bool {
         self.is_off || (self.machine).is_none_or(|m| matches!(m.power, Power::On | Power::Off))
     }
 
     /// Returns when an unhealthy node's grace period ends, or `None` if the caller manages its health.
-    pub(crate) fn patience_ends(&self, index: &WorldIndex<'_>) -> Option<Millis> {
+    pub(crate) fn grace_period_end_ms(&self, index: &WorldIndex<'_>) -> Option<Millis> {
         if self.unready().is_some() {
             return None;
         }
         let policy = &index.policy;
-        let in_place_of_a_step = if self.answers() {
+        let in_place_of_a_step = if self.is_power_state_known() {
             0
         } else {
             policy.timings.power.p90_s
@@ -245,7 +245,7 @@ impl<'a> NodeView<'a> {
 
 /// Returns whether a control-plane node may still become an etcd member. This includes failed nodes whose machines are
 /// not released yet.
-pub(crate) fn may_found(node: &NodeView<'_>) -> bool {
+pub(crate) fn may_become_etcd_member(node: &NodeView<'_>) -> bool {
     let at_work =
         |m: &Machine| matches!(m.status, MachineStatus::Deploying | MachineStatus::Deployed);
     node.phase.is_live()

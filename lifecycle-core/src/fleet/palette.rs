@@ -81,7 +81,7 @@ fn last_known(cluster: &Cluster<'_>) -> State {
 }
 
 /// Converts Palette's gateway state.
-pub(crate) fn gateway_word(obs: Option<&PcgObs>, is_asked_to_go: bool) -> State {
+pub(crate) fn convert_gateway_state(obs: Option<&PcgObs>, is_asked_to_go: bool) -> State {
     let word = obs
         .and_then(|o| o.state.as_deref())
         .unwrap_or("")

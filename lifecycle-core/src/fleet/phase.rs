@@ -6,7 +6,7 @@ use crate::{
 };
 
 use crate::fleet::etcd::NodeContext;
-use crate::fleet::node::LeftAlone;
+use crate::fleet::node::NodeOverride;
 use crate::fleet::remediation;
 use crate::fleet::{NodeView, Phase, WorldIndex};
 
@@ -51,7 +51,7 @@ pub(crate) fn derive(snapshot: &WorldIndex<'_>, c: &NodeContext<'_>, view: &mut 
     }
     let suspect = view.suspect_ms.is_some();
     let step_runs = suspect && remediation::step_runs(snapshot, mem);
-    view.unhealthy = view.patience_ends(snapshot).is_some_and(|t| now >= t)
+    view.unhealthy = view.grace_period_end_ms(snapshot).is_some_and(|t| now >= t)
         && !step_runs
         && !view.is_absent()
         && remediation::next_step(snapshot, c, view, mem).is_none();
@@ -95,8 +95,8 @@ fn phase(
     }
     if let Some(started) = node.drain_ms {
         let for_ms = index.now.saturating_sub(started);
-        let is_kept =
-            !node.answers() && node.drain().is_some_and(|d| d.state == DrainState::Blocked);
+        let is_kept = !node.is_power_state_known()
+            && node.drain().is_some_and(|d| d.state == DrainState::Blocked);
         let cut_off =
             node.unhealthy && !is_kept && for_ms >= ms_of(drain_s(index, cluster.pool, node));
         return if cut_off || is_drained(index, cluster.pool, node) {
@@ -119,7 +119,7 @@ fn is_drained(index: &WorldIndex<'_>, pool: &PoolSpec, node: &NodeView<'_>) -> b
 /// Returns the drain deadline in seconds. It is short for an unhealthy node with a known power state, whose pods are
 /// already down.
 pub(crate) fn drain_s(index: &WorldIndex<'_>, pool: &PoolSpec, node: &NodeView<'_>) -> u32 {
-    if node.unhealthy && node.answers() {
+    if node.unhealthy && node.is_power_state_known() {
         index.policy.bad_drain_s
     } else {
         pool.drain_deadline_s
@@ -132,17 +132,17 @@ pub(crate) fn left_alone<'a>(
     index: &WorldIndex<'_>,
     cluster: &ClusterSpec,
     view: &NodeView<'a>,
-) -> Option<LeftAlone<'a>> {
-    const fn unavailable(why: &'static str, back: &'static str) -> LeftAlone<'static> {
-        LeftAlone::new(why, back, false)
+) -> Option<NodeOverride<'a>> {
+    const fn unavailable(why: &'static str, back: &'static str) -> NodeOverride<'static> {
+        NodeOverride::new(why, back, false)
     }
     let (node, machine) = (view.observed?, view.machine);
     if node.maintenance == Maintenance::Locked || machine.is_some_and(|m| m.locked) {
-        return Some(LeftAlone::new("locked", "unlock the machine", true));
+        return Some(NodeOverride::new("locked", "unlock the machine", true));
     }
     if let Some(why) = &node.must_stay {
         let back = "resolve the reason why the node is being kept";
-        return Some(LeftAlone::new(why, back, true));
+        return Some(NodeOverride::new(why, back, true));
     }
     // Cluster API replaces a node regardless of operator overrides.
     if !view.is_joined() || index.planner != Planner::Engine {
@@ -157,7 +157,7 @@ pub(crate) fn left_alone<'a>(
     } else if node.drain.by == DrainBy::Operator {
         unavailable("drained by an operator", "uncordon the node")
     } else if let Some(why) = &node.out_of_service {
-        LeftAlone::new(why, "wait until the machine is back in service", false)
+        NodeOverride::new(why, "wait until the machine is back in service", false)
     } else if machine.is_some_and(|m| m.status.is_maintenance()) {
         unavailable(
             "in maintenance in MAAS",
@@ -168,7 +168,7 @@ pub(crate) fn left_alone<'a>(
             "tagged for maintenance in MAAS",
             "remove the maintenance tag from the machine",
         )
-    } else if view.is_called_for && is_empty() {
+    } else if view.is_maintenance_requested && is_empty() {
         unavailable("drained for a requested maintenance", "end the maintenance")
     } else if node.cordoned && view.drain_ms.is_none() && !view.pending {
         unavailable("cordoned", "uncordon the node")

@@ -10,10 +10,10 @@ use crate::{
 };
 
 /// Sort key for the removal order. The smallest value goes first.
-pub(crate) type Turn = (bool, u32);
+pub(crate) type RemovalKey = (bool, u32);
 
 /// Extended sort key: the turn, whether the node is healthy, and whether it is up to date.
-pub(crate) type Class = (Turn, bool, bool);
+pub(crate) type Class = (RemovalKey, bool, bool);
 
 /// A pool with its nodes, counts and limits.
 pub(crate) struct Pool<'a> {
@@ -139,8 +139,8 @@ impl<'a> Pool<'a> {
     }
 
     /// Returns whether no node is being created, being removed or unhealthy.
-    pub(crate) fn is_calm(&self) -> bool {
-        let calm = |node: &NodeView<'_>| node.phase == Phase::Active || node.is_over();
+    pub(crate) fn is_stable(&self) -> bool {
+        let calm = |node: &NodeView<'_>| node.phase == Phase::Active || node.is_fully_removed();
         self.nodes.iter().all(calm)
     }
 
@@ -176,7 +176,7 @@ impl<'a> Pool<'a> {
     }
 
     /// Returns the maximum number of live nodes: the size plus `surge`.
-    pub(crate) fn most(&self) -> u32 {
+    pub(crate) fn max_live_nodes(&self) -> u32 {
         self.size.saturating_add(self.surge)
     }
 
@@ -252,7 +252,7 @@ impl<'a> Pool<'a> {
     }
 
     /// Returns the node's failure domain.
-    pub(crate) fn place_of(&self, node: &NodeView<'a>) -> Place<'a> {
+    pub(crate) fn failure_domain_of(&self, node: &NodeView<'a>) -> Place<'a> {
         node.machine
             .map_or((node.zone(), None), |m| self.spec.place(m))
     }
@@ -261,7 +261,7 @@ impl<'a> Pool<'a> {
     pub(crate) fn load(&self) -> BTreeMap<Place<'a>, u32> {
         let mut load = BTreeMap::new();
         for node in self.nodes.iter().filter(|node| node.phase.is_staying()) {
-            let place = self.place_of(node);
+            let place = self.failure_domain_of(node);
             *load.entry((place.0, None)).or_insert(0) += node.weight();
             if place.1.is_some() {
                 *load.entry(place).or_insert(0) += node.weight();
@@ -280,14 +280,14 @@ impl<'a> Pool<'a> {
         &self,
         eligible: impl Fn(&NodeView<'a>) -> bool,
     ) -> Option<&NodeView<'a>> {
-        let victims = self.first_victims(1, &eligible, &|_| Turn::default());
+        let victims = self.first_victims(1, &eligible, &|_| RemovalKey::default());
         victims.first().copied()
     }
 
     /// Returns the removable nodes in order: unhealthy, outdated, fullest zone, not the etcd leader, oldest, then ID.
     /// Nodes with an override are excluded.
     pub(crate) fn victims(&self, eligible: impl Fn(&NodeView<'a>) -> bool) -> Vec<&NodeView<'a>> {
-        self.first_victims(usize::MAX, &eligible, &|_| Turn::default())
+        self.first_victims(usize::MAX, &eligible, &|_| RemovalKey::default())
     }
 
     /// Returns the first `n` removable nodes, sorted by `turn` before the usual order.
@@ -295,7 +295,7 @@ impl<'a> Pool<'a> {
         &self,
         n: usize,
         eligible: &dyn Fn(&NodeView<'a>) -> bool,
-        turn: &dyn Fn(&NodeView<'a>) -> Turn,
+        turn: &dyn Fn(&NodeView<'a>) -> RemovalKey,
     ) -> Vec<&NodeView<'a>> {
         let may_go = |node: &NodeView<'a>| {
             let is_there = node.is_joined() && node.phase.is_staying();
@@ -312,14 +312,14 @@ impl<'a> Pool<'a> {
             (leads, node.created_ms, node.id)
         };
         list.sort_unstable_by(|(a, node), (b, y)| a.cmp(b).then_with(|| age(node).cmp(&age(y))));
-        let mut list = self.fullest_first(list);
+        let mut list = self.sort_by_fullest_domain(list);
         list.truncate(n);
         list
     }
 
     /// Sorts each class so that nodes in the fullest failure domain come first, assuming that the preceding nodes are
     /// already removed.
-    pub(crate) fn fullest_first<'p>(
+    pub(crate) fn sort_by_fullest_domain<'p>(
         &self,
         list: Vec<(Class, &'p NodeView<'a>)>,
     ) -> Vec<&'p NodeView<'a>> {
@@ -330,7 +330,7 @@ impl<'a> Pool<'a> {
             *n
         };
         let list = list.into_iter().map(|(class, node)| {
-            let place = self.place_of(node);
+            let place = self.failure_domain_of(node);
             let finer = place.1.map(|_| left(place));
             let fullness = (left((place.0, None)), finer);
             ((class, core::cmp::Reverse(fullness)), node)

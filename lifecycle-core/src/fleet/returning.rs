@@ -63,11 +63,11 @@ pub(crate) fn next_try(index: &WorldIndex<'_>, m: &Machine) -> Millis {
         .and_then(|k| Some((k.tried_ms?, k.tries)));
     match tried {
         None => since(index, m).saturating_add(60_000),
-        Some((at, tries)) => after_tries(at, tries),
+        Some((at, tries)) => retry_time_ms(at, tries),
     }
 }
 
 /// Returns `at` plus a back-off that starts at 1 minute and doubles with each try, up to 60 minutes.
-pub(crate) fn after_tries(at: Millis, tries: u32) -> Millis {
+pub(crate) fn retry_time_ms(at: Millis, tries: u32) -> Millis {
     at.saturating_add(ms_of(60 * (1_u32 << tries.min(6)).min(60)))
 }

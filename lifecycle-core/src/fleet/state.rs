@@ -46,7 +46,7 @@ pub(crate) fn state(fleet: &Fleet<'_>, cluster: &Cluster<'_>) -> State {
     if cluster.is_palette {
         return if cluster.is_pcg {
             let index = fleet.index.observed.pcgs.get(cluster.id);
-            palette::gateway_word(index, cluster.spec.delete_requested_ms.is_some())
+            palette::convert_gateway_state(index, cluster.spec.delete_requested_ms.is_some())
         } else {
             palette::cluster_state(cluster)
         };

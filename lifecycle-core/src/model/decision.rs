@@ -96,8 +96,8 @@ pub struct FleetStatus {
 /// Formats the status as two aligned tables: one for clusters and gateways, and one for their pools.
 impl fmt::Display for FleetStatus {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let mut fleet = Table::headed(&["", "state", "progress", "estimated end"]);
-        let mut pools = Table::headed(&[
+        let mut fleet = Table::with_header(&["", "state", "progress", "estimated end"]);
+        let mut pools = Table::with_header(&[
             "",
             "size",
             "live",
@@ -127,7 +127,7 @@ impl fmt::Display for FleetStatus {
             }
         }
         for table in [fleet, pools] {
-            if !table.is_bare() {
+            if !table.has_only_header() {
                 write!(f, "\n{table}")?;
             }
         }

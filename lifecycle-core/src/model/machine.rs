@@ -96,7 +96,7 @@ impl Machine {
     }
 
     /// Creates a hypothetical machine that exactly meets the pool's constraints.
-    pub(crate) fn just_fits(pool: &PoolSpec, zone: Option<&str>) -> Self {
+    pub(crate) fn minimal_match(pool: &PoolSpec, zone: Option<&str>) -> Self {
         let zone = zone.or(pool.azs.first().map(String::as_str));
         let zone = zone.unwrap_or("default");
         let mut m = Self::ready("", zone, pool.min_cpu, pool.min_mem_mib, pool.min_disk_gb);
@@ -112,8 +112,8 @@ impl Machine {
     /// Returns whether the machine meets all of the pool's constraints. Does not check whether the machine is free.
     #[must_use]
     pub fn fits(&self, pool: &PoolSpec) -> bool {
-        let mut all = Constraint::OF_MACHINES.iter();
-        !all.any(|why| why.is_missed(self, pool))
+        let mut all = Constraint::POOL_CONSTRAINTS.iter();
+        !all.any(|why| why.is_violated_by(self, pool))
     }
 
     /// Describes the first of the pool's constraints that the machine does not meet.
@@ -123,14 +123,14 @@ impl Machine {
         let mut unmet = self
             .misses(pool)
             .filter(|it| !matches!(it, Constraint::Excluded | Constraint::Reservation));
-        let (has, _, needs, _) = unmet.next()?.misfit(self, pool);
+        let (has, _, needs, _) = unmet.next()?.actual_and_required(self, pool);
         Some(format!("has {has}, but the pool requires {needs}"))
     }
 
     /// Iterates over the pool's constraints that the machine does not meet.
     pub(crate) fn misses<'m>(&'m self, pool: &'m PoolSpec) -> impl Iterator<Item = Constraint> {
-        let all = Constraint::OF_MACHINES.into_iter();
-        all.filter(|why| why.is_missed(self, pool))
+        let all = Constraint::POOL_CONSTRAINTS.into_iter();
+        all.filter(|why| why.is_violated_by(self, pool))
     }
 
     /// Returns the caller's reason why the pool cannot use this machine, if no other constraint rules it out.
@@ -201,7 +201,7 @@ impl Constraint {
     }
 
     /// The constraints that depend on the pool, in the order in which they are checked.
-    const OF_MACHINES: [Self; 9] = [
+    const POOL_CONSTRAINTS: [Self; 9] = [
         Self::Reservation,
         Self::ResourcePool,
         Self::Zone,
@@ -215,7 +215,7 @@ impl Constraint {
 
     // Called for every free machine and every kind of pool. Inlining turns `fits` into a plain series of comparisons.
     #[inline(always)]
-    fn is_missed(self, m: &Machine, pool: &PoolSpec) -> bool {
+    fn is_violated_by(self, m: &Machine, pool: &PoolSpec) -> bool {
         match self {
             Self::ResourcePool => {
                 !pool.resource_pool.is_empty() && m.resource_pool != pool.resource_pool
@@ -236,7 +236,7 @@ impl Constraint {
 
     /// Returns the machine's value and the pool's required value for this constraint, each as text and as JSON.
     /// `Excluded` has no such values: use [`Machine::unusable_reason`] first.
-    pub(crate) fn misfit(
+    pub(crate) fn actual_and_required(
         self,
         machine: &Machine,
         pool: &PoolSpec,

@@ -73,7 +73,7 @@ pub use policy::{EraseRate, Limits, Policy, StepTime, Timings};
 pub use request::Request;
 pub(crate) use shortage::{SHORTAGE_HINT, excluded_by, shortage_message};
 pub(crate) use text::{counted, json_name};
-pub(crate) use time::seconds_up;
+pub(crate) use time::seconds_rounded_up;
 pub use time::{FORCE_DELETE_AFTER_MS, Millis, clock_text, duration_text, moment_text, ms_of};
 pub use values::{Pct, Tri, ValueError, Version};
 pub use world::World;

@@ -137,17 +137,17 @@ pub struct NetworkPlan {
 /// Formats the plan as a table by cluster and a table by subnet, followed by one line per finding.
 impl fmt::Display for NetworkPlan {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let mut owners = Table::headed(&["cluster", "steady", "peak"]);
+        let mut owners = Table::with_header(&["cluster", "steady", "peak"]);
         for (id, need) in &self.owners {
             owners.row([id.clone(), need.steady.to_string(), need.peak.to_string()]);
         }
-        let mut subnets = Table::headed(&["subnet", "steady", "peak", "headroom"]);
+        let mut subnets = Table::with_header(&["subnet", "steady", "peak", "headroom"]);
         for (id, of) in &self.subnets {
             let figures = [of.steady.into(), of.peak.into(), i64::from(of.headroom)];
             subnets.row(core::iter::once(id.clone()).chain(figures.map(|n| n.to_string())));
         }
         write!(f, "{owners}")?;
-        if !subnets.is_bare() {
+        if !subnets.has_only_header() {
             write!(f, "\n{subnets}")?;
         }
         if !self.findings.is_empty() {

@@ -21,7 +21,7 @@ const DURATIONS: [&str; 5] = [
 pub(super) struct Table(Vec<Vec<String>>);
 
 impl Table {
-    pub(super) fn headed(names: &[&str]) -> Self {
+    pub(super) fn with_header(names: &[&str]) -> Self {
         let mut table = Self::default();
         table.row(names.iter().copied());
         table
@@ -36,7 +36,7 @@ impl Table {
     }
 
     /// Returns whether the table has no rows below its header.
-    pub(super) fn is_bare(&self) -> bool {
+    pub(super) fn has_only_header(&self) -> bool {
         self.0.len() < 2
     }
 }
@@ -109,11 +109,11 @@ pub(super) fn parts(value: &impl serde::Serialize, said: &[&str]) -> Args {
         return Args::new();
     };
     map.into_iter()
-        .filter(|(name, value)| !said.contains(&name.as_str()) && !is_nothing(value))
+        .filter(|(name, value)| !said.contains(&name.as_str()) && !is_empty_value(value))
         .collect()
 }
 
-fn is_nothing(value: &Value) -> bool {
+fn is_empty_value(value: &Value) -> bool {
     match value {
         Value::Bool(is) => !is,
         Value::String(text) => text == "none",

@@ -14,7 +14,7 @@ pub const fn ms_of(seconds: u32) -> Millis {
 }
 
 /// Converts milliseconds to seconds, rounding up so that a value over a limit never prints as equal to it.
-pub(crate) const fn seconds_up(ms: Millis) -> i64 {
+pub(crate) const fn seconds_rounded_up(ms: Millis) -> i64 {
     ms.saturating_add(999) / 1000
 }
 

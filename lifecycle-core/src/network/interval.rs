@@ -90,7 +90,7 @@ impl<T> Index<T> {
     }
 
     /// Finds the overlapping interval that ends last, and returns the overlap with its item.
-    pub(super) fn meeting(&self, wanted: Interval) -> Option<(Interval, &T)> {
+    pub(super) fn find_overlap(&self, wanted: Interval) -> Option<(Interval, &T)> {
         let behind = self
             .sorted
             .partition_point(|(i, _)| (i.v6, i.first) <= (wanted.v6, wanted.last));

@@ -40,20 +40,22 @@ pub(crate) fn range_findings(
     let owners = Owner::all(desired);
     let mut findings = Vec::new();
     for owner in &owners {
-        owner.form(&mut findings);
+        owner.check_host_bits(&mut findings);
         owner.against_reserved(&reserved, &mut findings);
         owner.within(&mut findings);
         owner.against_subnets(&by_id, &every_subnet, &mut findings);
         owner.capacity(policy, &mut findings);
     }
-    endpoints_across(&owners, &mut findings);
-    pods_across(&owners, &mut findings);
+    report_shared_vips(&owners, &mut findings);
+    report_pod_cidr_overlaps(&owners, &mut findings);
     findings
 }
 
 impl Owner<'_> {
     /// Iterates over the pod and service CIDRs that are set, each with its field name and display name.
-    fn given(&self) -> impl Iterator<Item = (&'static str, &'static str, IpNet)> + use<'_> {
+    fn configured_cidrs(
+        &self,
+    ) -> impl Iterator<Item = (&'static str, &'static str, IpNet)> + use<'_> {
         let (pods, services) = (self.network.pod_cidr, self.network.service_cidr);
         let pods = pods.map(|net| ("pod_cidr", "pod CIDR", net));
         let services = services.map(|net| ("service_cidr", "service CIDR", net));
@@ -69,8 +71,11 @@ impl Owner<'_> {
         Some(Finding::full(Code::CidrOverlap, path, message, hint, args))
     }
 
-    fn form(&self, findings: &mut Vec<Finding>) {
-        for (field, what, net) in self.given().filter(|(.., net)| *net != net.trunc()) {
+    fn check_host_bits(&self, findings: &mut Vec<Finding>) {
+        for (field, what, net) in self
+            .configured_cidrs()
+            .filter(|(.., net)| *net != net.trunc())
+        {
             let (message, right) = (format!("{what} {net} has host bits set"), net.trunc());
             let args = facts! {"cidr": net.to_string(), "canonical": right.to_string()};
             let hint = format!("use {right}");
@@ -79,8 +84,8 @@ impl Owner<'_> {
     }
 
     fn against_reserved(&self, reserved: &Index<(&str, &str)>, findings: &mut Vec<Finding>) {
-        for (field, what, net) in self.given() {
-            if let Some((range, (other, purpose))) = reserved.meeting(net.into()) {
+        for (field, what, net) in self.configured_cidrs() {
+            if let Some((range, (other, purpose))) = reserved.find_overlap(net.into()) {
                 let message =
                     format!("{what} {net} overlaps {other}, which is reserved for {purpose}");
                 let hint = format!("choose a range outside {other}");
@@ -95,7 +100,10 @@ impl Owner<'_> {
             findings.extend(self.overlap("pod_cidr", "pod CIDR", pods, "service CIDR", services));
         }
         let Some(vip) = self.network.vip else { return };
-        for (_, what, net) in self.given().filter(|(.., net)| net.contains(&vip)) {
+        for (_, what, net) in self
+            .configured_cidrs()
+            .filter(|(.., net)| net.contains(&vip))
+        {
             let message = format!("virtual IP {vip} is inside the {what} {net}");
             let hint = "use an unused IP address in the machine subnet";
             let args = facts! {"vip": vip.to_string(), "cidr": net.to_string()};
@@ -114,10 +122,10 @@ impl Owner<'_> {
         let named: BTreeSet<&str> = named.collect();
         let own = named.iter().filter_map(|id| by_id.get(id).copied());
         let own: Vec<&Subnet> = own.collect();
-        for (field, what, net) in self.given() {
+        for (field, what, net) in self.configured_cidrs() {
             if named.is_empty() {
                 // The machines may come from any subnet.
-                if let Some((_, subnet)) = every.meeting(net.into()) {
+                if let Some((_, subnet)) = every.find_overlap(net.into()) {
                     findings.extend(self.overlap(field, what, net, "machine subnet", subnet.cidr));
                 }
             } else {
@@ -142,7 +150,7 @@ impl Owner<'_> {
             None => own.iter().copied().find(|s| meets(s.cidr)),
             // An overlap with the cluster's own subnets is already reported as an error.
             Some(pods) => {
-                let met = every.meeting(pods.into()).filter(|_| meets(pods));
+                let met = every.find_overlap(pods.into()).filter(|_| meets(pods));
                 let met = met.map(|(_, subnet)| *subnet);
                 met.filter(|subnet| !own.is_empty() && own.iter().all(|o| o.id != subnet.id))
             }
@@ -245,9 +253,9 @@ fn overlapping(a: IpNet, b: &impl ToString, range: Interval) -> Args {
 
 /// Converts to a JSON number, or to a string if the value is too large for one.
 fn number(n: u128) -> serde_json::Value {
-    const MOST: u64 = (1 << 53) - 1;
+    const MAX_SAFE_INTEGER: u64 = (1 << 53) - 1;
     match u64::try_from(n) {
-        Ok(n @ 0..=MOST) => n.into(),
+        Ok(n @ 0..=MAX_SAFE_INTEGER) => n.into(),
         _ => n.to_string().into(),
     }
 }
@@ -277,7 +285,7 @@ fn reserved_address_name(address: IpAddr, subnet: &Subnet) -> Option<&'static st
 }
 
 /// Reports clusters and gateways that share a virtual IP.
-fn endpoints_across(owners: &[Owner<'_>], findings: &mut Vec<Finding>) {
+fn report_shared_vips(owners: &[Owner<'_>], findings: &mut Vec<Finding>) {
     let mut by_vip: BTreeMap<IpAddr, Vec<&Owner<'_>>> = BTreeMap::new();
     for owner in owners {
         if let Some(vip) = owner.network.vip {
@@ -302,7 +310,7 @@ fn endpoints_across(owners: &[Owner<'_>], findings: &mut Vec<Finding>) {
 type Pods = (Interval, usize, IpNet);
 
 /// Reports overlapping pod CIDRs of different clusters, in one pass over the sorted ranges.
-fn pods_across(owners: &[Owner<'_>], findings: &mut Vec<Finding>) {
+fn report_pod_cidr_overlaps(owners: &[Owner<'_>], findings: &mut Vec<Finding>) {
     let pods = owners.iter().map(|owner| owner.network.pod_cidr);
     let pods = pods.enumerate().filter_map(|(at, net)| Some((at, net?)));
     let mut sorted: Vec<Pods> = pods.map(|(at, net)| (net.into(), at, net)).collect();

@@ -66,7 +66,7 @@ impl<'a> Owner<'a> {
 ///
 /// This is its surge, plus the leases of releasing machines if the policy says that they keep them. A pool that waits
 /// for releases before it surges again needs only the larger of the two.
-fn extra_of(pool: &PoolSpec, policy: &Policy) -> u32 {
+fn extra_addresses_for_pool(pool: &PoolSpec, policy: &Policy) -> u32 {
     if pool.size == 0 {
         return 0;
     }
@@ -83,7 +83,7 @@ fn extra_of(pool: &PoolSpec, policy: &Policy) -> u32 {
 fn extra(pools: &[&PoolSpec], policy: &Policy) -> u32 {
     let of = |role: PoolRole| {
         let pools = pools.iter().filter(move |pool| pool.role == role);
-        pools.map(|pool| extra_of(pool, policy))
+        pools.map(|pool| extra_addresses_for_pool(pool, policy))
     };
     let mut workers: Vec<u32> = of(PoolRole::Worker).collect();
     workers.sort_unstable_by(|a, b| b.cmp(a));

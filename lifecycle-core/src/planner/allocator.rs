@@ -13,7 +13,7 @@ use crate::planner::{Context, Demand, Draft, Rule, actions};
 
 /// Which machines a lookup skips.
 #[derive(Clone, Copy)]
-enum Except {
+enum SkipFilter {
     /// Machines allocated in this decision.
     Taken,
     /// Also machines reserved for a cluster.
@@ -23,7 +23,7 @@ enum Except {
 }
 
 /// The machines in one failure domain that match one kind of pool, best first. `passed` counts the leading entries that
-/// each [`Except`] skips.
+/// each [`SkipFilter`] skips.
 struct Fitting {
     list: Vec<usize>,
     passed: [usize; 3],
@@ -65,7 +65,7 @@ struct Claims {
 }
 
 /// The shortage that prevents reserving everything that a cluster needs.
-pub(crate) struct Lack {
+pub(crate) struct ReservationShortage {
     pub(crate) short: Short,
     /// Index of the first pool that could not be served.
     pub(crate) pool: usize,
@@ -91,7 +91,7 @@ fn next_name(pool: &Pool<'_>, out: &mut Draft<'_>) -> String {
     format!("{}-{}", pool.spec.id, mem.last_k)
 }
 
-fn say_created(at: &Context<'_, '_>, node: &str, machine: &Machine, out: &mut Draft<'_>) {
+fn explain_creation(at: &Context<'_, '_>, node: &str, machine: &Machine, out: &mut Draft<'_>) {
     let (pool, rule) = (at.pool, at.rule);
     // Failed nodes are replaced even before they can be removed. In that case, report the available nodes.
     let live = Some(pool.live).filter(|n| *n < pool.size || rule != Rule::CreateMissingWorkers);
@@ -117,7 +117,7 @@ fn say_created(at: &Context<'_, '_>, node: &str, machine: &Machine, out: &mut Dr
     if machine.zone.is_empty() {
         text = text.replace(" ({zone})", "");
     }
-    out.did(at.whole(), &text, facts);
+    out.explain_action(at.whole(), &text, facts);
 }
 
 /// A subnet's free addresses, and how many of them are reserved for each cluster.
@@ -130,7 +130,7 @@ struct Addresses {
 
 impl Addresses {
     /// Drops one of the cluster's reserved addresses, because it is now used or no longer needed.
-    fn give_up(&mut self, cluster_at: usize) {
+    fn drop_reservation(&mut self, cluster_at: usize) {
         if let Some(own) = self.by_cluster.get_mut(&cluster_at).filter(|n| **n > 0) {
             *own -= 1;
             self.reserved = self.reserved.saturating_sub(1);
@@ -233,14 +233,14 @@ impl<'f, 'a> Allocator<'f, 'a> {
     }
 
     /// Returns the best machine in each failure domain, skipping those that `except` covers.
-    fn firsts(&mut self, pool: &Pool<'a>, except: Except) -> Vec<(Place<'a>, usize)> {
+    fn best_per_domain(&mut self, pool: &Pool<'a>, except: SkipFilter) -> Vec<(Place<'a>, usize)> {
         let claims = core::mem::take(&mut self.claims);
         let out_of_question = |i: usize| {
             let claim = claims[i];
             match except {
-                Except::Taken => claim.taken,
-                Except::Reserved => claim.taken || claim.reserved,
-                Except::Wanted => claim.taken || claim.reserved || claim.wanted.is_some(),
+                SkipFilter::Taken => claim.taken,
+                SkipFilter::Reserved => claim.taken || claim.reserved,
+                SkipFilter::Wanted => claim.taken || claim.reserved || claim.wanted.is_some(),
             }
         };
         let fitting = self.fitting(pool).iter_mut();
@@ -279,7 +279,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
             for node in pool.nodes.iter().filter(|node| node.phase.is_live()) {
                 count(
                     &mut load,
-                    pool.place_of(node),
+                    pool.failure_domain_of(node),
                     node.up_to_date,
                     to_usize(node.weight()),
                 );
@@ -289,7 +289,12 @@ impl<'f, 'a> Allocator<'f, 'a> {
     }
 
     /// Returns when a machine in a better failure domain becomes free, if the wait is no longer than creating a node.
-    fn better_ms(&mut self, d: &Demand, machine: &Machine, out: &Draft<'_>) -> Option<Millis> {
+    fn better_domain_free_ms(
+        &mut self,
+        d: &Demand,
+        machine: &Machine,
+        out: &Draft<'_>,
+    ) -> Option<Millis> {
         let at = Context::of(self.fleet, d);
         let (index, pool) = (&at.fleet.index, at.pool);
         let creation_ms = ms_of(index.policy.timings.creation_p50_s());
@@ -368,11 +373,11 @@ impl<'f, 'a> Allocator<'f, 'a> {
         let own = self.own(d.cluster_at, pool).to_vec();
         let found = best(self.load(d.pool()), &own).or_else(|| {
             let except = if respects {
-                Except::Reserved
+                SkipFilter::Reserved
             } else {
-                Except::Taken
+                SkipFilter::Taken
             };
-            let free = self.firsts(pool, except);
+            let free = self.best_per_domain(pool, except);
             best(self.load(d.pool()), &free)
         });
         let (_, i) = found.ok_or(Short::Machine)?;
@@ -384,7 +389,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
             return Err(Short::Slot);
         }
         let machine = self.free[i];
-        if let Some(at) = self.better_ms(d, machine, out) {
+        if let Some(at) = self.better_domain_free_ms(d, machine, out) {
             return Err(Short::Place(at));
         }
         let node = next_name(pool, out);
@@ -393,7 +398,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
             return Ok(());
         }
         self.take(d, i, subnet);
-        say_created(&at, &node, machine, out);
+        explain_creation(&at, &node, machine, out);
         self.zone_skew(&at, d, out);
         let most_ms = ms_of(index.policy.timings.allocate.deadline_s);
         out.wake(index.now.saturating_add(most_ms));
@@ -411,7 +416,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
         self.slots -= 1;
         if let Some(known) = subnet.and_then(|s| self.addresses.get_mut(s)) {
             known.free = known.free.saturating_sub(1);
-            known.give_up(d.cluster_at);
+            known.drop_reservation(d.cluster_at);
         }
         let pool = Context::of(self.fleet, d).pool;
         let place = pool.spec.place(self.free[i]);
@@ -426,7 +431,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
             return;
         }
         let ideal = pool.size / to_u32(azs.len());
-        let left = self.firsts(pool, Except::Taken);
+        let left = self.best_per_domain(pool, SkipFilter::Taken);
         let load = self.load(d.pool());
         let mut short: Vec<&str> = Vec::new();
         for zone in azs {
@@ -440,7 +445,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
         if !short.is_empty() {
             let text = "cannot spread new nodes across all zones: no matching machine is free in zone {zones}";
             let about = at.by(Rule::RespectApprovalAndOverrides).whole();
-            out.did(about, text, facts! {"zones": short});
+            out.explain_action(about, text, facts! {"zones": short});
         }
     }
 
@@ -448,22 +453,26 @@ impl<'f, 'a> Allocator<'f, 'a> {
     ///
     /// If there are too few, a cluster that has not started reserves nothing. With `queued`, machines that an earlier
     /// queued cluster could use are skipped.
-    pub(crate) fn reserve(&mut self, cluster: &'f Cluster<'a>, queued: bool) -> Result<(), Lack> {
+    pub(crate) fn reserve(
+        &mut self,
+        cluster: &'f Cluster<'a>,
+        queued: bool,
+    ) -> Result<(), ReservationShortage> {
         self.own
             .retain(|(cluster_at, _), _| *cluster_at != cluster.number);
         let except = if queued {
-            Except::Wanted
+            SkipFilter::Wanted
         } else {
-            Except::Reserved
+            SkipFilter::Reserved
         };
         let pools = cluster.pools.iter();
         let passed = |p| self.fitting(p).values().map(|l| l.passed).collect();
         let before: Vec<Vec<[usize; 3]>> = pools.map(passed).collect();
         let (mut machines, mut subnets) = (Vec::new(), Vec::new());
-        let mut lack: Option<Lack> = None;
+        let mut lack: Option<ReservationShortage> = None;
         let mut lacks = |short: Short, pool: usize, left: usize| {
             let left = to_u32(left);
-            lack.get_or_insert(Lack { short, pool, left });
+            lack.get_or_insert(ReservationShortage { short, pool, left });
         };
         // The endpoint's address is taken together with the first control-plane node's.
         let is_new = |p: &&Pool<'_>| p.nodes.iter().all(|node| node.observed.is_none());
@@ -481,7 +490,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
             let had = machines.len();
             let mut load = self.load(key).clone();
             for _ in 0..pool.size.saturating_sub(pool.live).saturating_sub(given) {
-                let Some((place, i)) = best(&load, &self.firsts(pool, except)) else {
+                let Some((place, i)) = best(&load, &self.best_per_domain(pool, except)) else {
                     lacks(Short::Machine, pool_at, machines.len() - had);
                     break;
                 };
@@ -506,7 +515,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
             self.reserves.remove(&cluster.number);
             for subnet in subnets.into_iter().flatten() {
                 if let Some(known) = self.addresses.get_mut(subnet) {
-                    known.give_up(cluster.number);
+                    known.drop_reservation(cluster.number);
                 }
             }
             for (pool, passed) in cluster.pools.iter().zip(before) {
@@ -519,7 +528,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
     }
 
     /// Returns up to `wanted` free machines that spread a pool best, given the machines that it has.
-    pub(crate) fn choose_beside(
+    pub(crate) fn choose_for_spread(
         mut self,
         pool: &Pool<'a>,
         own: &[&'a Machine],
@@ -535,7 +544,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
         }
         let mut chosen = Vec::new();
         while chosen.len() < wanted
-            && let Some((place, i)) = best(&load, &self.firsts(pool, Except::Taken))
+            && let Some((place, i)) = best(&load, &self.best_per_domain(pool, SkipFilter::Taken))
         {
             self.claims[i].taken = true;
             count(&mut load, place, true, 1);
@@ -546,13 +555,13 @@ impl<'f, 'a> Allocator<'f, 'a> {
 
     /// Returns whether unallocated machines match this pool. After a failed demand, this means that they are reserved
     /// for other clusters.
-    pub(crate) fn keeps_for_others(&mut self, pool: &Pool<'a>) -> bool {
-        !self.firsts(pool, Except::Taken).is_empty()
+    pub(crate) fn has_machines_reserved_for_others(&mut self, pool: &Pool<'a>) -> bool {
+        !self.best_per_domain(pool, SkipFilter::Taken).is_empty()
     }
 
     /// Returns the earlier queued cluster that holds back machines matching this pool.
-    pub(crate) fn keeper(&mut self, pool: &Pool<'a>) -> Option<&'a str> {
-        let free = self.firsts(pool, Except::Reserved);
+    pub(crate) fn reserving_cluster(&mut self, pool: &Pool<'a>) -> Option<&'a str> {
+        let free = self.best_per_domain(pool, SkipFilter::Reserved);
         let keeper = free.iter().find_map(|(_, i)| self.claims[*i].wanted)?;
         Some(self.fleet.clusters[keeper].id)
     }

@@ -14,7 +14,7 @@ use crate::fleet::{Cluster, Fleet, NodeView, Phase, Pool, States, gateway};
 use crate::planner::allocator::Allocator;
 use crate::planner::creation::{control_plane_busy, is_control_plane_settled};
 use crate::planner::demand::class;
-use crate::planner::shortage::say_short;
+use crate::planner::shortage::explain_shortage;
 use crate::planner::{Context, Demand, Draft, Reason, Rule};
 use crate::prelude::*;
 use crate::{Decision, Planner, State, Strategy, UnblockKind, World, cluster_pool_key};
@@ -253,7 +253,7 @@ pub(crate) fn serve_in_order(fleet: &Fleet<'_>, demands: &[Demand], out: &mut Dr
         if let Err(short) = allocator.serve(d, out)
             && told.insert(d.pool())
         {
-            say_short(&Context::of(fleet, d), short, 1, false, out);
+            explain_shortage(&Context::of(fleet, d), short, 1, false, out);
         }
     }
 }

@@ -3,7 +3,7 @@ use crate::model::{DisplayNames, counted};
 use crate::prelude::*;
 use crate::{ConditionCode, Machine, Planner, UnblockKind, Version, ms_of};
 
-use crate::fleet::capacity::{free_fits, is_free};
+use crate::fleet::capacity::{creatable_node_count, is_free};
 use crate::fleet::etcd::View;
 use crate::fleet::index::unavailable_until;
 use crate::fleet::{Cluster, NodeView, Phase, returning};
@@ -144,7 +144,7 @@ impl<'r, 'a> Context<'r, 'a> {
     }
 
     /// Returns whether the node's own machine can be allocated to the pool again after its release.
-    pub(crate) fn own_fits(&self, node: &NodeView<'_>, out: &Draft<'_>) -> bool {
+    pub(crate) fn can_reuse_own_machine(&self, node: &NodeView<'_>, out: &Draft<'_>) -> bool {
         let rests = |m: &Machine| unavailable_until(&out.memory, m, self.fleet.index.now);
         let usable = |m: &Machine| m.fits(self.pool.spec) && !m.locked && rests(m).is_none();
         node.machine.is_some_and(usable)
@@ -161,7 +161,7 @@ impl<'r, 'a> Context<'r, 'a> {
         let (index, pool) = (&self.fleet.index, self.pool);
         let mut new = BTreeMap::new();
         for node in pool.nodes.iter().filter(|node| node.phase.is_staying()) {
-            *new.entry(pool.place_of(node)).or_insert(0) +=
+            *new.entry(pool.failure_domain_of(node)).or_insert(0) +=
                 u32::from(node.up_to_date) * node.weight();
         }
         let most = new.values().copied().max().unwrap_or(0);
@@ -174,8 +174,9 @@ impl<'r, 'a> Context<'r, 'a> {
         let in_time = index.now.saturating_add(ms_of(creation_s));
         move |node| {
             let is_back = |m| returning::eta(index, m, pool.spec.erase) <= in_time;
-            let serves = || self.own_fits(node, out) && node.machine.is_some_and(is_back);
-            let lacks = new.get(&pool.place_of(node)).copied();
+            let serves =
+                || self.can_reuse_own_machine(node, out) && node.machine.is_some_and(is_back);
+            let lacks = new.get(&pool.failure_domain_of(node)).copied();
             lacks.filter(|_| serves()).unwrap_or(u32::MAX)
         }
     }
@@ -183,7 +184,7 @@ impl<'r, 'a> Context<'r, 'a> {
     /// Returns whether a replacement can be created now, on a free machine or on the node's own machine.
     pub(crate) fn replaceable(&self, node: &NodeView<'_>, out: &Draft<'_>) -> bool {
         self.creation_revision(out).is_ok()
-            && (self.own_fits(node, out)
-                || free_fits(self.fleet, &out.memory, self.cluster, self.pool) > 0)
+            && (self.can_reuse_own_machine(node, out)
+                || creatable_node_count(self.fleet, &out.memory, self.cluster, self.pool) > 0)
     }
 }

@@ -128,7 +128,7 @@ impl<'f, 'a> Run<'f, 'a> {
         let clock = clock::read(fleet.index.now, fleet.index.memory);
         let pools = fleet.clusters.iter().map(|c| c.pools.len()).sum();
         let mut out = Draft::new(fleet.index.now, pools, fleet.index.world.names());
-        out.is_patient = explain_level == ExplainLevel::Deadlines;
+        out.omits_polling = explain_level == ExplainLevel::Deadlines;
         Self {
             fleet,
             explain_level,
@@ -170,7 +170,7 @@ impl<'f, 'a> Run<'f, 'a> {
         let status = status::fleet_status(fleet, &self.states, &mut self.out);
         Decision {
             actions: self.out.actions,
-            memory: memory::to_keep(fleet, self.out.memory, self.out.pools),
+            memory: memory::without_empty_entries(fleet, self.out.memory, self.out.pools),
             next_wakeup_ms: self.out.wakeup_ms,
             status,
             explain: self.out.explain,
@@ -192,23 +192,24 @@ impl<'f, 'a> Run<'f, 'a> {
         ignored_requests(c, state, out);
         if !state.is_staying() {
             self.stopped.insert(cluster_at);
-            return self.going(c, state);
+            return self.handle_terminating_cluster(c, state);
         }
         let by_cluster_api = fleet.index.planner == Planner::ClusterApi;
         if !by_cluster_api {
-            out.is_breaker_open = !c.is_unseen() && guards::mass_failure(fleet, c, out);
+            out.is_breaker_open =
+                !c.is_observation_incomplete() && guards::mass_failure(fleet, c, out);
             out.permit = guards::permit(fleet, c, out.is_breaker_open);
         }
         if c.is_new {
             out.record(c.id, RecordField::RequestedMs, c.spec.requested_ms);
         }
-        say_left_behind(c, out);
-        if c.is_unseen() {
+        report_orphans(c, out);
+        if c.is_observation_incomplete() {
             self.stopped.insert(cluster_at);
             out.of_cluster(c.id)
                 .doubted_since_ms
                 .get_or_insert(fleet.index.now);
-            return guards::say_doubts(fleet, c, out);
+            return guards::explain_untrusted_sources(fleet, c, out);
         }
         if c.is_started() {
             housekeeping::run(fleet, c, out);
@@ -218,11 +219,11 @@ impl<'f, 'a> Run<'f, 'a> {
                 control_plane::plan(fleet, cluster_at, out);
                 workers::plan(fleet, cluster_at, out);
             }
-            waits::say_unapproved(fleet, c, out);
+            waits::explain_unapproved(fleet, c, out);
             record(fleet, c, state, out);
             wakeup::nodes(fleet, c, out);
         }
-        let is_awaited = |node: &NodeView<'_>| node.is_called_for && !node.is_absent();
+        let is_awaited = |node: &NodeView<'_>| node.is_maintenance_requested && !node.is_absent();
         if c.spec.paused && (state != State::Running || c.nodes().any(is_awaited)) {
             let text = "the cluster is paused: no nodes will be created, replaced or removed";
             let about = (c.id, Rule::FollowLifeCycle);
@@ -238,7 +239,7 @@ impl<'f, 'a> Run<'f, 'a> {
             guards::stop_for_mass_failure(fleet, c, out);
         }
         if guards::is_stale(fleet) {
-            guards::say_stale(fleet, c, out);
+            guards::explain_stale_observation(fleet, c, out);
         }
         if !matches!(out.permit, Permit::Everything) {
             self.stopped.insert(cluster_at);
@@ -249,23 +250,23 @@ impl<'f, 'a> Run<'f, 'a> {
     }
 
     /// Plans a cluster that is deleting, aborting or deleted.
-    fn going(&mut self, c: &Cluster<'a>, state: State) {
+    fn handle_terminating_cluster(&mut self, c: &Cluster<'a>, state: State) {
         let (fleet, out) = (self.fleet, &mut self.out);
         let is_stale = guards::is_stale(fleet);
         if is_stale {
             out.permit = Permit::CancelledDrains;
         }
         if state == State::Deleted {
-            deletion::late(fleet, c, out);
+            deletion::release_late_machines(fleet, c, out);
         } else {
-            say_left_behind(c, out);
+            report_orphans(c, out);
             deletion::run(fleet, c, &self.states, &self.clock, out);
         }
         if is_stale {
-            guards::say_stale(fleet, c, out);
+            guards::explain_stale_observation(fleet, c, out);
         }
         if state.is_terminating() && self.explain_level == ExplainLevel::Everything {
-            unexplained::going(fleet, c, out);
+            unexplained::handle_terminating_cluster(fleet, c, out);
         }
     }
 }
@@ -292,7 +293,7 @@ fn ignored_requests(cluster: &Cluster<'_>, state: State, out: &mut Draft<'_>) {
 }
 
 /// Reports machines that an earlier cluster of this name orphaned. This cluster does not touch them.
-fn say_left_behind(cluster: &Cluster<'_>, out: &mut Draft<'_>) {
+fn report_orphans(cluster: &Cluster<'_>, out: &mut Draft<'_>) {
     if cluster.left.is_empty() {
         return;
     }
@@ -304,7 +305,7 @@ fn say_left_behind(cluster: &Cluster<'_>, out: &mut Draft<'_>) {
         (cluster.id, Rule::FollowLifeCycle),
         "release these machines in MAAS",
     );
-    out.say(explain(
+    out.add_explanation(explain(
         out.names,
         Verdict::Refused,
         about,

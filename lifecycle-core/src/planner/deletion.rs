@@ -5,7 +5,7 @@ use crate::{Code, ConditionCode, Machine, MachineStatus, Millis, State, UnblockK
 
 use crate::fleet::clock::{Clock, early_ms, force_honoured, force_remaining_ms, started};
 use crate::fleet::evidence::Source;
-use crate::fleet::gateway::{Trouble, blocker, trouble, users_left};
+use crate::fleet::gateway::{BlockingReason, blocker, trouble, users_left};
 use crate::fleet::{Cluster, Fleet, NodeView, States};
 use crate::planner::engine::guards;
 use crate::planner::permit::Permit;
@@ -40,7 +40,7 @@ pub(crate) fn run(
         let facts = facts! {"orphans": left.len(), "machines": left.clone()};
         orphans.extend(left);
         let action = actions::finish_deleted(cluster.id, orphans, true);
-        return out.act_and_say(action, (cluster.id, Rule::ForceDelete), text, facts);
+        return out.act_and_explain(action, (cluster.id, Rule::ForceDelete), text, facts);
     }
     if cluster.is_pcg && is_in_use(fleet, cluster, states, out) {
         return;
@@ -49,7 +49,7 @@ pub(crate) fn run(
     let allocating = cluster.nodes().any(|node| node.observed.is_none());
     if left.is_empty() && !allocating {
         if cluster.doubts.iter().any(|d| d.source == Source::Machines) {
-            return guards::say_doubts(fleet, cluster, out);
+            return guards::explain_untrusted_sources(fleet, cluster, out);
         }
         let text = if cluster.is_pcg {
             "the gateway is deleted, and all of its machines are released"
@@ -57,13 +57,13 @@ pub(crate) fn run(
             "the cluster is deleted, and all of its machines are released"
         };
         let action = actions::finish_deleted(cluster.id, orphans, false);
-        return out.act_and_say(action, about, text, facts! {});
+        return out.act_and_explain(action, about, text, facts! {});
     }
     let remaining = force_remaining_ms(fleet.index.world, since, clock);
     if let Some(pcg) = blocker(fleet, states, cluster) {
-        return say_blocked(fleet, cluster, states, pcg, remaining, out);
+        return explain_blocked(fleet, cluster, states, pcg, remaining, out);
     }
-    give_back(fleet, cluster, out);
+    release_in_order(fleet, cluster, out);
     let mut facts = facts! {"left": left.len(), "machines": left};
     let mut text = "waiting for {left:machine|machines} to be released: {machines}".to_owned();
     if !cluster.is_pcg {
@@ -100,7 +100,7 @@ fn is_in_use(
 }
 
 /// Explains that the deletion waits for the gateway, and when a force delete becomes possible.
-fn say_blocked(
+fn explain_blocked(
     fleet: &Fleet<'_>,
     cluster: &Cluster<'_>,
     states: &States,
@@ -122,7 +122,7 @@ fn say_blocked(
         let text = "cannot delete the cluster: gateway \"{pcg}\" is unhealthy and is being deleted; force delete is available {force}";
         let todo = "repair the gateway, or force delete the cluster";
         out.blocked(about, text, facts, (todo, until));
-    } else if trouble(fleet, states, pcg) == Trouble::Deleted {
+    } else if trouble(fleet, states, pcg) == BlockingReason::Deleted {
         let text = "cannot delete the cluster: gateway \"{pcg}\" has been deleted; force delete is available {force}";
         out.blocked(about, text, facts, ("force delete the cluster", until));
     } else {
@@ -153,7 +153,7 @@ fn ignored_force(cluster: &Cluster<'_>, since: Millis, out: &mut Draft<'_>) {
 
 /// Releases machines that appear after the deletion, such as late deployments. Machines recorded as orphans are
 /// skipped.
-pub(crate) fn late(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_>) {
+pub(crate) fn release_late_machines(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_>) {
     let nodes = by_machine(cluster);
     let machines = cluster.machines.iter();
     for m in machines.filter(|m| !fleet.index.is_releasing(m)) {
@@ -161,14 +161,14 @@ pub(crate) fn late(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_>
         if is_given_back && !m.status.is_returning() && releasable(m) {
             let text = "releasing {machine}, which was found after the cluster was deleted";
             let facts = facts! {"machine": m.system_id.as_str()};
-            out.did((cluster.id, Rule::FollowLifeCycle), text, facts);
+            out.explain_action((cluster.id, Rule::FollowLifeCycle), text, facts);
         }
         release(fleet, cluster, m, &nodes, out);
     }
 }
 
 /// Releases workers and unjoined nodes first, then the control-plane nodes, with the etcd leader last.
-fn give_back(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_>) {
+fn release_in_order(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_>) {
     let cp = cluster.cp().into_iter().flat_map(|p| &p.nodes);
     let joined_cp: Vec<&NodeView<'_>> = cp.filter(|node| node.is_joined()).collect();
     let leads = |node: &&&NodeView<'_>| node.member.is_some_and(|m| m.leader);
@@ -226,7 +226,7 @@ fn release(
     let node = node.unwrap_or(&m.system_id);
     let again = || actions::release(id, pool.unwrap_or(""), node, m, erase);
     if m.status.is_returning() {
-        housekeeping::come_back(index, id, m, erase, id.to_owned(), again, out);
+        housekeeping::monitor_release(index, id, m, erase, id.to_owned(), again, out);
     } else if releasable(m) && m.locked {
         housekeeping::locked(index, id, id, m, out);
     } else if releasable(m) {

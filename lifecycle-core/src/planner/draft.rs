@@ -33,11 +33,11 @@ pub(crate) struct Draft<'a> {
     /// The actions that the guards allow for the current cluster.
     pub(crate) permit: Permit,
     /// Whether to omit polling wake-ups and keep only deadlines.
-    pub(crate) is_patient: bool,
+    pub(crate) omits_polling: bool,
     /// Numbers of the pools whose rollout is waiting for an external cause.
     pub(crate) waiting: BTreeSet<usize>,
     /// Indexes at which the current cluster's actions and explanations start.
-    begun: (usize, usize),
+    cluster_start_indexes: (usize, usize),
 }
 
 impl<'a> Draft<'a> {
@@ -58,7 +58,7 @@ impl<'a> Draft<'a> {
     }
 
     /// Adds an action and its explanation if the guards allow it.
-    pub(crate) fn act_and_say(
+    pub(crate) fn act_and_explain(
         &mut self,
         action: Action,
         about: (impl Into<String>, Rule),
@@ -67,7 +67,7 @@ impl<'a> Draft<'a> {
     ) {
         if self.permit.allows(&action) {
             self.actions.push(action);
-            self.did(about, text, facts);
+            self.explain_action(about, text, facts);
         }
     }
 
@@ -84,8 +84,13 @@ impl<'a> Draft<'a> {
     }
 
     /// Explains an action. `about` is the subject and the rule.
-    pub(crate) fn did(&mut self, about: (impl Into<String>, Rule), text: &str, facts: Args) {
-        self.say(explain(
+    pub(crate) fn explain_action(
+        &mut self,
+        about: (impl Into<String>, Rule),
+        text: &str,
+        facts: Args,
+    ) {
+        self.add_explanation(explain(
             self.names,
             Verdict::Did,
             about,
@@ -103,7 +108,7 @@ impl<'a> Draft<'a> {
         facts: Args,
         until: impl Until,
     ) {
-        self.say(explain(
+        self.add_explanation(explain(
             self.names,
             Verdict::Waiting,
             about,
@@ -121,7 +126,7 @@ impl<'a> Draft<'a> {
         facts: Args,
         until: impl Until,
     ) {
-        self.say(explain(
+        self.add_explanation(explain(
             self.names,
             Verdict::Blocked,
             about,
@@ -133,7 +138,7 @@ impl<'a> Draft<'a> {
 
     /// Explains an operation that the engine declines.
     pub(crate) fn refused(&mut self, about: (impl Into<String>, Rule), text: &str, facts: Args) {
-        self.say(explain(
+        self.add_explanation(explain(
             self.names,
             Verdict::Refused,
             about,
@@ -143,7 +148,7 @@ impl<'a> Draft<'a> {
         ));
     }
 
-    pub(crate) fn say(&mut self, explain: Explain) {
+    pub(crate) fn add_explanation(&mut self, explain: Explain) {
         self.explain.push(explain);
     }
 
@@ -160,7 +165,7 @@ impl<'a> Draft<'a> {
     }
 
     pub(crate) fn poll_after(&mut self, ms: Millis) {
-        if !self.is_patient {
+        if !self.omits_polling {
             self.wake(self.now.saturating_add(ms));
         }
     }
@@ -178,19 +183,19 @@ impl<'a> Draft<'a> {
 
     /// Resets the per-cluster state before the next cluster is planned.
     pub(crate) fn begin(&mut self) {
-        self.begun = (self.actions.len(), self.explain.len());
+        self.cluster_start_indexes = (self.actions.len(), self.explain.len());
         self.permit = Permit::default();
         self.is_breaker_open = false;
     }
 
     /// Returns the actions for the current cluster so far.
     pub(crate) fn own_actions(&self) -> &[Action] {
-        &self.actions[self.begun.0.min(self.actions.len())..]
+        &self.actions[self.cluster_start_indexes.0.min(self.actions.len())..]
     }
 
     /// Returns the explanations for the current cluster so far.
     pub(crate) fn own_explain(&self) -> &[Explain] {
-        &self.explain[self.begun.1.min(self.explain.len())..]
+        &self.explain[self.cluster_start_indexes.1.min(self.explain.len())..]
     }
 
     /// Sorts the actions and keeps at most one per node. `CancelDrain`, `PowerOn` and `Record` come first, then

@@ -17,7 +17,7 @@ pub fn guard_holds(world: &World, action: &Action) -> Result<(), &'static str> {
     let Some(guard) = action.guard.as_deref() else {
         return Ok(());
     };
-    let scene = Scene::new(world, action);
+    let scene = GuardContext::new(world, action);
     let checks = scene.machine(guard).into_iter().chain(scene.etcd(guard));
     let mut checks = checks.chain(scene.record(guard));
     checks
@@ -28,7 +28,7 @@ pub fn guard_holds(world: &World, action: &Action) -> Result<(), &'static str> {
 /// The result and name of each guard field. A field that is not set holds.
 type Checks<const N: usize> = [(bool, &'static str); N];
 
-struct Scene<'s> {
+struct GuardContext<'s> {
     o: &'s Observed,
     action: &'s Action,
     cluster: &'s str,
@@ -44,7 +44,7 @@ struct Scene<'s> {
     view_age_ms: Option<Millis>,
 }
 
-impl<'s> Scene<'s> {
+impl<'s> GuardContext<'s> {
     fn new(world: &'s World, action: &'s Action) -> Self {
         let o = &world.observed;
         let (cluster, name) = (action.cluster().unwrap_or(""), action.node().unwrap_or(""));
@@ -154,7 +154,7 @@ impl<'s> Scene<'s> {
             is_ours && !was_left && !m.status.is_gone() && !is_free_status(m.status)
         };
         let is_unready = || self.node.is_some_and(|n| !n.ready.is_true());
-        let may_go = || self.is_terminating() || self.is_no_member();
+        let may_go = || self.is_terminating() || self.is_not_etcd_member();
         let has_machine = || self.o.machines.iter().any(is_held);
         [
             (!g.uninitialised || !is_founded(), "uninitialised"),
@@ -206,7 +206,7 @@ impl<'s> Scene<'s> {
 
     /// Returns whether the node is not an etcd member. For an initialized control plane with stacked etcd, an
     /// observation of at most 30 seconds must confirm it.
-    fn is_no_member(&self) -> bool {
+    fn is_not_etcd_member(&self) -> bool {
         let of_cluster = || {
             self.spec
                 .and_then(|cluster| Some((cluster.control_plane.as_ref()?, cluster.etcd)))

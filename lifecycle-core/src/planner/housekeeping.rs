@@ -7,7 +7,7 @@ use crate::{
 
 use crate::fleet::etcd::{View, is_other_active};
 use crate::fleet::evidence::may_run;
-use crate::fleet::node::may_found;
+use crate::fleet::node::may_become_etcd_member;
 use crate::fleet::remediation::{Step, cycle_due_ms, step_due};
 use crate::fleet::{Cluster, Fleet, NodeView, Phase, WorldIndex, returning};
 use crate::planner::creation::NoCreate;
@@ -21,7 +21,7 @@ pub(crate) fn run(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_>)
             if !view.pending {
                 node(&at, view, out);
             } else if let Some(m) = view.machine.filter(|_| view.stuck) {
-                say_stuck(&fleet.index, cluster.id, m, at.subject(view.id), out);
+                explain_stuck(&fleet.index, cluster.id, m, at.subject(view.id), out);
             }
         }
     }
@@ -39,10 +39,12 @@ fn node(at: &Context<'_, '_>, view: &NodeView<'_>, out: &mut Draft<'_>) {
         }
         Phase::Leaving => release(at, view, out),
         Phase::Discarded if may_discard(at, view) => release(&tidies, view, out),
-        Phase::Allocated | Phase::Deploying | Phase::Joining if is_mistaken(at, view, out) => {
+        Phase::Allocated | Phase::Deploying | Phase::Joining
+            if has_obsolete_spec(at, view, out) =>
+        {
             release(&tidies, view, out);
         }
-        Phase::Returning | Phase::Gone => tidy_up(at, view, out),
+        Phase::Returning | Phase::Gone => delete_stale_node_object(at, view, out),
         Phase::Allocated if !cluster.spec.paused && view.left_alone.is_none() => {
             deploy(at, view, out);
         }
@@ -57,7 +59,7 @@ fn node(at: &Context<'_, '_>, view: &NodeView<'_>, out: &mut Draft<'_>) {
                     node,
                     inplace_revision: revision.to_owned(),
                 });
-                out.act_and_say(action, tidies.node(view.id), text, facts);
+                out.act_and_explain(action, tidies.node(view.id), text, facts);
             }
         }
         Phase::Suspect => remediate(&at.by(Rule::RemediateMachine), view, out),
@@ -81,13 +83,13 @@ fn is_certainly_off(at: &Context<'_, '_>, node: &NodeView<'_>) -> bool {
 }
 
 /// Deletes the Node object of a released machine once its pods can no longer run, so that they are rescheduled.
-fn tidy_up(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft<'_>) {
+fn delete_stale_node_object(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft<'_>) {
     let (index, subject) = (&at.fleet.index, at.subject(node.id));
     if node.observed.is_some_and(|n| n.object) {
         if is_certainly_off(at, node) {
             out.act(actions::delete_object(at, node));
             if let Some(m) = node.machine.filter(|_| node.stuck) {
-                say_stuck(index, at.cluster.id, m, subject, out);
+                explain_stuck(index, at.cluster.id, m, subject, out);
             }
             return;
         }
@@ -106,13 +108,13 @@ fn tidy_up(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft<'_>) {
     if let Some(m) = node.machine.filter(|_| node.phase == Phase::Returning) {
         let (erase, id) = (at.pool.spec.erase, at.pool.spec.id.as_str());
         let again = || actions::release(at.cluster.id, id, node.id, m, erase);
-        come_back(index, at.cluster.id, m, erase, subject, again, out);
+        monitor_release(index, at.cluster.id, m, erase, subject, again, out);
     }
 }
 
 /// Returns whether an unfinished node should be recreated because the spec changed during provisioning. Excludes etcd
 /// members, and nodes whose replacement cannot be created.
-fn is_mistaken(at: &Context<'_, '_>, node: &NodeView<'_>, out: &Draft<'_>) -> bool {
+fn has_obsolete_spec(at: &Context<'_, '_>, node: &NodeView<'_>, out: &Draft<'_>) -> bool {
     let is_begun = at.cluster.provisioned_ms.is_none() && !at.cluster.spec.paused && !node.settled;
     is_begun && !node.up_to_date && may_discard(at, node) && at.replaceable(node, out)
 }
@@ -157,7 +159,7 @@ pub(crate) fn release(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft
         if let Some(why) = node.failed() {
             facts.insert("why", why.into());
         }
-        out.act_and_say(action, at.node(node.id), text, facts);
+        out.act_and_explain(action, at.node(node.id), text, facts);
     }
 }
 
@@ -174,13 +176,13 @@ pub(crate) fn locked(
     let mem = memory::entry(index, &machine.system_id, out);
     let (tried, tries) = match mem.tried_ms {
         None => (now, 0),
-        Some(at) if now >= returning::after_tries(at, mem.tries) => {
+        Some(at) if now >= returning::retry_time_ms(at, mem.tries) => {
             (now, mem.tries.saturating_add(1))
         }
         Some(at) => (at, mem.tries),
     };
     (mem.tried_ms, mem.tries) = (Some(tried), tries);
-    let at = returning::after_tries(tried, tries);
+    let at = returning::retry_time_ms(tried, tries);
     let facts = facts! {"machine": machine.system_id.as_str(), "next_try_ms": at};
     out.condition(cluster, ConditionCode::MachineLocked, facts.clone());
     let text = "cannot release {machine}: it is locked in MAAS";
@@ -191,7 +193,7 @@ pub(crate) fn locked(
 
 /// Monitors a release. Reports `ReturnStuck` after its deadline, and retries a failed release after 1, 2, 4 and up to
 /// 60 minutes.
-pub(crate) fn come_back(
+pub(crate) fn monitor_release(
     index: &WorldIndex<'_>,
     cluster: &str,
     m: &Machine,
@@ -204,7 +206,7 @@ pub(crate) fn come_back(
         out.wake(returning::deadline(index, m, erase));
         return;
     }
-    let failed = say_stuck(index, cluster, m, subject, out);
+    let failed = explain_stuck(index, cluster, m, subject, out);
     if failed && m.locked {
         locked(index, cluster, cluster, m, out);
     } else if failed && index.now >= returning::next_try(index, m) {
@@ -214,7 +216,7 @@ pub(crate) fn come_back(
 }
 
 /// Reports `ReturnStuck`. Returns true if MAAS reports that the release failed.
-fn say_stuck(
+fn explain_stuck(
     index: &WorldIndex<'_>,
     cluster: &str,
     m: &Machine,
@@ -226,7 +228,7 @@ fn say_stuck(
     if failed && !m.locked && next_try <= index.now {
         // The retry that is due happens now, so report the retry after it.
         let tries = index.machine_memory(m).map_or(0, |k| k.tries);
-        next_try = returning::after_tries(index.now, tries.saturating_add(1));
+        next_try = returning::retry_time_ms(index.now, tries.saturating_add(1));
     }
     let facts = facts! {"machine": m.system_id.as_str(), "next_try_ms": next_try};
     out.condition(cluster, ConditionCode::ReturnStuck, facts.clone());
@@ -261,7 +263,7 @@ fn deploy(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft<'_>) {
     let before = |y: &NodeView<'_>| match y.phase {
         Phase::Planned | Phase::Draining | Phase::Drained => false,
         Phase::Allocated => y.id < node.id,
-        _ if founding => !y.is_joined() && may_found(y),
+        _ if founding => !y.is_joined() && may_become_etcd_member(y),
         phase => !y.is_joined() && phase.is_live(),
     };
     if pool.is_cp && pool.nodes.iter().any(before) {
@@ -286,7 +288,7 @@ fn remediate(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft<'_>) {
     let (fleet, cluster, pool) = (at.fleet, at.cluster, at.pool);
     let cp = cluster.cp().map(|p| p.nodes.as_slice()).unwrap_or_default();
     let Some(step) = step_due(&fleet.index, &cluster.context(pool), node, cp) else {
-        if is_alone(at, node) {
+        if is_last_control_plane_node(at, node) {
             let facts = facts! {"node": node.id, "why": "no other control-plane node is active"};
             at.note(ConditionCode::CannotRemediate, &facts, out);
             let text = "{node} is unhealthy and cannot be power-cycled: {why}";
@@ -311,11 +313,11 @@ fn remediate(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft<'_>) {
         ),
     };
     let facts = facts! {"node": node.id, "grace_s": fleet.index.policy.grace_s};
-    out.act_and_say(action, at.node(node.id), text, facts);
+    out.act_and_explain(action, at.node(node.id), text, facts);
 }
 
 /// Returns whether this is the last control-plane node of a cluster with external etcd, which is never power-cycled.
-fn is_alone(at: &Context<'_, '_>, node: &NodeView<'_>) -> bool {
+fn is_last_control_plane_node(at: &Context<'_, '_>, node: &NodeView<'_>) -> bool {
     let (index, pool) = (&at.fleet.index, at.pool);
     let is_ours = node.left_alone.is_none() && node.unready().is_none();
     let is_due = is_ours && cycle_due_ms(index, node).is_some_and(|t| index.now >= t);
@@ -359,7 +361,7 @@ fn orphans(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_>) {
             let node = owner.and_then(|o| o.node.as_deref()).unwrap_or(id);
             let subject = format!("{}/{pool}/{node}", cluster.id);
             let again = || actions::release(cluster.id, pool, node, m, erase);
-            come_back(&fleet.index, cluster.id, m, erase, subject, again, out);
+            monitor_release(&fleet.index, cluster.id, m, erase, subject, again, out);
             continue;
         }
         if may_be_needed(cluster, pool, owner.and_then(|o| o.node.as_deref())) {
@@ -376,7 +378,7 @@ fn orphans(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_>) {
             let action = actions::release(cluster.id, pool, id, m, erase);
             let text = "releasing {machine}: it is allocated to the cluster, but no node uses it";
             let facts = facts! {"code": "OrphanAllocation", "machine": id};
-            out.act_and_say(action, (cluster.id, Rule::TidyUp), text, facts);
+            out.act_and_explain(action, (cluster.id, Rule::TidyUp), text, facts);
         }
     }
 }

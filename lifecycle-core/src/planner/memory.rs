@@ -17,13 +17,13 @@ pub(crate) fn remember(fleet: &Fleet<'_>, out: &mut Draft<'_>) {
     for c in fleet.clusters.iter().filter(|c| !c.is_palette) {
         if let Some(mut mem) = old.clusters.get(c.id).cloned() {
             // A cluster that reuses a name starts without the earlier cluster's timers.
-            mem.terminating_since_ms = mem.terminating_since_ms.filter(|_| goes(c));
+            mem.terminating_since_ms = mem.terminating_since_ms.filter(|_| is_removal_requested(c));
             let is_odd = !c.doubts.is_empty() || c.is_confirmed;
             mem.doubted_since_ms = mem.doubted_since_ms.filter(|_| is_odd);
             out.memory.clusters.insert(c.id.to_owned(), mem);
         }
         for pool in &c.pools {
-            if c.is_unseen() {
+            if c.is_observation_incomplete() {
                 let known = old.pools.get(&pool.key).cloned();
                 out.pools[pool.number] = known.unwrap_or_default();
                 continue;
@@ -40,7 +40,7 @@ pub(crate) fn remember(fleet: &Fleet<'_>, out: &mut Draft<'_>) {
         let Some((c, node)) = known.filter(|(c, _)| !c.is_palette) else {
             continue;
         };
-        if c.is_unseen() {
+        if c.is_observation_incomplete() {
             out.memory.nodes.insert(key.clone(), mem.clone());
         } else if let Some(view) = c.pools.iter().find_map(|p| p.find(node)) {
             remember_node(fleet, c, view, out);
@@ -65,7 +65,7 @@ pub(crate) fn remember(fleet: &Fleet<'_>, out: &mut Draft<'_>) {
 }
 
 /// Returns whether a delete or abort was requested for the cluster.
-fn goes(cluster: &Cluster<'_>) -> bool {
+fn is_removal_requested(cluster: &Cluster<'_>) -> bool {
     cluster.spec.delete_requested_ms.is_some() || cluster.spec.abort_requested_ms.is_some()
 }
 
@@ -128,7 +128,7 @@ fn is_lost(fleet: &Fleet<'_>, m: &Machine) -> bool {
     let is_on_it = |node: &NodeView<'_>| node.system_id() == Some(&m.system_id);
     !m.status.is_returning()
         && !is_free_status(m.status)
-        && cluster.is_some_and(|c| !c.is_unseen() && !c.nodes().any(is_on_it))
+        && cluster.is_some_and(|c| !c.is_observation_incomplete() && !c.nodes().any(is_on_it))
 }
 
 /// Returns a machine's entry in the next memory, copying the previous entry on first use.
@@ -150,7 +150,7 @@ fn remember_pool(fleet: &Fleet<'_>, cluster: &Cluster<'_>, pool: &Pool<'_>, out:
     let began_ms = cluster.record.update_started_ms;
     let began_ms = began_ms.filter(|_| old.is_none() && pool.outdated > 0);
     let mut mem = old.cloned().unwrap_or_default();
-    mem.last_k = mem.last_k.max(last_k(cluster, pool));
+    mem.last_k = mem.last_k.max(highest_node_number(cluster, pool));
     if pool.is_complete() {
         mem.reached = Some(pool.size);
     }
@@ -163,7 +163,11 @@ fn remember_pool(fleet: &Fleet<'_>, cluster: &Cluster<'_>, pool: &Pool<'_>, out:
 }
 
 /// Returns the final memory, without empty entries.
-pub(crate) fn to_keep(fleet: &Fleet<'_>, mut memory: Memory, pools: Vec<PoolMemory>) -> Memory {
+pub(crate) fn without_empty_entries(
+    fleet: &Fleet<'_>,
+    mut memory: Memory,
+    pools: Vec<PoolMemory>,
+) -> Memory {
     let nothing = ClusterMemory::default();
     memory.clusters.retain(|_, m| *m != nothing);
     let known = fleet.clusters.iter().flat_map(|c| &c.pools).zip(pools);
@@ -173,7 +177,7 @@ pub(crate) fn to_keep(fleet: &Fleet<'_>, mut memory: Memory, pools: Vec<PoolMemo
 }
 
 /// Returns the highest node number in any node, machine, pending action or etcd member of the pool.
-fn last_k(cluster: &Cluster<'_>, pool: &Pool<'_>) -> u32 {
+fn highest_node_number(cluster: &Cluster<'_>, pool: &Pool<'_>) -> u32 {
     let nodes = pool.nodes.iter().map(|view| view.id);
     let named = cluster.named.iter().copied();
     let members = cluster.etcd.members.iter();

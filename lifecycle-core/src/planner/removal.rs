@@ -66,7 +66,7 @@ impl Context<'_, '_> {
         } else {
             "taking {node} out of service: {why}"
         };
-        out.act_and_say(action, self.node(node.id), text, facts);
+        out.act_and_explain(action, self.node(node.id), text, facts);
     }
 
     /// Cancels a drain and starts the `cancel_hold_s` delay, unless the node has a pending action.
@@ -82,7 +82,7 @@ impl Context<'_, '_> {
         };
         let facts = facts! {"node": node.id, "why": why.text()};
         let action = actions::cancel_drain(self, node);
-        out.act_and_say(action, self.node(node.id), text, facts);
+        out.act_and_explain(action, self.node(node.id), text, facts);
     }
 
     /// Performs the next removal step for a drained node.
@@ -108,7 +108,7 @@ impl Context<'_, '_> {
                 _ => "releasing the machine of {node}",
             };
             let facts = facts! {"node": node.id, "step": action.verb.name()};
-            out.act_and_say(action, self.node(node.id), text, facts);
+            out.act_and_explain(action, self.node(node.id), text, facts);
         }
     }
 
@@ -123,7 +123,7 @@ impl Context<'_, '_> {
             return actions::release_node(self, node);
         };
         let leads = member.leader && !member.learner;
-        let heir = heir(self.pool, node).filter(|_| leads);
+        let heir = next_etcd_leader(self.pool, node).filter(|_| leads);
         Some(match heir {
             Some(heir) => actions::move_leader(self, node, heir),
             None => actions::remove_member(self, node.id, member),
@@ -132,7 +132,7 @@ impl Context<'_, '_> {
 }
 
 /// Picks the next etcd leader among the healthy voters: up to date, then newest, then lowest ID.
-fn heir<'p>(pool: &'p Pool<'_>, node: &NodeView<'_>) -> Option<&'p str> {
+fn next_etcd_leader<'p>(pool: &'p Pool<'_>, node: &NodeView<'_>) -> Option<&'p str> {
     let others = pool.nodes.iter().filter(|y| y.id != node.id);
     others
         .filter(|y| y.is_healthy_voter() && y.phase.is_live())

@@ -86,7 +86,7 @@ fn choose_free_machines(world: &World, pool: &str, own: &[&Machine]) -> (Vec<Str
     let count = to_usize(pool.size).saturating_sub(own.len() + skipped.len());
     let mut draft = Draft::new(world.now_ms, 0, world.names());
     draft.memory = world.memory.clone();
-    let chosen = Allocator::new(&fleet, &draft).choose_beside(pool, own, count);
+    let chosen = Allocator::new(&fleet, &draft).choose_for_spread(pool, own, count);
     (
         chosen.into_iter().map(|it| it.system_id.clone()).collect(),
         count,

@@ -107,7 +107,7 @@ fn grown(d: &MachineDeployment, new: &MachineSet) -> u32 {
 }
 
 /// The remaining scale-down budget in this pass.
-struct Leave {
+struct ScaleDownBudget {
     budget: u32,
     available: u32,
     least: u32,
@@ -124,7 +124,7 @@ fn shrink_old(d: &MachineDeployment, new: &MachineSet, targets: &mut Targets) {
         .chain([(new, new.wanted.min(targets.new))])
         .map(|(s, next)| s.present.saturating_sub(next)));
     let sets = || d.old.iter().chain([new]);
-    let mut leave = Leave {
+    let mut leave = ScaleDownBudget {
         budget: sum(sets().map(|s| s.wanted))
             .saturating_sub(going)
             .saturating_sub(least),
@@ -139,7 +139,7 @@ fn shrink_old(d: &MachineDeployment, new: &MachineSet, targets: &mut Targets) {
 }
 
 /// Scales down one old MachineSet, optionally only by its unavailable machines.
-fn shrunk(set: &MachineSet, target: u32, broken_only: bool, leave: &mut Leave) -> u32 {
+fn shrunk(set: &MachineSet, target: u32, broken_only: bool, leave: &mut ScaleDownBudget) -> u32 {
     let eligible = if broken_only {
         target.saturating_sub(set.available)
     } else {

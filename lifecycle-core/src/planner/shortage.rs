@@ -2,9 +2,9 @@
 use crate::prelude::*;
 use crate::{Args, Code, ConditionCode, Millis, OnNoSpare, UnblockKind};
 
-use crate::fleet::capacity::{exclusions, fitting_any, forecast_for, near_misses};
+use crate::fleet::capacity::{count_matching_any_pool, exclusions, forecast_for, near_misses};
 use crate::fleet::{Cluster, Fleet, Pool};
-use crate::planner::allocator::Lack;
+use crate::planner::allocator::ReservationShortage;
 use crate::planner::demand::Short;
 use crate::planner::{Context, Draft, Rule};
 
@@ -12,18 +12,18 @@ const BEING_RELEASED: &str = "; {returning:machine is|machines are} being releas
 
 /// Explains why a cluster cannot start: too few machines in total, too few for one pool, or too few addresses. `keeper`
 /// is an earlier cluster that holds back matching machines.
-pub(crate) fn say_cannot_start(
+pub(crate) fn explain_cannot_start(
     fleet: &Fleet<'_>,
     cluster: &Cluster<'_>,
     position: u32,
     keeper: Option<&str>,
-    lack: &Lack,
+    lack: &ReservationShortage,
     out: &mut Draft<'_>,
 ) {
     let pools = || cluster.pools.iter();
     let pool = &cluster.pools[lack.pool];
     let need = pools().fold(0_u32, |sum, p| sum.saturating_add(p.size));
-    let fitting = fitting_any(fleet, &out.memory, &cluster.pools);
+    let fitting = count_matching_any_pool(fleet, &out.memory, &cluster.pools);
     let forecasts = pools().map(|p| forecast_for(fleet, &out.memory, p));
     let returning = forecasts.clone().map(|coming| coming.returning).max();
     let first_ms = forecasts.filter_map(|coming| coming.first_ms).min();
@@ -60,7 +60,7 @@ pub(crate) fn say_cannot_start(
         if returning > Some(0) {
             text += BEING_RELEASED;
         }
-        text += &say_near_misses(fleet, pool, &mut facts);
+        text += &explain_near_misses(fleet, pool, &mut facts);
     }
     if let Some(keeper) = keeper.filter(|_| lack.short == Short::Machine && fitting >= need) {
         facts.insert("keeper", keeper.into());
@@ -69,7 +69,7 @@ pub(crate) fn say_cannot_start(
     }
     out.condition(cluster.id, ConditionCode::CapacityShort, facts.clone());
     let about = (cluster.id, rule);
-    say_until(first_ms, about, &text, facts, lack.short, out);
+    explain_until(first_ms, about, &text, facts, lack.short, out);
 }
 
 /// Returns the facts about a subnet that is short of addresses.
@@ -80,7 +80,7 @@ fn address_facts(fleet: &Fleet<'_>, subnet: Option<&str>, need: u32, left: u32) 
 }
 
 /// Describes the constraints that rule out free machines.
-fn say_near_misses(fleet: &Fleet<'_>, pool: &Pool<'_>, facts: &mut Args) -> String {
+fn explain_near_misses(fleet: &Fleet<'_>, pool: &Pool<'_>, facts: &mut Args) -> String {
     let mut known = fleet.supply.near_misses.borrow_mut();
     let found = known.entry(pool.kind);
     let Some((lead, list)) = found.or_insert_with(|| near_misses(fleet, pool.spec)) else {
@@ -93,14 +93,14 @@ fn say_near_misses(fleet: &Fleet<'_>, pool: &Pool<'_>, facts: &mut Args) -> Stri
 
 /// Returns the facts about a pool's constraints and the number of matching machines.
 fn pool_facts(fleet: &Fleet<'_>, pool: &Pool<'_>, left: u32, out: &Draft<'_>) -> Args {
-    let fitting = fitting_any(fleet, &out.memory, core::slice::from_ref(pool));
+    let fitting = count_matching_any_pool(fleet, &out.memory, core::slice::from_ref(pool));
     facts! {
         "pool": pool.spec.id.as_str(), "need": pool.size.saturating_sub(pool.live), "available": left, "fitting": fitting, "wants": pool.spec.requirements_text(),
     }
 }
 
 /// Explains a wait until `first_ms`, or, if that is unknown, asks an operator to add capacity.
-fn say_until(
+fn explain_until(
     first_ms: Option<Millis>,
     about: (&str, Rule),
     text: &str,
@@ -121,7 +121,7 @@ fn say_until(
 }
 
 /// Reports `CapacityShort`, with the machines that are becoming free and the constraints that rule out others.
-pub(crate) fn say_short(
+pub(crate) fn explain_shortage(
     at: &Context<'_, '_>,
     short: Short,
     need: u32,
@@ -187,10 +187,10 @@ pub(crate) fn say_short(
             text += "; {excluded:machine is|machines are} excluded ({excluded_why})";
         }
         if !kept {
-            text += &say_near_misses(fleet, pool, &mut facts);
+            text += &explain_near_misses(fleet, pool, &mut facts);
         }
     }
     facts.extend(facts! {"live": pool.live, "size": pool.size, "outdated": pool.outdated});
     let about = at.by(rule).whole();
-    say_until(coming.first_ms, about, &text, facts, short, out);
+    explain_until(coming.first_ms, about, &text, facts, short, out);
 }

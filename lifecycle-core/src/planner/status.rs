@@ -10,7 +10,7 @@ use crate::fleet::{Cluster, Fleet, NodeView, Pool, States, gateway, returning};
 use crate::planner::{Draft, suspension};
 
 /// Conditions under which no completion time can be estimated.
-const OPEN_END: [ConditionCode; 9] = [
+const NO_ETA_CONDITIONS: [ConditionCode; 9] = [
     ConditionCode::QuorumLost,
     ConditionCode::EtcdUnknown,
     ConditionCode::MassFailure,
@@ -30,13 +30,13 @@ pub(crate) fn fleet_status(fleet: &Fleet<'_>, states: &States, out: &mut Draft<'
     let mut status = FleetStatus::default();
     let mut conditions = core::mem::take(&mut out.conditions);
     let out = &*out;
-    let told = told(fleet, out);
+    let summary = summarize_explanations(fleet, out);
     let is_queued = |c: &Cluster<'_>| states.of(c) == State::Pending && !c.is_palette;
     let queue = (1..).zip(fleet.by_request(is_queued));
     let places: BTreeMap<&str, u32> = queue.map(|(place, c)| (c.id, place)).collect();
     for cluster in &fleet.clusters {
         let conditions = conditions.remove(cluster.id).unwrap_or_default();
-        let mut one = cluster_status(fleet, states, cluster, conditions, &told, out);
+        let mut one = cluster_status(fleet, states, cluster, conditions, &summary, out);
         one.queue_position = places.get(cluster.id).copied();
         let all = if cluster.is_pcg {
             &mut status.pcgs
@@ -50,7 +50,7 @@ pub(crate) fn fleet_status(fleet: &Fleet<'_>, states: &States, out: &mut Draft<'
 
 /// A summary of the explanations, by pool and cluster number.
 #[derive(Default)]
-struct Told<'o> {
+struct ExplanationSummary<'o> {
     /// The first explanation of each waiting pool.
     first: BTreeMap<usize, &'o Explain>,
     /// Pools that are blocked, or that have a blocked node.
@@ -61,8 +61,8 @@ struct Told<'o> {
     acts: BTreeSet<usize>,
 }
 
-fn told<'o>(fleet: &Fleet<'_>, out: &'o Draft<'_>) -> Told<'o> {
-    let mut told = Told::default();
+fn summarize_explanations<'o>(fleet: &Fleet<'_>, out: &'o Draft<'_>) -> ExplanationSummary<'o> {
+    let mut summary = ExplanationSummary::default();
     let mut near = 0;
     for e in &out.explain {
         let mut parts = e.subject.splitn(3, '/');
@@ -72,8 +72,8 @@ fn told<'o>(fleet: &Fleet<'_>, out: &'o Draft<'_>) -> Told<'o> {
         };
         near = cluster_at;
         match e.verdict {
-            Verdict::Did => drop(told.acts.insert(cluster_at)),
-            Verdict::Blocked => drop(told.stopped.insert(cluster_at)),
+            Verdict::Did => drop(summary.acts.insert(cluster_at)),
+            Verdict::Blocked => drop(summary.stopped.insert(cluster_at)),
             Verdict::Waiting if node.is_some() => continue,
             _ => {}
         }
@@ -81,13 +81,13 @@ fn told<'o>(fleet: &Fleet<'_>, out: &'o Draft<'_>) -> Told<'o> {
             continue;
         };
         if e.verdict == Verdict::Blocked {
-            told.blocked.insert(pool.number);
+            summary.blocked.insert(pool.number);
         }
         if node.is_none() && out.waiting.contains(&pool.number) {
-            told.first.entry(pool.number).or_insert(e);
+            summary.first.entry(pool.number).or_insert(e);
         }
     }
-    told
+    summary
 }
 
 fn cluster_status(
@@ -95,7 +95,7 @@ fn cluster_status(
     states: &States,
     cluster: &Cluster<'_>,
     mut conditions: Vec<Condition>,
-    told: &Told<'_>,
+    summary: &ExplanationSummary<'_>,
     out: &Draft<'_>,
 ) -> Status {
     let state = states.of(cluster);
@@ -129,21 +129,21 @@ fn cluster_status(
         conditions.sort_by_cached_key(|k| (k.code, canonical_json(&k.args).unwrap_or_default()));
         conditions.dedup();
     }
-    let look = Look {
+    let look = StatusContext {
         fleet,
         cluster,
         state,
         conditions: &conditions,
-        told,
+        summary,
         out,
     };
     let status = |p: &Pool<'_>| (p.spec.id.clone(), look.pool_status(p));
     let pools: BTreeMap<String, PoolStatus> = cluster.pools.iter().map(status).collect();
     let progress = if state.is_terminating() {
-        let waits = told.stopped.contains(&cluster.number)
-            || has(&conditions, &OPEN_END)
+        let waits = summary.stopped.contains(&cluster.number)
+            || has(&conditions, &NO_ETA_CONDITIONS)
             || cluster.is_pcg && !gateway::users_left(fleet, states, cluster.id).is_empty();
-        giving_back(fleet, cluster, !waits)
+        release_progress(fleet, cluster, !waits)
     } else {
         sum(fleet, &pools)
     };
@@ -175,7 +175,7 @@ fn last_returned(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &Draft<'_>) -> O
         .max(cluster.record.abort_started_ms)
 }
 
-fn giving_back(fleet: &Fleet<'_>, cluster: &Cluster<'_>, is_open: bool) -> Progress {
+fn release_progress(fleet: &Fleet<'_>, cluster: &Cluster<'_>, is_open: bool) -> Progress {
     let left = to_u32(cluster.machines.len());
     let total = to_u32(cluster.nodes().count()).max(left);
     let back = |m: &&crate::Machine| returning::eta(&fleet.index, m, fleet.erase_of(m));
@@ -205,27 +205,27 @@ fn sum(fleet: &Fleet<'_>, pools: &BTreeMap<String, PoolStatus>) -> Progress {
 }
 
 /// A cluster and the parts of the decision that its status depends on.
-struct Look<'s, 'a> {
+struct StatusContext<'s, 'a> {
     fleet: &'s Fleet<'a>,
     cluster: &'s Cluster<'a>,
     state: State,
     conditions: &'s [Condition],
-    told: &'s Told<'s>,
+    summary: &'s ExplanationSummary<'s>,
     out: &'s Draft<'s>,
 }
 
-impl Look<'_, '_> {
+impl StatusContext<'_, '_> {
     fn pool_status(&self, pool: &Pool<'_>) -> PoolStatus {
         // A pool that needs an operator has no estimate, unless another pool of the cluster may unblock it.
         let mut pools = self.cluster.pools.iter();
         let moves = pools.any(|p| p.creating > 0 || p.draining > 0);
-        let stands = self.told.blocked.contains(&pool.number);
-        let acts = self.told.acts.contains(&self.cluster.number);
+        let stands = self.summary.blocked.contains(&pool.number);
+        let acts = self.summary.acts.contains(&self.cluster.number);
         let is_open = match self.state {
             State::Deleting | State::Aborting | State::Deleted => false,
             // A queued cluster may wait indefinitely.
             State::Pending => acts,
-            _ => !has(self.conditions, &OPEN_END) && (moves || !stands || acts),
+            _ => !has(self.conditions, &NO_ETA_CONDITIONS) && (moves || !stands || acts),
         };
         let eta_ms = pool.eta(&self.fleet.index).filter(|_| is_open);
         PoolStatus {
@@ -284,14 +284,14 @@ impl Look<'_, '_> {
         {
             Some(json_name(&UnblockKind::Etcd))
         } else if self.out.waiting.contains(&pool.number) {
-            let first = self.told.first.get(&pool.number);
+            let first = self.summary.first.get(&pool.number);
             let until = first.and_then(|e| e.unblocks_when.first());
             Some(json_name(&until.map_or(UnblockKind::Operator, |u| u.kind)))
         } else {
             let moves = |node: &NodeView<'_>| node.phase.is_creating() || !node.phase.is_staying();
-            let acts = self.told.acts.contains(&self.cluster.number);
+            let acts = self.summary.acts.contains(&self.cluster.number);
             let stands = !acts && !pool.nodes.iter().any(moves);
-            let blocked = self.told.blocked.contains(&pool.number);
+            let blocked = self.summary.blocked.contains(&pool.number);
             (blocked && (stands || holds(ConditionCode::DrainBlocked)))
                 .then(|| json_name(&UnblockKind::Operator))
         }

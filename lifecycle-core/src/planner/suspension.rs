@@ -67,7 +67,7 @@ pub(super) fn remember_rollout(
         is_later(r.failed_ms) || is_later(r.frozen_ms)
     };
     if last_success.is_some_and(is_overcome) {
-        forgive(&mut r);
+        clear_failures(&mut r);
     }
     // Count failures after successes, because these failures are more recent.
     for node in pool.in_phase(Phase::Discarded) {
@@ -86,7 +86,7 @@ pub(super) fn remember_rollout(
     }
     let resumed = cluster.spec.resumed_ms.max(pool.spec.resumed_ms);
     if r.frozen_ms.is_some() && resumed > r.frozen_ms {
-        forgive(&mut r);
+        clear_failures(&mut r);
         r.last_progress_ms = now;
     }
     if r.failures >= fleet.index.policy.failure_limit
@@ -101,7 +101,7 @@ pub(super) fn remember_rollout(
 }
 
 /// Clears the rollout's failures and its suspension.
-fn forgive(r: &mut RolloutMemory) {
+fn clear_failures(r: &mut RolloutMemory) {
     (r.failures, r.failed_ms, r.frozen_ms) = (0, None, None);
     r.failed_machines.clear();
 }
@@ -131,16 +131,16 @@ pub(crate) fn suspend_without_progress(fleet: &Fleet<'_>, out: &mut Draft<'_>) {
             if waits {
                 r.last_progress_ms = now;
             } else if r.frozen_ms.is_none() {
-                let patience = ms_of(path_s(timings, pool).saturating_mul(3));
-                let is_over = now.saturating_sub(r.last_progress_ms) >= patience;
-                r.frozen_ms = (is_over && !starts_drain()).then_some(now);
+                let patience = ms_of(replacement_p90_s(timings, pool).saturating_mul(3));
+                let has_timed_out = now.saturating_sub(r.last_progress_ms) >= patience;
+                r.frozen_ms = (has_timed_out && !starts_drain()).then_some(now);
             }
         }
     }
 }
 
 /// Returns the sum of the 90th-percentile durations of all steps of a replacement.
-fn path_s(t: &Timings, pool: &Pool<'_>) -> u32 {
+fn replacement_p90_s(t: &Timings, pool: &Pool<'_>) -> u32 {
     let creation = [t.allocate, t.deploy, t.join, t.settle];
     let removal = [t.drain, t.remove, t.release, pool.erase_time(t)];
     let steps = creation.iter().chain(&removal);

@@ -11,7 +11,7 @@ use crate::planner::{Context, Draft, Rule, suspension};
 impl Context<'_, '_> {
     /// Explains that Contract First would lose capacity, because neither a free machine nor the node's own machine
     /// matches.
-    pub(crate) fn say_would_lose(&self, node: &NodeView<'_>, out: &mut Draft<'_>) {
+    pub(crate) fn explain_capacity_loss(&self, node: &NodeView<'_>, out: &mut Draft<'_>) {
         let (index, pool) = (&self.fleet.index, self.pool);
         let coming = forecast_for(self.fleet, &out.memory, pool);
         let fitting = node.machine.filter(|m| m.fits(pool.spec));
@@ -22,7 +22,7 @@ impl Context<'_, '_> {
             .and_then(|m| Some((m, m.misses(pool.spec).next()?)));
         let unusable_reason = node.machine.and_then(|m| m.unusable_reason(pool.spec));
         let lack = lack.filter(|_| unusable_reason.is_none());
-        let why = match lack.map(|(m, lack)| lack.misfit(m, pool.spec)) {
+        let why = match lack.map(|(m, lack)| lack.actual_and_required(m, pool.spec)) {
             Some((has, _, needs, _)) => format!("has {has}, but the pool now requires {needs}"),
             None if unusable_reason.is_some() => "cannot be redeployed".to_owned(),
             None if excluded.is_some() => format!("is excluded: {}", excluded.unwrap_or_default()),
@@ -50,7 +50,7 @@ impl Context<'_, '_> {
     }
 
     /// M-1: returns the minimum number of available nodes during maintenance: etcd's quorum, or 1 for workers.
-    pub(crate) fn least(&self) -> u32 {
+    pub(crate) fn min_available_in_maintenance(&self) -> u32 {
         if self.pool.is_cp {
             quorum(self.pool.size)
         } else {
@@ -59,13 +59,18 @@ impl Context<'_, '_> {
     }
 
     /// Explains that a drain would leave too few nodes available, because an operator has taken nodes out of service.
-    pub(crate) fn say_floor(&self, node: &NodeView<'_>, floor: u32, out: &mut Draft<'_>) {
-        let is_called_for = self.rule == Rule::EmptyForMaintenance;
+    pub(crate) fn explain_min_available(
+        &self,
+        node: &NodeView<'_>,
+        floor: u32,
+        out: &mut Draft<'_>,
+    ) {
+        let is_maintenance_requested = self.rule == Rule::EmptyForMaintenance;
         let absent = |y: &&NodeView<'_>| y.is_absent() && y.phase.is_staying() && y.id != node.id;
         let absent = self.pool.nodes.iter().find(absent);
         let available = self.pool.avail;
         let Some((y, left_alone)) = absent.and_then(|y| Some((y, y.left_alone?))) else {
-            if is_called_for {
+            if is_maintenance_requested {
                 let facts = facts! {"node": node.id, "available": available, "floor": floor};
                 let text = "cannot take {node} out of service for maintenance: {available:node is|nodes are} available, and the minimum is {floor}";
                 let todo = "scale the pool up, or repair its other nodes";
@@ -76,7 +81,7 @@ impl Context<'_, '_> {
         let facts = facts! {
             "node": node.id, "cordoned": y.id, "why": left_alone.why, "available": available, "floor": floor,
         };
-        let text = if is_called_for {
+        let text = if is_maintenance_requested {
             "cannot take {node} out of service for maintenance while {cordoned} is {why}: {available:node is|nodes are} available, and the minimum is {floor}"
         } else if node.must_go().is_some() {
             "cannot replace {node} while {cordoned} is {why}: {available:node is|nodes are} available, and the minimum is {floor}"
@@ -88,7 +93,7 @@ impl Context<'_, '_> {
     }
 
     /// Returns whether the delay after a cancelled drain is still running, and explains the wait.
-    pub(crate) fn say_hold_off(&self, out: &mut Draft<'_>) -> bool {
+    pub(crate) fn explain_hold_off(&self, out: &mut Draft<'_>) -> bool {
         let Some(until) = self.pool.hold_off_ms else {
             return false;
         };
@@ -123,7 +128,7 @@ impl Context<'_, '_> {
     }
 
     /// Explains a suspended rollout and how to resume it.
-    pub(crate) fn say_suspended(&self, out: &mut Draft<'_>) {
+    pub(crate) fn explain_suspended(&self, out: &mut Draft<'_>) {
         let Some(r) = suspension::rollout(out, self.pool) else {
             return;
         };
@@ -141,18 +146,18 @@ impl Context<'_, '_> {
     }
 
     /// Explains a fallback to Contract First, if actions were added since index `before`.
-    pub(crate) fn say_fallback(&self, before: usize, out: &mut Draft<'_>) -> bool {
+    pub(crate) fn explain_fallback(&self, before: usize, out: &mut Draft<'_>) -> bool {
         let acted = out.actions.len() > before;
         if acted {
             let text = "falling back to Contract First: no spare machine matches the pool";
-            out.did(self.whole(), text, facts! {"code": "FallbackContract"});
+            out.explain_action(self.whole(), text, facts! {"code": "FallbackContract"});
         }
         acted
     }
 }
 
 /// Explains that a change is waiting for approval.
-pub(crate) fn say_unapproved(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_>) {
+pub(crate) fn explain_unapproved(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_>) {
     for at in Context::all(fleet, cluster) {
         let (pool, spec) = (at.pool, at.pool.spec);
         let is_asked_for = pool.size > 0 || !pool.nodes.is_empty();

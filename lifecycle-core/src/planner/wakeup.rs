@@ -47,7 +47,7 @@ fn node(
         }
         Phase::Suspect => {
             let cycle = remediation::cycle_due_ms(index, view);
-            [view.patience_ends(index), cycle]
+            [view.grace_period_end_ms(index), cycle]
         }
         Phase::Recovering => {
             let key = crate::cluster_pool_key(cluster.id, view.id);

@@ -89,7 +89,7 @@ fn spare(w: &World, request: Option<&Request>, plan: &Plan) -> Option<Machine> {
     let spare = fitting.min_by_key(|m| (m.cpu, m.mem_mib, m.disk_gb.first(), &m.system_id));
     let spare = spare
         .cloned()
-        .unwrap_or_else(|| Machine::just_fits(pool, None));
+        .unwrap_or_else(|| Machine::minimal_match(pool, None));
     Some(Machine {
         system_id: "one-more-spare".to_owned(),
         hostname: "one-more-spare".to_owned(),

@@ -3,7 +3,7 @@ use crate::prelude::*;
 use crate::{ClusterSpec, EtcdMember, EtcdView, Machine, MachineStatus, Node, Owner, Power, World};
 
 /// Placeholder revision for nodes that predate the current update.
-const OLDER: &str = "older";
+const OLDER_REVISION: &str = "older";
 
 /// Fills in the machines, revisions, join times and etcd members of every Palette-managed cluster.
 ///
@@ -41,7 +41,11 @@ fn complete_nodes(w: &mut World, c: &ClusterSpec) {
         }
         if n.revision.is_none() {
             let is_older = updating.is_some_and(|t| n.created_ms < t);
-            let revision = if is_older { OLDER } else { &pool.revision };
+            let revision = if is_older {
+                OLDER_REVISION
+            } else {
+                &pool.revision
+            };
             n.revision = Some(revision.to_owned());
         }
         n.k8s_version = n.k8s_version.or(pool.k8s_version);
@@ -70,7 +74,7 @@ fn complete_nodes(w: &mut World, c: &ClusterSpec) {
                 status,
                 power: Power::On,
                 owner,
-                ..Machine::just_fits(pool, n.zone.as_deref())
+                ..Machine::minimal_match(pool, n.zone.as_deref())
             });
         }
     }

@@ -10,16 +10,16 @@ use crate::{
 
 /// Tracks a degraded period: its worst value and its total duration.
 #[derive(Default)]
-struct Thin {
+struct DegradedPeriod {
     since_ms: Option<Millis>,
     total_ms: Millis,
     least: i64,
     of: i64,
 }
 
-impl Thin {
+impl DegradedPeriod {
     /// Adds the time since the last sample, then records the current value. `None` means not degraded.
-    fn look(&mut self, now: Millis, value: Option<(i64, i64)>) {
+    fn record_sample(&mut self, now: Millis, value: Option<(i64, i64)>) {
         if let Some(since) = self.since_ms.take() {
             self.total_ms += now.saturating_sub(since);
         }
@@ -33,7 +33,7 @@ impl Thin {
 
     /// Describes how long the degraded period lasted, if there was one. It is open-ended if the simulation halted
     /// during it.
-    fn lasted(&self, halted: bool) -> Option<String> {
+    fn duration_description(&self, halted: bool) -> Option<String> {
         if halted && self.since_ms.is_some() {
             Some("until an operator intervenes".to_owned())
         } else {
@@ -47,19 +47,19 @@ impl Thin {
 }
 
 /// Tracks a pool's availability against the number of nodes that it has had so far.
-struct Served {
+struct PoolAvailability {
     strategy: Strategy,
     /// Number of nodes that the strategy allows to be unavailable.
     allowed: u32,
     /// The size that the pool last reached.
     had: u32,
     /// Periods with fewer available nodes than the strategy allows.
-    below_floor: Thin,
+    below_floor: DegradedPeriod,
     /// Periods with fewer available nodes than before, within the strategy's limit.
-    below_size: Thin,
+    below_size: DegradedPeriod,
 }
 
-impl Served {
+impl PoolAvailability {
     fn new(pool: &PoolSpec, had: u32, planner: Planner) -> Self {
         let (_, unavailable) = pool.surge_and_unavailable();
         let may_shrink = planner == Planner::Engine && falls_back(pool);
@@ -67,21 +67,23 @@ impl Served {
             strategy: pool.strategy,
             allowed: unavailable.max(may_shrink.into()),
             had,
-            below_floor: Thin::default(),
-            below_size: Thin::default(),
+            below_floor: DegradedPeriod::default(),
+            below_size: DegradedPeriod::default(),
         }
     }
 
-    fn look(&mut self, now: Millis, serving: bool, pool: &PoolStatus) {
+    fn record_sample(&mut self, now: Millis, serving: bool, pool: &PoolStatus) {
         self.had = self.had.max(pool.available).min(pool.size);
         let value = (pool.available.into(), self.had.into());
         let value = Some(value).filter(|_| serving && pool.available < self.had);
         let is_below = pool.available < pool.size.saturating_sub(self.allowed);
-        self.below_floor.look(now, value.filter(|_| is_below));
-        self.below_size.look(now, value.filter(|_| !is_below));
+        self.below_floor
+            .record_sample(now, value.filter(|_| is_below));
+        self.below_size
+            .record_sample(now, value.filter(|_| !is_below));
     }
 
-    const fn keeps_more(&self) -> &'static str {
+    const fn availability_hint(&self) -> &'static str {
         match self.strategy {
             Strategy::ExpandFirst => "add a spare machine to keep the pool at its full size",
             Strategy::ContractFirst => {
@@ -93,7 +95,7 @@ impl Served {
 }
 
 /// Returns a tracker for each pool, starting from the pool's initial node count.
-fn served(w: &World, planner: Planner) -> BTreeMap<String, Served> {
+fn served(w: &World, planner: Planner) -> BTreeMap<String, PoolAvailability> {
     let mut joined: BTreeMap<String, u32> = BTreeMap::new();
     for n in w.observed.nodes.iter().filter(|n| n.joined_ms.is_some()) {
         let key = cluster_pool_key(&n.cluster, &n.pool);
@@ -103,7 +105,7 @@ fn served(w: &World, planner: Planner) -> BTreeMap<String, Served> {
         let key = cluster_pool_key(id, &pool.id);
         let reached = w.memory.pools.get(&key).and_then(|m| m.reached);
         let had = reached.max(joined.get(&key).copied()).unwrap_or(0);
-        (key, Served::new(pool, had, planner))
+        (key, PoolAvailability::new(pool, had, planner))
     });
     pools.collect()
 }
@@ -146,10 +148,10 @@ pub(crate) struct Figures {
     initial_machines: BTreeMap<String, u32>,
     min_tolerance: BTreeMap<String, i32>,
     /// Periods in which etcd tolerates no member failure, by cluster.
-    weak: BTreeMap<String, Thin>,
+    zero_tolerance: BTreeMap<String, DegradedPeriod>,
     /// Periods in which etcd has no quorum, by cluster.
-    lost: BTreeMap<String, Thin>,
-    pools: BTreeMap<String, Served>,
+    lost: BTreeMap<String, DegradedPeriod>,
+    pools: BTreeMap<String, PoolAvailability>,
     released: BTreeSet<String>,
     reused: u32,
     fallbacks: u32,
@@ -193,7 +195,7 @@ impl Figures {
                     *least = (*least).min(p.available);
                 }
                 if let Some(served) = self.pools.get_mut(&key) {
-                    served.look(now, serving, p);
+                    served.record_sample(now, serving, p);
                 }
             }
             let view = w.observed.etcd.get(id).filter(|_| serving);
@@ -215,7 +217,7 @@ impl Figures {
         if self.planner == Planner::ClusterApi {
             let pools = self.drained(d);
             if !pools.is_empty() {
-                self.engines_view(w, &pools);
+                self.record_engine_warnings(w, &pools);
             }
         }
     }
@@ -235,9 +237,12 @@ impl Figures {
         let value = seen.map(|(left, voters)| (i64::from(left), i64::from(voters)));
         let is_weak = seen.is_some_and(|(left, voters)| left == 0 && voters > 1);
         let is_lost = seen.is_some_and(|(left, _)| left < 0);
-        for (of, is_thin) in [(&mut self.weak, is_weak), (&mut self.lost, is_lost)] {
+        for (of, is_thin) in [
+            (&mut self.zero_tolerance, is_weak),
+            (&mut self.lost, is_lost),
+        ] {
             let known = of.entry(id.to_owned()).or_default();
-            known.look(now, value.filter(|_| is_thin));
+            known.record_sample(now, value.filter(|_| is_thin));
         }
     }
 
@@ -269,7 +274,7 @@ impl Figures {
     }
 
     /// Runs the engine's rules on `w`, and records a warning for each of these pools that they would block.
-    pub(super) fn engines_view(&mut self, w: &World, pools: &BTreeSet<String>) {
+    pub(super) fn record_engine_warnings(&mut self, w: &World, pools: &BTreeSet<String>) {
         let waits = decide(w).explain.into_iter();
         for e in waits.filter(|e| e.verdict == Verdict::Blocked) {
             let key: Vec<&str> = e.subject.splitn(3, '/').take(2).collect();
@@ -348,38 +353,50 @@ impl Figures {
         plan.machines_reused = self.reused;
         plan.fallbacks_used = self.fallbacks;
         let lost = "restore etcd quorum, which the Kubernetes API needs";
-        let weak = "schedule the change for a time when a control-plane outage is acceptable";
+        let tolerance_hint =
+            "schedule the change for a time when a control-plane outage is acceptable";
         let etcd = [
             (&self.lost, "has no quorum", lost),
-            (&self.weak, "cannot tolerate a member failure", weak),
+            (
+                &self.zero_tolerance,
+                "cannot tolerate a member failure",
+                tolerance_hint,
+            ),
         ];
         for (all, text, hint) in etcd {
             for (id, thin) in all {
-                plan.risks.extend(thin.lasted(halted).map(|lasted| {
-                    let args = facts! {"seconds": thin.seconds(), "tolerance": thin.least};
-                    let text = format!("etcd of cluster \"{id}\" {text} {lasted}");
-                    let finding = Finding::new(Code::ToleranceZero, id.clone(), text);
-                    finding.hint(hint).args(args)
-                }));
+                plan.risks
+                    .extend(thin.duration_description(halted).map(|lasted| {
+                        let args = facts! {"seconds": thin.seconds(), "tolerance": thin.least};
+                        let text = format!("etcd of cluster \"{id}\" {text} {lasted}");
+                        let finding = Finding::new(Code::ToleranceZero, id.clone(), text);
+                        finding.hint(hint).args(args)
+                    }));
             }
         }
         let below_floor = "repair the unavailable nodes before you apply the change";
         for (key, served) in &self.pools {
             let both = [
                 (Code::BelowFloor, &served.below_floor, below_floor),
-                (Code::BelowSize, &served.below_size, served.keeps_more()),
+                (
+                    Code::BelowSize,
+                    &served.below_size,
+                    served.availability_hint(),
+                ),
             ];
             for (code, thin, hint) in both {
-                plan.risks.extend(thin.lasted(halted).map(|lasted| {
-                    let (least, of) = (thin.least, thin.of);
-                    let args = facts! {"seconds": thin.seconds(), "available": least, "size": of};
-                    let of = counted(of, "node", "nodes");
-                    let pool = key.split_once('/').map_or(key.as_str(), |(_, pool)| pool);
-                    let text =
-                        format!("pool \"{pool}\" has only {least} of {of} available {lasted}");
-                    let finding = Finding::new(code, key.clone(), text);
-                    finding.hint(hint).args(args)
-                }));
+                plan.risks
+                    .extend(thin.duration_description(halted).map(|lasted| {
+                        let (least, of) = (thin.least, thin.of);
+                        let args =
+                            facts! {"seconds": thin.seconds(), "available": least, "size": of};
+                        let of = counted(of, "node", "nodes");
+                        let pool = key.split_once('/').map_or(key.as_str(), |(_, pool)| pool);
+                        let text =
+                            format!("pool \"{pool}\" has only {least} of {of} available {lasted}");
+                        let finding = Finding::new(code, key.clone(), text);
+                        finding.hint(hint).args(args)
+                    }));
             }
         }
         for ((pool, rule), message) in self.would_wait {

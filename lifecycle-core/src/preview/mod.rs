@@ -25,7 +25,7 @@ pub use simulate::{Effect, Pace, Simulation};
 use working_set::WorkingSet;
 
 /// Number of times to poll an idle world again. Some rules need two consecutive observations.
-const LOOKS: u32 = 4;
+const IDLE_POLLS: u32 = 4;
 
 /// Simulated time without any action or event after which the simulation counts as halted.
 const HALT_MS: Millis = 48 * 3_600_000;
@@ -122,7 +122,7 @@ pub fn preview_cancellable(
         }
     };
     plan.risks.splice(0..0, scope.warned.iter().cloned());
-    if options.alternatives && !is_cancelled() && scope.can_be_otherwise(request, &plan) {
+    if options.alternatives && !is_cancelled() && scope.are_alternatives_useful(request, &plan) {
         plan.alternatives = alternatives(w, request, options, &plan, is_cancelled);
     }
     let explanations = plan.steps.iter_mut().flat_map(|step| &mut step.why);
@@ -151,7 +151,7 @@ struct Scope {
 }
 
 /// Errors that the engine reports at admission, but that Cluster API only encounters during the rollout.
-const FOUND_OUT_LATER: [Code; 5] = [
+const LATE_CLUSTER_API_ERRORS: [Code; 5] = [
     Code::Capacity,
     Code::NoSpareSingleNode,
     Code::ContractWouldLoseCapacity,
@@ -223,8 +223,8 @@ impl Scope {
             }
             Some((request, Err(refusal))) => {
                 request::apply(&mut world.desired, request);
-                let later =
-                    planner == Planner::ClusterApi && FOUND_OUT_LATER.contains(&refusal.code);
+                let later = planner == Planner::ClusterApi
+                    && LATE_CLUSTER_API_ERRORS.contains(&refusal.code);
                 if later { &mut warned } else { &mut refused }.push(finding(refusal));
             }
             None => {}
@@ -253,7 +253,7 @@ impl Scope {
 
     /// Returns whether alternatives are useful. They are not for deletions, empty plans, or rejections other than
     /// shortages.
-    fn can_be_otherwise(&self, request: Option<&Request>, plan: &Plan) -> bool {
+    fn are_alternatives_useful(&self, request: Option<&Request>, plan: &Plan) -> bool {
         let is_deletion = matches!(
             request,
             Some(
@@ -263,7 +263,7 @@ impl Scope {
                     | Request::DeletePcg { .. }
             )
         );
-        let is_short = |f: &Finding| FOUND_OUT_LATER.contains(&f.code);
+        let is_short = |f: &Finding| LATE_CLUSTER_API_ERRORS.contains(&f.code);
         let is_idle = plan.feasible && plan.steps.is_empty();
         !is_deletion && !is_idle && self.refused.iter().all(is_short)
     }
@@ -288,7 +288,7 @@ impl Scope {
         let (mut looks, mut steps) = (0, 0);
         let mut working_set = WorkingSet::new(&sim.world, self.planner);
         while !is_cancelled() {
-            let explain_level = if looks < LOOKS {
+            let explain_level = if looks < IDLE_POLLS {
                 ExplainLevel::Actions
             } else {
                 ExplainLevel::Deadlines

@@ -208,7 +208,7 @@ fn has_idle_nodes(cluster: &Cluster<'_>) -> bool {
         .or(spec.abort_requested_ms)
         .is_some()
         || cluster.record.is_deleted();
-    !is_ending && !cluster.is_palette && !cluster.is_unseen()
+    !is_ending && !cluster.is_palette && !cluster.is_observation_incomplete()
 }
 
 fn has_no_history(fleet: &Fleet<'_>, machine: &Machine) -> bool {
@@ -226,7 +226,7 @@ fn group_if_idle(
     let is_idle = view.avail
         && view.left_alone.is_none()
         && !view.pending
-        && !view.is_called_for
+        && !view.is_maintenance_requested
         && node.must_go.is_none()
         && node.endpoint_attached != Some(false)
         && (spec.inplace_revision.is_none() || spec.inplace_revision == node.inplace_revision)

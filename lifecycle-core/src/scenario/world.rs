@@ -139,7 +139,7 @@ impl Hardware<'_> {
             mem_mib: most(|pool| pool.min_mem_mib),
             disk_gb: vec![most(|pool| pool.min_disk_gb)],
             tags: tags.into_iter().cloned().collect(),
-            ..Machine::just_fits(pool, zone.map(String::as_str))
+            ..Machine::minimal_match(pool, zone.map(String::as_str))
         }
     }
 }

@@ -11,7 +11,7 @@ use crate::prelude::*;
 /// URL and credentials that the gateway installation uses for Palette. Set either `api_key`, or `user` and `password`.
 #[data(Eq, New, Read)]
 #[serde(deny_unknown_fields)]
-#[read(check = to_palette)]
+#[read(check = check_palette_login)]
 pub struct PaletteAccess {
     /// URL of the Palette console, such as `https://console.spectrocloud.com`.
     #[read(with = url)]
@@ -102,7 +102,7 @@ pub struct Proxy {
 
 impl Proxy {
     /// Returns whether `no_proxy` covers this host, or every address of this CIDR.
-    pub(super) fn goes_around(&self, host: &str) -> bool {
+    pub(super) fn is_bypassed_for(&self, host: &str) -> bool {
         if host == "localhost" {
             return true;
         }
@@ -146,7 +146,7 @@ fn login(f: &mut Fields<'_, '_>) {
     }
 }
 
-fn to_palette(f: &mut Fields<'_, '_>) {
+fn check_palette_login(f: &mut Fields<'_, '_>) {
     login(f);
     if f.has("api_key") == f.has("user") {
         f.report(

@@ -169,17 +169,17 @@ impl ClusterDocument {
         };
         let mut findings = check(desired, &self.network);
         let workers = self.workers.iter().enumerate();
-        let of_workers =
+        let worker_findings =
             workers.filter_map(|(index, pool)| pool.contradiction(self.managed_by, index));
-        findings.splice(0..0, of_workers.chain(self.order_findings()));
+        findings.splice(0..0, worker_findings.chain(self.order_findings()));
         let pool = &self.control_plane;
-        let of_control_plane = (&pool.machines, pool.in_memory, pool.on_vm_hosts);
+        let control_plane_settings = (&pool.machines, pool.in_memory, pool.on_vm_hosts);
         let workers = self.workers.iter().enumerate();
         let workers = workers.map(|(index, pool)| {
             let path = format!("/workers/{index}");
             (path, (&pool.machines, pool.in_memory, pool.on_vm_hosts))
         });
-        let pools = core::iter::once(("/control_plane".to_string(), of_control_plane));
+        let pools = core::iter::once(("/control_plane".to_string(), control_plane_settings));
         for (path, (machines, in_memory, on_vm_hosts)) in pools.chain(workers) {
             let small = machines.small_memory(&path);
             let from_memory = || machines.run_from_memory(self.managed_by, &path);
@@ -294,7 +294,10 @@ pub(super) fn check(desired: Desired, network: &NetworkDocument) -> Vec<Finding>
 
 fn of_cluster(f: &mut Fields<'_, '_>) {
     let by_others = ["engine", "cluster_api"];
-    if !by_others.iter().any(|other| f.says("managed_by", other)) {
+    if !by_others
+        .iter()
+        .any(|other| f.has_value("managed_by", other))
+    {
         f.need("cluster_profile");
         f.need("cloud_account");
     }

@@ -103,26 +103,26 @@ fn holds(field: &str, pointer: &str) -> bool {
 use Edit::{CarriedOut, OnlyRead, Refused};
 
 /// The nodes that Palette, Cluster API and the engine replace, in that order.
-type Whose = [Replaces; 3];
+type ReplacesByBackend = [Replaces; 3];
 
-const NOBODY: Whose = [Replaces::Nothing; 3];
-const ALL: Whose = [Replaces::All; 3];
+const NO_NODES: ReplacesByBackend = [Replaces::Nothing; 3];
+const ALL: ReplacesByBackend = [Replaces::All; 3];
 /// For cluster profile fields, which Cluster API does not use.
-const BY_PROFILE: Whose = [Replaces::All, Replaces::Nothing, Replaces::All];
+const BY_PROFILE: ReplacesByBackend = [Replaces::All, Replaces::Nothing, Replaces::All];
 /// For fields that Palette takes from the cluster profile instead.
-const WITHOUT_PROFILE: Whose = [Replaces::Nothing, Replaces::All, Replaces::All];
-const POOL: Whose = [Replaces::Pool; 3];
+const WITHOUT_PROFILE: ReplacesByBackend = [Replaces::Nothing, Replaces::All, Replaces::All];
+const POOL: ReplacesByBackend = [Replaces::Pool; 3];
 /// For fields that are not part of Cluster API's machine template.
-const NOT_BY_PROVIDER: Whose = [Replaces::Pool, Replaces::Nothing, Replaces::Pool];
+const NOT_BY_PROVIDER: ReplacesByBackend = [Replaces::Pool, Replaces::Nothing, Replaces::Pool];
 /// For fields in the kubeadm configuration, which a node reads only when it joins.
-const BY_KUBEADM: Whose = [Replaces::Nothing, Replaces::Pool, Replaces::Nothing];
-const CONTROL_PLANE_BY_KUBEADM: Whose =
+const BY_KUBEADM: ReplacesByBackend = [Replaces::Nothing, Replaces::Pool, Replaces::Nothing];
+const CONTROL_PLANE_BY_KUBEADM: ReplacesByBackend =
     [Replaces::Nothing, Replaces::ControlPlane, Replaces::Nothing];
 
 /// For fields that only the Cluster API MAAS provider supports.
-const BY_PROVIDER: Whose = [Replaces::Nothing, Replaces::Pool, Replaces::Nothing];
+const BY_PROVIDER: ReplacesByBackend = [Replaces::Nothing, Replaces::Pool, Replaces::Nothing];
 
-const fn row(path: &'static str, edit: Edit, whose: Whose) -> Field {
+const fn row(path: &'static str, edit: Edit, whose: ReplacesByBackend) -> Field {
     let [palette, cluster_api, engine] = whose;
     Field {
         path,
@@ -153,18 +153,18 @@ pub const CLUSTER_FIELDS: &[Field] = &[
     row(
         "/schema_version",
         OnlyRead("it only selects the document format"),
-        NOBODY,
+        NO_NODES,
     ),
     row(
         "/name",
         OnlyRead(
             "the name identifies the cluster, so a different name refers to a different cluster",
         ),
-        NOBODY,
+        NO_NODES,
     ),
-    row("/description", CarriedOut, NOBODY),
-    row("/tags", CarriedOut, NOBODY),
-    row("/managed_by", NEW_CLUSTER, NOBODY),
+    row("/description", CarriedOut, NO_NODES),
+    row("/tags", CarriedOut, NO_NODES),
+    row("/managed_by", NEW_CLUSTER, NO_NODES),
     row("/cluster_profile/name", CarriedOut, BY_PROFILE),
     row("/cluster_profile/uid", CarriedOut, BY_PROFILE),
     row("/cluster_profile/version", CarriedOut, BY_PROFILE),
@@ -174,20 +174,20 @@ pub const CLUSTER_FIELDS: &[Field] = &[
     row("/cluster_profile/variables", CarriedOut, BY_PROFILE),
     row("/cluster_profile/scope", CarriedOut, BY_PROFILE),
     row("/cluster_profile/secret_variables", CarriedOut, BY_PROFILE),
-    row("/addon_profiles/*/name", CarriedOut, NOBODY),
-    row("/addon_profiles/*/version", CarriedOut, NOBODY),
-    row("/addon_profiles/*/scope", CarriedOut, NOBODY),
-    row("/addon_profiles/*/packs/*/name", CarriedOut, NOBODY),
+    row("/addon_profiles/*/name", CarriedOut, NO_NODES),
+    row("/addon_profiles/*/version", CarriedOut, NO_NODES),
+    row("/addon_profiles/*/scope", CarriedOut, NO_NODES),
+    row("/addon_profiles/*/packs/*/name", CarriedOut, NO_NODES),
     row(
         "/addon_profiles/*/packs/*/tag",
         Refused("choose a version of the add-on profile that has this pack version"),
-        NOBODY,
+        NO_NODES,
     ),
-    row("/addon_profiles/*/packs/*/values", CarriedOut, NOBODY),
-    row("/addon_profiles/*/variables", CarriedOut, NOBODY),
-    row("/cloud_account/name", NEW_CLUSTER, NOBODY),
-    row("/cloud_account/gateway", NEW_CLUSTER, NOBODY),
-    row("/domain", NEW_CLUSTER, NOBODY),
+    row("/addon_profiles/*/packs/*/values", CarriedOut, NO_NODES),
+    row("/addon_profiles/*/variables", CarriedOut, NO_NODES),
+    row("/cloud_account/name", NEW_CLUSTER, NO_NODES),
+    row("/cloud_account/gateway", NEW_CLUSTER, NO_NODES),
+    row("/domain", NEW_CLUSTER, NO_NODES),
     row(
         "/image",
         OnlyRead("the OS pack of the cluster profile selects the image"),
@@ -196,14 +196,14 @@ pub const CLUSTER_FIELDS: &[Field] = &[
     row("/kubernetes_version", NEW_PROFILE, ALL),
     row("/ssh_keys", CarriedOut, ALL),
     row("/ntp_servers", CarriedOut, ALL),
-    row("/vm_hosts", CarriedOut, NOBODY),
-    row("/network/machine_subnet", NEW_CLUSTER, NOBODY),
-    row("/network/pod_cidr", NEW_CLUSTER, NOBODY),
-    row("/network/service_cidr", NEW_CLUSTER, NOBODY),
+    row("/vm_hosts", CarriedOut, NO_NODES),
+    row("/network/machine_subnet", NEW_CLUSTER, NO_NODES),
+    row("/network/pod_cidr", NEW_CLUSTER, NO_NODES),
+    row("/network/service_cidr", NEW_CLUSTER, NO_NODES),
     row(
         "/network/vip",
         OnlyRead("MAAS assigns the IP address of the API server"),
-        NOBODY,
+        NO_NODES,
     ),
     row(
         "/network/node_mask",
@@ -213,11 +213,11 @@ pub const CLUSTER_FIELDS: &[Field] = &[
     row(
         "/network/routable_pods",
         OnlyRead("it is only used to validate IP address ranges"),
-        NOBODY,
+        NO_NODES,
     ),
     // Cluster API uses its own name for the control plane.
     row("/control_plane/name", NEW_CLUSTER, NOT_BY_PROVIDER),
-    row("/control_plane/size", CarriedOut, NOBODY),
+    row("/control_plane/size", CarriedOut, NO_NODES),
     row("/control_plane/machines/resource_pool", CarriedOut, POOL),
     row(
         "/control_plane/machines/availability_zones",
@@ -225,7 +225,7 @@ pub const CLUSTER_FIELDS: &[Field] = &[
         // The provider chooses zones for new machines only.
         NOT_BY_PROVIDER,
     ),
-    row("/control_plane/machines/spread_by", NO_SPREAD, NOBODY),
+    row("/control_plane/machines/spread_by", NO_SPREAD, NO_NODES),
     row("/control_plane/machines/min_cpu", CarriedOut, POOL),
     row("/control_plane/machines/min_memory_mib", CarriedOut, POOL),
     row(
@@ -237,21 +237,21 @@ pub const CLUSTER_FIELDS: &[Field] = &[
     row("/control_plane/machines/tags", CarriedOut, POOL),
     row("/control_plane/in_memory", NOT_FROM_MEMORY, BY_PROVIDER),
     row("/control_plane/on_vm_hosts", CarriedOut, POOL),
-    row("/control_plane/rolling_update", CarriedOut, NOBODY),
+    row("/control_plane/rolling_update", CarriedOut, NO_NODES),
     row(
         "/control_plane/rolling_update/custom/max_surge",
         TWO_STRATEGIES,
-        NOBODY,
+        NO_NODES,
     ),
     row(
         "/control_plane/rolling_update/custom/max_unavailable",
         TWO_STRATEGIES,
-        NOBODY,
+        NO_NODES,
     ),
-    row("/control_plane/on_no_spare", NO_SPARE, NOBODY),
-    row("/control_plane/drain_deadline_s", NO_DRAIN, NOBODY),
-    row("/control_plane/on_drain_deadline", NO_DRAIN, NOBODY),
-    row("/control_plane/erase", NO_ERASE, NOBODY),
+    row("/control_plane/on_no_spare", NO_SPARE, NO_NODES),
+    row("/control_plane/drain_deadline_s", NO_DRAIN, NO_NODES),
+    row("/control_plane/on_drain_deadline", NO_DRAIN, NO_NODES),
+    row("/control_plane/erase", NO_ERASE, NO_NODES),
     row("/control_plane/labels", CarriedOut, BY_KUBEADM),
     row("/control_plane/taints/*/key", CarriedOut, BY_KUBEADM),
     row("/control_plane/taints/*/value", CarriedOut, BY_KUBEADM),
@@ -260,25 +260,25 @@ pub const CLUSTER_FIELDS: &[Field] = &[
     row(
         "/control_plane/allow_large_control_plane",
         OnlyRead("it is only used to validate the control plane's size"),
-        NOBODY,
+        NO_NODES,
     ),
     row(
         "/control_plane/max_unhealthy",
         OnlyRead("Palette uses its own limit for replacing unhealthy nodes"),
-        NOBODY,
+        NO_NODES,
     ),
     // Renaming a pool replaces it.
     row("/workers/*/name", CarriedOut, POOL),
-    row("/workers/*/size", CarriedOut, NOBODY),
-    row("/workers/*/min_size", CarriedOut, NOBODY),
-    row("/workers/*/max_size", CarriedOut, NOBODY),
+    row("/workers/*/size", CarriedOut, NO_NODES),
+    row("/workers/*/min_size", CarriedOut, NO_NODES),
+    row("/workers/*/max_size", CarriedOut, NO_NODES),
     // `remove_first` and `update_order` only control how other changes are applied.
-    row("/workers/*/remove_first", CarriedOut, NOBODY),
-    row("/update_order", CarriedOut, NOBODY),
-    row("/max_lost", CarriedOut, NOBODY),
+    row("/workers/*/remove_first", CarriedOut, NO_NODES),
+    row("/update_order", CarriedOut, NO_NODES),
+    row("/max_lost", CarriedOut, NO_NODES),
     row("/workers/*/machines/resource_pool", CarriedOut, POOL),
     row("/workers/*/machines/availability_zones", CarriedOut, POOL),
-    row("/workers/*/machines/spread_by", NO_SPREAD, NOBODY),
+    row("/workers/*/machines/spread_by", NO_SPREAD, NO_NODES),
     row("/workers/*/machines/min_cpu", CarriedOut, POOL),
     row("/workers/*/machines/min_memory_mib", CarriedOut, POOL),
     row(
@@ -290,34 +290,34 @@ pub const CLUSTER_FIELDS: &[Field] = &[
     row("/workers/*/machines/tags", CarriedOut, POOL),
     row("/workers/*/in_memory", NOT_FROM_MEMORY, BY_PROVIDER),
     row("/workers/*/on_vm_hosts", CarriedOut, POOL),
-    row("/workers/*/rolling_update", CarriedOut, NOBODY),
+    row("/workers/*/rolling_update", CarriedOut, NO_NODES),
     row(
         "/workers/*/rolling_update/custom/max_surge",
         CarriedOut,
-        NOBODY,
+        NO_NODES,
     ),
     row(
         "/workers/*/rolling_update/custom/max_unavailable",
         CarriedOut,
-        NOBODY,
+        NO_NODES,
     ),
-    row("/workers/*/on_no_spare", NO_SPARE, NOBODY),
+    row("/workers/*/on_no_spare", NO_SPARE, NO_NODES),
     row(
         "/workers/*/max_parallel",
         OnlyRead("Palette takes the number of nodes to replace at a time from `rolling_update`"),
-        NOBODY,
+        NO_NODES,
     ),
-    row("/workers/*/node_repave_interval_s", CarriedOut, NOBODY),
+    row("/workers/*/node_repave_interval_s", CarriedOut, NO_NODES),
     // Clearing `skip_update` replaces the nodes that skipped an update.
     row("/workers/*/skip_update", CarriedOut, POOL),
     row(
         "/workers/*/max_unhealthy",
         OnlyRead("Palette uses its own limit for replacing unhealthy nodes"),
-        NOBODY,
+        NO_NODES,
     ),
-    row("/workers/*/drain_deadline_s", NO_DRAIN, NOBODY),
-    row("/workers/*/on_drain_deadline", NO_DRAIN, NOBODY),
-    row("/workers/*/erase", NO_ERASE, NOBODY),
+    row("/workers/*/drain_deadline_s", NO_DRAIN, NO_NODES),
+    row("/workers/*/on_drain_deadline", NO_DRAIN, NO_NODES),
+    row("/workers/*/erase", NO_ERASE, NO_NODES),
     row("/workers/*/labels", CarriedOut, BY_KUBEADM),
     row("/workers/*/taints/*/key", CarriedOut, BY_KUBEADM),
     row("/workers/*/taints/*/value", CarriedOut, BY_KUBEADM),
@@ -325,48 +325,52 @@ pub const CLUSTER_FIELDS: &[Field] = &[
     row(
         "/addons",
         OnlyRead("Palette installs only the packs of the cluster profile"),
-        NOBODY,
+        NO_NODES,
     ),
-    row("/features/machine_management/schedule", CarriedOut, NOBODY),
+    row(
+        "/features/machine_management/schedule",
+        CarriedOut,
+        NO_NODES,
+    ),
     row(
         "/features/machine_management/patch_on_boot",
         CarriedOut,
-        NOBODY,
+        NO_NODES,
     ),
     row(
         "/features/machine_management/reboot_if_required",
         CarriedOut,
-        NOBODY,
+        NO_NODES,
     ),
     row(
         "/features/scan_policy/kube_bench/schedule",
         CarriedOut,
-        NOBODY,
+        NO_NODES,
     ),
     row(
         "/features/scan_policy/kube_hunter/schedule",
         CarriedOut,
-        NOBODY,
+        NO_NODES,
     ),
     row(
         "/features/scan_policy/sonobuoy/schedule",
         CarriedOut,
-        NOBODY,
+        NO_NODES,
     ),
-    row("/features/backup_policy/location", CarriedOut, NOBODY),
-    row("/features/backup_policy/schedule", CarriedOut, NOBODY),
-    row("/features/backup_policy/prefix", CarriedOut, NOBODY),
-    row("/features/backup_policy/ttl_hours", CarriedOut, NOBODY),
-    row("/features/backup_policy/namespaces", CarriedOut, NOBODY),
+    row("/features/backup_policy/location", CarriedOut, NO_NODES),
+    row("/features/backup_policy/schedule", CarriedOut, NO_NODES),
+    row("/features/backup_policy/prefix", CarriedOut, NO_NODES),
+    row("/features/backup_policy/ttl_hours", CarriedOut, NO_NODES),
+    row("/features/backup_policy/namespaces", CarriedOut, NO_NODES),
     row(
         "/features/backup_policy/include_all_disks",
         CarriedOut,
-        NOBODY,
+        NO_NODES,
     ),
     row(
         "/features/backup_policy/include_cluster_resources",
         CarriedOut,
-        NOBODY,
+        NO_NODES,
     ),
 ];
 

@@ -108,8 +108,8 @@ impl GatewayDocument {
         let mut findings = check(desired, &self.network);
         let own = (self.without_palette().into_iter())
             .chain(self.too_small())
-            .chain(self.through_the_proxy());
-        findings.extend(self.short_of_gib());
+            .chain(self.no_proxy_findings());
+        findings.extend(self.disk_unit_warning());
         findings.splice(0..0, own.collect::<Vec<_>>());
         findings
     }
@@ -145,7 +145,7 @@ impl GatewayDocument {
     }
 
     /// Warns about a `min_disk_gb` of 60 to 64: Palette requires 60 GiB, which is 65 GB.
-    fn short_of_gib(&self) -> Option<Finding> {
+    fn disk_unit_warning(&self) -> Option<Finding> {
         let given = self.machines.min_disk_gb;
         let by_palette = self.managed_by == ManagedBy::Palette;
         (by_palette && (60..65).contains(&given)).then(|| {
@@ -158,7 +158,7 @@ impl GatewayDocument {
     }
 
     /// Reports internal hosts and ranges that are missing from `no_proxy`.
-    fn through_the_proxy(&self) -> impl Iterator<Item = Finding> {
+    fn no_proxy_findings(&self) -> impl Iterator<Item = Finding> {
         let network = &self.network;
         let range = |range: Option<IpNet>| range.map(|range| range.to_string());
         let maas = self.maas.as_ref().map(|maas| access::host(&maas.url));
@@ -174,7 +174,7 @@ impl GatewayDocument {
             .into_iter()
             .filter_map(|(what, host)| Some((what, host?)));
         inside
-            .filter(move |(_, host)| proxy.is_some_and(|proxy| !proxy.goes_around(host)))
+            .filter(move |(_, host)| proxy.is_some_and(|proxy| !proxy.is_bypassed_for(host)))
             .map(|(what, host)| {
                 let message = format!("`no_proxy` does not cover {what} ({host}), which the gateway must reach directly");
                 Finding::new(Code::NoProxy, "/proxy/no_proxy", message)

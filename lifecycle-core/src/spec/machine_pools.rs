@@ -348,13 +348,13 @@ pub(super) const MEMORY_TO_RUN_FROM_MIB: u32 = 16_384;
 /// Returns the variants of a text that editors may produce: LF or CRLF, with or without a byte order mark, and with up
 /// to three trailing line breaks.
 fn spellings(text: &str) -> Vec<String> {
-    const MOST_BLANK_LINES: usize = 3;
+    const MAX_BLANK_LINES: usize = 3;
     let meant = super::user_data(text);
     let lines: Vec<&str> = meant.lines().collect();
     let mut spellings = vec![text.to_owned()];
     for line_end in ["\n", "\r\n"] {
         let mut spelling = lines.join(line_end);
-        for _ in 0..=MOST_BLANK_LINES {
+        for _ in 0..=MAX_BLANK_LINES {
             spellings.push(format!("\u{feff}{spelling}"));
             spellings.push(spelling.clone());
             spelling.push_str(line_end);

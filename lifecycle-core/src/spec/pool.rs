@@ -134,7 +134,7 @@ impl Arch {
 /// The `control_plane` section of a cluster document: size, machine constraints and update settings.
 #[data(Eq, New, Read)]
 #[serde(deny_unknown_fields)]
-#[read(check = of_control_plane)]
+#[read(check = check_control_plane_fields)]
 pub struct ControlPlaneDocument {
     /// Name of the control-plane pool. With `managed_by: engine`, the pool's nodes are named `{name}-1`, `{name}-2` and
     /// so on. Default: `control-plane`.
@@ -202,7 +202,7 @@ pub struct ControlPlaneDocument {
 /// One entry of `workers` in a cluster document: a pool of identically configured worker nodes.
 #[data(Eq, New, Read)]
 #[serde(deny_unknown_fields)]
-#[read(check = of_workers)]
+#[read(check = check_worker_fields)]
 pub struct WorkerPoolDocument {
     /// Name of the pool, which must be unique in the cluster. With `managed_by: engine`, the pool's nodes are named
     /// `{name}-1`, `{name}-2` and so on.
@@ -329,7 +329,7 @@ fn in_mib(f: &mut Fields<'_, '_>) {
     }
 }
 
-fn of_control_plane(f: &mut Fields<'_, '_>) {
+fn check_control_plane_fields(f: &mut Fields<'_, '_>) {
     for name in ["max_parallel", "node_repave_interval_s", "skip_update"] {
         let message = format!("`{name}` is allowed only in worker pools");
         let hint = "remove it from the control plane";
@@ -337,7 +337,7 @@ fn of_control_plane(f: &mut Fields<'_, '_>) {
     }
 }
 
-fn of_workers(f: &mut Fields<'_, '_>) {
+fn check_worker_fields(f: &mut Fields<'_, '_>) {
     let message = "`allow_workloads` is allowed only for the control plane";
     let hint = "remove it: worker nodes always run workloads";
     f.refuse("allow_workloads", message, hint);

@@ -173,7 +173,7 @@ impl<'n> Fields<'n, '_> {
     }
 
     /// Returns whether the field's value is the string `word`.
-    pub(crate) fn says(&self, name: &str, word: &str) -> bool {
+    pub(crate) fn has_value(&self, name: &str, word: &str) -> bool {
         matches!(self.value(name), Some(Value::String(text)) if text == word)
     }
 

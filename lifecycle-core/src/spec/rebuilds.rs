@@ -146,14 +146,14 @@ fn differing(
             if field == DISK {
                 return disk(&value, is_virtual(document, pool), by);
             }
-            meant(field, value, by, new.is_control_plane)
+            normalized_value(field, value, by, new.is_control_plane)
         };
         let (now, wanted) = (value(before, old), value(after, new));
         match field {
             // Setting `skip_update` replaces no nodes. Clearing it is reported separately.
             "/skip_update" => {}
             "/machines/availability_zones" if by == ManagedBy::Engine => {
-                if goes_from_zones(&now, &wanted) {
+                if removes_allowed_zones(&now, &wanted) {
                     found.push(field.to_owned());
                 }
             }
@@ -165,7 +165,7 @@ fn differing(
 
 /// Returns whether a zone change can leave machines outside the allowed zones, which the engine then replaces. An empty
 /// list allows every zone.
-fn goes_from_zones(now: &Value, wanted: &Value) -> bool {
+fn removes_allowed_zones(now: &Value, wanted: &Value) -> bool {
     let zones = |value: &Value| value.as_array().cloned().unwrap_or_default();
     let (now, wanted) = (zones(now), zones(wanted));
     let is_gone = |zone: &Value| !wanted.contains(zone);
@@ -173,7 +173,7 @@ fn goes_from_zones(now: &Value, wanted: &Value) -> bool {
 }
 
 /// Normalizes a field's value, so that values compare equal if the back end treats them alike.
-fn meant(field: &str, value: Value, by: ManagedBy, is_control_plane: bool) -> Value {
+fn normalized_value(field: &str, value: Value, by: ManagedBy, is_control_plane: bool) -> Value {
     let by_text = by == ManagedBy::ClusterApi;
     match (field, value) {
         ("/ssh_keys", Value::Array(keys)) if !by_text => {
@@ -241,14 +241,14 @@ fn in_order(mut items: Vec<Value>) -> Value {
 
 /// Adds the path of a changed field, or of its changed keys. Missing and empty values are equal.
 fn differences(now: &Value, wanted: &Value, path: &str, into: &mut Vec<String>) {
-    let is_nothing = |value: &Value| match value {
+    let is_empty_value = |value: &Value| match value {
         Value::Null | Value::Bool(false) => true,
         Value::String(text) => text.is_empty(),
         Value::Array(items) => items.is_empty(),
         Value::Object(fields) => fields.is_empty(),
         Value::Bool(true) | Value::Number(_) => false,
     };
-    if now == wanted || (is_nothing(now) && is_nothing(wanted)) {
+    if now == wanted || (is_empty_value(now) && is_empty_value(wanted)) {
         return;
     }
     let (Value::Object(now), Value::Object(wanted)) = (now, wanted) else {

@@ -27,7 +27,7 @@ pub(super) struct Template {
 
 /// Fields that every revision includes. Other node-replacing fields come from the field table, and are included only
 /// when set.
-const ALWAYS_NAMED: [&str; 5] = [
+const ALWAYS_INCLUDED: [&str; 5] = [
     "/image",
     "/kubernetes_version",
     "/cluster_profile",
@@ -38,7 +38,7 @@ const ALWAYS_NAMED: [&str; 5] = [
 fn others(document: &ClusterDocument) -> BTreeMap<&'static str, Value> {
     let is_other = |field: &&Field| {
         field.replaces(document.managed_by) == Replaces::All
-            && !ALWAYS_NAMED.iter().any(|it| field.path.starts_with(it))
+            && !ALWAYS_INCLUDED.iter().any(|it| field.path.starts_with(it))
     };
     let mut fields = CLUSTER_FIELDS.iter().filter(is_other).peekable();
     if fields.peek().is_none() {

@@ -5,7 +5,7 @@ use crate::planner::allocator::Allocator;
 use crate::planner::demand::{Short, class};
 use crate::planner::engine::reclaim::Reclaim;
 use crate::planner::engine::{control_plane, workers};
-use crate::planner::shortage::{say_cannot_start, say_short};
+use crate::planner::shortage::{explain_cannot_start, explain_shortage};
 use crate::planner::suspension::back_off;
 use crate::planner::{Context, Demand, Draft, Rule};
 use crate::prelude::*;
@@ -82,8 +82,9 @@ pub(crate) fn run(
         }
         if told.insert(d.pool()) {
             let need = needs.get(&d.pool()).copied().unwrap_or(0);
-            let kept = *short == Short::Machine && allocator.keeps_for_others(at.pool);
-            say_short(&at, *short, need, kept, out);
+            let kept =
+                *short == Short::Machine && allocator.has_machines_reserved_for_others(at.pool);
+            explain_shortage(&at, *short, need, kept, out);
         }
     }
 }
@@ -135,7 +136,7 @@ fn start<'f, 'a>(
         }
         let mut facts = facts! {"position": position};
         if let Some(gateway) = gateway::blocker(fleet, states, cluster) {
-            say_queued(fleet, states, cluster, gateway, facts, out);
+            explain_queued(fleet, states, cluster, gateway, facts, out);
             continue;
         }
         if provisioning >= most {
@@ -163,9 +164,9 @@ fn start<'f, 'a>(
             continue;
         }
         if let Err(lack) = allocator.reserve(cluster, true) {
-            let keeper = allocator.keeper(&cluster.pools[lack.pool]);
+            let keeper = allocator.reserving_cluster(&cluster.pools[lack.pool]);
             allocator.want(cluster);
-            say_cannot_start(fleet, cluster, position, keeper, &lack, out);
+            explain_cannot_start(fleet, cluster, position, keeper, &lack, out);
             continue;
         }
         // If every pool has size 0, there is nothing to wait for.
@@ -187,7 +188,7 @@ fn start<'f, 'a>(
 }
 
 /// Explains that a cluster is queued behind its gateway.
-fn say_queued(
+fn explain_queued(
     fleet: &Fleet<'_>,
     states: &States,
     cluster: &Cluster<'_>,
@@ -204,7 +205,7 @@ fn say_queued(
     facts.insert("trouble", trouble.text().into());
     let text = "queued at position {position}: gateway \"{pcg}\" {trouble}";
     let about = (cluster.id, Rule::FollowLifeCycle);
-    if trouble == gateway::Trouble::Deleted {
+    if trouble == gateway::BlockingReason::Deleted {
         let todo = "abort the cluster, or use another gateway";
         return out.blocked(about, text, facts, todo);
     }

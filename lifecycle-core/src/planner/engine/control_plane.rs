@@ -4,7 +4,7 @@ use crate::{Args, ConditionCode, Etcd, EtcdMember, Machine, Strategy, UnblockKin
 
 use crate::fleet::etcd::{View, member_node};
 use crate::fleet::index::is_free_status;
-use crate::fleet::node::{may_found, pick};
+use crate::fleet::node::{may_become_etcd_member, pick};
 use crate::fleet::pool::falls_back;
 use crate::fleet::{Fleet, NodeView, Phase};
 use crate::planner::demand::class;
@@ -19,14 +19,14 @@ enum Flow {
 use Flow::{Next, Stop};
 
 /// Time to wait before cancelling a drain while etcd is unknown, or before removing a failed member that has no node.
-const PATIENCE_MS: i64 = 300_000;
+const ETCD_GRACE_MS: i64 = 300_000;
 
 /// The function that implements a rule.
 type Plan = fn(&Context<'_, '_>, &mut Draft<'_>) -> Flow;
 
 /// The rules, in evaluation order.
 const RULES: [(Rule, Plan); 13] = [
-    (Rule::FoundControlPlane, found),
+    (Rule::FoundControlPlane, create_first_node),
     (Rule::WaitForEtcd, wait_for_etcd),
     (Rule::WaitForEtcdMajority, wait_for_majority),
     (Rule::CleanUpFailedCreation, clean_up_failed_creation),
@@ -36,7 +36,7 @@ const RULES: [(Rule, Plan); 13] = [
     (Rule::DrainUnhealthyControlPlaneNode, drain_unhealthy_node),
     (Rule::CreateMissingControlPlaneNode, create_missing_node),
     (Rule::PostponeReplacements, postpone_replacements),
-    (Rule::EmptyForMaintenance, empty_for_maintenance),
+    (Rule::EmptyForMaintenance, drain_for_maintenance),
     (
         Rule::ReplaceOutdatedControlPlaneNodes,
         replace_outdated_nodes,
@@ -92,7 +92,7 @@ impl<'r, 'a> Context<'r, 'a> {
     }
 
     /// Picks the next eligible node to remove. A rolling update also considers failure domains.
-    fn next_to_go(
+    fn next_node_to_remove(
         &self,
         may_go: &dyn Fn(&NodeView<'a>) -> bool,
         out: &Draft<'_>,
@@ -113,7 +113,7 @@ impl<'r, 'a> Context<'r, 'a> {
         may_go: &dyn Fn(&NodeView<'a>) -> bool,
         out: &mut Draft<'_>,
     ) {
-        let Some(node) = self.next_to_go(may_go, out) else {
+        let Some(node) = self.next_node_to_remove(may_go, out) else {
             if let Some(left_alone) = self.pool.nodes.iter().find_map(|node| node.left_alone) {
                 let text = "cannot remove a node: every candidate is {why}";
                 out.blocked(
@@ -126,7 +126,7 @@ impl<'r, 'a> Context<'r, 'a> {
             return;
         };
         let floor = if self.rule == Rule::EmptyForMaintenance {
-            self.least()
+            self.min_available_in_maintenance()
         } else {
             self.pool.floor
         };
@@ -134,7 +134,7 @@ impl<'r, 'a> Context<'r, 'a> {
         if self.cluster.etcd.kind == Etcd::Opaque {
             self.not_observable(node, out);
         } else if !keeps_floor {
-            self.say_floor(node, floor, out);
+            self.explain_min_available(node, floor, out);
         } else if self.safe_remove(node) && self.cluster.etcd.others_healthy(node) {
             self.drain(node, why, out);
         } else {
@@ -147,13 +147,13 @@ impl<'r, 'a> Context<'r, 'a> {
 
     /// Performs a Contract First step: drains an outdated node whose replacement can be created now.
     fn contract(&self, out: &mut Draft<'_>) {
-        let Some(node) = self.next_to_go(&|node| node.outdated, out) else {
+        let Some(node) = self.next_node_to_remove(&|node| node.outdated, out) else {
             return;
         };
         if self.replaceable(node, out) {
             self.voluntary_drain(Reason::Replaceable, &|node| node.outdated, out);
         } else {
-            self.say_would_lose(node, out);
+            self.explain_capacity_loss(node, out);
         }
     }
 
@@ -179,16 +179,16 @@ impl<'r, 'a> Context<'r, 'a> {
         out: &mut Draft<'_>,
     ) {
         let action = actions::remove_member(self, label, member);
-        out.act_and_say(action, self.node(label), text, facts);
+        out.act_and_explain(action, self.node(label), text, facts);
     }
 }
 
 /// CP-2: creates the first node, which initializes the control plane.
-fn found(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flow {
+fn create_first_node(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flow {
     if at.cluster.etcd.view != View::Uninitialised {
         return Next;
     }
-    let may_init = !at.pool.nodes.iter().any(may_found);
+    let may_init = !at.pool.nodes.iter().any(may_become_etcd_member);
     if may_init && !at.cluster.spec.paused {
         at.grow(out);
     }
@@ -202,7 +202,7 @@ fn wait_for_etcd(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flow {
     }
     for node in pick(&at.pool.nodes, |node| node.phase.is_draining()) {
         let now = at.fleet.index.now;
-        let until = node.drain_ms.unwrap_or(now).saturating_add(PATIENCE_MS);
+        let until = node.drain_ms.unwrap_or(now).saturating_add(ETCD_GRACE_MS);
         // A node may already have left etcd once it is detached from the endpoint, or once it is drained if there is no
         // endpoint.
         let may_have_left = match node.observed.and_then(|n| n.endpoint_attached) {
@@ -314,7 +314,7 @@ fn remove_members_without_node(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flo
             let known = remembered.and_then(|m| m.ghosts.get(&member.member_id));
             let first_ms = known.copied().unwrap_or(now);
             since.insert(member.member_id.clone(), first_ms);
-            let due = first_ms.saturating_add(PATIENCE_MS);
+            let due = first_ms.saturating_add(ETCD_GRACE_MS);
             if now < due {
                 out.wake(due);
                 continue;
@@ -384,7 +384,7 @@ fn recheck(at: &Context<'_, '_>, is_free: bool, out: &mut Draft<'_>) -> Flow {
             at.cancel(node, Reason::NotNeeded, out);
         } else if counted && !safe {
             at.cancel(node, Reason::OtherMember, out);
-        } else if at.pool.unavailable == 0 && at.is_missed(node) {
+        } else if at.pool.unavailable == 0 && at.is_needed_for_availability(node) {
             at.cancel(node, Reason::TooFew, out);
         } else if node.phase == Phase::Drained {
             if !at.may_commit(node) {
@@ -451,7 +451,7 @@ fn create_missing_node(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flow {
 /// suspended.
 fn postpone_replacements(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flow {
     let pool = at.pool;
-    let is_awaited = |node: &NodeView<'_>| node.is_called_for && !node.is_absent();
+    let is_awaited = |node: &NodeView<'_>| node.is_maintenance_requested && !node.is_absent();
     if pool.outdated == 0 && pool.live <= pool.size && !pool.nodes.iter().any(is_awaited) {
         return Next;
     }
@@ -467,19 +467,19 @@ fn postpone_replacements(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flow {
         }
         return Stop;
     }
-    if at.say_hold_off(out) {
+    if at.explain_hold_off(out) {
         return Stop;
     }
     if suspension::is_suspended(out, pool) {
-        at.say_suspended(out);
+        at.explain_suspended(out);
         return Stop;
     }
     Next
 }
 
 /// M-1: drains nodes for a requested maintenance, one at a time.
-fn empty_for_maintenance(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flow {
-    let called_for = |node: &NodeView<'_>| node.is_called_for;
+fn drain_for_maintenance(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flow {
+    let called_for = |node: &NodeView<'_>| node.is_maintenance_requested;
     if at.pool.first_victim(called_for).is_none() {
         return Next;
     }
@@ -534,5 +534,5 @@ pub(crate) fn fallback(at: &Context<'_, '_>, out: &mut Draft<'_>) -> bool {
     }
     let before = out.actions.len();
     at.contract(out);
-    at.say_fallback(before, out)
+    at.explain_fallback(before, out)
 }

@@ -2,7 +2,8 @@
 //! mass failures.
 use crate::prelude::*;
 use crate::{
-    ConditionCode, Diagnostic, DiagnosticCode, Finding, MassFailure, UnblockKind, ms_of, seconds_up,
+    ConditionCode, Diagnostic, DiagnosticCode, Finding, MassFailure, UnblockKind, ms_of,
+    seconds_rounded_up,
 };
 
 use crate::fleet::etcd::View;
@@ -30,8 +31,12 @@ pub(crate) fn future(fleet: &Fleet<'_>, out: &mut Draft<'_>) {
     }
 }
 
-pub(crate) fn say_stale(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_>) {
-    let age_s = seconds_up(fleet.index.age_ms());
+pub(crate) fn explain_stale_observation(
+    fleet: &Fleet<'_>,
+    cluster: &Cluster<'_>,
+    out: &mut Draft<'_>,
+) {
+    let age_s = seconds_rounded_up(fleet.index.age_ms());
     let facts = facts! {"age_s": age_s, "limit_s": fleet.index.policy.observation_max_age_s};
     out.condition(cluster.id, ConditionCode::ObservationStale, facts.clone());
     let text =
@@ -55,7 +60,11 @@ pub(crate) fn permit(fleet: &Fleet<'_>, cluster: &Cluster<'_>, is_breaker_open: 
 }
 
 /// Rule 3.5.2c: explains which sources are too incomplete to act on.
-pub(crate) fn say_doubts(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_>) {
+pub(crate) fn explain_untrusted_sources(
+    fleet: &Fleet<'_>,
+    cluster: &Cluster<'_>,
+    out: &mut Draft<'_>,
+) {
     let at = fleet.index.next_poll_ms();
     let about = (cluster.id, Rule::DoubtIncompleteObservation);
     for doubt in cluster.doubts.iter().filter(|d| d.source != Source::Etcd) {
@@ -74,7 +83,7 @@ pub(crate) fn say_doubts(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Dra
 }
 
 /// Rule 3.5.2b: returns the number of in-service nodes, how many are not Ready, and whether a whole zone is down.
-fn mass(cluster: &Cluster<'_>) -> (u32, u32, bool) {
+fn count_failed_nodes(cluster: &Cluster<'_>) -> (u32, u32, bool) {
     // Nodes that a rollout is releasing are not Ready either, and must not stop that rollout.
     let joined = || {
         let all = cluster.nodes();
@@ -100,7 +109,7 @@ fn mass(cluster: &Cluster<'_>) -> (u32, u32, bool) {
 
 /// Updates the circuit breaker in memory, and returns whether it is open.
 pub(crate) fn mass_failure(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_>) -> bool {
-    let (n, u, zone_down) = mass(cluster);
+    let (n, u, zone_down) = count_failed_nodes(cluster);
     let failing = (u >= 3 && u.saturating_mul(3) > n) || zone_down;
     let as_of_ms = fleet.index.observed.as_of_ms;
     let remembered = out.memory.clusters.get_mut(cluster.id);
@@ -137,7 +146,7 @@ pub(crate) fn mass_failure(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut D
 
 /// Cancels drains and explains the open circuit breaker. Creating nodes is still allowed.
 pub(crate) fn stop_for_mass_failure(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_>) {
-    let (n, u, _) = mass(cluster);
+    let (n, u, _) = count_failed_nodes(cluster);
     let rule = Rule::OpenCircuitBreaker;
     cancel_drains(fleet, cluster, rule, Reason::MassFailure, out);
     let text = "node removals are on hold: {not_ready} of {nodes} nodes are not ready at once; free machines are still added as replacements";

@@ -33,7 +33,7 @@ pub(crate) struct Reclaim<'f, 'a> {
     coming: Vec<(Millis, &'f str, &'f str, &'f Machine)>,
     /// For each kind of pool: the matching entries of `coming`, earliest first, and how many are claimed.
     fitting: BTreeMap<usize, (Vec<usize>, usize)>,
-    spoken_for: BTreeSet<usize>,
+    claimed_machines: BTreeSet<usize>,
 }
 
 /// Returns the first entry of a list that is not taken, and remembers how much of the list is used up.
@@ -54,7 +54,7 @@ impl<'f, 'a> Reclaim<'f, 'a> {
             taken: BTreeSet::new(),
             coming: Vec::new(),
             fitting: BTreeMap::new(),
-            spoken_for: BTreeSet::new(),
+            claimed_machines: BTreeSet::new(),
         }
     }
 
@@ -64,7 +64,7 @@ impl<'f, 'a> Reclaim<'f, 'a> {
             return false;
         }
         if self.candidates.is_none() {
-            self.look_through(out);
+            self.collect_candidates(out);
         }
         let wanted = &self.fleet.clusters[d.cluster_at].pools[d.pool_at];
         let k = self.candidate(d.class, wanted);
@@ -72,34 +72,34 @@ impl<'f, 'a> Reclaim<'f, 'a> {
         // be recreated.
         let creation_s = self.fleet.index.policy.timings.creation_p50_s();
         let by = k.and_then(|(_, k)| {
-            let back = self.back_ms(k.at.pool, k.node, k.node.machine?, out);
+            let back = self.estimated_free_ms(k.at.pool, k.node, k.node.machine?, out);
             Some(back.saturating_add(ms_of(creation_s)))
         });
-        if let Some(coming) = self.coming_by(wanted.kind, by.unwrap_or(Millis::MAX)) {
-            self.spoken_for.insert(coming);
+        if let Some(coming) = self.first_machine_free_by(wanted.kind, by.unwrap_or(Millis::MAX)) {
+            self.claimed_machines.insert(coming);
             return true;
         }
         let Some((at, k)) = k else {
             return false;
         };
         self.taken.insert(at);
-        Self::give_back(&k, wanted, out);
+        Self::reclaim_node(&k, wanted, out);
         true
     }
 
-    fn give_back(k: &Candidate<'f, 'a>, wanted: &Pool<'a>, out: &mut Draft<'_>) {
+    fn reclaim_node(k: &Candidate<'f, 'a>, wanted: &Pool<'a>, out: &mut Draft<'_>) {
         let at = k.at.by(Rule::ShareMachines);
         if k.joined {
             at.drain(k.node, Reason::Reclaimed, out);
         } else if let Some(action) = actions::release_node(&at, k.node) {
             let text = "releasing the machine of {node}: pool \"{for}\" has a higher priority and needs it";
             let facts = facts! {"node": k.node.id, "for": wanted.key.as_str()};
-            out.act_and_say(action, at.node(k.node.id), text, facts);
+            out.act_and_explain(action, at.node(k.node.id), text, facts);
         }
     }
 
     /// Estimates when a node's machine becomes free, whether it is reclaimed now or already being released.
-    fn back_ms(
+    fn estimated_free_ms(
         &self,
         pool: &Pool<'_>,
         node: &NodeView<'_>,
@@ -116,7 +116,7 @@ impl<'f, 'a> Reclaim<'f, 'a> {
     }
 
     /// Collects the candidates, and the machines that become free anyway through releases or surplus drains.
-    fn look_through(&mut self, out: &Draft<'_>) {
+    fn collect_candidates(&mut self, out: &Draft<'_>) {
         let fleet = self.fleet;
         let mut released: BTreeSet<(&str, &str)> = BTreeSet::new();
         let mut drained: BTreeSet<(&str, &str)> = BTreeSet::new();
@@ -144,7 +144,7 @@ impl<'f, 'a> Reclaim<'f, 'a> {
                         .machine
                         .filter(|_| (leaving || given_up) && !node.stuck)
                     {
-                        let at = self.back_ms(pool, node, m, out);
+                        let at = self.estimated_free_ms(pool, node, m, out);
                         self.coming.push((at, c.id, node.id, m));
                     }
                 }
@@ -174,13 +174,13 @@ impl<'f, 'a> Reclaim<'f, 'a> {
     }
 
     /// Returns the first unclaimed machine that matches this kind of pool and becomes free by `by`.
-    fn coming_by(&mut self, kind: usize, by: Millis) -> Option<usize> {
+    fn first_machine_free_by(&mut self, kind: usize, by: Millis) -> Option<usize> {
         let (coming, spec) = (&self.coming, self.fleet.kinds[kind]);
         let list = self.fitting.entry(kind).or_insert_with(|| {
             let fits = |i: &usize| coming[*i].3.fits(spec);
             ((0..coming.len()).filter(fits).collect(), 0)
         });
-        next(list, &self.spoken_for).filter(|i| coming[*i].0 <= by)
+        next(list, &self.claimed_machines).filter(|i| coming[*i].0 <= by)
     }
 
     /// Returns the first lower-priority candidate. Classes 3 and 4 reclaim only from worker pools that may not update

@@ -31,25 +31,25 @@ pub(crate) fn nodes(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_
             }
         }
     }
-    if cluster.pools.iter().all(Pool::is_calm) {
+    if cluster.pools.iter().all(Pool::is_stable) {
         return;
     }
-    let said = out.own_explain().iter().map(|e| e.subject.clone());
-    let said: BTreeSet<String> = said.collect();
+    let explanations = out.own_explain().iter().map(|e| e.subject.clone());
+    let explanations: BTreeSet<String> = explanations.collect();
     for at in Context::all(fleet, cluster) {
-        let moves = |node: &&NodeView<'_>| node.phase != Phase::Active && !node.is_over();
+        let moves = |node: &&NodeView<'_>| node.phase != Phase::Active && !node.is_fully_removed();
         for node in at.pool.nodes.iter().filter(moves) {
-            if node.phase == Phase::Draining && is_held_up(&at, node) {
-                say_held_up(&at, node, out);
-            } else if !said.contains(&at.subject(node.id)) {
-                say_node(&at, node, out);
+            if node.phase == Phase::Draining && is_drain_stalled(&at, node) {
+                explain_stalled_drain(&at, node, out);
+            } else if !explanations.contains(&at.subject(node.id)) {
+                explain_node(&at, node, out);
             }
         }
     }
 }
 
 /// Returns whether a drain is blocked or past its deadline.
-fn is_held_up(at: &Context<'_, '_>, node: &NodeView<'_>) -> bool {
+fn is_drain_stalled(at: &Context<'_, '_>, node: &NodeView<'_>) -> bool {
     let state = node.observed.map(|n| n.drain.state);
     let deadline_ms = ms_of(at.pool.spec.drain_deadline_s);
     let is_late = |t: i64| at.fleet.index.now >= t.saturating_add(deadline_ms);
@@ -57,7 +57,7 @@ fn is_held_up(at: &Context<'_, '_>, node: &NodeView<'_>) -> bool {
         && (state == Some(DrainState::Blocked) || node.drain_ms.is_some_and(is_late))
 }
 
-fn say_held_up(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft<'_>) {
+fn explain_stalled_drain(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft<'_>) {
     let Some(drain) = node.observed.map(|n| &n.drain) else {
         return;
     };
@@ -81,13 +81,13 @@ fn say_held_up(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft<'_>) {
     out.blocked(at.by(rule).node(node.id), &text, facts, todo);
 }
 
-fn say_node(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft<'_>) {
+fn explain_node(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft<'_>) {
     let index = &at.fleet.index;
     let its = node.observed.and_then(|n| n.system_id.as_deref());
     let machine = node.system_id().or(its).unwrap_or("its machine");
     let is_suspect = node.phase == Phase::Suspect;
     let unready = node.unready();
-    let grace_ends = node.patience_ends(index);
+    let grace_ends = node.grace_period_end_ms(index);
     let grace_ends = grace_ends.filter(|at| is_suspect && index.now < *at);
     let text = match node.phase {
         Phase::Planned => "allocating {machine} for {node}",
@@ -158,13 +158,13 @@ fn say_node(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft<'_>) {
 }
 
 /// The first explanation for each subject in one cluster.
-type Said<'o> = BTreeMap<&'o str, &'o Explain>;
+type ExplanationIndex<'o> = BTreeMap<&'o str, &'o Explain>;
 
 /// Indexes the first explanation for each subject, for every cluster.
-fn said<'o>(fleet: &Fleet<'_>, explain: &'o [Explain]) -> Vec<Said<'o>> {
+fn index_explanations<'o>(fleet: &Fleet<'_>, explain: &'o [Explain]) -> Vec<ExplanationIndex<'o>> {
     let all: Vec<&Explain> = explain.iter().collect();
     let cluster = |e: &Explain| e.subject.find('/').unwrap_or(e.subject.len());
-    let (of_clusters, _) = fleet.ids.share_out(&all, |e| &e.subject[..cluster(e)]);
+    let (of_clusters, _) = fleet.ids.group_by_id(&all, |e| &e.subject[..cluster(e)]);
     // For duplicate subjects the map keeps the last entry, so reverse the list.
     let first = |list: Vec<&'o Explain>| {
         let list = list.into_iter().rev();
@@ -174,7 +174,11 @@ fn said<'o>(fleet: &Fleet<'_>, explain: &'o [Explain]) -> Vec<Said<'o>> {
 }
 
 /// Explains the pools and nodes of a cluster that is Deleting or Aborting.
-pub(crate) fn going(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_>) {
+pub(crate) fn handle_terminating_cluster(
+    fleet: &Fleet<'_>,
+    cluster: &Cluster<'_>,
+    out: &mut Draft<'_>,
+) {
     let about = |e: &&Explain| e.subject == cluster.id;
     let whole = out.own_explain().iter().rfind(about).cloned();
     let Some(whole) = whole.filter(|e| e.verdict != Verdict::Did) else {
@@ -193,7 +197,7 @@ pub(crate) fn going(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_
             let subjects = nodes.iter().map(|node| at.subject(node.id));
             for subject in core::iter::once(at.pool.key.clone()).chain(subjects) {
                 let whole = whole.clone();
-                out.say(Explain { subject, ..whole });
+                out.add_explanation(Explain { subject, ..whole });
             }
             continue;
         }
@@ -206,13 +210,13 @@ pub(crate) fn going(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_
         out.waits(at.whole(), text, facts, UnblockKind::Machine);
         for (node, m) in nodes.iter().filter_map(|node| Some((node, node.machine?))) {
             if m.status.is_returning() || fleet.index.is_releasing(m) {
-                say_node(&at, node, out);
+                explain_node(&at, node, out);
                 continue;
             }
             let (about, id) = (at.node(node.id), m.system_id.as_str());
             let facts = facts! {"machine": id, "node": node.id};
             if released.contains(id) {
-                out.did(about, "releasing machine {machine} of node {node}", facts);
+                out.explain_action(about, "releasing machine {machine} of node {node}", facts);
             } else if m.locked || m.status.is_maintenance() {
                 let text = "cannot release {machine}: it is locked or in maintenance in MAAS";
                 let todo = "unlock the machine, or end its maintenance";
@@ -234,39 +238,39 @@ pub(crate) fn fleet(fleet: &Fleet<'_>, states: &States, out: &mut Draft<'_>) {
     if waits.is_empty() {
         return;
     }
-    let said = said(fleet, &out.explain);
+    let explanations = index_explanations(fleet, &out.explain);
     let pools = waits.iter().flat_map(|cluster| &cluster.pools);
     let mut more = Vec::with_capacity(pools.map(|p| p.outdated as usize + 1).sum());
     for cluster in &waits {
-        let (said, state) = (&said[cluster.number], states.of(cluster));
+        let (explanations, state) = (&explanations[cluster.number], states.of(cluster));
         for at in Context::all(fleet, cluster).filter(|at| is_unfinished(at.pool)) {
             let key = at.pool.key.as_str();
-            let known = said.get(key).copied().map(Cow::Borrowed);
-            let say = known.unwrap_or_else(|| {
-                let say = say_whole(said, &at, state)
-                    .or_else(|| say_deed(said, &at))
-                    .or_else(|| say_block(said, &at))
-                    .unwrap_or_else(|| say_pool(&at));
-                more.push(say.clone());
-                Cow::Owned(say)
+            let known = explanations.get(key).copied().map(Cow::Borrowed);
+            let explanation = known.unwrap_or_else(|| {
+                let explanation = explain_from_cluster_wait(explanations, &at, state)
+                    .or_else(|| explain_from_node_action(explanations, &at))
+                    .or_else(|| explain_blocked_pool(explanations, &at))
+                    .unwrap_or_else(|| explain_pool(&at));
+                more.push(explanation.clone());
+                Cow::Owned(explanation)
             });
-            say_turns(&at, &say, said, &mut more);
+            explain_outdated_nodes(&at, &explanation, explanations, &mut more);
         }
     }
     out.explain.append(&mut more);
     if out.actions.is_empty() && out.wakeup_ms.is_none() {
-        say_stuck(fleet, &waits, out);
+        explain_stuck(fleet, &waits, out);
     }
 }
 
 /// Returns whether the pool is not in its desired state, including when it is suspended or has locked nodes.
 fn is_unfinished(pool: &Pool<'_>) -> bool {
     let is_left = |node: &NodeView<'_>| !node.up_to_date && node.left_alone.is_some();
-    pool.is_changing() || !pool.is_calm() || pool.nodes.iter().any(is_left)
+    pool.is_changing() || !pool.is_stable() || pool.nodes.iter().any(is_left)
 }
 
 /// Copies an explanation to another subject that it blocks.
-fn retold(
+fn copy_explanation(
     names: DisplayNames<'_>,
     of: &Explain,
     subject: &str,
@@ -286,8 +290,12 @@ fn retold(
 }
 
 /// Derives a pool's explanation from a wait that affects the whole cluster.
-fn say_whole(said: &Said<'_>, at: &Context<'_, '_>, state: State) -> Option<Explain> {
-    let whole = *said.get(at.cluster.id)?;
+fn explain_from_cluster_wait(
+    explanations: &ExplanationIndex<'_>,
+    at: &Context<'_, '_>,
+    state: State,
+) -> Option<Explain> {
+    let whole = *explanations.get(at.cluster.id)?;
     let subject = at.pool.key.as_str();
     if !matches!(whole.verdict, Verdict::Waiting | Verdict::Blocked) {
         return None;
@@ -295,7 +303,7 @@ fn say_whole(said: &Said<'_>, at: &Context<'_, '_>, state: State) -> Option<Expl
     if state == State::Pending {
         let facts = facts! {"why": whole.message.as_str()};
         let text = "provisioning has not started: {why}";
-        return Some(retold(
+        return Some(copy_explanation(
             at.names(),
             whole,
             subject,
@@ -311,29 +319,37 @@ fn say_whole(said: &Said<'_>, at: &Context<'_, '_>, state: State) -> Option<Expl
 }
 
 /// Derives a pool's explanation from an action on one of its nodes.
-fn say_deed(said: &Said<'_>, at: &Context<'_, '_>) -> Option<Explain> {
+fn explain_from_node_action(
+    explanations: &ExplanationIndex<'_>,
+    at: &Context<'_, '_>,
+) -> Option<Explain> {
     let key = &at.pool.key;
     let nodes = format!("{key}/");
-    let about = said.range(nodes.as_str()..);
+    let about = explanations.range(nodes.as_str()..);
     let mut about = about.take_while(|(subject, _)| subject.starts_with(&nodes));
     let (subject, deed) = about.find(|(_, e)| e.verdict == Verdict::Did)?;
     let facts = facts! {"deed": deed.message.as_str()};
-    let mut say = retold(at.names(), deed, key, Verdict::Waiting, "{deed}", facts);
-    say.unblocks_when.clear();
+    let mut explanation =
+        copy_explanation(at.names(), deed, key, Verdict::Waiting, "{deed}", facts);
+    explanation.unblocks_when.clear();
     let node = facts! {"node": &subject[nodes.len()..]};
-    (UnblockKind::Node, node).add_to(&mut say.unblocks_when);
-    Some(say)
+    (UnblockKind::Node, node).add_to(&mut explanation.unblocks_when);
+    Some(explanation)
 }
 
 /// Derives an idle pool's explanation from a blocked node.
-fn say_block(said: &Said<'_>, at: &Context<'_, '_>) -> Option<Explain> {
+fn explain_blocked_pool(
+    explanations: &ExplanationIndex<'_>,
+    at: &Context<'_, '_>,
+) -> Option<Explain> {
     let stands = |node: &NodeView<'_>| {
-        node.phase == Phase::Active || node.is_over() || node.left_alone.is_some()
+        node.phase == Phase::Active || node.is_fully_removed() || node.left_alone.is_some()
     };
     if !at.pool.nodes.iter().all(stands) {
         return None;
     }
-    let mut of_nodes = (at.pool.nodes.iter()).filter_map(|node| said.get(&*at.subject(node.id)));
+    let mut of_nodes =
+        (at.pool.nodes.iter()).filter_map(|node| explanations.get(&*at.subject(node.id)));
     let stops = of_nodes.find(|e| e.verdict == Verdict::Blocked)?;
     let mut facts = facts! {"why": stops.message.as_str()};
     for name in ["code", "node", "unusable_reason"] {
@@ -342,7 +358,7 @@ fn say_block(said: &Said<'_>, at: &Context<'_, '_>) -> Option<Explain> {
         }
     }
     let key = &at.pool.key;
-    Some(retold(
+    Some(copy_explanation(
         at.names(),
         stops,
         key,
@@ -352,7 +368,7 @@ fn say_block(said: &Said<'_>, at: &Context<'_, '_>) -> Option<Explain> {
     ))
 }
 
-fn say_pool(at: &Context<'_, '_>) -> Explain {
+fn explain_pool(at: &Context<'_, '_>) -> Explain {
     let (cluster, pool) = (at.cluster, at.pool);
     let first = |p: &dyn Fn(&NodeView<'_>) -> bool| pool.nodes.iter().find(|node| p(node));
     let waits = Verdict::Waiting;
@@ -388,7 +404,7 @@ fn say_pool(at: &Context<'_, '_>) -> Explain {
     let busy = first(&|node| node.phase.is_draining())
         .or_else(|| first(&|node| node.phase.is_creating()))
         .or_else(|| first(&|node| node.phase.is_unwell()))
-        .or_else(|| first(&|node| !node.phase.is_live() && !node.is_over()));
+        .or_else(|| first(&|node| !node.phase.is_live() && !node.is_fully_removed()));
     if let Some(node) = busy {
         let facts = facts! {"node": node.id, "phase": node.phase.name()};
         let text = format!("{{node}} is {}", at.describe(node.phase));
@@ -421,14 +437,19 @@ fn say_pool(at: &Context<'_, '_>) -> Explain {
 }
 
 /// Explains outdated nodes, which wait for the same thing as their pool.
-fn say_turns(at: &Context<'_, '_>, of_pool: &Explain, said: &Said<'_>, more: &mut Vec<Explain>) {
+fn explain_outdated_nodes(
+    at: &Context<'_, '_>,
+    of_pool: &Explain,
+    explanations: &ExplanationIndex<'_>,
+    more: &mut Vec<Explain>,
+) {
     let old = |node: &&NodeView<'_>| {
         let left = node.outdated || node.left_alone.is_some_and(|left_alone| left_alone.serves);
         node.phase == Phase::Active && !node.up_to_date && node.is_joined() && left
     };
     for node in at.pool.nodes.iter().filter(old) {
         let subject = at.subject(node.id);
-        if said.contains_key(subject.as_str()) {
+        if explanations.contains_key(subject.as_str()) {
             continue;
         }
         let mut facts = facts! {"node": node.id};
@@ -456,24 +477,25 @@ fn say_turns(at: &Context<'_, '_>, of_pool: &Explain, said: &Said<'_>, more: &mu
         } else {
             "{node} is outdated and queued for replacement"
         };
-        let mut say = retold(at.names(), of_pool, &subject, Verdict::Waiting, text, facts);
-        if say.unblocks_when.is_empty() {
-            UnblockKind::Node.add_to(&mut say.unblocks_when);
+        let mut explanation =
+            copy_explanation(at.names(), of_pool, &subject, Verdict::Waiting, text, facts);
+        if explanation.unblocks_when.is_empty() {
+            UnblockKind::Node.add_to(&mut explanation.unblocks_when);
         }
-        more.push(say);
+        more.push(explanation);
     }
 }
 
 /// Invariant I-D5: marks waiting pools as blocked if the decision has no action and no wake-up time.
-fn say_stuck(fleet: &Fleet<'_>, waits: &[&Cluster<'_>], out: &mut Draft<'_>) {
-    let said = said(fleet, &out.explain);
+fn explain_stuck(fleet: &Fleet<'_>, waits: &[&Cluster<'_>], out: &mut Draft<'_>) {
+    let explanations = index_explanations(fleet, &out.explain);
     let blocks = out.explain.iter().filter(|e| e.verdict == Verdict::Blocked);
     let blocked: BTreeSet<&str> = blocks.filter_map(|e| e.subject.split('/').next()).collect();
     let mut stuck: BTreeSet<&str> = BTreeSet::new();
     for cluster in waits.iter().filter(|c| !blocked.contains(c.id)) {
         let pools = cluster.pools.iter().filter(|p| is_unfinished(p));
         let keys = pools.map(|p| p.key.as_str());
-        stuck.extend(keys.filter(|key| said[cluster.number].contains_key(key)));
+        stuck.extend(keys.filter(|key| explanations[cluster.number].contains_key(key)));
     }
     for e in &mut out.explain {
         // Change only the first explanation of each subject.

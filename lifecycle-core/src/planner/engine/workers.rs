@@ -4,7 +4,7 @@ use crate::prelude::*;
 use crate::{ConditionCode, Power, Strategy, UnblockKind, Verb, ms_of};
 
 use crate::disruption::Denial;
-use crate::fleet::capacity::free_fits;
+use crate::fleet::capacity::creatable_node_count;
 use crate::fleet::etcd::View;
 use crate::fleet::node::{count, pick};
 use crate::fleet::pool::{Class, falls_back};
@@ -17,11 +17,11 @@ use crate::planner::{Context, Demand, Draft, Reason, Rule, housekeeping, suspens
 pub(crate) fn plan(fleet: &Fleet<'_>, cluster_at: usize, out: &mut Draft<'_>) {
     let pools = Context::all(fleet, &fleet.clusters[cluster_at]);
     for at in pools.filter(|at| !at.pool.is_cp) {
-        let drains = give_back(&at.by(Rule::GiveWorkersBack), out);
+        let drains = finish_drains_and_scale_down(&at.by(Rule::GiveWorkersBack), out);
         let drains = replace_unhealthy_node(&at.by(Rule::ReplaceUnhealthyWorker), drains, out);
         create_missing_nodes(&at.by(Rule::CreateMissingWorkers), out);
-        let drains = empty_for_maintenance(&at.by(Rule::EmptyForMaintenance), drains, out);
-        if at.pool.outdated > 0 && is_its_turn(&at.by(Rule::WaitForTurn), out) {
+        let drains = drain_for_maintenance(&at.by(Rule::EmptyForMaintenance), drains, out);
+        if at.pool.outdated > 0 && may_update_now(&at.by(Rule::WaitForTurn), out) {
             create_before_removing(&at.by(Rule::CreateWorkerBeforeRemoving), out);
             let at = at.by(Rule::ReplaceOutdatedWorkers);
             drain_outdated_nodes(&at, drains, at.pool.unavailable, out);
@@ -43,7 +43,7 @@ pub(crate) fn fallback(at: &Context<'_, '_>, out: &mut Draft<'_>) -> bool {
     }
     let before = out.actions.len();
     drain_outdated_nodes(&at, 0, 1, out);
-    at.say_fallback(before, out)
+    at.explain_fallback(before, out)
 }
 
 /// Counts the current cluster's `Drain` actions that match the predicate.
@@ -67,15 +67,15 @@ impl Context<'_, '_> {
             y.id != node.id && is_unwanted(y) && may_go && !suspension::protects(out, self.pool, y)
         };
         let is_spare = || is_surplus && !self.pool.nodes.iter().any(other);
-        let goes = || is_unwanted(node) || node.is_called_for || is_spare();
+        let goes = || is_unwanted(node) || node.is_maintenance_requested || is_spare();
         !self.cluster.spec.paused && node.left_alone.is_none() && goes()
     }
 
     /// Returns whether too few nodes are available without this draining node.
-    pub(crate) fn is_missed(&self, node: &NodeView<'_>) -> bool {
+    pub(crate) fn is_needed_for_availability(&self, node: &NodeView<'_>) -> bool {
         // A maintenance may make at least as many nodes unavailable as the rolling update strategy allows.
-        let floor = if node.is_called_for {
-            self.pool.floor.min(self.least())
+        let floor = if node.is_maintenance_requested {
+            self.pool.floor.min(self.min_available_in_maintenance())
         } else {
             self.pool.floor
         };
@@ -93,8 +93,10 @@ impl Context<'_, '_> {
             // No machine is power-cycled while the breaker is open, so a node counts as lost once its grace period
             // ends. A machine that is off is still powered on.
             let is_on = |node: &NodeView<'_>| node.machine.is_some_and(|m| m.power != Power::Off);
-            let had_time =
-                |node: &NodeView<'_>| node.patience_ends(index).is_some_and(|t| index.now >= t);
+            let had_time = |node: &NodeView<'_>| {
+                node.grace_period_end_ms(index)
+                    .is_some_and(|t| index.now >= t)
+            };
             let in_vain = |node: &NodeView<'_>| {
                 node.phase == Phase::Suspect
                     && node.left_alone.is_none()
@@ -104,9 +106,10 @@ impl Context<'_, '_> {
             return count(&self.pool.nodes, |node| is_lost(node) || in_vain(node));
         }
         // The limit holds back only drains that have not started.
-        let none_goes = self.unhealthy() > self.most_unhealthy()
+        let none_goes = self.unhealthy() > self.max_unhealthy_count()
             && self.pool.first_victim(|node| node.unhealthy).is_some();
-        let goes = |node: &NodeView<'_>| is_lost(node) && (none_goes || !node.answers());
+        let goes =
+            |node: &NodeView<'_>| is_lost(node) && (none_goes || !node.is_power_state_known());
         count(&self.pool.nodes, goes)
     }
 
@@ -126,7 +129,7 @@ impl Context<'_, '_> {
     }
 
     /// Returns the maximum number of unhealthy nodes at which the engine still removes one.
-    fn most_unhealthy(&self) -> u32 {
+    fn max_unhealthy_count(&self) -> u32 {
         self.pool.spec.max_unhealthy.down(self.pool.size).max(1)
     }
 
@@ -142,7 +145,7 @@ impl Context<'_, '_> {
         }
         let is_short = |p: &&Pool<'_>| p.avail < p.size;
         let comes = |p: &Pool<'_>| {
-            p.creating > 0 || free_fits(self.fleet, &out.memory, self.cluster, p) > 0
+            p.creating > 0 || creatable_node_count(self.fleet, &out.memory, self.cluster, p) > 0
         };
         let leaves = |node: &NodeView<'_>| {
             node.phase.is_draining()
@@ -164,7 +167,7 @@ impl Context<'_, '_> {
 
 /// W-a: re-checks drains, removes drained nodes and scales down, regardless of whose turn it is. Returns the number of
 /// draining nodes.
-fn give_back(at: &Context<'_, '_>, out: &mut Draft<'_>) -> u32 {
+fn finish_drains_and_scale_down(at: &Context<'_, '_>, out: &mut Draft<'_>) -> u32 {
     let pool = at.pool;
     let mut drains = pool.draining;
     for node in pick(&pool.nodes, |node| node.phase.is_draining()) {
@@ -172,7 +175,7 @@ fn give_back(at: &Context<'_, '_>, out: &mut Draft<'_>) -> u32 {
         let idle = pool.live > pool.size && suspension::is_suspended(out, pool);
         if !at.has_reason(node, idle || pool.surplus_with(node), out) {
             at.cancel(node, Reason::NotNeeded, out);
-        } else if at.is_missed(node) {
+        } else if at.is_needed_for_availability(node) {
             at.cancel(node, Reason::TooFew, out);
         } else if node.phase == Phase::Drained {
             at.commit(node, out);
@@ -189,7 +192,7 @@ fn give_back(at: &Context<'_, '_>, out: &mut Draft<'_>) -> u32 {
     });
     unborn.sort_by_key(|node| core::cmp::Reverse((node.created_ms, node.id)));
     let unborn = unborn.into_iter().map(|node| (Class::default(), node));
-    for node in pool.fullest_first(unborn.collect()) {
+    for node in pool.sort_by_fullest_domain(unborn.collect()) {
         if staying <= keep {
             break;
         }
@@ -250,7 +253,7 @@ fn replace_unhealthy_node(at: &Context<'_, '_>, drains: u32, out: &mut Draft<'_>
     let Some(first) = pool.first_victim(|node| node.unhealthy) else {
         return drains;
     };
-    let (unhealthy, limit) = (at.unhealthy(), at.most_unhealthy());
+    let (unhealthy, limit) = (at.unhealthy(), at.max_unhealthy_count());
     if unhealthy > limit {
         let facts = facts! {"why": "MaxUnhealthy", "unhealthy": unhealthy, "limit": limit};
         at.note(ConditionCode::CannotRemediate, &facts, out);
@@ -297,12 +300,14 @@ fn create_missing_nodes(at: &Context<'_, '_>, out: &mut Draft<'_>) {
 }
 
 /// M-1: drains nodes for a requested maintenance.
-fn empty_for_maintenance(at: &Context<'_, '_>, mut drains: u32, out: &mut Draft<'_>) -> u32 {
+fn drain_for_maintenance(at: &Context<'_, '_>, mut drains: u32, out: &mut Draft<'_>) -> u32 {
     let mut avail = at.available(out);
-    for node in at.pool.victims(|node| node.is_called_for) {
-        if let Err(denial) = at.check_disruption(node, drains, avail, at.least()) {
+    for node in at.pool.victims(|node| node.is_maintenance_requested) {
+        if let Err(denial) =
+            at.check_disruption(node, drains, avail, at.min_available_in_maintenance())
+        {
             if denial == Denial::TooFewAvailable {
-                at.say_floor(node, at.least(), out);
+                at.explain_min_available(node, at.min_available_in_maintenance(), out);
             }
             break;
         }
@@ -314,7 +319,7 @@ fn empty_for_maintenance(at: &Context<'_, '_>, mut drains: u32, out: &mut Draft<
 }
 
 /// W-d: returns whether the pool may update now. The control plane goes first, then the worker pools in order.
-fn is_its_turn(at: &Context<'_, '_>, out: &mut Draft<'_>) -> bool {
+fn may_update_now(at: &Context<'_, '_>, out: &mut Draft<'_>) -> bool {
     let (pool, index) = (at.pool, &at.fleet.index);
     if pool.target.is_none() {
         return false;
@@ -334,7 +339,7 @@ fn is_its_turn(at: &Context<'_, '_>, out: &mut Draft<'_>) -> bool {
         return false;
     }
     if suspension::is_suspended(out, pool) {
-        at.say_suspended(out);
+        at.explain_suspended(out);
         return false;
     }
     let last_joined = pool.nodes.iter().filter_map(|node| node.joined_ms).max();
@@ -349,7 +354,7 @@ fn is_its_turn(at: &Context<'_, '_>, out: &mut Draft<'_>) -> bool {
     // is only waiting does not block others.
     let rolls = |p: &Context<'_, '_>| {
         let is_outdated = !p.pool.is_cp && p.pool.outdated > 0;
-        is_outdated && !suspension::is_suspended(out, p.pool) && !only_waits(p, out)
+        is_outdated && !suspension::is_suspended(out, p.pool) && !only_waits_for_machine(p, out)
     };
     let mut turns: Vec<_> = Context::all(at.fleet, at.cluster).filter(rolls).collect();
     turns.sort_by_key(|p| at.cluster.spec.place_in_order(&p.pool.spec.id));
@@ -358,7 +363,7 @@ fn is_its_turn(at: &Context<'_, '_>, out: &mut Draft<'_>) -> bool {
         .take(to_usize(index.policy.max_pools_rolling.max(1)));
     let first: Vec<&str> = first.map(|p| p.pool.spec.id.as_str()).collect();
     let may_roll = pool.staying > pool.size || first.contains(&pool.spec.id.as_str());
-    if !may_roll && !only_waits(at, out) {
+    if !may_roll && !only_waits_for_machine(at, out) {
         let text = "waiting for the rolling update of {pools} to finish";
         return at.wait(text, facts! {"pools": first}, UnblockKind::Node, out);
     }
@@ -366,16 +371,16 @@ fn is_its_turn(at: &Context<'_, '_>, out: &mut Draft<'_>) -> bool {
 }
 
 /// Returns whether the pool is idle and cannot proceed until it gets a machine.
-fn only_waits(at: &Context<'_, '_>, out: &Draft<'_>) -> bool {
+fn only_waits_for_machine(at: &Context<'_, '_>, out: &Draft<'_>) -> bool {
     let pool = at.pool;
     let moves = |node: &NodeView<'_>| {
-        !node.is_over() && (node.phase.is_creating() || !node.phase.is_staying())
+        !node.is_fully_removed() && (node.phase.is_creating() || !node.phase.is_staying())
     };
     let steps_back = pool.unavailable > 0 || falls_back(pool.spec);
-    let comes_back = |node: &NodeView<'_>| node.outdated && at.own_fits(node, out);
+    let comes_back = |node: &NodeView<'_>| node.outdated && at.can_reuse_own_machine(node, out);
     pool.staying <= pool.size
         && !pool.nodes.iter().any(moves)
-        && free_fits(at.fleet, &out.memory, at.cluster, pool) == 0
+        && creatable_node_count(at.fleet, &out.memory, at.cluster, pool) == 0
         && !(steps_back && pool.nodes.iter().any(comes_back))
 }
 
@@ -393,7 +398,7 @@ fn create_before_removing(at: &Context<'_, '_>, out: &mut Draft<'_>) {
     let asked = out.demands.iter().rev().take_while(own);
     let refill = asked.fold(0_u32, |n, d| n.saturating_add(d.more).saturating_add(1));
     let left = |most: u32, taken: u32| most.saturating_sub(taken.saturating_add(refill));
-    let room = left(pool.most(), pool.live)
+    let room = left(pool.max_live_nodes(), pool.live)
         .min(left(pool.ceiling(), pool.held))
         .min(left(pool.parallel(), pool.creating))
         .min(left(wanted, at_target));
@@ -401,7 +406,7 @@ fn create_before_removing(at: &Context<'_, '_>, out: &mut Draft<'_>) {
     out.demand(Demand::many(&at.fleet.index, room, surge));
     let held_back = room == 0
         && pool.surge > 0
-        && pool.live < pool.most()
+        && pool.live < pool.max_live_nodes()
         && pool.creating == 0
         && at_target < wanted
         && refill == 0;
@@ -418,7 +423,7 @@ fn drain_outdated_nodes(
     out: &mut Draft<'_>,
 ) {
     let pool = at.pool;
-    if at.say_hold_off(out) {
+    if at.explain_hold_off(out) {
         return;
     }
     let (mut avail, mut staying) = (at.available(out), pool.staying);
@@ -429,10 +434,10 @@ fn drain_outdated_nodes(
     let mut free = if unavailable == 0 {
         0
     } else {
-        free_fits(at.fleet, &out.memory, at.cluster, pool)
+        creatable_node_count(at.fleet, &out.memory, at.cluster, pool)
     };
     let may_go = |node: &NodeView<'_>| {
-        node.outdated && (staying > pool.size || free > 0 || at.own_fits(node, out))
+        node.outdated && (staying > pool.size || free > 0 || at.can_reuse_own_machine(node, out))
     };
     // Each iteration either drains one node or ends the loop.
     let turns = to_usize(pool.parallel().saturating_sub(drains));
@@ -440,11 +445,14 @@ fn drain_outdated_nodes(
         let turn = at.turn(out);
         pool.first_victims(turns, &may_go, &|node| (node.avail, turn(node)))
     };
-    let replaced: Vec<bool> = victims.iter().map(|node| at.own_fits(node, out)).collect();
+    let replaced: Vec<bool> = victims
+        .iter()
+        .map(|node| at.can_reuse_own_machine(node, out))
+        .collect();
     if victims.is_empty() {
         let outdated = pool.first_victims(1, &|node| node.outdated, &|node| (node.avail, 0));
         if let Some(node) = outdated.first() {
-            at.say_would_lose(node, out);
+            at.explain_capacity_loss(node, out);
         }
     }
     // W-a would cancel the drain immediately, so wait for the new node first.
@@ -456,7 +464,7 @@ fn drain_outdated_nodes(
         }
         if let Err(denial) = at.check_disruption(node, drains, avail, floor) {
             if denial == Denial::TooFewAvailable {
-                at.say_floor(node, floor, out);
+                at.explain_min_available(node, floor, out);
             }
             break;
         }
@@ -465,7 +473,7 @@ fn drain_outdated_nodes(
                 break;
             }
             if pool.absent >= unavailable {
-                at.say_floor(node, floor, out);
+                at.explain_min_available(node, floor, out);
                 break;
             }
             if !comes_back {

@@ -70,7 +70,7 @@ struct Machines {
 impl Machines {
     /// Schedules a released machine to become free. The 90th-percentile run adds a secure erase: the MAAS region may
     /// require one, and the vendor's provider has requested one since its pull request 390.
-    fn take_back(&mut self, released_ms: Millis, machine: Machine) {
+    fn schedule_release(&mut self, released_ms: Millis, machine: Machine) {
         let erase = match self.pace {
             Pace::P50 => Erase::None,
             Pace::P90 => Erase::Secure,
@@ -245,7 +245,7 @@ fn member(
             Phase::Creating(w.now_ms.saturating_add(times.create_ms))
         },
         machine: (machine.cloned())
-            .unwrap_or_else(|| Machine::just_fits(pool, node.zone.as_deref())),
+            .unwrap_or_else(|| Machine::minimal_match(pool, node.zone.as_deref())),
     }
 }
 
@@ -322,7 +322,7 @@ impl Cluster {
                     continue;
                 };
                 node.phase = Phase::Releasing(released_ms);
-                machines.take_back(released_ms, node.machine.clone());
+                machines.schedule_release(released_ms, node.machine.clone());
                 actions.push(release(&self.spec.id, &pool.spec, &node));
                 pool.nodes.insert(number, node);
             }
@@ -449,7 +449,7 @@ impl Cluster {
                     Phase::Draining(_) => {
                         let released_ms = now_ms.saturating_add(times.release_ms);
                         node.phase = Phase::Releasing(released_ms);
-                        machines.take_back(released_ms, node.machine.clone());
+                        machines.schedule_release(released_ms, node.machine.clone());
                         actions.push(release(&self.spec.id, &pool.spec, &node));
                     }
                     _ => {}
@@ -571,7 +571,7 @@ impl Cluster {
     }
 
     /// Warns about outdated nodes that are cordoned or in maintenance, which Cluster API replaces anyway.
-    fn disturbed(&self, w: &World) -> Vec<Finding> {
+    fn maintenance_warnings(&self, w: &World) -> Vec<Finding> {
         let is_replaced = |node: &&Node| {
             let pool = self.spec.pools().find(|pool| pool.id == node.pool);
             let target = pool.and_then(|pool| target(&self.spec, pool));
@@ -604,7 +604,7 @@ impl Cluster {
 }
 
 /// Returns the world as it will be on this pool's turn, with the cluster's other pools up to date.
-fn at_turn_of(world: &World, cluster: &ClusterSpec, pool: &str) -> World {
+fn world_before_pool_update(world: &World, cluster: &ClusterSpec, pool: &str) -> World {
     let mut world = world.clone();
     let nodes = world.observed.nodes.iter_mut();
     for node in nodes.filter(|n| n.cluster == cluster.id && n.pool != pool) {
@@ -728,14 +728,14 @@ impl Rollout {
         // For engine-managed clusters, compare with what the engine would do.
         for cluster in own {
             for pool in cluster.drained(&plan) {
-                let world = at_turn_of(&start, &cluster.spec, pool);
+                let world = world_before_pool_update(&start, &cluster.spec, pool);
                 let key = cluster_pool_key(&cluster.spec.id, pool);
-                figures.engines_view(&world, &BTreeSet::from([key]));
+                figures.record_engine_warnings(&world, &BTreeSet::from([key]));
             }
         }
         figures.finish(&mut plan, &self.world, is_halted);
         for cluster in theirs {
-            plan.risks.extend(cluster.disturbed(&self.world));
+            plan.risks.extend(cluster.maintenance_warnings(&self.world));
         }
         for cluster in &self.clusters {
             plan.risks.extend(cluster.unapproved());

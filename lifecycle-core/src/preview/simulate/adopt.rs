@@ -62,9 +62,9 @@ impl Simulation {
         let (deploy, join, settle) = (self.step(t.deploy), self.step(t.join), self.step(t.settle));
         if is_member {
             let ready = |cluster, node| Effect::Ready { cluster, node };
-            self.after_of(0, (cluster, id), ready);
+            self.schedule_for_node(0, (cluster, id), ready);
             let promoted = |cluster, node| Effect::Promoted { cluster, node };
-            self.after_of(settle, (cluster, id), promoted);
+            self.schedule_for_node(settle, (cluster, id), promoted);
         } else {
             let left = if is_deploying { deploy } else { 0 };
             self.schedule_join((cluster, id), mode, left.saturating_add(join));

@@ -30,7 +30,7 @@ impl Simulation {
             Verb::Release { system_id, erase } => self.release(action, system_id, *erase),
             Verb::PowerOn { .. } | Verb::PowerCycle { .. } => {
                 let on = |cluster, node| Effect::PoweredOn { cluster, node };
-                self.after_of(self.step(t.power), names(action), on);
+                self.schedule_for_node(self.step(t.power), names(action), on);
             }
             _ => self.apply(action),
         }
@@ -86,16 +86,16 @@ impl Simulation {
     pub(super) fn schedule_join(&mut self, node: (&str, &str), mode: DeployMode, reports: Millis) {
         let settle = self.step(self.world.policy.timings.settle);
         let ready = settle.saturating_sub(ms_of(self.world.policy.settle_s));
-        self.after_of(reports, node, |cluster, node| Effect::Reports {
+        self.schedule_for_node(reports, node, |cluster, node| Effect::Reports {
             cluster,
             node,
             mode,
         });
         let ready = reports.saturating_add(ready.max(0));
-        self.after_of(ready, node, |cluster, node| Effect::Ready { cluster, node });
+        self.schedule_for_node(ready, node, |cluster, node| Effect::Ready { cluster, node });
         if mode == DeployMode::JoinControlPlane {
             let promoted = |cluster, node| Effect::Promoted { cluster, node };
-            self.after_of(reports.saturating_add(settle), node, promoted);
+            self.schedule_for_node(reports.saturating_add(settle), node, promoted);
         }
     }
 
@@ -117,7 +117,7 @@ impl Simulation {
     /// Schedules the end of a drain that began at `started_ms`.
     pub(super) fn schedule_drain_end(&mut self, node: (&str, &str), started_ms: Millis) {
         let ms = self.step(self.world.policy.timings.drain);
-        self.after_of(ms, node, |cluster, node| Effect::DrainDone {
+        self.schedule_for_node(ms, node, |cluster, node| Effect::DrainDone {
             cluster,
             node,
             started_ms,

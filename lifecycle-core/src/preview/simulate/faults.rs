@@ -133,7 +133,7 @@ impl Simulation {
         let learners: Vec<String> = learners.filter_map(|m| m.node.clone()).collect();
         for node in &learners {
             let promoted = |cluster, node| Effect::Promoted { cluster, node };
-            self.after_of(settle, (cluster, node), promoted);
+            self.schedule_for_node(settle, (cluster, node), promoted);
         }
     }
 }

@@ -176,7 +176,7 @@ impl Simulation {
     }
 
     /// Schedules an event for the node with the given cluster and name.
-    fn after_of(
+    fn schedule_for_node(
         &mut self,
         ms: Millis,
         (cluster, node): (&str, &str),
