@@ -1,8 +1,8 @@
-//! The benchmarks of §4 of the specification: each figure beside its target. Milliseconds are printed; the growth factor (twice the fleet, at
-//! most 2.3 times the time, both measured in this run) is asserted, and so is the memory of the big fleet. B10's ratios are `languages`'.
+//! The benchmarks of §4 of the specification. Prints each time next to its target. Asserts the large fleet's memory
+//! use, and that doubling the fleet takes at most 2.3 times as long in the same run. `languages` measures B10's ratios.
 //!
-//! Each row has a process of its own: what another one leaves of the heap would count. `cargo bench --bench engine -- B1 B7` measures these
-//! rows alone.
+//! Each row runs in its own process, so that heap state from other rows has no effect. `cargo bench --bench engine --
+//! B1 B7` runs only those rows.
 #![allow(clippy::unwrap_used, clippy::cast_precision_loss)]
 
 mod measure;
@@ -19,7 +19,7 @@ use lifecycle_core::{
 const GROWTH: f64 = 2.3;
 const MEMORY_MIB: f64 = 150.0;
 
-/// What is measured; false: over the limit.
+/// A benchmark's name and function. The function returns `false` if a limit is exceeded.
 type Row = (&'static str, fn() -> bool);
 
 const ROWS: [Row; 18] = [
@@ -122,7 +122,7 @@ fn json() -> bool {
     })
 }
 
-/// The sizes fit no cache to begin with: outgrowing it would be taken for the engine's growth.
+/// Measures the growth factor. Both sizes exceed the CPU caches, so that cache misses do not look like growth.
 fn grows<T>(shape: &str, n: usize, make: impl Fn(usize) -> T, run: impl Fn(&T)) -> bool {
     let (small, large) = (make(n), make(2 * n));
     let least = Duration::from_millis(150);
@@ -153,7 +153,7 @@ fn plan_grows(backend: ManagedBy) -> bool {
     factor <= LIMIT
 }
 
-/// Most memory that this process has used, in MiB.
+/// Returns this process's peak memory use, in MiB.
 fn peak_mib() -> Option<f64> {
     let status = std::fs::read_to_string("/proc/self/status").ok()?;
     let line = status.lines().find(|l| l.starts_with("VmHWM:"))?;
@@ -161,7 +161,7 @@ fn peak_mib() -> Option<f64> {
     Some(kib / 1024.0)
 }
 
-/// B3 and B11. False: too much memory.
+/// Runs B3 and B11. Returns `false` if the memory limit is exceeded.
 fn big_fleet() -> bool {
     let big = worlds::converged(10_000);
     let world = peak_mib();
@@ -180,7 +180,7 @@ fn big_fleet() -> bool {
 }
 
 /// One row in a process of its own.
-fn alone(name: &str) -> bool {
+fn run_in_own_process(name: &str) -> bool {
     let mut row = Command::new(std::env::current_exe().unwrap());
     if name.starts_with("growth") {
         // glibc would free and reallocate the memory of each large decision, which would distort the measured growth.
@@ -208,7 +208,7 @@ fn main() -> ExitCode {
         );
         let wanted = |name: &str| named.is_empty() || named.iter().any(|n| n == name);
         let rows = ROWS.iter().map(|(name, _)| *name).filter(|n| wanted(n));
-        rows.filter(|name| !alone(name)).collect()
+        rows.filter(|name| !run_in_own_process(name)).collect()
     };
     if failed.is_empty() {
         return ExitCode::SUCCESS;

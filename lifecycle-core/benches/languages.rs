@@ -1,5 +1,6 @@
-//! B10 side by side: JSON in, decide, JSON out on 10,000 nodes in Rust, Python and Node by turns; each may take one and a half times what
-//! Rust takes. Needs the packages: `make bench` builds them and hands in the two commands, which print the seconds of one run.
+//! Benchmark B10: `decide` with JSON input and output on 10,000 nodes, alternating between Rust, Python and Node. Each
+//! binding may take 1.5 times as long as Rust. `make bench` builds the packages and passes two commands, which print
+//! the seconds of one run.
 #![allow(clippy::unwrap_used, clippy::expect_used)]
 
 #[path = "measure/mod.rs"]
@@ -16,7 +17,7 @@ const RATIO: f64 = 1.5;
 const ROUNDS: usize = 5;
 
 /// Seconds of one run, as the command measures them.
-fn asked(command: &str, world: &str) -> f64 {
+fn measure_command(command: &str, world: &str) -> f64 {
     let mut words = command.split_whitespace();
     let program = words.next().expect("a command");
     let out = Command::new(program)
@@ -51,7 +52,7 @@ fn main() {
             drop(canonical_json(&decide(&w)).unwrap());
         }));
         for (least, (_, command)) in times.iter_mut().zip(&languages) {
-            *least = least.min(asked(command, world));
+            *least = least.min(measure_command(command, world));
         }
     }
     std::fs::remove_file(&file).unwrap();

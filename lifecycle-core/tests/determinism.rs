@@ -1,4 +1,4 @@
-//! I-D1, I-D2, I-D4: the answer depends on nothing but the world, whatever the world.
+//! I-D1, I-D2, I-D4: for any world, the decision depends only on that world.
 mod common;
 
 use common::{T0, add_running, world};
@@ -8,10 +8,10 @@ use lifecycle_core::{
 };
 use proptest::prelude::{ProptestConfig, Strategy as _, any, prop_assert_eq, prop_oneof, proptest};
 
-/// One change somewhere: what, where, and how far back in time.
+/// A mutation: its kind, its target index and its age.
 type Change = (u8, usize, i64);
 
-fn spoil(w: &mut World, (what, at, ago): Change) {
+fn corrupt(w: &mut World, (what, at, ago): Change) {
     let (n, m) = (w.observed.nodes.len(), w.observed.machines.len());
     let node = &mut w.observed.nodes[at % n];
     let machine = &mut w.observed.machines[at % m];
@@ -89,7 +89,7 @@ fn worlds() -> impl proptest::strategy::Strategy<Value = World> {
                 }
             }
             for change in changes {
-                spoil(&mut w, change);
+                corrupt(&mut w, change);
             }
             w
         })
@@ -112,7 +112,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(400))]
 
     #[test]
-    fn the_answer_does_not_depend_on_the_order_of_the_input(w in worlds(), seed in any::<usize>()) {
+    fn decision_does_not_depend_on_input_order(w in worlds(), seed in any::<usize>()) {
         for planner in [Planner::Engine, Planner::ClusterApi] {
             let answer = canonical_json(&decide_by(planner, &w)).unwrap();
             prop_assert_eq!(&answer, &canonical_json(&decide_by(planner, &shuffled(&w, seed))).unwrap());
@@ -120,7 +120,7 @@ proptest! {
     }
 
     #[test]
-    fn worlds_and_decisions_survive_the_way_through_json(w in worlds()) {
+    fn worlds_and_decisions_round_trip_through_json(w in worlds()) {
         let text = canonical_json(&w).unwrap();
         let back: World = serde_json::from_str(&text).unwrap();
         prop_assert_eq!(&back, &w);

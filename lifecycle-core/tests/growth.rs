@@ -1,5 +1,5 @@
-//! No O(n²): four times the fleet takes about four times the time. The processor's time of this thread is what counts, the best of several
-//! rounds.
+//! Checks that run time is not quadratic: a fleet four times as large takes about four times as long. Measures this
+//! thread's CPU time, and uses the best of several rounds.
 #![allow(clippy::unwrap_used)]
 
 #[path = "../benches/worlds/mod.rs"]
@@ -12,24 +12,24 @@ use std::time::Duration;
 
 use lifecycle_core::{PreviewOptions, decide, plan_network, preview};
 
-/// Quadratic growth gives 16; what is linear but for a sort, caches that overflow and noise stay below.
-const MOST: f64 = 12.0;
+/// Quadratic growth gives a factor of 16. Linear code stays below this limit despite sorting, cache misses and noise.
+const MAX_GROWTH_FACTOR: f64 = 12.0;
 
 const ROUND: Duration = Duration::from_millis(60);
 
 fn grows<T>(name: &str, n: usize, make: impl Fn(usize) -> T, run: impl Fn(&T)) {
     let (small, large) = (make(n), make(4 * n));
-    let factor = measure::factor(MOST, ROUND, || run(&small), || run(&large));
+    let factor = measure::factor(MAX_GROWTH_FACTOR, ROUND, || run(&small), || run(&large));
     println!("{name:<30} {n:>6} ×4: ×{factor:.2}");
     assert!(
-        factor <= MOST,
+        factor <= MAX_GROWTH_FACTOR,
         "{name}: four times {n} takes {factor:.2} times as long"
     );
 }
 
-/// One after the other: side by side they would share the caches.
+/// Runs the measurements sequentially, because parallel runs would share CPU caches.
 #[test]
-fn nothing_grows_with_the_square() {
+fn run_time_is_not_quadratic() {
     decide_grows_with_the_fleet();
     the_sweep_over_ranges_grows_with_their_number();
     preview_grows_with_the_pool();

@@ -69,7 +69,7 @@ fn g2_contract_takes_73_minutes_with_64_at_risk() {
 }
 
 #[test]
-fn a_rollout_that_palette_carries_out_has_figures_too() {
+fn palette_rollout_has_estimates() {
     let mut w = world(1);
     let mut cluster = ClusterSpec::new("c1")
         .control_plane(PoolSpec::control_plane("cp", 3))
@@ -228,7 +228,7 @@ fn risks(plan: &Plan) -> Vec<(Code, &str, &str, &str)> {
 }
 
 #[test]
-fn growing_is_no_risk() {
+fn scale_up_has_no_risks() {
     for strategy in [Strategy::ExpandFirst, Strategy::ContractFirst] {
         let mut w = with_workers(3, PoolSpec::worker("w", 2).strategy(strategy));
         pool(&mut w, "c1", "w").size = 5;
@@ -239,7 +239,7 @@ fn growing_is_no_risk() {
 }
 
 #[test]
-fn what_a_rollout_takes_is_told_by_what_its_strategy_keeps() {
+fn availability_risk_is_relative_to_the_strategy_minimum() {
     let contract = PoolSpec::worker("w", 3).strategy(Strategy::ContractFirst);
     let mut w = with_workers(0, contract);
     pool(&mut w, "c1", "w").revision = "r2".into();
@@ -253,7 +253,7 @@ fn what_a_rollout_takes_is_told_by_what_its_strategy_keeps() {
             "to keep the pool at its full size, use Expand First with a spare machine"
         )],
     );
-    // One node is not ready: Expand First takes nothing, and still there are fewer than it keeps.
+    // One node is NotReady. Expand First removes no capacity, but availability is still below its minimum.
     let mut w = with_workers(1, PoolSpec::worker("w", 4));
     let node = w.observed.nodes.iter_mut().find(|n| n.id == "w-1").unwrap();
     (node.ready, node.ready_since_ms) = (Tri::False, Some(T0 - 3_600_000));
@@ -272,7 +272,7 @@ fn what_a_rollout_takes_is_told_by_what_its_strategy_keeps() {
 }
 
 #[test]
-fn a_majority_that_is_lost_is_called_so() {
+fn quorum_loss_is_reported() {
     let (mut w, _) = rolled(1, PoolSpec::control_plane("cp", 3));
     for m in &mut w.observed.etcd.get_mut("c1").unwrap().members[..2] {
         m.healthy = Tri::False;
@@ -295,7 +295,7 @@ fn a_majority_that_is_lost_is_called_so() {
     );
 }
 
-/// Code, what it is about, and what to do, of every blocker.
+/// Returns the code, subject and hint of every blocker.
 fn blockers(plan: &Plan) -> Vec<(Code, &str, &str)> {
     assert!(!plan.feasible, "{plan}");
     let all = plan.blockers.iter();
@@ -303,7 +303,7 @@ fn blockers(plan: &Plan) -> Vec<(Code, &str, &str)> {
 }
 
 #[test]
-fn a_plan_that_halts_says_why_and_what_to_do_once() {
+fn halted_plan_reports_each_blocker_and_hint_once() {
     let more = "add a matching machine, or lower the requirements of the pool";
     let (mut w, plan) = rolled(0, PoolSpec::control_plane("cp", 3));
     assert_eq!(blockers(&plan), [(Code::Capacity, "c1/cp", more)]);
@@ -316,7 +316,7 @@ fn a_plan_that_halts_says_why_and_what_to_do_once() {
     let single = (Code::NoSpareSingleNode, "c1/cp", "add a matching machine");
     assert_eq!(blockers(&plan), [single]);
 
-    // A machine is there, an address is not.
+    // A machine is free, but no address is.
     let (mut w, _) = rolled(1, PoolSpec::control_plane("cp", 3));
     w.desired.clusters[0].network.subnet = Some("s1".into());
     w.observed.subnets =
@@ -338,7 +338,7 @@ fn a_plan_that_halts_says_why_and_what_to_do_once() {
         [(Code::ContractWouldLoseCapacity, "c1/w", minimums)]
     );
 
-    // Nothing at all to begin with.
+    // The cluster cannot even start.
     let mut w = world(1);
     let cp = PoolSpec::control_plane("cp", 3);
     w.desired
@@ -348,7 +348,7 @@ fn a_plan_that_halts_says_why_and_what_to_do_once() {
 }
 
 #[test]
-fn what_the_engine_refuses_is_a_blocker_and_for_cluster_api_a_risk() {
+fn engine_refusal_is_a_blocker_but_a_risk_for_cluster_api() {
     let spec = ClusterSpec::new("c1")
         .requested_ms(T0)
         .control_plane(PoolSpec::control_plane("cp", 3))
@@ -371,9 +371,9 @@ fn what_the_engine_refuses_is_a_blocker_and_for_cluster_api_a_risk() {
     assert!(!theirs.steps.is_empty() && !theirs.feasible, "{theirs}");
 }
 
-/// I-X1: a host that applies the request, polls in between, and passes the world as reordered JSON, does exactly what
-/// the plan says, at its moments, and every guard holds.
-fn follows(w: &World, request: &Request) {
+/// I-X1: asserts that a caller executes exactly the plan's actions at the planned times, and that every guard holds.
+/// The caller polls between steps, and passes the world as reordered JSON.
+fn assert_replay_matches_plan(w: &World, request: &Request) {
     let options = PreviewOptions {
         planner: Some(Planner::Engine),
         ..PreviewOptions::default()
@@ -425,7 +425,7 @@ fn replaying_a_plan_gives_exactly_the_plan() {
         .requested_ms(T0)
         .control_plane(PoolSpec::control_plane("cp", 3))
         .worker(PoolSpec::worker("w", 3));
-    follows(
+    assert_replay_matches_plan(
         &world(6),
         &Request::Create {
             cluster: Box::new(spec.clone()),
@@ -440,14 +440,14 @@ fn replaying_a_plan_gives_exactly_the_plan() {
             p.revision = "r2".into();
             p.strategy = strategy;
         }
-        follows(
+        assert_replay_matches_plan(
             &w,
             &Request::Update {
                 cluster: Box::new(next),
             },
         );
     }
-    follows(
+    assert_replay_matches_plan(
         &w,
         &Request::Delete {
             id: "c1".into(),
@@ -457,12 +457,12 @@ fn replaying_a_plan_gives_exactly_the_plan() {
 }
 
 #[test]
-fn a_single_member_is_no_risk_but_two_are() {
+fn two_etcd_members_are_a_risk_but_one_is_not() {
     let risky = |plan: &Plan| {
         let risk = plan.risks.iter().find(|r| r.code == Code::ToleranceZero);
         risk.map(|r| r.message.clone())
     };
-    // A worker is replaced: etcd tolerates no failure all the time, as everybody knows of one node.
+    // Replacing a worker adds no risk, because single-member etcd never tolerates a failure.
     let mut w = world(1);
     let cp = PoolSpec::control_plane("cp", 1);
     let spec = ClusterSpec::new("c1").control_plane(cp);
@@ -470,7 +470,8 @@ fn a_single_member_is_no_risk_but_two_are() {
     pool(&mut w, "c1", "w").revision = "r2".into();
     let plan = preview(&w, None, &PreviewOptions::default());
     assert!(plan.feasible && risky(&plan).is_none(), "{plan}");
-    // The node itself is: while there are two members, from its successor's promotion on, either of them may not fail.
+    // Replacing the control-plane node is a risk: after the new member's promotion, neither of the two members may
+    // fail.
     let (_, plan) = rolled(1, PoolSpec::control_plane("cp", 1));
     let text = risky(&plan).unwrap();
     assert!(
@@ -480,7 +481,7 @@ fn a_single_member_is_no_risk_but_two_are() {
 }
 
 #[test]
-fn few_nodes_are_no_minimum_before_a_cluster_is_complete() {
+fn minimum_availability_ignores_provisioning() {
     let spec = ClusterSpec::new("c1").control_plane(PoolSpec::control_plane("cp", 3));
     let request = Request::Create {
         cluster: Box::new(spec),
@@ -493,8 +494,9 @@ fn few_nodes_are_no_minimum_before_a_cluster_is_complete() {
 }
 
 #[test]
-fn a_machine_counts_as_used_again_only_if_it_was_given_back() {
-    // One spare: it, then cp-1's machine, then cp-2's. Three spares, taken first by their names: none of the cluster's own.
+fn machine_counts_as_reused_only_after_release() {
+    // With one spare, the machines of cp-1 and cp-2 are reused. Three spares sort first by name, so no machine is
+    // reused.
     for (free, reused) in [(1, 2), (3, 0)] {
         let (mut w, _) = rolled(free, quick(Strategy::ExpandFirst, 3));
         for m in &mut w.observed.machines {
@@ -528,8 +530,8 @@ fn a_plan_of_exactly_the_steps_allowed_is_feasible() {
 }
 
 #[test]
-fn one_more_machine_is_like_the_smallest_that_fits() {
-    // The smallest machine of all fits nothing, and one like it would not help.
+fn suggested_spare_copies_the_smallest_matching_machine() {
+    // The smallest machine matches no pool, so a copy of it would not help.
     let mut w = world(0);
     let mut w1 = PoolSpec::worker("w", 1);
     w1.min_cpu = 8;
@@ -548,7 +550,8 @@ fn nodes_older_than_palettes_update_are_still_to_be_replaced() {
     let mut w = world(1);
     let spec = ClusterSpec::new("c1").control_plane(PoolSpec::control_plane("cp", 3));
     add_running(&mut w, spec.managed_by_palette());
-    // Palette names neither revisions nor etcd's members; all three are older than its update, then cp-3 is not.
+    // Palette reports neither revisions nor etcd members. At first all three nodes predate the update, and later cp-3
+    // does not.
     w.observed.etcd.clear();
     for n in &mut w.observed.nodes {
         n.revision = None;
@@ -563,14 +566,14 @@ fn nodes_older_than_palettes_update_are_still_to_be_replaced() {
             .collect()
     };
     assert_eq!(of(&w, "/drain"), ["c1/cp/cp-1", "c1/cp/cp-2", "c1/cp/cp-3"]);
-    // Of etcd's members nothing is known, and none is made up.
+    // The etcd members are unknown, and the preview does not invent any.
     assert_eq!(of(&w, "/move_etcd_leader"), [""; 0]);
     w.observed.nodes[2].created_ms = T0 - 1000;
     assert_eq!(of(&w, "/drain"), ["c1/cp/cp-1", "c1/cp/cp-2"]);
 }
 
 #[test]
-fn a_change_that_nobody_has_approved_is_a_risk_of_a_plan_without_it() {
+fn unapproved_change_is_omitted_and_reported_as_a_risk() {
     let mut w = world(1);
     add_running(
         &mut w,
@@ -591,9 +594,9 @@ fn a_change_that_nobody_has_approved_is_a_risk_of_a_plan_without_it() {
     );
 }
 
-/// Once this took three quarters of a minute: 48 hours, looked at every 30 seconds.
+/// Regression test: simulating 48 hours of polls at 30-second intervals took 45 seconds.
 #[test]
-fn a_plan_that_halts_is_told_at_once() {
+fn halted_plan_returns_quickly() {
     let mut w = world(3);
     for i in 0..100 {
         let id = format!("c{i}");

@@ -1,24 +1,25 @@
-//! What a run costs this thread: the processor's time, so that other work on the machine does not count. Benchmarks and the growth test
-//! share it. criterion measures by the wall's clock and asserts nothing; here ratios within one run are asserted.
+//! Measures this thread's CPU time, so that other load has no effect. Shared by the benchmarks and the growth test.
+//! They assert ratios within one run, whereas criterion measures wall-clock time and asserts nothing.
 #![allow(dead_code, missing_docs, unreachable_pub)]
 
 use std::time::{Duration, Instant};
 
-/// What this thread has used of a processor; on systems that do not tell, the wall's clock.
-fn used(start: Instant) -> Duration {
+/// Returns this thread's CPU time, or wall-clock time if the system does not report it.
+fn cpu_time(start: Instant) -> Duration {
     let seen = std::fs::read_to_string("/proc/thread-self/schedstat").ok();
     let ns = seen.and_then(|s| s.split(' ').next()?.parse().ok());
     ns.map_or_else(|| start.elapsed(), Duration::from_nanos)
 }
 
-/// Seconds of one run, over as many as fill `least`: the system keeps its accounts in steps of some milliseconds.
+/// Returns the mean seconds per run. Repeats for at least `least`, because CPU time has a resolution of several
+/// milliseconds.
 pub fn round(least: Duration, run: &mut impl FnMut()) -> f64 {
     let start = Instant::now();
-    let (before, mut runs) = (used(start), 0_u32);
+    let (before, mut runs) = (cpu_time(start), 0_u32);
     loop {
         run();
         runs += 1;
-        let spent = used(start) - before;
+        let spent = cpu_time(start) - before;
         if spent >= least {
             return spent.as_secs_f64() / f64::from(runs);
         }
@@ -31,8 +32,8 @@ pub fn best(rounds: u32, least: Duration, mut run: impl FnMut()) -> f64 {
     times.fold(f64::MAX, f64::min)
 }
 
-/// How many times as long `large` takes as `small`: both by turns, the best round of each, over at least four of them. Noise only adds to a
-/// round, so while the factor is above `limit` up to thirty more are asked; what really grows too fast stays there.
+/// Returns the time ratio of `large` to `small`, from the best of at least four alternating rounds. Noise only adds
+/// time, so up to 30 more rounds run while the ratio exceeds `limit`. Real excess growth stays above the limit.
 pub fn factor(
     limit: f64,
     least: Duration,

@@ -1,4 +1,4 @@
-//! The shapes of §4 of the specification at any size; benchmarks and the growth test share them.
+//! The worlds of §4 of the specification, at any size. Shared by the benchmarks and the growth test.
 #![allow(dead_code, missing_docs, unreachable_pub)]
 
 use lifecycle_core::{
@@ -9,7 +9,7 @@ use lifecycle_core::{
 const T0: i64 = 1_770_000_000_000;
 const BEFORE: i64 = T0 - 86_400_000;
 
-/// `clusters` running ones of three control-plane nodes and seven workers each, one free machine for each, three zones.
+/// Running clusters in three zones, each with three control-plane nodes, seven workers and one free machine.
 pub fn converged(clusters: usize) -> World {
     let mut w = World::new(T0);
     w.policy.max_concurrent_deploys = u32::MAX;
@@ -35,7 +35,7 @@ pub fn rolling(clusters: usize) -> World {
             }
         }
     }
-    // The control planes of three clusters of four are done; their workers are under way.
+    // In three of every four clusters, the control plane is done and the workers are updating.
     let rolls_workers = |cluster: &str| cluster.bytes().last().is_some_and(|b| b % 4 != 0);
     for n in &mut w.observed.nodes {
         if n.pool == "cp" && rolls_workers(&n.cluster) || n.id == "w-1" {
@@ -45,7 +45,7 @@ pub fn rolling(clusters: usize) -> World {
     w
 }
 
-/// The same with no machine free: everything waits and says so.
+/// Like [`rolling`], but without free machines, so every cluster waits with an explanation.
 pub fn short(clusters: usize) -> World {
     let mut w = rolling(clusters);
     w.observed
@@ -72,7 +72,7 @@ pub fn huge_pool(nodes: u32) -> World {
     w
 }
 
-/// The same pool, a tenth of it missing and no machine free: a demand for each.
+/// Like [`huge_pool`], but a tenth of the nodes are missing and no machine is free. Each missing node is a demand.
 pub fn huge_pool_short(nodes: u32) -> World {
     let mut w = huge_pool(nodes);
     w.policy.max_concurrent_deploys = u32::MAX;
@@ -85,7 +85,7 @@ pub fn huge_pool_short(nodes: u32) -> World {
     w
 }
 
-/// `demands` nodes that clusters of ten lack, over `machines` free ones of four kinds in three zones.
+/// Ten-node clusters that lack `demands` nodes in total, with `machines` free machines of four kinds in three zones.
 pub fn selection(machines: usize, demands: usize) -> World {
     let mut w = World::new(T0);
     w.policy.max_concurrent_deploys = u32::MAX;
@@ -107,7 +107,7 @@ pub fn selection(machines: usize, demands: usize) -> World {
     w
 }
 
-/// As many clusters to be deleted, each with its machines.
+/// Clusters that are being deleted and still have their machines.
 pub fn deleting(clusters: usize) -> World {
     let mut w = converged(clusters);
     for c in &mut w.desired.clusters {
@@ -158,7 +158,7 @@ pub fn ranges(prefixes: u32) -> NetworkInput {
     }
 }
 
-/// Six letters and digits without an order, as MAAS gives them.
+/// Returns an unordered six-character ID, like a MAAS system ID.
 fn system_id(i: usize) -> String {
     let mut n = i as u64 * 1_000_003 % 36_u64.pow(6);
     let digit = |n: &mut u64| {
@@ -181,7 +181,7 @@ fn spare(w: &mut World, i: usize) {
     ));
 }
 
-/// A running cluster at its specification's revisions; the last control-plane node leads.
+/// Adds a running, up-to-date cluster. The last control-plane node is the etcd leader.
 fn add(w: &mut World, spec: ClusterSpec) {
     let mut members = Vec::new();
     for pool in spec.pools() {

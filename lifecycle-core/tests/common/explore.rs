@@ -1,5 +1,5 @@
-//! A breadth-first explorer: every state that a world can reach when what is allowed to go wrong does so at any moment. In each state and on
-//! each transition the invariants hold; `liveness` judges where it all ends.
+//! Breadth-first search of every state that a world can reach if the allowed faults occur at any time. Checks the
+//! invariants in each state and on each transition. `liveness` checks the final states.
 use std::borrow::Cow;
 use std::collections::{HashMap, HashSet, VecDeque};
 use std::hash::{BuildHasherDefault, DefaultHasher, Hash, Hasher};
@@ -15,14 +15,14 @@ use super::invariants;
 use super::key;
 use super::liveness::{self, Step};
 
-/// What may go wrong.
+/// A kind of fault that the search can inject.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fault {
-    /// A node stops for good, its etcd member with it.
+    /// A node and its etcd member fail permanently.
     Node,
-    /// A node stops, its etcd member with it, until it comes back by itself.
+    /// A node and its etcd member fail temporarily, and recover without help.
     Spell,
-    /// A node's kubelet stops; etcd goes on.
+    /// A node's kubelet stops, but its etcd member keeps running.
     Kubelet,
     /// A deployment fails, or a learner stops.
     Creation,
@@ -30,9 +30,9 @@ pub enum Fault {
     Power,
     /// A release fails.
     Return,
-    /// etcd cannot be read, until it can again.
+    /// etcd is temporarily unreadable.
     Blind,
-    /// The machines or a cluster's nodes cannot be read, until they can again.
+    /// The machine list or a cluster's node list is temporarily unreadable.
     Unread,
     /// A machine fails to power off when it is released, so its node keeps running.
     StaysOn,
@@ -40,7 +40,7 @@ pub enum Fault {
     Hand,
 }
 
-/// What a user may ask for, once, in any state.
+/// A user request that can occur once, in any state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Ask {
     /// All clusters are deleted.
@@ -53,7 +53,7 @@ pub enum Ask {
     DeleteOne(&'static str),
 }
 
-/// Where a world starts and what may happen to it.
+/// An initial world, with the faults and requests that can occur in it.
 #[derive(Clone, Debug)]
 pub struct Scope {
     pub name: String,
@@ -61,15 +61,15 @@ pub struct Scope {
     pub faults: u32,
     pub kinds: &'static [Fault],
     pub ask: Option<Ask>,
-    /// Nodes that have failed for good at the start.
+    /// Nodes that have permanently failed at the start.
     pub broken: Vec<(&'static str, &'static str)>,
     /// Memory is lost once, in any state.
     pub forget: bool,
-    /// Once, in any state, a decision is taken on what was to be seen one step earlier.
+    /// Whether one decision, in any state, can use an observation that is one step old.
     pub late: bool,
-    /// Every end is converged; else an end may also be one that explains itself.
-    pub ends_well: bool,
-    /// Two states are one only if everything in them is the same, see [`key`].
+    /// Whether every final state must be converged. Otherwise, a blocked state with an explanation is also accepted.
+    pub must_converge: bool,
+    /// Whether to compare complete states instead of their reduced [`key`].
     pub exact: bool,
 }
 
@@ -84,7 +84,7 @@ impl Scope {
             broken: Vec::new(),
             forget: false,
             late: false,
-            ends_well: false,
+            must_converge: false,
             exact: false,
         }
     }
@@ -109,8 +109,8 @@ impl Scope {
         self
     }
 
-    pub fn ends_well(mut self) -> Self {
-        self.ends_well = true;
+    pub fn must_converge(mut self) -> Self {
+        self.must_converge = true;
         self
     }
 
@@ -119,7 +119,7 @@ impl Scope {
         self
     }
 
-    /// The scope in words.
+    /// Describes the scope.
     pub fn title(&self) -> String {
         let mut title = format!("{}, faults {}", self.name, self.faults);
         if self.faults > 0 && self.kinds != [Fault::Node] {
@@ -137,8 +137,8 @@ impl Scope {
         title
     }
 
-    fn left(&self) -> Left {
-        Left {
+    fn left(&self) -> RemainingEvents {
+        RemainingEvents {
             faults: self.faults,
             ask: self.ask.is_some(),
             forget: self.forget,
@@ -154,13 +154,13 @@ impl Scope {
         State::new(sim, self.left(), self.exact)
     }
 
-    /// Nothing has failed here so far.
-    pub fn is_calm(&self, s: &State) -> bool {
+    /// Returns whether no fault has occurred yet.
+    pub fn is_fault_free(&self, s: &State) -> bool {
         s.left.faults == self.faults && self.broken.is_empty()
     }
 
-    /// What may come from outside next.
-    fn outside(&self, s: &State) -> Vec<Event> {
+    /// Returns the external events that can occur next.
+    fn external_events(&self, s: &State) -> Vec<Event> {
         let mut out = Vec::new();
         if s.left.faults > 0 {
             self.failures(&s.sim.world, &mut out);
@@ -246,7 +246,7 @@ impl Scope {
 
     /// Everything that can happen next. `decide` is part of [`Event::Step`].
     pub fn events(&self, s: &State) -> Vec<Event> {
-        let outside = self.outside(s);
+        let outside = self.external_events(s);
         let mut out = Vec::with_capacity(2 * outside.len() + 2);
         out.push(Event::Step);
         if s.left.late {
@@ -258,18 +258,19 @@ impl Scope {
         out
     }
 
-    /// The state after an event; none if nothing is left to happen.
+    /// Returns the state after an event, or `None` if nothing more can happen.
     pub fn next(&self, s: &State, event: &Event) -> Option<State> {
-        let d = matches!(event, Event::Step | Event::Late(_)).then(|| decide(&seen(&s.sim.world)));
+        let d = matches!(event, Event::Step | Event::Late(_))
+            .then(|| decide(&observed_world(&s.sim.world)));
         self.after(s, event, d.as_ref())
     }
 
-    /// The same with the decision at hand, which a step and a late decision need.
+    /// Like `next`, but takes the precomputed decision that `Step` and `Late` need.
     fn after(&self, s: &State, event: &Event, d: Option<&Decision>) -> Option<State> {
         let mut sim = s.sim.clone();
         let mut left = s.left;
         match event {
-            Event::Step => step(&mut sim, d?, PATIENCE_MS)?,
+            Event::Step => step(&mut sim, d?, MAX_WAIT_MS)?,
             Event::Late(fault) => {
                 left.late = false;
                 late(&mut sim, fault.as_deref(), d?)?;
@@ -284,7 +285,7 @@ impl Scope {
                 left.forget = false;
             }
             outside => {
-                happens(&mut sim, outside);
+                apply_event(&mut sim, outside);
                 left.faults -= u32::from(outside.is_fault());
             }
         }
@@ -292,12 +293,12 @@ impl Scope {
     }
 }
 
-/// One thing that happens.
+/// A state transition.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Event {
-    /// A decision is taken and carried out; if there is nothing to do, time passes to the next effect or wake-up.
+    /// Makes and executes a decision. Without actions, time advances to the next effect or wake-up.
     Step,
-    /// A decision on an older view: a fault has come in between, or what the step before brought is not seen yet.
+    /// A decision on a stale observation, which misses either a fault or the effects of the previous step.
     Late(Option<Box<Event>>),
     Fails(String, String),
     Heals(String, String),
@@ -317,7 +318,7 @@ pub enum Event {
 }
 
 impl Event {
-    /// Without the names.
+    /// Returns the event's kind, without cluster or node names.
     fn kind(&self) -> String {
         match self {
             Self::Late(Some(fault)) => format!("late {}", fault.kind()),
@@ -343,13 +344,13 @@ impl Event {
         )
     }
 
-    /// The engine and time alone.
-    pub fn is_by_us(&self) -> bool {
+    /// Returns whether only the engine and the passing of time cause this event.
+    pub fn is_engine_step(&self) -> bool {
         matches!(self, Self::Step | Self::Late(None) | Self::Forgets)
     }
 }
 
-fn happens(sim: &mut Simulation, event: &Event) {
+fn apply_event(sim: &mut Simulation, event: &Event) {
     let now = sim.world.now_ms;
     match event {
         Event::Fails(c, n) => sim.fail_node(c, n),
@@ -403,8 +404,8 @@ fn happens(sim: &mut Simulation, event: &Event) {
     }
 }
 
-/// The world as an observer sees it who could not read everything.
-fn seen(w: &World) -> Cow<'_, World> {
+/// Returns the world without the sources that could not be read.
+fn observed_world(w: &World) -> Cow<'_, World> {
     let unread = &w.observed.unread;
     if unread.is_empty() {
         return Cow::Borrowed(w);
@@ -437,10 +438,10 @@ fn ask(w: &mut World, what: Ask) -> Option<()> {
     Some(())
 }
 
-/// How long a waiting world may go on waiting in one step.
-const PATIENCE_MS: Millis = 3_600_000;
+/// Maximum time that one step can spend waiting.
+const MAX_WAIT_MS: Millis = 3_600_000;
 
-/// None if nothing is done and nothing is to come.
+/// Executes a decision or advances time. Returns `None` if there is no action and nothing is scheduled.
 fn step(sim: &mut Simulation, d: &Decision, patience_ms: Millis) -> Option<()> {
     sim.world.memory.clone_from(&d.memory);
     if !d.actions.is_empty() {
@@ -449,7 +450,7 @@ fn step(sim: &mut Simulation, d: &Decision, patience_ms: Millis) -> Option<()> {
         }
         return Some(());
     }
-    // A wake-up that finds nothing new is no moment of its own: it passes with the next one. Ever longer leaps find the one that does.
+    // Merge wake-ups that change nothing into one step. Advance in growing intervals until the decision changes.
     let until = sim.world.now_ms + patience_ms;
     let (mut quiet, mut leap, mut waited) = (Cow::Borrowed(d), 0, false);
     loop {
@@ -462,8 +463,8 @@ fn step(sim: &mut Simulation, d: &Decision, patience_ms: Millis) -> Option<()> {
         let mut then = sim.clone();
         then.advance(next);
         if effect != Some(next) {
-            let after = decide(&seen(&then.world));
-            if after.actions.is_empty() && says_the_same(&quiet, &after) {
+            let after = decide(&observed_world(&then.world));
+            if after.actions.is_empty() && has_same_explanations(&quiet, &after) {
                 then.world.memory.clone_from(&after.memory);
                 *sim = then;
                 if next >= until {
@@ -482,7 +483,7 @@ fn step(sim: &mut Simulation, d: &Decision, patience_ms: Millis) -> Option<()> {
     }
 }
 
-fn says_the_same(a: &Decision, b: &Decision) -> bool {
+fn has_same_explanations(a: &Decision, b: &Decision) -> bool {
     let says = |d: &Decision| -> Vec<(String, _, String)> {
         d.explain
             .iter()
@@ -492,13 +493,13 @@ fn says_the_same(a: &Decision, b: &Decision) -> bool {
     says(a) == says(b)
 }
 
-/// A decision on the view of `sim` as it is, while the world has moved on: by a fault, or by what the decision `d` did or waited for. What was
-/// issued since that view counts as pending, as a host keeps it.
+/// Decides on the current observation of `sim` after the world has changed, through a fault or through decision `d`.
+/// Actions issued since that observation count as pending, as a real caller would report them.
 fn late(sim: &mut Simulation, fault: Option<&Event>, d: &Decision) -> Option<()> {
     let mut view = sim.world.clone();
     let second;
     let d = if let Some(fault) = fault {
-        happens(sim, fault);
+        apply_event(sim, fault);
         sim.world.memory.clone_from(&d.memory);
         d
     } else {
@@ -528,9 +529,9 @@ fn late(sim: &mut Simulation, fault: Option<&Event>, d: &Decision) -> Option<()>
     Some(())
 }
 
-/// What may still come from outside.
+/// The external events that can still occur.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-struct Left {
+struct RemainingEvents {
     faults: u32,
     ask: bool,
     forget: bool,
@@ -539,18 +540,18 @@ struct Left {
 
 type Key = (u64, u64);
 
-/// A world in motion and what may still happen to it; equal if it will go on alike.
+/// A simulation and its remaining events. Two states are equal if their future behavior is the same.
 #[derive(Clone, Debug)]
 pub struct State {
     pub sim: Simulation,
-    left: Left,
+    left: RemainingEvents,
     key: Key,
 }
 
-/// Two hashers with different starts, fed at once.
-struct Twin(DefaultHasher, DefaultHasher);
+/// Two differently seeded hashers that receive the same input.
+struct DoubleHasher(DefaultHasher, DefaultHasher);
 
-impl Default for Twin {
+impl Default for DoubleHasher {
     fn default() -> Self {
         let (one, mut other) = (DefaultHasher::new(), DefaultHasher::new());
         other.write_u8(1);
@@ -558,13 +559,13 @@ impl Default for Twin {
     }
 }
 
-impl Twin {
+impl DoubleHasher {
     fn key(&self) -> Key {
         (self.0.finish(), self.1.finish())
     }
 }
 
-impl Hasher for Twin {
+impl Hasher for DoubleHasher {
     fn write(&mut self, bytes: &[u8]) {
         self.0.write(bytes);
         self.1.write(bytes);
@@ -575,9 +576,9 @@ impl Hasher for Twin {
     }
 }
 
-/// Feeds `to` with all that is there, moments as distances from `now`. They are alike beyond the longest deadlines: 3 × Σp90 in the past, a
-/// day ahead.
-fn everything(value: &Value, now: Millis, to: &mut impl Hasher) {
+/// Hashes the whole value, with timestamps relative to `now`. Timestamps are clamped at the longest deadlines: 3 × Σp90
+/// in the past, and one day in the future.
+fn hash_all_fields(value: &Value, now: Millis, to: &mut impl Hasher) {
     let moment = value.as_i64().filter(|n| *n > 100_000_000_000);
     match value {
         _ if moment.is_some() => moment
@@ -585,13 +586,13 @@ fn everything(value: &Value, now: Millis, to: &mut impl Hasher) {
             .hash(to),
         Value::Array(list) => {
             list.len().hash(to);
-            list.iter().for_each(|v| everything(v, now, to));
+            list.iter().for_each(|v| hash_all_fields(v, now, to));
         }
         Value::Object(fields) => {
             fields.len().hash(to);
             for (key, v) in fields {
                 key.hash(to);
-                everything(v, now, to);
+                hash_all_fields(v, now, to);
             }
         }
         other => other.to_string().hash(to),
@@ -599,12 +600,12 @@ fn everything(value: &Value, now: Millis, to: &mut impl Hasher) {
 }
 
 impl State {
-    fn new(sim: Simulation, left: Left, exact: bool) -> Self {
-        let mut key = Twin::default();
+    fn new(sim: Simulation, left: RemainingEvents, exact: bool) -> Self {
+        let mut key = DoubleHasher::default();
         if exact {
             let to_come: Vec<_> = sim.to_come().collect();
             let failed: Vec<_> = sim.failed_nodes().collect();
-            everything(
+            hash_all_fields(
                 &json!([sim.world, to_come, failed]),
                 sim.world.now_ms,
                 &mut key,
@@ -617,10 +618,10 @@ impl State {
         Self { sim, left, key }
     }
 
-    /// The invariants hold here.
+    /// Asserts the invariants in this state, and returns its decision.
     pub fn check(&self) -> Decision {
         let w = &self.sim.world;
-        let d = decide(&seen(w));
+        let d = decide(&observed_world(w));
         if !w.observed.unread.is_empty() {
             let acts = d.actions.iter().find(|a| a.verb.is_irreversible());
             assert!(acts.is_none(), "3.5.2c on what was not read: {acts:?}");
@@ -628,7 +629,7 @@ impl State {
         }
         invariants::check(w, &d);
         invariants::planned(w, &d);
-        // I-D1 and I-D2 on a sample: order of lists and JSON change nothing.
+        // Check I-D1 and I-D2 on a sample: list order and a JSON round trip must not change the decision.
         if self.key.0.is_multiple_of(64) {
             let mut other: World = serde_json::from_str(&canonical_json(w).unwrap()).unwrap();
             assert_eq!(other, *w, "I-D2");
@@ -657,11 +658,11 @@ impl Hash for State {
     }
 }
 
-/// Keys are hashes already.
+/// Passes keys through, because they are already hashes.
 #[derive(Default)]
-struct AsIs(u64);
+struct IdentityHasher(u64);
 
-impl Hasher for AsIs {
+impl Hasher for IdentityHasher {
     fn write(&mut self, _: &[u8]) {}
 
     fn write_u64(&mut self, n: u64) {
@@ -673,24 +674,24 @@ impl Hasher for AsIs {
     }
 }
 
-/// What a search saw.
+/// Statistics of a completed search.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Found {
+pub struct SearchResult {
     pub states: usize,
-    /// Ends as desired.
+    /// Number of converged final states.
     pub well: usize,
-    /// Ends elsewhere that say why.
+    /// Number of unconverged final states that have an explanation.
     pub explained: usize,
-    /// Rounds that repeat themselves for ever, each saying why.
+    /// Number of endless cycles that have an explanation.
     pub rounds: usize,
-    /// The longest way to an end as desired once nothing fails any more.
+    /// Longest time to converge after the last fault.
     pub longest_ms: Millis,
 }
 
-/// Explores a scope to its end.
-pub fn search(scope: &Scope) -> Found {
+/// Explores every reachable state of a scope.
+pub fn search(scope: &Scope) -> SearchResult {
     let start = scope.start();
-    let mut seen: HashMap<Key, u32, BuildHasherDefault<AsIs>> = HashMap::default();
+    let mut seen: HashMap<Key, u32, BuildHasherDefault<IdentityHasher>> = HashMap::default();
     seen.insert(start.key, 0);
     let mut steps: Vec<Step> = Vec::new();
     let mut queue = VecDeque::from([start]);
@@ -702,7 +703,7 @@ pub fn search(scope: &Scope) -> Found {
             let Some(next) = scope.after(&s, &event, Some(&d)) else {
                 continue;
             };
-            invariants::check_transition(&s.sim.world, &next.sim.world, event.is_by_us());
+            invariants::check_transition(&s.sim.world, &next.sim.world, event.is_engine_step());
             let new = u32::try_from(seen.len()).unwrap();
             let to = *seen.entry(next.key).or_insert(new);
             if event == Event::Step {
@@ -717,27 +718,27 @@ pub fn search(scope: &Scope) -> Found {
     liveness::ends(scope, &steps)
 }
 
-/// What a state's key promises: what may happen next, and where it leads.
+/// The behavior that states with the same key must share: possible events and their results.
 #[derive(Debug, PartialEq)]
-struct Promise {
-    /// By kind of event, with the keys of the states that follow.
+struct StateBehavior {
+    /// The kind of each event, and the key of the resulting state.
     next: Vec<(String, Key)>,
     verdict: Step,
 }
 
-/// The exact search, and whether states that the reduced one takes for one another go on alike and are judged alike, all the way: (exact
-/// states, states after the reduction).
+/// Runs the exact search, and asserts that states with the same reduced key have the same successors and verdicts.
+/// Returns the numbers of exact and reduced states.
 pub fn compare(scope: &Scope) -> (usize, usize) {
     let exact = scope.clone().exactly();
     let reduced = |s: &State| State::new(s.sim.clone(), s.left, false).key;
-    let mut kept: HashMap<Key, Promise> = HashMap::new();
+    let mut kept: HashMap<Key, StateBehavior> = HashMap::new();
     let start = exact.start();
     let mut seen = HashSet::from([start.key]);
     let mut queue = VecDeque::from([start]);
     while let Some(s) = queue.pop_front() {
         let d = s.check();
         let key = reduced(&s);
-        let mut promise = Promise {
+        let mut promise = StateBehavior {
             next: Vec::new(),
             verdict: Step::end(),
         };
@@ -756,9 +757,9 @@ pub fn compare(scope: &Scope) -> (usize, usize) {
             }
         }
         promise.next.sort_unstable();
-        // Number 0: itself.
+        // Index 0 stands for the state itself.
         liveness::judge(scope, &s, &d, 0, &mut promise.verdict);
-        let known = kept.entry(key).or_insert_with(|| Promise {
+        let known = kept.entry(key).or_insert_with(|| StateBehavior {
             next: promise.next.clone(),
             verdict: promise.verdict,
         });

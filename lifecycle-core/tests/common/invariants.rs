@@ -7,8 +7,8 @@ use lifecycle_core::{
     OwnerRule, PoolRole, PoolSpec, State, Verb, Verdict, World,
 };
 
-use super::scene::Scene;
-use super::terms::{Counted, Members, Phase, View, clusters, find_machine};
+use super::scene::ClusterChecker;
+use super::terms::{Members, Phase, PoolCounts, View, clusters, find_machine};
 
 /// Panics with the name of the invariant that a decision breaks.
 pub fn check(w: &World, d: &Decision) {
@@ -28,7 +28,7 @@ pub fn check(w: &World, d: &Decision) {
             terminating(c, state, &own);
             continue;
         }
-        Scene::new(w, d, c, own).check(*is_gateway);
+        ClusterChecker::new(w, d, c, own).check(*is_gateway);
     }
     addresses(w, d);
     finished(w, d);
@@ -146,7 +146,7 @@ fn pool_of(w: &World, a: &Action) -> PoolSpec {
         .clone()
 }
 
-/// Whether the machine satisfies what the pool asks for.
+/// Returns whether the machine meets the pool's constraints.
 pub fn fits(m: &Machine, p: &PoolSpec) -> bool {
     m.resource_pool == p.resource_pool
         && (p.azs.is_empty() || p.azs.contains(&m.zone))
@@ -169,7 +169,7 @@ pub fn being_allocated(w: &World) -> Vec<&str> {
         .collect()
 }
 
-/// I-M1, I-M2, I-M3.
+/// Checks the machine allocation invariants I-M1, I-M2 and I-M3.
 fn machines(w: &World, d: &Decision) {
     let mut given: BTreeSet<&str> = being_allocated(w).into_iter().collect();
     for a in &d.actions {
@@ -203,7 +203,7 @@ pub fn is_quarantined(w: &World, d: &Decision, system_id: &str) -> bool {
         .is_some_and(|t| w.now_ms < t)
 }
 
-/// I-L4; and 3.4: in Deleting and Aborting nothing is drained or taken out of etcd either.
+/// I-L4 and 3.4: a Deleting or Aborting cluster creates no node, drains no node and removes no etcd member.
 fn terminating(c: &ClusterSpec, state: State, own: &[&Action]) {
     for a in own {
         let creates = matches!(a.verb, Verb::Allocate { .. } | Verb::Deploy { .. });
@@ -225,7 +225,7 @@ fn terminating(c: &ClusterSpec, state: State, own: &[&Action]) {
     }
 }
 
-/// I-M4: creates under way never need more addresses than are free; that no pool has more nodes than planned is I-A2.
+/// I-M4: creations in progress never need more addresses than are free. I-A2 covers the node count of each pool.
 fn addresses(w: &World, d: &Decision) {
     let all = clusters(w);
     let subnet_of = |a: &Action| {
@@ -252,8 +252,8 @@ fn addresses(w: &World, d: &Decision) {
     }
 }
 
-/// I-M4 from rest: no cluster that creates has more addresses than 3.9 plans for it at most. A node that died keeps its address beside the one that
-/// takes its place, until it is gone or back.
+/// I-M4, starting from an idle cluster: creations never exceed the peak address count of 3.9. A failed node keeps its
+/// address, in addition to its replacement's, until it is removed or recovers.
 pub fn planned(w: &World, d: &Decision) {
     for (c, _) in &clusters(w) {
         let own = |a: &&Action| a.cluster() == Some(&c.id);
@@ -278,7 +278,7 @@ pub fn planned(w: &World, d: &Decision) {
         let endpoint = usize::from(c.control_plane.is_some());
         let in_use = machines.count() + creates.count() + endpoint;
         let etcd = Members::of(w, c);
-        let pools: Vec<_> = c.pools().map(|p| Counted::of(w, c, p, &etcd)).collect();
+        let pools: Vec<_> = c.pools().map(|p| PoolCounts::of(w, c, p, &etcd)).collect();
         let steady = pools.iter().map(|p| p.size).sum::<usize>() + endpoint;
         let surge = |cp: bool| {
             let list = pools.iter().filter(move |p| p.is_cp == cp);
@@ -301,7 +301,7 @@ pub fn planned(w: &World, d: &Decision) {
 }
 
 /// Returns the cluster's machines that still need to be released.
-fn left_over<'w>(w: &'w World, cluster: &'w str) -> impl Iterator<Item = &'w Machine> {
+fn unreleased_machines<'w>(w: &'w World, cluster: &'w str) -> impl Iterator<Item = &'w Machine> {
     w.observed.machines.iter().filter(move |m| {
         m.owner.as_ref().is_some_and(|o| o.cluster == cluster)
             && !matches!(
@@ -315,12 +315,12 @@ fn left_over<'w>(w: &'w World, cluster: &'w str) -> impl Iterator<Item = &'w Mac
     })
 }
 
-/// I-L2, I-L3.
+/// Checks the deletion invariants I-L2 and I-L3.
 fn finished(w: &World, d: &Decision) {
     for (id, o) in &w.observed.clusters {
         if o.state.as_deref() == Some("deleted") {
             assert!(
-                left_over(w, id).all(|m| o.orphans.contains(&m.system_id)),
+                unreleased_machines(w, id).all(|m| o.orphans.contains(&m.system_id)),
                 "I-L2 {id} is Deleted and still has machines"
             );
         }
@@ -334,7 +334,7 @@ fn finished(w: &World, d: &Decision) {
         else {
             continue;
         };
-        let left: Vec<&Machine> = left_over(w, cluster).collect();
+        let left: Vec<&Machine> = unreleased_machines(w, cluster).collect();
         assert!(
             left.iter().all(|m| orphans.contains(&m.system_id)),
             "I-L2 {cluster}"
@@ -356,7 +356,7 @@ fn finished(w: &World, d: &Decision) {
     }
 }
 
-/// I-L5, I-L6.
+/// Checks the gateway invariants I-L5 and I-L6.
 fn gateways(w: &World, d: &Decision) {
     for g in &w.desired.pcgs {
         let users = || {
@@ -418,7 +418,7 @@ fn is_blocking(w: &World, g: &lifecycle_core::PcgSpec) -> bool {
         return false;
     };
     let etcd = Members::of(w, &c);
-    let p = Counted::of(w, &c, &g.pool, &etcd);
+    let p = PoolCounts::of(w, &c, &g.pool, &etcd);
     let obs = w.observed.clusters.get(&g.id);
     let frozen = w
         .memory
@@ -433,7 +433,7 @@ fn is_blocking(w: &World, g: &lifecycle_core::PcgSpec) -> bool {
         || !healthy
 }
 
-/// I-D5: whatever has not converged and gets no action has a wake-up or somebody who can help.
+/// I-D5: every unconverged cluster has an action, a wake-up or a request for operator action.
 fn explained(w: &World, d: &Decision) {
     if !d.actions.is_empty() || d.next_wakeup_ms.is_some() || !w.observed.pending.is_empty() {
         return;
@@ -446,7 +446,7 @@ fn explained(w: &World, d: &Decision) {
     }
     for (id, s) in d.status.clusters.iter().chain(&d.status.pcgs) {
         let settled = matches!(s.state, State::Running | State::Deleted);
-        // What waits for its gateway goes on when that does.
+        // A cluster that waits for its gateway makes progress when the gateway does.
         let gateway = w
             .desired
             .clusters
@@ -467,7 +467,7 @@ fn explained(w: &World, d: &Decision) {
     }
 }
 
-/// Machines that two nodes or calls claim.
+/// Returns a machine that two nodes or pending actions claim, if any.
 fn claimed_twice(w: &World) -> Option<&str> {
     let mut taken = BTreeSet::new();
     let owned = w.observed.nodes.iter().filter_map(|n| {
@@ -479,8 +479,8 @@ fn claimed_twice(w: &World) -> Option<&str> {
     claims.find(|id| !taken.insert(*id))
 }
 
-/// What must hold between a world and the one that follows it; `by_us`: nothing failed meanwhile.
-pub fn check_transition(before: &World, after: &World, by_us: bool) {
+/// Checks the invariants between two consecutive worlds. `by_engine` means that no fault occurred between them.
+pub fn check_transition(before: &World, after: &World, by_engine: bool) {
     if let Some(id) = claimed_twice(after) {
         assert!(claimed_twice(before).is_some(), "I-M1 {id} has two nodes");
     }
@@ -501,7 +501,7 @@ pub fn check_transition(before: &World, after: &World, by_us: bool) {
             "I-L1 {} is back from Deleting",
             c.id
         );
-        if ending || deleted || !by_us || c.etcd != Etcd::Stacked {
+        if ending || deleted || !by_engine || c.etcd != Etcd::Stacked {
             continue;
         }
         let (was, now) = (Members::of(before, c), Members::of(after, c));
@@ -516,7 +516,7 @@ pub fn check_transition(before: &World, after: &World, by_us: bool) {
     }
 }
 
-/// 3.4 honoured: delete after the cluster was complete, abort before.
+/// 3.4: returns whether a delete (after provisioning) or an abort (during provisioning) is in effect.
 pub fn is_terminating(w: &World, id: &str) -> bool {
     if let Some(g) = w.desired.pcgs.iter().find(|g| g.id == id) {
         return g.delete_requested_ms.is_some();
@@ -534,7 +534,7 @@ pub fn is_terminating(w: &World, id: &str) -> bool {
     deleting || aborting
 }
 
-/// What an action that is carried out on an observation older than the world must still respect in the world itself.
+/// Checks that an action decided on a stale observation is still safe in the actual world.
 pub fn check_executed(w: &World, a: &Action) {
     let Some((c, _)) = clusters(w)
         .into_iter()

@@ -1,17 +1,18 @@
-//! When two states of a search count as one. A key holds what a decision, an invariant or the simulation may still read, and leaves out
-//! what nothing reads any more; what merely has another name has the same key. Every structure is taken apart field by field, so that a
-//! new field does not compile until somebody has said who reads it. `search::the_reduction_changes_no_verdict` compares it with the exact
-//! search, state by state.
+//! State keys, which decide when the search treats two states as equal.
 //!
-//! What is left out, and why nothing is lost:
-//! * **moments** nobody looks at any more, and the part of an age beyond the last threshold that is asked of it ("active clocks"). Each
-//!   [`Walk::age`] names its threshold. The 24 hours after which a failure is forgotten are beyond every scope.
-//! * **when a node was created**, once it has joined: only the order is read (victims, leader's heir, reclaim).
-//! * **names of nodes**: they are read as ties only, in the order of strings; a new one is always a fresh one. A node is its place among the
-//!   names of its cluster.
-//! * **system ids**: of machines that are alike in everything, any may be taken. A machine is what it is, what is remembered of it, and
-//!   everything that mentions it.
-//! * **policy and desired**: the same throughout a scope but for requests.
+//! A key contains everything that a decision, an invariant or the simulation can still read. States that differ only in
+//! names have the same key. Every struct is destructured, so a new field fails to compile until it is handled here.
+//! `search::the_reduction_changes_no_verdict` compares the result with the exact search, state by state.
+//!
+//! The key can safely omit:
+//! * **Timestamps** that are no longer read, and the part of an age beyond its highest threshold ("active clocks").
+//!   Each [`Walk::age`] call names its threshold. No scope reaches the 24 hours after which a failure expires.
+//! * **Creation times** of joined nodes. Only their order is read, for removal, leader transfer and reclaiming.
+//! * **Node names**. They only break ties in string order, and are never reused. A node is identified by the rank of
+//!   its name in its cluster.
+//! * **System IDs**. Identical machines are interchangeable. A machine is identified by its properties, its memory and
+//!   all references to it.
+//! * **Policy and desired state**. They are constant within a scope, except for requests.
 use std::hash::{DefaultHasher, Hash, Hasher};
 
 use lifecycle_core::{
@@ -29,7 +30,7 @@ const GHOST_S: u32 = 300;
 const UNSEEN_DRAIN_S: u32 = 300;
 const DAY_MS: Millis = 86_400_000;
 
-/// Feeds `to` with everything that decides how it goes on.
+/// Hashes everything that affects the simulation's future behavior.
 pub fn walk(sim: &Simulation, to: &mut impl Hasher) {
     Walk::new(sim).all(to);
 }
@@ -37,9 +38,9 @@ pub fn walk(sim: &Simulation, to: &mut impl Hasher) {
 struct Walk<'w> {
     w: &'w World,
     sim: &'w Simulation,
-    /// (cluster, name) of every node that anything shows, sorted.
+    /// Sorted cluster and node names of all referenced nodes.
     names: Vec<(&'w str, &'w str)>,
-    /// What each machine is; in the order of the observation.
+    /// Hash of each machine, in observation order.
     machines: Vec<u64>,
 }
 
@@ -87,12 +88,12 @@ impl<'w> Walk<'w> {
         self.machines.get(at).copied()
     }
 
-    /// How long ago, as far as it matters: nothing asks for more than `threshold_s`.
+    /// Returns the age of `t`, capped because no rule distinguishes ages above `threshold_s`.
     fn age(&self, t: Millis, threshold_s: u32) -> Millis {
         (self.w.now_ms - t).min(i64::from(threshold_s) * 1000)
     }
 
-    /// After this time without progress at the latest a rollout is frozen.
+    /// Returns the maximum time without progress before a rollout is suspended.
     fn no_progress_s(&self, spec: Option<&PoolSpec>) -> u32 {
         let t = &self.w.policy.timings;
         let machines = self.w.observed.machines.iter();
@@ -108,7 +109,7 @@ impl<'w> Walk<'w> {
         self.w.desired.clusters.iter().find(|c| c.id == cluster)
     }
 
-    /// A gateway's pool is its own.
+    /// Looks up the pool of a cluster or gateway.
     fn pool(&self, cluster: &str, pool: &str) -> Option<&'w PoolSpec> {
         let gateways = || {
             let mut list = self.w.desired.pcgs.iter();
@@ -172,7 +173,7 @@ impl<'w> Walk<'w> {
         for p in pending {
             let PendingAction { action, issued_ms } = p;
             self.verb(action, to);
-            // No call has a longer deadline.
+            // No action has a longer deadline.
             let most = self.w.policy.timings.deploy.deadline_s;
             self.age(*issued_ms, most).hash(to);
         }
@@ -183,7 +184,7 @@ impl<'w> Walk<'w> {
         }
     }
 
-    /// What was asked for on the way.
+    /// Hashes the requests made during the search.
     fn requests(&self, to: &mut impl Hasher) {
         let ages = |t: Option<Millis>| t.map(|t| self.age(t, FORCE_S));
         for c in &self.w.desired.clusters {
@@ -231,7 +232,7 @@ impl<'w> Walk<'w> {
             let node = o.node.as_deref().and_then(|n| self.name(&o.cluster, n));
             (&o.cluster, &o.pool, node).hash(to);
         }
-        // Only a way back is timed by its status.
+        // The status timestamp matters only during a release.
         let t = &self.w.policy.timings;
         let erase = owner
             .as_ref()
@@ -244,7 +245,7 @@ impl<'w> Walk<'w> {
         let back = status_since_ms.filter(|_| is_returning(m));
         back.map(|t| self.age(t, deadline_s)).hash(to);
         self.remembered(m, back, to);
-        // Who mentions it.
+        // Hash the references to this machine.
         let o = &self.w.observed;
         for n in &o.nodes {
             if n.system_id.as_ref() == Some(system_id) {
@@ -309,7 +310,7 @@ impl<'w> Walk<'w> {
             tried_ms,
         } = k;
         let now = self.w.now_ms;
-        // Their number makes the next quarantine longer and the machine a worse choice.
+        // More failures lengthen the next quarantine and lower the machine's rank.
         failures
             .iter()
             .filter(|t| now - **t < DAY_MS)
@@ -321,7 +322,7 @@ impl<'w> Walk<'w> {
             .hash(to);
         excluded.is_some().hash(to);
         orphan_since_ms.map(|t| self.age(t, ORPHAN_S)).hash(to);
-        // Forgotten as soon as it is free.
+        // This memory is cleared once the machine is free.
         if is_returning(m) {
             (stuck, tries, tried_ms.map(|t| self.age(t, HOUR_S))).hash(to);
             if back.is_none() {
@@ -335,7 +336,7 @@ impl<'w> Walk<'w> {
             id,
             cluster,
             pool,
-            // Among the mentions of the machine.
+            // Hashed with the references to the machine.
             system_id,
             revision,
             k8s_version,
@@ -381,11 +382,12 @@ impl<'w> Walk<'w> {
         let failed_since = |since: Millis| failures().is_some_and(|mut f| f.any(|t| *t >= since));
         joined_ms.is_some().hash(to);
         if let Some(joined) = *joined_ms {
-            // Before or after the rollout's last failure and its freeze; when, only if pools wait for it.
+            // Hash the order relative to the rollout's last failure and suspension. The time matters only if pools wait
+            // for it.
             let r = self.rollout(cluster, pool);
             let after = |t: Option<Millis>| t.is_some_and(|t| joined > t);
             r.map(|r| (after(r.failed_ms), after(r.frozen_ms))).hash(to);
-            // The next decision takes the last success for progress, if it is later than what is remembered.
+            // The next decision counts the last success as progress if it is later than the remembered progress.
             let key = format!("{cluster}/{pool}");
             if r.is_some_and(|r| joined > r.last_progress_ms) && self.is_busy(&key) {
                 self.age(joined, self.no_progress_s(spec)).hash(to);
@@ -398,7 +400,7 @@ impl<'w> Walk<'w> {
                 (self.w.now_ms - joined < DAY_MS).hash(to);
             }
         } else {
-            // The deadlines of its creation add up; a failure is counted once in its life.
+            // The deadlines of the creation steps add up. A node's failure is counted only once.
             let most = t.allocate.deadline_s
                 + t.deploy.deadline_s
                 + t.join.deadline_s
@@ -406,7 +408,7 @@ impl<'w> Walk<'w> {
             (self.age(*created_ms, most), failed_since(*created_ms)).hash(to);
         }
         if !leaves {
-            // Ready: until it has settled. Not ready: how long, if it ever was.
+            // The age matters until a Ready node has settled, and for a NotReady node that had joined.
             let threshold_s = match (ready.is_true(), joined_ms.is_some()) {
                 (true, false) => Some(policy.settle_s),
                 (false, true) => Some(policy.grace_s),
@@ -448,7 +450,7 @@ impl<'w> Walk<'w> {
         (cluster, age, reachable, members.len()).hash(to);
         for m in members {
             let EtcdMember {
-                // Made of the name.
+                // Derived from the name.
                 member_id: _,
                 name,
                 node,
@@ -479,7 +481,7 @@ impl<'w> Walk<'w> {
             update_started_ms,
             deletion_started_ms,
             abort_started_ms,
-            // Among the mentions of the machines.
+            // Hashed with the references to the machines.
             orphans: _,
             rebuilding,
             requested_ms: _,
@@ -518,7 +520,7 @@ impl<'w> Walk<'w> {
             (id, terminating_since_ms.map(|t| self.age(t, FORCE_S))).hash(to);
             if let Some(m) = mass_failure {
                 let MassFailure {
-                    // Compared with `resumed_ms` alone, and nobody resumes here.
+                    // Only compared with `resumed_ms`, and the search never resumes.
                     since_ms: _,
                     clear,
                     as_of_ms,
@@ -534,7 +536,7 @@ impl<'w> Walk<'w> {
         }
         for (key, k) in pools {
             let PoolMemory {
-                // A fresh name is a fresh name.
+                // New names are always unused, so the counter does not matter.
                 last_k: _,
                 reached,
                 last_cancel_ms,
@@ -555,7 +557,7 @@ impl<'w> Walk<'w> {
                     started_ms: _,
                     last_progress_ms,
                     failures,
-                    // Among the mentions of the machines.
+                    // Hashed with the references to the machines.
                     failed_machines: _,
                     failed_ms,
                     frozen_ms,
@@ -599,7 +601,7 @@ impl<'w> Walk<'w> {
         }
     }
 
-    /// Something is created or drained in this pool.
+    /// Returns whether a node of this pool is being created or drained.
     fn is_busy(&self, key: &str) -> bool {
         let o = &self.w.observed;
         let of_pool =
@@ -615,7 +617,7 @@ impl<'w> Walk<'w> {
         let node = a.node().and_then(|n| self.name(cluster, n));
         (a.verb.name(), cluster, a.pool(), node).hash(to);
         match &a.verb {
-            // The machine mentions it; the zone is the machine's.
+            // Hashed with the machine, which also determines the zone.
             Verb::Allocate { .. } | Verb::Release { .. } => {}
             Verb::RemoveEtcdMember { member_id, kind } => {
                 let view = self.w.observed.etcd.get(cluster);
@@ -644,7 +646,7 @@ impl<'w> Walk<'w> {
             } => (4, name(cluster, node), *mode as u8).hash(to),
             Effect::Ready { cluster, node } => (5, name(cluster, node)).hash(to),
             Effect::Promoted { cluster, node } => (6, name(cluster, node)).hash(to),
-            // It ends the drain that it was begun with, and no later one.
+            // This effect completes only the drain that scheduled it, not a later drain.
             Effect::DrainDone {
                 cluster,
                 node,

@@ -5,20 +5,20 @@ use lifecycle_core::{
     Verb, Verdict, World, admit,
 };
 
-use super::explore::{Found, Scope, State as Reached};
+use super::explore::{Scope, SearchResult, State as Reached};
 use super::invariants::{being_allocated, fits, is_quarantined, is_terminating, state_of};
-use super::terms::{Counted, Members, Phase, View, clusters, is_outdated, is_stuck, target};
+use super::terms::{Members, Phase, PoolCounts, View, clusters, is_outdated, is_stuck, target};
 
-/// What the engine and time alone make of a state.
+/// The transition from a state when no external event occurs.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Step {
     to: Option<u32>,
     ms: Millis,
-    /// Nothing has failed so far.
+    /// Whether no fault has occurred yet.
     calm: bool,
-    /// Ends as desired.
+    /// Whether this is a converged final state.
     well: bool,
-    /// Not as desired, and it says why.
+    /// Whether the state is unconverged but has a valid explanation.
     excused: bool,
 }
 
@@ -42,16 +42,18 @@ impl Step {
     }
 }
 
-/// Judges one state; `here` is its number.
+/// Checks the liveness of the state with index `here`.
 pub fn judge(scope: &Scope, s: &Reached, d: &Decision, here: usize, step: &mut Step) {
     let w = &s.sim.world;
     let name = scope.title();
-    in_order(w, d);
-    step.calm = scope.is_calm(s);
+    check_queue_order(w, d);
+    step.calm = scope.is_fault_free(s);
     let ends = step.to.is_none_or(|to| to as usize == here);
     if !ends {
         let says = d.status.clusters.values().chain(d.status.pcgs.values());
-        step.excused = says.flat_map(|s| &s.conditions).any(|c| is_excuse(c.code));
+        step.excused = says
+            .flat_map(|s| &s.conditions)
+            .any(|c| is_blocking_reason(c.code));
         return;
     }
     step.to = None;
@@ -63,7 +65,7 @@ pub fn judge(scope: &Scope, s: &Reached, d: &Decision, here: usize, step: &mut S
     step.well = true;
     for (c, _) in &clusters(w) {
         let state = state_of(d, &c.id);
-        // Of what cannot be read nobody can say that it runs.
+        // A cluster cannot be reported as running while a source is unreadable.
         let is_unread = !w.observed.unread.is_empty();
         let told = d.status.clusters.get(&c.id);
         let is_told = told.is_some_and(|s| s.has(ConditionCode::ObservationStale));
@@ -86,7 +88,7 @@ pub fn judge(scope: &Scope, s: &Reached, d: &Decision, here: usize, step: &mut S
             let may = admit(&force, w).is_ok();
             assert!(may, "L5 {name}: {} neither ends nor can be forced", c.id);
         }
-        let truth = excuse(w, d, c);
+        let truth = check_blocking_reason(w, d, c);
         assert!(
             truth.is_ok(),
             "L3 {name}: {} {state:?}, {lacks}, {truth:?}: {:?}",
@@ -94,14 +96,14 @@ pub fn judge(scope: &Scope, s: &Reached, d: &Decision, here: usize, step: &mut S
             d.explain
         );
         assert!(
-            !scope.ends_well,
+            !scope.must_converge,
             "L1 {name}: {} {state:?}, {lacks}: {:?}",
             c.id, d.explain
         );
     }
 }
 
-/// What a cluster lacks of what is desired; none: it has converged.
+/// Describes how a cluster differs from its desired state. Returns `None` if it has converged.
 fn unconverged(w: &World, c: &ClusterSpec) -> Option<String> {
     let deleted = w
         .observed
@@ -116,8 +118,8 @@ fn unconverged(w: &World, c: &ClusterSpec) -> Option<String> {
     }
     let etcd = Members::of(w, c);
     for p in c.pools() {
-        let counted = Counted::of(w, c, p, &etcd);
-        let as_desired = |x: &super::terms::Seen<'_>| {
+        let counted = PoolCounts::of(w, c, p, &etcd);
+        let as_desired = |x: &super::terms::NodeState<'_>| {
             x.is_available() && !is_outdated(p, target(c, p), x)
                 || x.phase == Phase::Active && x.is_locked()
         };
@@ -142,7 +144,7 @@ fn unconverged(w: &World, c: &ClusterSpec) -> Option<String> {
     None
 }
 
-fn is_excuse(code: ConditionCode) -> bool {
+fn is_blocking_reason(code: ConditionCode) -> bool {
     use ConditionCode::{
         BlockedByPcg, CannotRemediate, CapacityShort, DrainBlocked, EtcdNotObservable, EtcdUnknown,
         Frozen, InvalidSpec, MachineLocked, MassFailure, MayStillRun, ObservationStale,
@@ -171,8 +173,9 @@ fn is_excuse(code: ConditionCode) -> bool {
     )
 }
 
-/// L3: one of the listed reasons is given, each of those given is true, and somebody is told what to do or what is awaited.
-fn excuse(w: &World, d: &Decision, c: &ClusterSpec) -> Result<(), String> {
+/// L3: checks that an accepted reason is reported, that every reported reason is true, and that the decision names a
+/// required action or an awaited event.
+fn check_blocking_reason(w: &World, d: &Decision, c: &ClusterSpec) -> Result<(), String> {
     let status = d
         .status
         .clusters
@@ -181,7 +184,7 @@ fn excuse(w: &World, d: &Decision, c: &ClusterSpec) -> Result<(), String> {
     let given: Vec<&Condition> = status
         .iter()
         .flat_map(|s| &s.conditions)
-        .filter(|c| is_excuse(c.code))
+        .filter(|c| is_blocking_reason(c.code))
         .collect();
     if given.is_empty() {
         return Err("no reason is given".to_owned());
@@ -200,7 +203,7 @@ fn excuse(w: &World, d: &Decision, c: &ClusterSpec) -> Result<(), String> {
 
 fn is_true(code: ConditionCode, w: &World, d: &Decision, c: &ClusterSpec) -> bool {
     let etcd = Members::of(w, c);
-    let pools: Vec<Counted<'_>> = c.pools().map(|p| Counted::of(w, c, p, &etcd)).collect();
+    let pools: Vec<PoolCounts<'_>> = c.pools().map(|p| PoolCounts::of(w, c, p, &etcd)).collect();
     let mut machines = w.observed.machines.iter();
     let mut nodes = pools.iter().flat_map(|p| &p.nodes);
     match code {
@@ -209,7 +212,7 @@ fn is_true(code: ConditionCode, w: &World, d: &Decision, c: &ClusterSpec) -> boo
         ConditionCode::MassFailure => {
             let joined: Vec<bool> = nodes
                 .filter(|x| x.is_joined())
-                .map(super::terms::Seen::is_ready)
+                .map(super::terms::NodeState::is_ready)
                 .collect();
             let down = joined.iter().filter(|ready| !**ready).count();
             down >= 3 && (3 * down > joined.len())
@@ -219,7 +222,7 @@ fn is_true(code: ConditionCode, w: &World, d: &Decision, c: &ClusterSpec) -> boo
         ConditionCode::ReturnStuck => {
             machines.any(|m| is_stuck(w, m, lifecycle_core::Erase::default()))
         }
-        ConditionCode::OutOfService => nodes.any(super::terms::Seen::is_absent),
+        ConditionCode::OutOfService => nodes.any(super::terms::NodeState::is_absent),
         ConditionCode::MayStillRun => nodes.any(|x| x.node.is_some_and(|n| n.object)),
         ConditionCode::Paused => c.paused,
         ConditionCode::Frozen => pools.iter().any(|p| {
@@ -239,14 +242,14 @@ fn is_true(code: ConditionCode, w: &World, d: &Decision, c: &ClusterSpec) -> boo
     }
 }
 
-/// The nodes that need no successor: a dead worker gets one although it is not removed yet.
-fn standing(p: &Counted<'_>) -> usize {
+/// Counts the nodes that need no replacement. A failed worker is replaced even before it is removed.
+fn nodes_without_replacement(p: &PoolCounts<'_>) -> usize {
     let dead = p.nodes.iter().filter(|x| x.is_joined() && !x.is_ready());
     p.live - if p.is_cp { 0 } else { dead.count().min(p.live) }
 }
 
-/// Fewer machines are free for the pool than are still to come, its own included where it may step below its size.
-fn is_short(w: &World, d: &Decision, p: &Counted<'_>) -> bool {
+/// Returns whether the pool needs more machines than are free. Its own machines count if it may drop below its size.
+fn is_short(w: &World, d: &Decision, p: &PoolCounts<'_>) -> bool {
     let taken = being_allocated(w);
     let usable = |m: &&lifecycle_core::Machine| {
         fits(m, p.spec) && !m.locked && !is_quarantined(w, d, &m.system_id)
@@ -264,8 +267,9 @@ fn is_short(w: &World, d: &Decision, p: &Counted<'_>) -> bool {
         .map(|(c, _)| {
             let etcd = Members::of(w, c);
             let lacks = |p| {
-                let p = Counted::of(w, c, p, &etcd);
-                p.size.saturating_sub(standing(&p)) + usize::from(p.outdated > 0 && p.surge > 0)
+                let p = PoolCounts::of(w, c, p, &etcd);
+                p.size.saturating_sub(nodes_without_replacement(&p))
+                    + usize::from(p.outdated > 0 && p.surge > 0)
             };
             c.pools().map(lacks).sum::<usize>()
         })
@@ -273,14 +277,14 @@ fn is_short(w: &World, d: &Decision, p: &Counted<'_>) -> bool {
     let addresses = w.observed.subnets.iter().map(|s| s.free_ips as usize).min();
     let first = usize::from(p.is_cp && p.nodes.is_empty());
     let lacks_address = addresses.is_some_and(|n| n < lacking + first);
-    let lacks = standing(p) < p.size;
+    let lacks = nodes_without_replacement(p) < p.size;
     let wants = lacks || p.outdated > 0;
     let own = p.nodes.iter().filter_map(|x| x.machine).any(|m| usable(&m));
     wants && (lacks_address || free < lacking.max(1)) && (p.surge > 0 || lacks || !own)
 }
 
-/// L4: of two clusters that wait to start, the later one does not pass the earlier one with a machine that would serve it.
-fn in_order(w: &World, d: &Decision) {
+/// L4: a queued cluster never overtakes an earlier cluster with a machine that the earlier cluster could use.
+fn check_queue_order(w: &World, d: &Decision) {
     let begun = |c: &ClusterSpec| {
         let o = w.observed.clusters.get(&c.id);
         o.is_some_and(|o| o.initialized || o.provisioned_ms.is_some() || o.state.is_some())
@@ -326,15 +330,16 @@ fn in_order(w: &World, d: &Decision) {
     }
 }
 
-/// Follows every state to its end: acyclic without a fault (L2), and how long it takes (L1).
-pub fn ends(scope: &Scope, steps: &[Step]) -> Found {
+/// Follows every state to its final state. Checks that fault-free paths have no cycle (L2), and measures their time
+/// (L1).
+pub fn ends(scope: &Scope, steps: &[Step]) -> SearchResult {
     const FRESH: u32 = u32::MAX;
     let name = scope.title();
-    let mut found = Found {
+    let mut found = SearchResult {
         states: steps.len(),
-        ..Found::default()
+        ..SearchResult::default()
     };
-    // Time to an end as desired; none: it ends otherwise.
+    // Time to converge from each state, or `None` if it does not converge.
     let mut left: Vec<Option<Millis>> = vec![None; steps.len()];
     let mut path_of = vec![FRESH; steps.len()];
     let mut path = Vec::new();
@@ -362,7 +367,7 @@ pub fn ends(scope: &Scope, steps: &[Step]) -> Found {
                 );
                 assert!(steps[*x].excused, "L3 {name}: goes round without a reason");
             }
-            assert!(!scope.ends_well, "L1 {name}: goes round for ever");
+            assert!(!scope.must_converge, "L1 {name}: goes round for ever");
         }
         for x in path.iter().rev() {
             left[*x] = match steps[*x].to {
@@ -377,7 +382,7 @@ pub fn ends(scope: &Scope, steps: &[Step]) -> Found {
     found
 }
 
-/// L1: the bound, 3 × Σ over the nodes of the p90 path.
+/// L1: returns the time limit, which is three times the sum of all nodes' p90 replacement times.
 pub fn bound_ms(w: &World) -> Millis {
     let t = &w.policy.timings;
     let path_s = |p: &lifecycle_core::PoolSpec| {

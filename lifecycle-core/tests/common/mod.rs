@@ -14,8 +14,8 @@ use lifecycle_core::{
     Power, Tri, World,
 };
 
-/// Whether everything is gone through (`make prove`) or, in every other run, a small part of it.
-pub fn proves() -> bool {
+/// Returns whether to run all cases (`make prove`) instead of a small subset.
+pub fn is_exhaustive_run() -> bool {
     std::env::var_os("PROVE").is_some()
 }
 
@@ -34,7 +34,7 @@ pub fn world(free: u32) -> World {
     w
 }
 
-/// Adds a running cluster whose nodes are all of its specification's present revisions; the last control-plane node leads.
+/// Adds a running cluster with up-to-date nodes. The last control-plane node is the etcd leader.
 pub fn add_running(w: &mut World, spec: ClusterSpec) {
     let mut members = Vec::new();
     for pool in spec.pools() {
@@ -96,7 +96,7 @@ pub fn add_running(w: &mut World, spec: ClusterSpec) {
     w.desired.clusters.push(spec);
 }
 
-/// The pool of this name, to be changed.
+/// Returns a mutable reference to the named pool.
 pub fn pool<'w>(w: &'w mut World, cluster: &str, pool: &str) -> &'w mut PoolSpec {
     let c = w
         .desired
@@ -111,7 +111,7 @@ pub fn pool<'w>(w: &'w mut World, cluster: &str, pool: &str) -> &'w mut PoolSpec
         .unwrap()
 }
 
-/// The machine of this id, to be changed.
+/// Returns a mutable reference to the machine with this system ID.
 pub fn machine_for<'w>(w: &'w mut World, system_id: &str) -> &'w mut Machine {
     w.observed
         .machines

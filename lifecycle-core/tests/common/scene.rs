@@ -5,22 +5,24 @@ use lifecycle_core::{
 };
 
 use super::invariants::{being_allocated, fits, is_quarantined};
-use super::terms::{Counted, Members, Phase, Seen, View, find_machine, is_returning, target};
+use super::terms::{
+    Members, NodeState, Phase, PoolCounts, View, find_machine, is_returning, target,
+};
 
-/// A cluster that is not being deleted, with what is to be done in it.
-pub struct Scene<'s> {
+/// A cluster that is not being deleted, and the actions decided for it.
+pub struct ClusterChecker<'s> {
     w: &'s World,
     d: &'s Decision,
     c: &'s ClusterSpec,
     etcd: Members<'s>,
-    pools: Vec<Counted<'s>>,
+    pools: Vec<PoolCounts<'s>>,
     own: Vec<&'s Action>,
 }
 
-impl<'s> Scene<'s> {
+impl<'s> ClusterChecker<'s> {
     pub fn new(w: &'s World, d: &'s Decision, c: &'s ClusterSpec, own: Vec<&'s Action>) -> Self {
         let etcd = Members::of(w, c);
-        let pools = c.pools().map(|p| Counted::of(w, c, p, &etcd)).collect();
+        let pools = c.pools().map(|p| PoolCounts::of(w, c, p, &etcd)).collect();
         Self {
             w,
             d,
@@ -31,26 +33,26 @@ impl<'s> Scene<'s> {
         }
     }
 
-    /// Everything that 3.6 says of one cluster.
+    /// Checks all per-cluster invariants of 3.6.
     pub fn check(&self, is_gateway: bool) {
         self.quorum();
         self.one_operation();
-        self.founded_once();
-        self.unseen();
-        self.cancels();
+        self.check_single_init();
+        self.check_unavailable_etcd();
+        self.check_drain_cancellation();
         for p in &self.pools {
             self.drains(p);
-            self.commits(p);
-            self.ceilings(p);
+            self.check_removals(p);
+            self.check_limits(p);
             self.feasible(p);
-            self.frozen(p);
+            self.check_suspension(p);
         }
         if !is_gateway {
             self.versions();
         }
     }
 
-    fn cp(&self) -> Option<&Counted<'s>> {
+    fn cp(&self) -> Option<&PoolCounts<'s>> {
         self.pools.iter().find(|p| p.is_cp)
     }
 
@@ -58,8 +60,8 @@ impl<'s> Scene<'s> {
         self.own.iter().filter(|a| a.pool() == Some(&p.id))
     }
 
-    /// safe_remove(x) by the kind of etcd.
-    fn is_safe(&self, cp: &Counted<'_>, x: &str) -> bool {
+    /// Returns whether `x` can be removed safely, depending on the kind of etcd.
+    fn is_safe(&self, cp: &PoolCounts<'_>, x: &str) -> bool {
         match self.c.etcd {
             Etcd::Stacked => self.etcd.safe_remove(self.etcd.of_node(x)),
             Etcd::External => cp
@@ -70,7 +72,7 @@ impl<'s> Scene<'s> {
         }
     }
 
-    /// I-Q1, I-Q4, I-Q5 and CP-5, CP-6: what is done to voters and learners.
+    /// I-Q1, I-Q4, I-Q5, CP-5 and CP-6: checks the actions on etcd voters and learners.
     fn quorum(&self) {
         let Some(cp) = self.cp() else { return };
         let safe = |x: &str| self.is_safe(cp, x);
@@ -112,8 +114,8 @@ impl<'s> Scene<'s> {
         }
     }
 
-    /// I-Q5: a control-plane machine goes only when its node is no member; while etcd is not seen, only if it cannot be one yet, or if
-    /// it has no known node, in which case the guard decides.
+    /// I-Q5: a control-plane machine is released only if its node is not an etcd member. While etcd is unknown, the
+    /// node must be too new to be a member. If the machine has no known node, the guard decides.
     fn released(&self, a: &Action, system_id: &str) {
         if self.c.etcd != Etcd::Stacked || self.etcd.view == View::Uninitialised {
             return;
@@ -141,10 +143,11 @@ impl<'s> Scene<'s> {
         );
     }
 
-    /// I-Q3: at most one control-plane node in flight, what this decision starts included, and one membership change.
+    /// I-Q3: at most one control-plane node operation and one membership change, including those that this decision
+    /// starts.
     fn one_operation(&self) {
         let Some(cp) = self.cp() else { return };
-        let is_member = |x: &Seen<'_>| x.member.is_some();
+        let is_member = |x: &NodeState<'_>| x.member.is_some();
         // CP-8: Leaving, Returning, Unwell and Discarded nodes count only while they are members that are being removed.
         let moving: Vec<&str> = cp
             .nodes
@@ -166,7 +169,7 @@ impl<'s> Scene<'s> {
             }
         }
         assert!(changes <= 1, "I-Q3 {changes} membership changes");
-        // Two are allowed to be seen at once only if nobody began the second: an old world, handed in so.
+        // Two concurrent operations are allowed only if the input already contained both.
         assert!(
             started.is_empty() || (started.len() == 1 && moving.is_empty()),
             "I-Q3 {}: {started:?} while {moving:?} in flight",
@@ -174,8 +177,8 @@ impl<'s> Scene<'s> {
         );
     }
 
-    /// I-Q5: founded once, while no other control-plane node lives.
-    fn founded_once(&self) {
+    /// I-Q5: the control plane is initialized once, while no other control-plane node is live.
+    fn check_single_init(&self) {
         let Some(cp) = self.cp() else { return };
         for a in &self.own {
             let Verb::Deploy { node, mode, .. } = &a.verb else {
@@ -202,8 +205,8 @@ impl<'s> Scene<'s> {
         }
     }
 
-    /// CP-3, CP-4: while etcd cannot be read or has no majority, nothing of the control plane is created, drained or taken out.
-    fn unseen(&self) {
+    /// CP-3, CP-4: no control-plane node is created, drained or removed while etcd is unreadable or has no quorum.
+    fn check_unavailable_etcd(&self) {
         let Some(cp) = self.cp() else { return };
         if !matches!(self.etcd.view, View::Unknown | View::Lost) {
             return;
@@ -229,8 +232,8 @@ impl<'s> Scene<'s> {
         }
     }
 
-    /// CP-7: the drain of a ready voter does not outlive another member's health.
-    fn cancels(&self) {
+    /// CP-7: the drain of a Ready voter is cancelled when another member becomes unhealthy.
+    fn check_drain_cancellation(&self) {
         let Some(cp) = self.cp() else { return };
         let age_ms = self.w.now_ms.saturating_sub(self.w.observed.as_of_ms);
         let stale = age_ms > i64::from(self.w.policy.observation_max_age_s) * 1000;
@@ -243,7 +246,7 @@ impl<'s> Scene<'s> {
                 self.w.observed.pending.iter().any(|p| {
                     p.action.cluster() == Some(&self.c.id) && p.action.node() == Some(x.id)
                 });
-            let may_go = self.is_safe(cp, x.id) && self.etcd.others_well(x.id);
+            let may_go = self.is_safe(cp, x.id) && self.etcd.are_others_healthy(x.id);
             if !counted || !x.is_ready() || pending || may_go {
                 continue;
             }
@@ -259,8 +262,8 @@ impl<'s> Scene<'s> {
         }
     }
 
-    /// Whether the node is not well for long enough to be replaced; the ladder may ask for more patience, never for less.
-    fn is_long_unwell(&self, p: &Counted<'_>, x: &Seen<'_>) -> bool {
+    /// Returns whether the node has been unhealthy long enough to be replaced. Repair steps can only extend this time.
+    fn is_past_grace_period(&self, p: &PoolCounts<'_>, x: &NodeState<'_>) -> bool {
         let stacked = p.is_cp && self.c.etcd == Etcd::Stacked && self.etcd.is_fresh();
         let member_down = stacked && !x.member.is_some_and(|m| m.healthy.is_true());
         if x.is_ready() && !member_down {
@@ -284,8 +287,9 @@ impl<'s> Scene<'s> {
             .any(|t| self.w.now_ms.saturating_sub(t) >= grace_ms)
     }
 
-    /// I-A1, I-A3: nothing is drained twice, nothing locked; voluntary drains keep the floor and ask etcd's other members.
-    fn drains(&self, p: &Counted<'_>) {
+    /// I-A1, I-A3: no node is drained twice or while locked. Voluntary drains keep the minimum availability, and need
+    /// the other etcd members to be healthy.
+    fn drains(&self, p: &PoolCounts<'_>) {
         let mut left = p.available;
         for a in self.in_pool(p.spec) {
             let Verb::Drain { node, .. } = &a.verb else {
@@ -297,12 +301,12 @@ impl<'s> Scene<'s> {
             assert!(!x.is_locked(), "I-A3 locked: {}", a.id);
             assert!(!x.is_absent(), "M-2 in an operator's hands: {}", a.id);
             assert!(x.is_joined(), "3.5 drained before it joined: {}", a.id);
-            if self.is_long_unwell(p, x) {
+            if self.is_past_grace_period(p, x) {
                 continue;
             }
-            // A node that is not available takes nothing from the floor.
+            // Draining an unavailable node does not reduce availability.
             left -= usize::from(x.is_available());
-            let floor = match (x.is_called_for, p.is_cp) {
+            let floor = match (x.is_maintenance_requested, p.is_cp) {
                 (true, true) => p.floor.min(p.size / 2 + 1),
                 (true, false) => p.floor.min(1),
                 (false, _) => p.floor,
@@ -314,7 +318,7 @@ impl<'s> Scene<'s> {
             );
             if p.is_cp && self.c.etcd == Etcd::Stacked {
                 assert!(
-                    self.etcd.others_well(node),
+                    self.etcd.are_others_healthy(node),
                     "I-A1 another member is not well: {}",
                     a.id
                 );
@@ -329,8 +333,8 @@ impl<'s> Scene<'s> {
         }
     }
 
-    /// I-A1 at the commit, step by step.
-    fn commits(&self, p: &Counted<'_>) {
+    /// Checks I-A1 at each removal step after the drain.
+    fn check_removals(&self, p: &PoolCounts<'_>) {
         for a in self.in_pool(p.spec) {
             let node = match &a.verb {
                 Verb::DetachEndpoint { node } | Verb::MoveEtcdLeader { from: node, .. } => {
@@ -350,14 +354,14 @@ impl<'s> Scene<'s> {
                 "3.4 committed while it drains: {}",
                 a.id
             );
-            // What an operator has taken out of service would not be available again by a cancelled drain.
+            // Cancelling the drain would not restore a node that an operator took out of service.
             let by_operator = x
                 .node
                 .is_some_and(|n| n.maintenance == Maintenance::Cordoned);
-            if !x.is_ready() || by_operator || self.is_long_unwell(p, x) {
+            if !x.is_ready() || by_operator || self.is_past_grace_period(p, x) {
                 continue;
             }
-            // Once it drains, a control-plane node asks etcd's members alone.
+            // Once a control-plane node is draining, only the state of the etcd members matters.
             assert!(
                 p.available >= p.floor || p.is_cp,
                 "I-A1 {}: {} available, floor {}",
@@ -367,7 +371,7 @@ impl<'s> Scene<'s> {
             );
             if p.is_cp && self.c.etcd == Etcd::Stacked {
                 assert!(
-                    self.etcd.others_well(x.id),
+                    self.etcd.are_others_healthy(x.id),
                     "I-A1 another member is not well: {}",
                     a.id
                 );
@@ -376,7 +380,7 @@ impl<'s> Scene<'s> {
     }
 
     /// I-A2: no creation exceeds the limits on nodes or machines, including machines that are being released.
-    fn ceilings(&self, p: &Counted<'_>) {
+    fn check_limits(&self, p: &PoolCounts<'_>) {
         let created = self
             .in_pool(p.spec)
             .filter(|a| matches!(a.verb, Verb::Allocate { .. }))
@@ -404,18 +408,18 @@ impl<'s> Scene<'s> {
         );
     }
 
-    /// W-c: workers that failed and may not be removed count as missing: under the brake, above `max_unhealthy`, or if nobody can tell whether
-    /// their machines are off.
-    fn lost(&self, p: &Counted<'_>) -> usize {
+    /// W-c: counts failed workers that cannot be removed and so count as missing: during a mass failure, above
+    /// `max_unhealthy`, or if their machines are not known to be off.
+    fn lost(&self, p: &PoolCounts<'_>) -> usize {
         let status = self.d.status.clusters.get(&self.c.id);
         let is_stopped = status.is_some_and(|s| {
             s.has(ConditionCode::MassFailure) || s.has(ConditionCode::CannotRemediate)
         });
-        let is_known = |x: &Seen<'_>| {
+        let is_known = |x: &NodeState<'_>| {
             x.machine
                 .is_none_or(|m| matches!(m.power, Power::On | Power::Off))
         };
-        let is_lost = |x: &&Seen<'_>| {
+        let is_lost = |x: &&NodeState<'_>| {
             x.phase.is_live() && x.is_joined() && !x.is_ready() && (is_stopped || !is_known(x))
         };
         if p.is_cp {
@@ -425,8 +429,8 @@ impl<'s> Scene<'s> {
         }
     }
 
-    /// 3.5.1 replaceable(x): a step below the size needs a machine for the replacement now: a free one, or the node's own.
-    fn feasible(&self, p: &Counted<'_>) {
+    /// 3.5.1: a pool drops below its size only if a free machine, or the node's own machine, can host the replacement.
+    fn feasible(&self, p: &PoolCounts<'_>) {
         let usable = |m: &Machine| {
             fits(m, p.spec) && !m.locked && !is_quarantined(self.w, self.d, &m.system_id)
         };
@@ -449,7 +453,7 @@ impl<'s> Scene<'s> {
             let x = p.find(node).unwrap();
             let below = staying <= p.size;
             staying -= 1;
-            if !below || x.is_called_for || self.is_long_unwell(p, x) {
+            if !below || x.is_maintenance_requested || self.is_past_grace_period(p, x) {
                 continue;
             }
             assert!(
@@ -466,7 +470,7 @@ impl<'s> Scene<'s> {
     }
 
     /// I-A4: once a revision has failed too often, no further healthy old node is drained.
-    fn frozen(&self, p: &Counted<'_>) {
+    fn check_suspension(&self, p: &PoolCounts<'_>) {
         let key = format!("{}/{}", self.c.id, p.spec.id);
         let target = target(self.c, p.spec);
         let failing = self
@@ -487,12 +491,12 @@ impl<'s> Scene<'s> {
             };
             let x = p.find(node).unwrap();
             let old = x.node.and_then(|n| n.revision.as_deref()) != target;
-            let must_go = x.is_called_for || self.is_long_unwell(p, x);
+            let must_go = x.is_maintenance_requested || self.is_past_grace_period(p, x);
             assert!(!old || must_go, "I-A4 frozen: {}", a.id);
         }
     }
 
-    /// I-L7: workers ≤ control plane ≤ workers + 3, by minor version, of all that is live.
+    /// I-L7: the minor versions of all live nodes satisfy workers ≤ control plane ≤ workers + 3.
     fn versions(&self) {
         // A drained control-plane node that etcd does not list is being removed, even while etcd is unreachable.
         let members = self.w.observed.etcd.get(&self.c.id).map(|v| &v.members);
@@ -500,13 +504,13 @@ impl<'s> Scene<'s> {
             members.is_some_and(|list| list.iter().any(|m| m.node.as_deref() == Some(id)))
         };
         // A later cordon changes the node's phase, but does not return it to the control plane.
-        let is_drained = |x: &Seen<'_>| {
+        let is_drained = |x: &NodeState<'_>| {
             x.phase.is_draining()
                 || x.node.is_some_and(|n| {
                     n.drain.by == DrainBy::Engine && n.drain.state == DrainState::Done
                 })
         };
-        let minors = |p: &Counted<'_>| -> Vec<u32> {
+        let minors = |p: &PoolCounts<'_>| -> Vec<u32> {
             let has_left = |id| p.is_cp && members.is_some() && !is_member(id);
             p.nodes
                 .iter()

@@ -40,7 +40,7 @@ pub fn rolling(cp: u32, workers: u32, strategy: Strategy, spares: u32) -> Scope 
     Scope::new(format!("{size} {} spare {spares}", named(strategy)), w)
 }
 
-/// Machines only: `n` workers, all outdated.
+/// A pool of `n` outdated workers, without a control plane.
 pub fn rolling_workers(n: u32, strategy: Strategy, spares: u32) -> Scope {
     let mut w = world(spares);
     add_running(
@@ -53,7 +53,7 @@ pub fn rolling_workers(n: u32, strategy: Strategy, spares: u32) -> Scope {
     Scope::new(format!("W{n} {} spare {spares}", named(strategy)), w)
 }
 
-/// Expand First that may contract where no machine is free.
+/// Lets Expand First fall back to Contract First if no machine is free.
 pub fn falling_back(mut scope: Scope) -> Scope {
     for c in &mut scope.world.desired.clusters {
         for p in c.control_plane.iter_mut().chain(&mut c.workers) {
@@ -95,7 +95,7 @@ pub fn resizing(from: u32, to: u32, strategy: Strategy, spares: u32, replaced: b
     scope
 }
 
-/// Two control planes of 3, both outdated, over one spare machine.
+/// Two outdated three-node control planes that share one spare machine.
 pub fn sharing_a_spare(strategy: Strategy) -> Scope {
     let mut w = world(1);
     for id in ["b", "c"] {
@@ -151,7 +151,7 @@ pub fn behind_a_gateway(spares: u32) -> Scope {
     )
 }
 
-/// Kubernetes goes up by one minor version, and the nodes with it.
+/// A Kubernetes upgrade by one minor version, which replaces the nodes.
 pub fn upgrading(cp: u32, workers: u32, strategy: Strategy) -> Scope {
     let mut scope = rolling(cp, workers, strategy, 1);
     for n in &mut scope.world.observed.nodes {
@@ -187,7 +187,7 @@ pub fn locked(mut scope: Scope, system_id: &str) -> Scope {
     scope
 }
 
-/// etcd runs elsewhere.
+/// Switches the scope to external etcd.
 pub fn external(mut scope: Scope) -> Scope {
     for c in &mut scope.world.desired.clusters {
         c.etcd = Etcd::External;
@@ -199,7 +199,7 @@ pub fn external(mut scope: Scope) -> Scope {
     scope
 }
 
-/// The host manages an endpoint to which every control-plane node is attached.
+/// Adds a caller-managed endpoint, with every control-plane node attached.
 pub fn with_endpoint(mut scope: Scope) -> Scope {
     for n in &mut scope.world.observed.nodes {
         n.endpoint_attached = Some(true);
@@ -221,7 +221,7 @@ pub fn creating(cp: u32, workers: u32, free: u32) -> Scope {
     Scope::new(format!("create CP{cp}+W{workers} of {free}"), w)
 }
 
-/// Contract First on machines that fit the pool no more: draining one would lose it.
+/// Contract First on machines that no longer match the pool, so a drain would lose capacity.
 pub fn outgrown(workers: bool) -> Scope {
     let mut scope = if workers {
         rolling_workers(3, CONTRACT, 1)
@@ -233,7 +233,7 @@ pub fn outgrown(workers: bool) -> Scope {
     scope
 }
 
-/// A kubelet is down since long while its etcd member works.
+/// A kubelet has been down for a long time, but its etcd member is healthy.
 pub fn kubelet_down(strategy: Strategy) -> Scope {
     let mut scope = rolling(3, 0, strategy, 1);
     let n = &mut scope.world.observed.nodes[0];
@@ -268,7 +268,7 @@ pub fn surge_holds_the_spare() -> Scope {
     scope
 }
 
-/// A drained voter beside a learner, as a restart of the host may find them.
+/// A drained voter and a learner at the same time, which a caller can find after a restart.
 pub fn drain_beside_learner() -> Scope {
     let mut scope = rolling(3, 0, CONTRACT, 1);
     let w = &mut scope.world;

@@ -7,7 +7,7 @@ use lifecycle_core::{
     Strategy, Verb, World,
 };
 
-/// Clusters, and gateways planned as one.
+/// Returns all clusters, including gateways converted to cluster specs.
 pub fn clusters(w: &World) -> Vec<(Cow<'_, ClusterSpec>, bool)> {
     let gateways = w.desired.pcgs.iter().map(|g| {
         let mut c = ClusterSpec::new(&g.id).control_plane(g.pool.clone());
@@ -19,7 +19,7 @@ pub fn clusters(w: &World) -> Vec<(Cow<'_, ClusterSpec>, bool)> {
     clusters.chain(gateways).collect()
 }
 
-/// 3.5.0 View.
+/// What is known about etcd's quorum (3.5.0).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum View {
     Uninitialised,
@@ -28,7 +28,7 @@ pub enum View {
     Good,
 }
 
-/// 3.4 phase, the rungs of the ladder apart: `Unwell` is Suspect or Recovering.
+/// Node phase (3.4). Repair steps are not distinguished: `Unwell` covers Suspect and Recovering.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Phase {
     Planned,
@@ -65,22 +65,22 @@ impl Phase {
     }
 }
 
-/// A node, or one that is only planned.
+/// An observed or planned node.
 #[derive(Clone, Debug)]
-pub struct Seen<'w> {
+pub struct NodeState<'w> {
     pub id: &'w str,
     pub node: Option<&'w Node>,
-    /// Its machine, if it is its own.
+    /// The node's machine, if the node still owns it.
     pub machine: Option<&'w Machine>,
     pub member: Option<&'w EtcdMember>,
     pub phase: Phase,
-    /// Joined, a pending Record included.
+    /// Whether the node has joined, counting a pending Record action.
     joined: bool,
-    /// A maintenance that was asked for needs its machine.
-    pub is_called_for: bool,
+    /// Whether a requested maintenance covers the node's machine.
+    pub is_maintenance_requested: bool,
 }
 
-impl Seen<'_> {
+impl NodeState<'_> {
     pub fn is_ready(&self) -> bool {
         self.node.is_some_and(|n| n.ready.is_true())
     }
@@ -95,11 +95,11 @@ impl Seen<'_> {
             || self.machine.is_some_and(|m| m.locked)
     }
 
-    /// An operator has taken it out of service.
+    /// Returns whether an operator has taken the node out of service.
     pub fn is_absent(&self) -> bool {
         let by_hand = |n: &Node| {
             let is_emptied = n.drain.by == DrainBy::Engine && n.drain.state == DrainState::Done;
-            (self.is_called_for && (is_emptied || !n.ready.is_true()))
+            (self.is_maintenance_requested && (is_emptied || !n.ready.is_true()))
                 || n.maintenance == Maintenance::Cordoned
                 || n.drain.by == DrainBy::Operator
                 || (n.cordoned && n.drain.by != DrainBy::Engine)
@@ -107,7 +107,7 @@ impl Seen<'_> {
         self.joined && !self.is_locked() && self.node.is_some_and(by_hand)
     }
 
-    /// avail(x).
+    /// Returns whether the node counts as available.
     pub fn is_available(&self) -> bool {
         self.phase == Phase::Active && self.is_ready() && !self.is_absent()
     }
@@ -136,7 +136,7 @@ impl<'w> Members<'w> {
         let age_ms = i64::from(w.policy.etcd_view_max_age_s) * 1000;
         let current =
             seen.is_some_and(|v| v.reachable && w.now_ms.saturating_sub(v.as_of_ms) <= age_ms);
-        let stranger = all.iter().any(|m| is_stranger(w, c, m));
+        let stranger = all.iter().any(|m| is_unknown_voter(w, c, m));
         let mut members = Self {
             kind: c.etcd,
             view: View::Good,
@@ -169,7 +169,7 @@ impl<'w> Members<'w> {
         self.all.iter().filter(counts).count()
     }
 
-    /// h ≥ q(M).
+    /// Returns whether the healthy voters form a quorum.
     pub fn has_quorum(&self) -> bool {
         self.healthy() > self.voters() / 2
     }
@@ -182,7 +182,7 @@ impl<'w> Members<'w> {
         self.all.iter().find(|m| m.node.as_deref() == Some(node))
     }
 
-    /// safe_remove(x): h ≥ q(M) ∧ M-m(x) ≥ 1 ∧ h-v(x) ≥ q(M-m(x)).
+    /// Returns whether etcd has a quorum both before and after removing `x`, and keeps at least one voter.
     pub fn safe_remove(&self, x: Option<&EtcdMember>) -> bool {
         let m = usize::from(x.is_some_and(|m| !m.learner));
         let v = usize::from(x.is_some_and(|m| !m.learner && m.healthy.is_true()));
@@ -191,7 +191,7 @@ impl<'w> Members<'w> {
     }
 
     /// Every other member is a healthy voter.
-    pub fn others_well(&self, node: &str) -> bool {
+    pub fn are_others_healthy(&self, node: &str) -> bool {
         self.all
             .iter()
             .filter(|m| m.node.as_deref() != Some(node))
@@ -200,18 +200,18 @@ impl<'w> Members<'w> {
 }
 
 /// A healthy voter that maps to no node.
-fn is_stranger(w: &World, c: &ClusterSpec, m: &EtcdMember) -> bool {
+fn is_unknown_voter(w: &World, c: &ClusterSpec, m: &EtcdMember) -> bool {
     let is_node = |n: &Node| n.cluster == c.id && m.node.as_ref() == Some(&n.id);
     !m.learner && m.healthy.is_true() && !w.observed.nodes.iter().any(is_node)
 }
 
 /// A pool with its nodes and counts.
 #[derive(Clone, Debug)]
-pub struct Counted<'w> {
+pub struct PoolCounts<'w> {
     pub spec: &'w PoolSpec,
     pub is_cp: bool,
-    pub nodes: Vec<Seen<'w>>,
-    /// R, S, U.
+    pub nodes: Vec<NodeState<'w>>,
+    /// The desired node count.
     pub size: usize,
     pub surge: usize,
     pub unavailable: usize,
@@ -238,7 +238,7 @@ fn pending<'w>(w: &'w World, c: &ClusterSpec) -> impl Iterator<Item = &'w Action
         .filter(move |a| a.cluster() == Some(&id))
 }
 
-/// Whether the machine comes back: its status says so.
+/// Returns whether the machine's status shows a release.
 pub fn is_returning(m: &Machine) -> bool {
     matches!(
         m.status,
@@ -249,13 +249,13 @@ pub fn is_returning(m: &Machine) -> bool {
     )
 }
 
-/// ReturnStuck: a failed status, or past the deadline of the step, and from then on until it is back.
+/// Returns whether a release has failed or missed its deadline. The machine then stays stuck until it is free.
 pub fn is_stuck(w: &World, m: &Machine, erase: Erase) -> bool {
     let t = &w.policy.timings;
     let total = m.disk_gb.iter().sum();
     let deadline_s = match m.status {
         MachineStatus::Releasing => t.release.deadline_s,
-        // The time of the status is that of the release: MAAS tells none of its own.
+        // The status timestamp is the start of the release, because MAAS reports no separate time for erasing.
         MachineStatus::DiskErasing => t.release.deadline_s + t.erase(erase, total).deadline_s,
         MachineStatus::FailedReleasing | MachineStatus::FailedDiskErasing => return true,
         _ => return false,
@@ -268,11 +268,11 @@ pub fn is_stuck(w: &World, m: &Machine, erase: Erase) -> bool {
         .is_some_and(|s| w.now_ms.saturating_sub(s) >= i64::from(deadline_s) * 1000)
 }
 
-impl<'w> Counted<'w> {
+impl<'w> PoolCounts<'w> {
     pub fn of(w: &'w World, c: &'w ClusterSpec, spec: &'w PoolSpec, etcd: &Members<'w>) -> Self {
         let is_cp = spec.role == PoolRole::ControlPlane;
         let stacked = is_cp && c.etcd == Etcd::Stacked;
-        let mut nodes: Vec<Seen<'w>> = Vec::new();
+        let mut nodes: Vec<NodeState<'w>> = Vec::new();
         for n in &w.observed.nodes {
             if n.cluster != c.id || n.pool != spec.id {
                 continue;
@@ -299,12 +299,12 @@ impl<'w> Counted<'w> {
                 );
                 joins && a.node() == Some(&n.id)
             };
-            let mut x = Seen {
+            let mut x = NodeState {
                 joined: n.joined_ms.is_some() || pending(w, c).any(recorded),
                 id: &n.id,
                 node: Some(n),
                 machine: own,
-                is_called_for: own
+                is_maintenance_requested: own
                     .is_some_and(|m| w.desired.maintenance.iter().any(|set| set.has(m))),
                 member: etcd.of_node(&n.id).filter(|_| stacked),
                 phase: Phase::Active,
@@ -316,12 +316,12 @@ impl<'w> Counted<'w> {
             if let Verb::Allocate { node, .. } = &a.verb
                 && !nodes.iter().any(|x| x.id == node)
             {
-                nodes.push(Seen {
+                nodes.push(NodeState {
                     joined: false,
                     id: node,
                     node: None,
                     machine: None,
-                    is_called_for: false,
+                    is_maintenance_requested: false,
                     member: None,
                     phase: Phase::Planned,
                 });
@@ -346,7 +346,7 @@ impl<'w> Counted<'w> {
             unavailable
         };
         let holds = spec.hold_returning.unwrap_or(spec.erase != Erase::Secure);
-        let is_held = |x: &&Seen<'_>| match x.phase {
+        let is_held = |x: &&NodeState<'_>| match x.phase {
             Phase::Returning => holds && !x.machine.is_some_and(|m| is_stuck(w, m, spec.erase)),
             Phase::Gone => false,
             _ => true,
@@ -363,8 +363,8 @@ impl<'w> Counted<'w> {
             holds && ours && !known && is_returning(m) && !is_stuck(w, m, spec.erase)
         });
         let target = target(c, spec);
-        let outdated = |x: &&Seen<'_>| x.phase.is_live() && is_outdated(spec, target, x);
-        let absent = |x: &&Seen<'_>| x.phase.is_live() && x.is_absent();
+        let outdated = |x: &&NodeState<'_>| x.phase.is_live() && is_outdated(spec, target, x);
+        let absent = |x: &&NodeState<'_>| x.phase.is_live() && x.is_absent();
         let absent = nodes.iter().filter(absent).count();
         Self {
             is_cp,
@@ -381,12 +381,12 @@ impl<'w> Counted<'w> {
         }
     }
 
-    pub fn find(&self, node: &str) -> Option<&Seen<'w>> {
+    pub fn find(&self, node: &str) -> Option<&NodeState<'w>> {
         self.nodes.iter().find(|x| x.id == node)
     }
 }
 
-/// The revision that is wanted, if any is approved.
+/// Returns the approved target revision, if any.
 pub fn target<'w>(c: &ClusterSpec, p: &'w PoolSpec) -> Option<&'w str> {
     if c.repave == Repave::Approved {
         Some(&p.revision)
@@ -395,8 +395,8 @@ pub fn target<'w>(c: &ClusterSpec, p: &'w PoolSpec) -> Option<&'w str> {
     }
 }
 
-/// outdated(x): joined ∧ ¬up_to_date ∧ ¬Locked ∧ ¬skip_update.
-pub fn is_outdated(p: &PoolSpec, target: Option<&str>, x: &Seen<'_>) -> bool {
+/// Returns whether the node has joined and needs an update. Excludes locked nodes and pools with `skip_update`.
+pub fn is_outdated(p: &PoolSpec, target: Option<&str>, x: &NodeState<'_>) -> bool {
     let Some(n) = x.node.filter(|_| x.joined) else {
         return false;
     };
@@ -415,14 +415,14 @@ fn is_past(w: &World, since: Option<Millis>, s: u32) -> bool {
     since.is_none_or(|t| w.now_ms.saturating_sub(t) >= i64::from(s) * 1000)
 }
 
-/// 3.4 Node: phase(x), first match.
+/// Derives the node's phase (3.4). The first matching rule wins.
 fn phase(
     w: &World,
     c: &ClusterSpec,
     p: &PoolSpec,
     etcd: &Members<'_>,
     stacked: bool,
-    x: &Seen<'_>,
+    x: &NodeState<'_>,
     n: &Node,
 ) -> Phase {
     let Some(m) = x.machine else {
@@ -442,7 +442,7 @@ fn phase(
                 && p.action.cluster() == Some(&c.id)
         })
         .map(|p| p.issued_ms);
-    // M-2: a node that an operator has taken is no longer the engine's to drain.
+    // M-2: the engine does not drain a node that an operator has taken out of service.
     let engine_drains = (n.drain.by == DrainBy::Engine || drain_ms.is_some()) && !x.is_absent();
     let drain_ms = n.drain.started_ms.or(drain_ms);
     let has_left = engine_drains && stacked && etcd.is_fresh() && x.member.is_none();
@@ -456,7 +456,7 @@ fn phase(
             && is_past(w, n.ready_since_ms, w.policy.settle_s)
             && (!stacked || (etcd.is_fresh() && voter_well));
         let t = &w.policy.timings;
-        // A pending Deploy counts as Deploying, a pending Drain as running: its call has begun, and the node does not show it yet.
+        // A pending Deploy or Drain counts as running, although the node does not show it yet.
         let deploys =
             pending(w, c).any(|a| matches!(&a.verb, Verb::Deploy { node, .. } if *node == n.id));
         let (step, deadline_s) = match m.status {

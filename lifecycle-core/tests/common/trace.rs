@@ -1,4 +1,4 @@
-//! One run of a world, decision by decision; and pieces to put such worlds together from.
+//! Records the decisions of a simulated run, and provides helpers to build worlds.
 use lifecycle_core::{
     Action, ClusterSpec, Decision, Drain, DrainBy, DrainState, EtcdMember, MachineStatus, Node,
     Owner, Pace, PcgSpec, PoolSpec, Power, Simulation, Tri, World, decide,
@@ -8,32 +8,36 @@ use super::{T0, add_running, machine_for};
 
 /// A decision and the world in which it was taken.
 #[derive(Clone, Debug)]
-pub struct Taken {
+pub struct TraceStep {
     pub world: World,
     pub decision: Decision,
 }
 
-impl Taken {
+impl TraceStep {
     pub fn actions(&self) -> impl Iterator<Item = (&World, &Action)> {
         self.decision.actions.iter().map(|a| (&self.world, a))
     }
 }
 
-/// At most so many decisions of this world; fewer if nothing is left to happen. `meddle` may change things before each decision.
-pub fn run(world: World, most: usize, meddle: impl FnMut(&mut Simulation)) -> Vec<Taken> {
-    run_on(Simulation::new(world, Pace::P50), most, meddle)
+/// Runs up to `most` decisions, until nothing more can happen. `before_decision` can modify the simulation.
+pub fn run(
+    world: World,
+    most: usize,
+    before_decision: impl FnMut(&mut Simulation),
+) -> Vec<TraceStep> {
+    run_on(Simulation::new(world, Pace::P50), most, before_decision)
 }
 
 pub fn run_on(
     mut sim: Simulation,
     most: usize,
-    mut meddle: impl FnMut(&mut Simulation),
-) -> Vec<Taken> {
+    mut before_decision: impl FnMut(&mut Simulation),
+) -> Vec<TraceStep> {
     let mut out = Vec::new();
     for _ in 0..most {
-        meddle(&mut sim);
+        before_decision(&mut sim);
         let decision = decide(&sim.world);
-        out.push(Taken {
+        out.push(TraceStep {
             world: sim.world.clone(),
             decision: decision.clone(),
         });
@@ -52,12 +56,12 @@ pub fn run_on(
     out
 }
 
-/// The first decision alone.
-pub fn first(world: World) -> Taken {
+/// Returns only the first decision.
+pub fn first(world: World) -> TraceStep {
     run(world, 1, |_| {}).remove(0)
 }
 
-/// A node whose machine is in this status for it since twenty minutes; neither joined nor ready.
+/// Adds an unjoined, NotReady node whose machine has had the given status for twenty minutes.
 pub fn place(
     w: &mut World,
     cluster: &str,
@@ -90,7 +94,7 @@ pub fn place(
     w.observed.nodes.push(n);
 }
 
-/// The same, joined and ready.
+/// Like [`place`], but the node has joined and is Ready.
 pub fn place_joined(w: &mut World, cluster: &str, pool: &str, node: &str, machine: &str) {
     place(w, cluster, pool, node, machine, MachineStatus::Deployed);
     let n = node_of(w, cluster, node);
@@ -99,7 +103,7 @@ pub fn place_joined(w: &mut World, cluster: &str, pool: &str, node: &str, machin
     n.joined_ms = Some(T0 - 40_000);
 }
 
-/// A member of etcd named after a node, which need not be there.
+/// Adds an etcd member named after a node. The node does not have to exist.
 pub fn member(w: &mut World, cluster: &str, node: &str, learner: bool, healthy: Tri) {
     let view = w.observed.etcd.get_mut(cluster).unwrap();
     let there = w
@@ -125,7 +129,7 @@ pub fn node_of<'w>(w: &'w mut World, cluster: &str, node: &str) -> &'w mut Node 
         .unwrap()
 }
 
-/// The engine drains it since a minute.
+/// Marks a node with a drain that the engine started a minute ago.
 pub fn drains(w: &mut World, cluster: &str, node: &str, state: DrainState) {
     let n = node_of(w, cluster, node);
     n.cordoned = true;
@@ -138,7 +142,7 @@ pub fn drains(w: &mut World, cluster: &str, node: &str, state: DrainState) {
     };
 }
 
-/// The node and its machine are no more.
+/// Removes a node and its machine.
 pub fn lose(w: &mut World, cluster: &str, node: &str) {
     let system_id = node_of(w, cluster, node).system_id.clone().unwrap();
     w.observed

@@ -1,4 +1,4 @@
-//! What `admit` answers: the table of states and requests cell by cell, the clock of force delete, and every refusal.
+//! Tests of `admit`: every combination of state and request, force-delete timing, and every refusal.
 #![allow(clippy::unwrap_used, clippy::expect_used)]
 
 mod capacity;
@@ -27,7 +27,7 @@ fn create(cluster: ClusterSpec) -> Request {
     }
 }
 
-/// The code of a refusal; its message and hint must say something.
+/// Returns the refusal, and asserts that it has a message and a hint.
 fn refused(world: &World, request: &Request) -> Refusal {
     let refusal = admit(request, world).expect_err(&format!("{request:?} is accepted"));
     assert!(
@@ -61,7 +61,7 @@ fn warned(admission: &Admission) -> Vec<Code> {
 
 /// A specification cannot set the fields that only dedicated requests may set.
 #[test]
-fn a_specification_brings_no_moments_and_no_orders() {
+fn spec_cannot_set_request_only_fields() {
     let with_orders = |mut spec: ClusterSpec| {
         spec.requested_ms = 7;
         for at in [
@@ -94,7 +94,7 @@ fn a_specification_brings_no_moments_and_no_orders() {
 }
 
 #[test]
-fn a_mistake_in_one_cluster_stops_no_request_for_another() {
+fn invalid_cluster_does_not_block_requests_for_others() {
     let mut world = running();
     let mut wrong = spec();
     (wrong.id, wrong.priority) = ("c2".to_owned(), 10);
@@ -104,15 +104,15 @@ fn a_mistake_in_one_cluster_stops_no_request_for_another() {
     assert_eq!(code(&world, &update(invalid)), Code::Invalid);
 }
 
-/// What a cell of the table says.
+/// The expected outcome for a state and a request.
 #[derive(Debug, PartialEq)]
 enum Cell {
     Refused(Code),
     /// Accepted, nothing changes.
     NoOp,
-    /// The new specification is taken.
+    /// The new spec is accepted.
     Taken,
-    /// The stamp of a delete, abort or forced delete is set.
+    /// The request time of a delete, abort or force delete is set.
     Delete,
     Abort,
     Force,
@@ -140,7 +140,7 @@ fn cell(world: &World, request: &Request) -> Cell {
 }
 
 #[test]
-fn every_cell_of_the_table_of_states_and_requests() {
+fn admission_matches_the_state_request_table() {
     use Cell::{Abort, Delete, NoOp, Refused, Taken};
     use Code::{
         AbortAlreadyProvisioned, DeleteNotProvisioned, Deleted, ForceNotDeleting, ForceTooEarly,
@@ -251,7 +251,7 @@ fn every_cell_of_the_table_of_states_and_requests() {
 }
 
 #[test]
-fn what_is_unknown_is_not_found() {
+fn unknown_target_fails_with_not_found() {
     let world = running();
     let id = || "nobody".to_owned();
     for request in [

@@ -1,4 +1,5 @@
-//! Proof 5: the counting planner goes through Cluster API's published rolling cases exactly as published, and the engine is never worse.
+//! Proof 5: the Cluster API model reproduces the published rolling update cases exactly, and the engine's rollouts cost
+//! no more.
 #![allow(clippy::unwrap_used)]
 
 use std::collections::BTreeSet;
@@ -49,7 +50,7 @@ const CASES: [Case; 18] = [
     case(false, (6, 1, 3), &[6, 0], &["6/3 0/1", "3/2 1/4", "2/0 4/5", "0/0 5/6", "0/0 6/6"]),
     case(false, (6, 10, 0), &[6, 0], &["6/6 0/6", "6/0 6/6", "0/0 6/6"]),
     case(false, (6, 0, 10), &[6, 0], &["6/0 0/0", "0/0 0/6", "0/0 6/6"]),
-    // From 6 to 12, from 12 to 6 and to a third template while half-way.
+    // Changes during a rollout: resizing from 6 to 12, resizing from 12 to 6, and switching to a third template.
     case(false, (12, 3, 1), &[3, 3], &["3/3 3/12", "3/0 12/12", "0/0 12/12"]),
     case(false, (6, 3, 1), &[9, 3], &["9/2 3/3", "2/2 3/6", "2/0 6/6", "0/0 6/6"]),
     case(false, (6, 3, 1), &[3, 3, 0], &["3/2 3/3 0/3", "2/0 3/2 3/4", "0/0 2/1 4/6", "0/0 1/0 6/6", "0/0 0/0 6/6"]),
@@ -100,7 +101,7 @@ impl Case {
     }
 }
 
-/// A MachineDeployment with its MachineSets' controllers, as far as counts go: what they create is available at once.
+/// A count-only model of a MachineDeployment and its MachineSet controllers. New machines are available immediately.
 #[derive(Clone)]
 struct Controllers {
     d: MachineDeployment,
@@ -214,9 +215,10 @@ fn the_published_cases_run_as_published() {
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(200))]
 
-    /// Cluster API's own second test: whatever the order of its controllers, floor and ceiling hold and the rollout ends.
+    /// Mirrors Cluster API's second test: in any controller order, the rollout finishes within its availability and
+    /// surge limits.
     #[test]
-    fn in_any_order_floor_and_ceiling_hold(order in proptest::collection::vec(any::<u8>(), 600)) {
+    fn rollout_limits_hold_in_any_controller_order(order in proptest::collection::vec(any::<u8>(), 600)) {
         for case in &CASES {
             let mut c = Controllers::new(case);
             for n in &order {
@@ -255,7 +257,7 @@ fn unavailable_old_machines_go_first_and_never_block() {
         old: vec![old],
         in_place: None,
     };
-    // At rest and blocked: one is removed although an available one might be hit.
+    // The rollout is deadlocked, so one machine is removed, even though it might be an available machine.
     assert_eq!(rolling_update(&d).old, [2]);
     // While the new machine is not available, nothing of the old set is touched.
     d.new.available = 0;
@@ -268,7 +270,7 @@ fn unavailable_old_machines_go_first_and_never_block() {
     );
 }
 
-/// What a rollout costs: most machines at a time, fewest available, and machines created, removed or changed in place.
+/// The cost of a rollout: peak machines, minimum availability, and machines created, removed or updated in place.
 #[derive(Debug)]
 struct Cost {
     peak: u32,
@@ -276,7 +278,7 @@ struct Cost {
     steps: usize,
 }
 
-/// The case on machines: workers w-1 … of the old revisions and the new one, and as many spares as the surge could use.
+/// Builds a world for the case, with workers at the old and new revisions and enough spares for the surge.
 fn on_machines(case: &Case) -> World {
     let mut w = world(case.size + case.surge);
     let there: u32 = case.start.iter().sum();
@@ -309,10 +311,10 @@ fn on_machines(case: &Case) -> World {
 }
 
 fn cost(plan: &Plan) -> Cost {
-    // Labels of a node that goes afterwards cost nothing: such a node counts once.
+    // A node that is relabelled and later removed counts only once.
     let actions = plan.steps.iter().flat_map(|s| &s.actions);
     let touched = actions.enumerate().filter_map(|(at, a)| match &a.verb {
-        // Each of those that nobody can name is another one.
+        // Each unnamed node counts separately.
         Verb::Drain { node, .. } if node.is_empty() => Some((at, "")),
         Verb::Deploy { node, .. } | Verb::ApplyInPlace { node, .. } | Verb::Drain { node, .. } => {
             Some((0, node.as_str()))
@@ -327,7 +329,7 @@ fn cost(plan: &Plan) -> Cost {
     }
 }
 
-/// The same, counted on the published passes.
+/// Returns the cost of the published sequence.
 fn published(case: &Case) -> Cost {
     let mut c = Controllers::new(case);
     let start: u32 = case.start.iter().sum();
@@ -357,7 +359,7 @@ fn published(case: &Case) -> Cost {
 }
 
 #[test]
-fn the_engine_is_never_worse() {
+fn engine_rollout_costs_no_more_than_cluster_api() {
     let by = |w: &World, planner| {
         let options = PreviewOptions {
             planner: Some(planner),
@@ -397,14 +399,15 @@ fn the_engine_is_never_worse() {
                 case.name()
             );
         }
-        // Cluster API waits until a machine is gone. The engine takes the next one meanwhile, up to the pool's ceiling, which counts both.
+        // Cluster API waits for a release to finish. The engine allocates the next machine meanwhile, within the pool's
+        // machine limit, which counts both.
         let ceiling = case.size + case.surge.max(case.unavailable);
         let peak = timed.as_ref().unwrap_or(&theirs).peak.max(ceiling);
         assert!(ours.peak <= peak, "{}: {ours:?} {timed:?}", case.name());
     }
 }
 
-/// What Cluster API would begin with: the ids of its actions.
+/// Returns the IDs of Cluster API's first actions.
 fn begins(w: &World) -> Vec<String> {
     let d = decide_by(Planner::ClusterApi, w);
     let all = d.actions.into_iter();
@@ -414,7 +417,7 @@ fn begins(w: &World) -> Vec<String> {
 }
 
 #[test]
-fn no_control_plane_machine_is_deleted_at_the_expense_of_the_majority() {
+fn control_plane_deletion_preserves_quorum() {
     for (size, bad, expected) in [(3, 1, &["c/cp/cp-1/drain"][..]), (3, 2, &[])] {
         let mut w = world(0);
         let cp = PoolSpec::control_plane("cp", size);
@@ -430,7 +433,7 @@ fn no_control_plane_machine_is_deleted_at_the_expense_of_the_majority() {
 }
 
 #[test]
-fn the_set_of_the_oldest_template_shrinks_first_by_its_unavailable_machines() {
+fn oldest_set_shrinks_first_starting_with_unavailable_machines() {
     let mut w = world(0);
     let pool = PoolSpec::worker("w", 4).strategy(Strategy::ContractFirst);
     add_running(&mut w, ClusterSpec::new("c").worker(pool));
@@ -441,13 +444,13 @@ fn the_set_of_the_oldest_template_shrinks_first_by_its_unavailable_machines() {
         n.revision = Some(revision.into());
     }
     assert_eq!(begins(&w), ["c/w/w-1/drain"]);
-    // One of the old set that is not available goes before those that are.
+    // An unavailable machine of the old set is removed before the available machines.
     down(&mut w, "c", "w-2", 10);
     assert_eq!(begins(&w), ["c/w/w-2/drain"]);
 }
 
 #[test]
-fn a_machine_whose_release_is_asked_for_is_counted_until_it_is_on_its_way() {
+fn machine_with_pending_release_counts_until_release_starts() {
     let mut w = world(2);
     let pool = PoolSpec::worker("w", 3);
     add_running(&mut w, ClusterSpec::new("c").worker(pool));

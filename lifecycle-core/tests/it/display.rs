@@ -1,4 +1,4 @@
-//! What people read: plans, decisions, refusals and findings as aligned tables. Each table is a file under `snapshots`.
+//! Text output of plans, decisions, refusals and findings. The expected tables are in `snapshots`.
 #![allow(clippy::unwrap_used)]
 
 use crate::common::{T0, add_running, machine_for, pool, world};

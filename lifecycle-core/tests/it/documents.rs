@@ -1,4 +1,4 @@
-//! What is read from a document: near names, times, schedules, positions, and which hosts lie behind a proxy.
+//! Document parsing: name suggestions, times, schedules, positions and proxy exclusions.
 
 use lifecycle_core::{
     Code, Finding, Millis, moment_text,
@@ -9,7 +9,7 @@ use lifecycle_core::{
 };
 use serde_json::{Value as Json, json};
 
-/// What is wrong with this gateway beside a proxy, as JSON.
+/// Reads a gateway document that has a proxy, after applying `change` to its JSON.
 fn gateway(change: impl FnOnce(&mut Json)) -> Result<GatewayDocument, Vec<String>> {
     let mut document = json!({
         "schema_version": 1, "name": "g", "domain": "lab.test", "size": 1,
@@ -27,7 +27,7 @@ fn gateway(change: impl FnOnce(&mut Json)) -> Result<GatewayDocument, Vec<String
 }
 
 #[test]
-fn the_nearest_name_is_a_likely_typing_mistake_or_none() {
+fn name_suggestion_matches_only_likely_typos() {
     for (name, near) in [
         ("min_cpus", Some("min_cpu")),
         ("min_mem_mib", Some("min_memory_mib")),
@@ -49,7 +49,7 @@ fn the_nearest_name_is_a_likely_typing_mistake_or_none() {
 }
 
 #[test]
-fn what_goes_around_the_proxy() {
+fn no_proxy_matches_hosts_and_ranges() {
     for (url, is_direct) in [
         ("http://10.1.2.3:5240/MAAS", true),
         ("http://node1.maas/MAAS", true),
@@ -82,7 +82,7 @@ fn what_goes_around_the_proxy() {
 }
 
 #[test]
-fn cron_expressions_are_told_from_other_text() {
+fn cron_expressions_are_validated() {
     for good in [
         "0 3 * * 0",
         "*/15 * * * *",
@@ -112,7 +112,7 @@ fn cron_expressions_are_told_from_other_text() {
 }
 
 #[test]
-fn a_position_is_that_of_the_nearest_value_around() {
+fn position_falls_back_to_the_enclosing_value() {
     let at = |line, column| Some(Position { line, column });
     let root = Node {
         position: at(1, 1),
@@ -136,7 +136,7 @@ fn a_position_is_that_of_the_nearest_value_around() {
 }
 
 #[test]
-fn moments_follow_the_calendar() {
+fn timestamps_match_calendar_dates() {
     for (at, text) in [
         (0, "1970-01-01 00:00:00 UTC"),
         (-1, "1969-12-31 23:59:59 UTC"),
@@ -152,7 +152,7 @@ fn moments_follow_the_calendar() {
 }
 
 #[test]
-fn a_new_pool_has_the_defaults_of_one_that_was_read() {
+fn constructed_pool_has_the_defaults_of_a_parsed_pool() {
     let machines = json!({"resource_pool": "default", "min_cpu": 4, "min_memory_mib": 8192});
     let pool = json!({"name": "batch", "size": 2, "machines": machines});
     let read: WorkerPoolDocument = serde_json::from_value(pool).unwrap();

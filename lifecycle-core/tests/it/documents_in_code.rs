@@ -1,4 +1,4 @@
-//! Documents that a Rust program writes without JSON say what the same JSON says.
+//! Documents built in Rust equal the documents parsed from the corresponding JSON.
 
 use lifecycle_core::{
     OnDrainDeadline, Pct, Strategy,
@@ -16,7 +16,7 @@ fn machines() -> MachineRequirements {
 }
 
 #[test]
-fn a_cluster() {
+fn built_cluster_document_matches_json() {
     let workers = WorkerPoolDocument::new("workers", 3, machines().tags(["ssd"]))
         .max_size(5)
         .max_unhealthy(Pct::Count(1))
@@ -68,7 +68,7 @@ fn a_cluster() {
 }
 
 #[test]
-fn a_gateway() {
+fn built_gateway_document_matches_json() {
     let key = SecretSource::Env("MAAS_API_KEY".to_owned());
     let gateway = GatewayDocument::new("gateway", "maas", 1, machines().min_disk_gb(65))
         .maas(MaasAccess::new("http://10.11.12.13:5240/MAAS", key).share_with_projects(true))
@@ -93,7 +93,7 @@ fn a_gateway() {
 }
 
 #[test]
-fn pools_of_machines() {
+fn built_pools_document_matches_json() {
     let web = MachinePool::new("web", 2, "ubuntu/noble")
         .machines(MachineConditions::new().min_cpu(4).arch("amd64/generic"))
         .rolling_update(Strategy::ContractFirst)

@@ -1,4 +1,4 @@
-//! The table of fields against what happens: a change of each field, asked for in each way.
+//! Checks the field table against the actual effect of changing each field, for each back end.
 
 use std::collections::BTreeSet;
 
@@ -6,7 +6,7 @@ use lifecycle_core::ManagedBy;
 use lifecycle_core::spec::{CLUSTER_FIELDS, ClusterDocument, Replaces, rebuilds};
 use serde_json::{Value, json};
 
-/// A document with two worker pools and something in every field.
+/// Returns a document with two worker pools and every field set.
 fn whole(by: ManagedBy) -> Value {
     let text = include_str!("../../../tests/fixtures/stored-revisions/revisions.json");
     let stored: Value = serde_json::from_str(text).unwrap();
@@ -89,7 +89,7 @@ fn edited(document: &Value, field: &str) -> ClusterDocument {
 }
 
 #[test]
-fn each_field_replaces_whom_the_table_says() {
+fn field_changes_replace_the_nodes_in_the_field_table() {
     for by in [ManagedBy::Palette, ManagedBy::ClusterApi, ManagedBy::Engine] {
         let document = whole(by);
         let before = read(&document);
@@ -108,7 +108,7 @@ fn each_field_replaces_whom_the_table_says() {
             };
             match field.path {
                 "/workers/*/name" => expected = vec!["workers-other"],
-                // One more zone is no reason for the engine, and that a pool skips updates for nobody.
+                // The engine replaces no node for an added zone, and no back end replaces a node for `skip_update`.
                 "/control_plane/machines/availability_zones"
                 | "/workers/*/machines/availability_zones"
                     if by == ManagedBy::Engine =>
@@ -126,7 +126,7 @@ fn each_field_replaces_whom_the_table_says() {
     }
 }
 
-/// The engine compares revisions, `rebuilds` compares fields: both have to say the same.
+/// The engine compares revisions, and `rebuilds` compares fields. The two must agree.
 #[test]
 fn revisions_change_for_the_fields_that_replace_nodes() {
     let document = whole(ManagedBy::Engine);
@@ -147,7 +147,7 @@ fn revisions_change_for_the_fields_that_replace_nodes() {
 }
 
 #[test]
-fn a_zone_that_is_gone_replaces_machines_of_the_engine() {
+fn engine_replaces_machines_in_a_removed_zone() {
     let document = |zones: &[&str]| {
         let mut document = whole(ManagedBy::Engine);
         document["workers"][0]["machines"]["availability_zones"] = json!(zones);

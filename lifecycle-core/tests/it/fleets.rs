@@ -1,12 +1,13 @@
-//! Random fleets under random requests and faults: the invariants hold at every step, and once the faults stop everything comes to its end
-//! in time. `make test` runs the same cases each time; `PROVE=1` many more, from a new seed, which a failure names.
+//! Random fleets with random requests and faults. The invariants must hold at every step, and the fleet must converge
+//! in time once the faults stop. `make test` runs fixed cases. `PROVE=1` runs many more from a new seed, which is
+//! printed on failure.
 #![allow(clippy::unwrap_used, unreachable_pub)]
 
 mod event;
 mod fleet;
 mod shape;
 
-use crate::common::proves;
+use crate::common::is_exhaustive_run;
 use event::Event;
 use fleet::Fleet;
 use lifecycle_core::{OnNoSpare, Pct, Strategy as Rollout};
@@ -138,12 +139,12 @@ fn event() -> impl Strategy<Value = Event> {
     ]
 }
 
-/// Steps until the event, and the event.
+/// Generates events, each with the number of steps that precede it.
 fn script(events: std::ops::Range<usize>) -> impl Strategy<Value = Vec<(u8, Event)>> {
     vec((0..24_u8, event()), events)
 }
 
-/// A node's whole way by the 90th percentiles, in milliseconds.
+/// Returns the p90 duration of a node's whole lifecycle, in milliseconds.
 fn path_ms(fleet: &Fleet) -> i64 {
     let t = &fleet.sim.world.policy.timings;
     let steps = [
@@ -152,10 +153,10 @@ fn path_ms(fleet: &Fleet) -> i64 {
     steps.iter().map(|s| i64::from(s.p90_s) * 1000).sum()
 }
 
-/// Most decisions while things go wrong.
+/// Maximum number of decisions during fault injection.
 const STEPS: usize = 2000;
 
-/// Plays the script; then faults stop and everything comes to its end in time.
+/// Runs the script, stops the faults, and asserts that the fleet converges in time.
 fn play(shape: &Shape, script: &[(u8, Event)]) {
     let mut fleet = Fleet::new(shape);
     let mut steps = 0;
@@ -170,11 +171,11 @@ fn play(shape: &Shape, script: &[(u8, Event)]) {
         if steps > STEPS {
             break;
         }
-        fleet.happen(*event);
+        fleet.apply_event(*event);
         most = most.max(fleet.size());
     }
-    fleet.calm();
-    fleet.taken_back.clear();
+    fleet.stop_faults();
+    fleet.cancelled_drains.clear();
     let start = fleet.sim.world.now_ms;
     let nodes = fleet.size();
     let bound = 3 * i64::try_from(nodes).unwrap() * path_ms(&fleet);
@@ -183,7 +184,7 @@ fn play(shape: &Shape, script: &[(u8, Event)]) {
         let moves = fleet.step();
         let took = fleet.sim.world.now_ms - start;
         if fleet.has_converged() {
-            if proves() {
+            if is_exhaustive_run() {
                 println!(
                     "{most} nodes, {steps} steps, converged after {} s of at most {} s",
                     took / 1000,
@@ -192,7 +193,7 @@ fn play(shape: &Shape, script: &[(u8, Event)]) {
             }
             return;
         }
-        let often = fleet.taken_back.iter().find(|(_, n)| **n > 1);
+        let often = fleet.cancelled_drains.iter().find(|(_, n)| **n > 1);
         assert!(often.is_none(), "L2 back and forth: {often:?}");
         assert!(moves, "L1 nothing moves any more: {}", fleet.unfinished());
         assert!(
@@ -312,7 +313,7 @@ fn rollout_is_not_suspended_by_the_decision_that_drains_its_next_node() {
 }
 
 fn config(cases: u32, proving: u32) -> ProptestConfig {
-    let proves = proves();
+    let proves = is_exhaustive_run();
     ProptestConfig {
         cases: if proves { proving } else { cases },
         rng_seed: if proves {
@@ -330,7 +331,7 @@ proptest! {
     #![proptest_config(config(60, 20_000))]
 
     #[test]
-    fn small_fleets_are_safe_at_every_step_and_come_to_their_end(shape in shape(1..=3, 4), script in script(0..30)) {
+    fn small_fleets_keep_invariants_and_converge(shape in shape(1..=3, 4), script in script(0..30)) {
         play(&shape, &script);
     }
 }
@@ -339,7 +340,7 @@ proptest! {
     #![proptest_config(config(1, 100))]
 
     #[test]
-    fn large_fleets_are_safe_at_every_step_and_come_to_their_end(shape in shape(8..=20, 14), script in script(140..220)) {
+    fn large_fleets_keep_invariants_and_converge(shape in shape(8..=20, 14), script in script(140..220)) {
         play(&shape.limited(), &script);
     }
 }

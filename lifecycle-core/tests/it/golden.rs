@@ -12,7 +12,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::PathBuf;
 
-use crate::common::{invariants, proves};
+use crate::common::{invariants, is_exhaustive_run};
 use lifecycle_core::{Decision, State, Verdict, World};
 use replay::{Golden, Replay, statuses};
 
@@ -90,7 +90,7 @@ fn assert_all_explained(w: &World, d: &Decision) {
     }
 }
 
-/// Where everything ended, whatever the nodes are called.
+/// Summarizes the final state, ignoring node names.
 fn end(r: &Replay) -> String {
     let states: Vec<_> = statuses(&r.last)
         .map(|(id, s)| {
@@ -107,7 +107,7 @@ fn end(r: &Replay) -> String {
     format!("{states:?}")
 }
 
-/// A way to hand the same world in, and its name.
+/// A named function that reorders a world's lists.
 type Arrangement = (&'static str, fn(&mut World));
 
 fn arrangements() -> Vec<Arrangement> {
@@ -245,7 +245,7 @@ fn check(name: &str, golden: &Golden) -> Vec<String> {
         }
     }
     for (how, arrange) in arrangements() {
-        // Findings are told in the order of the lists they are about.
+        // The order of findings follows the input order.
         let sorted = |mut list: Vec<String>| {
             list.sort();
             list
@@ -257,7 +257,7 @@ fn check(name: &str, golden: &Golden) -> Vec<String> {
             ));
         }
     }
-    let every = if proves() { 1 } else { 13 };
+    let every = if is_exhaustive_run() { 1 } else { 13 };
     for at in (0..r.bytes.len().min(60)).step_by(every) {
         let wiped = play(golden, |_| {}, Some(at));
         if !must.memory_matters && end(&wiped) != end(&r) {

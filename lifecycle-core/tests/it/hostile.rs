@@ -1,4 +1,4 @@
-//! Whatever a world and a request hold, judging them ends with an answer (G54): nothing panics, and nobody is let through who must not be.
+//! Arbitrary worlds and requests (G54): admission never panics, and never accepts a request that it must reject.
 #![allow(clippy::unwrap_used)]
 
 use lifecycle_core::{
@@ -455,8 +455,8 @@ fn request() -> impl Strategy<Value = Request> {
     ]
 }
 
-/// The same request for something that the world does have, or would take.
-fn aimed(mut request: Request, world: &World) -> Request {
+/// Points the request at a name that exists in the world, or that the world would accept.
+fn retarget_request(mut request: Request, world: &World) -> Request {
     let target = world.desired.clusters.first().map(|c| c.id.clone());
     match (&mut request, target) {
         (Request::Update { cluster }, Some(id)) => {
@@ -482,8 +482,8 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 512, ..ProptestConfig::default() })]
 
     #[test]
-    fn every_request_gets_an_answer(world in world(), request in request()) {
-        for request in [aimed(request.clone(), &world), request] {
+    fn arbitrary_requests_do_not_panic(world in world(), request in request()) {
+        for request in [retarget_request(request.clone(), &world), request] {
             match admit(&request, &world) {
                 Err(refusal) => {
                     prop_assert!(!refusal.code.is_warning() && !refusal.message.is_empty() && !refusal.hint.is_empty(), "{refusal:?}");
@@ -493,7 +493,7 @@ proptest! {
                     if let Request::ForceDelete { actor_role, .. } = &request {
                         prop_assert_ne!(*actor_role, Role::Other);
                     }
-                    // Whatever is created is sound in itself.
+                    // Every accepted new cluster must be valid.
                     if let Request::Create { .. } = &request {
                         let place = format!("/clusters/{}/", admission.desired.clusters.len() - 1);
                         let wrong = validate(&admission.desired).into_iter().find(|f| f.path.starts_with(&place) && f.severity == Severity::Error);

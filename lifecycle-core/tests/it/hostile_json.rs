@@ -1,5 +1,5 @@
-//! Proof 6 in short: malformed input. Nothing panics, nothing takes long, every refusal says what to do. `internals/fuzz` runs the same for
-//! as long as one likes.
+//! Short version of proof 6: malformed input causes no panic or long run time, and every refusal has a hint.
+//! `internals/fuzz` runs the same checks without a time limit.
 #![allow(clippy::unwrap_used)]
 
 #[path = "../../benches/worlds/mod.rs"]
@@ -13,26 +13,26 @@ use proptest::prelude::{ProptestConfig, Strategy, any, proptest};
 use proptest::sample::Index;
 use serde_json::{Value, json};
 
-use crate::common::proves;
+use crate::common::is_exhaustive_run;
 use crate::json_entry;
 
-/// A bound that no answer about some kilobytes comes near, on the slowest machine: a loop over u32::MAX would.
-fn bound(bytes: usize) -> Duration {
+/// Returns a time limit that is generous for a few kilobytes on a slow machine, but catches a loop up to `u32::MAX`.
+fn time_limit(bytes: usize) -> Duration {
     Duration::from_secs(5) + Duration::from_millis(1) * u32::try_from(bytes / 100).unwrap()
 }
 
-fn in_time(world: &[u8], request: &[u8]) {
+fn assert_finishes_in_time(world: &[u8], request: &[u8]) {
     let start = Instant::now();
     json_entry::everything(world, request);
     let took = start.elapsed();
     assert!(
-        took < bound(world.len()),
+        took < time_limit(world.len()),
         "{took:?} for {}",
         String::from_utf8_lossy(world)
     );
 }
 
-/// Two clusters half-way, one to be deleted, one that waits, a gateway and a subnet.
+/// Returns a world with two updating clusters, a deleting cluster, a queued cluster, a gateway and a subnet.
 fn valid() -> World {
     let mut w = worlds::rolling(3);
     w.desired.clusters[2].delete_requested_ms = Some(w.now_ms);
@@ -73,7 +73,7 @@ fn requests() -> Vec<Value> {
     ]
 }
 
-fn worst() -> impl Strategy<Value = Value> {
+fn extreme_values() -> impl Strategy<Value = Value> {
     let two_53 = 9_007_199_254_740_993_u64;
     proptest::sample::select(vec![
         json!(null),
@@ -102,10 +102,10 @@ fn worst() -> impl Strategy<Value = Value> {
     ])
 }
 
-/// One change of a document: where, what, and the value for it.
+/// A document mutation: its position, its kind and the new value.
 type Change = (Index, u8, Value);
 
-fn spoil(document: &mut Value, (at, what, value): &Change) {
+fn corrupt(document: &mut Value, (at, what, value): &Change) {
     let mut places = Vec::new();
     collect(document, &mut String::new(), &mut places);
     let place = &places[at.index(places.len())];
@@ -130,7 +130,7 @@ fn spoil(document: &mut Value, (at, what, value): &Change) {
     }
 }
 
-/// The JSON pointers of everything inside.
+/// Collects the JSON pointers of all nested values.
 fn collect(v: &Value, path: &mut String, places: &mut Vec<String>) {
     let mut step = |key: &str, v: &Value| {
         let before = path.len();
@@ -151,37 +151,37 @@ fn collect(v: &Value, path: &mut String, places: &mut Vec<String>) {
 }
 
 fn changes() -> impl Strategy<Value = Vec<Change>> {
-    proptest::collection::vec((any::<Index>(), any::<u8>(), worst()), 1..6)
+    proptest::collection::vec((any::<Index>(), any::<u8>(), extreme_values()), 1..6)
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: if proves() { 1000 } else { 25 }, failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: if is_exhaustive_run() { 1000 } else { 25 }, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn any_bytes(world in proptest::collection::vec(any::<u8>(), 0..200), request in proptest::collection::vec(any::<u8>(), 0..50)) {
-        in_time(&world, &request);
+    fn arbitrary_bytes_do_not_panic(world in proptest::collection::vec(any::<u8>(), 0..200), request in proptest::collection::vec(any::<u8>(), 0..50)) {
+        assert_finishes_in_time(&world, &request);
     }
 
     #[test]
-    fn spoilt_worlds_and_requests(of_world in changes(), of_request in changes(), which in any::<Index>()) {
+    fn corrupted_worlds_and_requests_do_not_panic(of_world in changes(), of_request in changes(), which in any::<Index>()) {
         let requests = requests();
         let mut world = serde_json::to_value(valid()).unwrap();
         let mut request = requests[which.index(requests.len())].clone();
-        in_time(world.to_string().as_bytes(), request.to_string().as_bytes());
+        assert_finishes_in_time(world.to_string().as_bytes(), request.to_string().as_bytes());
         for change in &of_world {
-            spoil(&mut world, change);
+            corrupt(&mut world, change);
         }
-        in_time(world.to_string().as_bytes(), request.to_string().as_bytes());
+        assert_finishes_in_time(world.to_string().as_bytes(), request.to_string().as_bytes());
         for change in of_request.iter().take(2) {
-            spoil(&mut request, change);
+            corrupt(&mut request, change);
         }
-        in_time(world.to_string().as_bytes(), request.to_string().as_bytes());
+        assert_finishes_in_time(world.to_string().as_bytes(), request.to_string().as_bytes());
     }
 }
 
 /// Sizes of four billion, in every pool and under both planners.
 #[test]
-fn the_largest_sizes_take_no_time() {
+fn maximum_sizes_finish_quickly() {
     for size in [u32::MAX, u32::MAX - 1] {
         let mut w = valid();
         for p in w.desired.clusters.iter_mut().flat_map(|c| &mut c.workers) {
@@ -189,20 +189,20 @@ fn the_largest_sizes_take_no_time() {
         }
         w.policy.max_concurrent_deploys = u32::MAX;
         let text = canonical_json(&w).unwrap();
-        in_time(text.as_bytes(), b"");
+        assert_finishes_in_time(text.as_bytes(), b"");
     }
 }
 
-/// Chance seldom meets the one number that something is added to.
+/// Random mutation rarely hits the one field that can overflow, so this test tries every number.
 #[test]
-fn every_number_at_its_ends() {
+fn extreme_numbers_do_not_panic() {
     let valid = serde_json::to_value(valid()).unwrap();
     let mut places = Vec::new();
     collect(&valid, &mut String::new(), &mut places);
     places.retain(|place| valid.pointer(place).is_some_and(Value::is_number));
     assert!(places.len() > 100, "{}", places.len());
-    if !proves() {
-        // One of each kind: what differs in indices only is the same field.
+    if !is_exhaustive_run() {
+        // Test each field once. Paths that differ only in indexes refer to the same field.
         let mut seen = HashSet::new();
         places.retain(|place| seen.insert(place.replace(|c: char| c.is_ascii_digit(), "")));
     }
@@ -212,16 +212,16 @@ fn every_number_at_its_ends() {
         for end in [json!(0), json!(u32::MAX), json!(i64::MAX), json!(i64::MIN)] {
             let mut world = valid.clone();
             *world.pointer_mut(place).unwrap() = end;
-            in_time(world.to_string().as_bytes(), request.as_bytes());
+            assert_finishes_in_time(world.to_string().as_bytes(), request.as_bytes());
         }
     }
 }
 
 #[test]
-fn nesting_without_end_and_numbers_beyond_json_are_refused() {
+fn deep_nesting_and_out_of_range_numbers_are_rejected() {
     for text in ["[".repeat(100_000), "{\"desired\":".repeat(100_000)] {
         assert!(serde_json::from_str::<World>(&text).is_err());
-        in_time(text.as_bytes(), text.as_bytes());
+        assert_finishes_in_time(text.as_bytes(), text.as_bytes());
     }
     let mut world = serde_json::to_value(valid()).unwrap();
     for n in [

@@ -1,4 +1,4 @@
-//! Every entry point as the bindings reach it: text in, text out. The fuzz target and the hostile tests run the same functions.
+//! Calls every JSON entry point as the bindings do. Shared by the fuzz target and the malformed-input tests.
 #![allow(missing_docs, unreachable_pub, clippy::unwrap_used)]
 
 use lifecycle_core::{
@@ -7,11 +7,11 @@ use lifecycle_core::{
 };
 use serde::{Serialize, de::DeserializeOwned};
 
-/// Previews of hostile worlds are cut short.
+/// Step limit for previews of malformed worlds.
 const STEPS: u32 = 12;
 
-/// What is written is read again as the same.
-fn back<T: Serialize + DeserializeOwned + PartialEq>(value: &T) {
+/// Asserts that the value is unchanged by a JSON round trip.
+fn assert_round_trip<T: Serialize + DeserializeOwned + PartialEq>(value: &T) {
     let text = canonical_json(value).unwrap();
     assert!(
         serde_json::from_str::<T>(&text).unwrap() == *value,
@@ -19,7 +19,7 @@ fn back<T: Serialize + DeserializeOwned + PartialEq>(value: &T) {
     );
 }
 
-fn telling(f: &Finding) {
+fn assert_has_message_and_hint(f: &Finding) {
     assert!(!f.message.is_empty(), "{f:?}");
     assert!(
         f.severity == Severity::Warning || !f.hint.is_empty(),
@@ -27,8 +27,8 @@ fn telling(f: &Finding) {
     );
 }
 
-/// decide under both rules, validate, plan_network and, for the request if there is one, admit and preview. Text that is no world ends as an
-/// error of the reader, never as a panic.
+/// Runs `decide` with both planners, `validate` and `plan_network`, and also `admit` and `preview` if there is a
+/// request. Invalid input must cause a parse error, never a panic.
 pub fn everything(world: &[u8], request: &[u8]) {
     let request = serde_json::from_slice::<Request>(request).ok();
     let Ok(world) = serde_json::from_slice::<World>(world) else {
@@ -36,13 +36,15 @@ pub fn everything(world: &[u8], request: &[u8]) {
             network(&input);
         }
         if let Ok(desired) = serde_json::from_slice::<Desired>(world) {
-            validate(&desired).iter().for_each(telling);
+            validate(&desired)
+                .iter()
+                .for_each(assert_has_message_and_hint);
         }
         return;
     };
     for planner in [Planner::Engine, Planner::ClusterApi] {
         let decision: Decision = decide_by(planner, &world);
-        back(&decision);
+        assert_round_trip(&decision);
         for e in &decision.explain {
             assert!(!e.message.is_empty() && !e.rule.is_empty(), "{e:?}");
         }
@@ -52,12 +54,14 @@ pub fn everything(world: &[u8], request: &[u8]) {
             alternatives: false,
         };
         let plan: Plan = preview(&world, request.as_ref(), &options);
-        back(&plan);
+        assert_round_trip(&plan);
         assert!(plan.feasible || !plan.blockers.is_empty(), "{plan}");
-        plan.blockers.iter().for_each(telling);
+        plan.blockers.iter().for_each(assert_has_message_and_hint);
         assert!(plan.to_string().starts_with("Plan ("));
     }
-    validate(&world.desired).iter().for_each(telling);
+    validate(&world.desired)
+        .iter()
+        .for_each(assert_has_message_and_hint);
     if let Some(request) = &request
         && let Err(refusal) = admit(request, &world)
     {
@@ -65,7 +69,7 @@ pub fn everything(world: &[u8], request: &[u8]) {
             !refusal.message.is_empty() && !refusal.hint.is_empty(),
             "{refusal:?}"
         );
-        back(&refusal);
+        assert_round_trip(&refusal);
     }
     network(&NetworkInput {
         desired: world.desired,
@@ -76,6 +80,6 @@ pub fn everything(world: &[u8], request: &[u8]) {
 
 fn network(input: &NetworkInput) {
     let plan = plan_network(input);
-    plan.findings.iter().for_each(telling);
-    back(&plan);
+    plan.findings.iter().for_each(assert_has_message_and_hint);
+    assert_round_trip(&plan);
 }

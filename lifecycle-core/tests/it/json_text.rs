@@ -1,4 +1,4 @@
-//! The engine as text: canonical answers, and refusals that name the place.
+//! The JSON interface: canonical output, and refusals with the path of the error.
 #![allow(clippy::unwrap_used)]
 
 use lifecycle_core::{
@@ -25,7 +25,7 @@ fn world() -> Value {
         "observed": {"as_of_ms": 1_770_000_000_000_i64, "machines": [machine]}})
 }
 
-/// Code, field and place of what is refused once `value` stands at `place`.
+/// Sets `value` at `place`, and returns the code, field and path of the refusal.
 fn refused<T: DeserializeOwned>(mut whole: Value, place: &str, value: Value) -> Refusal {
     let (within, name) = place.rsplit_once('/').unwrap();
     whole.pointer_mut(within).unwrap()[name] = value;
@@ -41,7 +41,7 @@ fn refused<T: DeserializeOwned>(mut whole: Value, place: &str, value: Value) -> 
 }
 
 #[test]
-fn what_is_read_is_what_serde_reads() {
+fn read_json_matches_serde() {
     let whole = world();
     let read: World = read_json(&whole.to_string()).unwrap();
     assert_eq!(read, serde_json::from_value(whole.clone()).unwrap());
@@ -49,7 +49,7 @@ fn what_is_read_is_what_serde_reads() {
 }
 
 #[test]
-fn a_field_that_there_is_not_is_named_with_its_place_and_the_nearest() {
+fn unknown_field_error_has_path_and_suggestion() {
     for (place, hint) in [
         ("/desierd", "did you mean `desired`?"),
         ("/desired/cluster", "did you mean `clusters`?"),
@@ -94,7 +94,7 @@ fn a_field_that_there_is_not_is_named_with_its_place_and_the_nearest() {
 }
 
 #[test]
-fn requests_name_their_places_too() {
+fn request_errors_have_a_path() {
     let create = || json!({"kind": "create", "cluster": cluster()});
     let gateway =
         json!({"kind": "create_pcg", "pcg": {"id": "g", "requested_ms": 0, "pool": pool()}});
@@ -116,7 +116,7 @@ fn requests_name_their_places_too() {
 }
 
 #[test]
-fn fields_of_the_next_stage_are_unsupported() {
+fn reserved_fields_are_unsupported() {
     for (place, field) in [
         ("/desired/clusters/0/workers/0/partition", "partition"),
         ("/desired/clusters/0/workers/0/delete_hint", "delete_hint"),
@@ -138,7 +138,7 @@ fn fields_of_the_next_stage_are_unsupported() {
 }
 
 #[test]
-fn what_does_not_fit_has_its_code_and_place() {
+fn invalid_value_error_has_code_and_path() {
     for (place, value, code) in [
         (
             "/desired/clusters/0/workers/0/size",
@@ -185,7 +185,7 @@ fn what_does_not_fit_has_its_code_and_place() {
 }
 
 #[test]
-fn every_function_answers_canonical_text_or_refuses() {
+fn json_functions_return_canonical_json_or_a_refusal() {
     let whole = world().to_string();
     let desired = world()["desired"].to_string();
     let input = json!({"desired": world()["desired"]}).to_string();

@@ -1,4 +1,4 @@
-//! The tests of the engine, as one program.
+//! The engine's integration tests, built as one binary.
 
 #![allow(clippy::unwrap_used, clippy::expect_used)]
 

@@ -1,4 +1,4 @@
-//! The JSON rules of the data model: what is refused, what is forgiven, what is left out.
+//! JSON rules of the data model: rejected input, tolerated input and omitted defaults.
 use lifecycle_core::{
     Action, ClusterSpec, Code, Desired, Machine, MachineStatus, Maintenance, Node, Observed, Pct,
     PoolSpec, Strategy, Tri, Verb, Version, World, canonical_json,
@@ -17,7 +17,7 @@ fn desired_refuses_unknown_fields_and_names_them() {
 }
 
 #[test]
-fn observed_forgives_unknown_fields_and_takes_unknown_values_for_the_worst() {
+fn observed_ignores_unknown_fields_and_reads_unknown_values_conservatively() {
     let text = r#"{"as_of_ms":1,"novel":true,
         "machines":[{"system_id":"m1","status":"levitating","power":"glowing","shape":"round"}],
         "nodes":[{"id":"n","cluster":"c","pool":"p","ready":"maybe","maintenance":"strange","k8s_version":"latest"}]}"#;
@@ -30,7 +30,7 @@ fn observed_forgives_unknown_fields_and_takes_unknown_values_for_the_worst() {
 }
 
 #[test]
-fn a_peer_that_is_a_host_name_does_not_stop_the_fleet() {
+fn peer_hostname_is_accepted() {
     let text = r#"{"as_of_ms":1,"etcd":{"c":{"as_of_ms":1,"members":[{"member_id":"1","peer_ips":["cp-1.local","10.0.0.7"]}]}}}"#;
     let observed: Observed = serde_json::from_str(text).unwrap();
     let peers = &observed.etcd["c"].members[0].peer_ips;
@@ -38,7 +38,7 @@ fn a_peer_that_is_a_host_name_does_not_stop_the_fleet() {
 }
 
 #[test]
-fn defaults_are_left_out_and_come_back() {
+fn defaults_are_omitted_and_restored() {
     let cluster = ClusterSpec::new("c1")
         .control_plane(PoolSpec::control_plane("cp", 3).strategy(Strategy::ContractFirst))
         .worker(PoolSpec::worker("w", 5).strategy(Strategy::Custom {
@@ -116,7 +116,7 @@ fn versions_are_three_numbers() {
 }
 
 #[test]
-fn an_action_is_flat_and_its_id_tells_its_parts() {
+fn action_serializes_flat_and_its_id_has_parsable_parts() {
     let action = Action::new(
         "c1",
         "cp",

@@ -1,4 +1,4 @@
-//! The address plan: counts against worked examples, overlaps against trying every pair.
+//! Address planning: checks counts against worked examples, and overlaps against a brute-force comparison.
 #![allow(clippy::unwrap_used)]
 
 use ipnet::IpNet;
@@ -44,7 +44,7 @@ fn plan(clusters: Vec<ClusterSpec>, subnets: Vec<Subnet>, policy: Policy) -> Net
     })
 }
 
-fn told(findings: &[Finding]) -> Vec<(Code, &str)> {
+fn codes_and_paths(findings: &[Finding]) -> Vec<(Code, &str)> {
     findings.iter().map(|f| (f.code, f.path.as_str())).collect()
 }
 
@@ -53,7 +53,7 @@ fn of(steady: u32, peak: u32) -> NetworkOwner {
 }
 
 #[test]
-fn three_and_five_on_nine_addresses() {
+fn address_plan_for_eight_nodes_on_nine_free_addresses() {
     let on = |free_ips| {
         plan(
             vec![cluster("c1", 3, &[5])],
@@ -72,18 +72,18 @@ fn three_and_five_on_nine_addresses() {
         (9, 10, -1)
     );
     assert_eq!(
-        told(&nine.findings),
+        codes_and_paths(&nine.findings),
         [(Code::IpPeak, "/clusters/0/network/subnet")]
     );
     assert_eq!(
-        told(&on(8).findings),
+        codes_and_paths(&on(8).findings),
         [(Code::IpShort, "/clusters/0/network/subnet")]
     );
     assert_eq!(
-        told(&on(10).findings),
+        codes_and_paths(&on(10).findings),
         [(Code::IpHeadroom, "/clusters/0/network/subnet")]
     );
-    assert_eq!(told(&on(11).findings), []);
+    assert_eq!(codes_and_paths(&on(11).findings), []);
 }
 
 #[test]
@@ -157,7 +157,7 @@ fn gateways_and_machines_without_kubernetes() {
 }
 
 #[test]
-fn the_cluster_at_which_a_subnet_runs_out_is_told() {
+fn cluster_that_exhausts_a_subnet_is_reported() {
     let clusters = vec![
         cluster("late", 3, &[]).requested_ms(9),
         cluster("early", 3, &[]).requested_ms(1),
@@ -169,7 +169,7 @@ fn the_cluster_at_which_a_subnet_runs_out_is_told() {
         Policy::default(),
     );
     assert_eq!(
-        told(&plan.findings),
+        codes_and_paths(&plan.findings),
         [(Code::IpShort, "/clusters/0/network/subnet")]
     );
     assert_eq!(plan.findings[0].args["missing"], 1);
@@ -208,7 +208,7 @@ fn an_overlap_names_both_ranges_and_what_they_share() {
         Policy::default(),
     );
     assert_eq!(
-        told(&plan.findings),
+        codes_and_paths(&plan.findings),
         [(Code::CidrOverlap, "/clusters/0/network/pod_cidr")]
     );
     assert_eq!(
@@ -281,7 +281,7 @@ fn an_endpoint_address_belongs_to_one_cluster_or_gateway() {
 }
 
 #[test]
-fn numbers_are_numbers_and_one_is_not_many() {
+fn findings_have_numeric_arguments_and_correct_plurals() {
     let mut spec = cluster("c1", 1, &[]);
     spec.network.pod_cidr = Some(net("10.244.0.0/24"));
     let small = plan(
@@ -321,7 +321,7 @@ fn numbers_are_numbers_and_one_is_not_many() {
 }
 
 #[test]
-fn ranges_and_addresses_that_do_not_work() {
+fn invalid_ranges_and_addresses_are_reported() {
     let set = |field: &'static str, value: &'static str| {
         move |n: &mut NetSpec| match field {
             "pods" => n.pod_cidr = Some(net(value)),
@@ -382,7 +382,7 @@ fn ranges_and_addresses_that_do_not_work() {
         ]
     );
     assert_eq!(codes(vip_in("pods"))[0].0, Code::VipInCidr);
-    // Nine nodes at most: /21 holds 8 shares of /24, /20 holds 16.
+    // The peak is nine nodes. A /21 contains eight /24 blocks, and a /20 contains 16.
     assert_eq!(
         codes(set("pods", "10.244.0.0/21")),
         one(Code::CidrTooSmall, "pod_cidr")
@@ -400,11 +400,11 @@ fn ranges_and_addresses_that_do_not_work() {
 }
 
 #[test]
-fn the_default_pod_range_meets_many_machine_networks() {
+fn default_pod_range_overlaps_common_machine_networks() {
     let with = |pods: Option<&str>, own: &str, other: &str| {
         let mut spec = cluster("c1", 3, &[]);
         spec.network.pod_cidr = pods.map(net);
-        told(
+        codes_and_paths(
             &plan(
                 vec![spec],
                 vec![subnet("s1", own, 100), subnet("s2", other, 100)],
@@ -432,7 +432,7 @@ fn the_default_pod_range_meets_many_machine_networks() {
 }
 
 #[test]
-fn pods_of_clusters_may_be_alike_unless_they_are_routed() {
+fn pod_ranges_may_overlap_across_clusters_unless_routed() {
     let pods = |cidr: &str, routable_pods| {
         let mut spec = cluster(&format!("c{}", cidr.len()), 3, &[]);
         (spec.network.pod_cidr, spec.network.routable_pods) = (Some(net(cidr)), routable_pods);
@@ -440,7 +440,7 @@ fn pods_of_clusters_may_be_alike_unless_they_are_routed() {
     };
     let judge = |a: ClusterSpec, mut b: ClusterSpec| {
         b.id = "other".into();
-        told(&plan(vec![a, b], Vec::new(), Policy::default()).findings)
+        codes_and_paths(&plan(vec![a, b], Vec::new(), Policy::default()).findings)
             .into_iter()
             .map(|(c, p)| (c, p.to_owned()))
             .collect::<Vec<_>>()
@@ -493,7 +493,7 @@ fn many_clusters_with_the_same_range_are_planned_in_reasonable_time() {
         9_999
     );
     let apart = plan(clusters(false).collect(), Vec::new(), Policy::default());
-    assert_eq!(told(&apart.findings), []);
+    assert_eq!(codes_and_paths(&apart.findings), []);
 }
 
 fn arbitrary_net() -> impl proptest::strategy::Strategy<Value = IpNet> {
@@ -524,7 +524,7 @@ proptest! {
 }
 
 #[test]
-fn pods_for_exactly_as_many_nodes_as_there_are_at_the_peak_suffice() {
+fn pod_range_that_exactly_fits_the_peak_is_enough() {
     let findings = |prefix: u8| {
         let mut spec = cluster("c1", 3, &[]);
         spec.network.pod_cidr = Some(net(&format!("10.244.0.0/{prefix}")));
@@ -532,7 +532,7 @@ fn pods_for_exactly_as_many_nodes_as_there_are_at_the_peak_suffice() {
         let plan = plan(vec![spec], subnets, Policy::default());
         plan.findings.iter().map(|f| f.code).collect::<Vec<_>>()
     };
-    // Three nodes and one to surge: /22 holds four shares of /24.
+    // Three nodes plus one surge node. A /22 contains four /24 blocks.
     assert_eq!(findings(22), []);
     assert_eq!(findings(23), [Code::CidrTooSmall]);
 }
@@ -551,13 +551,13 @@ fn the_endpoint_is_not_the_gateway_of_its_subnet() {
         let mut s1 = subnet("s1", "10.10.0.0/24", 100);
         s1.gateway = "10.10.0.1".parse().ok();
         let plan = plan(vec![spec], vec![s1], Policy::default());
-        assert_eq!(told(&plan.findings), expected, "{vip}");
+        assert_eq!(codes_and_paths(&plan.findings), expected, "{vip}");
     }
 }
 
 #[test]
-fn a_pools_own_subnet_goes_before_that_of_the_cluster() {
-    // The control plane lives in s2, the workers in s3, whatever else in s1.
+fn pool_subnet_overrides_cluster_subnet() {
+    // The control plane uses s2, the workers use s3, and the cluster's default is s1.
     let spec = |vip: &str, pods: &str| {
         let mut spec = cluster("c1", 3, &[2]);
         spec.control_plane.as_mut().unwrap().subnet = Some("s2".into());

@@ -1,4 +1,4 @@
-//! Previews of what takes down or changes gateways: abort, force delete, resize and upgrade, under both planners.
+//! Previews of abort, force delete, gateway resize and gateway upgrade, with both planners.
 #![allow(clippy::unwrap_used)]
 
 use crate::common::trace::{add_gateway, run};
@@ -37,7 +37,7 @@ fn spec() -> ClusterSpec {
         .worker(PoolSpec::worker("w", 2))
 }
 
-/// One control-plane node stands, the second and the workers are on their way.
+/// One control-plane node is running. The second node and the workers are being created.
 fn half_built() -> World {
     let mut w = world(6);
     w.desired.clusters.push(spec());
@@ -55,7 +55,7 @@ fn half_built() -> World {
 }
 
 #[test]
-fn an_abort_gives_back_what_was_taken_so_far() {
+fn abort_releases_allocated_machines() {
     let w = half_built();
     let abort = Request::Abort {
         id: "c1".into(),
@@ -79,7 +79,7 @@ fn an_abort_gives_back_what_was_taken_so_far() {
             }
         }
         assert!(plan.risks.is_empty() && plan.blockers.is_empty(), "{plan}");
-        // Neither a strategy nor a machine more changes anything about it.
+        // Neither another strategy nor an extra machine affects an abort.
         assert!(plan.alternatives.is_empty(), "{plan}");
     }
     let mut done = w;
@@ -91,7 +91,7 @@ fn an_abort_gives_back_what_was_taken_so_far() {
 }
 
 #[test]
-fn what_is_refused_for_its_state_has_no_alternative() {
+fn state_refusal_has_no_alternatives() {
     let mut w = world(4);
     add_running(&mut w, spec());
     let (id, actor_role) = (|| "c1".to_owned(), Role::TenantAdmin);
@@ -114,7 +114,7 @@ fn what_is_refused_for_its_state_has_no_alternative() {
 }
 
 #[test]
-fn what_is_refused_for_want_of_machines_is_feasible_where_an_alternative_has_them() {
+fn capacity_refusal_offers_feasible_alternatives() {
     let mut w = world(0);
     add_running(&mut w, spec());
     let asked = |change: &dyn Fn(&mut PoolSpec)| {
@@ -145,7 +145,7 @@ fn what_is_refused_for_want_of_machines_is_feasible_where_an_alternative_has_the
     // Two are missing, and one more is not enough.
     let plan = planned(&w, &asked(&|p| p.size = 4), Planner::Engine);
     assert!(plan.alternatives.iter().all(|a| !a.feasible), "{plan}");
-    // The spare is one for the pool that is short, not for the control plane.
+    // The suggested spare matches the pool with the shortage, not the control plane.
     let plan = planned(
         &w,
         &asked(&|p| (p.size, p.min_cpu) = (3, 64)),
@@ -155,7 +155,7 @@ fn what_is_refused_for_want_of_machines_is_feasible_where_an_alternative_has_the
 }
 
 #[test]
-fn a_force_delete_is_one_step_with_its_orphans_or_is_told_when() {
+fn force_delete_preview_shows_orphans_or_the_remaining_wait() {
     let mut w = world(0);
     add_running(&mut w, spec());
     w.desired.clusters[0].delete_requested_ms = Some(T0 - 900_000);
@@ -245,7 +245,7 @@ fn a_gateway_grows_one_node_after_the_other() {
 }
 
 #[test]
-fn a_gateway_of_one_is_upgraded_by_way_of_two() {
+fn single_node_gateway_surges_to_two_during_upgrade() {
     for planner in BOTH {
         let w = with_gateway(1, 1);
         let plan = planned(&w, &upgrade(), planner);
@@ -254,7 +254,7 @@ fn a_gateway_of_one_is_upgraded_by_way_of_two() {
         assert_eq!(plan.peak_machines["g/cp"], 2);
         assert_eq!(plan.min_available["g/cp"], 1);
         assert_eq!(plan.min_etcd_tolerance["g"], 0);
-        // Two voters stand no loss, from the promotion of the new one until the old one has left.
+        // Two voters tolerate no failure, from the new member's promotion until the old member's removal.
         assert_eq!(codes(&plan.risks), [Code::ToleranceZero], "{plan}");
         // A single node is never taken out first.
         let changes: Vec<Change> = plan.alternatives.iter().map(|a| a.change).collect();

@@ -20,7 +20,7 @@ fn replaced(before: &ClusterDocument, after: &ClusterDocument) -> Vec<bool> {
 }
 
 #[test]
-fn what_skips_updates_or_is_not_meant_keeps_its_nodes() {
+fn skipped_or_unaffected_pool_keeps_its_nodes() {
     let api = |profiling: &str| {
         format!(
             "pack: {{a: 1}}\nkubeadmconfig:\n  apiServer:\n    extraArgs: {{profiling: '{profiling}'}}\n"

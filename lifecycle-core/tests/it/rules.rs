@@ -1,4 +1,4 @@
-//! Rules beside those of `laws`, each by a world in which nothing else decides; and the states that once were wrong.
+//! Regression tests, and rules that `laws` does not cover. Each test uses a world that isolates its rule.
 #![allow(clippy::unwrap_used, unreachable_pub)]
 
 mod addresses;
@@ -17,7 +17,7 @@ mod suspended_rollouts;
 mod told_by_host;
 mod unusable_machines;
 
-use crate::common::trace::Taken;
+use crate::common::trace::TraceStep;
 use crate::common::{self, add_running, pool, world};
 use lifecycle_core::{Action, ClusterSpec, PoolSpec, Strategy, Verb, World};
 
@@ -31,7 +31,7 @@ fn control_plane(size: u32, free: u32) -> World {
     w
 }
 
-/// Machines only: a pool w of `size` workers, all of revision r1 and up to date.
+/// A pool `w` of `size` up-to-date workers at revision r1, without a control plane.
 fn workers(size: u32, free: u32) -> World {
     let mut w = world(free);
     add_running(
@@ -42,7 +42,7 @@ fn workers(size: u32, free: u32) -> World {
 }
 
 /// All nodes of the pool become outdated.
-fn rolls(w: &mut World, id: &str, strategy: Strategy) {
+fn start_rollout(w: &mut World, id: &str, strategy: Strategy) {
     let p = pool(w, "c", id);
     (p.revision, p.strategy) = ("r2".into(), strategy);
 }
@@ -56,18 +56,21 @@ fn is_drain(a: &Action) -> bool {
 }
 
 /// The ids of a decision's actions, in order.
-fn ids(t: &Taken) -> Vec<&str> {
+fn ids(t: &TraceStep) -> Vec<&str> {
     t.decision.actions.iter().map(|a| a.id.as_str()).collect()
 }
 
 /// The moments, in seconds from the start, at which a kind of action was decided.
-fn moments(trace: &[Taken], of: impl Fn(&Action) -> bool) -> Vec<i64> {
-    let all = trace.iter().flat_map(Taken::actions).filter(|(_, a)| of(a));
+fn action_times_s(trace: &[TraceStep], of: impl Fn(&Action) -> bool) -> Vec<i64> {
+    let all = trace
+        .iter()
+        .flat_map(TraceStep::actions)
+        .filter(|(_, a)| of(a));
     all.map(|(w, _)| (w.now_ms - common::T0) / 1000).collect()
 }
 
-/// Whether somebody is told to act, by this rule.
-fn blocked(t: &Taken, rule: &str) -> bool {
+/// Returns whether this rule asks for operator action.
+fn blocked(t: &TraceStep, rule: &str) -> bool {
     t.decision
         .explain
         .iter()

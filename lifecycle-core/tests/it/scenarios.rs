@@ -1,5 +1,8 @@
-//! Scenarios written from the specification alone: what must happen in small worlds that no golden file shows. Whole stories are one line of the golden files' notation (`+x` created, `x✓` joined, `-x` draining, `x✗` given up, `x!` a
-//! failed creation released, `↺x` drain cancelled, `on_x`, `cycle_x`); single moments are the first decision's actions.
+//! Small scenarios, derived only from the specification, that no golden file covers.
+//!
+//! Tests of whole runs use the golden files' notation: `+x` created, `x✓` joined, `-x` draining, `x✗` removed, `x!`
+//! failed creation released, `↺x` drain cancelled, `on_x` and `cycle_x`. Other tests check the first decision's
+//! actions.
 #![allow(clippy::unwrap_used, unreachable_pub)]
 
 mod control_plane;
@@ -19,14 +22,15 @@ mod workers;
 
 use std::collections::BTreeMap;
 
-use crate::common::trace::{Taken, first};
+use crate::common::trace::{TraceStep, first};
 use crate::common::{self, T0, add_running, pool, world};
 use lifecycle_core::{
     ClusterSpec, Decision, MachineStatus, Owner, Pace, PoolSpec, Simulation, Strategy, Verb,
     Verdict, World, decide,
 };
 
-/// A control plane and a pool of workers (0: none), all of revision r1, and so many free machines.
+/// A cluster with `cp` control-plane nodes and `workers` workers at revision r1, and `free` free machines. Size 0 omits
+/// a pool.
 pub(crate) fn cluster(cp: u32, workers: u32, free: u32) -> World {
     let mut w = world(free);
     let mut spec = ClusterSpec::new("c");
@@ -43,40 +47,40 @@ pub(crate) fn cluster(cp: u32, workers: u32, free: u32) -> World {
 }
 
 /// All nodes of the pool become outdated.
-pub(crate) fn rolls(w: &mut World, id: &str, strategy: Strategy) {
+pub(crate) fn start_rollout(w: &mut World, id: &str, strategy: Strategy) {
     let p = pool(w, "c", id);
     (p.revision, p.strategy) = ("r2".into(), strategy);
 }
 
-/// The ids of the first decision's actions in order, without what is only written down or told.
-pub(crate) fn does(w: &World) -> Vec<String> {
+/// Returns the first decision's action IDs in order, except for records and notifications.
+pub(crate) fn first_action_ids(w: &World) -> Vec<String> {
     let t = first(w.clone());
     common::invariants::check(w, &t.decision);
     acts(&t)
 }
 
-pub(crate) fn acts(t: &Taken) -> Vec<String> {
+pub(crate) fn acts(t: &TraceStep) -> Vec<String> {
     let told = |v: &Verb| matches!(v, Verb::Notify { .. } | Verb::Record { .. });
     let all = t.decision.actions.iter().filter(|a| !told(&a.verb));
     all.map(|a| a.id.clone()).collect()
 }
 
-pub(crate) fn answer(w: &World) -> Decision {
+pub(crate) fn first_decision(w: &World) -> Decision {
     first(w.clone()).decision
 }
 
-/// The explanation of this subject that is no deed: its verdict and rule.
-pub(crate) fn why(d: &Decision, subject: &str) -> Option<(Verdict, String)> {
+/// Returns the verdict and rule of the subject's explanation, ignoring explanations of actions.
+pub(crate) fn verdict_and_rule(d: &Decision, subject: &str) -> Option<(Verdict, String)> {
     d.explain
         .iter()
         .find(|e| e.subject == subject && e.verdict != Verdict::Did)
         .map(|e| (e.verdict, e.rule.clone()))
 }
 
-/// What happens once its token has been seen and nothing more is decided at that moment.
+/// A token and a callback. The callback runs after the token appears, once the engine has no more immediate actions.
 pub(crate) type Event<'e> = (&'e str, &'e dyn Fn(&mut Simulation));
 
-/// What has happened when nothing happens any more.
+/// The result of a completed run.
 #[derive(Debug, Default)]
 pub(crate) struct Story {
     pub(crate) tokens: String,
@@ -87,7 +91,7 @@ pub(crate) struct Story {
     pub(crate) last: Decision,
 }
 
-/// Runs until nothing happens any more; every decision keeps the invariants.
+/// Runs until nothing more can happen, and checks the invariants for every decision.
 pub(crate) fn story(world: World, events: &[Event<'_>]) -> Story {
     let mut sim = Simulation::new(world, Pace::P50);
     let mut out = Story::default();
@@ -127,7 +131,7 @@ pub(crate) fn story(world: World, events: &[Event<'_>]) -> Story {
                 Verb::CancelDrain { .. } => format!("↺{named}"),
                 Verb::PowerOn { .. } => format!("on_{named}"),
                 Verb::PowerCycle { .. } => format!("cycle_{named}"),
-                // Not written, but something may happen then.
+                // This token is not recorded, but it can trigger an event.
                 Verb::Deploy { .. } => format!("deploying_{named}"),
                 Verb::FinishDeleted { .. } => format!("deleted_{}", a.cluster().unwrap_or("-")),
                 _ => String::new(),
@@ -172,7 +176,7 @@ pub(crate) fn story(world: World, events: &[Event<'_>]) -> Story {
     out
 }
 
-/// A machine of the cluster that no node is made from.
+/// Makes the cluster own a machine that has no node.
 pub(crate) fn owned(w: &mut World, system_id: &str, node: &str, status: MachineStatus) {
     let m = common::machine_for(w, system_id);
     m.status = status;

@@ -1,4 +1,4 @@
-//! What a schema promises of an answer: every field is there, so that nobody has to ask for a list before reading it.
+//! Output schemas require every field, so that callers can read a list without checking that it exists.
 #![cfg(feature = "schema")]
 #![allow(clippy::unwrap_used)]
 
@@ -9,10 +9,10 @@ use lifecycle_core::{
 use schemars::schema_for;
 use serde_json::{Value, json};
 
-/// What goes in as well, and is kept small.
+/// Types that are also input, and omit fields to stay small.
 const ALSO_INPUT: &[&str] = &["Desired", "Memory", "Guard"];
 
-/// The fields that may be absent, but for those that may be `null`.
+/// Collects the optional fields, except for nullable fields.
 fn optional(place: &str, schema: &Value, all: &Value, found: &mut Vec<String>) {
     if !schema.is_object() {
         return;
@@ -47,7 +47,7 @@ fn optional(place: &str, schema: &Value, all: &Value, found: &mut Vec<String>) {
 }
 
 #[test]
-fn every_field_of_an_answer_is_there() {
+fn output_schemas_require_every_non_nullable_field() {
     let mut found = Vec::new();
     for schema in [
         schema_for!(Decision),
@@ -70,7 +70,7 @@ fn every_field_of_an_answer_is_there() {
 }
 
 #[test]
-fn a_decision_on_nothing_has_its_lists_and_a_small_memory() {
+fn empty_decision_has_all_lists_and_minimal_memory() {
     let decision = decide(&World::new(7));
     assert_eq!(
         canonical_json(&decision).unwrap(),

@@ -1,5 +1,5 @@
-//! Exhaustive search over small scopes: from each start every state that faults, requests and time can lead to. `make test` goes through
-//! one small scope of each kind, `PROVE=1` (`make prove`) through all; `SCOPE=text` leaves only those whose title contains the text.
+//! Exhaustive search of every state that faults, requests and time can produce in small scopes. `make test` runs one
+//! small scope of each kind, and `PROVE=1` (`make prove`) runs all scopes. `SCOPE=text` filters scopes by title.
 #![allow(clippy::unwrap_used)]
 
 use std::io::Write;
@@ -7,21 +7,21 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Mutex;
 use std::time::{Duration, Instant};
 
-use crate::common::explore::{Ask, Event, Fault, Found, Scope, State, compare, search};
+use crate::common::explore::{Ask, Event, Fault, Scope, SearchResult, State, compare, search};
 use crate::common::liveness::bound_ms;
 use crate::common::scopes::{
     CONTRACT, EXPAND, behind_a_gateway, creating, creating_two, external, falling_back,
     kubelet_down, locked, resizing, rolling, rolling_pools, rolling_workers, sharing_a_spare,
     short_of_addresses, two_voters, upgrading, with_endpoint,
 };
-use crate::common::{proves, world};
+use crate::common::{is_exhaustive_run, world};
 use lifecycle_core::{ClusterSpec, Code, PoolSpec, Request, Strategy, admit};
 use stateright::{Checker, Model, Property};
 
 const NODE: &[Fault] = &[Fault::Node];
 const ANY: &[Fault] = &[Fault::Node, Fault::Creation];
 
-/// One of each kind, each within a second or two, not optimised.
+/// Returns one scope of each kind. Each takes a second or two in a debug build.
 fn small() -> Vec<Scope> {
     vec![
         rolling(1, 0, EXPAND, 1).faults(1, ANY),
@@ -42,8 +42,9 @@ fn small() -> Vec<Scope> {
     ]
 }
 
-/// CP 1/3/5 × expand/contract/fallback × spare 0..2 × faults 0..2; Contract First on one node is refused, so 72.
-fn the_72() -> Vec<Scope> {
+/// Returns 72 scopes: 1, 3 or 5 nodes, three strategies, 0 to 2 spares and 0 to 2 faults. Omits single-node Contract
+/// First, which is invalid.
+fn control_plane_scopes() -> Vec<Scope> {
     let mut out = Vec::new();
     for size in [1, 3, 5] {
         for spares in 0..3 {
@@ -63,8 +64,8 @@ fn the_72() -> Vec<Scope> {
     out
 }
 
-/// CP3+W2(+W2) × spare 0..2 × faults 0..2.
-fn the_18() -> Vec<Scope> {
+/// Returns 18 scopes: three control-plane nodes, one or two pools of two workers, 0 to 2 spares and 0 to 2 faults.
+fn worker_pool_scopes() -> Vec<Scope> {
     let mut out = Vec::new();
     for pools in [1, 2] {
         for spares in 0..3 {
@@ -76,8 +77,8 @@ fn the_18() -> Vec<Scope> {
     out
 }
 
-/// Everything else that §3.6 names, and what its invariants need to be asked.
-fn the_others() -> Vec<Scope> {
+/// Returns the other scopes of §3.6, and those needed to exercise its invariants.
+fn other_scopes() -> Vec<Scope> {
     let mut out = Vec::new();
     for (from, to) in [(3, 5), (5, 3), (3, 1)] {
         let spares = if to > from { 2 } else { 0 };
@@ -124,7 +125,7 @@ fn the_others() -> Vec<Scope> {
         out.push(creating_two(sizes, free).ask(Ask::DeleteOne("b")));
     }
     out.push(creating(3, 2, 5).faults(1, ANY));
-    out.push(short_of_addresses(creating(1, 2, 3), 4).ends_well());
+    out.push(short_of_addresses(creating(1, 2, 3), 4).must_converge());
     out.push(short_of_addresses(creating(1, 2, 3), 3));
     out.push(short_of_addresses(rolling(1, 2, EXPAND, 2), 1).faults(1, ANY));
     for free in [0, 2] {
@@ -140,10 +141,10 @@ fn interruptions() -> Vec<Scope> {
     let mut out = Vec::new();
     for strategy in [EXPAND, CONTRACT] {
         let cp_and_workers = || rolling(3, 2, strategy, 1);
-        out.push(cp_and_workers().ask(Ask::Delete).ends_well());
-        out.push(cp_and_workers().ask(Ask::Abort).ends_well());
-        out.push(cp_and_workers().forget().ends_well());
-        out.push(cp_and_workers().late().ends_well());
+        out.push(cp_and_workers().ask(Ask::Delete).must_converge());
+        out.push(cp_and_workers().ask(Ask::Abort).must_converge());
+        out.push(cp_and_workers().forget().must_converge());
+        out.push(cp_and_workers().late().must_converge());
         out.push(rolling(3, 0, strategy, 1).ask(Ask::Delete).faults(1, NODE));
         out.push(rolling(3, 0, strategy, 1).forget().faults(1, NODE));
         out.push(rolling(3, 0, strategy, 1).late().faults(1, ANY));
@@ -154,10 +155,10 @@ fn interruptions() -> Vec<Scope> {
     }
     out.push(rolling(1, 0, EXPAND, 1).late().faults(1, ANY));
     out.push(rolling(1, 0, EXPAND, 1).forget().faults(1, ANY));
-    out.push(creating(3, 2, 5).late().ends_well());
-    out.push(creating(3, 2, 5).forget().ends_well());
-    out.push(creating(3, 2, 5).ask(Ask::Abort).ends_well());
-    out.push(creating(3, 2, 5).ask(Ask::Delete).ends_well());
+    out.push(creating(3, 2, 5).late().must_converge());
+    out.push(creating(3, 2, 5).forget().must_converge());
+    out.push(creating(3, 2, 5).ask(Ask::Abort).must_converge());
+    out.push(creating(3, 2, 5).ask(Ask::Delete).must_converge());
     out.push(creating(3, 0, 3).ask(Ask::Abort).faults(1, ANY));
     out.push(locked(rolling(3, 2, EXPAND, 1), "c-w-1").ask(Ask::Delete));
     out.push(sharing_a_spare(EXPAND).late());
@@ -165,8 +166,9 @@ fn interruptions() -> Vec<Scope> {
     out
 }
 
-/// Beyond what §3.6 names: three faults, both kinds of fault on five nodes, requests, lost memory and late views beside a fault.
-fn beyond() -> Vec<Scope> {
+/// Returns scopes beyond §3.6: three faults, both fault kinds on five nodes, and a fault combined with requests, memory
+/// loss or stale observations.
+fn extended_scopes() -> Vec<Scope> {
     let mut out = Vec::new();
     for strategy in [EXPAND, CONTRACT] {
         out.push(rolling(3, 0, strategy, 1).faults(3, NODE));
@@ -191,11 +193,11 @@ fn beyond() -> Vec<Scope> {
 
 struct Row {
     title: String,
-    result: Result<Found, String>,
+    result: Result<SearchResult, String>,
     took: Duration,
 }
 
-/// Two at a time, in their order.
+/// Runs the scopes in order, two at a time.
 fn run_all(scopes: &[Scope]) -> Vec<Row> {
     let next = Mutex::new(scopes.iter().enumerate());
     let rows = Mutex::new(Vec::new());
@@ -209,10 +211,10 @@ fn run_all(scopes: &[Scope]) -> Vec<Row> {
             });
             let row = Row {
                 title: scope.title(),
-                result: result.and_then(|found| judged(scope, found)),
+                result: result.and_then(|found| check_liveness(scope, found)),
                 took: begun.elapsed(),
             };
-            say(&line(&row));
+            print_uncaptured(&line(&row));
             rows.lock().unwrap().push((i, row));
         }
     };
@@ -225,8 +227,8 @@ fn run_all(scopes: &[Scope]) -> Vec<Row> {
     rows.into_iter().map(|(_, row)| row).collect()
 }
 
-/// L1: something ends, and in time.
-fn judged(scope: &Scope, found: Found) -> Result<Found, String> {
+/// L1: checks that a final state is reached within the time limit.
+fn check_liveness(scope: &Scope, found: SearchResult) -> Result<SearchResult, String> {
     if found.well + found.explained + found.rounds == 0 {
         return Err("ends nowhere".to_owned());
     }
@@ -241,14 +243,14 @@ fn judged(scope: &Scope, found: Found) -> Result<Found, String> {
     Ok(found)
 }
 
-/// Past the capture of the test harness: the table is part of every log.
-fn say(text: &str) {
+/// Bypasses the test harness's output capture, so that the table appears in every log.
+fn print_uncaptured(text: &str) {
     let mut log = std::io::stderr();
     log.write_all(text.as_bytes()).unwrap();
     log.write_all(b"\n").unwrap();
 }
 
-/// Most memory that this process has used.
+/// Returns this process's peak memory use, in MiB.
 fn peak_mib() -> Option<u64> {
     let status = std::fs::read_to_string("/proc/self/status").ok()?;
     let line = status.lines().find(|l| l.starts_with("VmHWM:"))?;
@@ -276,21 +278,28 @@ fn line(row: &Row) -> String {
 }
 
 #[test]
-fn every_scope_is_safe_and_ends_as_desired_or_says_why() {
+fn every_scope_is_safe_and_converges_or_explains_why_not() {
     let wanted = std::env::var("SCOPE").unwrap_or_default();
-    let mut scopes = if proves() {
-        [the_72(), the_18(), the_others(), interruptions(), beyond()].concat()
+    let mut scopes = if is_exhaustive_run() {
+        [
+            control_plane_scopes(),
+            worker_pool_scopes(),
+            other_scopes(),
+            interruptions(),
+            extended_scopes(),
+        ]
+        .concat()
     } else {
         small()
     };
     scopes.retain(|s| s.title().contains(&wanted));
     let begun = Instant::now();
-    say("  states  well   why round    min       s  scope");
+    print_uncaptured("  states  well   why round    min       s  scope");
     let rows = run_all(&scopes);
     let found = rows.iter().filter_map(|r| r.result.as_ref().ok());
     let states: usize = found.map(|f| f.states).sum();
     let spent: f64 = rows.iter().map(|r| r.took.as_secs_f64()).sum();
-    say(&format!(
+    print_uncaptured(&format!(
         "{states} states in {} scopes, {spent:.0} s of work in {:.0} s, {} MiB at most",
         rows.len(),
         begun.elapsed().as_secs_f64(),
@@ -318,10 +327,10 @@ fn contract_first_is_refused_for_a_single_node() {
     }
 }
 
-/// What the key of a state leaves out, nothing reads: see `common::key`.
+/// The data that a state key omits must not affect behavior. See `common::key`.
 #[test]
 fn the_reduction_changes_no_verdict() {
-    let scopes = if proves() {
+    let scopes = if is_exhaustive_run() {
         vec![
             rolling(1, 0, EXPAND, 1).faults(2, ANY),
             rolling(3, 0, EXPAND, 1).faults(1, ANY),
@@ -354,14 +363,14 @@ fn the_reduction_changes_no_verdict() {
     for scope in scopes {
         let (exact, reduced) = compare(&scope);
         assert_eq!(search(&scope).states, reduced, "{}", scope.title());
-        say(&format!(
+        print_uncaptured(&format!(
             "{exact:>8} states are {reduced:>8} by what is read: {}",
             scope.title()
         ));
     }
 }
 
-/// The same scope for stateright.
+/// Adapts a scope to stateright's model checker.
 #[derive(Clone)]
 struct Checked(Scope);
 
@@ -390,9 +399,9 @@ impl Model for Checked {
 }
 
 #[test]
-fn a_second_explorer_finds_as_many_states() {
+fn stateright_finds_the_same_number_of_states() {
     let mut scopes = small();
-    if proves() {
+    if is_exhaustive_run() {
         scopes.extend([
             rolling(1, 0, EXPAND, 1).faults(2, ANY),
             rolling_workers(2, CONTRACT, 1).faults(2, NODE),
@@ -406,7 +415,7 @@ fn a_second_explorer_finds_as_many_states() {
         let checker = Checked(scope.clone()).checker().spawn_bfs().join();
         checker.assert_properties();
         assert_eq!(checker.unique_state_count(), own, "{}", scope.title());
-        say(&format!(
+        print_uncaptured(&format!(
             "{own:>8} states by both explorers: {}",
             scope.title()
         ));

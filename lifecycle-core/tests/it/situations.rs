@@ -17,7 +17,7 @@ use std::{env, fs, path::PathBuf};
 use judge::Situation;
 
 #[test]
-fn every_situation_is_met() {
+fn every_situation_meets_its_expectations() {
     let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/situations");
     let only = env::var("SITUATION").unwrap_or_default();
     let mut paths: Vec<PathBuf> = fs::read_dir(folder)

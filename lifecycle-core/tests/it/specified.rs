@@ -1,4 +1,4 @@
-//! Rules that no golden scenario shows, each with the world in which it matters; named as in the specification.
+//! Rules that no golden scenario covers. Test names start with the rule's section in the specification.
 #![allow(clippy::unwrap_used)]
 
 use crate::common::scopes::CONTRACT;
@@ -74,7 +74,7 @@ fn r3_1_a_size_above_every_limit_stops_its_cluster_and_no_other() {
 }
 
 #[test]
-fn r3_1_an_invalid_specification_takes_its_drains_back() {
+fn r3_1_invalid_spec_cancels_drains() {
     let mut w = world(0);
     add_running(&mut w, workers(3));
     pool(&mut w, "c", "w").revision = "r2".into();
@@ -105,7 +105,7 @@ fn r3_1_names_are_not_reused_while_a_broken_machine_or_a_pending_call_shows_them
 }
 
 #[test]
-fn r3_4_strays_that_do_not_come_back_are_released_again_and_not_held() {
+fn r3_4_stuck_machines_without_nodes_are_released_again_and_not_held() {
     let mut w = world(2);
     add_running(&mut w, workers(3));
     pool(&mut w, "c", "w").strategy = CONTRACT;
@@ -147,7 +147,7 @@ fn r3_5_1_a_control_plane_without_an_approved_revision_creates_nothing() {
 }
 
 #[test]
-fn r3_5_2_a_rung_that_a_guard_dropped_was_not_taken() {
+fn r3_5_2_repair_step_dropped_by_a_guard_is_not_recorded() {
     let mut w = world(0);
     add_running(&mut w, workers(3));
     fails(&mut w, "w-1", 30);
@@ -178,7 +178,7 @@ fn r3_5_2_one_power_cycle_at_a_time_does_not_wait_for_a_power_on() {
 }
 
 #[test]
-fn r3_5_2b_a_resumed_mass_failure_stops_again_once_it_was_over() {
+fn r3_5_2b_resume_does_not_cover_a_later_mass_failure() {
     let mut w = world(0);
     add_running(&mut w, workers(6));
     for id in ["w-1", "w-2", "w-3"] {
@@ -204,7 +204,7 @@ fn r3_5_2b_a_resumed_mass_failure_stops_again_once_it_was_over() {
 }
 
 #[test]
-fn r3_5_4_a_pool_that_is_ahead_finishes_although_another_one_has_the_turn() {
+fn r3_5_4_started_pool_finishes_during_the_turn_of_another_pool() {
     let mut w = world(0);
     let spec = ClusterSpec::new("c")
         .worker(PoolSpec::worker("w1", 2))
@@ -219,7 +219,7 @@ fn r3_5_4_a_pool_that_is_ahead_finishes_although_another_one_has_the_turn() {
 }
 
 #[test]
-fn r3_4_a_gateway_that_only_palette_knows_blocks_while_it_works() {
+fn r3_4_gateway_known_only_to_palette_blocks_while_busy() {
     let mut w = world(1);
     let mut spec = cp(1);
     spec.pcg_id = Some("g".into());
@@ -236,7 +236,7 @@ fn r3_4_a_gateway_that_only_palette_knows_blocks_while_it_works() {
 }
 
 #[test]
-fn r3_4_what_palette_carries_out_is_explained_and_asked_for_again() {
+fn r3_4_palette_operation_is_explained_and_polled() {
     let mut w = world(0);
     let mut spec = cp(1);
     spec.managed_by = ManagedBy::Palette;
@@ -269,8 +269,9 @@ fn r3_4_what_palette_carries_out_is_explained_and_asked_for_again() {
 }
 
 #[test]
-fn r3_5_7_what_nobody_will_take_up_is_an_operators() {
-    // Remediation is off, a node is locked, an operator drains: no wake-up, so somebody is named.
+fn r3_5_7_wait_without_a_wake_up_needs_an_operator() {
+    // Disabled remediation, a locked node and an operator's drain have no wake-up, so each must ask for operator
+    // action.
     let mut unwell = world(0);
     add_running(&mut unwell, workers(3));
     fails(&mut unwell, "w-1", 1000);
@@ -287,7 +288,7 @@ fn r3_5_7_what_nobody_will_take_up_is_an_operators() {
     pool(&mut drained, "c", "w").strategy = CONTRACT;
     node(&mut drained, "w-1").drain.by = DrainBy::Operator;
     for mut w in [unwell, locked, drained] {
-        // What was recorded is not awaited.
+        // The engine does not wait for an existing record.
         w.observed.clusters.get_mut("c").unwrap().update_started_ms = Some(T0);
         let d = decide(&w);
         assert_eq!((ids(&d), d.next_wakeup_ms), (vec![], None));
@@ -323,7 +324,7 @@ fn r3_5_6_a_suggestion_comes_before_the_release() {
 }
 
 #[test]
-fn nodes_of_a_pool_that_is_no_more_are_named() {
+fn nodes_of_a_removed_pool_are_reported() {
     let mut w = world(0);
     add_running(&mut w, workers(1));
     w.desired.clusters[0].workers.clear();

@@ -1,4 +1,5 @@
-//! What is written on machines stays valid: each recorded document still has the revisions that an earlier release stored for it.
+//! Revisions stored on machines stay valid: each recorded document still yields the revisions that an earlier release
+//! stored.
 
 use std::collections::BTreeMap;
 
@@ -7,14 +8,14 @@ use lifecycle_core::spec::tree::Node;
 use lifecycle_core::spec::{ClusterDocument, GatewayDocument, PoolsDocument, user_data};
 use serde_json::{Value, json};
 
-/// The documents of one kind, each with what was stored for it.
+/// Returns the documents of one kind, each with its stored revisions.
 fn stored(kind: &str) -> Vec<Value> {
     let text = include_str!("../../../tests/fixtures/stored-revisions/revisions.json");
     let mut stored: Value = serde_json::from_str(text).unwrap();
     serde_json::from_value(stored[kind].take()).unwrap()
 }
 
-/// The revisions of pools by their names: what nodes are made from, and what is applied to running ones.
+/// Returns the node revision and the in-place revision of each pool, by name.
 fn revisions<'p>(pools: impl Iterator<Item = &'p PoolSpec>) -> Value {
     let revisions = pools.map(|pool| {
         let both = json!([pool.revision, pool.inplace_revision]);
@@ -77,7 +78,7 @@ fn machines_of_pools_keep_their_revisions() {
 }
 
 #[test]
-fn one_text_has_one_revision_however_it_is_saved() {
+fn revision_ignores_how_text_is_saved() {
     let stored = stored("pools").into_iter();
     let same = stored.filter(|it| {
         it["document"]["name"]

@@ -3,7 +3,7 @@
 use crate::common::{add_running, world};
 use lifecycle_core::{ClusterSpec, Plan, PoolSpec, PreviewOptions, Strategy, Verb, preview};
 
-/// The pools in the order in which their nodes go.
+/// Returns the pools in the order in which their nodes are replaced.
 fn order(plan: &Plan) -> Vec<&str> {
     let actions = plan.steps.iter().flat_map(|step| &step.actions);
     let drains = actions.filter(|action| matches!(action.verb, Verb::Drain { .. }));

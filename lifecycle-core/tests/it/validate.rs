@@ -1,4 +1,4 @@
-//! Static validation: each mistake gives its code at its place, and nothing else is said.
+//! Static validation: each mistake produces its code and path, and no other finding.
 #![allow(clippy::unwrap_used)]
 
 use lifecycle_core::{
@@ -16,7 +16,7 @@ fn gateway(size: u32) -> PcgSpec {
     PcgSpec::new("g1", PoolSpec::control_plane("gw", size))
 }
 
-fn judge(change: impl FnOnce(&mut ClusterSpec)) -> Vec<Finding> {
+fn validate_changed(change: impl FnOnce(&mut ClusterSpec)) -> Vec<Finding> {
     let mut spec = cluster();
     change(&mut spec);
     validate(&Desired {
@@ -25,7 +25,7 @@ fn judge(change: impl FnOnce(&mut ClusterSpec)) -> Vec<Finding> {
     })
 }
 
-fn told(findings: &[Finding]) -> Vec<(Code, &str)> {
+fn codes_and_paths(findings: &[Finding]) -> Vec<(Code, &str)> {
     for finding in findings {
         assert!(
             !finding.message.is_empty() && !finding.hint.is_empty(),
@@ -51,8 +51,8 @@ fn custom(max_surge: Pct, max_unavailable: Pct) -> Strategy {
 }
 
 #[test]
-fn a_proper_cluster_and_gateway_are_not_talked_about() {
-    assert_eq!(judge(|_| ()), []);
+fn valid_cluster_and_gateway_have_no_findings() {
+    assert_eq!(validate_changed(|_| ()), []);
     assert_eq!(
         validate(&Desired {
             pcgs: vec![gateway(1)],
@@ -74,14 +74,14 @@ fn control_plane_sizes() {
         (9, Code::CpSizeTooLarge),
         (u32::MAX - 1, Code::CpSizeTooLarge),
     ] {
-        let findings = judge(|c| cp(c).size = size);
+        let findings = validate_changed(|c| cp(c).size = size);
         let about_size: Vec<_> = findings
             .iter()
             .filter(|f| f.code != Code::Limit)
             .cloned()
             .collect();
         assert_eq!(
-            told(&about_size),
+            codes_and_paths(&about_size),
             [(code, "/clusters/0/control_plane/size")],
             "{size}"
         );
@@ -91,23 +91,23 @@ fn control_plane_sizes() {
         );
     }
     for size in [1, 3, 5, 7] {
-        assert_eq!(judge(|c| cp(c).size = size), [], "{size}");
+        assert_eq!(validate_changed(|c| cp(c).size = size), [], "{size}");
     }
     let seven = |allowed| {
-        judge(move |c| {
+        validate_changed(move |c| {
             (cp(c).size, c.managed_by, c.allow_large_control_plane) =
                 (7, ManagedBy::Palette, allowed);
         })
     };
     assert_eq!(
-        told(&seven(false)),
+        codes_and_paths(&seven(false)),
         [(Code::CpSizeTooLarge, "/clusters/0/control_plane/size")]
     );
     assert_eq!(seven(true), []);
 }
 
 #[test]
-fn each_mistake_has_its_code_and_place() {
+fn each_error_has_its_code_and_path() {
     type Change = fn(&mut ClusterSpec);
     let rows: [(Change, Code, &str); 27] = [
         (
@@ -239,15 +239,18 @@ fn each_mistake_has_its_code_and_place() {
         ),
     ];
     for (change, code, path) in rows {
-        let findings = judge(change);
-        assert_eq!(told(&findings), [(code, path)], "{findings:?}");
+        let findings = validate_changed(change);
+        assert_eq!(codes_and_paths(&findings), [(code, path)], "{findings:?}");
     }
-    assert_eq!(judge(|c| versions(c, (1, 33, 0), (1, 30, 0))), []);
     assert_eq!(
-        judge(|c| c.workers[0].strategy = custom(Pct::Percent(50), Pct::Count(0))),
+        validate_changed(|c| versions(c, (1, 33, 0), (1, 30, 0))),
         []
     );
-    assert_eq!(judge(|c| c.workers[0].size = 0), []);
+    assert_eq!(
+        validate_changed(|c| c.workers[0].strategy = custom(Pct::Percent(50), Pct::Count(0))),
+        []
+    );
+    assert_eq!(validate_changed(|c| c.workers[0].size = 0), []);
 }
 
 fn taint(key: &str, effect: &str) -> Taint {
@@ -268,7 +271,7 @@ fn versions(c: &mut ClusterSpec, control_plane: (u32, u32, u32), worker: (u32, u
 }
 
 #[test]
-fn names_are_shared_by_clusters_and_gateways() {
+fn clusters_and_gateways_share_one_namespace() {
     let mut other = cluster();
     other.id = "g1".into();
     let desired = Desired {
@@ -277,7 +280,7 @@ fn names_are_shared_by_clusters_and_gateways() {
         ..Desired::default()
     };
     assert_eq!(
-        told(&validate(&desired)),
+        codes_and_paths(&validate(&desired)),
         [
             (Code::NameTaken, "/clusters/0/id"),
             (Code::NameTaken, "/clusters/1/id")
@@ -293,7 +296,7 @@ fn gateways_have_one_or_three_nodes() {
             ..Desired::default()
         });
         assert_eq!(
-            told(&findings),
+            codes_and_paths(&findings),
             [(Code::PcgSize, "/pcgs/0/pool/size")],
             "{size}"
         );
@@ -301,7 +304,7 @@ fn gateways_have_one_or_three_nodes() {
     let mut contracting = gateway(1);
     contracting.pool.strategy = Strategy::ContractFirst;
     assert_eq!(
-        told(&validate(&Desired {
+        codes_and_paths(&validate(&Desired {
             pcgs: vec![contracting],
             ..Desired::default()
         })),
@@ -310,36 +313,36 @@ fn gateways_have_one_or_three_nodes() {
 }
 
 #[test]
-fn versions_and_limits_of_the_whole() {
+fn schema_version_and_global_limits_are_checked() {
     let desired = Desired {
         schema_version: 2,
         ..Desired::default()
     };
     assert_eq!(
-        told(&validate(&desired)),
+        codes_and_paths(&validate(&desired)),
         [(Code::Unsupported, "/schema_version")]
     );
     assert_eq!(
-        told(&judge(|c| c.workers[0].size = u32::MAX)),
+        codes_and_paths(&validate_changed(|c| c.workers[0].size = u32::MAX)),
         [(Code::Limit, "/clusters")]
     );
 }
 
 #[test]
-fn ranges_are_judged_without_a_look_at_maas() {
+fn ranges_are_validated_without_maas() {
     let ranges = |pods: &'static str, services: &'static str| {
-        judge(move |c| {
+        validate_changed(move |c| {
             (c.network.pod_cidr, c.network.service_cidr) =
                 (pods.parse().ok(), services.parse().ok());
         })
     };
     assert_eq!(ranges("10.244.0.0/16", "10.96.0.0/12"), []);
     assert_eq!(
-        told(&ranges("10.100.0.0/16", "10.96.0.0/12")),
+        codes_and_paths(&ranges("10.100.0.0/16", "10.96.0.0/12")),
         [(Code::CidrOverlap, "/clusters/0/network/pod_cidr")]
     );
     assert_eq!(
-        told(&ranges("10.244.3.0/16", "10.96.0.0/12")),
+        codes_and_paths(&ranges("10.244.3.0/16", "10.96.0.0/12")),
         [(Code::CidrNotCanonical, "/clusters/0/network/pod_cidr")]
     );
     assert_eq!(
@@ -369,10 +372,10 @@ fn findings_come_in_the_order_of_the_document_each_time() {
 }
 
 #[test]
-fn a_control_plane_is_replaced_one_node_at_a_time_and_not_none_at_a_time() {
+fn control_plane_strategy_must_replace_exactly_one_node_at_a_time() {
     for n in [0, 2] {
         assert_eq!(
-            told(&judge(|c| cp(c).max_parallel = n)),
+            codes_and_paths(&validate_changed(|c| cp(c).max_parallel = n)),
             [(Code::CpStrategy, "/clusters/0/control_plane/max_parallel")],
             "{n}"
         );
@@ -380,17 +383,17 @@ fn a_control_plane_is_replaced_one_node_at_a_time_and_not_none_at_a_time() {
 }
 
 #[test]
-fn workers_of_another_major_version_are_no_older_workers() {
+fn worker_with_another_major_version_is_rejected() {
     for worker in [(1, 33, 0), (3, 33, 0)] {
         assert_eq!(
-            told(&judge(|c| versions(c, (2, 33, 0), worker))),
+            codes_and_paths(&validate_changed(|c| versions(c, (2, 33, 0), worker))),
             [(Code::VersionSkew, "/clusters/0/workers/0/k8s_version")]
         );
     }
 }
 
 #[test]
-fn names_and_prefixes_of_labels_have_their_length() {
+fn label_names_and_prefixes_have_length_limits() {
     let prefix = |n: usize| format!("{}/x", ["a".repeat(n - 4).as_str(), "b.c"].join("."));
     for (key, fits) in [
         ("x".repeat(63), true),
@@ -401,26 +404,29 @@ fn names_and_prefixes_of_labels_have_their_length() {
         let labelled = |c: &mut ClusterSpec| {
             c.workers[0].labels.insert(key.clone(), "y".into());
         };
-        assert_eq!(judge(labelled).is_empty(), fits, "{}", key.len());
+        assert_eq!(validate_changed(labelled).is_empty(), fits, "{}", key.len());
     }
     for key in ["a", "app", "node-role.kubernetes.io/gpu", "A.b_c-1"] {
         let labelled =
             |c: &mut ClusterSpec| c.workers[0].labels = [(key.into(), "v1.2".into())].into();
-        assert!(judge(labelled).is_empty(), "{key}");
+        assert!(validate_changed(labelled).is_empty(), "{key}");
     }
     for key in ["", "-a", "a-", "/a", "a/", "UPPER.example/x", "a/b/c", "ä"] {
         let labelled =
             |c: &mut ClusterSpec| c.workers[0].labels = [(key.into(), String::new())].into();
-        assert!(!judge(labelled).is_empty(), "{key}");
+        assert!(!validate_changed(labelled).is_empty(), "{key}");
     }
-    assert!(!judge(|c| c.workers[0].labels = [("a".into(), "no space".into())].into()).is_empty());
+    assert!(
+        !validate_changed(|c| c.workers[0].labels = [("a".into(), "no space".into())].into())
+            .is_empty()
+    );
 }
 
 #[test]
-fn a_taint_is_given_twice_only_with_the_same_effect() {
+fn taints_are_duplicates_only_with_the_same_effect() {
     let with = |effects: [&str; 2]| {
         let taints = effects.map(|e| taint("gpu", e));
-        let findings = judge(|c| c.workers[0].taints = taints.into());
+        let findings = validate_changed(|c| c.workers[0].taints = taints.into());
         findings.iter().map(|f| f.code).collect::<Vec<_>>()
     };
     assert_eq!(with(["NoSchedule", "NoExecute"]), []);

@@ -4,9 +4,9 @@
 use crate::common::{T0, add_running, machine_for, world};
 use lifecycle_core::{ClusterSpec, MachineStatus, PoolSpec, Power, Tri, decide};
 
-/// The machine should be back by now and is not seen yet: what is due already must not hide the deadline after it.
+/// The machine's expected release time has passed. That must not hide the later deadline.
 #[test]
-fn a_moment_that_is_due_hides_no_later_one() {
+fn overdue_time_does_not_hide_a_later_deadline() {
     let mut w = world(0);
     add_running(
         &mut w,

@@ -22,7 +22,7 @@ fn empty(machines: usize) -> World {
 }
 
 #[test]
-fn a_new_cluster_is_stamped_and_stripped() {
+fn create_sets_request_time_and_clears_reserved_fields() {
     let mut wanted = cluster("new", 1);
     wanted.delete_requested_ms = Some(1);
     wanted.control_plane.as_mut().unwrap().resumed_ms = Some(1);
@@ -33,7 +33,7 @@ fn a_new_cluster_is_stamped_and_stripped() {
 }
 
 #[test]
-fn a_shortage_is_refused_with_its_figures_or_waits_if_asked() {
+fn shortage_is_rejected_with_counts_or_queued_on_request() {
     let mut world = empty(2);
     let mut wanted = cluster("new", 3);
     let pool = wanted.control_plane.as_mut().unwrap();
@@ -63,7 +63,7 @@ fn a_shortage_is_refused_with_its_figures_or_waits_if_asked() {
 }
 
 #[test]
-fn a_shortage_names_every_value_of_its_message_and_quarantine_as_such() {
+fn shortage_reports_all_arguments_and_quarantine() {
     let mut world = empty(1);
     let until = NOW + 1_740_000;
     let quarantine = MachineMemory {
@@ -95,7 +95,7 @@ fn a_shortage_names_every_value_of_its_message_and_quarantine_as_such() {
             "fitting": 0, "excluded_by": {"quarantine": 1},
         })
     );
-    // What comes back for another pool shortens no wait.
+    // A releasing machine that matches only another pool does not shorten the wait.
     free(&mut world, 1, 16);
     let mut back = Machine::ready("m9", "z1", 16, 32_768, 500);
     (back.status, back.resource_pool) = (MachineStatus::Releasing, "other".into());
@@ -108,7 +108,7 @@ fn a_shortage_names_every_value_of_its_message_and_quarantine_as_such() {
 }
 
 #[test]
-fn a_shortage_is_worth_repeating_only_if_enough_comes_back() {
+fn shortage_is_retryable_only_if_enough_machines_become_free() {
     let mut world = empty(1);
     let mut back = Machine::ready("m9", "z1", 16, 32_768, 500);
     back.status = MachineStatus::Releasing;
@@ -123,7 +123,7 @@ fn a_shortage_is_worth_repeating_only_if_enough_comes_back() {
 }
 
 #[test]
-fn a_subnet_that_maas_does_not_have_is_named() {
+fn unknown_subnet_is_reported() {
     let mut world = empty(2);
     let mut wanted = cluster("new", 1);
     wanted.network.subnet = Some("s9".into());
@@ -141,7 +141,7 @@ fn a_subnet_that_maas_does_not_have_is_named() {
     wanted.network.subnet = Some("s1".into());
     wanted.control_plane.as_mut().unwrap().subnet = Some("s8".into());
     assert_eq!(refused(&world, &create(wanted)).args["subnet"], "s8");
-    // What was named before may have gone since: that stops no other change.
+    // A previously configured subnet that no longer exists does not block other changes.
     let mut world = running();
     world.desired.clusters[0].network.subnet = Some("s9".into());
     subnet(&mut world, 50);
@@ -152,7 +152,7 @@ fn a_subnet_that_maas_does_not_have_is_named() {
 }
 
 #[test]
-fn an_endpoint_address_is_taken_once() {
+fn duplicate_endpoint_address_is_rejected() {
     let mut world = running();
     subnet(&mut world, 50);
     let on = |vip: &str| NetSpec {
@@ -177,7 +177,7 @@ fn machines_are_counted_once_and_the_queue_goes_first() {
         .push(cluster("first", 3).requested_ms(NOW - 1000));
     accepted(&world, &create(cluster("second", 1)));
     assert_eq!(code(&world, &create(cluster("second", 3))), Code::Capacity);
-    // An earlier one that cannot start keeps what it could use; other machines are free to take.
+    // An earlier queued cluster reserves the machines that it could use. Other machines stay available.
     let mut world = empty(2);
     world
         .desired
@@ -193,7 +193,7 @@ fn machines_are_counted_once_and_the_queue_goes_first() {
 }
 
 #[test]
-fn a_cluster_that_mends_itself_goes_before_a_new_one() {
+fn repair_has_priority_over_a_new_cluster() {
     let mut world = running();
     world.observed.nodes.retain(|n| n.id != "w-2");
     world
@@ -206,7 +206,7 @@ fn a_cluster_that_mends_itself_goes_before_a_new_one() {
 }
 
 #[test]
-fn only_what_maas_would_give_is_capacity() {
+fn capacity_counts_only_allocatable_machines() {
     let mut world = empty(8);
     let machines = &mut world.observed.machines;
     machines[0].status = MachineStatus::Deployed;
@@ -253,7 +253,7 @@ fn only_what_maas_would_give_is_capacity() {
 }
 
 #[test]
-fn a_pool_that_can_take_anything_leaves_the_better_machines_to_others() {
+fn unconstrained_pool_leaves_better_machines_to_others() {
     let mut world = World::new(NOW);
     world.observed.machines = vec![
         Machine::ready("big", "z1", 64, 65_536, 500),
@@ -265,7 +265,7 @@ fn a_pool_that_can_take_anything_leaves_the_better_machines_to_others() {
 }
 
 #[test]
-fn a_cluster_that_stands_needs_only_what_it_lacks() {
+fn running_cluster_needs_only_its_missing_machines() {
     let world = running();
     let report = check_capacity(&world.desired.clusters[0], &world);
     assert!(report.enough);
@@ -280,7 +280,7 @@ fn a_cluster_that_stands_needs_only_what_it_lacks() {
 }
 
 #[test]
-fn names_are_taken_by_clusters_gateways_and_what_palette_knows() {
+fn name_must_be_unique_among_clusters_gateways_and_palette() {
     let mut world = running();
     gateway(&mut world, 1);
     world
@@ -301,7 +301,7 @@ fn names_are_taken_by_clusters_gateways_and_what_palette_knows() {
 }
 
 #[test]
-fn addresses_are_refused_on_steady_and_warned_about_on_peak() {
+fn address_shortage_fails_at_steady_state_and_warns_at_peak() {
     // G52: control plane 3 and workers 5, nine free addresses.
     let with = |free_ips| {
         let mut world = empty(9);
@@ -334,7 +334,7 @@ fn addresses_are_refused_on_steady_and_warned_about_on_peak() {
 }
 
 #[test]
-fn limits_of_the_policy_hold() {
+fn policy_limits_are_enforced() {
     let mut world = empty(1);
     world.policy.limits.clusters = 0;
     assert_eq!(code(&world, &create(cluster("new", 1))), Code::Limit);

@@ -1,4 +1,4 @@
-//! Clauses of admission that nothing else shows: what counts as there, as needed, as the user's to say.
+//! Admission edge cases: which resources count as used or needed, and which fields a user may set.
 
 use lifecycle_core::{
     Action, ClusterSpec, Code, Constraint, Etcd, MachineStatus, ManagedBy, PcgObs, PcgSpec,
@@ -22,7 +22,7 @@ fn observed<'w>(world: &'w mut World, id: &str) -> &'w mut lifecycle_core::Node 
     all.find(|n| n.id == id).unwrap()
 }
 
-/// A call that takes f1 for a third worker.
+/// Adds a pending allocation of f1 for a third worker.
 fn allocating(world: &mut World) {
     let verb = Verb::Allocate {
         node: "w-3".into(),
@@ -44,7 +44,7 @@ fn without_spare(mut world: World) -> World {
 }
 
 #[test]
-fn an_address_is_in_use_once_its_node_is_there_and_until_its_machine_is_given_back() {
+fn address_is_in_use_from_node_creation_until_release() {
     // Six are in use: five nodes and the endpoint. The new cluster needs one.
     let judged = |free_ips: u32, change: &dyn Fn(&mut World)| {
         let mut world = running();
@@ -59,7 +59,7 @@ fn an_address_is_in_use_once_its_node_is_there_and_until_its_machine_is_given_ba
     };
     assert_eq!(judged(1, &|_| {}), None);
     assert_eq!(judged(0, &|_| {}), Some(Code::IpShort));
-    // The one that is free is for a node that is planned.
+    // A planned node needs the only free address.
     let planned = |world: &mut World| {
         world.desired.clusters[0].workers[0].size = 3;
         allocating(world);
@@ -90,7 +90,7 @@ fn a_machine_that_is_being_allocated_is_in_use() {
 }
 
 #[test]
-fn spares_are_what_no_pool_of_the_cluster_takes() {
+fn spares_exclude_machines_needed_by_any_pool() {
     let mut world = World::new(NOW);
     free(&mut world, 3, 16);
     let spec = workers("new", 1).control_plane(PoolSpec::control_plane("cp", 1));
@@ -100,7 +100,7 @@ fn spares_are_what_no_pool_of_the_cluster_takes() {
 }
 
 #[test]
-fn what_is_begun_is_finished_before_a_new_cluster_is_accepted() {
+fn provisioning_cluster_has_priority_over_a_new_cluster() {
     // c1 lacks two control-plane nodes and two workers.
     let mut world = provisioning();
     free(&mut world, 1, 16);
@@ -110,8 +110,8 @@ fn what_is_begun_is_finished_before_a_new_cluster_is_accepted() {
 }
 
 #[test]
-fn a_waiting_cluster_keeps_all_that_any_pool_of_it_could_use() {
-    // It waits for a machine of the pool gpu; of three others it needs one.
+fn queued_cluster_reserves_all_matching_machines() {
+    // The queued cluster waits for a machine in resource pool gpu, and needs one of the three other machines.
     let mut world = World::new(NOW);
     free(&mut world, 3, 16);
     let mut first = workers("first", 1).control_plane(PoolSpec::control_plane("cp", 1));
@@ -121,7 +121,7 @@ fn a_waiting_cluster_keeps_all_that_any_pool_of_it_could_use() {
 }
 
 #[test]
-fn names_of_palettes_gateways_are_taken_and_those_that_go_take_nobody() {
+fn palette_gateway_reserves_its_name_and_rejects_clusters_while_deleting() {
     let mut world = World::new(NOW);
     free(&mut world, 1, 16);
     let mut says = |word: &str, request: &Request| {
@@ -144,7 +144,7 @@ fn names_of_palettes_gateways_are_taken_and_those_that_go_take_nobody() {
 }
 
 #[test]
-fn a_change_to_approve_is_one_of_revision_or_version() {
+fn only_revision_or_version_changes_need_approval() {
     let pending = |change: &dyn Fn(&mut PoolSpec)| {
         let mut world = running();
         let spec = &mut world.desired.clusters[0];
@@ -232,7 +232,7 @@ fn an_upgrade_of_a_gateway_that_names_no_version_keeps_the_one_it_has() {
 }
 
 #[test]
-fn what_goes_already_or_comes_already_needs_no_spare() {
+fn replacement_in_progress_needs_no_spare() {
     let labelled = |world: &World| {
         let spec = changed(world, |c| {
             c.workers[0].labels.insert("a".into(), "b".into());
@@ -242,14 +242,14 @@ fn what_goes_already_or_comes_already_needs_no_spare() {
     // Two workers are outdated.
     let mut world = without_spare(updating());
     assert_eq!(labelled(&world), [Code::NoSpare]);
-    // The first one's replacement is on its way.
+    // The first worker's replacement is being created.
     node(&mut world, "c1", "w", 3);
     machine(&mut world, "m-c1-w-3").status = MachineStatus::Deploying;
     let n = observed(&mut world, "w-3");
     (n.revision, n.created_ms) = (Some("r2".into()), NOW - 1000);
     (n.joined_ms, n.ready) = (None, Tri::Unknown);
     assert_eq!(labelled(&world), []);
-    // It is there, the first drains and the second is new.
+    // The replacement exists, the first worker is draining, and the second is up to date.
     let mut world = without_spare(updating());
     observed(&mut world, "w-2").revision = Some("r2".into());
     assert_eq!(labelled(&world), [Code::NoSpare]);
@@ -260,7 +260,7 @@ fn what_goes_already_or_comes_already_needs_no_spare() {
 }
 
 #[test]
-fn a_node_in_a_zone_that_is_taken_away_needs_a_spare() {
+fn node_in_a_removed_zone_needs_a_spare() {
     let mut world = without_spare(running());
     // A machine of the zone is there, but not free.
     let mut other = lifecycle_core::Machine::ready("x1", "z2", 16, 32_768, 500);
@@ -284,7 +284,7 @@ fn a_node_in_a_zone_that_is_taken_away_needs_a_spare() {
 }
 
 #[test]
-fn a_cluster_that_waits_may_be_changed_in_everything_without_a_machine_for_it() {
+fn pending_cluster_accepts_any_change_without_free_machines() {
     let world = pending();
     let etcd = changed(&world, |c| c.etcd = Etcd::External);
     accepted(&world, &update(etcd));
@@ -307,7 +307,7 @@ fn a_member_of_unknown_health_keeps_the_control_plane_from_shrinking() {
 }
 
 #[test]
-fn only_what_is_asked_for_in_addition_must_be_there() {
+fn scale_up_needs_capacity_only_for_added_nodes() {
     // One of two workers is lost; a third is asked for, and one machine is free.
     let mut world = without_spare(running());
     free(&mut world, 1, 16);
@@ -322,7 +322,7 @@ fn only_what_is_asked_for_in_addition_must_be_there() {
 }
 
 #[test]
-fn a_version_that_no_node_has_joined_with_can_be_taken_back() {
+fn version_can_be_reverted_until_a_node_joins_with_it() {
     let version = |minor| Some(Version::new(1, minor, 0));
     let mut world = running();
     let cp = world.desired.clusters[0].control_plane.as_mut().unwrap();
@@ -345,7 +345,7 @@ fn a_version_that_no_node_has_joined_with_can_be_taken_back() {
 }
 
 #[test]
-fn after_a_leap_of_the_clock_it_is_the_hosts_time_that_counts() {
+fn caller_time_is_used_after_a_clock_jump() {
     // The last call was three days ago; the deletion began a day ago, and MAAS agrees on the time.
     const DAY: i64 = 86_400_000;
     let mut world = deleting();
@@ -373,7 +373,7 @@ fn the_endpoint_address_of_a_deleted_cluster_is_free_again() {
     let id = world.desired.clusters[0].id.clone();
     let obs = world.observed.clusters.get_mut(&id).unwrap();
     obs.state = Some("deleted".into());
-    // Nor do the nodes that it will not have any more need addresses.
+    // The deleted cluster's nodes need no addresses either.
     world.desired.clusters[0].network.subnet = Some("s1".into());
     new.network.subnet = Some("s1".into());
     world.observed.nodes.clear();

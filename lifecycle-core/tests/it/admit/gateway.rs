@@ -99,7 +99,7 @@ fn one_change_of_a_gateway_at_a_time() {
 }
 
 #[test]
-fn a_sick_gateway_is_left_alone() {
+fn unhealthy_gateway_rejects_changes() {
     let mut world = only_gateway(3, 3);
     let members = &mut world.observed.etcd.get_mut("g1").unwrap().members;
     members[0].healthy = Tri::False;
@@ -133,7 +133,7 @@ fn a_single_gateway_needs_a_spare_to_be_upgraded() {
 }
 
 #[test]
-fn a_gateway_in_use_stays() {
+fn gateway_in_use_cannot_be_deleted() {
     let mut world = deleting();
     gateway(&mut world, 1);
     world.desired.clusters[0].pcg_id = Some("g1".into());
@@ -172,7 +172,7 @@ fn a_gateway_in_use_stays() {
 }
 
 #[test]
-fn many_users_of_a_gateway_are_named_in_part() {
+fn long_list_of_gateway_users_is_truncated() {
     let mut world = only_gateway(1, 0);
     for k in 0..14 {
         world.desired.clusters.push(
@@ -192,7 +192,7 @@ fn many_users_of_a_gateway_are_named_in_part() {
 }
 
 #[test]
-fn a_cluster_needs_a_gateway_that_stays_but_not_one_that_is_idle() {
+fn cluster_accepts_a_busy_gateway_but_not_a_deleting_gateway() {
     let cluster = ClusterSpec::new("new")
         .control_plane(PoolSpec::control_plane("cp", 1))
         .pcg("g1");
@@ -221,7 +221,7 @@ fn a_cluster_needs_a_gateway_that_stays_but_not_one_that_is_idle() {
 }
 
 #[test]
-fn a_gateway_of_palette_is_where_palette_says_it_is() {
+fn palette_gateway_uses_the_state_reported_by_palette() {
     let mut world = only_gateway(1, 3);
     world.desired.pcgs[0].managed_by = ManagedBy::Palette;
     let mut says = |state: &str, healthy: bool| {
@@ -250,7 +250,7 @@ fn a_gateway_of_palette_is_where_palette_says_it_is() {
 }
 
 #[test]
-fn a_single_node_without_a_spare_is_told_where_and_when() {
+fn single_node_spare_error_has_constraints_and_retry_time() {
     let mut world = only_gateway(1, 0);
     let pool = &mut world.desired.pcgs[0].pool;
     (pool.on_no_spare, pool.azs) = (OnNoSpare::Refuse, vec!["z1".into()]);
@@ -308,7 +308,7 @@ fn creating_a_gateway() {
 }
 
 #[test]
-fn a_gateway_of_palette_needs_machines_for_what_it_grows_by() {
+fn palette_gateway_needs_machines_for_added_nodes() {
     let mut world = only_gateway(1, 2);
     world.desired.pcgs[0].managed_by = ManagedBy::Palette;
     world.observed.nodes.clear();

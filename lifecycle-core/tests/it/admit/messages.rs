@@ -1,5 +1,5 @@
-//! Request checks, word by word: each code, the request that it answers, and the specification's template. The whole
-//! table as it is printed, with facts, hints and times to wait, is the snapshot.
+//! Checks the message of each code against its template in the specification. The snapshot contains the full output,
+//! including evidence, hints and retry times.
 
 use lifecycle_core::{
     Admission, ClusterSpec, Code, Desired, Erase, Etcd, Finding, Machine, MachineStatus, ManagedBy,
@@ -12,13 +12,13 @@ use serde_json::json;
 use super::world::*;
 use super::{create, update};
 
-/// What was said: a refusal, or one of the findings.
-enum Said {
+/// A refusal or a finding.
+enum Reported {
     Refusal(Refusal),
     Finding(Finding),
 }
 
-impl Said {
+impl Reported {
     fn parts(&self) -> (Code, &str, &str) {
         match self {
             Self::Refusal(r) => (r.code, &r.message, &r.hint),
@@ -27,24 +27,24 @@ impl Said {
     }
 }
 
-fn refusal(world: &World, request: &Request) -> Said {
-    Said::Refusal(admit(request, world).unwrap_err())
+fn refusal(world: &World, request: &Request) -> Reported {
+    Reported::Refusal(admit(request, world).unwrap_err())
 }
 
-fn found(code: Code, findings: Vec<Finding>) -> Said {
+fn found(code: Code, findings: Vec<Finding>) -> Reported {
     let mut of_code = findings.into_iter().filter(|f| f.code == code);
-    Said::Finding(
+    Reported::Finding(
         of_code
             .next()
             .unwrap_or_else(|| panic!("{code} is not found")),
     )
 }
 
-fn warning(code: Code, admission: Admission) -> Said {
+fn warning(code: Code, admission: Admission) -> Reported {
     found(code, admission.warnings)
 }
 
-fn validated(code: Code, change: impl FnOnce(&mut ClusterSpec)) -> Said {
+fn validated(code: Code, change: impl FnOnce(&mut ClusterSpec)) -> Reported {
     let mut cluster = spec();
     change(&mut cluster);
     let desired = Desired {
@@ -54,8 +54,8 @@ fn validated(code: Code, change: impl FnOnce(&mut ClusterSpec)) -> Said {
     found(code, validate(&desired))
 }
 
-/// Clusters whose pods have these ranges, on a subnet with so many free addresses.
-fn network(code: Code, free_ips: u32, pods: &[&str], change: impl Fn(&mut NetSpec)) -> Said {
+/// Checks clusters with these pod ranges on a subnet with `free_ips` free addresses.
+fn network(code: Code, free_ips: u32, pods: &[&str], change: impl Fn(&mut NetSpec)) -> Reported {
     let mut world = World::new(NOW);
     subnet(&mut world, free_ips);
     let cluster = |(i, pods): (usize, &&str)| {
@@ -155,8 +155,8 @@ fn to_version(world: &World, minor: u32) -> Request {
     }))
 }
 
-/// Why the plan for this world comes to a halt.
-fn halted(code: Code, world: &World) -> Said {
+/// Returns the blocker that halts this world's plan.
+fn halted(code: Code, world: &World) -> Reported {
     found(code, previewed(world, &PreviewOptions::default()).blockers)
 }
 
@@ -170,8 +170,9 @@ fn previewed(world: &World, options: &PreviewOptions) -> Plan {
     preview(world, None, options)
 }
 
-/// Of the refused and the warned, in the order of 3.8: code, template as the specification writes it (empty: it gives none), what was said.
-fn table() -> Vec<(Code, &'static str, Said)> {
+/// Returns each error and warning in the order of 3.8: its code, its specified template (empty if none) and the actual
+/// result.
+fn table() -> Vec<(Code, &'static str, Reported)> {
     let size = "the control plane must have 1, 3, 5 or 7 nodes, found {n}";
     let no_machine = "cannot replace the only node of pool \"{pool}\": there is no spare machine";
     let mut out = vec![
@@ -339,7 +340,7 @@ fn table() -> Vec<(Code, &'static str, Said)> {
     out
 }
 
-fn addresses() -> Vec<(Code, &'static str, Said)> {
+fn addresses() -> Vec<(Code, &'static str, Reported)> {
     let overlap = "pod CIDR {a} overlaps machine subnet {b} in {range}";
     let pods = "10.244.0.0/16";
     let same = |_: &mut NetSpec| ();
@@ -422,7 +423,7 @@ fn addresses() -> Vec<(Code, &'static str, Said)> {
 }
 
 /// The codes after "Also" in 3.8.
-fn others() -> Vec<(Code, &'static str, Said)> {
+fn others() -> Vec<(Code, &'static str, Reported)> {
     vec![
         (
             Code::CpStrategy,
@@ -486,7 +487,7 @@ fn others() -> Vec<(Code, &'static str, Said)> {
     ]
 }
 
-fn warnings() -> Vec<(Code, &'static str, Said)> {
+fn warnings() -> Vec<(Code, &'static str, Reported)> {
     let rolling = |strategy: Strategy| {
         let mut world = running();
         world.observed.machines.retain(|m| m.owner.is_some());
@@ -609,8 +610,8 @@ fn warnings() -> Vec<(Code, &'static str, Said)> {
     ]
 }
 
-/// Whether a text is what a template becomes once its `{…}` are filled in.
-fn fills(text: &str, template: &str) -> bool {
+/// Returns whether `text` matches `template`, where each `{…}` is a placeholder.
+fn matches_template(text: &str, template: &str) -> bool {
     let mut pieces = template.split('{');
     let Some(mut rest) = text.strip_prefix(pieces.next().unwrap_or("")) else {
         return false;
@@ -630,8 +631,8 @@ fn fills(text: &str, template: &str) -> bool {
     rest.is_empty()
 }
 
-/// Told by the driver: of documents, where a position belongs to them, and of what MAAS would refuse.
-const OF_THE_DRIVER: [Code; 9] = [
+/// Codes that the driver reports: document errors with a position, and requests that MAAS would reject.
+const DRIVER_CODES: [Code; 9] = [
     Code::FreeForAMoment,
     Code::LeftOut,
     Code::MachineUnfit,
@@ -652,12 +653,12 @@ fn every_code_says_what_the_specification_words() {
         assert_eq!(told, *code, "{message}");
         assert!(!hint.is_empty(), "{code} has no hint");
         assert!(
-            template.is_empty() || fills(message, template),
+            template.is_empty() || matches_template(message, template),
             "{code}: {message:?} is not {template:?}"
         );
         let text = match said {
-            Said::Refusal(r) => r.to_string(),
-            Said::Finding(f) => {
+            Reported::Refusal(r) => r.to_string(),
+            Reported::Finding(f) => {
                 let args = serde_json::to_string(&f.args).unwrap();
                 format!("{f}\n  {args}")
             }
@@ -667,7 +668,7 @@ fn every_code_says_what_the_specification_words() {
     }
     for code in Code::ALL {
         assert!(
-            OF_THE_DRIVER.contains(code) || table.iter().any(|(c, ..)| c == code),
+            DRIVER_CODES.contains(code) || table.iter().any(|(c, ..)| c == code),
             "{code} is missing from the table"
         );
     }
@@ -675,12 +676,12 @@ fn every_code_says_what_the_specification_words() {
 }
 
 #[test]
-fn waiting_helps_where_a_refusal_names_a_time() {
+fn retryable_refusals_have_a_retry_time() {
     let named: Vec<(Code, u64)> = table()
         .into_iter()
         .filter_map(|(code, _, said)| match said {
-            Said::Refusal(r) => Some((code, r.retry_after_ms?)),
-            Said::Finding(_) => None,
+            Reported::Refusal(r) => Some((code, r.retry_after_ms?)),
+            Reported::Finding(_) => None,
         })
         .collect();
     assert_eq!(

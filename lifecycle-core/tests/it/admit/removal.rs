@@ -27,7 +27,7 @@ fn force() -> Request {
     }
 }
 
-/// Deleting since `NOW`, asked `later` milliseconds later.
+/// Returns a world `later` milliseconds after a deletion started at `NOW`.
 fn deleting_for(later: Millis) -> World {
     let mut world = running();
     world.desired.clusters[0].delete_requested_ms = Some(NOW);
@@ -106,7 +106,7 @@ fn the_clock_of_a_force_delete_does_not_run_backwards() {
 }
 
 #[test]
-fn after_a_leap_of_the_clock_the_server_must_agree() {
+fn clock_jump_must_be_confirmed_by_server_time() {
     let mut world = deleting_for(0);
     world.memory.clock_hwm_ms = Some(NOW);
     world.now_ms = NOW + 30 * 3_600_000;
@@ -145,7 +145,7 @@ fn only_administrators_may_force() {
 }
 
 #[test]
-fn an_aborting_cluster_has_the_same_clock() {
+fn aborting_cluster_has_the_same_force_delete_wait() {
     let mut world = aborting();
     assert_eq!(refused(&world, &force()).args["remaining"], "14m");
     world.now_ms += 840_000;
@@ -154,7 +154,7 @@ fn an_aborting_cluster_has_the_same_clock() {
 }
 
 #[test]
-fn no_clock_is_so_late_that_a_force_delete_comes_too_early() {
+fn extreme_timestamp_does_not_allow_early_force_delete() {
     let mut world = deleting_for(0);
     let end = Millis::MAX;
     (world.now_ms, world.observed.as_of_ms) = (end, end);
@@ -172,7 +172,7 @@ fn no_clock_is_so_late_that_a_force_delete_comes_too_early() {
 }
 
 #[test]
-fn a_cluster_of_palette_is_where_palette_says_it_is() {
+fn palette_cluster_uses_the_state_reported_by_palette() {
     let mut world = running();
     world.desired.clusters[0].managed_by = ManagedBy::Palette;
     let mut says = |state: &str, aborted: bool| {
@@ -211,7 +211,7 @@ fn a_queued_cluster_is_aborted_at_once() {
 }
 
 #[test]
-fn a_delete_counts_although_the_clock_went_back() {
+fn delete_takes_effect_after_the_clock_is_set_back() {
     let mut world = running();
     let complete = world.observed.clusters["c1"].provisioned_ms.unwrap();
     world.now_ms = complete - 60_000;
@@ -239,7 +239,7 @@ fn a_force_delete_that_was_written_too_early_is_replaced() {
         (stamp.requested_ms, stamp.reason.as_str()),
         (NOW + 900_000, "machines are gone")
     );
-    // One that is honoured stays as it was accepted.
+    // A force delete that is already in effect is not changed.
     world.desired = desired;
     world.now_ms += 1000;
     let again = accepted(&world, &force()).desired;

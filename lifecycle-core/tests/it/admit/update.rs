@@ -1,4 +1,4 @@
-//! Changing a cluster: versions, approval, spares, capacity on the way.
+//! Cluster updates: versions, approval, spares and capacity during the rollout.
 
 use lifecycle_core::{
     ClusterObs, Code, ConditionCode, Erase, Machine, MachineStatus, NetSpec, OnNoSpare, PoolSpec,
@@ -143,7 +143,7 @@ fn a_single_control_plane_node_needs_a_spare() {
 }
 
 #[test]
-fn contract_first_needs_a_machine_to_come_back_on() {
+fn contract_first_needs_a_matching_replacement_machine() {
     let mut world = without_spare(running());
     contract_first(&mut world);
     let grow = |cpu| {
@@ -165,7 +165,7 @@ fn contract_first_needs_a_machine_to_come_back_on() {
 }
 
 #[test]
-fn what_a_machine_lacks_is_named_with_what_it_has() {
+fn mismatch_reports_required_and_actual_values() {
     let mut world = without_spare(running());
     contract_first(&mut world);
     let mine = |m: &&mut Machine| m.system_id == "m-c1-w-1";
@@ -289,7 +289,7 @@ fn a_free_address_counts_like_a_free_machine() {
 }
 
 #[test]
-fn a_control_plane_shrinks_only_from_health() {
+fn control_plane_shrinks_only_when_healthy() {
     let mut world = running();
     let smaller = |world: &World| {
         update(changed(world, |c| {
@@ -357,13 +357,13 @@ fn versions_go_one_minor_forward_and_never_back() {
         c.workers[0].k8s_version = at((1, 31, 0));
     }));
     assert_eq!(code(&world, &back), Code::Downgrade);
-    // A patch may be taken back.
+    // A patch version can be downgraded.
     let patch = update(changed(&world, |c| {
         c.control_plane.as_mut().unwrap().k8s_version = at((1, 32, 1));
         c.workers[0].k8s_version = at((1, 32, 1));
     }));
     accepted(&world, &patch);
-    // Once one node has joined at 1.33, neither back nor two on from the others.
+    // Once a node has joined at 1.33, reject both a downgrade and a version two minors ahead of the other nodes.
     world.observed.nodes[0].k8s_version = at((1, 33, 0));
     world.desired.clusters[0]
         .control_plane
@@ -470,7 +470,7 @@ fn a_change_after_a_revert_asks_for_an_approval_of_its_own() {
     let world = with(&revert(), &with(&asked, &world));
     assert_eq!(code(&world, &approve()), Code::RepaveNotApproved);
 
-    // Another size is no such change.
+    // A size change needs no new approval.
     let larger = with(&update(changed(&world, |c| c.workers[0].size = 1)), &world);
     assert_eq!(larger.desired.clusters[0].repave, Repave::Reverted);
 
@@ -485,7 +485,7 @@ fn a_change_after_a_revert_asks_for_an_approval_of_its_own() {
 }
 
 #[test]
-fn a_cluster_that_was_never_approved_can_still_be() {
+fn never_approved_cluster_can_be_approved() {
     let mut world = pending();
     let spec = &mut world.desired.clusters[0];
     spec.repave = Repave::Pending;
@@ -497,7 +497,7 @@ fn a_cluster_that_was_never_approved_can_still_be() {
 }
 
 #[test]
-fn an_approval_is_where_a_missing_spare_is_noticed() {
+fn approval_checks_for_a_spare() {
     let world = without_spare(running());
     let pending = accepted(
         &world,
@@ -514,7 +514,7 @@ fn an_approval_is_where_a_missing_spare_is_noticed() {
 }
 
 #[test]
-fn what_cannot_change_is_refused_by_field() {
+fn immutable_field_change_is_rejected() {
     let world = running();
     let field = |change: &dyn Fn(&mut lifecycle_core::ClusterSpec)| {
         let refusal = refused(&world, &update(changed(&world, change)));
@@ -545,7 +545,7 @@ fn what_cannot_change_is_refused_by_field() {
 }
 
 #[test]
-fn stamps_are_not_the_users_to_write() {
+fn update_cannot_overwrite_timestamps() {
     let world = running();
     let request = update(changed(&world, |c| {
         c.priority = 2;
@@ -586,7 +586,7 @@ fn an_old_observation_and_an_unknown_zone_are_refused() {
 }
 
 #[test]
-fn errors_of_the_specification_itself_refuse_it() {
+fn invalid_spec_is_rejected() {
     let world = running();
     for (expected, change) in [
         (
@@ -612,7 +612,7 @@ fn errors_of_the_specification_itself_refuse_it() {
 }
 
 #[test]
-fn an_incomplete_pool_may_be_changed_without_machines_for_what_it_lacks() {
+fn incomplete_pool_can_be_updated_without_free_machines() {
     let mut world = without_spare(running());
     world.observed.nodes.retain(|n| n.id != "w-2");
     world.observed.clusters.insert(
@@ -630,7 +630,7 @@ fn an_incomplete_pool_may_be_changed_without_machines_for_what_it_lacks() {
 }
 
 #[test]
-fn a_surge_that_joins_is_no_shrink() {
+fn joining_surge_node_is_not_a_scale_down() {
     let mut world = updating();
     world.desired.clusters[0]
         .control_plane
@@ -645,7 +645,7 @@ fn a_surge_that_joins_is_no_shrink() {
 }
 
 #[test]
-fn an_approval_is_not_judged_by_an_old_observation() {
+fn approval_needs_a_fresh_observation() {
     let world = running();
     let pending = update(changed(&world, |c| {
         (c.repave, c.workers[0].revision) = (Repave::Pending, "r2".into());
@@ -660,7 +660,7 @@ fn an_approval_is_not_judged_by_an_old_observation() {
 }
 
 #[test]
-fn a_cluster_moves_only_to_a_gateway_that_stays() {
+fn cluster_cannot_move_to_a_deleting_gateway() {
     let mut world = running();
     let moved = |world: &World, to: &str| {
         let to = to.to_owned();
@@ -681,7 +681,7 @@ fn a_zone_that_lost_its_machines_does_not_hold_up_other_changes() {
 }
 
 #[test]
-fn a_fallback_that_could_not_come_back_is_warned_about() {
+fn fallback_that_would_lose_capacity_warns() {
     let mut world = without_spare(running());
     world.desired.clusters[0].workers[0].on_no_spare = OnNoSpare::FallbackContract;
     let grow = |cpu| {
@@ -696,7 +696,7 @@ fn a_fallback_that_could_not_come_back_is_warned_about() {
 }
 
 #[test]
-fn only_etcd_of_its_own_kind_is_asked_before_a_shrink() {
+fn scale_down_etcd_check_depends_on_etcd_kind() {
     let mut world = running();
     world.desired.clusters[0].etcd = lifecycle_core::Etcd::External;
     world.observed.etcd.clear();

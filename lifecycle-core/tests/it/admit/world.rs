@@ -1,4 +1,4 @@
-//! Worlds to judge requests in.
+//! Worlds for admission tests.
 
 use lifecycle_core::{
     ClusterObs, ClusterSpec, EtcdMember, EtcdView, Machine, MachineStatus, Millis, Node, Owner,
@@ -7,7 +7,7 @@ use lifecycle_core::{
 
 pub(crate) const NOW: Millis = 1_770_000_000_000;
 
-/// Control plane of three and two workers, as asked for.
+/// Returns a spec with three control-plane nodes and two workers.
 pub(crate) fn spec() -> ClusterSpec {
     ClusterSpec::new("c1")
         .control_plane(PoolSpec::control_plane("cp", 3))
@@ -15,7 +15,7 @@ pub(crate) fn spec() -> ClusterSpec {
         .requested_ms(NOW - 9_000_000)
 }
 
-/// The cluster is wanted, nothing has begun.
+/// A cluster that is requested but has not started.
 pub(crate) fn pending() -> World {
     let mut world = World::new(NOW);
     world.desired.clusters.push(spec());
@@ -84,7 +84,7 @@ pub(crate) fn etcd(world: &mut World, cluster: &str, nodes: &[&str]) {
     world.observed.etcd.insert(cluster.into(), view);
 }
 
-/// Nodes stand, the cluster was never complete.
+/// A cluster that has nodes but has not finished provisioning.
 pub(crate) fn provisioning() -> World {
     let mut world = pending();
     node(&mut world, "c1", "cp", 1);
@@ -99,7 +99,7 @@ pub(crate) fn provisioning() -> World {
     world
 }
 
-/// Complete and as wanted.
+/// A provisioned, up-to-date cluster.
 pub(crate) fn running() -> World {
     let mut world = provisioning();
     for k in 2..=3 {
@@ -175,7 +175,7 @@ pub(crate) fn gateway(world: &mut World, size: u32) {
     world.observed.clusters.insert("g1".into(), seen);
 }
 
-/// A subnet of machines with so many free addresses.
+/// Adds a machine subnet with `free_ips` free addresses.
 pub(crate) fn subnet(world: &mut World, free_ips: u32) {
     let cidr = "10.10.0.0/24".parse().unwrap();
     world.observed.subnets.push(Subnet {
@@ -187,7 +187,7 @@ pub(crate) fn subnet(world: &mut World, free_ips: u32) {
     });
 }
 
-/// The wanted cluster, changed.
+/// Returns the desired cluster spec with `change` applied.
 pub(crate) fn changed(world: &World, change: impl FnOnce(&mut ClusterSpec)) -> ClusterSpec {
     let mut spec = world.desired.clusters[0].clone();
     change(&mut spec);

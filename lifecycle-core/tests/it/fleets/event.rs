@@ -1,15 +1,15 @@
-//! What users ask for and what goes wrong.
+//! User requests and faults for random fleets.
 use lifecycle_core::{
     ClusterSpec, Machine, MachineSet, MachineStatus, Maintenance, Memory, Node, Power, Request,
     Role, Tri, Version, World, admit,
 };
 
 use super::fleet::Fleet;
-use super::shape::{LARGEST, ZONES};
+use super::shape::{MAX_NODES, ZONES};
 use crate::common::T0;
 use crate::common::trace::{down, node_of};
 
-/// What happens between two decisions; numbers choose among what is there.
+/// An event between two decisions. The numbers select among the existing objects.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Event {
     Fails(u16),
@@ -22,20 +22,20 @@ pub enum Event {
     Sees,
     Locks(u16),
     Cordons(u16),
-    /// Somebody needs the machine of a node for a while.
+    /// An operator requests maintenance of a node's machine.
     Maintains(u16),
     Unlocks,
     Taken(u16),
     Spare(u16),
     Forgets,
-    /// The host restarts without its journal; the bits say which calls in flight were carried out.
+    /// The caller restarts without its journal. The bits select which pending actions were executed.
     LosesJournal(u16),
-    /// The host's clock is set back by so many minutes, until it is set right.
+    /// The caller's clock is set back by this many minutes, until it is corrected.
     SetBack(u8),
     SetRight,
-    /// The next decisions are taken on what is seen now.
+    /// The next decisions reuse the current observation.
     Stale(u8),
-    /// Nobody decides for so many quarters of an hour.
+    /// The engine is not called for this many 15-minute periods.
     Sleeps(u8),
     Delete(u16),
     Abort(u16),
@@ -52,8 +52,8 @@ pub enum Event {
     GatewayDelete(u16),
 }
 
-/// Less than the day after which a clock is believed again.
-const MOST_BEHIND_MS: i64 = 6 * 3_600_000;
+/// Stays below one day, after which the engine trusts the clock again.
+const MAX_CLOCK_LAG_MS: i64 = 6 * 3_600_000;
 
 impl Fleet {
     fn request(&mut self, request: &Request) {
@@ -81,17 +81,17 @@ impl Fleet {
             .map(|n| (n.cluster.clone(), n.id.clone()))
     }
 
-    fn hit(&mut self, cluster: &str) {
+    fn mark_disturbed(&mut self, cluster: &str) {
         self.disturbed.insert(cluster.to_owned());
     }
 
-    pub fn happen(&mut self, event: Event) {
+    pub fn apply_event(&mut self, event: Event) {
         let now = self.sim.world.now_ms;
         let ready = |_: &World, n: &Node| n.ready.is_true() && n.joined_ms.is_some();
         match event {
             Event::Fails(k) => {
                 if let Some((c, n)) = self.node(k, ready) {
-                    self.hit(&c);
+                    self.mark_disturbed(&c);
                     self.sim.fail_node(&c, &n);
                 }
             }
@@ -103,7 +103,7 @@ impl Fleet {
             }
             Event::PowerFails(k) => {
                 if let Some((c, n)) = self.node(k, ready) {
-                    self.hit(&c);
+                    self.mark_disturbed(&c);
                     self.sim.fail_node(&c, &n);
                     self.sim.heal_node(&c, &n);
                     down(&mut self.sim.world, &c, &n, (T0 - now) / 1000);
@@ -201,12 +201,13 @@ impl Fleet {
             Event::LosesJournal(bits) => {
                 self.stale = None;
                 self.begun.clear();
-                let before = self.majorities();
+                let before = self.clusters_with_quorum();
                 self.sim.lose_journal(|i| bits >> (i % 16) & 1 == 1);
-                self.judge_majorities(&before, "a lost journal");
+                self.check_quorums(&before, "a lost journal");
             }
             Event::SetBack(minutes) => {
-                self.behind_ms = (self.behind_ms + i64::from(minutes) * 60_000).min(MOST_BEHIND_MS);
+                self.behind_ms =
+                    (self.behind_ms + i64::from(minutes) * 60_000).min(MAX_CLOCK_LAG_MS);
             }
             Event::SetRight => self.behind_ms = 0,
             Event::Stale(n) => {
@@ -239,13 +240,13 @@ impl Fleet {
         }
     }
 
-    /// What a user asks for goes through admit. A fleet that is large enough grows no further.
+    /// Submits a user request through `admit`. A fleet at the size limit does not grow.
     fn ask(&mut self, event: Event) {
         let grows = matches!(
             event,
             Event::Create(_) | Event::Resize(..) | Event::ResizeCp(..) | Event::GatewayGrows(_)
         );
-        if grows && self.size() + 8 > LARGEST {
+        if grows && self.size() + 8 > MAX_NODES {
             return;
         }
         let actor_role = Role::TenantAdmin;

@@ -1,5 +1,5 @@
-//! A fleet in motion: clusters and gateways that share machines and addresses, users who ask for anything, and faults. After each step the
-//! invariants are judged on what the engine saw and on what is true.
+//! A simulated fleet of clusters and gateways that share machines and addresses, with requests and faults. After each
+//! step, the invariants are checked against both the observed and the actual state.
 use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::{
@@ -9,12 +9,12 @@ use lifecycle_core::{
 
 use super::event::{Event, status};
 use super::shape::Shape;
-use crate::common::{invariants, proves};
+use crate::common::{invariants, is_exhaustive_run};
 
-/// Tells, when a check fails, what the engine said.
-struct Tell<'a>(&'a World, &'a Decision);
+/// Prints the engine's decision if a check panics.
+struct PrintOnPanic<'a>(&'a World, &'a Decision);
 
-impl Drop for Tell<'_> {
+impl Drop for PrintOnPanic<'_> {
     fn drop(&mut self) {
         if !std::thread::panicking() {
             return;
@@ -24,27 +24,27 @@ impl Drop for Tell<'_> {
         }
         let actions: Vec<_> = self.1.actions.iter().map(|a| &a.id).collect();
         eprintln!("actions {actions:?}, wake-up {:?}", self.1.next_wakeup_ms);
-        if proves() {
+        if is_exhaustive_run() {
             eprintln!("{}", lifecycle_core::canonical_json(self.0).unwrap());
         }
     }
 }
 
-/// The fleet, and what its judge remembers.
+/// The simulated fleet, and the history that the checks need.
 pub struct Fleet {
     pub sim: Simulation,
-    /// What is seen instead of the truth, for so many decisions more, and what was begun since.
+    /// A stale observation, and the number of decisions that will still use it.
     pub(crate) stale: Option<(Box<Observed>, u8)>,
     pub(crate) begun: Vec<PendingAction>,
-    /// By how much the host's clock is behind.
+    /// How far the caller's clock is behind.
     pub(crate) behind_ms: i64,
     /// The last state of each cluster and gateway.
     pub(crate) states: BTreeMap<String, State>,
     /// Clusters whose etcd had a fault while a member was being removed.
     pub(crate) disturbed: BTreeSet<String>,
     pub(crate) next_id: u32,
-    /// How often a drain of each node was taken back.
-    pub taken_back: BTreeMap<String, u32>,
+    /// Number of cancelled drains for each node.
+    pub cancelled_drains: BTreeMap<String, u32>,
 }
 
 impl Fleet {
@@ -57,11 +57,11 @@ impl Fleet {
             states: BTreeMap::new(),
             disturbed: BTreeSet::new(),
             next_id: 0,
-            taken_back: BTreeMap::new(),
+            cancelled_drains: BTreeMap::new(),
         }
     }
 
-    /// Nodes that run or are to run.
+    /// Returns the number of running or desired nodes.
     pub fn size(&self) -> usize {
         let d = &self.sim.world.desired;
         let pools = d
@@ -73,20 +73,20 @@ impl Fleet {
         wanted.max(self.sim.world.observed.nodes.len())
     }
 
-    /// The world by the host's clock.
+    /// Returns the world with the caller's clock.
     pub(crate) fn host(&self) -> World {
         let mut w = self.sim.world.clone();
         w.now_ms -= self.behind_ms;
         w
     }
 
-    /// One decision, carried out; time passes if there is nothing to do. False if nothing is left to happen.
+    /// Executes one decision, or advances time if it has no actions. Returns `false` if nothing more can happen.
     pub fn step(&mut self) -> bool {
         let decision = match &self.stale {
             None => {
                 let w = self.host();
                 let d = decide(&w);
-                let tell = Tell(&w, &d);
+                let tell = PrintOnPanic(&w, &d);
                 invariants::check(&w, &d);
                 drop(tell);
                 d
@@ -101,16 +101,16 @@ impl Fleet {
                 decide(&w)
             }
         };
-        self.judge(&decision);
+        self.check_decision(&decision);
         let (wakeup, idle) = (decision.next_wakeup_ms, decision.actions.is_empty());
         self.sim.world.memory = decision.memory;
         for a in &decision.actions {
             if matches!(a.verb, Verb::CancelDrain { .. }) {
-                *self.taken_back.entry(a.id.clone()).or_default() += 1;
+                *self.cancelled_drains.entry(a.id.clone()).or_default() += 1;
             }
-            let before = self.majorities();
+            let before = self.clusters_with_quorum();
             self.sim.execute(a);
-            self.judge_majorities(&before, &a.id);
+            self.check_quorums(&before, &a.id);
             if self.stale.is_some() {
                 let issued_ms = self.sim.world.now_ms;
                 self.begun.push(PendingAction {
@@ -141,9 +141,9 @@ impl Fleet {
     }
 
     pub(crate) fn advance(&mut self, at: i64) {
-        let before = self.majorities();
+        let before = self.clusters_with_quorum();
         self.sim.advance(at);
-        self.judge_majorities(&before, "time");
+        self.check_quorums(&before, "time");
         let pending = &self.sim.world.observed.pending;
         self.disturbed.retain(|c| {
             pending.iter().any(|p| {
@@ -153,8 +153,8 @@ impl Fleet {
         });
     }
 
-    /// Who has a majority in etcd.
-    pub(crate) fn majorities(&self) -> BTreeSet<String> {
+    /// Returns the clusters whose etcd has a quorum.
+    pub(crate) fn clusters_with_quorum(&self) -> BTreeSet<String> {
         let has = |members: &[lifecycle_core::EtcdMember]| {
             let voters = members.iter().filter(|m| !m.learner);
             voters.clone().filter(|m| m.healthy.is_true()).count() * 2 > voters.count()
@@ -166,9 +166,9 @@ impl Fleet {
             .collect()
     }
 
-    /// I-Q2: only the environment takes a majority away.
-    pub(crate) fn judge_majorities(&self, before: &BTreeSet<String>, what: &str) {
-        let after = self.majorities();
+    /// I-Q2: only a fault can cause quorum loss, never the engine.
+    pub(crate) fn check_quorums(&self, before: &BTreeSet<String>, what: &str) {
+        let after = self.clusters_with_quorum();
         for c in before.difference(&after) {
             let ends = self
                 .states
@@ -181,7 +181,7 @@ impl Fleet {
         }
     }
 
-    fn judge(&mut self, d: &Decision) {
+    fn check_decision(&mut self, d: &Decision) {
         let w = &self.sim.world;
         for (id, s) in d.status.clusters.iter().chain(&d.status.pcgs) {
             let old = self.states.insert(id.clone(), s.state);
@@ -225,7 +225,7 @@ impl Fleet {
                 );
             }
         }
-        // I-L7, for what is deployed now.
+        // Check version skew (I-L7) for the nodes that this decision deploys.
         for a in &d.actions {
             let Verb::Deploy { revision, mode, .. } = &a.verb else {
                 continue;
@@ -261,11 +261,11 @@ impl Fleet {
                 a.id
             );
         }
-        self.judge_pools(d);
+        self.check_pools(d);
     }
 
-    /// No more drains than max_parallel, no more machines in deployment than the policy says, nothing voluntary while frozen.
-    fn judge_pools(&self, d: &Decision) {
+    /// Checks `max_parallel`, the policy's deployment limit, and that suspended pools have no voluntary disruption.
+    fn check_pools(&self, d: &Decision) {
         let w = &self.sim.world;
         let mut creates = 0;
         for c in w
@@ -298,13 +298,14 @@ impl Fleet {
                     .iter()
                     .filter(|n| n.cluster == c.id && n.pool == p.id)
                     .collect();
-                let is_called_for = |n: &Node| {
+                let is_maintenance_requested = |n: &Node| {
                     let own = |m: &&Machine| Some(&m.system_id) == n.system_id.as_ref();
                     let machine = w.observed.machines.iter().find(own);
                     machine.is_some_and(|m| w.desired.maintenance.iter().any(|set| set.has(m)))
                 };
-                // What is emptied for a maintenance stays so.
-                let is_emptied = |n: &Node| n.drain.state == DrainState::Done && is_called_for(n);
+                // A node that was drained for maintenance stays drained.
+                let is_emptied =
+                    |n: &Node| n.drain.state == DrainState::Done && is_maintenance_requested(n);
                 let deployed = |n: &Node| {
                     w.observed.machines.iter().any(|m| {
                         Some(&m.system_id) == n.system_id.as_ref()
@@ -318,9 +319,9 @@ impl Fleet {
                 let under_way = nodes
                     .iter()
                     .filter(|n| {
-                        let by_us = n.drain.by == lifecycle_core::DrainBy::Engine
+                        let by_engine = n.drain.by == lifecycle_core::DrainBy::Engine
                             && n.maintenance != Maintenance::Cordoned;
-                        by_us && deployed(n) && member(n)
+                        by_engine && deployed(n) && member(n)
                     })
                     .filter(|n| {
                         !d.actions.iter().any(|a| {
@@ -347,7 +348,7 @@ impl Fleet {
                 let healthy = |id: &&str| {
                     nodes.iter().any(|n| {
                         n.id == **id
-                            && !is_called_for(n)
+                            && !is_maintenance_requested(n)
                             && n.ready.is_true()
                             && n.maintenance == Maintenance::None
                             && !n.cordoned
@@ -368,14 +369,14 @@ impl Fleet {
         }
     }
 
-    /// Everything has come to its end.
+    /// Returns whether every cluster and gateway has converged.
     pub fn has_converged(&self) -> bool {
         self.states
             .values()
             .all(|s| matches!(s, State::Running | State::Deleted))
     }
 
-    /// Those that have not, and what they say.
+    /// Describes the unconverged clusters and their explanations.
     pub fn unfinished(&self) -> String {
         let d = decide(&self.sim.world);
         let open = |id: &str| !matches!(self.states.get(id), Some(State::Running | State::Deleted));
@@ -394,13 +395,13 @@ impl Fleet {
         )
     }
 
-    /// Faults stop, operators do their part, and there is room: one broken worker of each pool remains.
-    pub fn calm(&mut self) {
+    /// Stops the faults, applies operator fixes and adds capacity. One broken worker remains in each pool.
+    pub fn stop_faults(&mut self) {
         self.stale = None;
         self.begun.clear();
         self.behind_ms = 0;
-        self.happen(Event::Sees);
-        self.happen(Event::Unlocks);
+        self.apply_event(Event::Sees);
+        self.apply_event(Event::Unlocks);
         let now = self.sim.world.now_ms;
         let mut kept: BTreeSet<String> = BTreeSet::new();
         for n in self.sim.world.observed.nodes.clone() {
@@ -414,13 +415,14 @@ impl Fleet {
         }
         let mut pools = Vec::new();
         for c in &mut self.sim.world.desired.clusters {
-            // After what the next decision may still freeze for failures that it has not seen yet.
+            // Date the resume after the next decision, which may still suspend a rollout for failures that it has not
+            // seen yet.
             (c.paused, c.repave, c.resumed_ms) = (false, Repave::Approved, Some(now + 1));
             pools.extend(c.pools().map(|p| p.size));
         }
         let room: u32 = pools.iter().sum::<u32>() + 10;
         for k in 0..3 * room {
-            self.happen(Event::Spare(u16::try_from(k % 3).unwrap()));
+            self.apply_event(Event::Spare(u16::try_from(k % 3).unwrap()));
         }
         for s in &mut self.sim.world.observed.subnets {
             s.free_ips += 3 * room;

@@ -8,43 +8,43 @@ use crate::common::{T0, add_running, world};
 
 pub(crate) const ZONES: [&str; 3] = ["z1", "z2", "z3"];
 
-/// No fleet has more nodes.
-pub(crate) const LARGEST: usize = 200;
+/// Maximum number of nodes in a fleet.
+pub(crate) const MAX_NODES: usize = 200;
 
-/// A pool to be made.
+/// Parameters of a generated pool.
 #[derive(Clone, Debug)]
 pub struct PoolShape {
     pub size: u32,
     pub strategy: Strategy,
     pub on_no_spare: OnNoSpare,
     pub max_parallel: u32,
-    /// How many zones, from the first; 0: any.
+    /// Number of allowed zones, counted from the first. 0 allows any zone.
     pub zones: usize,
     pub wide: bool,
 }
 
-/// A cluster to be made.
+/// Parameters of a generated cluster.
 #[derive(Clone, Debug)]
 pub struct ClusterShape {
-    /// 0: machines only.
+    /// The control plane. Size 0 means that the cluster has only workers.
     pub cp: PoolShape,
     pub workers: Vec<PoolShape>,
     pub priority: u8,
     pub behind: Option<usize>,
-    /// Already there; else it waits to be created.
+    /// Whether the cluster starts as running instead of pending.
     pub running: bool,
     /// Outdated from the start.
     pub rolls: bool,
 }
 
-/// Everything at the start.
+/// Parameters of the initial fleet.
 #[derive(Clone, Debug)]
 pub struct Shape {
     pub clusters: Vec<ClusterShape>,
-    /// Sizes.
+    /// Size of each gateway.
     pub gateways: Vec<u32>,
     pub spares: u32,
-    /// Free addresses beyond the spare machines; absent: not counted.
+    /// Free addresses in addition to those for the spare machines. `None` disables address counting.
     pub addresses: Option<u32>,
     pub pools_rolling: u32,
     pub leases_held: bool,
@@ -93,9 +93,9 @@ impl ClusterShape {
 }
 
 impl Shape {
-    /// Without the clusters that would make it too large.
+    /// Drops the clusters that would exceed the node limit.
     pub fn limited(mut self) -> Self {
-        let mut left = LARGEST - self.gateways.iter().sum::<u32>() as usize;
+        let mut left = MAX_NODES - self.gateways.iter().sum::<u32>() as usize;
         self.clusters.retain(|c| {
             let workers = c.workers.iter().map(|p| p.size).sum::<u32>();
             let size = (c.cp.size + workers) as usize;

@@ -1,4 +1,4 @@
-//! Plays a golden scenario: the world, what happens in it from outside, and what is decided. `make generate` uses it too.
+//! Replays a golden scenario: applies its events to its world, and records the decisions. Also used by `make generate`.
 #![allow(dead_code, unreachable_pub, clippy::unwrap_used)]
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -23,7 +23,7 @@ pub struct Golden {
     pub steps: Vec<Shown>,
 }
 
-/// Something from outside, once `after` has been seen (and `delay_s` later).
+/// An external event that occurs `delay_s` after the token `after` appears.
 #[derive(Clone, Debug, Deserialize, Serialize)]
 #[serde(deny_unknown_fields)]
 pub struct Event {
@@ -35,7 +35,7 @@ pub struct Event {
     pub delay_ms: u32,
     #[serde(default)]
     pub cluster: String,
-    /// What the answer must say, word for word.
+    /// Exact texts that the response must contain.
     #[serde(default)]
     pub says: Vec<String>,
     #[serde(flatten)]
@@ -56,7 +56,7 @@ pub enum What {
     DeployFails(String),
     Delete(bool),
     Abort(bool),
-    /// Asked of `admit`; what is accepted is what is desired from then on.
+    /// Calls `admit`. An accepted request updates the desired state.
     Admit(Box<Request>),
     Validate(bool),
     PlanNetwork(bool),
@@ -78,24 +78,24 @@ pub struct Must {
     pub diagnostics: Vec<String>,
     /// Rules that some explanation names.
     pub rules: Vec<String>,
-    /// What is remembered decides how it ends (I-A4 holds only from a loss of memory on).
+    /// Whether the outcome depends on memory. After a memory loss, I-A4 counts only new failures.
     pub memory_matters: bool,
     pub conditions: Vec<String>,
     /// Conditions and places in the queue seen at some time: `c1 QueuedBehindPcg{"position":1}`, `c1 queue 1`.
     pub seen: Vec<String>,
-    /// Conditions and places that are never seen; what follows the written text does not matter.
+    /// Prefixes of conditions and queue positions that must never appear.
     pub never_seen: Vec<String>,
-    /// Verbs that are never decided on.
+    /// Action verbs that must never appear.
     pub never: Vec<String>,
     /// Texts that some explanation contains.
     pub explains: Vec<String>,
-    /// How single clusters end.
+    /// Final states of individual clusters.
     pub states: BTreeMap<String, State>,
-    /// What nodes ("c1/w-4") are made from in the end.
+    /// Final revision of each node, keyed like "c1/w-4".
     pub revisions: BTreeMap<String, String>,
 }
 
-/// A decision as people read it.
+/// A decision in human-readable form.
 #[derive(Clone, Debug, Deserialize, Serialize, PartialEq, Eq)]
 pub struct Shown {
     pub at_s: i64,
@@ -107,7 +107,7 @@ pub struct Replay {
     pub tokens: Vec<String>,
     pub steps: Vec<Shown>,
     pub bytes: Vec<String>,
-    /// The worlds in which something new was decided or said, with the place of the answer in `bytes`.
+    /// Worlds that produced a new action or explanation, each with the index of its decision in `bytes`.
     pub worlds: Vec<(usize, World)>,
     pub last: Decision,
     pub world: World,
@@ -117,9 +117,9 @@ pub struct Replay {
     pub seen: BTreeSet<String>,
     pub verbs: BTreeSet<String>,
     pub explains: BTreeSet<String>,
-    /// What was answered to requests, without places in lists.
+    /// Responses to requests, without list indexes.
     pub answers: Vec<String>,
-    /// What answers should have said and did not.
+    /// Expected texts that the responses lacked.
     pub unsaid: Vec<String>,
     pub duration_s: i64,
     pub held_max: BTreeMap<String, u32>,
@@ -176,7 +176,8 @@ fn tokens(w: &World, d: &Decision, waits: &mut BTreeMap<String, &'static str>) -
     out
 }
 
-/// Plays it, each world as `arrange` leaves it, without memory at step `wipe_at`; `judge` sees every world with its decision.
+/// Replays the scenario. `arrange` reorders each world, memory is cleared at step `wipe_at`, and `judge` checks each
+/// decision.
 pub fn replay(
     golden: &Golden,
     arrange: impl Fn(&mut World),
@@ -321,7 +322,7 @@ pub fn replay(
     r
 }
 
-/// Clusters and gateways.
+/// Iterates over the statuses of clusters and gateways.
 pub fn statuses(d: &Decision) -> impl Iterator<Item = (&String, &lifecycle_core::Status)> {
     d.status.clusters.iter().chain(&d.status.pcgs)
 }
@@ -342,7 +343,7 @@ fn tell(findings: &[Finding], r: &mut Replay) {
     }));
 }
 
-/// Asks one of the pure functions, and listens.
+/// Calls the engine function that the event names, and records its response.
 fn ask(sim: &mut Simulation, what: &What, arrange: &impl Fn(&mut World), r: &mut Replay) -> String {
     let mut seen = sim.world.clone();
     arrange(&mut seen);

@@ -1,14 +1,14 @@
-//! Laws of the control plane.
+//! Safety rules of the control plane.
 use lifecycle_core::{
     Action, DeployMode, DrainState, MachineStatus, Maintenance, Tri, Verb, World,
 };
 
-use super::{control_plane, creates, is_drain, never, never_while, rolls};
+use super::{control_plane, creates, is_drain, never, never_while, start_rollout};
 use crate::common::scopes::{self, CONTRACT, EXPAND};
-use crate::common::trace::{Taken, down, drains, first, member, node_of, place, run, run_on};
+use crate::common::trace::{TraceStep, down, drains, first, member, node_of, place, run, run_on};
 use crate::common::{T0, pool};
 
-/// (voters, healthy voters).
+/// Returns the numbers of voters and healthy voters.
 fn etcd(w: &World) -> (usize, usize) {
     let voters = || w.observed.etcd["c"].members.iter().filter(|m| !m.learner);
     (
@@ -17,7 +17,7 @@ fn etcd(w: &World) -> (usize, usize) {
     )
 }
 
-/// Of a node's member: (is a voter, is a healthy one).
+/// Returns how much the node's member adds to the voter count and the healthy voter count.
 fn weight(w: &World, node: Option<&str>) -> (usize, usize) {
     let m = w.observed.etcd["c"]
         .members
@@ -33,9 +33,9 @@ fn takes_from_etcd(a: &Action) -> bool {
     is_drain(a) || matches!(a.verb, Verb::RemoveEtcdMember { .. })
 }
 
-/// I-Q1: without a majority nothing leaves etcd.
+/// I-Q1: removing a member requires a quorum.
 #[test]
-fn current_quorum() {
+fn no_member_is_removed_without_quorum() {
     let trace = run_on(scopes::two_voters().start().sim, 60, |_| {});
     let control = run(scopes::two_voters().world, 60, |_| {});
     never_while(&trace, &control, "I-Q1 current", takes_from_etcd, |w, _| {
@@ -44,9 +44,9 @@ fn current_quorum() {
     });
 }
 
-/// I-Q1: a majority is left behind.
+/// I-Q1: the remaining members must have a quorum.
 #[test]
-fn target_quorum() {
+fn member_removal_preserves_quorum() {
     let mut w = control_plane(3, 0);
     let n = node_of(&mut w, "c", "cp-1");
     (n.ready, n.ready_since_ms) = (Tri::False, Some(T0 - 1_200_000));
@@ -71,7 +71,7 @@ fn target_quorum() {
 /// Returns a control plane in which the drain of cp-1 is in this state.
 fn draining(state: DrainState) -> World {
     let mut w = control_plane(3, 1);
-    rolls(&mut w, "cp", CONTRACT);
+    start_rollout(&mut w, "cp", CONTRACT);
     drains(&mut w, "c", "cp-1", state);
     w
 }
@@ -85,7 +85,7 @@ fn failure_during_a_drain(state: DrainState) -> World {
 
 /// I-Q1: a drained voter stays when another one has failed.
 #[test]
-fn commit_recheck() {
+fn drained_voter_stays_if_another_voter_fails() {
     let taken = first(failure_during_a_drain(DrainState::Done));
     let control = first(draining(DrainState::Done));
     never(&[taken], &[control], "I-Q1 at the commit", |a| {
@@ -98,7 +98,7 @@ fn commit_recheck() {
 
 /// CP-7: a drain that has become unsafe is cancelled.
 #[test]
-fn cancel_drain() {
+fn unsafe_drain_is_cancelled() {
     let taken = first(failure_during_a_drain(DrainState::Running));
     let cancels = |a: &Action| matches!(&a.verb, Verb::CancelDrain { node } if node == "cp-1");
     assert!(
@@ -107,11 +107,11 @@ fn cancel_drain() {
     );
 }
 
-/// I-A1: nothing voluntary beside a member that is not well.
+/// I-A1: no voluntary disruption while another member is unhealthy.
 #[test]
-fn other_members_healthy() {
+fn voluntary_drain_needs_healthy_members() {
     let mut w = control_plane(5, 1);
-    rolls(&mut w, "cp", CONTRACT);
+    start_rollout(&mut w, "cp", CONTRACT);
     let control = run(w.clone(), 10, |_| {});
     member(&mut w, "c", "cp-9", false, Tri::False);
     never_while(&run(w, 10, |_| {}), &control, "I-A1", is_drain, |w, _| {
@@ -124,7 +124,7 @@ fn other_members_healthy() {
 
 /// I-Q4: no voter is removed while a learner exists.
 #[test]
-fn no_voter_while_learner() {
+fn no_voter_is_removed_while_a_learner_exists() {
     let mut w = control_plane(3, 2);
     pool(&mut w, "c", "cp").size = 5;
     member(&mut w, "c", "cp-4", false, Tri::False);
@@ -138,9 +138,9 @@ fn no_voter_while_learner() {
     });
 }
 
-/// I-Q5: no second node before the first has founded etcd.
+/// I-Q5: no second node is created before the first has initialized etcd.
 #[test]
-fn init_once() {
+fn second_node_waits_for_etcd_initialization() {
     let mut w = scopes::creating(3, 0, 3).world;
     let control = run(w.clone(), 8, |_| {});
     place(&mut w, "c", "cp", "cp-1", "f1", MachineStatus::Deploying);
@@ -159,11 +159,11 @@ fn init_once() {
     });
 }
 
-/// CP-3: nothing moves while etcd is not seen.
+/// CP-3: the control plane does not change while etcd's state is unknown.
 #[test]
-fn view_unknown_freezes() {
+fn unknown_etcd_state_blocks_changes() {
     let mut w = control_plane(3, 1);
-    rolls(&mut w, "cp", EXPAND);
+    start_rollout(&mut w, "cp", EXPAND);
     let control = run(w.clone(), 5, |_| {});
     w.observed.etcd.get_mut("c").unwrap().reachable = false;
     never(&run(w, 5, |_| {}), &control, "CP-3", |a| {
@@ -171,14 +171,15 @@ fn view_unknown_freezes() {
     });
 }
 
-/// CP-5, CP-6: what belongs to no node leaves etcd.
+/// CP-5, CP-6: members without a node are removed from etcd.
 #[test]
-fn clean_up() {
+fn members_without_a_node_are_removed() {
     // A dead member and a learner whose nodes are gone.
     let mut w = control_plane(3, 0);
     member(&mut w, "c", "cp-4", false, Tri::False);
     member(&mut w, "c", "cp-5", true, Tri::Unknown);
-    let members = |trace: &[Taken]| trace.last().unwrap().world.observed.etcd["c"].members.len();
+    let members =
+        |trace: &[TraceStep]| trace.last().unwrap().world.observed.etcd["c"].members.len();
     assert_eq!(members(&run(w, 40, |_| {})), 3, "CP-6 a ghost stays");
     // A node that never became more than a learner.
     let mut w = control_plane(3, 1);
@@ -192,9 +193,9 @@ fn clean_up() {
     );
 }
 
-/// I-Q3: one control-plane node in flight.
+/// I-Q3: at most one control-plane node operation is in progress.
 #[test]
-fn one_operation() {
+fn control_plane_changes_one_node_at_a_time() {
     let mut w = control_plane(3, 2);
     pool(&mut w, "c", "cp").size = 5;
     let control = first(w.clone());

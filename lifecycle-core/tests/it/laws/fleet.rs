@@ -1,17 +1,17 @@
-//! Laws of machines, requests, clocks and gateways.
+//! Safety rules for machines, requests, clocks and gateways.
 use lifecycle_core::{
     Action, ClusterSpec, Code, ForceDelete, MachineStatus, NetSpec, PendingAction, PoolSpec,
     Request, Role, State, Subnet, Verb, World, admit,
 };
 
-use super::{control_plane, creates, never, rolls, workers};
+use super::{control_plane, creates, never, start_rollout, workers};
 use crate::common::scopes::{self, CONTRACT, EXPAND};
-use crate::common::trace::{Taken, add_gateway, first, lose, place, run};
+use crate::common::trace::{TraceStep, add_gateway, first, lose, place, run};
 use crate::common::{T0, add_running, machine_for, pool, world};
 
 /// 3.5.5: the control plane gets the machine that a surge holds.
 #[test]
-fn reclaim() {
+fn control_plane_reclaims_a_surge_machine() {
     let mut w = scopes::rolling(3, 2, EXPAND, 1).world;
     place(&mut w, "c", "w", "w-3", "f1", MachineStatus::Deploying);
     let taken = first(w);
@@ -23,9 +23,9 @@ fn reclaim() {
     );
 }
 
-/// I-M2: a machine that lacks one thing is not taken.
+/// I-M2: a machine that fails any constraint is not allocated.
 #[test]
-fn constraints() {
+fn machine_must_meet_every_constraint() {
     type Change = fn(&mut lifecycle_core::Machine);
     let lacks: [(&str, Change); 8] = [
         ("nothing", |_| {}),
@@ -55,9 +55,9 @@ fn constraints() {
     }
 }
 
-/// I-M3: a machine that failed rests 30 min, then 60.
+/// I-M3: a failed machine is quarantined for 30 minutes, then for 60.
 #[test]
-fn quarantine() {
+fn failed_machine_is_quarantined() {
     let mut w = workers(3, 1);
     lose(&mut w, "c", "w-3");
     let mut failed: Vec<(String, i64)> = Vec::new();
@@ -82,7 +82,7 @@ fn quarantine() {
     });
     let mut given = trace
         .iter()
-        .flat_map(Taken::actions)
+        .flat_map(TraceStep::actions)
         .filter(|(_, a)| creates(a))
         .map(|(w, _)| w.now_ms)
         .skip(1);
@@ -98,9 +98,9 @@ fn quarantine() {
     }
 }
 
-/// I-M3: what is another's is neither taken nor touched.
+/// I-M3: another owner's machine is never allocated or changed.
 #[test]
-fn foreign_machine() {
+fn machine_of_another_owner_is_untouched() {
     let others = |node: &str| {
         Some(lifecycle_core::Owner {
             cluster: "other".into(),
@@ -113,9 +113,9 @@ fn foreign_machine() {
     let control = first(w.clone());
     machine_for(&mut w, "f1").owner = others("x");
     never(&[first(w)], &[control], "I-M3", creates);
-    // Somebody took the machine of one of ours.
+    // Another owner has taken the machine of one of the nodes.
     let mut w = workers(3, 0);
-    rolls(&mut w, "w", CONTRACT);
+    start_rollout(&mut w, "w", CONTRACT);
     let control = first(w.clone());
     machine_for(&mut w, "c-w-1").owner = others("w-1");
     never(&[first(w)], &[control], "3.1 ours", |a| {
@@ -123,9 +123,9 @@ fn foreign_machine() {
     });
 }
 
-/// G45: what is on its way is not asked for again.
+/// G45: a pending action is not issued again.
 #[test]
-fn pending_counts() {
+fn pending_action_is_not_repeated() {
     let mut w = workers(3, 2);
     lose(&mut w, "c", "w-3");
     let control = first(w.clone());
@@ -152,7 +152,7 @@ fn aborting_never_creates() {
     never(&trace, &control, "I-L4", |a| {
         creates(a) || matches!(a.verb, Verb::Deploy { .. })
     });
-    let ends = |t: &Taken| t.decision.status.clusters["c"].state == State::Deleted;
+    let ends = |t: &TraceStep| t.decision.status.clusters["c"].state == State::Deleted;
     assert!(trace.iter().any(ends), "an abort ends");
 }
 
@@ -171,7 +171,7 @@ fn deleting() -> World {
 
 /// 3.7: a refused force delete never fires.
 #[test]
-fn refused_never_fires() {
+fn rejected_force_delete_never_runs() {
     for (early, fires) in [(1, false), (0, true)] {
         let mut w = deleting();
         w.desired.clusters[0].force_delete = Some(ForceDelete {
@@ -207,7 +207,7 @@ fn remaining(w: &World) -> u64 {
 
 /// I-L3: force delete waits fifteen minutes.
 #[test]
-fn force_delete_clock() {
+fn force_delete_waits_fifteen_minutes() {
     let mut w = deleting();
     for ms in [0, 1, 60_000, 899_999, 900_000, 2_000_000] {
         w.now_ms = T0 + ms;
@@ -217,9 +217,9 @@ fn force_delete_clock() {
     }
 }
 
-/// 3.7: a clock that is set back moves no gate.
+/// 3.7: setting the clock back does not change a waiting period.
 #[test]
-fn monotone_clock() {
+fn setting_the_clock_back_moves_no_deadline() {
     let mut w = deleting();
     w.now_ms = T0 + 840_000;
     w.memory.clock_hwm_ms = Some(w.now_ms);
@@ -249,7 +249,7 @@ fn behind_a_busy_gateway(running: bool) -> World {
 
 fn untouched_until_the_gateway_is_done(w: World) {
     let trace = run(w, 300, |_| {});
-    let busy = |t: &&Taken| t.decision.status.pcgs["g"].state != State::Running;
+    let busy = |t: &&TraceStep| t.decision.status.pcgs["g"].state != State::Running;
     let n = trace.iter().take_while(busy).count();
     never(&trace[..n], &trace[n..], "I-L6, BlockedByPcg", |a| {
         a.cluster() == Some("c")
@@ -271,7 +271,7 @@ fn gateway_blocks_delete() {
 
 /// 3.5.5: a cluster starts as a whole or not at all.
 #[test]
-fn whole_demand() {
+fn cluster_starts_only_with_all_its_machines() {
     let trace = run(scopes::creating(3, 2, 4).world, 5, |_| {});
     let control = first(scopes::creating(3, 2, 5).world);
     never(&trace, &[control], "3.5.5 Start", creates);
@@ -279,7 +279,7 @@ fn whole_demand() {
 
 /// I-M4: no node without an address.
 #[test]
-fn ip_count() {
+fn node_creation_needs_a_free_address() {
     let subnet = |w: &mut World, free_ips| {
         w.desired.clusters[0].network = NetSpec {
             subnet: Some("s".into()),
@@ -306,9 +306,9 @@ fn ip_count() {
     }
 }
 
-/// 3.5.2c: nothing follows from what a source lacks that is empty or was not read.
+/// 3.5.2c: the engine draws no conclusion from a source that is empty or unread.
 #[test]
-fn source_doubted() {
+fn empty_or_unread_source_is_not_trusted() {
     // The engine trusts a list that was read and lacks only one node.
     let mut w = workers(3, 0);
     w.observed.nodes.remove(0);
@@ -329,7 +329,7 @@ fn source_doubted() {
 
 /// M-3: a Node object stays while its pods may run.
 #[test]
-fn seen_off() {
+fn node_object_stays_while_its_pods_may_run() {
     let mut w = workers(2, 0);
     let m = machine_for(&mut w, "c-w-1");
     (m.status, m.power) = (MachineStatus::FailedReleasing, lifecycle_core::Power::Error);

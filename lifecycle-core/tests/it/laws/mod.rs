@@ -2,7 +2,7 @@
 //! actions without using the engine's own checks.
 use lifecycle_core::{Action, ClusterSpec, PoolSpec, Strategy, Verb, World};
 
-use crate::common::trace::{Taken, first};
+use crate::common::trace::{TraceStep, first};
 use crate::common::{T0, add_running, pool, world};
 
 mod etcd;
@@ -14,21 +14,26 @@ mod pools;
 /// `control` is a run of a similar world in which the law does not apply. It must contain such an action, which proves
 /// that the law is what prevents the action in `trace`.
 #[track_caller]
-fn never(trace: &[Taken], control: &[Taken], law: &str, is_forbidden: impl Fn(&Action) -> bool) {
+fn never(
+    trace: &[TraceStep],
+    control: &[TraceStep],
+    law: &str,
+    is_forbidden: impl Fn(&Action) -> bool,
+) {
     never_while(trace, control, law, is_forbidden, |_, _| true);
 }
 
 /// Like [`never`], for an action that is forbidden only in worlds for which `applies` is true.
 #[track_caller]
 fn never_while(
-    trace: &[Taken],
-    control: &[Taken],
+    trace: &[TraceStep],
+    control: &[TraceStep],
     law: &str,
     is_restricted: impl Fn(&Action) -> bool,
     applies: impl Fn(&World, &Action) -> bool,
 ) {
     assert!(!trace.is_empty(), "{law}: the trace has no decision");
-    for (world, action) in trace.iter().flat_map(Taken::actions) {
+    for (world, action) in trace.iter().flat_map(TraceStep::actions) {
         assert!(
             !(is_restricted(action) && applies(world, action)),
             "{law}: {} at {} s",
@@ -36,7 +41,7 @@ fn never_while(
             (world.now_ms - T0) / 1000
         );
     }
-    let mut actions = control.iter().flat_map(Taken::actions);
+    let mut actions = control.iter().flat_map(TraceStep::actions);
     let example = actions.find(|(_, action)| is_restricted(action));
     let Some((_, example)) = example else {
         panic!("{law}: the action does not occur in the control case either");
@@ -72,7 +77,7 @@ fn control_plane(size: u32, free: u32) -> World {
     w
 }
 
-/// Machines only: a pool w of `size` workers, all of revision r1 and up to date.
+/// A pool `w` of `size` up-to-date workers at revision r1, without a control plane.
 fn workers(size: u32, free: u32) -> World {
     let mut w = world(free);
     add_running(
@@ -83,7 +88,7 @@ fn workers(size: u32, free: u32) -> World {
 }
 
 /// All nodes of the pool become outdated.
-fn rolls(w: &mut World, id: &str, strategy: Strategy) {
+fn start_rollout(w: &mut World, id: &str, strategy: Strategy) {
     let p = pool(w, "c", id);
     (p.revision, p.strategy) = ("r2".into(), strategy);
 }

@@ -1,19 +1,19 @@
-//! Laws of one pool.
+//! Safety rules for a single pool.
 use lifecycle_core::{
     Action, ClusterSpec, DrainBy, MachineStatus, Maintenance, OnDrainDeadline, OnNoSpare, PoolSpec,
     Repave, State, Strategy, Tri, Verb, Version, World,
 };
 
-use super::{control_plane, creates, is_drain, never, never_while, rolls, workers};
+use super::{control_plane, creates, is_drain, never, never_while, start_rollout, workers};
 use crate::common::scopes::{self, CONTRACT, EXPAND};
 use crate::common::trace::{
-    Taken, down, drains, first, lose, member, node_of, place, place_joined, run,
+    TraceStep, down, drains, first, lose, member, node_of, place, place_joined, run,
 };
 use crate::common::{T0, add_running, machine_for, pool, world};
 
 /// 3.5.1: nothing is drained that cannot be replaced.
 #[test]
-fn replaceable() {
+fn irreplaceable_node_is_not_drained() {
     for of_workers in [false, true] {
         let mut w = scopes::outgrown(of_workers).world;
         let trace = run(w.clone(), 5, |_| {});
@@ -24,9 +24,9 @@ fn replaceable() {
 
 /// I-A2: a machine that is being released still counts as held.
 #[test]
-fn held_counts_returning() {
+fn releasing_machine_counts_as_held() {
     let mut w = control_plane(3, 2);
-    rolls(&mut w, "cp", EXPAND);
+    start_rollout(&mut w, "cp", EXPAND);
     place_joined(&mut w, "c", "cp", "cp-4", "f1");
     member(&mut w, "c", "cp-4", false, Tri::True);
     let m = machine_for(&mut w, "c-cp-1");
@@ -37,28 +37,28 @@ fn held_counts_returning() {
     never(&trace, &[first(w)], "I-A2", creates);
 }
 
-/// I-A1: the floor stays available.
+/// I-A1: the minimum number of nodes stays available.
 #[test]
-fn floor() {
+fn minimum_availability_is_kept() {
     let available = |w: &World| {
         let well = |n: &&lifecycle_core::Node| {
             n.ready.is_true() && !n.cordoned && n.maintenance == Maintenance::None
         };
         w.observed.nodes.iter().filter(well).count()
     };
-    let keeps = |trace: &[Taken], control: &[Taken], least: usize| {
+    let keeps = |trace: &[TraceStep], control: &[TraceStep], least: usize| {
         never_while(trace, control, "I-A1", is_drain, |w, _| {
             available(w) <= least
         });
     };
     // Contract First with one node in maintenance.
     let mut w = workers(3, 0);
-    rolls(&mut w, "w", CONTRACT);
+    start_rollout(&mut w, "w", CONTRACT);
     let control = run(w.clone(), 5, |_| {});
     let n = node_of(&mut w, "c", "w-3");
     (n.revision, n.maintenance) = (Some("r2".into()), Maintenance::Cordoned);
     keeps(&run(w, 5, |_| {}), &control, 2);
-    // A surplus of which an operator drains one.
+    // The pool has a surplus, and an operator drains one node.
     let mut w = workers(4, 0);
     pool(&mut w, "c", "w").size = 3;
     let control = run(w.clone(), 5, |_| {});
@@ -68,15 +68,15 @@ fn floor() {
     keeps(&run(w, 5, |_| {}), &control, 3);
 }
 
-/// I-A2: no more than size and surge.
+/// I-A2: the node count never exceeds size plus surge.
 #[test]
-fn ceiling() {
+fn pool_never_exceeds_size_plus_surge() {
     let mut w = workers(3, 3);
     let one_more = Strategy::Custom {
         max_surge: lifecycle_core::Pct::Count(1),
         max_unavailable: lifecycle_core::Pct::Count(0),
     };
-    rolls(&mut w, "w", one_more);
+    start_rollout(&mut w, "w", one_more);
     pool(&mut w, "c", "w").max_parallel = 3;
     let n = first(w)
         .decision
@@ -89,9 +89,9 @@ fn ceiling() {
 
 /// I-A4: two failures of a revision end its rollout.
 #[test]
-fn failure_limit() {
+fn two_failures_suspend_a_rollout() {
     let mut w = workers(5, 3);
-    rolls(&mut w, "w", EXPAND);
+    start_rollout(&mut w, "w", EXPAND);
     let failed = MachineStatus::FailedDeployment;
     place(&mut w, "c", "w", "w-6", "f1", failed);
     let control = run(w.clone(), 40, |_| {});
@@ -101,7 +101,7 @@ fn failure_limit() {
     assert!(trace.len() < 40, "it comes to rest");
 }
 
-/// 3.5.1: Expand First without a spare drains nobody.
+/// 3.5.1: Expand First drains no node without a spare.
 #[test]
 fn fallback_only_if_asked() {
     for mut w in [control_plane(3, 0), workers(3, 0)] {
@@ -110,7 +110,7 @@ fn fallback_only_if_asked() {
         } else {
             "w"
         };
-        rolls(&mut w, id, EXPAND);
+        start_rollout(&mut w, id, EXPAND);
         pool(&mut w, "c", id).on_no_spare = OnNoSpare::FallbackContract;
         let control = run(w.clone(), 5, |_| {});
         pool(&mut w, "c", id).on_no_spare = OnNoSpare::Wait;
@@ -118,14 +118,14 @@ fn fallback_only_if_asked() {
     }
 }
 
-/// W-b: more unhealthy than max_unhealthy are left alone.
+/// W-b: no node is replaced while more than `max_unhealthy` are unhealthy.
 #[test]
-fn remediation_budget() {
+fn remediation_stops_above_max_unhealthy() {
     let mut w = workers(12, 2);
     pool(&mut w, "c", "w").max_unhealthy = lifecycle_core::Pct::Percent(10);
     for id in ["w-1", "w-2"] {
         down(&mut w, "c", id, 2000);
-        // The ladder has been climbed.
+        // All repair steps have been tried.
         w.memory
             .nodes
             .entry(format!("c/{id}"))
@@ -141,8 +141,8 @@ fn remediation_budget() {
 
 /// I-L7: no worker is newer than the control plane.
 #[test]
-fn version_skew() {
-    // The control plane is on its way from 1.33 to 1.34 and the pool's only worker is lost.
+fn worker_is_never_newer_than_the_control_plane() {
+    // The control plane is upgrading from 1.33 to 1.34, and the pool's only worker is lost.
     let mut w = world(2);
     let at = |p: PoolSpec, minor| PoolSpec {
         k8s_version: Some(Version::new(1, minor, 0)),
@@ -154,7 +154,7 @@ fn version_skew() {
     add_running(&mut w, spec);
     lose(&mut w, "c", "w-1");
     for id in ["cp", "w"] {
-        rolls(&mut w, id, EXPAND);
+        start_rollout(&mut w, id, EXPAND);
         pool(&mut w, "c", id).k8s_version = Some(Version::new(1, 34, 0));
     }
     let trace = run(w, 300, |_| {});
@@ -169,17 +169,17 @@ fn version_skew() {
     });
     let refilled = |(_, a): (&World, &Action)| a.pool() == Some("w") && creates(a);
     assert!(
-        trace.iter().flat_map(Taken::actions).any(refilled),
+        trace.iter().flat_map(TraceStep::actions).any(refilled),
         "then it is refilled"
     );
 }
 
 /// G49: nothing is repaved without approval.
 #[test]
-fn approval() {
+fn repave_needs_approval() {
     for repave in [Repave::Pending, Repave::Reverted] {
         let mut w = workers(3, 1);
-        rolls(&mut w, "w", EXPAND);
+        start_rollout(&mut w, "w", EXPAND);
         pool(&mut w, "c", "w").approved_revision = Some("r1".into());
         let control = run(w.clone(), 3, |_| {});
         w.desired.clusters[0].repave = repave;
@@ -191,9 +191,9 @@ fn approval() {
 
 /// I-A3: nothing locked is touched.
 #[test]
-fn locked() {
+fn locked_machine_is_untouched() {
     let mut w = workers(3, 1);
-    rolls(&mut w, "w", EXPAND);
+    start_rollout(&mut w, "w", EXPAND);
     let control = run(w.clone(), 100, |_| {});
     node_of(&mut w, "c", "w-1").maintenance = Maintenance::Locked;
     machine_for(&mut w, "c-w-2").locked = true;
@@ -208,9 +208,9 @@ fn locked() {
     );
 }
 
-/// 3.5.2b: nobody is replaced while many fail at once.
+/// 3.5.2b: no node is replaced during a mass failure.
 #[test]
-fn mass_failure() {
+fn mass_failure_stops_replacements() {
     let mut w = workers(9, 2);
     pool(&mut w, "c", "w").max_unhealthy = lifecycle_core::Pct::Percent(100);
     down(&mut w, "c", "w-1", 400);
@@ -231,9 +231,9 @@ fn mass_failure() {
 
 /// 3.5.2a: nothing is done on an old observation.
 #[test]
-fn stale_observation() {
+fn stale_observation_blocks_actions() {
     let mut w = workers(3, 1);
-    rolls(&mut w, "w", EXPAND);
+    start_rollout(&mut w, "w", EXPAND);
     w.observed.as_of_ms = T0 - 600_001;
     let trace = [first(w.clone())];
     // Ten minutes are not too old.
@@ -241,11 +241,11 @@ fn stale_observation() {
     never(&trace, &[first(w)], "3.5.2a", |_| true);
 }
 
-/// M-2: what somebody took out of service is left alone.
+/// M-2: the engine skips a node that an operator took out of service.
 #[test]
-fn operators_hand() {
+fn node_taken_out_of_service_is_skipped() {
     let mut w = workers(3, 1);
-    rolls(&mut w, "w", EXPAND);
+    start_rollout(&mut w, "w", EXPAND);
     down(&mut w, "c", "w-2", 1000);
     machine_for(&mut w, "c-w-2").power = lifecycle_core::Power::Off;
     let control = run(w.clone(), 60, |_| {});
@@ -257,11 +257,11 @@ fn operators_hand() {
     });
 }
 
-/// 3.4: no disruption budget is overruled unless somebody chose force.
+/// 3.4: a disruption budget is overridden only if the user chose force.
 #[test]
-fn budget_holds() {
+fn disruption_budget_holds_unless_forced() {
     let mut w = workers(3, 0);
-    rolls(&mut w, "w", CONTRACT);
+    start_rollout(&mut w, "w", CONTRACT);
     drains(&mut w, "c", "w-1", lifecycle_core::DrainState::Blocked);
     node_of(&mut w, "c", "w-1").drain.started_ms = Some(T0 - 1_000_000);
     let trace = [first(w.clone())];
@@ -271,9 +271,9 @@ fn budget_holds() {
     });
 }
 
-/// W-a: what leaves one pool waits until its work has a place in another.
+/// W-a: a node is removed only once another pool can run its workloads.
 #[test]
-fn cluster_floor() {
+fn pool_removal_waits_for_capacity_in_another_pool() {
     let mut w = workers(2, 2);
     let spec = &mut w.desired.clusters[0];
     spec.workers = vec![PoolSpec::worker("new", 2)];

@@ -2,18 +2,18 @@
 //! in use.
 use lifecycle_core::{ClusterSpec, MachineStatus, NetworkInput, PoolSpec, Strategy, plan_network};
 
-use super::{creates, rolls};
-use crate::common::trace::{Taken, first, place};
+use super::{creates, start_rollout};
+use crate::common::trace::{TraceStep, first, place};
 use crate::common::{add_running, pool, world};
 
 /// Three control-plane nodes and two workers. The workers' surge is under way when the control plane gets a new revision too.
-fn both_roll(free_ips: u32) -> Taken {
+fn both_roll(free_ips: u32) -> TraceStep {
     let mut w = world(2);
     let c = ClusterSpec::new("c")
         .control_plane(PoolSpec::control_plane("cp", 3))
         .worker(PoolSpec::worker("w", 2));
     add_running(&mut w, c);
-    rolls(&mut w, "w", Strategy::ExpandFirst);
+    start_rollout(&mut w, "w", Strategy::ExpandFirst);
     place(&mut w, "c", "w", "w-3", "f1", MachineStatus::Deploying);
     pool(&mut w, "c", "cp").revision = "r2".into();
     w.desired.clusters[0].network.subnet = Some("s".into());
@@ -24,7 +24,7 @@ fn both_roll(free_ips: u32) -> Taken {
 }
 
 #[test]
-fn a_second_rollout_goes_beyond_the_plan_of_the_first_but_not_beyond_what_is_free() {
+fn second_rollout_may_exceed_planned_peak_but_not_free_addresses() {
     let taken = both_roll(1);
     let plan = plan_network(&NetworkInput {
         desired: taken.world.desired.clone(),

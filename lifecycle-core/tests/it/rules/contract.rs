@@ -1,17 +1,17 @@
 //! Contract First: a pool goes below its size only if the replacement can be created now.
 use lifecycle_core::{PoolMemory, RolloutMemory};
 
-use super::{control_plane, is_drain, rolls};
+use super::{control_plane, is_drain, start_rollout};
 use crate::common::T0;
 use crate::common::trace::first;
 
 use lifecycle_core::{ClusterSpec, PoolSpec, Strategy};
 
-/// A control plane that steps below its size while its cluster is still being provisioned; the new revision failed twice, the last time so
-/// many seconds ago. The machine for the replacement is there.
+/// Returns whether a provisioning control plane drops below its size. Its new revision failed twice, most recently
+/// `failed_s` seconds ago. A replacement machine is available.
 fn steps_below(failed_s: i64) -> bool {
     let mut w = control_plane(3, 1);
-    rolls(&mut w, "cp", Strategy::ContractFirst);
+    start_rollout(&mut w, "cp", Strategy::ContractFirst);
     let c: &mut ClusterSpec = &mut w.desired.clusters[0];
     c.workers.push(PoolSpec::worker("w", 1));
     c.workers[0].min_cpu = 64;
@@ -33,7 +33,7 @@ fn steps_below(failed_s: i64) -> bool {
 }
 
 #[test]
-fn nothing_is_drained_while_its_replacement_may_not_be_made() {
+fn drain_waits_until_replacement_can_be_created() {
     assert!(!steps_below(299), "the revision is not tried again yet");
     assert!(steps_below(300));
 }

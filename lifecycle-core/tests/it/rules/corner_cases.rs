@@ -1,4 +1,4 @@
-//! Corner cases of the rules that were decided wrongly once.
+//! Regression tests for corner cases of the rules.
 use lifecycle_core::{
     ClusterSpec, ConditionCode, DrainState, Erase, Explain, ForceDelete, Machine, MachineMemory,
     MachineStatus, ManagedBy, OnDrainDeadline, Pace, PcgObs, PendingAction, PoolSpec, Power,
@@ -6,23 +6,23 @@ use lifecycle_core::{
     guard_holds,
 };
 
-use super::{blocked, control_plane, creates, ids, rolls, workers};
+use super::{blocked, control_plane, creates, ids, start_rollout, workers};
 use crate::common::scopes::{CONTRACT, EXPAND};
 use crate::common::trace::{
-    Taken, add_gateway, down, drains, first, member, node_of, place, place_joined,
+    TraceStep, add_gateway, down, drains, first, member, node_of, place, place_joined,
 };
 use crate::common::{T0, add_running, machine_for, pool, world};
 
-fn said<'t>(t: &'t Taken, subject: &str) -> Option<&'t Explain> {
+fn explanation_for<'t>(t: &'t TraceStep, subject: &str) -> Option<&'t Explain> {
     t.decision.explain.iter().find(|e| e.subject == subject)
 }
 
-fn conditions(t: &Taken, code: ConditionCode) -> usize {
+fn conditions(t: &TraceStep, code: ConditionCode) -> usize {
     let all = &t.decision.status.clusters["c"].conditions;
     all.iter().filter(|c| c.code == code).count()
 }
 
-/// A new cluster of one control-plane node whose first two failed a minute ago; what they left is gone.
+/// A new single-node control plane whose first two nodes failed a minute ago and have been cleaned up.
 fn failed_twice() -> World {
     let mut w = world(3);
     let spec = ClusterSpec::new("c").control_plane(PoolSpec::control_plane("cp", 1));
@@ -46,14 +46,14 @@ fn a_new_cluster_whose_first_nodes_failed_begins_again_after_the_back_off() {
     let taken = first(w.clone());
     assert!(ids(&taken).is_empty(), "{:?}", ids(&taken));
     assert_eq!(taken.decision.next_wakeup_ms, Some(T0 + 240_000));
-    assert_eq!(said(&taken, "c").unwrap().rule, "3.5.6");
+    assert_eq!(explanation_for(&taken, "c").unwrap().rule, "3.5.6");
     w.now_ms = T0 + 240_000;
     w.observed.as_of_ms = w.now_ms;
     assert_eq!(ids(&first(w)), ["c/cp/cp-3/allocate"]);
 }
 
 #[test]
-fn what_is_allocated_is_deployed_though_the_next_creation_waits() {
+fn allocated_machine_is_deployed_during_creation_back_off() {
     let mut w = failed_twice();
     place(&mut w, "c", "cp", "cp-3", "f1", MachineStatus::Allocated);
     let n = node_of(&mut w, "c", "cp-3");
@@ -62,7 +62,7 @@ fn what_is_allocated_is_deployed_though_the_next_creation_waits() {
 }
 
 #[test]
-fn a_machine_has_failed_once_its_unhealthy_node_is_released_not_while_it_drains() {
+fn machine_failure_is_counted_at_release_not_during_drain() {
     let mut w = workers(3, 1);
     down(&mut w, "c", "w-1", 3600);
     let cycled = w.memory.nodes.entry("c/w-1".into()).or_default();
@@ -79,9 +79,9 @@ fn a_machine_has_failed_once_its_unhealthy_node_is_released_not_while_it_drains(
 }
 
 #[test]
-fn a_worker_that_cannot_be_replaced_holds_up_no_other() {
+fn irreplaceable_worker_does_not_block_others() {
     let mut w = workers(3, 0);
-    rolls(&mut w, "w", CONTRACT);
+    start_rollout(&mut w, "w", CONTRACT);
     pool(&mut w, "c", "w").min_cpu = 16;
     machine_for(&mut w, "c-w-1").cpu = 8;
     assert!(ids(&first(w.clone())).contains(&"c/w/w-2/drain"));
@@ -90,13 +90,13 @@ fn a_worker_that_cannot_be_replaced_holds_up_no_other() {
     }
     let taken = first(w);
     assert!(!ids(&taken).iter().any(|id| id.ends_with("/drain")));
-    let e = said(&taken, "c/w/w-1").unwrap();
+    let e = explanation_for(&taken, "c/w/w-1").unwrap();
     let text = "replacing w-1 would shrink the pool: no matching machine is free, and c-w-1 has 8 CPUs, but the pool now requires 16";
     assert_eq!((e.verdict, e.message.as_str()), (Verdict::Blocked, text));
 }
 
 #[test]
-fn what_keeps_a_machine_from_its_pool_is_named() {
+fn unmet_machine_constraint_is_reported() {
     type Change = fn(&mut PoolSpec);
     let cases: [(Change, &str); 5] = [
         (
@@ -122,10 +122,10 @@ fn what_keeps_a_machine_from_its_pool_is_named() {
     ];
     for (change, expected) in cases {
         let mut w = workers(1, 0);
-        rolls(&mut w, "w", CONTRACT);
+        start_rollout(&mut w, "w", CONTRACT);
         change(pool(&mut w, "c", "w"));
         let taken = first(w);
-        let message = &said(&taken, "c/w/w-1").unwrap().message;
+        let message = &explanation_for(&taken, "c/w/w-1").unwrap().message;
         assert!(message.contains(expected), "{message}");
     }
 }
@@ -133,7 +133,7 @@ fn what_keeps_a_machine_from_its_pool_is_named() {
 #[test]
 fn a_rollout_that_waits_for_the_end_of_a_quarantine_is_woken_by_it() {
     let mut w = workers(1, 0);
-    rolls(&mut w, "w", CONTRACT);
+    start_rollout(&mut w, "w", CONTRACT);
     let until = T0 + 900_000;
     let mem = MachineMemory {
         failures: vec![T0 - 1000],
@@ -144,13 +144,13 @@ fn a_rollout_that_waits_for_the_end_of_a_quarantine_is_woken_by_it() {
     let taken = first(w);
     assert!(blocked(&taken, "W-f"));
     assert_eq!(taken.decision.next_wakeup_ms, Some(until));
-    let message = &said(&taken, "c/w/w-1").unwrap().message;
+    let message = &explanation_for(&taken, "c/w/w-1").unwrap().message;
     assert!(message.contains("is quarantined"), "{message}");
 }
 
 #[test]
-fn reclaim_waits_for_what_comes_back_soon_not_for_hours_of_erasing() {
-    for (erase, taken_back) in [(Erase::Quick, false), (Erase::Secure, true)] {
+fn reclaim_waits_for_a_quick_release_but_not_a_long_erase() {
+    for (erase, cancelled_drains) in [(Erase::Quick, false), (Erase::Secure, true)] {
         let mut w = world(1);
         let spec = ClusterSpec::new("c")
             .control_plane(PoolSpec::control_plane("cp", 3))
@@ -158,7 +158,7 @@ fn reclaim_waits_for_what_comes_back_soon_not_for_hours_of_erasing() {
         add_running(&mut w, spec);
         pool(&mut w, "c", "cp").erase = erase;
         pool(&mut w, "c", "cp").hold_returning = Some(false);
-        rolls(&mut w, "w", EXPAND);
+        start_rollout(&mut w, "w", EXPAND);
         let m = machine_for(&mut w, "c-cp-1");
         (m.status, m.status_since_ms) = (MachineStatus::Releasing, Some(T0 - 1000));
         node_of(&mut w, "c", "cp-1").object = false;
@@ -167,12 +167,12 @@ fn reclaim_waits_for_what_comes_back_soon_not_for_hours_of_erasing() {
         place(&mut w, "c", "w", "w-2", "f1", MachineStatus::Deploying);
         let taken = first(w);
         let reclaimed = ids(&taken).contains(&"c/w/w-2/release");
-        assert_eq!(reclaimed, taken_back, "{erase:?} {:?}", ids(&taken));
+        assert_eq!(reclaimed, cancelled_drains, "{erase:?} {:?}", ids(&taken));
     }
 }
 
 #[test]
-fn a_machine_that_is_late_wakes_at_its_deadline_and_counts_from_when_it_was_first_seen() {
+fn slow_release_deadline_counts_from_first_observation() {
     let mut w = world(1);
     w.desired
         .clusters
@@ -190,7 +190,7 @@ fn a_machine_that_is_late_wakes_at_its_deadline_and_counts_from_when_it_was_firs
 }
 
 #[test]
-fn a_cluster_behind_a_deleted_gateway_is_an_operators_business() {
+fn cluster_behind_a_deleted_gateway_needs_an_operator() {
     let mut w = world(2);
     let spec = ClusterSpec::new("c").pcg("g");
     w.desired
@@ -201,12 +201,12 @@ fn a_cluster_behind_a_deleted_gateway_is_an_operators_business() {
     let taken = first(w.clone());
     assert!(blocked(&taken, "3.4"));
     assert!(
-        said(&taken, "c")
+        explanation_for(&taken, "c")
             .unwrap()
             .message
             .ends_with("gateway \"g\" is deleted")
     );
-    // One that Palette works on is asked for again.
+    // A gateway that Palette is changing is polled again.
     let busy = PcgObs {
         state: Some("upgrading".into()),
         healthy: true,
@@ -217,7 +217,7 @@ fn a_cluster_behind_a_deleted_gateway_is_an_operators_business() {
 }
 
 #[test]
-fn a_force_delete_that_does_not_count_is_refused_aloud() {
+fn ignored_force_delete_is_reported() {
     let force = |at, actor_role| ForceDelete {
         requested_ms: at,
         actor_role,
@@ -244,7 +244,7 @@ fn a_force_delete_that_does_not_count_is_refused_aloud() {
 }
 
 #[test]
-fn a_machine_that_turns_up_after_the_end_is_released_unless_it_was_left_to_somebody() {
+fn machine_appearing_after_deletion_is_released_unless_orphaned() {
     let mut w = workers(1, 0);
     w.desired.clusters[0].delete_requested_ms = Some(T0);
     let obs = w.observed.clusters.get_mut("c").unwrap();
@@ -259,9 +259,9 @@ fn a_machine_that_turns_up_after_the_end_is_released_unless_it_was_left_to_someb
 }
 
 #[test]
-fn waiting_is_no_progress() {
+fn waiting_does_not_count_as_progress() {
     let mut w = workers(2, 0);
-    rolls(&mut w, "w", EXPAND);
+    start_rollout(&mut w, "w", EXPAND);
     let taken = first(w.clone());
     let before = taken.decision.status.clusters["c"].last_progress_ms;
     w.memory = taken.decision.memory;
@@ -276,7 +276,7 @@ fn waiting_is_no_progress() {
 }
 
 #[test]
-fn two_machines_that_do_not_come_back_are_two_conditions() {
+fn each_stuck_release_has_its_own_condition() {
     let mut w = workers(3, 0);
     for id in ["w-1", "w-2"] {
         node_of(&mut w, "c", id).object = false;
@@ -284,7 +284,7 @@ fn two_machines_that_do_not_come_back_are_two_conditions() {
         (m.status, m.status_since_ms) = (MachineStatus::FailedReleasing, Some(T0 - 1000));
     }
     assert_eq!(conditions(&first(w.clone()), ConditionCode::ReturnStuck), 2);
-    // The call that tries again does not hide it.
+    // A pending retry does not hide the condition.
     let again = first({
         let mut later = w.clone();
         later.now_ms += 120_000;
@@ -304,7 +304,7 @@ fn two_machines_that_do_not_come_back_are_two_conditions() {
 }
 
 #[test]
-fn no_second_node_founds_or_joins_while_one_that_was_given_up_may_still_come() {
+fn no_node_initializes_or_joins_while_a_discarded_node_may_start() {
     let mut w = world(2);
     let spec = ClusterSpec::new("c").control_plane(PoolSpec::control_plane("cp", 3));
     w.desired.clusters.push(spec);
@@ -336,7 +336,7 @@ fn no_second_node_founds_or_joins_while_one_that_was_given_up_may_still_come() {
 }
 
 #[test]
-fn a_node_that_is_locked_while_it_drains_is_let_go() {
+fn locking_a_node_cancels_its_drain() {
     let mut w = control_plane(3, 1);
     place_joined(&mut w, "c", "cp", "cp-4", "f1");
     member(&mut w, "c", "cp-4", false, Tri::True);
@@ -365,7 +365,7 @@ fn a_member_that_is_down_does_not_shorten_the_grace_of_its_kubelet() {
 }
 
 #[test]
-fn a_cluster_of_which_nothing_is_approved_does_not_begin_and_one_that_runs_says_so() {
+fn unapproved_cluster_does_not_start_and_running_cluster_reports_it() {
     let mut w = world(1);
     let mut spec = ClusterSpec::new("c").control_plane(PoolSpec::control_plane("cp", 1));
     spec.repave = Repave::Pending;
@@ -378,25 +378,28 @@ fn a_cluster_of_which_nothing_is_approved_does_not_begin_and_one_that_runs_says_
     pool(&mut w, "c", "w").revision = "r2".into();
     let taken = first(w);
     assert_eq!(conditions(&taken, ConditionCode::RepavePendingApproval), 1);
-    assert_eq!(said(&taken, "c/w").unwrap().verdict, Verdict::Blocked);
+    assert_eq!(
+        explanation_for(&taken, "c/w").unwrap().verdict,
+        Verdict::Blocked
+    );
 }
 
 #[test]
-fn what_a_guard_stops_is_still_explained() {
+fn action_blocked_by_a_guard_is_explained() {
     let mut w = workers(2, 0);
     down(&mut w, "c", "w-1", 900);
     w.observed.as_of_ms = T0 - 700_000;
     let taken = first(w);
     assert!(ids(&taken).is_empty());
     assert!(
-        said(&taken, "c/w/w-1").is_some(),
+        explanation_for(&taken, "c/w/w-1").is_some(),
         "{:?}",
         taken.decision.explain
     );
 }
 
 #[test]
-fn a_cluster_does_not_fall_back_to_pending_while_a_call_is_under_way() {
+fn cluster_with_a_pending_action_does_not_revert_to_pending() {
     let mut w = workers(1, 0);
     w.desired.clusters[0].delete_requested_ms = Some(T0);
     let action = first(w).decision.actions.remove(0);
@@ -420,9 +423,9 @@ fn a_cluster_does_not_fall_back_to_pending_while_a_call_is_under_way() {
 }
 
 #[test]
-fn no_two_actions_of_a_decision_have_one_id() {
+fn action_ids_are_unique_within_a_decision() {
     let mut w = workers(2, 0);
-    rolls(&mut w, "w", CONTRACT);
+    start_rollout(&mut w, "w", CONTRACT);
     let drain = first(w.clone()).decision.actions;
     let action = drain
         .into_iter()
@@ -446,7 +449,7 @@ fn no_two_actions_of_a_decision_have_one_id() {
 }
 
 #[test]
-fn a_word_of_palette_that_nobody_knows_is_told() {
+fn unknown_palette_state_is_reported() {
     let mut w = workers(1, 0);
     w.desired.clusters[0].managed_by = ManagedBy::Palette;
     w.observed.clusters.get_mut("c").unwrap().state = Some("Quux".into());
@@ -457,11 +460,16 @@ fn a_word_of_palette_that_nobody_knows_is_told() {
         "the last one known"
     );
     assert_eq!(conditions(&taken, ConditionCode::ObservationStale), 1);
-    assert!(said(&taken, "c").unwrap().message.contains("Quux"));
+    assert!(
+        explanation_for(&taken, "c")
+            .unwrap()
+            .message
+            .contains("Quux")
+    );
 }
 
 #[test]
-fn every_pool_and_node_that_goes_says_what_it_waits_for() {
+fn terminating_pools_and_nodes_explain_their_waits() {
     let mut w = control_plane(3, 0);
     w.desired.clusters[0].workers.push(PoolSpec::worker("w", 1));
     place_joined(&mut w, "c", "cp", "cp-4", "c-cp-1");
@@ -473,32 +481,35 @@ fn every_pool_and_node_that_goes_says_what_it_waits_for() {
     let taken = first(w.clone());
     for id in ["c", "c/cp", "c/cp/cp-1", "c/cp/cp-2", "c/cp/cp-3"] {
         assert!(
-            said(&taken, id).is_some(),
+            explanation_for(&taken, id).is_some(),
             "{id}: {:?}",
             taken.decision.explain
         );
     }
-    assert_eq!(said(&taken, "c/cp/cp-1").unwrap().verdict, Verdict::Did);
     assert_eq!(
-        said(&taken, "c/cp/cp-3").unwrap().verdict,
+        explanation_for(&taken, "c/cp/cp-1").unwrap().verdict,
+        Verdict::Did
+    );
+    assert_eq!(
+        explanation_for(&taken, "c/cp/cp-3").unwrap().verdict,
         Verdict::Waiting,
         "the leader's last"
     );
     let progress = &taken.decision.status.clusters["c"].progress;
     assert_eq!((progress.done, progress.total), (0, 3), "none is back yet");
-    // What stops the whole stops each part.
+    // A cluster-wide blocker also applies to each pool and node.
     add_gateway(&mut w, "g", 1);
     w.desired.clusters[0].pcg_id = Some("g".into());
     pool_of_gateway_rolls(&mut w);
     let taken = first(w);
     assert!(ids(&taken).iter().all(|id| !id.starts_with("c/")));
     assert_eq!(
-        said(&taken, "c/cp/cp-2").unwrap().message,
+        explanation_for(&taken, "c/cp/cp-2").unwrap().message,
         "the deletion is waiting for gateway \"g\"; force delete is available in 15m"
     );
 }
 
-/// On a spare machine: without one it would only wait.
+/// Starts a gateway rollout with a spare machine. Without the spare, the gateway would only wait.
 fn pool_of_gateway_rolls(w: &mut World) {
     let spare = Machine::ready("spare", "z1", 16, 65_536, 500);
     w.observed.machines.push(spare);
@@ -506,7 +517,7 @@ fn pool_of_gateway_rolls(w: &mut World) {
 }
 
 #[test]
-fn what_is_wrong_with_a_gateway_is_said() {
+fn gateway_problem_is_explained() {
     let mut w = world(2);
     add_gateway(&mut w, "g", 1);
     let spec = ClusterSpec::new("c").pcg("g");
@@ -516,45 +527,48 @@ fn what_is_wrong_with_a_gateway_is_said() {
     down(&mut w, "g", "cp-1", 10);
     let taken = first(w);
     let text = "queued at position 1: gateway \"g\" is unhealthy";
-    assert_eq!(said(&taken, "c").unwrap().message, text);
+    assert_eq!(explanation_for(&taken, "c").unwrap().message, text);
 }
 
 #[test]
-fn labels_and_taints_that_are_applied_are_told_of_each_node_and_its_pool() {
+fn label_and_taint_updates_are_explained_per_node_and_pool() {
     let mut w = workers(2, 0);
     pool(&mut w, "c", "w").inplace_revision = Some("i2".into());
     let taken = first(w);
     let text = "updating the labels and taints of w-1 in place";
-    assert_eq!(said(&taken, "c/w/w-1").unwrap().message, text);
-    assert_eq!(said(&taken, "c/w/w-2").unwrap().verdict, Verdict::Did);
-    assert_eq!(said(&taken, "c/w").unwrap().message, text);
+    assert_eq!(explanation_for(&taken, "c/w/w-1").unwrap().message, text);
+    assert_eq!(
+        explanation_for(&taken, "c/w/w-2").unwrap().verdict,
+        Verdict::Did
+    );
+    assert_eq!(explanation_for(&taken, "c/w").unwrap().message, text);
 }
 
 #[test]
-fn a_pool_of_which_no_node_can_be_replaced_is_blocked_as_they_are() {
+fn pool_is_blocked_if_no_node_can_be_replaced() {
     let mut w = workers(3, 0);
-    rolls(&mut w, "w", CONTRACT);
+    start_rollout(&mut w, "w", CONTRACT);
     pool(&mut w, "c", "w").min_cpu = 1000;
     let taken = first(w);
-    let whole = said(&taken, "c/w").unwrap();
+    let whole = explanation_for(&taken, "c/w").unwrap();
     assert_eq!(whole.verdict, Verdict::Blocked);
     assert!(whole.message.contains("would shrink the pool"), "{whole}");
-    let other = said(&taken, "c/w/w-3").unwrap();
+    let other = explanation_for(&taken, "c/w/w-3").unwrap();
     assert_eq!(other.unblocks_when, whole.unblocks_when);
 }
 
 #[test]
-fn of_a_gateway_that_goes_no_force_delete_is_promised() {
+fn deleting_gateway_does_not_offer_force_delete() {
     let mut w = world(0);
     add_gateway(&mut w, "g", 1);
     w.desired.pcgs[0].delete_requested_ms = Some(T0);
     let taken = first(w);
-    let whole = said(&taken, "g").unwrap();
+    let whole = explanation_for(&taken, "g").unwrap();
     assert!(!whole.message.contains("force delete"), "{whole}");
 }
 
 #[test]
-fn the_next_try_of_a_release_lies_ahead() {
+fn next_release_retry_is_in_the_future() {
     let mut w = workers(1, 0);
     machine_for(&mut w, "c-w-1").status = MachineStatus::FailedReleasing;
     node_of(&mut w, "c", "w-1").object = false;
@@ -565,12 +579,12 @@ fn the_next_try_of_a_release_lies_ahead() {
     w.memory.machines.insert("c-w-1".into(), since);
     let taken = first(w);
     assert!(ids(&taken).contains(&"c/w/w-1/release"));
-    let until = &said(&taken, "c/w/w-1").unwrap().unblocks_when;
+    let until = &explanation_for(&taken, "c/w/w-1").unwrap().unblocks_when;
     assert_eq!(until[1].args["at_ms"], T0 + 120_000);
 }
 
 #[test]
-fn what_is_held_up_has_no_likely_end() {
+fn blocked_operation_has_no_eta() {
     let eta = |w: World| first(w).decision.status.clusters["c"].progress.eta_ms;
     let mut deleted = workers(2, 0);
     deleted.desired.clusters[0].delete_requested_ms = Some(T0);
@@ -587,7 +601,7 @@ fn what_is_held_up_has_no_likely_end() {
     assert_eq!(eta(behind), None);
 
     let mut draining = workers(3, 0);
-    rolls(&mut draining, "w", CONTRACT);
+    start_rollout(&mut draining, "w", CONTRACT);
     drains(&mut draining, "c", "w-1", DrainState::Blocked);
     pool(&mut draining, "c", "w").on_drain_deadline = OnDrainDeadline::Force;
     assert!(eta(draining.clone()).is_some());
@@ -602,7 +616,7 @@ fn a_rollout_says_what_it_waits_for() {
         status.pools["cp"].rollout.clone()
     };
     let mut w = control_plane(3, 1);
-    rolls(&mut w, "cp", EXPAND);
+    start_rollout(&mut w, "cp", EXPAND);
     assert_eq!(rollout(&w), Rollout::Progressing);
 
     let mut stale = w.clone();
@@ -619,7 +633,7 @@ fn a_rollout_says_what_it_waits_for() {
 }
 
 #[test]
-fn an_invalid_specification_says_what_is_wrong_with_it_and_where() {
+fn invalid_spec_is_explained_with_error_and_path() {
     let mut w = control_plane(3, 0);
     pool(&mut w, "c", "cp").size = 4;
     let taken = first(w);
@@ -628,7 +642,7 @@ fn an_invalid_specification_says_what_is_wrong_with_it_and_where() {
     let args = &args.unwrap().args;
     assert_eq!(args["code"], "E_CP_SIZE_EVEN");
     assert_eq!(args["path"], "/control_plane/size");
-    let whole = said(&taken, "c").unwrap();
+    let whole = explanation_for(&taken, "c").unwrap();
     for part in ["message", "hint", "path"] {
         let part = args[part].as_str().unwrap();
         assert!(whole.to_string().contains(part), "{whole}");
@@ -636,19 +650,19 @@ fn an_invalid_specification_says_what_is_wrong_with_it_and_where() {
 }
 
 #[test]
-fn a_single_control_plane_node_is_to_be_repaired_itself() {
+fn single_control_plane_node_needs_repair_in_place() {
     let mut w = control_plane(1, 1);
     let n = node_of(&mut w, "c", "cp-1");
     (n.ready, n.ready_since_ms) = (Tri::False, Some(T0 - 1_000_000));
     machine_for(&mut w, "c-cp-1").power = Power::Error;
     let taken = first(w);
-    let node = said(&taken, "c/cp/cp-1").unwrap();
+    let node = explanation_for(&taken, "c/cp/cp-1").unwrap();
     let text = "cannot remove cp-1: it is the only etcd member; action required: repair the node";
     assert!(node.to_string().ends_with(text), "{node}");
 }
 
 #[test]
-fn what_an_earlier_cluster_left_behind_holds_no_deletion_up_and_stays_on_record() {
+fn orphans_of_an_earlier_cluster_stay_recorded_without_blocking_deletion() {
     let mut w = workers(1, 0);
     w.desired.clusters[0].delete_requested_ms = Some(T0);
     let left = vec!["c-w-1".to_owned()];

@@ -4,7 +4,7 @@ use lifecycle_core::{
     cluster_pool_key, decide, preview,
 };
 
-use super::{rolls, workers};
+use super::{start_rollout, workers};
 use crate::common::scopes::{self, CONTRACT, EXPAND};
 use crate::common::trace::{down, drains, node_of, run};
 use crate::common::{T0, pool};
@@ -42,7 +42,7 @@ fn format_lines(explanations: &[Explain]) -> String {
 #[test]
 fn names_replace_every_id_in_explanations_and_change_no_decision() {
     let mut in_maintenance = workers(3, 0);
-    rolls(&mut in_maintenance, "w", CONTRACT);
+    start_rollout(&mut in_maintenance, "w", CONTRACT);
     node_of(&mut in_maintenance, "c", "w-3").maintenance = Maintenance::Cordoned;
     let mut unhealthy = scopes::rolling(3, 2, EXPAND, 1).world;
     down(&mut unhealthy, "c", "cp-2", 2000);
@@ -81,7 +81,7 @@ fn names_replace_every_id_in_explanations_and_change_no_decision() {
 #[test]
 fn pod_with_the_name_of_a_node_is_not_renamed() {
     let mut world = workers(2, 0);
-    rolls(&mut world, "w", CONTRACT);
+    start_rollout(&mut world, "w", CONTRACT);
     drains(&mut world, "c", "w-1", DrainState::Blocked);
     node_of(&mut world, "c", "w-1").drain.pods = vec!["w-1".to_owned()];
     let lines = format_lines(&decide(&with_names(world)).explain);
@@ -92,7 +92,7 @@ fn pod_with_the_name_of_a_node_is_not_renamed() {
 #[test]
 fn node_name_applies_only_in_its_own_cluster() {
     let mut world = workers(2, 0);
-    rolls(&mut world, "w", CONTRACT);
+    start_rollout(&mut world, "w", CONTRACT);
     let before = decide(&world);
     let names = &mut world.display_names;
     names.insert("other/w-1".to_owned(), "node0".to_owned());
@@ -103,7 +103,7 @@ fn node_name_applies_only_in_its_own_cluster() {
 fn previews_and_refusals_use_display_names() {
     let running = with_names(workers(1, 0));
     let mut world = running.clone();
-    rolls(&mut world, "w", CONTRACT);
+    start_rollout(&mut world, "w", CONTRACT);
     let plan = preview(&world, None, &PreviewOptions::default());
     let first = &plan.steps[0];
     let mut action_ids = first.actions.iter().map(|action| &action.id);

@@ -1,14 +1,14 @@
-//! M-1 Maintenance that was asked for: nodes are emptied, held and taken back.
+//! Requested maintenance (M-1): nodes are drained, kept out of service and then restored.
 use lifecycle_core::{Etcd, MachineSet, MachineStatus, Power, Tri, Verb, World};
 
-use super::{control_plane, is_drain, rolls, workers};
+use super::{control_plane, is_drain, start_rollout, workers};
 use crate::common::scopes::EXPAND;
-use crate::common::trace::{Taken, first, node_of, place_joined, run};
+use crate::common::trace::{TraceStep, first, node_of, place_joined, run};
 use crate::common::{machine_for, pool};
 
-/// What is done, decision by decision, but for what the engine notes down.
-fn done(trace: &[Taken]) -> Vec<String> {
-    let all = trace.iter().flat_map(Taken::actions);
+/// Returns the actions of each decision, except for records.
+fn done(trace: &[TraceStep]) -> Vec<String> {
+    let all = trace.iter().flat_map(TraceStep::actions);
     let told = all.filter(|(_, a)| !matches!(a.verb, Verb::Record { .. }));
     told.map(|(_, a)| a.id.clone()).collect()
 }
@@ -19,12 +19,12 @@ fn machines(ids: &[&str]) -> Vec<MachineSet> {
         .collect()
 }
 
-fn last(trace: Vec<Taken>) -> World {
+fn last(trace: Vec<TraceStep>) -> World {
     trace.into_iter().last().unwrap().world
 }
 
 #[test]
-fn a_node_is_emptied_held_while_its_machine_is_off_and_taken_back() {
+fn maintenance_drains_holds_and_restores_a_node() {
     for (mut w, pool, node) in [
         (workers(2, 0), "w", "w-1"),
         (control_plane(3, 0), "cp", "cp-1"),
@@ -68,7 +68,7 @@ fn a_node_is_emptied_held_while_its_machine_is_off_and_taken_back() {
 }
 
 #[test]
-fn what_is_asked_for_together_is_emptied_as_far_as_the_rest_can_do_without() {
+fn bulk_maintenance_keeps_minimum_availability() {
     let all = ["c-cp-1", "c-cp-2", "c-cp-3"];
     for (size, emptied) in [(1, 0), (3, 1)] {
         let mut w = control_plane(size, 0);
@@ -94,9 +94,9 @@ fn what_is_asked_for_together_is_emptied_as_far_as_the_rest_can_do_without() {
 }
 
 #[test]
-fn what_a_maintenance_takes_is_missing_from_a_rollout() {
+fn node_in_maintenance_is_unavailable_to_a_rollout() {
     let mut w = workers(3, 1);
-    rolls(&mut w, "w", EXPAND);
+    start_rollout(&mut w, "w", EXPAND);
     pool(&mut w, "c", "w").max_parallel = 2;
     place_joined(&mut w, "c", "w", "w-4", "f1");
     node_of(&mut w, "c", "w-4").revision = Some("r2".into());

@@ -1,11 +1,11 @@
-//! Who comes first: victims, machines, zones, demands, steps.
+//! Ordering of node removals, machines, zones, demands and steps.
 use std::collections::BTreeSet;
 
 use lifecycle_core::{
     ClusterSpec, DrainState, Machine, MachineStatus, Maintenance, PoolSpec, Tri, Verb, World,
 };
 
-use super::{control_plane, creates, ids, is_drain, rolls, workers};
+use super::{control_plane, creates, ids, is_drain, start_rollout, workers};
 use crate::common::scopes::{CONTRACT, EXPAND};
 use crate::common::trace::{down, drains, first, lose, node_of, place, run};
 use crate::common::{T0, add_running, machine_for, pool, world};
@@ -20,7 +20,7 @@ fn drained(w: World) -> Option<String> {
 }
 
 #[test]
-fn victims_are_of_the_fullest_zone_then_the_oldest() {
+fn removal_prefers_the_fullest_zone_then_the_oldest_node() {
     // w-1 … w-5 in z1, z2, z1, z2, z1; w-1 is the oldest.
     let world = || {
         let mut w = world(0);
@@ -28,7 +28,7 @@ fn victims_are_of_the_fullest_zone_then_the_oldest() {
             &mut w,
             ClusterSpec::new("c").worker(PoolSpec::worker("w", 5).azs(["z1", "z2"])),
         );
-        rolls(&mut w, "w", CONTRACT);
+        start_rollout(&mut w, "w", CONTRACT);
         w
     };
     assert_eq!(drained(world()).as_deref(), Some("w-1"));
@@ -56,7 +56,7 @@ fn victims_are_of_the_fullest_zone_then_the_oldest() {
 }
 
 #[test]
-fn a_surplus_goes_outdated_ones_first() {
+fn scale_down_removes_outdated_nodes_first() {
     let mut w = workers(4, 0);
     pool(&mut w, "c", "w").size = 3;
     pool(&mut w, "c", "w").revision = "r2".into();
@@ -69,7 +69,7 @@ fn a_surplus_goes_outdated_ones_first() {
 #[test]
 fn the_leader_goes_last_and_hands_over_to_the_newest_that_is_up_to_date() {
     let mut w = control_plane(3, 1);
-    rolls(&mut w, "cp", CONTRACT);
+    start_rollout(&mut w, "cp", CONTRACT);
     node_of(&mut w, "c", "cp-3").created_ms = 0;
     assert_eq!(drained(w.clone()).as_deref(), Some("cp-1"), "cp-3 leads");
     for id in ["cp-1", "cp-2"] {
@@ -93,9 +93,9 @@ fn the_leader_goes_last_and_hands_over_to_the_newest_that_is_up_to_date() {
 }
 
 #[test]
-fn a_commit_goes_step_by_step_from_the_endpoint_to_the_node_object() {
+fn removal_steps_run_in_order_from_endpoint_to_node_object() {
     let mut w = control_plane(3, 1);
-    rolls(&mut w, "cp", CONTRACT);
+    start_rollout(&mut w, "cp", CONTRACT);
     for n in &mut w.observed.nodes {
         n.endpoint_attached = Some(true);
     }
@@ -136,7 +136,7 @@ fn taken(w: World) -> Vec<String> {
 }
 
 #[test]
-fn the_machine_that_wastes_least_is_taken() {
+fn best_fitting_machine_is_allocated() {
     let pick = |machines: &[(&str, u32, u32, u32)], fails: &str| {
         let mut w = workers(2, 0);
         lose(&mut w, "c", "w-2");
@@ -178,7 +178,7 @@ fn the_machine_that_wastes_least_is_taken() {
 }
 
 #[test]
-fn a_new_node_goes_where_fewest_up_to_date_ones_are() {
+fn new_node_uses_the_zone_with_fewest_updated_nodes() {
     let world = |zones: &[&str]| {
         let mut w = world(0);
         let spec = PoolSpec::worker("w", 4).azs(["z1", "z2", "z3"]);
@@ -191,7 +191,7 @@ fn a_new_node_goes_where_fewest_up_to_date_ones_are() {
         }
         w
     };
-    // One node in each zone: by name.
+    // Each zone has one node, so the zone name breaks the tie.
     assert_eq!(taken(world(&["z3", "z2", "z1"])), ["f2"]);
     assert_eq!(
         taken(world(&["z3", "z2"])),
@@ -210,7 +210,7 @@ fn a_new_node_goes_where_fewest_up_to_date_ones_are() {
 }
 
 /// Two clusters, each short of one worker, and one machine.
-fn rivals(change: impl FnOnce(&mut ClusterSpec)) -> Vec<String> {
+fn competing_clusters(change: impl FnOnce(&mut ClusterSpec)) -> Vec<String> {
     let mut w = world(1);
     for id in ["a", "b"] {
         add_running(
@@ -234,20 +234,20 @@ fn rivals(change: impl FnOnce(&mut ClusterSpec)) -> Vec<String> {
 
 #[test]
 fn demands_are_served_by_priority_then_age_then_name() {
-    assert_eq!(rivals(|_| {}), ["a"]);
-    assert_eq!(rivals(|b| b.requested_ms = T0 - 11), ["b"]);
+    assert_eq!(competing_clusters(|_| {}), ["a"]);
+    assert_eq!(competing_clusters(|b| b.requested_ms = T0 - 11), ["b"]);
     assert_eq!(
-        rivals(|b| (b.priority, b.requested_ms) = (6, T0 - 11)),
+        competing_clusters(|b| (b.priority, b.requested_ms) = (6, T0 - 11)),
         ["a"]
     );
     assert_eq!(
-        rivals(|b| (b.priority, b.requested_ms) = (4, T0 - 9)),
+        competing_clusters(|b| (b.priority, b.requested_ms) = (4, T0 - 9)),
         ["b"]
     );
 }
 
 #[test]
-fn what_is_missing_comes_before_what_is_added() {
+fn refill_has_priority_over_added_nodes() {
     // A control plane below its size, a worker below its size, a surge, and a new cluster, each wanting the only machine.
     let world = |missing: &[&str]| {
         let mut w = world(1);
@@ -296,7 +296,7 @@ fn what_is_missing_comes_before_what_is_added() {
 }
 
 #[test]
-fn names_are_never_given_twice() {
+fn node_names_are_never_reused() {
     let name = |change: fn(&mut World)| {
         let mut w = workers(3, 1);
         lose(&mut w, "c", "w-1");
@@ -373,9 +373,9 @@ fn a_deletion_takes_workers_first_and_the_leader_last() {
 }
 
 #[test]
-fn inside_a_decision_giving_back_comes_before_taking() {
+fn releases_precede_allocations_in_a_decision() {
     let mut w = workers(6, 2);
-    rolls(&mut w, "w", EXPAND);
+    start_rollout(&mut w, "w", EXPAND);
     pool(&mut w, "c", "w").max_parallel = 3;
     down(&mut w, "c", "w-1", 1);
     machine_for(&mut w, "c-w-1").power = lifecycle_core::Power::Off;
@@ -439,9 +439,9 @@ fn unhealthy_workers_are_replaced_one_at_a_time() {
 }
 
 #[test]
-fn no_more_is_created_than_is_still_missing_at_the_target() {
+fn creations_do_not_exceed_nodes_missing_at_the_target_revision() {
     let mut w = workers(2, 4);
-    rolls(&mut w, "w", EXPAND);
+    start_rollout(&mut w, "w", EXPAND);
     pool(&mut w, "c", "w").max_parallel = 3;
     assert_eq!(taken(w).len(), 2);
 }
@@ -449,7 +449,7 @@ fn no_more_is_created_than_is_still_missing_at_the_target() {
 #[test]
 fn a_healthy_member_that_belongs_to_no_node_makes_the_view_unknown() {
     let mut w = control_plane(3, 1);
-    rolls(&mut w, "cp", EXPAND);
+    start_rollout(&mut w, "cp", EXPAND);
     crate::common::trace::member(&mut w, "c", "stranger", false, Tri::True);
     let t = first(w);
     let touches = |a: &lifecycle_core::Action| creates(a) || is_drain(a);
@@ -459,9 +459,9 @@ fn a_healthy_member_that_belongs_to_no_node_makes_the_view_unknown() {
 }
 
 #[test]
-fn a_control_plane_falls_back_only_when_nothing_is_coming_back() {
+fn control_plane_falls_back_only_if_no_machine_is_releasing() {
     let mut w = control_plane(3, 1);
-    rolls(&mut w, "cp", EXPAND);
+    start_rollout(&mut w, "cp", EXPAND);
     let p = pool(&mut w, "c", "cp");
     p.on_no_spare = lifecycle_core::OnNoSpare::FallbackContract;
     p.hold_returning = Some(false);

@@ -1,23 +1,25 @@
-//! Durations and limits, at their very edge.
+//! Boundary values of durations and limits.
 use lifecycle_core::{
     Action, ClusterSpec, ConditionCode, DiagnosticCode, DrainState, MachineStatus, OnDrainDeadline,
     PendingAction, PoolSpec, RolloutMemory, State, Tri, Verb, World,
 };
 
-use super::{blocked, control_plane, creates, ids, is_drain, moments, rolls, workers};
+use super::{
+    action_times_s, blocked, control_plane, creates, ids, is_drain, start_rollout, workers,
+};
 use crate::common::scopes::{CONTRACT, EXPAND, creating};
 use crate::common::trace::{down, drains, first, member, node_of, place, run};
 use crate::common::{T0, add_running, machine_for, pool, world};
 
-/// Whether the decision has an action whose id ends so.
-fn does(w: World, ending: &str) -> bool {
+/// Returns whether the decision has an action whose ID ends with `ending`.
+fn has_action(w: World, ending: &str) -> bool {
     ids(&first(w)).iter().any(|id| id.ends_with(ending))
 }
 
 #[test]
-fn after_a_cancelled_drain_ten_minutes_pass() {
+fn cancelled_drain_delays_the_next_by_ten_minutes() {
     for (id, mut w) in [("cp", control_plane(3, 1)), ("w", workers(3, 1))] {
-        rolls(&mut w, id, CONTRACT);
+        start_rollout(&mut w, id, CONTRACT);
         for (ms, starts) in [(599_999, false), (600_000, true)] {
             w.memory
                 .pools
@@ -46,7 +48,7 @@ fn a_node_has_joined_once_it_was_ready_for_a_minute() {
         place(&mut w, "c", "w", "w-4", "f1", MachineStatus::Deployed);
         let n = node_of(&mut w, "c", "w-4");
         (n.ready, n.ready_since_ms) = (Tri::True, Some(T0 - ms));
-        assert_eq!(does(w, "w-4/record_joined_ms"), joined, "{ms} ms");
+        assert_eq!(has_action(w, "w-4/record_joined_ms"), joined, "{ms} ms");
     }
     for (learner, healthy, joined) in [
         (true, Tri::True, false),
@@ -60,7 +62,7 @@ fn a_node_has_joined_once_it_was_ready_for_a_minute() {
         (n.ready, n.ready_since_ms) = (Tri::True, Some(T0 - 100_000));
         member(&mut w, "c", "cp-4", learner, healthy);
         assert_eq!(
-            does(w, "cp-4/record_joined_ms"),
+            has_action(w, "cp-4/record_joined_ms"),
             joined,
             "learner {learner}, healthy {healthy:?}"
         );
@@ -70,7 +72,7 @@ fn a_node_has_joined_once_it_was_ready_for_a_minute() {
 #[test]
 fn following_the_blocked_drain_hint_releases_the_machine() {
     let mut w = workers(3, 1);
-    rolls(&mut w, "w", CONTRACT);
+    start_rollout(&mut w, "w", CONTRACT);
     drains(&mut w, "c", "w-1", DrainState::Blocked);
     node_of(&mut w, "c", "w-1").drain.started_ms = Some(T0 - 900_000);
     let text = first(w.clone()).decision.to_string();
@@ -88,7 +90,7 @@ fn a_drain_ends_at_its_deadline_unless_the_pool_says_wait() {
         (OnDrainDeadline::Wait, 9000, false),
     ] {
         let mut w = workers(3, 1);
-        rolls(&mut w, "w", CONTRACT);
+        start_rollout(&mut w, "w", CONTRACT);
         pool(&mut w, "c", "w").on_drain_deadline = policy;
         drains(&mut w, "c", "w-1", DrainState::Running);
         let n = node_of(&mut w, "c", "w-1");
@@ -110,7 +112,7 @@ fn a_drain_ends_at_its_deadline_unless_the_pool_says_wait() {
 }
 
 #[test]
-fn a_bad_node_is_drained_for_a_minute() {
+fn unhealthy_node_has_a_one_minute_drain() {
     for (s, ends) in [(59, false), (60, true)] {
         let mut w = workers(5, 1);
         down(&mut w, "c", "w-1", 2000);
@@ -121,7 +123,7 @@ fn a_bad_node_is_drained_for_a_minute() {
             .power_cycle_ms = Some(T0 - 1_200_000);
         drains(&mut w, "c", "w-1", DrainState::Running);
         node_of(&mut w, "c", "w-1").drain.started_ms = Some(T0 - s * 1000);
-        assert_eq!(does(w, "w-1/release"), ends, "after {s} s");
+        assert_eq!(has_action(w, "w-1/release"), ends, "after {s} s");
     }
 }
 
@@ -135,7 +137,7 @@ fn drains_carry_their_deadline() {
         first(w).decision.actions.iter().find_map(of)
     };
     let mut w = workers(3, 1);
-    rolls(&mut w, "w", CONTRACT);
+    start_rollout(&mut w, "w", CONTRACT);
     pool(&mut w, "c", "w").drain_deadline_s = 777;
     assert_eq!(deadline(w), Some(777));
     let mut w = workers(5, 1);
@@ -149,7 +151,7 @@ fn drains_carry_their_deadline() {
 }
 
 #[test]
-fn so_many_pools_roll_at_a_time_first_by_name() {
+fn concurrent_pool_rollouts_are_limited_and_ordered_by_name() {
     for (most, expected) in [
         (1, vec!["c/a/a-1/drain"]),
         (2, vec!["c/a/a-1/drain", "c/b/b-1/drain"]),
@@ -161,7 +163,7 @@ fn so_many_pools_roll_at_a_time_first_by_name() {
             .fold(spec, |c, id| c.worker(PoolSpec::worker(*id, 2)));
         add_running(&mut w, spec);
         for id in ["a", "b", "d"] {
-            rolls(&mut w, id, CONTRACT);
+            start_rollout(&mut w, id, CONTRACT);
         }
         w.policy.max_pools_rolling = most;
         let drains: Vec<_> = ids(&first(w))
@@ -174,10 +176,10 @@ fn so_many_pools_roll_at_a_time_first_by_name() {
 }
 
 #[test]
-fn between_two_nodes_the_interval_passes() {
+fn repave_interval_separates_replacements() {
     for (ms, starts) in [(3_599_999, false), (3_600_000, true)] {
         let mut w = workers(3, 1);
-        rolls(&mut w, "w", EXPAND);
+        start_rollout(&mut w, "w", EXPAND);
         pool(&mut w, "c", "w").node_repave_interval_s = 3600;
         node_of(&mut w, "c", "w-2").joined_ms = Some(T0 - ms);
         let taken = first(w);
@@ -187,7 +189,7 @@ fn between_two_nodes_the_interval_passes() {
 }
 
 #[test]
-fn so_many_machines_are_deployed_at_a_time() {
+fn concurrent_deployments_are_limited() {
     let mut w = workers(6, 6);
     pool(&mut w, "c", "w").size = 12;
     place(&mut w, "c", "w", "w-7", "f1", MachineStatus::Deploying);
@@ -204,7 +206,7 @@ fn so_many_machines_are_deployed_at_a_time() {
 }
 
 #[test]
-fn so_many_clusters_are_provisioned_at_a_time_first_come_first_served() {
+fn concurrent_provisioning_is_limited_and_in_request_order() {
     let mut w = creating(1, 0, 3).world;
     for (id, asked) in [("a", T0 + 2), ("b", T0 + 1), ("d", T0 + 1)] {
         let c = ClusterSpec::new(id)
@@ -219,7 +221,7 @@ fn so_many_clusters_are_provisioned_at_a_time_first_come_first_served() {
     assert_eq!((state("d"), state("a")), (State::Pending, State::Pending));
 }
 
-/// A cluster in Provisioning whose workers have failed so often, lately.
+/// A Provisioning cluster whose workers failed `failures` times, most recently `ago_s` seconds ago.
 fn failing(failures: u32, ago_s: i64) -> World {
     let mut w = creating(1, 1, 1).world;
     w.observed
@@ -283,11 +285,11 @@ fn a_failing_revision_is_tried_again_after_five_minutes_then_ten_up_to_an_hour()
 }
 
 #[test]
-fn a_rollout_without_progress_freezes_after_three_paths() {
+fn stalled_rollout_is_suspended_after_three_replacement_durations() {
     // 3 × (30 + 1800 + 300 + 180 + 600 + 30 + 180) s.
     for (s, frozen) in [(9359, false), (9360, true)] {
         let mut w = workers(3, 2);
-        rolls(&mut w, "w", CONTRACT);
+        start_rollout(&mut w, "w", CONTRACT);
         drains(&mut w, "c", "w-1", DrainState::Running);
         w.memory.pools.entry("c/w".into()).or_default().rollout = Some(RolloutMemory {
             revision: "r2".into(),
@@ -302,17 +304,17 @@ fn a_rollout_without_progress_freezes_after_three_paths() {
 }
 
 #[test]
-fn under_an_unknown_view_a_drain_is_kept_for_five_minutes_unless_it_is_past_the_endpoint() {
+fn unknown_etcd_cancels_drain_after_five_minutes_unless_detached() {
     for (s, detached, cancelled) in [(299, false, false), (300, false, true), (300, true, false)] {
         let mut w = control_plane(3, 1);
-        rolls(&mut w, "cp", CONTRACT);
+        start_rollout(&mut w, "cp", CONTRACT);
         drains(&mut w, "c", "cp-1", DrainState::Done);
         let n = node_of(&mut w, "c", "cp-1");
         n.drain.started_ms = Some(T0 - s * 1000);
         n.endpoint_attached = Some(!detached);
         w.observed.etcd.get_mut("c").unwrap().reachable = false;
         assert_eq!(
-            does(w, "cp-1/cancel_drain"),
+            has_action(w, "cp-1/cancel_drain"),
             cancelled,
             "{s} s, detached {detached}"
         );
@@ -323,27 +325,27 @@ fn under_an_unknown_view_a_drain_is_kept_for_five_minutes_unless_it_is_past_the_
 fn without_an_endpoint_a_drained_node_may_have_left_etcd_already() {
     for (state, cancelled) in [(DrainState::Running, true), (DrainState::Done, false)] {
         let mut w = control_plane(3, 1);
-        rolls(&mut w, "cp", CONTRACT);
+        start_rollout(&mut w, "cp", CONTRACT);
         drains(&mut w, "c", "cp-1", state);
         node_of(&mut w, "c", "cp-1").drain.started_ms = Some(T0 - 400_000);
         w.observed.etcd.get_mut("c").unwrap().reachable = false;
-        assert_eq!(does(w, "cp-1/cancel_drain"), cancelled, "{state:?}");
+        assert_eq!(has_action(w, "cp-1/cancel_drain"), cancelled, "{state:?}");
     }
 }
 
 #[test]
-fn a_dead_member_without_a_node_goes_after_five_minutes() {
+fn dead_member_without_a_node_is_removed_after_five_minutes() {
     for (ms, goes) in [(299_999, false), (300_000, true)] {
         let mut w = control_plane(3, 0);
         member(&mut w, "c", "cp-9", false, Tri::False);
         let ghosts = &mut w.memory.clusters.entry("c".into()).or_default().ghosts;
         ghosts.insert("e-cp-9".into(), T0 - ms);
-        assert_eq!(does(w, "remove_etcd_member"), goes, "{ms} ms");
+        assert_eq!(has_action(w, "remove_etcd_member"), goes, "{ms} ms");
     }
 }
 
 #[test]
-fn an_allocation_without_a_node_is_given_back_after_two_minutes() {
+fn allocation_without_a_node_is_released_after_two_minutes() {
     for (ms, goes) in [(119_999, false), (120_000, true)] {
         let mut w = workers(3, 1);
         let m = machine_for(&mut w, "f1");
@@ -358,12 +360,12 @@ fn an_allocation_without_a_node_is_given_back_after_two_minutes() {
             .entry("f1".into())
             .or_default()
             .orphan_since_ms = Some(T0 - ms);
-        assert_eq!(does(w, "/release"), goes, "{ms} ms");
+        assert_eq!(has_action(w, "/release"), goes, "{ms} ms");
     }
 }
 
 #[test]
-fn a_creation_has_failed_when_its_steps_deadlines_are_past() {
+fn creation_fails_after_its_step_deadlines() {
     use MachineStatus::{Allocated, Deployed, Deploying};
     for (status, s) in [(Allocated, 120), (Deploying, 2220), (Deployed, 4320)] {
         for (ago_s, failed) in [(s - 1, false), (s, true)] {
@@ -390,10 +392,10 @@ fn a_creation_has_failed_when_its_steps_deadlines_are_past() {
 }
 
 #[test]
-fn etcd_seen_two_minutes_ago_is_seen() {
+fn etcd_view_is_fresh_for_two_minutes() {
     for (ms, acts) in [(120_000, true), (120_001, false)] {
         let mut w = control_plane(3, 1);
-        rolls(&mut w, "cp", EXPAND);
+        start_rollout(&mut w, "cp", EXPAND);
         w.observed.etcd.get_mut("c").unwrap().as_of_ms = T0 - ms;
         assert_eq!(
             first(w).decision.actions.iter().any(creates),
@@ -404,7 +406,7 @@ fn etcd_seen_two_minutes_ago_is_seen() {
 }
 
 #[test]
-fn many_failures_at_once_are_more_than_a_third_or_a_whole_zone() {
+fn mass_failure_is_over_a_third_of_nodes_or_a_whole_zone() {
     let stops = |w: World| first(w).decision.status.clusters["c"].has(ConditionCode::MassFailure);
     for (n, failed, stopped) in [
         (9, 3, false),
@@ -462,7 +464,7 @@ fn a_mass_failure_ends_with_two_quiet_observations_or_by_an_operator() {
 }
 
 #[test]
-fn a_call_that_should_have_ended_is_told_of() {
+fn overdue_pending_action_is_reported() {
     for (ms, told) in [(299_999, false), (300_000, true)] {
         let mut w = workers(3, 0);
         let verb = Verb::Release {
@@ -481,7 +483,7 @@ fn a_call_that_should_have_ended_is_told_of() {
 }
 
 #[test]
-fn the_clocks_mark_rises_a_day_at_most_and_is_given_up_when_it_lies_ahead() {
+fn clock_high_water_mark_rises_at_most_a_day_and_resets_if_ahead() {
     const DAY: i64 = 86_400_000;
     for (mark, hwm, says) in [
         (T0 + DAY + 1, T0, Some(DiagnosticCode::ClockHwmReset)),
@@ -505,9 +507,12 @@ fn the_clocks_mark_rises_a_day_at_most_and_is_given_up_when_it_lies_ahead() {
 #[test]
 fn a_rollout_of_three_workers_takes_one_at_a_time() {
     let mut w = workers(3, 3);
-    rolls(&mut w, "w", EXPAND);
+    start_rollout(&mut w, "w", EXPAND);
     let trace = run(w, 200, |_| {});
-    let (given, drained) = (moments(&trace, creates), moments(&trace, is_drain));
+    let (given, drained) = (
+        action_times_s(&trace, creates),
+        action_times_s(&trace, is_drain),
+    );
     assert_eq!((given.len(), drained.len()), (3, 3));
     for k in 0..3 {
         assert!(
@@ -518,7 +523,7 @@ fn a_rollout_of_three_workers_takes_one_at_a_time() {
 }
 
 #[test]
-fn a_delete_counts_from_completion_on_and_an_abort_before_it() {
+fn delete_applies_after_provisioning_and_abort_before() {
     for (ms, deleting, aborting) in [(-1, false, true), (0, true, false)] {
         let mut w = workers(2, 0);
         let at = w.observed.clusters["c"].provisioned_ms.map(|t| t + ms);

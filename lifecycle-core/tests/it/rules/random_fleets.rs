@@ -1,18 +1,18 @@
-//! States of random fleets that were decided wrongly once.
+//! Regression tests for bugs that random fleets found.
 use lifecycle_core::{
     Action, ClusterSpec, ConditionCode, DeployMode, MachineStatus, Maintenance, OnNoSpare,
     PendingAction, PoolSpec, State, Tri, Verb, Version,
 };
 
-use super::{blocked, control_plane, creates, ids, is_drain, rolls, workers};
+use super::{blocked, control_plane, creates, ids, is_drain, start_rollout, workers};
 use crate::common::scopes::{CONTRACT, EXPAND, creating};
-use crate::common::trace::{Taken, add_gateway, down, first, node_of, place, run};
+use crate::common::trace::{TraceStep, add_gateway, down, first, node_of, place, run};
 use crate::common::{T0, add_running, machine_for, pool, world};
 
 #[test]
-fn a_control_plane_keeps_its_floor_too() {
+fn control_plane_keeps_minimum_availability() {
     let mut w = control_plane(3, 1);
-    rolls(&mut w, "cp", CONTRACT);
+    start_rollout(&mut w, "cp", CONTRACT);
     let n = node_of(&mut w, "c", "cp-1");
     (n.revision, n.maintenance) = (Some("r2".into()), Maintenance::Cordoned);
     let taken = first(w.clone());
@@ -27,9 +27,9 @@ fn a_control_plane_keeps_its_floor_too() {
 }
 
 #[test]
-fn workers_that_wait_for_a_cordoned_one_say_so() {
+fn wait_for_a_cordoned_worker_is_explained() {
     let mut w = workers(3, 0);
-    rolls(&mut w, "w", CONTRACT);
+    start_rollout(&mut w, "w", CONTRACT);
     let n = node_of(&mut w, "c", "w-1");
     (n.revision, n.maintenance) = (Some("r2".into()), Maintenance::Cordoned);
     let last = run(w, 5, |_| {}).pop().unwrap();
@@ -47,9 +47,9 @@ fn a_cluster_of_no_nodes_is_complete_at_once() {
 }
 
 #[test]
-fn a_locked_node_that_is_down_is_an_operators_business() {
+fn failed_locked_node_needs_an_operator() {
     let mut w = control_plane(3, 1);
-    rolls(&mut w, "cp", EXPAND);
+    start_rollout(&mut w, "cp", EXPAND);
     let n = node_of(&mut w, "c", "cp-3");
     (n.ready, n.ready_since_ms, n.maintenance) =
         (Tri::False, Some(T0 - 900_000), Maintenance::Locked);
@@ -58,7 +58,7 @@ fn a_locked_node_that_is_down_is_an_operators_business() {
 }
 
 #[test]
-fn workers_whose_version_waits_for_a_locked_control_plane_node_say_so() {
+fn worker_upgrade_explains_wait_for_locked_control_plane_node() {
     let at = |p: PoolSpec, minor| PoolSpec {
         k8s_version: Some(Version::new(1, minor, 0)),
         ..p
@@ -69,7 +69,7 @@ fn workers_whose_version_waits_for_a_locked_control_plane_node_say_so() {
         .worker(at(PoolSpec::worker("w", 2), 33));
     add_running(&mut w, spec);
     for id in ["cp", "w"] {
-        rolls(&mut w, id, EXPAND);
+        start_rollout(&mut w, id, EXPAND);
         pool(&mut w, "c", id).k8s_version = Some(Version::new(1, 34, 0));
     }
     node_of(&mut w, "c", "cp-1").maintenance = Maintenance::Locked;
@@ -78,7 +78,7 @@ fn workers_whose_version_waits_for_a_locked_control_plane_node_say_so() {
 }
 
 #[test]
-fn a_deployment_that_is_slow_to_be_accepted_is_not_taken_for_a_failure() {
+fn slow_deploy_request_is_not_a_failure() {
     let mut w = creating(1, 0, 2).world;
     place(&mut w, "c", "cp", "cp-1", "f1", MachineStatus::Allocated);
     node_of(&mut w, "c", "cp-1").created_ms = T0 - 180_000;
@@ -105,7 +105,7 @@ fn a_deployment_that_is_slow_to_be_accepted_is_not_taken_for_a_failure() {
 }
 
 #[test]
-fn a_surplus_that_is_locked_is_an_operators_business() {
+fn locked_surplus_node_needs_an_operator() {
     let mut w = workers(2, 0);
     pool(&mut w, "c", "w").size = 1;
     for id in ["w-1", "w-2"] {
@@ -116,9 +116,9 @@ fn a_surplus_that_is_locked_is_an_operators_business() {
 }
 
 #[test]
-fn a_surge_that_was_served_in_part_does_not_fall_back() {
+fn partly_allocated_surge_does_not_fall_back() {
     let mut w = workers(5, 1);
-    rolls(&mut w, "w", EXPAND);
+    start_rollout(&mut w, "w", EXPAND);
     let p = pool(&mut w, "c", "w");
     (p.max_parallel, p.on_no_spare) = (2, OnNoSpare::FallbackContract);
     let least = run(w, 400, |_| {})
@@ -129,12 +129,12 @@ fn a_surge_that_was_served_in_part_does_not_fall_back() {
 }
 
 #[test]
-fn a_worker_that_somebody_cordoned_is_left_alone() {
+fn manually_cordoned_worker_is_skipped() {
     let mut w = workers(3, 1);
-    rolls(&mut w, "w", EXPAND);
+    start_rollout(&mut w, "w", EXPAND);
     node_of(&mut w, "c", "w-2").cordoned = true;
     let trace = run(w, 400, |_| {});
-    let all = trace.iter().flat_map(Taken::actions).map(|(_, a)| a);
+    let all = trace.iter().flat_map(TraceStep::actions).map(|(_, a)| a);
     let drains: Vec<&str> = all
         .filter(|a| is_drain(a) || matches!(a.verb, Verb::CancelDrain { .. }))
         .map(|a| a.id.as_str())
@@ -147,7 +147,7 @@ fn a_worker_that_somebody_cordoned_is_left_alone() {
 }
 
 #[test]
-fn a_gateway_that_lost_its_machine_is_degraded_and_gives_no_date() {
+fn gateway_without_its_machine_is_degraded_and_has_no_eta() {
     let mut w = world(2);
     add_gateway(&mut w, "g", 1);
     let id = node_of(&mut w, "g", "cp-1").system_id.clone().unwrap();

@@ -1,29 +1,31 @@
-//! States of random worlds that were decided wrongly once.
+//! Regression tests for bugs that random worlds found.
 use lifecycle_core::{
     ClusterObs, ClusterSpec, ConditionCode, Drain, DrainBy, DrainState, EtcdView, MachineStatus,
     Maintenance, Owner, Pct, PoolSpec, Repave, RolloutMemory, Strategy, Tri, Verb, Verdict,
     Version, World, guard_holds,
 };
 
-use super::{blocked, control_plane, creates, ids, is_drain, rolls, workers};
-use crate::common::trace::{Taken, add_gateway, down, first, member, node_of, place, place_joined};
+use super::{blocked, control_plane, creates, ids, is_drain, start_rollout, workers};
+use crate::common::trace::{
+    TraceStep, add_gateway, down, first, member, node_of, place, place_joined,
+};
 use crate::common::{T0, add_running, machine_for, pool, world};
 
-/// Everything that is decided may be carried out at once.
-fn holds(t: &Taken) {
+/// Asserts that the guard of every decided action holds.
+fn assert_guards_hold(t: &TraceStep) {
     for a in &t.decision.actions {
         assert_eq!(guard_holds(&t.world, a), Ok(()), "{}", a.id);
     }
 }
 
-/// What is done beside noting when it began.
-fn does(t: &Taken) -> Vec<&str> {
+/// Returns the action IDs, except for the records of start times.
+fn action_ids(t: &TraceStep) -> Vec<&str> {
     let is_record = |id: &&str| id.contains("/record_");
     ids(t).into_iter().filter(|id| !is_record(id)).collect()
 }
 
 #[test]
-fn a_founder_whose_etcd_came_up_and_whose_api_server_did_not_is_given_up() {
+fn first_node_with_etcd_but_no_api_server_is_discarded() {
     let mut w = world(1);
     let spec = ClusterSpec::new("c").control_plane(PoolSpec::control_plane("cp", 1));
     w.desired.clusters.push(spec);
@@ -38,11 +40,11 @@ fn a_founder_whose_etcd_came_up_and_whose_api_server_did_not_is_given_up() {
     member(&mut w, "c", "cp-1", false, Tri::True);
     let t = first(w);
     assert_eq!(ids(&t), ["c/cp/cp-1/release"]);
-    holds(&t);
+    assert_guards_hold(&t);
 }
 
 #[test]
-fn a_node_object_is_deleted_though_its_machine_is_another_nodes_by_now() {
+fn node_object_is_deleted_after_its_machine_is_reused() {
     let mut w = workers(1, 0);
     let mut left = node_of(&mut w, "c", "w-1").clone();
     left.ready = Tri::False;
@@ -55,7 +57,7 @@ fn a_node_object_is_deleted_though_its_machine_is_another_nodes_by_now() {
     w.observed.nodes.push(left);
     let t = first(w);
     assert_eq!(ids(&t), ["c/w/w-1/delete_node_object"]);
-    holds(&t);
+    assert_guards_hold(&t);
 }
 
 #[test]
@@ -68,7 +70,7 @@ fn a_failed_release_is_tried_again_though_maas_has_forgotten_the_owner() {
     m.status_since_ms = Some(T0 - 600_000);
     let t = first(w);
     assert_eq!(ids(&t), ["c/w/w-2/release"]);
-    holds(&t);
+    assert_guards_hold(&t);
     let mut taken = t.world.clone();
     machine_for(&mut taken, "f1").status = MachineStatus::Deployed;
     assert!(guard_holds(&taken, &t.decision.actions[0]).is_err());
@@ -81,7 +83,7 @@ fn nothing_is_reclaimed_from_a_cluster_that_waits_for_its_deletion() {
     down(&mut w, "g", "cp-1", 60);
     let c = &mut w.desired.clusters[0];
     (c.pcg_id, c.delete_requested_ms) = (Some("g".into()), Some(T0));
-    // One more than it needs, and somebody else's control plane is short of a machine.
+    // This pool has one surplus node, and another cluster's control plane needs a machine.
     pool(&mut w, "c", "w").size = 1;
     let spec = ClusterSpec::new("d").control_plane(PoolSpec::control_plane("cp", 3));
     add_running(&mut w, spec);
@@ -98,7 +100,7 @@ fn nothing_is_reclaimed_from_a_cluster_that_waits_for_its_deletion() {
 }
 
 #[test]
-fn a_locked_node_is_left_alone_though_it_never_joined() {
+fn locked_unjoined_node_is_skipped() {
     for status in [MachineStatus::Allocated, MachineStatus::FailedDeployment] {
         let mut w = workers(1, 1);
         pool(&mut w, "c", "w").size = 2;
@@ -115,7 +117,7 @@ fn a_locked_node_is_left_alone_though_it_never_joined() {
 }
 
 #[test]
-fn without_an_approved_revision_nothing_is_replaced_for_its_zone_either() {
+fn zone_replacement_needs_an_approved_revision() {
     let mut w = workers(2, 2);
     w.desired.clusters[0].repave = Repave::Pending;
     pool(&mut w, "c", "w").azs = vec!["z2".into()];
@@ -131,7 +133,7 @@ fn without_an_approved_revision_nothing_is_replaced_for_its_zone_either() {
 }
 
 #[test]
-fn a_control_plane_machine_that_turns_up_after_the_end_can_be_released() {
+fn control_plane_machine_appearing_after_deletion_can_be_released() {
     let mut w = world(1);
     let spec = ClusterSpec::new("c").control_plane(PoolSpec::control_plane("cp", 1));
     w.desired.clusters.push(spec);
@@ -150,11 +152,11 @@ fn a_control_plane_machine_that_turns_up_after_the_end_can_be_released() {
     });
     let t = first(w);
     assert_eq!(ids(&t), ["c/cp/f1/release"]);
-    holds(&t);
+    assert_guards_hold(&t);
 }
 
 #[test]
-fn a_gateways_node_of_another_pool_is_no_orphan() {
+fn gateway_node_in_another_pool_is_not_an_orphan() {
     let mut w = world(0);
     add_gateway(&mut w, "g", 1);
     node_of(&mut w, "g", "cp-1").pool = "old".into();
@@ -165,7 +167,7 @@ fn a_gateways_node_of_another_pool_is_no_orphan() {
 }
 
 #[test]
-fn what_is_wrong_with_a_specification_does_not_depend_on_the_order_of_its_pools() {
+fn spec_error_does_not_depend_on_pool_order() {
     let new = PoolSpec::worker("a", 1).k8s_version(Version::new(1, 34, 0));
     let custom = Strategy::Custom {
         max_surge: Pct::Count(3),
@@ -192,15 +194,15 @@ fn a_locked_node_keeps_its_etcd_member_though_it_never_joined() {
     (n.joined_ms, n.ready, n.maintenance) = (None, Tri::False, Maintenance::Locked);
     n.created_ms = T0 - 7_200_000;
     let t = first(w.clone());
-    assert!(does(&t).is_empty() && blocked(&t, "CP-5"), "{t:?}");
+    assert!(action_ids(&t).is_empty() && blocked(&t, "CP-5"), "{t:?}");
     node_of(&mut w, "c", "cp-3").maintenance = Maintenance::None;
-    assert!(!does(&first(w)).is_empty());
+    assert!(!action_ids(&first(w)).is_empty());
 }
 
 #[test]
-fn a_machine_that_did_not_come_back_once_is_not_counted_on_at_its_next_try() {
+fn stuck_machine_is_not_expected_back_during_a_release_retry() {
     let mut w = workers(3, 0);
-    rolls(&mut w, "w", Strategy::ContractFirst);
+    start_rollout(&mut w, "w", Strategy::ContractFirst);
     let m = machine_for(&mut w, "c-w-1");
     (m.status, m.status_since_ms) = (MachineStatus::Releasing, Some(T0 - 1000));
     let short = |w: &World| first(w.clone()).decision.status.clusters["c"].clone();
@@ -228,7 +230,7 @@ fn a_cluster_whose_gateway_is_gone_says_that_only_force_delete_is_left() {
 }
 
 #[test]
-fn no_control_plane_node_is_reclaimed_while_etcd_is_not_seen() {
+fn no_control_plane_node_is_reclaimed_while_etcd_is_unknown() {
     let mut w = control_plane(3, 1);
     pool(&mut w, "c", "cp").size = 5;
     place(&mut w, "c", "cp", "cp-4", "f1", MachineStatus::Deploying);
@@ -244,29 +246,33 @@ fn no_control_plane_node_is_reclaimed_while_etcd_is_not_seen() {
     view.members.retain(|m| m.node.as_deref() != Some("cp-3"));
     let mem = w.memory.pools.entry("c/cp".into()).or_default();
     mem.reached = Some(3);
-    assert_eq!(does(&first(w.clone())), ["c/cp/cp-4/release"]);
+    assert_eq!(action_ids(&first(w.clone())), ["c/cp/cp-4/release"]);
     w.observed.etcd.get_mut("c").unwrap().reachable = false;
-    assert!(does(&first(w)).is_empty());
+    assert!(action_ids(&first(w)).is_empty());
 }
 
 #[test]
 fn a_drained_node_whose_machine_is_being_rescued_is_not_released() {
     let mut w = workers(2, 1);
-    rolls(&mut w, "w", Strategy::ContractFirst);
+    start_rollout(&mut w, "w", Strategy::ContractFirst);
     node_of(&mut w, "c", "w-1").drain = Drain {
         by: DrainBy::Engine,
         state: DrainState::Done,
         started_ms: Some(T0 - 60_000),
         ..Drain::default()
     };
-    assert_eq!(does(&first(w.clone())), ["c/w/w-1/release"]);
+    assert_eq!(action_ids(&first(w.clone())), ["c/w/w-1/release"]);
     machine_for(&mut w, "c-w-1").status = MachineStatus::RescueMode;
     let t = first(w);
-    assert!(does(&t).is_empty() && blocked(&t, "M-2"), "{:?}", ids(&t));
+    assert!(
+        action_ids(&t).is_empty() && blocked(&t, "M-2"),
+        "{:?}",
+        ids(&t)
+    );
 }
 
 #[test]
-fn a_node_of_which_nothing_is_left_keeps_its_pool_from_nothing() {
+fn fully_removed_node_does_not_block_its_pool() {
     let mut w = workers(2, 0);
     let mut gone = node_of(&mut w, "c", "w-1").clone();
     (gone.id, gone.system_id, gone.object) = ("w-9".into(), None, false);
@@ -276,7 +282,7 @@ fn a_node_of_which_nothing_is_left_keeps_its_pool_from_nothing() {
 }
 
 #[test]
-fn a_frozen_pool_is_not_refilled_with_a_version_that_the_control_plane_does_not_have_yet() {
+fn suspended_pool_is_not_refilled_ahead_of_the_control_plane_version() {
     let created = |control_plane: Version| {
         let mut w = workers(1, 3);
         w.observed.nodes.clear();

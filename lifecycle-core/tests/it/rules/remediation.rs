@@ -34,7 +34,7 @@ const CYCLE: &[&str] = &["c/w/w-1/power_cycle"];
 const DRAIN: &[&str] = &["c/w/w-1/drain"];
 
 #[test]
-fn a_machine_that_is_off_is_switched_on_at_once_and_once_an_hour() {
+fn powered_off_machine_is_powered_on_immediately_then_hourly() {
     for (since_ms, expected) in [
         (None, ON),
         (Some(3_599_999), &[][..]),
@@ -54,7 +54,7 @@ fn a_machine_that_is_off_is_switched_on_at_once_and_once_an_hour() {
 }
 
 #[test]
-fn a_machine_that_is_on_is_cycled_after_the_grace_period_and_once_an_hour() {
+fn running_machine_is_power_cycled_after_grace_period_then_hourly() {
     for (seconds, expected) in [(299, &[][..]), (300, CYCLE)] {
         assert_eq!(powered(one_down(seconds)), expected, "down for {seconds} s");
     }
@@ -75,7 +75,7 @@ fn a_machine_that_is_on_is_cycled_after_the_grace_period_and_once_an_hour() {
 }
 
 #[test]
-fn who_cannot_be_asked_is_given_the_time_of_a_rung_too() {
+fn unreachable_bmc_adds_the_duration_of_one_repair_step() {
     for power in [Power::Unknown, Power::Error] {
         for (seconds, expected) in [(899, &[][..]), (900, DRAIN)] {
             let mut w = one_down(seconds);
@@ -86,7 +86,7 @@ fn who_cannot_be_asked_is_given_the_time_of_a_rung_too() {
 }
 
 #[test]
-fn what_an_operator_holds_is_left_alone() {
+fn node_held_by_an_operator_is_not_repaired() {
     type Change = fn(&mut World);
     let changes: [(&str, Change); 5] = [
         ("locked", |w| {
@@ -159,7 +159,7 @@ fn with_external_etcd_another_node_must_be_active() {
         down(&mut w, "c", id, 400);
     }
     assert_eq!(powered(w.clone()), ["c/cp/cp-1/power_cycle"]);
-    // The third is not active: cordoned nodes are, not ready ones are not.
+    // Make the third node inactive. A cordoned node is still active, but a NotReady node is not.
     down(&mut w, "c", "cp-3", 10);
     let taken = first(w);
     assert!(

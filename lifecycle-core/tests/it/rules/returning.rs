@@ -1,13 +1,13 @@
 //! Machines that are being released, machines that cannot be released, and etcd whose state is not reported.
 use lifecycle_core::{ConditionCode, Etcd, MachineStatus, OnNoSpare, World};
 
-use super::{blocked, control_plane, creates, ids, is_drain, rolls, workers};
+use super::{blocked, control_plane, creates, ids, is_drain, start_rollout, workers};
 use crate::common::scopes::{CONTRACT, EXPAND};
 use crate::common::trace::{drains, first, node_of, place};
 use crate::common::{T0, machine_for, pool};
 
 /// A released worker machine that has had this status for the given number of seconds.
-fn on_its_way(status: MachineStatus, seconds: i64) -> World {
+fn with_releasing_machine(status: MachineStatus, seconds: i64) -> World {
     let mut w = workers(3, 1);
     pool(&mut w, "c", "w").strategy = CONTRACT;
     let n = node_of(&mut w, "c", "w-1");
@@ -23,7 +23,7 @@ fn a_failed_release_is_tried_again_after_1_2_4_and_at_most_60_minutes() {
     let waits = [60, 120, 240, 480, 960, 1920, 3600, 3600];
     for (tries, s) in (0..).zip(waits) {
         for (ms, again) in [(s * 1000 - 1, false), (s * 1000, true)] {
-            let mut w = on_its_way(MachineStatus::FailedReleasing, 100_000);
+            let mut w = with_releasing_machine(MachineStatus::FailedReleasing, 100_000);
             machine_for(&mut w, "c-w-1").status_since_ms = Some(T0 - ms);
             if tries > 0 {
                 let mem = w.memory.machines.entry("c-w-1".into()).or_default();
@@ -48,7 +48,7 @@ fn a_failed_release_is_tried_again_after_1_2_4_and_at_most_60_minutes() {
 }
 
 #[test]
-fn a_late_machine_is_stuck_and_no_longer_held() {
+fn overdue_release_is_stuck_and_no_longer_counts_as_held() {
     use MachineStatus::{DiskErasing, FailedDiskErasing, Releasing};
     for (status, s, stuck) in [
         (Releasing, 299, false),
@@ -57,10 +57,10 @@ fn a_late_machine_is_stuck_and_no_longer_held() {
         (DiskErasing, 2100, true),
         (FailedDiskErasing, 0, true),
     ] {
-        let mut w = on_its_way(status, s);
+        let mut w = with_releasing_machine(status, s);
         pool(&mut w, "c", "w").size = 3;
         pool(&mut w, "c", "w").strategy = EXPAND;
-        // One of the others is lost as well: held 2 and the returning one of at most 4.
+        // Another node is also lost. The pool holds two machines plus the releasing machine, and its limit is four.
         let taken = first(w);
         assert_eq!(
             taken.decision.status.clusters["c"].has(ConditionCode::ReturnStuck),
@@ -94,7 +94,7 @@ fn a_locked_machine_is_never_released() {
         ids(&taken)
     );
     assert!(taken.decision.status.clusters["c"].has(ConditionCode::MachineLocked));
-    // Nor in a deletion.
+    // A deletion does not release a locked machine either.
     let mut w = workers(2, 0);
     machine_for(&mut w, "c-w-1").locked = true;
     w.desired.clusters[0].delete_requested_ms = Some(T0);
@@ -102,11 +102,11 @@ fn a_locked_machine_is_never_released() {
 }
 
 #[test]
-fn a_locked_machine_is_looked_at_again_after_1_2_4_and_at_most_60_minutes() {
+fn locked_machine_is_polled_with_exponential_back_off() {
     let mut w = workers(2, 0);
     machine_for(&mut w, "c-w-1").locked = true;
     w.desired.clusters[0].delete_requested_ms = Some(T0 - 900_000);
-    // The other machine is back already: nothing else is waited for.
+    // The other machine is already released, so there is no other wake-up.
     w.observed.machines.retain(|m| m.system_id != "c-w-2");
     w.observed.nodes.retain(|n| n.id != "w-2");
     let mut asked = Vec::new();
@@ -135,7 +135,7 @@ fn a_locked_machine_is_looked_at_again_after_1_2_4_and_at_most_60_minutes() {
 }
 
 #[test]
-fn what_is_broken_is_neither_released_nor_waited_for() {
+fn broken_machine_is_neither_released_nor_awaited() {
     let mut w = workers(2, 0);
     w.desired.clusters[0].delete_requested_ms = Some(T0);
     machine_for(&mut w, "c-w-1").status = MachineStatus::Broken;
@@ -144,9 +144,9 @@ fn what_is_broken_is_neither_released_nor_waited_for() {
 }
 
 #[test]
-fn nobody_reports_etcd_so_nothing_is_taken_out() {
+fn unreported_etcd_blocks_node_removal() {
     let mut w = control_plane(3, 1);
-    rolls(&mut w, "cp", CONTRACT);
+    start_rollout(&mut w, "cp", CONTRACT);
     w.desired.clusters[0].etcd = Etcd::Opaque;
     w.observed.etcd.clear();
     let taken = first(w);
@@ -156,9 +156,9 @@ fn nobody_reports_etcd_so_nothing_is_taken_out() {
 }
 
 #[test]
-fn with_external_etcd_a_node_goes_while_another_is_active() {
+fn external_etcd_allows_removal_while_another_node_is_active() {
     let mut w = control_plane(3, 1);
-    rolls(&mut w, "cp", CONTRACT);
+    start_rollout(&mut w, "cp", CONTRACT);
     w.desired.clusters[0].etcd = Etcd::External;
     w.observed.etcd.clear();
     assert_eq!(
@@ -186,9 +186,9 @@ fn with_external_etcd_a_node_goes_while_another_is_active() {
 }
 
 #[test]
-fn a_fallback_waits_for_what_is_coming_back() {
+fn fallback_waits_for_a_releasing_machine() {
     let mut w = workers(3, 0);
-    rolls(&mut w, "w", EXPAND);
+    start_rollout(&mut w, "w", EXPAND);
     pool(&mut w, "c", "w").on_no_spare = OnNoSpare::FallbackContract;
     assert_eq!(
         first(w.clone())

@@ -4,9 +4,9 @@ use lifecycle_core::{
     State, Strategy, Subnet, Tri, World,
 };
 
-use super::{blocked, control_plane, creates, ids, rolls, workers};
+use super::{blocked, control_plane, creates, ids, start_rollout, workers};
 use crate::common::scopes::EXPAND;
-use crate::common::trace::{Taken, add_gateway, down, first, lose, node_of, place, run};
+use crate::common::trace::{TraceStep, add_gateway, down, first, lose, node_of, place, run};
 use crate::common::{T0, add_running, machine_for, pool, world};
 
 fn new(id: &str, asked: i64, workers: u32, min_cpu: u32) -> ClusterSpec {
@@ -28,7 +28,7 @@ fn served(w: World) -> Vec<String> {
 }
 
 #[test]
-fn a_later_cluster_passes_an_earlier_one_only_with_machines_that_do_not_fit_it() {
+fn later_cluster_overtakes_only_with_machines_the_earlier_cannot_use() {
     let world = |later_fits: bool| {
         let mut w = world(2);
         let least = if later_fits { 1 } else { 10 };
@@ -46,8 +46,9 @@ fn a_later_cluster_passes_an_earlier_one_only_with_machines_that_do_not_fit_it()
 }
 
 #[test]
-fn what_a_started_cluster_still_lacks_is_set_aside_for_it() {
-    // c is being created and lacks a worker that may not come before the control plane; b and a surge want the only machine.
+fn missing_machines_are_reserved_for_a_started_cluster() {
+    // Cluster c is provisioning, and its worker must wait for the control plane. Cluster b and a surge compete for the
+    // only machine.
     let mut w = world(2);
     let spec = ClusterSpec::new("c")
         .requested_ms(9)
@@ -67,7 +68,7 @@ fn what_a_started_cluster_still_lacks_is_set_aside_for_it() {
 }
 
 #[test]
-fn a_machine_that_is_missing_takes_what_is_set_aside() {
+fn refill_may_use_a_reserved_machine() {
     let mut w = world(2);
     w.desired.clusters.push(
         ClusterSpec::new("c")
@@ -81,8 +82,8 @@ fn a_machine_that_is_missing_takes_what_is_set_aside() {
 }
 
 #[test]
-fn growth_beyond_the_size_once_reached_is_not_mending() {
-    // a wants a third worker it never had; b, younger and less important, lost its second.
+fn growth_beyond_the_reached_size_is_not_a_refill() {
+    // Cluster a grows to three workers. Cluster b, which is newer and has a lower priority, lost its second worker.
     let world = |reached: u32| {
         let mut w = world(1);
         add_running(&mut w, new("a", 1, 2, 1));
@@ -99,7 +100,7 @@ fn growth_beyond_the_size_once_reached_is_not_mending() {
 #[test]
 fn reclaim_takes_the_newest_of_the_lowest_class_and_spares_clusters_in_creation() {
     let mut w = control_plane(3, 3);
-    rolls(&mut w, "cp", EXPAND);
+    start_rollout(&mut w, "cp", EXPAND);
     let workers = PoolSpec::worker("w", 2);
     w.desired.clusters[0].workers.push(workers);
     for (k, m) in [(1, "a1"), (2, "a2")] {
@@ -133,7 +134,7 @@ fn reclaim_adds_no_drain_to_one_that_the_rollout_starts_in_the_same_decision() {
     let mut workers = PoolSpec::worker("w", 4);
     (workers.azs, workers.max_parallel) = (vec!["z1".into(), "z2".into()], 2);
     add_running(&mut w, ClusterSpec::new("c").worker(workers));
-    rolls(&mut w, "w", EXPAND);
+    start_rollout(&mut w, "w", EXPAND);
     for (node, machine) in [("w-5", "f1"), ("w-6", "f2")] {
         machine_for(&mut w, machine).zone = "z1".into();
         crate::common::trace::place_joined(&mut w, "c", "w", node, machine);
@@ -181,7 +182,7 @@ fn a_new_cluster_needs_the_endpoints_address_too() {
 }
 
 #[test]
-fn endpoints_and_labels_are_mended_in_place() {
+fn endpoints_and_labels_are_repaired_in_place() {
     let mut w = control_plane(3, 0);
     node_of(&mut w, "c", "cp-1").endpoint_attached = Some(false);
     pool(&mut w, "c", "cp").inplace_revision = Some("i2".into());
@@ -207,9 +208,9 @@ fn endpoints_and_labels_are_mended_in_place() {
 }
 
 #[test]
-fn locked_nodes_are_not_surged_for() {
+fn locked_nodes_get_no_surge_node() {
     let mut w = workers(2, 2);
-    rolls(&mut w, "w", EXPAND);
+    start_rollout(&mut w, "w", EXPAND);
     for id in ["w-1", "w-2"] {
         machine_for(&mut w, &format!("c-{id}")).locked = id == "w-1";
     }
@@ -280,14 +281,14 @@ fn a_gateway_and_its_cluster_that_are_both_deleted_do_not_wait_for_each_other() 
     add_gateway(&mut w, "g", 1);
     add_running(&mut w, new("c", 1, 1, 1).pcg("g"));
     w.desired.pcgs[0].delete_requested_ms = Some(T0);
-    // The cluster stays: somebody has to decide.
+    // The cluster is not being deleted, so an operator must decide.
     let stays = first(w.clone());
     assert!(ids(&stays).is_empty() && blocked(&stays, "E_PCG_IN_USE"));
     w.desired.clusters[0].delete_requested_ms = Some(T0);
     let mut sick = w.clone();
     let trace = run(w, 200, |_| {});
     let releases = |cluster: &str| {
-        let all = trace.iter().flat_map(Taken::actions);
+        let all = trace.iter().flat_map(TraceStep::actions);
         let of = all.filter(|(_, a)| a.cluster() == Some(cluster) && a.id.ends_with("/release"));
         let times: Vec<i64> = of.map(|(w, _)| w.now_ms).collect();
         (*times.first().unwrap(), *times.last().unwrap())
@@ -298,7 +299,7 @@ fn a_gateway_and_its_cluster_that_are_both_deleted_do_not_wait_for_each_other() 
         (end.clusters["c"].state, end.pcgs["g"].state),
         (State::Deleted, State::Deleted)
     );
-    // One that does not work cannot serve: the cluster waits, and is told how long until a force delete.
+    // An unhealthy gateway blocks the deletion. The cluster reports the time until a force delete is allowed.
     down(&mut sick, "g", "cp-1", 10);
     let taken = first(sick);
     assert!(ids(&taken).is_empty() && blocked(&taken, "3.4"));
@@ -310,8 +311,8 @@ fn a_gateway_and_its_cluster_that_are_both_deleted_do_not_wait_for_each_other() 
     );
 }
 
-/// What is said of the cluster that waits to start, and by which rule.
-fn awaited(w: World) -> (String, String) {
+/// Returns the explanation and rule for the queued cluster.
+fn queue_explanation(w: World) -> (String, String) {
     let d = first(w).decision;
     assert!(!d.actions.iter().any(creates));
     assert!(d.status.clusters["q"].has(ConditionCode::CapacityShort));
@@ -320,7 +321,7 @@ fn awaited(w: World) -> (String, String) {
 }
 
 #[test]
-fn a_cluster_in_the_queue_is_told_what_is_short() {
+fn queued_cluster_explains_its_shortage() {
     let queued = |w: &mut World, change: fn(&mut ClusterSpec)| {
         let mut spec = ClusterSpec::new("q")
             .requested_ms(T0)
@@ -332,7 +333,7 @@ fn a_cluster_in_the_queue_is_told_what_is_short() {
     let told = |free: u32, change: fn(&mut ClusterSpec)| {
         let mut w = world(free);
         queued(&mut w, change);
-        awaited(w)
+        queue_explanation(w)
     };
     let of = |rule: &str, text: &str| (rule.to_owned(), format!("queued at position 1: {text}"));
     assert_eq!(
@@ -356,7 +357,7 @@ fn a_cluster_in_the_queue_is_told_what_is_short() {
             "not enough machines for pool \"w\": need 2, found 0; requires 64 CPUs, resource pool \"gpu\", tag \"fast\" and \"new\"; free machines that fail several constraints: 9 outside resource pool \"gpu\", 9 with fewer than 64 CPUs, 9 not tagged fast, new"
         )
     );
-    // Nodes and endpoint, of the subnet that has too few.
+    // The address shortage counts the nodes and the endpoint in the affected subnet.
     let mut w = world(9);
     let cidr = "10.10.0.0/24".parse().unwrap();
     w.observed.subnets.push(Subnet {
@@ -368,7 +369,7 @@ fn a_cluster_in_the_queue_is_told_what_is_short() {
     });
     queued(&mut w, |q| q.network.subnet = Some("s1".into()));
     assert_eq!(
-        awaited(w),
+        queue_explanation(w),
         of(
             "E_IP_SHORT",
             "not enough IP addresses in subnet \"s1\" (10.10.0.0/24): need 4, found 3"
@@ -382,7 +383,7 @@ fn a_cluster_in_the_queue_is_told_what_is_short() {
     w.desired.clusters.push(early.requested_ms(T0 - 1000));
     queued(&mut w, |_| ());
     assert_eq!(
-        awaited(w).1,
+        queue_explanation(w).1,
         "queued at position 2: not enough machines for pool \"cp\": need 1, found 0; requires 1 CPU, resource pool \"default\"; matching machines are held for cluster \"early\", which was requested earlier"
     );
 }

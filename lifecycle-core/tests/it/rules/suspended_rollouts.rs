@@ -1,15 +1,15 @@
 //! Suspended rollouts and quarantine: the memory of failures, and the actions that remain allowed.
 use lifecycle_core::{MachineStatus, Rollout, RolloutMemory, Verb, World};
 
-use super::{creates, ids, is_drain, rolls, workers};
+use super::{creates, ids, is_drain, start_rollout, workers};
 use crate::common::scopes::{CONTRACT, EXPAND};
 use crate::common::trace::{down, first, lose, node_of, place, run};
 use crate::common::{T0, machine_for, pool};
 
-/// A pool of five whose rollout to r2 is frozen since a minute.
+/// A five-node pool whose rollout to r2 was suspended a minute ago.
 fn frozen() -> World {
     let mut w = workers(5, 3);
-    rolls(&mut w, "w", EXPAND);
+    start_rollout(&mut w, "w", EXPAND);
     w.memory.pools.entry("c/w".into()).or_default().rollout = Some(RolloutMemory {
         revision: "r2".into(),
         started_ms: T0 - 1_000_000,
@@ -28,7 +28,7 @@ fn is_frozen(w: World) -> bool {
 }
 
 #[test]
-fn a_freeze_ends_by_another_target_by_resume_or_by_one_success() {
+fn suspension_ends_on_new_target_resume_or_success() {
     assert!(is_frozen(frozen()));
     let mut w = frozen();
     pool(&mut w, "c", "w").revision = "r3".into();
@@ -48,7 +48,7 @@ fn a_freeze_ends_by_another_target_by_resume_or_by_one_success() {
 }
 
 #[test]
-fn a_frozen_pool_is_refilled_with_what_most_of_it_is_made_from() {
+fn suspended_pool_is_refilled_with_its_majority_revision() {
     let mut w = frozen();
     lose(&mut w, "c", "w-5");
     for id in ["w-1", "w-2"] {
@@ -72,7 +72,7 @@ fn a_frozen_pool_is_refilled_with_what_most_of_it_is_made_from() {
 }
 
 #[test]
-fn a_frozen_pool_still_mends_and_gives_back() {
+fn suspended_pool_still_repairs_and_scales_down() {
     let mut w = frozen();
     down(&mut w, "c", "w-1", 2000);
     let mem = w.memory.nodes.entry("c/w-1".into()).or_default();
@@ -96,7 +96,7 @@ fn a_frozen_pool_still_mends_and_gives_back() {
     );
 }
 
-/// A pool of three that grows; the creation on f1 has failed, after so many failures of f1 before.
+/// A growing three-node pool. The creation on f1 has failed, after `before` earlier failures of f1.
 fn failed(before: usize) -> World {
     let mut w = workers(3, 1);
     pool(&mut w, "c", "w").size = 4;
@@ -130,7 +130,7 @@ fn a_quarantine_doubles_with_each_failure_up_to_a_day() {
         let until = memory.machines["f1"].quarantined_until_ms;
         assert_eq!(until, Some(T0 + s * 1000), "after {before} failures");
     }
-    // What is a day old is forgotten.
+    // Failures expire after a day.
     let mut w = failed(0);
     w.memory.machines.entry("f1".into()).or_default().failures = vec![T0 - 86_400_000];
     assert_eq!(
@@ -142,7 +142,7 @@ fn a_quarantine_doubles_with_each_failure_up_to_a_day() {
 #[test]
 fn a_failure_is_counted_once() {
     let mut w = failed(0);
-    // Its release is refused: it stays as it is, and is looked at again.
+    // The machine cannot be released, so the next decision sees the same failure.
     machine_for(&mut w, "f1").locked = true;
     for _ in 0..3 {
         let d = first(w.clone()).decision;
@@ -176,10 +176,10 @@ fn the_third_failure_within_a_day_suggests_to_mark_the_machine_broken() {
 }
 
 #[test]
-fn two_machines_failing_with_one_revision_are_not_to_blame() {
+fn revision_failing_on_two_machines_lifts_their_quarantine() {
     let world = |machines: &[&str]| {
         let mut w = workers(5, 3);
-        rolls(&mut w, "w", EXPAND);
+        start_rollout(&mut w, "w", EXPAND);
         for (k, m) in (6..).zip(machines) {
             place(
                 &mut w,
@@ -201,9 +201,9 @@ fn two_machines_failing_with_one_revision_are_not_to_blame() {
 }
 
 #[test]
-fn one_failure_does_not_freeze() {
+fn one_failure_does_not_suspend_a_rollout() {
     let mut w = workers(5, 3);
-    rolls(&mut w, "w", CONTRACT);
+    start_rollout(&mut w, "w", CONTRACT);
     lose(&mut w, "c", "w-5");
     place(
         &mut w,

@@ -1,25 +1,26 @@
-//! What only the host knows of machines and nodes: why one has to go or to stay, is not ready, or is not to be taken.
+//! Facts that only the caller knows: why a node must be replaced or kept, why it is not Ready, and why a machine is
+//! excluded.
 use lifecycle_core::{
     ClusterSpec, Decision, Exclusion, Machine, PoolSpec, PreviewOptions, Tri, Verb, Verdict, World,
     decide, preview,
 };
 
-use super::{rolls, workers};
+use super::{start_rollout, workers};
 use crate::common::scopes::EXPAND;
 use crate::common::trace::{node_of, place_joined};
 use crate::common::{T0, add_running, machine_for, pool};
 
 const HOUR_MS: i64 = 3_600_000;
 
-/// The ids of its actions, but for what the engine notes down.
+/// Returns the decision's action IDs, except for records.
 fn actions(decision: &Decision) -> Vec<&str> {
     let all = decision.actions.iter();
     let done = all.filter(|a| !matches!(a.verb, Verb::Record { .. }));
     done.map(|a| a.id.as_str()).collect()
 }
 
-/// What is said of a subject, with the verdict.
-fn said<'d>(decision: &'d Decision, subject: &str) -> Vec<(Verdict, &'d str)> {
+/// Returns the verdict and text of each explanation for a subject.
+fn explanation_for<'d>(decision: &'d Decision, subject: &str) -> Vec<(Verdict, &'d str)> {
     let all = decision.explain.iter().filter(|e| e.subject == subject);
     all.map(|e| (e.verdict, e.message.as_str())).collect()
 }
@@ -34,18 +35,21 @@ fn an_hour_later(world: &World, decision: &Decision) -> World {
 }
 
 #[test]
-fn a_node_that_has_to_go_is_replaced_whatever_it_was_made_from() {
+fn node_marked_for_replacement_is_replaced_at_any_revision() {
     let mut w = workers(3, 1);
     node_of(&mut w, "c", "w-2").must_go = Some("its disk fails".into());
-    // Leaving outdated nodes alone is about what they were made from.
+    // `skip_update` applies only to revision changes.
     pool(&mut w, "c", "w").skip_update = true;
     let first = decide(&w);
     assert_eq!(actions(&first), ["c/w/w-4/allocate"]);
     let created =
         "1 of 3 workers are due for replacement; creating w-4 on f1 (z1) before removing one";
-    assert_eq!(said(&first, "c/w"), [(Verdict::Did, created)]);
+    assert_eq!(explanation_for(&first, "c/w"), [(Verdict::Did, created)]);
     let waits = "w-2 is queued for replacement: its disk fails";
-    assert_eq!(said(&first, "c/w/w-2"), [(Verdict::Waiting, waits)]);
+    assert_eq!(
+        explanation_for(&first, "c/w/w-2"),
+        [(Verdict::Waiting, waits)]
+    );
 
     let plan = preview(&w, None, &PreviewOptions::default());
     assert!(plan.feasible, "{plan}");
@@ -57,9 +61,9 @@ fn a_node_that_has_to_go_is_replaced_whatever_it_was_made_from() {
 }
 
 #[test]
-fn a_node_that_is_kept_stays_and_others_go() {
+fn protected_node_stays_while_others_are_removed() {
     let mut w = workers(2, 1);
-    rolls(&mut w, "w", EXPAND);
+    start_rollout(&mut w, "w", EXPAND);
     let kept = "kept until its backup has ended";
     node_of(&mut w, "c", "w-1").must_stay = Some(kept.into());
     let plan = preview(&w, None, &PreviewOptions::default());
@@ -69,11 +73,14 @@ fn a_node_that_is_kept_stays_and_others_go() {
     assert_eq!(drains, ["c/w/w-2/drain"], "{plan}");
     let text = format!("cannot replace outdated node w-1: it is {kept}");
     let first = decide(&w);
-    assert_eq!(said(&first, "c/w/w-1"), [(Verdict::Blocked, text.as_str())]);
+    assert_eq!(
+        explanation_for(&first, "c/w/w-1"),
+        [(Verdict::Blocked, text.as_str())]
+    );
 }
 
 #[test]
-fn a_node_whose_host_knows_why_it_is_not_ready_is_neither_restarted_nor_given_up() {
+fn node_with_caller_managed_health_is_not_restarted_or_discarded() {
     for why in [None, Some("port 443 does not answer".to_owned())] {
         let mut w = workers(3, 1);
         let node = node_of(&mut w, "c", "w-1");
@@ -85,7 +92,10 @@ fn a_node_whose_host_knows_why_it_is_not_ready_is_neither_restarted_nor_given_up
             continue;
         };
         let text = format!("w-1 is not ready: {why}");
-        assert_eq!(said(&d, "c/w/w-1"), [(Verdict::Waiting, text.as_str())]);
+        assert_eq!(
+            explanation_for(&d, "c/w/w-1"),
+            [(Verdict::Waiting, text.as_str())]
+        );
         let mut later = w;
         let mut d = d;
         for _ in 0..24 {
@@ -94,7 +104,7 @@ fn a_node_whose_host_knows_why_it_is_not_ready_is_neither_restarted_nor_given_up
             later = an_hour_later(&later, &d);
             d = decide(&later);
         }
-        // Once it is ready, nothing is held against it.
+        // Once the node is Ready, its earlier state does not count against it.
         let now = later.now_ms;
         let node = node_of(&mut later, "c", "w-1");
         (node.ready, node.ready_since_ms) = (Tri::True, Some(now));
@@ -104,7 +114,7 @@ fn a_node_whose_host_knows_why_it_is_not_ready_is_neither_restarted_nor_given_up
 }
 
 #[test]
-fn a_new_node_is_given_up_when_its_host_says_so() {
+fn new_node_is_discarded_when_the_caller_reports_failure() {
     let mut w = workers(2, 1);
     pool(&mut w, "c", "w").size = 3;
     place_joined(&mut w, "c", "w", "w-3", "f1");
@@ -114,18 +124,21 @@ fn a_new_node_is_given_up_when_its_host_says_so() {
     let waits = decide(&w);
     assert_eq!(actions(&waits), [""; 0], "{waits}");
     let text = "f1 is deployed; w-3 is not ready: port 443 does not answer";
-    assert_eq!(said(&waits, "c/w/w-3"), [(Verdict::Waiting, text)]);
+    assert_eq!(
+        explanation_for(&waits, "c/w/w-3"),
+        [(Verdict::Waiting, text)]
+    );
 
     node_of(&mut w, "c", "w-3").failed = Some("port 443 never answered".into());
     let d = decide(&w);
     assert_eq!(actions(&d), ["c/w/w-3/release"]);
     let text = "releasing f1: w-3 has failed: port 443 never answered";
-    assert_eq!(said(&d, "c/w/w-3"), [(Verdict::Did, text)]);
+    assert_eq!(explanation_for(&d, "c/w/w-3"), [(Verdict::Did, text)]);
     assert_eq!(d.memory.machines["f1"].failures, [T0]);
 }
 
 #[test]
-fn an_excluded_machine_is_not_taken_even_when_nobody_says_so_any_more() {
+fn machine_exclusion_is_remembered() {
     let mut w = workers(2, 1);
     w.desired.clusters[0].workers[0].size = 3;
     let until_ms = T0 + 5 * HOUR_MS;
@@ -136,7 +149,7 @@ fn an_excluded_machine_is_not_taken_even_when_nobody_says_so_any_more() {
     let mut d = decide(&w);
     for _ in 0..5 {
         assert_eq!(actions(&d), [""; 0]);
-        let (_, text) = said(&d, "c/w")[0];
+        let (_, text) = explanation_for(&d, "c/w")[0];
         let why = "1 machine is excluded (an operator has removed it)";
         assert!(text.contains(why) && !text.contains("quarantine"), "{text}");
         assert_eq!(d.next_wakeup_ms, Some(until_ms));
@@ -168,7 +181,7 @@ fn a_reserved_machine_serves_only_the_pools_that_it_is_reserved_for() {
     taken.sort_unstable();
     assert_eq!(taken, [("c", "b"), ("d", "a")]);
 
-    // Each says what keeps the other's machine out.
+    // Each pool explains why it cannot use the other pool's machine.
     for (taken, subject, why) in [
         ("b", "c/w", "1 not reserved for w of c"),
         ("a", "d/x", "1 with a different reservation"),
@@ -176,7 +189,7 @@ fn a_reserved_machine_serves_only_the_pools_that_it_is_reserved_for() {
         let mut w = w.clone();
         w.observed.machines.retain(|m| m.system_id != taken);
         let d = decide(&w);
-        let (_, text) = said(&d, subject)[0];
+        let (_, text) = explanation_for(&d, subject)[0];
         assert!(text.contains(why), "{text}");
     }
 }

@@ -4,7 +4,7 @@ use lifecycle_core::{
     World, admit, canonical_json, check_capacity, decide, preview,
 };
 
-use super::{is_drain, rolls, workers};
+use super::{is_drain, start_rollout, workers};
 use crate::common::scopes::CONTRACT;
 use crate::common::{T0, add_running, machine_for, pool, world};
 
@@ -99,7 +99,7 @@ fn shortage_counts_each_unusable_machine_once() {
 fn contract_first_keeps_a_node_whose_machine_cannot_be_reused() {
     let mut world = workers(1, 0);
     let running = world.clone();
-    rolls(&mut world, "w", CONTRACT);
+    start_rollout(&mut world, "w", CONTRACT);
     assert!(preview(&world, None, &PreviewOptions::default()).feasible);
 
     rule_out(&mut world, "w", "c-w-1");

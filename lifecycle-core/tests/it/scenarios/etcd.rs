@@ -4,18 +4,18 @@ use lifecycle_core::{
     Tri, UnblockKind, Verb, Verdict, World,
 };
 
-use super::{answer, cluster, does, rolls, why};
+use super::{cluster, first_action_ids, first_decision, start_rollout, verdict_and_rule};
 use crate::common::scopes::{CONTRACT, EXPAND};
 use crate::common::trace::{down, drains, lose, member, node_of, place, place_joined};
 use crate::common::{T0, machine_for, pool};
 
-/// Down for an hour, and the ladder is used up.
+/// Marks a node as down for an hour, with all repair steps exhausted.
 fn unhealthy(w: &mut World, id: &str) {
     down(w, "c", id, 3000);
-    ladder_is_used_up(w, id);
+    exhaust_repair_steps(w, id);
 }
 
-fn ladder_is_used_up(w: &mut World, id: &str) {
+fn exhaust_repair_steps(w: &mut World, id: &str) {
     let memory = NodeMemory {
         suspect_since_ms: Some(T0 - 3_000_000),
         power_cycle_ms: Some(T0 - 1_200_000),
@@ -24,91 +24,95 @@ fn ladder_is_used_up(w: &mut World, id: &str) {
     w.memory.nodes.insert(format!("c/{id}"), memory);
 }
 
-fn of_member<'w>(w: &'w mut World, id: &str) -> &'w mut lifecycle_core::EtcdMember {
+fn member_mut<'w>(w: &'w mut World, id: &str) -> &'w mut lifecycle_core::EtcdMember {
     let members = &mut w.observed.etcd.get_mut("c").unwrap().members;
     members.iter_mut().find(|m| m.name == id).unwrap()
 }
 
-/// A node that never settled and has failed, with a member of this kind.
+/// Adds a node that failed before it settled, with a learner or voter in etcd.
 fn discarded(w: &mut World, id: &str, machine: &str, learner: bool) {
     place(w, "c", "cp", id, machine, MachineStatus::FailedDeployment);
     member(w, "c", id, learner, Tri::True);
 }
 
 fn remediation_fails(w: &World) -> bool {
-    answer(w).status.clusters["c"].has(ConditionCode::CannotRemediate)
+    first_decision(w).status.clusters["c"].has(ConditionCode::CannotRemediate)
 }
 
-/// A ghost: a dead member of no node, known so long.
-fn ghost(w: &mut World, id: &str, known_ms: i64) {
+/// Adds a stale member: a dead etcd member without a node, known for `known_ms`.
+fn add_stale_member(w: &mut World, id: &str, known_ms: i64) {
     member(w, "c", id, false, Tri::False);
     let memory = w.memory.clusters.entry("c".into()).or_default();
     memory.ghosts.insert(format!("e-{id}"), T0 - known_ms);
 }
 
 #[test]
-fn a_lost_majority_is_looked_at_again_in_half_a_minute() {
+fn quorum_loss_is_polled_after_30_seconds() {
     let mut w = cluster(3, 0, 1);
     for id in ["cp-1", "cp-2"] {
         down(&mut w, "c", id, 10);
     }
-    let d = answer(&w);
+    let d = first_decision(&w);
     assert!(d.status.clusters["c"].has(ConditionCode::QuorumLost));
     assert!(!d.status.clusters["c"].has(ConditionCode::MassFailure));
     assert_eq!(d.next_wakeup_ms, Some(T0 + 30_000));
 }
 
 #[test]
-fn without_a_majority_a_drained_node_is_taken_back_too() {
+fn quorum_loss_cancels_a_finished_drain() {
     for state in [DrainState::Running, DrainState::Done] {
         let mut w = cluster(3, 0, 0);
-        rolls(&mut w, "cp", CONTRACT);
+        start_rollout(&mut w, "cp", CONTRACT);
         drains(&mut w, "c", "cp-1", state);
         for id in ["cp-2", "cp-3"] {
             down(&mut w, "c", id, 10);
         }
-        assert_eq!(does(&w), ["c/cp/cp-1/cancel_drain"], "{state:?}");
+        assert_eq!(
+            first_action_ids(&w),
+            ["c/cp/cp-1/cancel_drain"],
+            "{state:?}"
+        );
     }
 }
 
 #[test]
-fn a_failed_create_leaves_etcd_before_anything_else_is_begun() {
+fn failed_creation_leaves_etcd_before_other_changes() {
     // A voter whose removal is under way: no other node is created.
     let mut w = cluster(3, 0, 2);
     pool(&mut w, "c", "cp").size = 5;
     discarded(&mut w, "cp-4", "f1", false);
-    let remove = answer(&w).actions.remove(0);
+    let remove = first_decision(&w).actions.remove(0);
     assert_eq!(remove.id, "c/cp/cp-4/remove_etcd_member");
     w.observed.pending.push(PendingAction {
         action: remove,
         issued_ms: T0,
     });
-    assert_eq!(does(&w), [""; 0]);
+    assert_eq!(first_action_ids(&w), [""; 0]);
     // Nor is a voter removed while a learner joins.
     let mut w = cluster(3, 0, 2);
     pool(&mut w, "c", "cp").size = 5;
     discarded(&mut w, "cp-4", "f1", false);
     place(&mut w, "c", "cp", "cp-5", "f2", MachineStatus::Deployed);
     member(&mut w, "c", "cp-5", true, Tri::True);
-    assert_eq!(does(&w), [""; 0], "I-Q4");
+    assert_eq!(first_action_ids(&w), [""; 0], "I-Q4");
     assert!(remediation_fails(&w));
 }
 
 #[test]
-fn a_failed_create_that_etcd_cannot_spare_is_waited_for() {
-    // Five voters, two of them dead: the two that never settled carry the majority.
+fn failed_creation_needed_for_quorum_is_kept() {
+    // Two of five voters are dead, so the quorum needs the two nodes that never settled.
     let mut w = cluster(3, 0, 2);
     for id in ["cp-2", "cp-3"] {
         unhealthy(&mut w, id);
     }
     discarded(&mut w, "cp-4", "f1", false);
     discarded(&mut w, "cp-5", "f2", false);
-    assert_eq!(does(&w), [""; 0]);
+    assert_eq!(first_action_ids(&w), [""; 0]);
     assert!(remediation_fails(&w));
 }
 
 #[test]
-fn a_failed_create_is_not_given_back_while_nobody_knows_etcd() {
+fn failed_creation_is_not_released_while_etcd_is_unknown() {
     let world = |seen: bool, lost: bool| {
         let mut w = cluster(3, 0, 1);
         place(
@@ -123,7 +127,7 @@ fn a_failed_create_is_not_given_back_while_nobody_knows_etcd() {
         for id in ["cp-1", "cp-2"].into_iter().take(if lost { 2 } else { 0 }) {
             down(&mut w, "c", id, 10);
         }
-        does(&w)
+        first_action_ids(&w)
     };
     assert_eq!(world(true, false), ["c/cp/cp-4/release"]);
     assert_eq!(world(false, false), [""; 0], "unknown");
@@ -131,12 +135,12 @@ fn a_failed_create_is_not_given_back_while_nobody_knows_etcd() {
 }
 
 #[test]
-fn a_member_of_a_node_without_a_machine_is_a_ghost_once_it_is_dead() {
+fn dead_member_without_a_machine_is_stale() {
     for (healthy, removed) in [(Tri::False, true), (Tri::Unknown, true), (Tri::True, false)] {
         let mut w = cluster(3, 0, 0);
         machine_for(&mut w, "c-cp-1").status = MachineStatus::Broken;
         node_of(&mut w, "c", "cp-1").object = false;
-        of_member(&mut w, "cp-1").healthy = healthy;
+        member_mut(&mut w, "cp-1").healthy = healthy;
         let memory = w.memory.clusters.entry("c".into()).or_default();
         memory.ghosts.insert("e-cp-1".into(), T0 - 300_000);
         let expected: &[&str] = if removed {
@@ -144,12 +148,12 @@ fn a_member_of_a_node_without_a_machine_is_a_ghost_once_it_is_dead() {
         } else {
             &[]
         };
-        assert_eq!(does(&w), expected, "{healthy:?}");
+        assert_eq!(first_action_ids(&w), expected, "{healthy:?}");
     }
 }
 
 #[test]
-fn a_ghost_is_looked_at_when_its_five_minutes_are_over() {
+fn stale_member_wakes_the_engine_after_five_minutes() {
     for (known_ms, at) in [(0, 300_000), (299_000, 1000)] {
         let mut w = cluster(3, 0, 0);
         lose(&mut w, "c", "cp-1");
@@ -159,38 +163,42 @@ fn a_ghost_is_looked_at_when_its_five_minutes_are_over() {
             .unwrap()
             .members
             .retain(|m| m.name != "cp-1");
-        ghost(&mut w, "cp-1", known_ms);
-        assert_eq!(answer(&w).next_wakeup_ms, Some(T0 + at), "{known_ms}");
+        add_stale_member(&mut w, "cp-1", known_ms);
+        assert_eq!(
+            first_decision(&w).next_wakeup_ms,
+            Some(T0 + at),
+            "{known_ms}"
+        );
     }
 }
 
 #[test]
-fn a_ghost_that_must_wait_keeps_nothing_else_waiting() {
-    // A learner joins, so neither the ghost nor the drained node may leave etcd: the drain is taken back.
+fn waiting_stale_member_does_not_block_other_rules() {
+    // While a learner joins, neither the stale member nor the drained node may leave etcd, so the drain is cancelled.
     let mut w = cluster(3, 0, 1);
-    rolls(&mut w, "cp", EXPAND);
-    ghost(&mut w, "cp-9", 400_000);
+    start_rollout(&mut w, "cp", EXPAND);
+    add_stale_member(&mut w, "cp-9", 400_000);
     place(&mut w, "c", "cp", "cp-10", "f1", MachineStatus::Deployed);
     member(&mut w, "c", "cp-10", true, Tri::True);
     drains(&mut w, "c", "cp-1", DrainState::Done);
-    assert_eq!(does(&w), ["c/cp/cp-1/cancel_drain"]);
+    assert_eq!(first_action_ids(&w), ["c/cp/cp-1/cancel_drain"]);
     assert!(remediation_fails(&w));
 }
 
 #[test]
-fn with_external_etcd_a_drain_is_taken_back_when_no_other_node_is_active() {
+fn external_etcd_drain_is_cancelled_without_another_active_node() {
     let world = |others_down: bool| {
         let mut w = cluster(3, 0, 0);
         w.desired.clusters[0].etcd = Etcd::External;
         w.observed.etcd.clear();
-        rolls(&mut w, "cp", CONTRACT);
+        start_rollout(&mut w, "cp", CONTRACT);
         drains(&mut w, "c", "cp-1", DrainState::Done);
         for id in ["cp-2", "cp-3"] {
             if others_down {
                 down(&mut w, "c", id, 10);
             }
         }
-        does(&w)
+        first_action_ids(&w)
     };
     assert_eq!(world(false), ["c/cp/cp-1/release"]);
     assert_eq!(world(true), ["c/cp/cp-1/cancel_drain"]);
@@ -200,15 +208,15 @@ fn with_external_etcd_a_drain_is_taken_back_when_no_other_node_is_active() {
 fn without_remediation_no_control_plane_node_is_replaced() {
     let mut w = cluster(3, 0, 1);
     unhealthy(&mut w, "cp-1");
-    assert_eq!(does(&w), ["c/cp/cp-1/drain"]);
+    assert_eq!(first_action_ids(&w), ["c/cp/cp-1/drain"]);
     w.policy.remediation = false;
-    assert_eq!(does(&w), [""; 0]);
-    let told = why(&answer(&w), "c/cp/cp-1");
+    assert_eq!(first_action_ids(&w), [""; 0]);
+    let told = verdict_and_rule(&first_decision(&w), "c/cp/cp-1");
     assert_eq!(told, Some((Verdict::Blocked, "3.5.2".into())));
 }
 
 #[test]
-fn an_unhealthy_node_with_a_call_under_way_gets_no_other() {
+fn unhealthy_node_with_a_pending_action_gets_no_new_action() {
     let mut w = cluster(3, 0, 1);
     unhealthy(&mut w, "cp-1");
     let verb = Verb::AttachEndpoint {
@@ -218,65 +226,65 @@ fn an_unhealthy_node_with_a_call_under_way_gets_no_other() {
         action: Action::new("c", "cp", "cp-1", verb),
         issued_ms: T0,
     });
-    assert_eq!(does(&w), [""; 0]);
+    assert_eq!(first_action_ids(&w), [""; 0]);
 }
 
 #[test]
-fn a_node_that_etcd_cannot_spare_does_not_keep_the_pool_from_filling_up() {
-    // Three of five; cp-1's kubelet is dead, and its member is one of the two that carry the majority.
+fn node_needed_for_quorum_does_not_block_refill() {
+    // Three of five nodes exist. cp-1's kubelet is dead, and the quorum needs its member.
     let mut w = cluster(3, 0, 1);
     pool(&mut w, "c", "cp").size = 5;
     unhealthy(&mut w, "cp-1");
-    of_member(&mut w, "cp-1").healthy = Tri::True;
-    of_member(&mut w, "cp-3").healthy = Tri::False;
-    assert_eq!(does(&w), ["c/cp/cp-4/allocate"]);
+    member_mut(&mut w, "cp-1").healthy = Tri::True;
+    member_mut(&mut w, "cp-3").healthy = Tri::False;
+    assert_eq!(first_action_ids(&w), ["c/cp/cp-4/allocate"]);
     assert!(remediation_fails(&w));
 }
 
 #[test]
-fn a_surplus_of_the_control_plane_waits_for_calm() {
+fn control_plane_scale_down_waits_until_stable() {
     let surplus = || {
         let mut w = cluster(5, 0, 0);
         pool(&mut w, "c", "cp").size = 3;
         w
     };
-    assert_eq!(does(&surplus()), ["c/cp/cp-1/drain"]);
-    // A node is not well, though its member is.
+    assert_eq!(first_action_ids(&surplus()), ["c/cp/cp-1/drain"]);
+    // A node is unhealthy, but its member is healthy.
     let mut w = surplus();
     down(&mut w, "c", "cp-4", 10);
-    of_member(&mut w, "cp-4").healthy = Tri::True;
-    assert_eq!(does(&w), [""; 0]);
-    // A drain was cancelled lately: nothing else would ask again.
+    member_mut(&mut w, "cp-4").healthy = Tri::True;
+    assert_eq!(first_action_ids(&w), [""; 0]);
+    // A drain was cancelled recently, and nothing else would schedule a wake-up.
     let mut w = surplus();
     let memory = w.memory.pools.entry("c/cp".into()).or_default();
     memory.last_cancel_ms = Some(T0 - 100_000);
-    assert_eq!(does(&w), [""; 0]);
-    assert_eq!(answer(&w).next_wakeup_ms, Some(T0 + 500_000));
+    assert_eq!(first_action_ids(&w), [""; 0]);
+    assert_eq!(first_decision(&w).next_wakeup_ms, Some(T0 + 500_000));
     // All are locked.
     let mut w = surplus();
     for k in 1..=5 {
         machine_for(&mut w, &format!("c-cp-{k}")).locked = true;
     }
-    assert_eq!(does(&w), [""; 0]);
-    let told = why(&answer(&w), "c/cp");
+    assert_eq!(first_action_ids(&w), [""; 0]);
+    let told = verdict_and_rule(&first_decision(&w), "c/cp");
     assert_eq!(told, Some((Verdict::Blocked, "CP-13".into())));
 }
 
 #[test]
-fn nothing_voluntary_is_drained_while_a_ghost_is_dead() {
+fn dead_stale_member_blocks_voluntary_drains() {
     let mut w = cluster(3, 0, 0);
-    rolls(&mut w, "cp", CONTRACT);
-    assert_eq!(does(&w), ["c/cp/cp-1/drain"]);
-    ghost(&mut w, "cp-9", 10_000);
-    assert_eq!(does(&w), [""; 0]);
-    let d = answer(&w);
+    start_rollout(&mut w, "cp", CONTRACT);
+    assert_eq!(first_action_ids(&w), ["c/cp/cp-1/drain"]);
+    add_stale_member(&mut w, "cp-9", 10_000);
+    assert_eq!(first_action_ids(&w), [""; 0]);
+    let d = first_decision(&w);
     let told = d.explain.iter().find(|e| e.subject == "c/cp/cp-1").unwrap();
     assert_eq!(told.unblocks_when[0].kind, UnblockKind::Etcd);
     assert_eq!(d.next_wakeup_ms, Some(T0 + 30_000));
 }
 
 #[test]
-fn a_control_plane_that_has_joined_is_founded_though_nobody_wrote_it_down() {
+fn joined_control_plane_is_initialized_even_without_a_record() {
     let mut w = cluster(3, 0, 1);
     w.observed.clusters.get_mut("c").unwrap().initialized = false;
     lose(&mut w, "c", "cp-1");
@@ -286,18 +294,18 @@ fn a_control_plane_that_has_joined_is_founded_though_nobody_wrote_it_down() {
         .unwrap()
         .members
         .retain(|m| m.name != "cp-1");
-    assert_eq!(does(&w), ["c/cp/cp-4/allocate"]);
+    assert_eq!(first_action_ids(&w), ["c/cp/cp-4/allocate"]);
 }
 
 #[test]
 fn the_leader_hands_over_to_a_healthy_voter() {
     let mut w = cluster(5, 0, 1);
     unhealthy(&mut w, "cp-5");
-    of_member(&mut w, "cp-5").healthy = Tri::True;
+    member_mut(&mut w, "cp-5").healthy = Tri::True;
     drains(&mut w, "c", "cp-5", DrainState::Done);
-    // The newest one is not well.
-    of_member(&mut w, "cp-4").healthy = Tri::False;
-    let d = answer(&w);
+    // The newest member is unhealthy.
+    member_mut(&mut w, "cp-4").healthy = Tri::False;
+    let d = first_decision(&w);
     assert!(
         d.actions
             .iter()
@@ -308,7 +316,7 @@ fn the_leader_hands_over_to_a_healthy_voter() {
 }
 
 #[test]
-fn a_member_is_taken_for_what_it_is() {
+fn member_removal_distinguishes_learners_from_voters() {
     let kind = |learner: bool| {
         let mut w = cluster(3, 0, 1);
         discarded(&mut w, "cp-4", "f1", learner);
@@ -316,7 +324,7 @@ fn a_member_is_taken_for_what_it_is() {
             Verb::RemoveEtcdMember { kind, .. } => Some(*kind),
             _ => None,
         };
-        answer(&w).actions.iter().find_map(is_removal)
+        first_decision(&w).actions.iter().find_map(is_removal)
     };
     assert_eq!(kind(true), Some(MemberKind::Learner));
     assert_eq!(kind(false), Some(MemberKind::Voter));
@@ -334,12 +342,12 @@ fn an_opaque_control_plane_is_not_power_cycled() {
         } else {
             &[]
         };
-        assert_eq!(does(&w), expected, "{etcd:?}");
+        assert_eq!(first_action_ids(&w), expected, "{etcd:?}");
     }
 }
 
 #[test]
-fn a_cycle_that_helped_does_not_hold_the_next_one_up() {
+fn successful_power_cycle_does_not_delay_the_next() {
     let mut w = cluster(5, 0, 0);
     down(&mut w, "c", "cp-1", 400);
     let memory = NodeMemory {
@@ -347,9 +355,9 @@ fn a_cycle_that_helped_does_not_hold_the_next_one_up() {
         ..NodeMemory::default()
     };
     w.memory.nodes.insert("c/cp-2".into(), memory);
-    assert_eq!(does(&w), ["c/cp/cp-1/power_cycle"]);
+    assert_eq!(first_action_ids(&w), ["c/cp/cp-1/power_cycle"]);
     down(&mut w, "c", "cp-2", 700);
-    assert_eq!(does(&w), [""; 0], "one at a time");
+    assert_eq!(first_action_ids(&w), [""; 0], "one at a time");
 }
 
 #[test]
@@ -359,27 +367,27 @@ fn a_mass_failure_cycles_no_control_plane_node_unless_the_majority_is_lost() {
     for k in 1..=3 {
         down(&mut w, "c", &format!("w-{k}"), 10);
     }
-    assert_eq!(does(&w), [""; 0]);
+    assert_eq!(first_action_ids(&w), [""; 0]);
     down(&mut w, "c", "cp-2", 10);
-    assert_eq!(does(&w), ["c/cp/cp-1/power_cycle"]);
+    assert_eq!(first_action_ids(&w), ["c/cp/cp-1/power_cycle"]);
 }
 
 #[test]
-fn workers_wait_for_a_control_plane_that_is_not_well_or_under_way() {
+fn workers_wait_for_an_unhealthy_or_changing_control_plane() {
     let world = || {
         let mut w = cluster(3, 2, 2);
-        rolls(&mut w, "w", EXPAND);
+        start_rollout(&mut w, "w", EXPAND);
         w
     };
-    assert_eq!(does(&world()), ["c/w/w-3/allocate"]);
-    // Not ready, though its member is well.
+    assert_eq!(first_action_ids(&world()), ["c/w/w-3/allocate"]);
+    // A node is NotReady, but its member is healthy.
     let mut w = world();
     down(&mut w, "c", "cp-1", 10);
-    of_member(&mut w, "cp-1").healthy = Tri::True;
-    assert_eq!(does(&w), [""; 0], "not well");
-    let told = why(&answer(&w), "c/w");
+    member_mut(&mut w, "cp-1").healthy = Tri::True;
+    assert_eq!(first_action_ids(&w), [""; 0], "not well");
+    let told = verdict_and_rule(&first_decision(&w), "c/w");
     assert_eq!(told, Some((Verdict::Waiting, "W-d".into())));
-    // One of the three is only being created.
+    // One of the three nodes is still being created.
     let mut w = world();
     lose(&mut w, "c", "cp-1");
     w.observed
@@ -390,32 +398,32 @@ fn workers_wait_for_a_control_plane_that_is_not_well_or_under_way() {
         .retain(|m| m.name != "cp-1");
     place(&mut w, "c", "cp", "cp-4", "f1", MachineStatus::Deploying);
     node_of(&mut w, "c", "cp-4").revision = Some("r1".into());
-    assert_eq!(does(&w), [""; 0], "under way");
-    // Once it is there the machine that is left is the workers'.
+    assert_eq!(first_action_ids(&w), [""; 0], "under way");
+    // Once that node has joined, the workers get the remaining machine.
     w.observed.nodes.retain(|n| n.id != "cp-4");
     place_joined(&mut w, "c", "cp", "cp-4", "f1");
     node_of(&mut w, "c", "cp-4").revision = Some("r1".into());
     member(&mut w, "c", "cp-4", false, Tri::True);
-    assert_eq!(does(&w), ["c/w/w-3/allocate"]);
+    assert_eq!(first_action_ids(&w), ["c/w/w-3/allocate"]);
 }
 
 #[test]
-fn a_pause_takes_a_control_planes_drain_back_and_founds_nothing() {
+fn pause_cancels_control_plane_drain_and_blocks_initialization() {
     let mut w = cluster(3, 0, 0);
-    rolls(&mut w, "cp", CONTRACT);
+    start_rollout(&mut w, "cp", CONTRACT);
     drains(&mut w, "c", "cp-1", DrainState::Running);
-    assert_eq!(does(&w), [""; 0]);
+    assert_eq!(first_action_ids(&w), [""; 0]);
     w.desired.clusters[0].paused = true;
-    assert_eq!(does(&w), ["c/cp/cp-1/cancel_drain"]);
+    assert_eq!(first_action_ids(&w), ["c/cp/cp-1/cancel_drain"]);
     // The first node has failed and its machine is being released.
-    let mut w = unfounded(1);
-    assert_eq!(does(&w), ["c/cp/cp-2/allocate"]);
+    let mut w = uninitialized_control_plane(1);
+    assert_eq!(first_action_ids(&w), ["c/cp/cp-2/allocate"]);
     w.desired.clusters[0].paused = true;
-    assert_eq!(does(&w), [""; 0]);
+    assert_eq!(first_action_ids(&w), [""; 0]);
 }
 
 /// A single-node control plane with the given number of failed first nodes being released, and one free machine.
-fn unfounded(failed: u32) -> World {
+fn uninitialized_control_plane(failed: u32) -> World {
     let mut w = super::world(failed + 1);
     let spec = lifecycle_core::PoolSpec::control_plane("cp", 1);
     w.desired
@@ -430,37 +438,41 @@ fn unfounded(failed: u32) -> World {
 }
 
 #[test]
-fn the_first_node_waits_while_as_many_machines_are_held_as_may_be() {
-    assert_eq!(does(&unfounded(2)), [""; 0]);
-    let told = why(&answer(&unfounded(2)), "c/cp");
+fn first_node_waits_at_the_machine_limit() {
+    assert_eq!(first_action_ids(&uninitialized_control_plane(2)), [""; 0]);
+    let told = verdict_and_rule(&first_decision(&uninitialized_control_plane(2)), "c/cp");
     assert_eq!(told, Some((Verdict::Waiting, "CP-2".into())));
 }
 
 #[test]
-fn an_unknown_view_is_asked_again_when_the_drains_five_minutes_are_over() {
+fn unknown_etcd_wakes_the_engine_when_the_drain_grace_ends() {
     let mut w = cluster(3, 0, 0);
-    rolls(&mut w, "cp", CONTRACT);
+    start_rollout(&mut w, "cp", CONTRACT);
     drains(&mut w, "c", "cp-1", DrainState::Running);
     node_of(&mut w, "c", "cp-1").drain.started_ms = Some(T0 - 290_000);
     w.observed.etcd.get_mut("c").unwrap().reachable = false;
-    assert_eq!(does(&w), [""; 0]);
-    assert_eq!(answer(&w).next_wakeup_ms, Some(T0 + 10_000));
+    assert_eq!(first_action_ids(&w), [""; 0]);
+    assert_eq!(first_decision(&w).next_wakeup_ms, Some(T0 + 10_000));
 }
 
 #[test]
 fn an_unhealthy_node_is_not_drained_while_another_member_is_a_learner() {
     let mut w = cluster(5, 0, 0);
     unhealthy(&mut w, "cp-1");
-    assert_eq!(does(&w), ["c/cp/cp-1/drain"]);
-    of_member(&mut w, "cp-5").learner = true;
-    assert_eq!(does(&w), [""; 0], "I-Q4");
+    assert_eq!(first_action_ids(&w), ["c/cp/cp-1/drain"]);
+    member_mut(&mut w, "cp-5").learner = true;
+    assert_eq!(first_action_ids(&w), [""; 0], "I-Q4");
     assert!(remediation_fails(&w));
 }
 
 #[test]
-fn nothing_voluntary_is_drained_while_a_node_that_has_joined_is_a_learner() {
+fn joined_learner_blocks_voluntary_drains() {
     let mut w = cluster(3, 0, 0);
-    rolls(&mut w, "cp", CONTRACT);
-    of_member(&mut w, "cp-2").learner = true;
-    assert_eq!(does(&w), [""; 0], "CP-7 would take the drain back at once");
+    start_rollout(&mut w, "cp", CONTRACT);
+    member_mut(&mut w, "cp-2").learner = true;
+    assert_eq!(
+        first_action_ids(&w),
+        [""; 0],
+        "CP-7 would take the drain back at once"
+    );
 }

@@ -5,7 +5,7 @@ use lifecycle_core::{
     canonical_json, decide, validate,
 };
 
-use super::{answer, cluster, does, owned, rolls, why};
+use super::{cluster, first_action_ids, first_decision, owned, start_rollout, verdict_and_rule};
 use crate::common::scopes::{CONTRACT, EXPAND};
 use crate::common::trace::{down, drains, lose, node_of, place};
 use crate::common::{T0, machine_for, pool};
@@ -14,11 +14,11 @@ use crate::common::{T0, machine_for, pool};
 fn an_observation_is_too_old_after_ten_minutes() {
     for (ms, stale) in [(600_000, false), (600_001, true), (i64::MAX, true)] {
         let mut w = cluster(0, 3, 1);
-        rolls(&mut w, "w", EXPAND);
+        start_rollout(&mut w, "w", EXPAND);
         w.observed.as_of_ms = T0.saturating_sub(ms);
         let expected: &[&str] = if stale { &[] } else { &["c/w/w-4/allocate"] };
-        assert_eq!(does(&w), expected, "{ms}");
-        let d = answer(&w);
+        assert_eq!(first_action_ids(&w), expected, "{ms}");
+        let d = first_decision(&w);
         assert_eq!(
             d.status.clusters["c"].has(ConditionCode::ObservationStale),
             stale
@@ -27,30 +27,30 @@ fn an_observation_is_too_old_after_ten_minutes() {
             assert_eq!(d.next_wakeup_ms, Some(T0 + 30_000));
         }
     }
-    // Of the plan only a cancelled drain is kept.
+    // Only drain cancellations remain in the decision.
     let mut w = cluster(0, 3, 1);
-    rolls(&mut w, "w", CONTRACT);
+    start_rollout(&mut w, "w", CONTRACT);
     drains(&mut w, "c", "w-1", DrainState::Done);
     down(&mut w, "c", "w-2", 10);
     machine_for(&mut w, "c-w-2").power = lifecycle_core::Power::Off;
     w.observed.as_of_ms = T0 - 700_000;
-    assert_eq!(does(&w), ["c/w/w-1/cancel_drain"]);
-    // From the future: counts as now, and is told.
+    assert_eq!(first_action_ids(&w), ["c/w/w-1/cancel_drain"]);
+    // An observation from the future counts as current, and is reported.
     let mut w = cluster(0, 3, 1);
-    rolls(&mut w, "w", EXPAND);
+    start_rollout(&mut w, "w", EXPAND);
     w.observed.as_of_ms = T0 + 3_600_000;
-    assert_eq!(does(&w), ["c/w/w-4/allocate"]);
+    assert_eq!(first_action_ids(&w), ["c/w/w-4/allocate"]);
     assert_eq!(
-        answer(&w).diagnostics[0].code,
+        first_decision(&w).diagnostics[0].code,
         DiagnosticCode::ObservationFromFuture
     );
 }
 
 #[test]
-fn a_mass_failure_takes_nothing_away() {
+fn mass_failure_blocks_removals() {
     let many = |bad: u32| {
         let mut w = cluster(0, 9, 3);
-        rolls(&mut w, "w", CONTRACT);
+        start_rollout(&mut w, "w", CONTRACT);
         drains(&mut w, "c", "w-9", DrainState::Done);
         for k in 1..=bad {
             down(&mut w, "c", &format!("w-{k}"), 3000);
@@ -58,19 +58,19 @@ fn a_mass_failure_takes_nothing_away() {
         w
     };
     let mut w = many(4);
-    // What adds harms nobody: free machines take the place of the lost.
+    // Adding nodes is safe, so free machines replace the failed nodes.
     let [a, b, c] = [
         "c/w/w-10/allocate",
         "c/w/w-11/allocate",
         "c/w/w-12/allocate",
     ];
-    assert_eq!(does(&w), ["c/w/w-9/cancel_drain", a, b, c]);
-    assert!(answer(&w).status.clusters["c"].has(ConditionCode::MassFailure));
-    assert_eq!(answer(&w).next_wakeup_ms, Some(T0 + 30_000));
-    // Machines that are off are switched on, but none is cycled.
+    assert_eq!(first_action_ids(&w), ["c/w/w-9/cancel_drain", a, b, c]);
+    assert!(first_decision(&w).status.clusters["c"].has(ConditionCode::MassFailure));
+    assert_eq!(first_decision(&w).next_wakeup_ms, Some(T0 + 30_000));
+    // Machines that are off are powered on, but no machine is power-cycled.
     machine_for(&mut w, "c-w-1").power = lifecycle_core::Power::Off;
     let first = ["c/w/w-9/cancel_drain", "c/w/w-1/power_on"];
-    assert_eq!(does(&w), [first[0], first[1], a, b, c]);
+    assert_eq!(first_action_ids(&w), [first[0], first[1], a, b, c]);
     // The machine of a failed creation is released.
     place(
         &mut w,
@@ -80,21 +80,21 @@ fn a_mass_failure_takes_nothing_away() {
         "f1",
         MachineStatus::FailedDeployment,
     );
-    assert!(does(&w).contains(&"c/w/w-10/release".to_owned()));
-    // Nodes in maintenance are not counted, neither among the failed nor among all.
+    assert!(first_action_ids(&w).contains(&"c/w/w-10/release".to_owned()));
+    // Nodes in maintenance count toward neither the failed nodes nor the total.
     let mut w = many(3);
     assert!(
-        !answer(&w).status.clusters["c"].has(ConditionCode::MassFailure),
+        !first_decision(&w).status.clusters["c"].has(ConditionCode::MassFailure),
         "3 of 9"
     );
     node_of(&mut w, "c", "w-8").maintenance = Maintenance::Cordoned;
     assert!(
-        answer(&w).status.clusters["c"].has(ConditionCode::MassFailure),
+        first_decision(&w).status.clusters["c"].has(ConditionCode::MassFailure),
         "3 of 8"
     );
     node_of(&mut w, "c", "w-1").maintenance = Maintenance::Cordoned;
     assert!(
-        !answer(&w).status.clusters["c"].has(ConditionCode::MassFailure),
+        !first_decision(&w).status.clusters["c"].has(ConditionCode::MassFailure),
         "2 of 7"
     );
     // A machine whose node had joined is not released meanwhile, although its node has already left etcd.
@@ -102,15 +102,15 @@ fn a_mass_failure_takes_nothing_away() {
     drains(&mut w, "c", "cp-1", DrainState::Done);
     let view = w.observed.etcd.get_mut("c").unwrap();
     view.members.retain(|m| m.name != "cp-1");
-    assert_eq!(does(&w), ["c/cp/cp-1/release"]);
+    assert_eq!(first_action_ids(&w), ["c/cp/cp-1/release"]);
     for k in 1..=3 {
         down(&mut w, "c", &format!("w-{k}"), 10);
     }
-    assert_eq!(does(&w), [""; 0]);
-    // It does not stop a deletion.
+    assert_eq!(first_action_ids(&w), [""; 0]);
+    // A mass failure does not stop a deletion.
     let mut w = many(4);
     w.desired.clusters[0].delete_requested_ms = Some(T0);
-    assert_eq!(does(&w).len(), 9);
+    assert_eq!(first_action_ids(&w).len(), 9);
 }
 
 #[test]
@@ -119,26 +119,26 @@ fn empty_and_foreign_worlds() {
     let d = decide(&w);
     assert!(d.actions.is_empty() && d.explain.is_empty() && d.diagnostics.is_empty());
     assert!(d.status.clusters.is_empty() && d.next_wakeup_ms.is_none());
-    // A cluster that is no longer wanted is not a deletion.
+    // Removing a cluster from the desired state does not delete it.
     let mut w = cluster(3, 2, 1);
     w.desired.clusters.clear();
-    assert_eq!(does(&w), [""; 0]);
+    assert_eq!(first_action_ids(&w), [""; 0]);
     assert!(
-        answer(&w)
+        first_decision(&w)
             .diagnostics
             .iter()
             .all(|x| x.code == DiagnosticCode::Unmanaged)
     );
-    assert!(!answer(&w).diagnostics.is_empty());
+    assert!(!first_decision(&w).diagnostics.is_empty());
 }
 
 #[test]
-fn duplicates_are_told_and_nothing_is_owned_twice() {
+fn duplicates_are_reported_and_no_machine_has_two_owners() {
     // Two nodes claim one machine.
     let mut w = cluster(0, 3, 1);
     node_of(&mut w, "c", "w-2").system_id = Some("c-w-1".into());
     machine_for(&mut w, "c-w-1").owner.as_mut().unwrap().node = None;
-    let d = answer(&w);
+    let d = first_decision(&w);
     let told = |code| d.diagnostics.iter().any(|x| x.code == code);
     assert!(
         told(DiagnosticCode::MachineOwnedTwice),
@@ -148,7 +148,7 @@ fn duplicates_are_told_and_nothing_is_owned_twice() {
     // A free machine that a node claims is not given to another one.
     let mut w = cluster(0, 3, 1);
     pool(&mut w, "c", "w").size = 4;
-    assert_eq!(does(&w), ["c/w/w-4/allocate"]);
+    assert_eq!(first_action_ids(&w), ["c/w/w-4/allocate"]);
     let twin = w
         .observed
         .machines
@@ -159,22 +159,22 @@ fn duplicates_are_told_and_nothing_is_owned_twice() {
     w.observed.machines.push(twin);
     pool(&mut w, "c", "w").size = 5;
     assert_eq!(
-        does(&w),
+        first_action_ids(&w),
         ["c/w/w-4/allocate"],
         "listed twice it is still one machine"
     );
     assert!(
-        answer(&w)
+        first_decision(&w)
             .diagnostics
             .iter()
             .any(|x| x.code == DiagnosticCode::DuplicateId)
     );
-    // Two clusters of one name: neither's machines are taken for the other's.
+    // Two clusters with the same name do not take each other's machines.
     let mut w = cluster(0, 2, 2);
     let mut again = w.desired.clusters[0].clone();
     again.workers[0].size = 4;
     w.desired.clusters.push(again);
-    let d = answer(&w);
+    let d = first_decision(&w);
     let destroys = |a: &Action| matches!(a.verb, Verb::Drain { .. } | Verb::Release { .. });
     assert!(!d.actions.iter().any(destroys), "{:?}", d.actions);
     assert!(
@@ -186,55 +186,59 @@ fn duplicates_are_told_and_nothing_is_owned_twice() {
 }
 
 #[test]
-fn sizes_and_clocks_at_their_ends() {
+fn extreme_sizes_and_times_are_handled() {
     for now in [i64::MIN, i64::MIN + 1, -1, 0, i64::MAX] {
         let mut w = cluster(3, 2, 1);
-        rolls(&mut w, "cp", EXPAND);
+        start_rollout(&mut w, "cp", EXPAND);
         w.now_ms = now;
         let text = canonical_json(&decide(&w)).unwrap();
         assert!(!text.is_empty());
     }
     let mut w = cluster(0, 2, 3);
     pool(&mut w, "c", "w").size = u32::MAX;
-    assert_eq!(does(&w), [""; 0]);
-    assert!(answer(&w).status.clusters["c"].has(ConditionCode::InvalidSpec));
-    // Zero workers: the pool is emptied, one after the other.
+    assert_eq!(first_action_ids(&w), [""; 0]);
+    assert!(first_decision(&w).status.clusters["c"].has(ConditionCode::InvalidSpec));
+    // Scaling to zero removes the workers one at a time.
     let mut w = cluster(0, 2, 0);
     pool(&mut w, "c", "w").size = 0;
     assert_eq!(super::story(w, &[]).tokens, "-w-1 w-1✗ -w-2 w-2✗");
 }
 
 #[test]
-fn what_is_wrong_with_the_schema_is_told() {
+fn schema_errors_are_reported() {
     let desired: Desired = serde_json::from_str(r#"{"schema_version": 2}"#).unwrap();
     assert!(!validate(&desired).is_empty());
     let mut w = cluster(0, 3, 1);
-    rolls(&mut w, "w", EXPAND);
+    start_rollout(&mut w, "w", EXPAND);
     w.desired.schema_version = 2;
     assert_eq!(
-        does(&w),
+        first_action_ids(&w),
         [""; 0],
         "a shape that is not understood is not acted on"
     );
     assert!(serde_json::from_str::<Desired>(r#"{"no_such_field": 1}"#).is_err());
     let misspelt = r#"{"id": "w", "role": "worker", "size": 1, "revision": "r", "strategy": "blue_green", "resource_pool": "p"}"#;
     assert!(serde_json::from_str::<PoolSpec>(misspelt).is_err());
-    // What was observed may know more than this engine does.
+    // An observation can contain values that this engine version does not know.
     let machine = r#"{"system_id": "m", "hostname": "m", "status": "dancing", "zone": "z", "resource_pool": "default", "arch": "amd64", "cpu": 1,
         "mem_mib": 1, "disk_gb": [1], "power": "sideways", "no_such_field": 1}"#;
     let machine: Machine = serde_json::from_str(machine).unwrap();
     let mut w = cluster(0, 2, 0);
     pool(&mut w, "c", "w").size = 3;
     w.observed.machines.push(machine);
-    assert_eq!(does(&w), [""; 0], "an unknown status is not capacity");
+    assert_eq!(
+        first_action_ids(&w),
+        [""; 0],
+        "an unknown status is not capacity"
+    );
 }
 
 #[test]
-fn what_is_pending_counts() {
-    // An allocation under way: neither a second one, nor its machine to anybody else.
+fn pending_actions_are_counted() {
+    // A pending allocation is not repeated, and its machine is not given to another node.
     let mut w = cluster(0, 2, 2);
     pool(&mut w, "c", "w").size = 3;
-    let d = answer(&w);
+    let d = first_decision(&w);
     let action = d
         .actions
         .iter()
@@ -246,14 +250,14 @@ fn what_is_pending_counts() {
         issued_ms: T0 - 1000,
     }];
     w.memory = d.memory;
-    assert_eq!(does(&w), [""; 0]);
-    assert_eq!(answer(&w).status.clusters["c"].pools["w"].live, 3);
-    assert_eq!(answer(&w).next_wakeup_ms, Some(T0 + 119_000));
+    assert_eq!(first_action_ids(&w), [""; 0]);
+    assert_eq!(first_decision(&w).status.clusters["c"].pools["w"].live, 3);
+    assert_eq!(first_decision(&w).next_wakeup_ms, Some(T0 + 119_000));
     // A pending release is not repeated, and its node counts as being removed.
     let mut w = cluster(0, 3, 0);
-    rolls(&mut w, "w", CONTRACT);
+    start_rollout(&mut w, "w", CONTRACT);
     drains(&mut w, "c", "w-1", DrainState::Done);
-    let d = answer(&w);
+    let d = first_decision(&w);
     let action = d
         .actions
         .iter()
@@ -264,26 +268,26 @@ fn what_is_pending_counts() {
         action,
         issued_ms: T0 - 1000,
     }];
-    assert_eq!(does(&w), [""; 0]);
-    let p = &answer(&w).status.clusters["c"].pools["w"];
+    assert_eq!(first_action_ids(&w), [""; 0]);
+    let p = &first_decision(&w).status.clusters["c"].pools["w"];
     assert_eq!((p.live, p.held), (2, 3));
 }
 
 #[test]
-fn an_allocation_nobody_knows_of_is_given_back() {
+fn orphaned_allocation_is_released() {
     let mut w = cluster(0, 2, 1);
     owned(&mut w, "f1", "w-9", MachineStatus::Allocated);
-    let d = answer(&w);
-    assert_eq!(does(&w), [""; 0]);
+    let d = first_decision(&w);
+    assert_eq!(first_action_ids(&w), [""; 0]);
     assert_eq!(d.next_wakeup_ms, Some(T0 + 120_000));
     w.memory = d.memory;
     (w.now_ms, w.observed.as_of_ms) = (T0 + 120_000, T0 + 120_000);
-    let d = answer(&w);
+    let d = first_decision(&w);
     assert_eq!(d.actions[0].id, "c/w/f1/release");
     assert!(d.explain.iter().any(|e| e.message.contains("f1")));
     // The machine's timer restarts once a node is observed on it.
     place(&mut w, "c", "w", "w-9", "f1", MachineStatus::Allocated);
-    let memory = answer(&w).memory;
+    let memory = first_decision(&w).memory;
     assert!(
         memory
             .machines
@@ -293,16 +297,16 @@ fn an_allocation_nobody_knows_of_is_given_back() {
 }
 
 #[test]
-fn when_it_will_be_done() {
+fn rollout_eta_matches_step_durations() {
     // 3.3's example and §2: per node 1280 s expand, 1340 s contract (1460 with a quick erase), plus the release in between.
     let eta = |n: u32, strategy, erase, free, done: u32| {
         let mut w = cluster(n, 0, free);
-        rolls(&mut w, "cp", strategy);
+        start_rollout(&mut w, "cp", strategy);
         pool(&mut w, "c", "cp").erase = erase;
         for k in 1..=done {
             node_of(&mut w, "c", &format!("cp-{k}")).revision = Some("r2".into());
         }
-        let d = answer(&w);
+        let d = first_decision(&w);
         let p = &d.status.clusters["c"].progress;
         assert_eq!((p.done, p.total), (done, n));
         p.eta_ms.map(|t| (t - T0) / 1000)
@@ -314,24 +318,24 @@ fn when_it_will_be_done() {
     assert_eq!(eta(5, CONTRACT, Erase::None, 0, 2), Some(3 * 1340));
     let mut w = cluster(3, 0, 0);
     assert_eq!(
-        answer(&w).status.clusters["c"].progress.eta_ms,
+        first_decision(&w).status.clusters["c"].progress.eta_ms,
         None,
         "nothing to do"
     );
-    rolls(&mut w, "cp", EXPAND);
+    start_rollout(&mut w, "cp", EXPAND);
     assert_eq!(
-        answer(&w).status.clusters["c"].progress.eta_ms,
+        first_decision(&w).status.clusters["c"].progress.eta_ms,
         None,
         "no machine is expected to become free"
     );
 }
 
 #[test]
-fn a_wait_for_a_machine_on_its_way_back_has_its_time() {
+fn wait_for_a_releasing_machine_has_an_eta() {
     // Another cluster's machine: due 60 s after its release began.
     let world = |status| {
         let mut w = cluster(0, 3, 1);
-        rolls(&mut w, "w", EXPAND);
+        start_rollout(&mut w, "w", EXPAND);
         crate::common::add_running(
             &mut w,
             ClusterSpec::new("d").worker(PoolSpec::worker("w", 1)),
@@ -346,22 +350,28 @@ fn a_wait_for_a_machine_on_its_way_back_has_its_time() {
         w
     };
     let w = world(MachineStatus::Releasing);
-    assert_eq!(does(&w), [""; 0]);
-    let d = answer(&w);
+    assert_eq!(first_action_ids(&w), [""; 0]);
+    let d = first_decision(&w);
     assert_eq!(d.next_wakeup_ms, Some(T0 + 50_000));
-    assert_eq!(why(&d, "c/w").map(|e| e.0), Some(Verdict::Waiting));
-    // The pool's own: it may hold no other one, and asks again when this one is late.
+    assert_eq!(
+        verdict_and_rule(&d, "c/w").map(|e| e.0),
+        Some(Verdict::Waiting)
+    );
+    // The pool's own machine is releasing. The pool is at its machine limit, and wakes at the release deadline.
     let mut w = world(MachineStatus::Releasing);
     machine_for(&mut w, "f1").owner.as_mut().unwrap().cluster = "c".into();
-    assert_eq!(answer(&w).next_wakeup_ms, Some(T0 + 290_000));
-    // One that failed to come back is nobody's hope.
+    assert_eq!(first_decision(&w).next_wakeup_ms, Some(T0 + 290_000));
+    // A machine whose release failed is not expected to become free.
     let w = world(MachineStatus::FailedDiskErasing);
-    let d = answer(&w);
-    assert_eq!(why(&d, "c/w").map(|e| e.0), Some(Verdict::Blocked));
+    let d = first_decision(&w);
+    assert_eq!(
+        verdict_and_rule(&d, "c/w").map(|e| e.0),
+        Some(Verdict::Blocked)
+    );
 }
 
 #[test]
-fn what_is_not_ready_or_not_known_takes_no_work() {
+fn not_ready_or_unknown_node_is_unavailable() {
     for (change, available) in [
         (
             (|n| (n.ready, n.ready_since_ms) = (Tri::Unknown, Some(T0 - 1000)))
@@ -375,12 +385,12 @@ fn what_is_not_ready_or_not_known_takes_no_work() {
         let mut w = cluster(0, 3, 0);
         change(node_of(&mut w, "c", "w-2"));
         assert_eq!(
-            answer(&w).status.clusters["c"].pools["w"].available,
+            first_decision(&w).status.clusters["c"].pools["w"].available,
             available
         );
-        // With two of three, Contract First begins with the one that takes no work.
-        rolls(&mut w, "w", CONTRACT);
-        let first = does(&w);
+        // With two of three nodes available, Contract First starts with the unavailable node.
+        start_rollout(&mut w, "w", CONTRACT);
+        let first = first_action_ids(&w);
         let expected = if available == 3 {
             "c/w/w-1/drain"
         } else {
@@ -391,8 +401,8 @@ fn what_is_not_ready_or_not_known_takes_no_work() {
 }
 
 #[test]
-fn a_lost_node_is_missed_and_replaced() {
-    // Its machine is gone from MAAS, or broken: the node object goes, another one comes.
+fn lost_node_is_replaced() {
+    // If the machine is missing from MAAS or Broken, the Node object is deleted and a replacement is created.
     for status in [
         None,
         Some(MachineStatus::Broken),
@@ -405,78 +415,85 @@ fn a_lost_node_is_missed_and_replaced() {
             None => w.observed.machines.retain(|m| m.system_id != "c-w-2"),
             Some(s) => {
                 machine_for(&mut w, "c-w-2").status = s;
-                assert_eq!(does(&w), ["c/w/w-4/allocate"], "{s:?}: it may still run");
+                assert_eq!(
+                    first_action_ids(&w),
+                    ["c/w/w-4/allocate"],
+                    "{s:?}: it may still run"
+                );
                 machine_for(&mut w, "c-w-2").power = lifecycle_core::Power::Off;
             }
         }
         assert_eq!(
-            does(&w),
+            first_action_ids(&w),
             ["c/w/w-2/delete_node_object", "c/w/w-4/allocate"],
             "{status:?}"
         );
-        // While it is paused nothing new comes.
+        // A paused cluster creates no replacement.
         w.desired.clusters[0].paused = true;
-        assert_eq!(does(&w), ["c/w/w-2/delete_node_object"]);
+        assert_eq!(first_action_ids(&w), ["c/w/w-2/delete_node_object"]);
     }
     // Without a spare machine, the shortage is reported.
     let mut w = cluster(0, 3, 0);
     lose(&mut w, "c", "w-2");
-    let d = answer(&w);
+    let d = first_decision(&w);
     assert!(d.actions.is_empty() && d.next_wakeup_ms.is_none());
-    assert_eq!(why(&d, "c/w").map(|e| e.0), Some(Verdict::Blocked));
+    assert_eq!(
+        verdict_and_rule(&d, "c/w").map(|e| e.0),
+        Some(Verdict::Blocked)
+    );
     assert_eq!(d.status.clusters["c"].state, State::Updating);
 }
 
 #[test]
-fn a_node_with_a_call_under_way_gets_no_other() {
-    // Its drain is being cancelled, so it is not committed; and the other way round.
+fn node_with_a_pending_action_gets_no_new_action() {
+    // A pending drain cancellation prevents the removal, and a pending removal prevents the cancellation.
     for (pool_id, id, mut w) in [
         ("cp", "cp-1", cluster(3, 0, 1)),
         ("w", "w-1", cluster(0, 3, 1)),
     ] {
-        rolls(&mut w, pool_id, CONTRACT);
+        start_rollout(&mut w, pool_id, CONTRACT);
         drains(&mut w, "c", id, DrainState::Done);
-        assert_eq!(does(&w).len(), 1, "{:?}", does(&w));
+        assert_eq!(first_action_ids(&w).len(), 1, "{:?}", first_action_ids(&w));
         let verb = Verb::CancelDrain { node: id.into() };
         w.observed.pending = vec![PendingAction {
             action: Action::new("c", pool_id, id, verb),
             issued_ms: T0 - 1000,
         }];
-        assert_eq!(does(&w), [""; 0]);
+        assert_eq!(first_action_ids(&w), [""; 0]);
     }
-    // It is committed already while the reason goes: nothing is cancelled.
+    // A removal that has started is not cancelled when its reason disappears.
     let mut w = cluster(0, 3, 1);
     drains(&mut w, "c", "w-1", DrainState::Running);
-    assert_eq!(does(&w), ["c/w/w-1/cancel_drain"]);
+    assert_eq!(first_action_ids(&w), ["c/w/w-1/cancel_drain"]);
     let verb = Verb::DetachEndpoint { node: "w-1".into() };
     w.observed.pending = vec![PendingAction {
         action: Action::new("c", "w", "w-1", verb),
         issued_ms: T0 - 1000,
     }];
-    assert_eq!(does(&w), [""; 0]);
+    assert_eq!(first_action_ids(&w), [""; 0]);
 }
 
 #[test]
-fn growing_takes_no_drains() {
+fn scale_up_eta_excludes_drains() {
     // 1090 s per node, one round after the other.
     for (size, parallel, rounds) in [(4, 1, 2), (5, 1, 3), (5, 2, 2), (6, 4, 1)] {
         let mut w = cluster(0, 2, 9);
         let p = pool(&mut w, "c", "w");
         (p.size, p.max_parallel) = (size, parallel);
-        let eta = answer(&w).status.clusters["c"].progress.eta_ms;
+        let eta = first_decision(&w).status.clusters["c"].progress.eta_ms;
         assert_eq!(eta, Some(T0 + rounds * 1_090_000), "{size} by {parallel}");
     }
-    // One pool after the other, and a secure erase at 150 MB/s where machines are waited for.
+    // Pools update sequentially. Waits for a machine include a secure erase at 150 MB/s.
     let mut w = cluster(3, 2, 1);
-    rolls(&mut w, "cp", EXPAND);
-    rolls(&mut w, "w", EXPAND);
-    let eta = answer(&w).status.clusters["c"].progress.eta_ms;
+    start_rollout(&mut w, "cp", EXPAND);
+    start_rollout(&mut w, "w", EXPAND);
+    let eta = first_decision(&w).status.clusters["c"].progress.eta_ms;
     assert_eq!(eta, Some(T0 + (3 * 1280 + 2 * 60 + 2 * 1280) * 1000));
     let mut w = cluster(0, 2, 0);
-    rolls(&mut w, "w", CONTRACT);
+    start_rollout(&mut w, "w", CONTRACT);
     pool(&mut w, "c", "w").erase = Erase::Secure;
     machine_for(&mut w, "c-w-1").disk_gb = vec![100];
-    let eta = answer(&w).status.clusters["c"].progress.eta_ms;
+    let eta = first_decision(&w).status.clusters["c"].progress.eta_ms;
     assert_eq!(
         eta,
         Some(T0 + 2 * (1340 + 3333) * 1000),
@@ -485,10 +502,10 @@ fn growing_takes_no_drains() {
 }
 
 #[test]
-fn a_machine_that_is_erased_is_back_later() {
+fn disk_erase_delays_machine_availability() {
     for (erase, wait_s) in [(Erase::None, 50), (Erase::Quick, 170)] {
         let mut w = cluster(0, 3, 1);
-        rolls(&mut w, "w", EXPAND);
+        start_rollout(&mut w, "w", EXPAND);
         let mut spec = ClusterSpec::new("d").worker(PoolSpec::worker("w", 1));
         spec.workers[0].erase = erase;
         crate::common::add_running(&mut w, spec);
@@ -499,7 +516,7 @@ fn a_machine_that_is_erased_is_back_later() {
             pool: Some("w".into()),
             node: Some("w-9".into()),
         });
-        let wakes = answer(&w).next_wakeup_ms;
+        let wakes = first_decision(&w).next_wakeup_ms;
         assert_eq!(wakes, Some(T0 + wait_s * 1000), "{erase:?}");
     }
 }

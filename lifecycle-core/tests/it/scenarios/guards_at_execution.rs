@@ -4,23 +4,24 @@ use lifecycle_core::{
     Tri, World, guard_holds,
 };
 
-use super::{answer, cluster, owned, rolls};
+use super::{cluster, first_decision, owned, start_rollout};
 use crate::common::scopes::{CONTRACT, EXPAND, creating};
 use crate::common::trace::{down, drains, member, node_of, place, place_joined};
 use crate::common::{T0, machine_for, pool, world};
 
 type Change<'c> = &'c dyn Fn(&mut World);
 
-/// The action of this id that is decided for this world.
+/// Returns the action with this ID from the world's decision.
 fn decided(w: &World, id: &str) -> Action {
-    let all = answer(w).actions;
+    let all = first_decision(w).actions;
     let ids: Vec<String> = all.iter().map(|a| a.id.clone()).collect();
     let found = all.into_iter().find(|a| a.id == id);
     found.unwrap_or_else(|| panic!("{id} is not in {ids:?}"))
 }
 
-/// It holds now; after each change, what does not (empty: it still does).
-fn judged(w: &World, id: &str, changes: &[(&str, Change<'_>)]) {
+/// Asserts that the action's guard holds, and that each change fails the named check. An empty name means that the
+/// guard still holds.
+fn assert_guard_results(w: &World, id: &str, changes: &[(&str, Change<'_>)]) {
     let action = decided(w, id);
     assert_eq!(guard_holds(w, &action), Ok(()), "{id}");
     for (k, (fails, change)) in changes.iter().enumerate() {
@@ -35,7 +36,7 @@ fn view(w: &mut World) -> &mut lifecycle_core::EtcdView {
     w.observed.etcd.get_mut("c").unwrap()
 }
 
-fn of_member<'w>(w: &'w mut World, id: &str) -> &'w mut lifecycle_core::EtcdMember {
+fn member_mut<'w>(w: &'w mut World, id: &str) -> &'w mut lifecycle_core::EtcdMember {
     let members = &mut view(w).members;
     members.iter_mut().find(|m| m.name == id).unwrap()
 }
@@ -64,7 +65,7 @@ fn unhealthy(w: &mut World, id: &str) {
 fn a_machine_is_allocated_only_while_it_is_free() {
     let mut w = cluster(0, 2, 1);
     pool(&mut w, "c", "w").size = 3;
-    judged(
+    assert_guard_results(
         &w,
         "c/w/w-3/allocate",
         &[
@@ -81,11 +82,11 @@ fn a_machine_is_allocated_only_while_it_is_free() {
 }
 
 #[test]
-fn a_node_is_deployed_only_on_its_own_machine_and_founded_once() {
+fn deploy_guard_checks_owner_and_single_initialization() {
     let mut w = creating(1, 0, 2).world;
     place(&mut w, "c", "cp", "cp-1", "f1", MachineStatus::Allocated);
     node_of(&mut w, "c", "cp-1").created_ms = T0 - 1000;
-    judged(
+    assert_guard_results(
         &w,
         "c/cp/cp-1/deploy",
         &[
@@ -104,19 +105,19 @@ fn a_node_is_deployed_only_on_its_own_machine_and_founded_once() {
             ("uninitialised", &|w| {
                 place_joined(w, "c", "cp", "cp-2", "f2");
             }),
-            // A worker that has joined founds nothing.
+            // A joined worker does not mean that the control plane is initialized.
             ("", &|w| place_joined(w, "c", "w", "w-2", "f2")),
         ],
     );
 }
 
 #[test]
-fn what_was_written_down_is_not_written_again() {
+fn existing_record_is_not_overwritten() {
     let mut w = cluster(0, 2, 1);
     pool(&mut w, "c", "w").size = 3;
     place_joined(&mut w, "c", "w", "w-3", "f1");
     node_of(&mut w, "c", "w-3").joined_ms = None;
-    judged(
+    assert_guard_results(
         &w,
         "c/w/w-3/record_joined_ms",
         &[("field_absent", &|w| {
@@ -125,7 +126,7 @@ fn what_was_written_down_is_not_written_again() {
     );
     let mut w = cluster(0, 2, 1);
     w.observed.clusters.get_mut("c").unwrap().provisioned_ms = None;
-    judged(
+    assert_guard_results(
         &w,
         "c/-/-/record_provisioned_ms",
         &[("field_absent", &|w| {
@@ -133,11 +134,11 @@ fn what_was_written_down_is_not_written_again() {
         })],
     );
     let mut w = cluster(0, 2, 1);
-    rolls(&mut w, "w", EXPAND);
+    start_rollout(&mut w, "w", EXPAND);
     w.observed.clusters.get_mut("c").unwrap().update_started_ms = Some(T0 - 1000);
-    // It is remembered that the pool was complete: the update is a new one.
+    // Memory shows that the pool was complete, so this is a new update.
     w.memory.pools.entry("c/w".into()).or_default().reached = Some(2);
-    judged(
+    assert_guard_results(
         &w,
         "c/-/-/record_update_started_ms",
         &[
@@ -157,36 +158,36 @@ fn what_was_written_down_is_not_written_again() {
 fn leaving() -> World {
     let mut w = cluster(5, 0, 1);
     unhealthy(&mut w, "cp-5");
-    of_member(&mut w, "cp-5").healthy = Tri::True;
+    member_mut(&mut w, "cp-5").healthy = Tri::True;
     drains(&mut w, "c", "cp-5", DrainState::Done);
-    of_member(&mut w, "cp-4").healthy = Tri::False;
+    member_mut(&mut w, "cp-4").healthy = Tri::False;
     w
 }
 
 #[test]
-fn leadership_goes_from_who_has_it_to_a_healthy_voter() {
-    judged(
+fn leadership_moves_only_from_the_leader_to_a_healthy_voter() {
+    assert_guard_results(
         &leaving(),
         "c/cp/cp-5/move_etcd_leader",
         &[
             ("", &|w| view(w).as_of_ms = T0 - 30_000),
             ("view_max_age_s", &|w| view(w).as_of_ms = T0 - 30_001),
             ("view_max_age_s", &|w| view(w).reachable = false),
-            ("leads", &|w| of_member(w, "cp-5").leader = false),
-            ("healthy_voter", &|w| of_member(w, "cp-3").learner = true),
+            ("leads", &|w| member_mut(w, "cp-5").leader = false),
+            ("healthy_voter", &|w| member_mut(w, "cp-3").learner = true),
             ("healthy_voter", &|w| {
-                of_member(w, "cp-3").healthy = Tri::Unknown;
+                member_mut(w, "cp-3").healthy = Tri::Unknown;
             }),
         ],
     );
 }
 
 #[test]
-fn a_voter_is_removed_only_from_the_members_that_were_judged() {
+fn voter_removal_needs_unchanged_membership() {
     let mut w = leaving();
-    of_member(&mut w, "cp-5").leader = false;
-    of_member(&mut w, "cp-1").leader = true;
-    judged(
+    member_mut(&mut w, "cp-5").leader = false;
+    member_mut(&mut w, "cp-1").leader = true;
+    assert_guard_results(
         &w,
         "c/cp/cp-5/remove_etcd_member",
         &[
@@ -198,21 +199,21 @@ fn a_voter_is_removed_only_from_the_members_that_were_judged() {
             ("members", &|w| member(w, "c", "cp-9", false, Tri::True)),
             ("healthy_now", &|w| {
                 for id in ["cp-1", "cp-2"] {
-                    of_member(w, id).healthy = Tri::False;
+                    member_mut(w, id).healthy = Tri::False;
                 }
             }),
             ("healthy_without", &|w| {
-                of_member(w, "cp-1").healthy = Tri::Unknown;
+                member_mut(w, "cp-1").healthy = Tri::Unknown;
             }),
-            // It counts itself, and that it fell ill changes nothing for the others.
-            ("", &|w| of_member(w, "cp-5").healthy = Tri::False),
-            ("no_learner", &|w| of_member(w, "cp-4").learner = true),
+            // A failure of the member being removed does not affect the remaining members.
+            ("", &|w| member_mut(w, "cp-5").healthy = Tri::False),
+            ("no_learner", &|w| member_mut(w, "cp-4").learner = true),
         ],
     );
 }
 
 #[test]
-fn a_learner_is_removed_only_as_long_as_it_is_one() {
+fn learner_removal_fails_after_promotion() {
     let mut w = cluster(3, 0, 1);
     let failed = MachineStatus::FailedDeployment;
     place(&mut w, "c", "cp", "cp-4", "f1", failed);
@@ -222,22 +223,22 @@ fn a_learner_is_removed_only_as_long_as_it_is_one() {
     assert!(
         matches!(kind, lifecycle_core::Verb::RemoveEtcdMember { kind, .. } if *kind == MemberKind::Learner)
     );
-    judged(
+    assert_guard_results(
         &w,
         id,
         &[("target_is_learner", &|w| {
-            of_member(w, "cp-4").learner = false;
+            member_mut(w, "cp-4").learner = false;
         })],
     );
 }
 
 #[test]
-fn a_machine_is_released_only_by_its_cluster_and_when_it_is_no_member() {
-    // A worker has none.
+fn release_needs_ownership_and_no_etcd_membership() {
+    // A worker has no etcd member.
     let mut w = cluster(3, 2, 0);
-    rolls(&mut w, "w", CONTRACT);
+    start_rollout(&mut w, "w", CONTRACT);
     drains(&mut w, "c", "w-1", DrainState::Done);
-    judged(
+    assert_guard_results(
         &w,
         "c/w/w-1/release",
         &[
@@ -248,10 +249,10 @@ fn a_machine_is_released_only_by_its_cluster_and_when_it_is_no_member() {
     );
     // A control-plane node whose member is gone.
     let mut w = cluster(3, 0, 1);
-    rolls(&mut w, "cp", CONTRACT);
+    start_rollout(&mut w, "cp", CONTRACT);
     drains(&mut w, "c", "cp-1", DrainState::Done);
     view(&mut w).members.retain(|m| m.name != "cp-1");
-    judged(
+    assert_guard_results(
         &w,
         "c/cp/cp-1/release",
         &[
@@ -265,18 +266,18 @@ fn a_machine_is_released_only_by_its_cluster_and_when_it_is_no_member() {
             ("terminating_or_not_member", &|w| {
                 member(w, "c", "cp-1", false, Tri::True);
             }),
-            // What is deleted needs no look at etcd.
+            // A deleting cluster needs no etcd check.
             ("", &|w| {
                 w.observed.etcd.clear();
                 w.desired.clusters[0].delete_requested_ms = Some(T0);
             }),
-            // A delete from before it was complete, and an abort from after it, are none.
+            // A delete before provisioning finished is ignored, and so is an abort after it.
             ("terminating_or_not_member", &|w| {
                 w.observed.etcd.clear();
                 w.desired.clusters[0].delete_requested_ms = Some(1);
                 w.desired.clusters[0].abort_requested_ms = Some(T0);
             }),
-            // An unfounded control plane, and external etcd, have no members.
+            // Nodes have no members if the control plane is uninitialized or etcd is external.
             ("", &|w| {
                 w.observed.etcd.clear();
                 let seen = w.observed.clusters.get_mut("c").unwrap();
@@ -286,7 +287,7 @@ fn a_machine_is_released_only_by_its_cluster_and_when_it_is_no_member() {
                 w.observed.etcd.clear();
                 w.desired.clusters[0].etcd = Etcd::External;
             }),
-            // Nobody reports them: a machine that was deployed may hold one.
+            // If members are not reported, any deployed machine may run a member.
             ("terminating_or_not_member", &|w| {
                 w.desired.clusters[0].etcd = Etcd::Opaque;
             }),
@@ -299,12 +300,12 @@ fn a_machine_is_released_only_by_its_cluster_and_when_it_is_no_member() {
 }
 
 #[test]
-fn a_node_object_goes_only_after_its_machine() {
+fn node_object_is_deleted_only_after_machine_release() {
     let mut w = cluster(0, 2, 0);
     down(&mut w, "c", "w-1", 10);
     let m = machine_for(&mut w, "c-w-1");
     (m.status, m.power) = (MachineStatus::Releasing, Power::Off);
-    judged(
+    assert_guard_results(
         &w,
         "c/w/w-1/delete_node_object",
         &[
@@ -331,10 +332,10 @@ fn a_node_object_goes_only_after_its_machine() {
 }
 
 #[test]
-fn power_is_given_only_to_what_is_down() {
+fn power_actions_apply_only_to_failed_nodes() {
     let mut w = cluster(0, 5, 0);
     down(&mut w, "c", "w-1", 400);
-    judged(
+    assert_guard_results(
         &w,
         "c/w/w-1/power_cycle",
         &[
@@ -349,7 +350,7 @@ fn power_is_given_only_to_what_is_down() {
         ],
     );
     machine_for(&mut w, "c-w-1").power = Power::Off;
-    judged(
+    assert_guard_results(
         &w,
         "c/w/w-1/power_on",
         &[
@@ -360,19 +361,19 @@ fn power_is_given_only_to_what_is_down() {
             }),
         ],
     );
-    // On a control plane only while its member is known to be down.
+    // A control-plane node is power-cycled only while its member is known to be down.
     let mut w = cluster(3, 0, 0);
     down(&mut w, "c", "cp-1", 400);
-    judged(
+    assert_guard_results(
         &w,
         "c/cp/cp-1/power_cycle",
         &[
             ("view_max_age_s", &|w| view(w).as_of_ms = T0 - 30_001),
             ("member_unhealthy", &|w| {
-                of_member(w, "cp-1").healthy = Tri::Unknown;
+                member_mut(w, "cp-1").healthy = Tri::Unknown;
             }),
             ("member_unhealthy", &|w| {
-                of_member(w, "cp-1").healthy = Tri::True;
+                member_mut(w, "cp-1").healthy = Tri::True;
             }),
         ],
     );
@@ -384,7 +385,7 @@ fn a_cluster_is_deleted_only_when_no_machine_of_it_is_left() {
     let spec = ClusterSpec::new("c").worker(PoolSpec::worker("w", 1));
     w.desired.clusters.push(spec);
     w.desired.clusters[0].abort_requested_ms = Some(T0);
-    judged(
+    assert_guard_results(
         &w,
         "c/-/-/finish_deleted",
         &[

@@ -4,14 +4,14 @@ use lifecycle_core::{
     PendingAction, RolloutMemory, Tri, Verb, Verdict, World,
 };
 
-use super::{answer, cluster, does, owned, rolls, why};
+use super::{cluster, first_action_ids, first_decision, owned, start_rollout, verdict_and_rule};
 use crate::common::scopes::{CONTRACT, EXPAND};
 use crate::common::trace::{down, drains, lose, node_of, place, place_joined};
 use crate::common::{T0, machine_for, pool};
 
 const HOUR: i64 = 3_600_000;
 
-fn wk(n: u32, free: u32) -> World {
+fn worker_world(n: u32, free: u32) -> World {
     cluster(0, n, free)
 }
 
@@ -27,7 +27,10 @@ fn rollout(w: &mut World) -> &mut RolloutMemory {
 
 /// The rollout as it is remembered after a decision.
 fn remembered(w: &World) -> RolloutMemory {
-    answer(w).memory.pools["c/w"].rollout.clone().unwrap()
+    first_decision(w).memory.pools["c/w"]
+        .rollout
+        .clone()
+        .unwrap()
 }
 
 fn at(w: &mut World, id: &str, revision: &str, joined_ago_ms: i64) {
@@ -51,7 +54,7 @@ fn failed(w: &mut World, id: &str, machine: &str) {
 }
 
 fn quarantined(w: &World, machine: &str) -> bool {
-    let memory = answer(w).memory;
+    let memory = first_decision(w).memory;
     memory
         .machines
         .get(machine)
@@ -59,9 +62,9 @@ fn quarantined(w: &World, machine: &str) -> bool {
 }
 
 #[test]
-fn a_machine_that_failed_the_day_before_is_as_good_as_another() {
+fn day_old_failure_does_not_affect_machine_choice() {
     let taken = |ago_ms: i64| {
-        let mut w = wk(2, 2);
+        let mut w = worker_world(2, 2);
         pool(&mut w, "c", "w").size = 3;
         let memory = w.memory.machines.entry("f1".into()).or_default();
         memory.failures = vec![T0 - ago_ms];
@@ -69,7 +72,7 @@ fn a_machine_that_failed_the_day_before_is_as_good_as_another() {
             Verb::Allocate { system_id, .. } => Some(system_id.clone()),
             _ => None,
         };
-        answer(&w).actions.iter().find_map(is_new).unwrap()
+        first_decision(&w).actions.iter().find_map(is_new).unwrap()
     };
     assert_eq!(taken(24 * HOUR - 1), "f2");
     assert_eq!(taken(24 * HOUR), "f1");
@@ -77,32 +80,32 @@ fn a_machine_that_failed_the_day_before_is_as_good_as_another() {
 
 #[test]
 fn only_the_last_eight_failures_are_kept() {
-    let mut w = wk(2, 1);
+    let mut w = worker_world(2, 1);
     pool(&mut w, "c", "w").size = 3;
     failed(&mut w, "w-3", "f1");
     let memory = w.memory.machines.entry("f1".into()).or_default();
     memory.failures = (0..8).map(|k| T0 - 20 * HOUR + k).collect();
-    let kept = answer(&w).memory.machines["f1"].failures.clone();
+    let kept = first_decision(&w).memory.machines["f1"].failures.clone();
     assert_eq!((kept.len(), kept[0], kept[7]), (8, T0 - 20 * HOUR + 1, T0));
 }
 
 #[test]
-fn a_rung_is_forgotten_after_an_hour() {
+fn repair_step_expires_after_an_hour() {
     for (ago_ms, known) in [(HOUR - 1, true), (HOUR, false)] {
-        let mut w = wk(2, 0);
+        let mut w = worker_world(2, 0);
         let memory = NodeMemory {
             power_on_ms: Some(T0 - ago_ms),
             ..NodeMemory::default()
         };
         w.memory.nodes.insert("c/w-1".into(), memory);
-        assert_eq!(answer(&w).memory.nodes.contains_key("c/w-1"), known);
+        assert_eq!(first_decision(&w).memory.nodes.contains_key("c/w-1"), known);
     }
 }
 
 #[test]
 fn a_size_is_reached_when_all_its_nodes_are_active() {
     let reached = |joined: bool| {
-        let mut w = wk(3, 2);
+        let mut w = worker_world(3, 2);
         pool(&mut w, "c", "w").size = 4;
         w.memory.pools.entry("c/w".into()).or_default().reached = Some(3);
         if joined {
@@ -111,16 +114,16 @@ fn a_size_is_reached_when_all_its_nodes_are_active() {
             place(&mut w, "c", "w", "w-4", "f1", MachineStatus::Deploying);
         }
         node_of(&mut w, "c", "w-4").revision = Some("r1".into());
-        answer(&w).memory.pools["c/w"].reached
+        first_decision(&w).memory.pools["c/w"].reached
     };
     assert_eq!((reached(false), reached(true)), (Some(3), Some(4)));
 }
 
 #[test]
-fn one_success_ends_a_freeze_for_want_of_progress() {
+fn one_success_ends_a_no_progress_suspension() {
     for (joined_ago_ms, frozen) in [(40_000, true), (20_000, false)] {
-        let mut w = wk(3, 1);
-        rolls(&mut w, "w", EXPAND);
+        let mut w = worker_world(3, 1);
+        start_rollout(&mut w, "w", EXPAND);
         rollout(&mut w).frozen_ms = Some(T0 - 30_000);
         at(&mut w, "w-3", "r2", joined_ago_ms);
         assert_eq!(remembered(&w).frozen_ms.is_some(), frozen);
@@ -128,8 +131,8 @@ fn one_success_ends_a_freeze_for_want_of_progress() {
 }
 
 #[test]
-fn a_node_that_fell_ill_is_no_failure_of_the_revision() {
-    let mut w = wk(5, 1);
+fn node_turning_unhealthy_is_not_a_revision_failure() {
+    let mut w = worker_world(5, 1);
     pool(&mut w, "c", "w").revision = "r2".into();
     for k in 1..=5 {
         at(&mut w, &format!("w-{k}"), "r2", 9 * HOUR);
@@ -143,10 +146,10 @@ fn a_node_that_fell_ill_is_no_failure_of_the_revision() {
 }
 
 #[test]
-fn machines_are_cleared_by_a_revision_without_a_success_for_a_day() {
+fn quarantine_is_lifted_if_the_revision_had_no_success_for_a_day() {
     let cleared = |success_ago_ms: i64| {
-        let mut w = wk(5, 2);
-        rolls(&mut w, "w", EXPAND);
+        let mut w = worker_world(5, 2);
+        start_rollout(&mut w, "w", EXPAND);
         at(&mut w, "w-1", "r2", success_ago_ms);
         for (id, machine) in [("w-6", "f1"), ("w-7", "f2")] {
             failed(&mut w, id, machine);
@@ -158,9 +161,9 @@ fn machines_are_cleared_by_a_revision_without_a_success_for_a_day() {
 }
 
 #[test]
-fn what_failed_before_a_success_is_not_counted_with_what_fails_after_it() {
-    let mut w = wk(5, 1);
-    rolls(&mut w, "w", EXPAND);
+fn success_resets_the_failure_count() {
+    let mut w = worker_world(5, 1);
+    start_rollout(&mut w, "w", EXPAND);
     let r = rollout(&mut w);
     (r.failures, r.failed_ms) = (1, Some(T0 - 30 * HOUR));
     r.failed_machines = vec!["f9".into()];
@@ -171,10 +174,10 @@ fn what_failed_before_a_success_is_not_counted_with_what_fails_after_it() {
 }
 
 #[test]
-fn a_node_that_joins_is_progress_and_so_is_an_operators_resume() {
+fn node_join_and_resume_count_as_progress() {
     let deploying = || {
-        let mut w = wk(3, 1);
-        rolls(&mut w, "w", EXPAND);
+        let mut w = worker_world(3, 1);
+        start_rollout(&mut w, "w", EXPAND);
         place(&mut w, "c", "w", "w-4", "f1", MachineStatus::Deploying);
         rollout(&mut w).last_progress_ms = T0 - 9 * HOUR;
         w
@@ -191,10 +194,10 @@ fn a_node_that_joins_is_progress_and_so_is_an_operators_resume() {
 }
 
 #[test]
-fn waiting_for_the_control_plane_is_no_lack_of_progress() {
-    // A refill is under way, and the rollout waits for a control plane that is not well.
+fn waiting_for_the_control_plane_is_not_a_stall() {
+    // A refill is in progress, and the rollout waits for an unhealthy control plane.
     let mut w = cluster(3, 3, 1);
-    rolls(&mut w, "w", EXPAND);
+    start_rollout(&mut w, "w", EXPAND);
     lose(&mut w, "c", "w-3");
     place(&mut w, "c", "w", "w-4", "f1", MachineStatus::Deploying);
     rollout(&mut w).last_progress_ms = T0 - 9 * HOUR;
@@ -204,9 +207,9 @@ fn waiting_for_the_control_plane_is_no_lack_of_progress() {
 }
 
 #[test]
-fn a_frozen_pool_is_refilled_with_the_old_though_the_new_are_more() {
-    let mut w = wk(4, 1);
-    rolls(&mut w, "w", EXPAND);
+fn suspended_pool_refills_with_old_revision_despite_new_majority() {
+    let mut w = worker_world(4, 1);
+    start_rollout(&mut w, "w", EXPAND);
     for id in ["w-2", "w-3"] {
         at(&mut w, id, "r2", 9 * HOUR);
     }
@@ -220,37 +223,37 @@ fn a_frozen_pool_is_refilled_with_the_old_though_the_new_are_more() {
         Verb::Deploy { revision, .. } => Some(revision.clone()),
         _ => None,
     };
-    let d = answer(&w);
+    let d = first_decision(&w);
     let made = d.actions.iter().find_map(|a| made_from(&a.verb));
     assert_eq!(made.as_deref(), Some("r1"));
 }
 
 #[test]
-fn on_an_old_observation_nothing_is_written_down_nor_given_back() {
+fn stale_observation_blocks_records_and_releases() {
     let stale = |w: &mut World| w.observed.as_of_ms = T0 - 700_000;
-    let acts = |w: &World| answer(w).actions.len();
+    let acts = |w: &World| first_decision(w).actions.len();
     // A node has settled.
-    let mut w = wk(2, 1);
+    let mut w = worker_world(2, 1);
     pool(&mut w, "c", "w").size = 3;
     place_joined(&mut w, "c", "w", "w-3", "f1");
     node_of(&mut w, "c", "w-3").joined_ms = None;
-    assert_eq!(answer(&w).actions[0].id, "c/w/w-3/record_joined_ms");
+    assert_eq!(first_decision(&w).actions[0].id, "c/w/w-3/record_joined_ms");
     stale(&mut w);
     assert_eq!(acts(&w), 0);
     // A cluster is to be deleted.
-    let mut w = wk(2, 0);
+    let mut w = worker_world(2, 0);
     w.desired.clusters[0].delete_requested_ms = Some(T0);
     assert_eq!(acts(&w), 2);
     stale(&mut w);
     assert_eq!(acts(&w), 0);
-    assert!(answer(&w).status.clusters["c"].has(ConditionCode::ObservationStale));
+    assert!(first_decision(&w).status.clusters["c"].has(ConditionCode::ObservationStale));
 }
 
 #[test]
 fn a_zone_is_down_only_if_it_has_three_nodes() {
     // Ten nodes; three are not ready, which is less than a third of them.
     let stopped = |zone_of: &dyn Fn(u32) -> &'static str| {
-        let mut w = wk(10, 0);
+        let mut w = worker_world(10, 0);
         for k in 1..=10 {
             let zone = zone_of(k);
             machine_for(&mut w, &format!("c-w-{k}")).zone = zone.into();
@@ -258,7 +261,7 @@ fn a_zone_is_down_only_if_it_has_three_nodes() {
         for k in 1..=3 {
             down(&mut w, "c", &format!("w-{k}"), 10);
         }
-        answer(&w).status.clusters["c"].has(ConditionCode::MassFailure)
+        first_decision(&w).status.clusters["c"].has(ConditionCode::MassFailure)
     };
     assert!(stopped(&|k| if k <= 3 { "z1" } else { "z2" }));
     assert!(!stopped(&|k| if k <= 2 { "z1" } else { "z2" }), "two nodes");
@@ -266,9 +269,9 @@ fn a_zone_is_down_only_if_it_has_three_nodes() {
 }
 
 #[test]
-fn an_operators_resume_counts_from_the_beginning_of_the_failure() {
+fn resume_applies_only_after_the_failure_started() {
     for (resumed_ms, stopped) in [(T0 - 60_001, true), (T0 - 60_000, false), (T0 - 1, false)] {
-        let mut w = wk(6, 0);
+        let mut w = worker_world(6, 0);
         for k in 1..=3 {
             down(&mut w, "c", &format!("w-{k}"), 70);
         }
@@ -279,35 +282,35 @@ fn an_operators_resume_counts_from_the_beginning_of_the_failure() {
             as_of_ms: T0 - 60_000,
         });
         w.desired.clusters[0].resumed_ms = Some(resumed_ms);
-        let has = answer(&w).status.clusters["c"].has(ConditionCode::MassFailure);
+        let has = first_decision(&w).status.clusters["c"].has(ConditionCode::MassFailure);
         assert_eq!(has, stopped, "{resumed_ms}");
     }
 }
 
 #[test]
-fn nothing_is_deployed_by_a_specification_that_is_wrong() {
-    let mut w = wk(2, 1);
+fn invalid_spec_blocks_deployment() {
+    let mut w = worker_world(2, 1);
     pool(&mut w, "c", "w").size = 3;
     place(&mut w, "c", "w", "w-3", "f1", MachineStatus::Allocated);
     let n = node_of(&mut w, "c", "w-3");
     (n.revision, n.created_ms) = (Some("r1".into()), T0 - 1000);
-    assert_eq!(does(&w), ["c/w/w-3/deploy"]);
+    assert_eq!(first_action_ids(&w), ["c/w/w-3/deploy"]);
     pool(&mut w, "c", "w").max_parallel = 0;
-    assert_eq!(does(&w), [""; 0]);
-    assert!(answer(&w).status.clusters["c"].has(ConditionCode::InvalidSpec));
+    assert_eq!(first_action_ids(&w), [""; 0]);
+    assert!(first_decision(&w).status.clusters["c"].has(ConditionCode::InvalidSpec));
 }
 
 #[test]
-fn labels_of_a_locked_node_are_left_alone() {
-    let mut w = wk(2, 0);
+fn labels_of_a_locked_node_are_not_updated() {
+    let mut w = worker_world(2, 0);
     pool(&mut w, "c", "w").inplace_revision = Some("l1".into());
     node_of(&mut w, "c", "w-1").maintenance = lifecycle_core::Maintenance::Locked;
-    assert_eq!(does(&w), ["c/w/w-2/apply_in_place"]);
+    assert_eq!(first_action_ids(&w), ["c/w/w-2/apply_in_place"]);
 }
 
 #[test]
 fn a_release_that_failed_is_not_tried_while_the_machine_is_locked() {
-    let mut w = wk(2, 1);
+    let mut w = worker_world(2, 1);
     place(
         &mut w,
         "c",
@@ -318,17 +321,21 @@ fn a_release_that_failed_is_not_tried_while_the_machine_is_locked() {
     );
     node_of(&mut w, "c", "w-3").object = false;
     machine_for(&mut w, "f1").status_since_ms = Some(T0 - HOUR);
-    assert_eq!(does(&w), ["c/w/w-3/release"]);
-    assert_eq!(answer(&w).next_wakeup_ms, Some(T0 + 60_000), "and then?");
+    assert_eq!(first_action_ids(&w), ["c/w/w-3/release"]);
+    assert_eq!(
+        first_decision(&w).next_wakeup_ms,
+        Some(T0 + 60_000),
+        "and then?"
+    );
     machine_for(&mut w, "f1").locked = true;
-    assert_eq!(does(&w), [""; 0]);
-    assert!(answer(&w).status.clusters["c"].has(ConditionCode::MachineLocked));
+    assert_eq!(first_action_ids(&w), [""; 0]);
+    assert!(first_decision(&w).status.clusters["c"].has(ConditionCode::MachineLocked));
 }
 
 #[test]
-fn a_lost_allocation_in_somebodys_hands_is_left_alone() {
+fn orphaned_allocation_held_by_an_operator_is_skipped() {
     let lost = |status: MachineStatus, locked: bool| {
-        let mut w = wk(2, 1);
+        let mut w = worker_world(2, 1);
         owned(&mut w, "f1", "w-9", status);
         machine_for(&mut w, "f1").locked = locked;
         let memory = w.memory.machines.entry("f1".into()).or_default();
@@ -336,14 +343,17 @@ fn a_lost_allocation_in_somebodys_hands_is_left_alone() {
         w
     };
     assert_eq!(
-        does(&lost(MachineStatus::Deployed, false)),
+        first_action_ids(&lost(MachineStatus::Deployed, false)),
         ["c/w/f1/release"]
     );
-    assert_eq!(does(&lost(MachineStatus::RescueMode, false)), [""; 0]);
+    assert_eq!(
+        first_action_ids(&lost(MachineStatus::RescueMode, false)),
+        [""; 0]
+    );
     let w = lost(MachineStatus::Deployed, true);
-    assert_eq!(does(&w), [""; 0]);
-    assert!(answer(&w).status.clusters["c"].has(ConditionCode::MachineLocked));
-    // Its release is under way, under the name of its node.
+    assert_eq!(first_action_ids(&w), [""; 0]);
+    assert!(first_decision(&w).status.clusters["c"].has(ConditionCode::MachineLocked));
+    // The machine's release is pending under its node's name.
     let mut w = lost(MachineStatus::Deployed, false);
     let verb = Verb::Release {
         system_id: "f1".into(),
@@ -353,16 +363,16 @@ fn a_lost_allocation_in_somebodys_hands_is_left_alone() {
         action: Action::new("c", "w", "w-9", verb),
         issued_ms: T0 - 1000,
     });
-    assert_eq!(does(&w), [""; 0]);
+    assert_eq!(first_action_ids(&w), [""; 0]);
 }
 
 #[test]
-fn what_will_come_back_is_what_may_be_used_again() {
+fn forecast_counts_only_reusable_machines() {
     let short = |change: &dyn Fn(&mut World)| {
-        let mut w = wk(2, 1);
+        let mut w = worker_world(2, 1);
         pool(&mut w, "c", "w").size = 3;
         change(&mut w);
-        let d = answer(&w);
+        let d = first_decision(&w);
         let told = d.explain.iter().find(|e| e.subject == "c/w").unwrap();
         (
             told.verdict,
@@ -419,25 +429,25 @@ fn what_will_come_back_is_what_may_be_used_again() {
 }
 
 #[test]
-fn drains_and_records_under_way_are_as_good_as_done() {
+fn pending_drains_and_records_count_as_applied() {
     let under_way = |w: &mut World, pool: &str, node: &str, verb: Verb| {
         w.observed.pending.push(PendingAction {
             action: Action::new("c", pool, node, verb),
             issued_ms: T0 - 1000,
         });
     };
-    // One drain of a control plane is enough.
+    // A pending control-plane drain prevents a second drain.
     let mut w = cluster(3, 0, 0);
-    rolls(&mut w, "cp", CONTRACT);
+    start_rollout(&mut w, "cp", CONTRACT);
     let verb = Verb::Drain {
         node: "cp-2".into(),
         deadline_ms: T0 + 900_000,
     };
     under_way(&mut w, "cp", "cp-2", verb);
-    assert_eq!(does(&w), [""; 0]);
-    // A node that is being written down as joined has joined: the old one may go.
-    let mut w = wk(3, 1);
-    rolls(&mut w, "w", EXPAND);
+    assert_eq!(first_action_ids(&w), [""; 0]);
+    // A node with a pending join record counts as joined, so the old node can be removed.
+    let mut w = worker_world(3, 1);
+    start_rollout(&mut w, "w", EXPAND);
     place_joined(&mut w, "c", "w", "w-4", "f1");
     node_of(&mut w, "c", "w-4").joined_ms = None;
     let record = |field, node: Option<&str>| Verb::Record {
@@ -446,14 +456,14 @@ fn drains_and_records_under_way_are_as_good_as_done() {
         field,
         value: T0 - 1000,
     };
-    assert_eq!(does(&w), [""; 0]);
+    assert_eq!(first_action_ids(&w), [""; 0]);
     let joined = record(lifecycle_core::RecordField::JoinedMs, Some("w-4"));
     under_way(&mut w, "w", "w-4", joined);
-    assert_eq!(does(&w), ["c/w/w-1/drain"]);
-    // A cluster that is being written down as complete runs.
-    let mut w = wk(2, 0);
+    assert_eq!(first_action_ids(&w), ["c/w/w-1/drain"]);
+    // A cluster with a pending completion record counts as Running.
+    let mut w = worker_world(2, 0);
     w.observed.clusters.get_mut("c").unwrap().provisioned_ms = None;
-    let state = |w: &World| answer(w).status.clusters["c"].state;
+    let state = |w: &World| first_decision(w).status.clusters["c"].state;
     assert_eq!(state(&w), lifecycle_core::State::Provisioning);
     let complete = record(lifecycle_core::RecordField::ProvisionedMs, None);
     under_way(&mut w, "", "", complete);
@@ -461,12 +471,12 @@ fn drains_and_records_under_way_are_as_good_as_done() {
 }
 
 #[test]
-fn whose_a_machine_is_decides_what_becomes_of_its_node() {
+fn machine_owner_determines_node_phase() {
     let held = |change: &dyn Fn(&mut Machine)| {
-        let mut w = wk(3, 0);
+        let mut w = worker_world(3, 0);
         change(machine_for(&mut w, "c-w-1"));
         node_of(&mut w, "c", "w-1").object = false;
-        let p = answer(&w).status.clusters["c"].pools["w"].clone();
+        let p = first_decision(&w).status.clusters["c"].pools["w"].clone();
         (p.live, p.held)
     };
     assert_eq!(held(&|_| {}), (3, 3));
@@ -483,7 +493,7 @@ fn whose_a_machine_is_decides_what_becomes_of_its_node() {
 
 #[test]
 fn a_node_that_never_joined_is_left_to_finish() {
-    let mut w = wk(3, 2);
+    let mut w = worker_world(3, 2);
     let p = pool(&mut w, "c", "w");
     (p.revision, p.max_parallel) = ("r2".into(), 2);
     lose(&mut w, "c", "w-3");
@@ -492,21 +502,21 @@ fn a_node_that_never_joined_is_left_to_finish() {
     }
     place(&mut w, "c", "w", "w-4", "f1", MachineStatus::Deploying);
     node_of(&mut w, "c", "w-4").revision = Some("r1".into());
-    assert_eq!(does(&w), [""; 0]);
+    assert_eq!(first_action_ids(&w), [""; 0]);
     // Once it has joined it is outdated like any other.
     w.observed.nodes.retain(|n| n.id != "w-4");
     place_joined(&mut w, "c", "w", "w-4", "f1");
     node_of(&mut w, "c", "w-4").revision = Some("r1".into());
-    assert_eq!(does(&w), ["c/w/w-5/allocate"]);
+    assert_eq!(first_action_ids(&w), ["c/w/w-5/allocate"]);
 }
 
 #[test]
-fn what_an_operator_holds_is_said_to_be_his() {
+fn operator_holds_are_explained() {
     let told = |change: &dyn Fn(&mut World)| {
-        let mut w = wk(5, 1);
+        let mut w = worker_world(5, 1);
         down(&mut w, "c", "w-1", 10);
         change(&mut w);
-        why(&answer(&w), "c/w/w-1").unwrap()
+        verdict_and_rule(&first_decision(&w), "c/w/w-1").unwrap()
     };
     let his = (Verdict::Blocked, "3.5.2".to_owned());
     assert_eq!(told(&|_| {}).0, Verdict::Waiting);
@@ -525,14 +535,14 @@ fn what_an_operator_holds_is_said_to_be_his() {
         w.desired.clusters[0].paused = true;
     };
     assert_eq!(told(&paused), (Verdict::Blocked, "3.4".into()));
-    // A drain of an operator's keeps its pool from its end.
-    let mut w = wk(2, 0);
-    rolls(&mut w, "w", CONTRACT);
+    // An operator's drain prevents the pool from completing.
+    let mut w = worker_world(2, 0);
+    start_rollout(&mut w, "w", CONTRACT);
     for id in ["w-1", "w-2"] {
         node_of(&mut w, "c", id).drain.by = lifecycle_core::DrainBy::Operator;
     }
-    assert_eq!(does(&w), [""; 0]);
-    let d = answer(&w);
+    assert_eq!(first_action_ids(&w), [""; 0]);
+    let d = first_decision(&w);
     let e = d.explain.iter().find(|e| e.subject == "c/w").unwrap();
     assert!(
         e.message
@@ -544,20 +554,20 @@ fn what_an_operator_holds_is_said_to_be_his() {
 
 #[test]
 fn a_node_that_is_locked_and_outdated_says_so() {
-    let mut w = wk(3, 1);
-    rolls(&mut w, "w", EXPAND);
+    let mut w = worker_world(3, 1);
+    start_rollout(&mut w, "w", EXPAND);
     node_of(&mut w, "c", "w-2").maintenance = lifecycle_core::Maintenance::Locked;
-    let told = why(&answer(&w), "c/w/w-2");
+    let told = verdict_and_rule(&first_decision(&w), "c/w/w-2");
     assert_eq!(told, Some((Verdict::Blocked, "3.5.1".into())));
     let ready = node_of(&mut w, "c", "w-2").ready;
     assert_eq!(ready, Tri::True);
 }
 
 #[test]
-fn while_it_is_provisioned_a_cluster_is_made_of_what_is_wanted() {
-    // It got nowhere for hours; two of three nodes are of the revision before.
-    let mut w = wk(2, 1);
-    rolls(&mut w, "w", EXPAND);
+fn provisioning_cluster_uses_the_desired_revision() {
+    // The rollout has stalled for hours. Two of three nodes have the previous revision.
+    let mut w = worker_world(2, 1);
+    start_rollout(&mut w, "w", EXPAND);
     pool(&mut w, "c", "w").size = 3;
     w.observed.clusters.get_mut("c").unwrap().provisioned_ms = None;
     rollout(&mut w).frozen_ms = Some(T0 - 1000);
@@ -565,10 +575,13 @@ fn while_it_is_provisioned_a_cluster_is_made_of_what_is_wanted() {
     let n = node_of(&mut w, "c", "w-3");
     (n.revision, n.created_ms) = (None, T0 - 1000);
     let made_from = |w: &World| {
-        answer(w).actions.iter().find_map(|a| match &a.verb {
-            Verb::Deploy { revision, .. } => Some(revision.clone()),
-            _ => None,
-        })
+        first_decision(w)
+            .actions
+            .iter()
+            .find_map(|a| match &a.verb {
+                Verb::Deploy { revision, .. } => Some(revision.clone()),
+                _ => None,
+            })
     };
     assert_eq!(made_from(&w).as_deref(), Some("r2"));
     w.observed.clusters.get_mut("c").unwrap().provisioned_ms = Some(1);
@@ -576,20 +589,20 @@ fn while_it_is_provisioned_a_cluster_is_made_of_what_is_wanted() {
 }
 
 #[test]
-fn a_drain_that_is_cancelled_for_two_reasons_is_told_once() {
-    let mut w = wk(9, 3);
-    rolls(&mut w, "w", CONTRACT);
+fn drain_cancelled_for_two_reasons_is_explained_once() {
+    let mut w = worker_world(9, 3);
+    start_rollout(&mut w, "w", CONTRACT);
     drains(&mut w, "c", "w-9", DrainState::Done);
     for k in 1..=4 {
         down(&mut w, "c", &format!("w-{k}"), 3000);
     }
-    let d = answer(&w);
+    let d = first_decision(&w);
     let told = d.explain.iter().filter(|e| e.subject == "c/w/w-9");
     assert_eq!(told.count(), 1, "{:?}", d.explain);
 }
 
 #[test]
-fn two_pools_expect_a_machine_after_their_own_erase() {
+fn each_pool_estimates_release_with_its_own_erase_mode() {
     // MAAS has dropped the owner of a machine that it releases.
     let mut w = crate::common::world(1);
     let spec = |id: &str, erase| lifecycle_core::PoolSpec {
@@ -605,7 +618,7 @@ fn two_pools_expect_a_machine_after_their_own_erase() {
     }
     let m = machine_for(&mut w, "f1");
     (m.status, m.status_since_ms) = (MachineStatus::Releasing, Some(T0));
-    let d = answer(&w);
+    let d = first_decision(&w);
     let eta = |id: &str| {
         let e = d.explain.iter().find(|e| e.subject == id).unwrap();
         e.unblocks_when[0].args["eta_ms"].as_i64().unwrap() - T0

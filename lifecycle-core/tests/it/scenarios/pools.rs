@@ -5,12 +5,12 @@ use lifecycle_core::{
     Version, World,
 };
 
-use super::{answer, cluster, does, rolls, why};
+use super::{cluster, first_action_ids, first_decision, start_rollout, verdict_and_rule};
 use crate::common::scopes::{CONTRACT, EXPAND};
 use crate::common::trace::{down, drains, lose, node_of, place, place_joined};
 use crate::common::{T0, add_running, machine_for, pool, world};
 
-fn wk(n: u32, free: u32) -> World {
+fn worker_world(n: u32, free: u32) -> World {
     cluster(0, n, free)
 }
 
@@ -28,7 +28,7 @@ fn at(w: &mut World, id: &str, revision: &str) {
     node_of(w, "c", id).revision = Some(revision.into());
 }
 
-/// Frozen at r2 since a minute.
+/// A rollout to r2 that was suspended a minute ago.
 fn frozen() -> RolloutMemory {
     RolloutMemory {
         revision: "r2".into(),
@@ -43,17 +43,17 @@ fn frozen() -> RolloutMemory {
 
 /// Three outdated workers, two at a time, without a spare; they may fall back.
 fn falls_back() -> World {
-    let mut w = wk(3, 1);
+    let mut w = worker_world(3, 1);
     w.observed.machines.remove(0);
-    rolls(&mut w, "w", EXPAND);
+    start_rollout(&mut w, "w", EXPAND);
     let p = pool(&mut w, "c", "w");
     (p.on_no_spare, p.max_parallel) = (OnNoSpare::FallbackContract, 2);
     w
 }
 
 #[test]
-fn a_pool_falls_back_only_while_nothing_of_it_moves() {
-    assert_eq!(does(&falls_back()), ["c/w/w-1/drain"]);
+fn pool_falls_back_only_while_idle() {
+    assert_eq!(first_action_ids(&falls_back()), ["c/w/w-1/drain"]);
     let with = |status: MachineStatus, released: bool| {
         let mut w = falls_back();
         w.observed
@@ -67,14 +67,14 @@ fn a_pool_falls_back_only_while_nothing_of_it_moves() {
             at(&mut w, "w-4", "r1");
         }
         if released {
-            let d = answer(&w);
+            let d = first_decision(&w);
             let release = d.actions.iter().find(|a| a.id == "c/w/w-4/release");
             w.observed.pending.push(lifecycle_core::PendingAction {
                 action: release.unwrap().clone(),
                 issued_ms: T0,
             });
         }
-        does(&w)
+        first_action_ids(&w)
     };
     assert_eq!(with(MachineStatus::Deploying, false), [""; 0]);
     assert_eq!(with(MachineStatus::Releasing, false), [""; 0]);
@@ -82,54 +82,54 @@ fn a_pool_falls_back_only_while_nothing_of_it_moves() {
 }
 
 #[test]
-fn figures_of_ones_own_do_not_fall_back() {
+fn custom_strategy_does_not_fall_back() {
     let mut w = falls_back();
     let own = Strategy::Custom {
         max_surge: Pct::Count(1),
         max_unavailable: Pct::Count(0),
     };
     pool(&mut w, "c", "w").strategy = own;
-    assert_eq!(does(&w), [""; 0]);
+    assert_eq!(first_action_ids(&w), [""; 0]);
 }
 
 #[test]
-fn of_two_unfinished_nodes_too_many_the_newest_goes() {
-    let mut w = wk(2, 2);
+fn newest_unfinished_surplus_node_is_removed() {
+    let mut w = worker_world(2, 2);
     for (id, machine, age_ms) in [("w-3", "f1", 900_000), ("w-4", "f2", 100_000)] {
         place(&mut w, "c", "w", id, machine, MachineStatus::Deploying);
         at(&mut w, id, "r1");
         node_of(&mut w, "c", id).created_ms = T0 - age_ms;
     }
     pool(&mut w, "c", "w").size = 3;
-    assert_eq!(does(&w), ["c/w/w-4/release"]);
-    // What is locked is not touched.
+    assert_eq!(first_action_ids(&w), ["c/w/w-4/release"]);
+    // A locked machine is not changed.
     pool(&mut w, "c", "w").size = 2;
     node_of(&mut w, "c", "w-4").maintenance = Maintenance::Locked;
-    assert_eq!(does(&w), ["c/w/w-3/release"]);
+    assert_eq!(first_action_ids(&w), ["c/w/w-3/release"]);
 }
 
 #[test]
 fn a_paused_pool_keeps_its_surplus() {
-    let mut w = wk(4, 1);
+    let mut w = worker_world(4, 1);
     pool(&mut w, "c", "w").size = 3;
     place(&mut w, "c", "w", "w-5", "f1", MachineStatus::Deploying);
-    assert_eq!(does(&w), ["c/w/w-5/release", "c/w/w-1/drain"]);
+    assert_eq!(first_action_ids(&w), ["c/w/w-5/release", "c/w/w-1/drain"]);
     w.desired.clusters[0].paused = true;
-    assert_eq!(does(&w), [""; 0]);
+    assert_eq!(first_action_ids(&w), [""; 0]);
 }
 
 #[test]
-fn a_surplus_takes_the_unhealthy_then_the_outdated_and_leaves_the_cordoned() {
+fn scale_down_removes_unhealthy_then_outdated_and_skips_cordoned() {
     let surplus = |change: &dyn Fn(&mut World)| {
-        let mut w = wk(5, 0);
+        let mut w = worker_world(5, 0);
         pool(&mut w, "c", "w").size = 3;
         pool(&mut w, "c", "w").skip_update = false;
         change(&mut w);
-        does(&w)
+        first_action_ids(&w)
     };
     let outdated = |w: &mut World| {
-        // One of the two too many is the surge of the rollout.
-        rolls(w, "w", EXPAND);
+        // One of the two extra nodes is the rollout's surge node.
+        start_rollout(w, "w", EXPAND);
         for id in ["w-1", "w-2", "w-4", "w-5"] {
             at(w, id, "r2");
         }
@@ -152,46 +152,49 @@ fn a_surplus_takes_the_unhealthy_then_the_outdated_and_leaves_the_cordoned() {
 }
 
 #[test]
-fn an_unhealthy_surplus_of_a_frozen_pool_goes() {
-    let mut w = wk(5, 0);
-    rolls(&mut w, "w", EXPAND);
+fn suspended_pool_removes_unhealthy_surplus() {
+    let mut w = worker_world(5, 0);
+    start_rollout(&mut w, "w", EXPAND);
     pool(&mut w, "c", "w").size = 3;
     w.memory.pools.entry("c/w".into()).or_default().rollout = Some(frozen());
     w.policy.remediation = false;
-    assert_eq!(does(&w), [""; 0], "I-A4");
+    assert_eq!(first_action_ids(&w), [""; 0], "I-A4");
     down(&mut w, "c", "w-4", 3000);
-    assert_eq!(does(&w), ["c/w/w-4/drain"]);
+    assert_eq!(first_action_ids(&w), ["c/w/w-4/drain"]);
 }
 
 #[test]
 fn unhealthy_nodes_that_are_drained_already_count_against_the_limit() {
-    let mut w = wk(10, 1);
+    let mut w = worker_world(10, 1);
     pool(&mut w, "c", "w").max_unhealthy = Pct::Percent(10);
     for id in ["w-1", "w-2"] {
         unhealthy(&mut w, id);
     }
     drains(&mut w, "c", "w-1", DrainState::Running);
-    let d = answer(&w);
+    let d = first_decision(&w);
     assert!(d.status.clusters["c"].has(ConditionCode::CannotRemediate));
-    let told = why(&d, "c/w");
+    let told = verdict_and_rule(&d, "c/w");
     assert_eq!(told, Some((Verdict::Blocked, "W-b".into())));
 }
 
 #[test]
 fn locked_unhealthy_node_does_not_make_a_draining_node_count_as_missing() {
-    let mut w = wk(10, 1);
+    let mut w = worker_world(10, 1);
     pool(&mut w, "c", "w").max_unhealthy = Pct::Percent(10);
     for id in ["w-1", "w-2"] {
         unhealthy(&mut w, id);
     }
     drains(&mut w, "c", "w-1", DrainState::Running);
-    assert_eq!(does(&w), ["c/w/w-1/release", "c/w/w-11/allocate"]);
+    assert_eq!(
+        first_action_ids(&w),
+        ["c/w/w-1/release", "c/w/w-11/allocate"]
+    );
     node_of(&mut w, "c", "w-2").maintenance = Maintenance::Locked;
-    assert_eq!(does(&w), ["c/w/w-1/release"], "I-A2");
+    assert_eq!(first_action_ids(&w), ["c/w/w-1/release"], "I-A2");
 }
 
 #[test]
-fn a_pool_that_holds_all_it_may_waits_for_a_machine_to_come_back() {
+fn pool_at_its_machine_limit_waits_for_a_release() {
     let back = |w: &mut World, k: u32| {
         let (node, machine) = (format!("w-{k}"), format!("x{k}"));
         w.observed
@@ -202,50 +205,50 @@ fn a_pool_that_holds_all_it_may_waits_for_a_machine_to_come_back() {
         node_of(w, "c", &node).object = false;
     };
     // Refill: two of three nodes exist, and two machines are being released.
-    let mut w = wk(2, 1);
+    let mut w = worker_world(2, 1);
     pool(&mut w, "c", "w").size = 3;
     for k in 3..=4 {
         back(&mut w, k);
     }
-    assert_eq!(does(&w), [""; 0], "I-A2");
+    assert_eq!(first_action_ids(&w), [""; 0], "I-A2");
     let told = |w: &World, rule: &str| {
-        let d = answer(w);
+        let d = first_decision(w);
         let e = d.explain.iter().find(|e| e.subject == "c/w").unwrap();
         assert_eq!((e.verdict, e.rule.as_str()), (Verdict::Waiting, rule));
         e.facts["machine"].clone()
     };
     assert_eq!(told(&w, "W-c"), "x3");
     // Surge: all three nodes exist, and the previous machine is being released.
-    let mut w = wk(3, 1);
-    rolls(&mut w, "w", EXPAND);
+    let mut w = worker_world(3, 1);
+    start_rollout(&mut w, "w", EXPAND);
     back(&mut w, 4);
-    assert_eq!(does(&w), [""; 0], "I-A2");
+    assert_eq!(first_action_ids(&w), [""; 0], "I-A2");
     assert_eq!(told(&w, "W-e"), "x4");
 }
 
 #[test]
 fn locked_old_nodes_need_no_replacement() {
-    let mut w = wk(3, 2);
-    rolls(&mut w, "w", EXPAND);
+    let mut w = worker_world(3, 2);
+    start_rollout(&mut w, "w", EXPAND);
     pool(&mut w, "c", "w").max_parallel = 2;
     node_of(&mut w, "c", "w-1").maintenance = Maintenance::Locked;
     at(&mut w, "w-2", "r2");
     // w-3 is outdated, and its replacement is under way.
     place(&mut w, "c", "w", "w-4", "f1", MachineStatus::Deploying);
-    assert_eq!(does(&w), [""; 0]);
-    // Unlocked, w-1 needs one too.
+    assert_eq!(first_action_ids(&w), [""; 0]);
+    // Once unlocked, w-1 also needs a replacement.
     node_of(&mut w, "c", "w-1").maintenance = Maintenance::None;
-    assert_eq!(does(&w), ["c/w/w-5/allocate"]);
+    assert_eq!(first_action_ids(&w), ["c/w/w-5/allocate"]);
 }
 
 #[test]
-fn who_keeps_a_pool_from_its_drain_is_named() {
-    let mut w = wk(3, 0);
-    rolls(&mut w, "w", CONTRACT);
+fn drain_blocker_is_named() {
+    let mut w = worker_world(3, 0);
+    start_rollout(&mut w, "w", CONTRACT);
     node_of(&mut w, "c", "w-1").maintenance = Maintenance::Cordoned;
     at(&mut w, "w-1", "r2");
-    assert_eq!(does(&w), [""; 0]);
-    let d = answer(&w);
+    assert_eq!(first_action_ids(&w), [""; 0]);
+    let d = first_decision(&w);
     let e = d.explain.iter().find(|e| e.subject == "c/w/w-2").unwrap();
     assert_eq!(
         (e.verdict, &e.facts["cordoned"]),
@@ -254,47 +257,47 @@ fn who_keeps_a_pool_from_its_drain_is_named() {
 }
 
 #[test]
-fn a_frozen_pool_gives_its_turn_to_the_next() {
+fn suspended_pool_lets_the_next_pool_update() {
     let mut w = world(0);
     let spec = ["a", "b"].iter().fold(ClusterSpec::new("c"), |c, id| {
         c.worker(PoolSpec::worker(*id, 2))
     });
     add_running(&mut w, spec);
     for id in ["a", "b"] {
-        rolls(&mut w, id, CONTRACT);
+        start_rollout(&mut w, id, CONTRACT);
     }
-    assert_eq!(does(&w), ["c/a/a-1/drain"]);
+    assert_eq!(first_action_ids(&w), ["c/a/a-1/drain"]);
     w.memory.pools.entry("c/a".into()).or_default().rollout = Some(frozen());
-    assert_eq!(does(&w), ["c/b/b-1/drain"]);
+    assert_eq!(first_action_ids(&w), ["c/b/b-1/drain"]);
 }
 
 #[test]
-fn a_rollback_takes_a_workers_drain_back() {
-    // The surge node is there and the first one drains, when the old revision is wanted again.
-    let mut w = wk(3, 1);
-    rolls(&mut w, "w", EXPAND);
+fn rollback_cancels_a_worker_drain() {
+    // The rollback happens after the surge node has joined, while the first node is draining.
+    let mut w = worker_world(3, 1);
+    start_rollout(&mut w, "w", EXPAND);
     place_joined(&mut w, "c", "w", "w-4", "f1");
     drains(&mut w, "c", "w-1", DrainState::Running);
-    assert_eq!(does(&w), [""; 0]);
+    assert_eq!(first_action_ids(&w), [""; 0]);
     pool(&mut w, "c", "w").revision = "r1".into();
-    assert_eq!(does(&w), ["c/w/w-1/cancel_drain"]);
+    assert_eq!(first_action_ids(&w), ["c/w/w-1/cancel_drain"]);
 }
 
 #[test]
-fn a_bad_nodes_drain_is_cut_off_whatever_the_pool_says() {
-    let mut w = wk(5, 1);
+fn unhealthy_node_drain_times_out_regardless_of_pool_setting() {
+    let mut w = worker_world(5, 1);
     pool(&mut w, "c", "w").on_drain_deadline = OnDrainDeadline::Wait;
     unhealthy(&mut w, "w-1");
     drains(&mut w, "c", "w-1", DrainState::Running);
-    assert_eq!(does(&w), ["c/w/w-1/release"]);
+    assert_eq!(first_action_ids(&w), ["c/w/w-1/release"]);
 }
 
 #[test]
-fn a_machine_without_an_address_is_no_replacement() {
-    // The nodes' own machines fit no more; one that does is free.
+fn replacement_needs_a_free_address() {
+    // The nodes' own machines no longer match the pool, but one free machine does.
     let drained = |free_ips: u32| {
-        let mut w = wk(3, 0);
-        rolls(&mut w, "w", CONTRACT);
+        let mut w = worker_world(3, 0);
+        start_rollout(&mut w, "w", CONTRACT);
         pool(&mut w, "c", "w").min_cpu = 32;
         pool(&mut w, "c", "w").subnet = Some("s".into());
         w.observed
@@ -307,7 +310,7 @@ fn a_machine_without_an_address_is_no_replacement() {
             gateway: None,
             reserved: Vec::new(),
         });
-        does(&w)
+        first_action_ids(&w)
     };
     assert_eq!(drained(1), ["c/w/w-1/drain"]);
     assert_eq!(drained(0), [""; 0]);
@@ -318,15 +321,15 @@ fn versions_of_workers_stay_within_three_of_every_control_plane_node() {
     let version = |minor| Some(Version::new(1, minor, 0));
     let starts = |lowest: u32, highest: u32, target: u32| {
         let mut w = cluster(3, 2, 1);
-        // What was asked for says nothing of the nodes as they are.
+        // The desired version does not determine the nodes' actual versions.
         pool(&mut w, "c", "cp").k8s_version = None;
         for n in &mut w.observed.nodes {
             n.k8s_version = version(if n.pool == "w" { 33 } else { lowest });
         }
         node_of(&mut w, "c", "cp-3").k8s_version = version(highest);
-        rolls(&mut w, "w", EXPAND);
+        start_rollout(&mut w, "w", EXPAND);
         pool(&mut w, "c", "w").k8s_version = version(target);
-        !does(&w).is_empty()
+        !first_action_ids(&w).is_empty()
     };
     assert!(starts(33, 33, 30));
     assert!(!starts(34, 34, 30), "four behind");
@@ -336,51 +339,51 @@ fn versions_of_workers_stay_within_three_of_every_control_plane_node() {
 }
 
 #[test]
-fn a_control_plane_node_on_its_way_back_has_no_say_in_versions() {
+fn releasing_control_plane_node_is_ignored_for_version_skew() {
     let mut w = cluster(3, 2, 2);
     for n in &mut w.observed.nodes {
         n.k8s_version = Some(Version::new(1, 34, 0));
     }
-    rolls(&mut w, "w", EXPAND);
+    start_rollout(&mut w, "w", EXPAND);
     pool(&mut w, "c", "w").k8s_version = Some(Version::new(1, 34, 0));
     place(&mut w, "c", "cp", "cp-9", "f1", MachineStatus::Releasing);
     machine_for(&mut w, "f1").status_since_ms = Some(T0 - 1000);
     let n = node_of(&mut w, "c", "cp-9");
     (n.k8s_version, n.joined_ms) = (Some(Version::new(1, 33, 0)), Some(T0 - 900_000));
-    assert_eq!(does(&w), ["c/w/w-3/allocate"]);
+    assert_eq!(first_action_ids(&w), ["c/w/w-3/allocate"]);
 }
 
 #[test]
-fn a_refill_is_what_most_active_nodes_are() {
-    // The control plane is busy: the workers' new revision has to wait. Two of r2 are not well.
+fn refill_uses_the_majority_revision_of_active_nodes() {
+    // The control plane is busy, so the workers' new revision must wait. Two r2 nodes are unhealthy.
     let mut w = cluster(3, 4, 1);
     w.desired.clusters[0].etcd = Etcd::External;
     w.observed.etcd.clear();
-    rolls(&mut w, "w", EXPAND);
+    start_rollout(&mut w, "w", EXPAND);
     pool(&mut w, "c", "w").revision = "r3".into();
     down(&mut w, "c", "cp-1", 10);
     for id in ["w-1", "w-2"] {
         at(&mut w, id, "r2");
         down(&mut w, "c", id, 10);
-        // Neither is more than suspected yet; nothing is a mass failure.
+        // Both nodes are only suspect, and there is no mass failure.
         node_of(&mut w, "c", id).maintenance = Maintenance::Cordoned;
     }
     lose(&mut w, "c", "w-4");
     place(&mut w, "c", "w", "w-5", "f1", MachineStatus::Allocated);
     let n = node_of(&mut w, "c", "w-5");
     (n.revision, n.created_ms) = (None, T0 - 1000);
-    let d = answer(&w);
+    let d = first_decision(&w);
     let deployed = d.actions.iter().find_map(|a| match &a.verb {
         lifecycle_core::Verb::Deploy { revision, .. } => Some(revision.as_str()),
         _ => None,
     });
     assert_eq!(deployed, Some("r1"));
-    // Were they, it would be r2.
+    // If both nodes were active, the refill would use r2.
     for id in ["w-1", "w-2"] {
         let n = node_of(&mut w, "c", id);
         (n.ready, n.maintenance) = (Tri::True, Maintenance::None);
     }
-    let d = answer(&w);
+    let d = first_decision(&w);
     let deployed = d.actions.iter().find_map(|a| match &a.verb {
         lifecycle_core::Verb::Deploy { revision, .. } => Some(revision.as_str()),
         _ => None,

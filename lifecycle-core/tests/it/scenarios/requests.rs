@@ -22,8 +22,8 @@ fn cp(c: &mut ClusterSpec) -> &mut PoolSpec {
     c.control_plane.as_mut().unwrap()
 }
 
-/// The refusal's code, or the warnings'.
-fn judged(w: &World, request: &Request) -> Result<Vec<Code>, Code> {
+/// Returns the warning codes, or the refusal's code.
+fn admission_codes(w: &World, request: &Request) -> Result<Vec<Code>, Code> {
     admit(request, w)
         .map(|a| a.warnings.iter().map(|f| f.code).collect())
         .map_err(|r| r.code)
@@ -33,7 +33,7 @@ fn judged(w: &World, request: &Request) -> Result<Vec<Code>, Code> {
 fn control_planes_change_between_sizes_that_are_allowed() {
     let resize = |from, to, free| {
         let w = cluster(from, 0, free);
-        judged(&w, &updated(&w, |c| cp(c).size = to))
+        admission_codes(&w, &updated(&w, |c| cp(c).size = to))
     };
     assert_eq!(resize(1, 3, 2), Ok(vec![]));
     assert_eq!(resize(1, 3, 1), Err(Code::Capacity));
@@ -46,22 +46,25 @@ fn control_planes_change_between_sizes_that_are_allowed() {
     let mut w = cluster(5, 0, 0);
     down(&mut w, "c", "cp-2", 10);
     assert_eq!(
-        judged(&w, &updated(&w, |c| cp(c).size = 3)),
+        admission_codes(&w, &updated(&w, |c| cp(c).size = 3)),
         Err(Code::CpMultiStepLoss)
     );
-    assert_eq!(judged(&w, &updated(&w, |c| cp(c).size = 5)), Ok(vec![]));
+    assert_eq!(
+        admission_codes(&w, &updated(&w, |c| cp(c).size = 5)),
+        Ok(vec![])
+    );
 }
 
 #[test]
-fn etcd_that_nobody_sees_is_not_made_smaller() {
+fn control_plane_cannot_shrink_while_etcd_is_unknown() {
     let mut w = cluster(3, 0, 0);
     w.observed.etcd.get_mut("c").unwrap().reachable = false;
-    let judged = judged(&w, &updated(&w, |c| cp(c).size = 1));
+    let judged = admission_codes(&w, &updated(&w, |c| cp(c).size = 1));
     assert_eq!(judged, Err(Code::CpMultiStepLoss));
 }
 
 #[test]
-fn the_hint_names_who_and_what() {
+fn refusal_message_names_the_node_or_cluster() {
     let mut w = cluster(3, 0, 0);
     down(&mut w, "c", "cp-2", 10);
     let r = admit(&updated(&w, |c| cp(c).size = 1), &w).unwrap_err();
@@ -82,17 +85,17 @@ fn the_hint_names_who_and_what() {
 }
 
 #[test]
-fn an_old_observation_is_not_judged_on_at_the_very_limit() {
+fn observation_age_limit_is_exact() {
     let mut w = cluster(3, 0, 1);
     let request = updated(&w, |c| cp(c).revision = "r2".into());
     w.observed.as_of_ms = T0 - 600_000;
-    assert_eq!(judged(&w, &request), Ok(vec![]));
+    assert_eq!(admission_codes(&w, &request), Ok(vec![]));
     w.observed.as_of_ms = T0 - 600_001;
-    assert_eq!(judged(&w, &request), Err(Code::StaleInput));
+    assert_eq!(admission_codes(&w, &request), Err(Code::StaleInput));
 }
 
 #[test]
-fn a_revert_leaves_what_was_approved() {
+fn revert_keeps_the_approved_revision() {
     let mut w = cluster(3, 0, 1);
     w.desired.clusters[0].repave = Repave::Pending;
     pool(&mut w, "c", "cp").approved_revision = Some("r1".into());
@@ -117,14 +120,14 @@ fn a_revert_leaves_what_was_approved() {
 }
 
 #[test]
-fn gateways_are_asked_for_what_they_can_give() {
+fn gateway_requests_check_size_capacity_and_state() {
     let with = |size: u32, free: u32| {
         let mut w = world(free);
         add_gateway(&mut w, "g", size);
         w
     };
     let resize = |w: &World, size| {
-        judged(
+        admission_codes(
             w,
             &Request::ResizePcg {
                 id: "g".into(),
@@ -150,9 +153,12 @@ fn gateways_are_asked_for_what_they_can_give() {
         revision: "r2".into(),
         k8s_version: None,
     };
-    assert_eq!(judged(&with(1, 1), &upgrade), Ok(vec![]));
-    assert_eq!(judged(&with(1, 0), &upgrade), Ok(vec![Code::NoSpare]));
-    // A deleted gateway takes nobody in.
+    assert_eq!(admission_codes(&with(1, 1), &upgrade), Ok(vec![]));
+    assert_eq!(
+        admission_codes(&with(1, 0), &upgrade),
+        Ok(vec![Code::NoSpare])
+    );
+    // A deleted gateway accepts no new cluster.
     let mut w = with(1, 3);
     w.desired.pcgs[0].delete_requested_ms = Some(T0);
     let create = Request::Create {
@@ -163,13 +169,13 @@ fn gateways_are_asked_for_what_they_can_give() {
         ),
         queue_if_short: false,
     };
-    assert!(judged(&w, &create).is_err());
+    assert!(admission_codes(&w, &create).is_err());
     w.observed.clusters.get_mut("g").unwrap().state = Some("deleted".into());
-    assert_eq!(judged(&w, &create), Err(Code::PcgMissing));
+    assert_eq!(admission_codes(&w, &create), Err(Code::PcgMissing));
 }
 
 #[test]
-fn a_force_delete_at_the_very_millisecond() {
+fn force_delete_wait_is_exact_to_the_millisecond() {
     let force = Request::ForceDelete {
         id: "c".into(),
         actor_role: Role::ProjectAdmin,
@@ -188,7 +194,7 @@ fn a_force_delete_at_the_very_millisecond() {
         let judged =
             admit(&force, &w).map_err(|r| r.args["remaining"].as_str().unwrap().to_owned());
         assert_eq!(judged.as_ref().err().map(String::as_str), remaining, "{ms}");
-        // What was accepted is carried out at once.
+        // An accepted force delete runs immediately.
         if let Ok(admission) = judged {
             w.desired = admission.desired;
             assert!(
@@ -225,7 +231,7 @@ fn network(pods: &str, services: &str, vip: Option<&str>, subnet: &str) -> Netwo
 }
 
 #[test]
-fn ranges_meet_in_exactly_what_they_share() {
+fn overlap_is_the_exact_intersection() {
     let overlap = |pods: &str, services: &str, subnet: &str| -> Vec<String> {
         let plan = network(pods, services, None, subnet);
         let all = plan.findings.iter().filter(|f| f.code == Code::CidrOverlap);
@@ -242,7 +248,7 @@ fn ranges_meet_in_exactly_what_they_share() {
         overlap("10.0.0.0/24", "10.96.0.0/16", "10.0.0.0/16"),
         ["10.0.0.0–10.0.0.255"]
     );
-    // Neighbours do not meet.
+    // Adjacent ranges do not overlap.
     assert_eq!(overlap("10.0.0.0/17", "10.0.128.0/17", "10.1.0.0/24"), none);
     assert_eq!(
         overlap("10.0.0.0/16", "10.0.128.0/17", "10.1.0.0/24"),
@@ -265,7 +271,7 @@ fn ranges_meet_in_exactly_what_they_share() {
 }
 
 #[test]
-fn the_endpoint_lives_among_the_machines() {
+fn endpoint_must_be_in_the_machine_subnet() {
     let codes = |vip: &str| -> Vec<Code> {
         let plan = network("10.32.0.0/16", "10.96.0.0/16", Some(vip), "10.0.0.0/24");
         plan.findings.iter().map(|f| f.code).collect()
@@ -278,7 +284,7 @@ fn the_endpoint_lives_among_the_machines() {
 }
 
 #[test]
-fn a_preview_begins_with_what_would_be_decided_and_leaves_the_world_alone() {
+fn preview_starts_with_the_next_decision_and_does_not_change_the_world() {
     for (strategy, free) in [(EXPAND, 0), (EXPAND, 1), (CONTRACT, 0), (CONTRACT, 1)] {
         let mut w = cluster(3, 2, free);
         let request = updated(&w, |c| {
@@ -314,7 +320,7 @@ fn a_preview_begins_with_what_would_be_decided_and_leaves_the_world_alone() {
 }
 
 #[test]
-fn a_force_delete_that_came_too_early_does_not_stand_in_the_way_of_the_next() {
+fn premature_force_delete_does_not_block_the_next() {
     let force = Request::ForceDelete {
         id: "c".into(),
         actor_role: Role::ProjectAdmin,
@@ -338,7 +344,7 @@ fn a_force_delete_that_came_too_early_does_not_stand_in_the_way_of_the_next() {
 }
 
 #[test]
-fn a_start_ahead_of_the_clock_is_waited_for_unless_it_is_a_day_away() {
+fn future_start_time_is_awaited_unless_a_day_ahead() {
     let force = Request::ForceDelete {
         id: "c".into(),
         actor_role: Role::ProjectAdmin,
@@ -359,21 +365,25 @@ fn a_start_ahead_of_the_clock_is_waited_for_unless_it_is_a_day_away() {
 }
 
 #[test]
-fn a_rollback_does_not_wait_for_a_member_to_be_well() {
-    // The surge node is there, another one is down: going back is no shrink.
+fn rollback_is_accepted_with_an_unhealthy_member() {
+    // The surge node exists, and another node is down. The rollback does not count as a scale-down.
     let mut w = cluster(3, 0, 1);
     pool(&mut w, "c", "cp").revision = "r2".into();
     place_joined(&mut w, "c", "cp", "cp-4", "f1");
     member(&mut w, "c", "cp-4", false, lifecycle_core::Tri::True);
     down(&mut w, "c", "cp-2", 10);
     let back = updated(&w, |c| cp(c).revision = "r1".into());
-    assert!(judged(&w, &back).is_ok(), "{:?}", judged(&w, &back));
+    assert!(
+        admission_codes(&w, &back).is_ok(),
+        "{:?}",
+        admission_codes(&w, &back)
+    );
     let smaller = updated(&w, |c| cp(c).size = 1);
-    assert_eq!(judged(&w, &smaller), Err(Code::CpMultiStepLoss));
+    assert_eq!(admission_codes(&w, &smaller), Err(Code::CpMultiStepLoss));
 }
 
 #[test]
-fn only_what_really_rolls_needs_a_spare() {
+fn only_node_replacement_needs_a_spare() {
     let workers = |change: fn(&mut World), skip| {
         let mut w = cluster(3, 1, 0);
         change(&mut w);
@@ -381,7 +391,7 @@ fn only_what_really_rolls_needs_a_spare() {
             let p = &mut c.workers[0];
             (p.revision, p.skip_update) = ("r2".into(), skip);
         };
-        judged(&w, &updated(&w, wanted))
+        admission_codes(&w, &updated(&w, wanted))
     };
     assert_eq!(workers(|_| (), false), Ok(vec![Code::NoSpare]));
     assert_eq!(workers(|_| (), true), Ok(vec![]), "it is left out");
@@ -397,7 +407,7 @@ fn a_single_node_cannot_fall_back() {
             cp(c).revision = "r2".into();
             cp(c).on_no_spare = OnNoSpare::FallbackContract;
         };
-        judged(&w, &updated(&w, wanted))
+        admission_codes(&w, &updated(&w, wanted))
     };
     assert_eq!(rolled(3), Ok(vec![]));
     assert_eq!(rolled(1), Ok(vec![Code::NoSpare]));

@@ -4,7 +4,7 @@ use lifecycle_core::{
     Simulation, State, Tri, Verb, World,
 };
 
-use super::{answer, does, story};
+use super::{first_action_ids, first_decision, story};
 use crate::common::scopes::{CONTRACT, EXPAND};
 use crate::common::trace::{add_gateway, down, lose, node_of, place, place_joined};
 use crate::common::{T0, add_running, machine_for, pool, world};
@@ -37,7 +37,7 @@ fn two_clusters_share_the_last_spare() {
             (p.revision, p.strategy, p.on_no_spare) = ("r2".into(), strategy, on_no_spare);
         }
         let s = story(w, &[]);
-        // a wholly, since its own spare serves it first; then b.
+        // Cluster a finishes before b, because a reuses each machine that it releases.
         let of = |id: &str| {
             (1..=3)
                 .map(|k| format!("+{id}.cp-{0} {id}.cp-{0}✓ -{id}.cp-{k} {id}.cp-{k}✗", 3 + k))
@@ -50,8 +50,8 @@ fn two_clusters_share_the_last_spare() {
 }
 
 #[test]
-fn a_machine_that_frees_goes_to_the_most_urgent() {
-    // b's control plane is below its size, a wants a surge: b, although a is older and more important.
+fn freed_machine_serves_the_most_urgent_demand() {
+    // Cluster b's control-plane refill precedes a's surge, although a is older and has a higher priority.
     let mut w = world(1);
     for id in ["a", "b"] {
         add_running(&mut w, new(id, 3, 2, 0));
@@ -65,7 +65,7 @@ fn a_machine_that_frees_goes_to_the_most_urgent() {
         .unwrap()
         .members
         .retain(|m| m.name != "cp-1");
-    assert_eq!(does(&w), ["b/cp/cp-4/allocate"]);
+    assert_eq!(first_action_ids(&w), ["b/cp/cp-4/allocate"]);
     // A worker that is missing comes before the surge of a control plane.
     let mut w = world(1);
     for id in ["a", "b"] {
@@ -73,7 +73,7 @@ fn a_machine_that_frees_goes_to_the_most_urgent() {
     }
     pool(&mut w, "a", "cp").revision = "r2".into();
     lose(&mut w, "b", "w-1");
-    assert_eq!(does(&w), ["b/w/w-3/allocate"]);
+    assert_eq!(first_action_ids(&w), ["b/w/w-3/allocate"]);
 }
 
 #[test]
@@ -99,15 +99,15 @@ fn a_gateway_below_its_size_comes_after_a_control_plane_and_before_workers() {
                 .members
                 .retain(|m| m.name != "cp-1");
         }
-        does(&w)
+        first_action_ids(&w)
     };
     assert_eq!(world(true), ["a/cp/cp-4/allocate"]);
     assert_eq!(world(false), ["g/cp/cp-4/allocate"]);
 }
 
 #[test]
-fn what_was_reached_is_missed_and_what_was_never_reached_is_added() {
-    // Both want a third worker. b has had three (class 3), a never (class 5).
+fn reached_size_separates_refill_from_growth() {
+    // Both clusters want a third worker. That is a refill for b (class 3), and growth for a (class 5).
     let mut w = world(1);
     for id in ["a", "b"] {
         let spec = ClusterSpec::new(id)
@@ -122,10 +122,10 @@ fn what_was_reached_is_missed_and_what_was_never_reached_is_added() {
     };
     w.memory.pools.insert("a/w".into(), reached(2));
     w.memory.pools.insert("b/w".into(), reached(3));
-    assert_eq!(does(&w), ["b/w/w-3/allocate"]);
+    assert_eq!(first_action_ids(&w), ["b/w/w-3/allocate"]);
     w.memory.pools.insert("a/w".into(), reached(3));
     w.memory.pools.insert("b/w".into(), reached(2));
-    assert_eq!(does(&w), ["a/w/w-3/allocate"]);
+    assert_eq!(first_action_ids(&w), ["a/w/w-3/allocate"]);
 }
 
 #[test]
@@ -134,8 +134,8 @@ fn a_new_cluster_starts_with_all_it_needs_or_not_at_all() {
         let mut w = world(machines);
         w.desired.clusters.push(new("c", 3, 2, 0));
         let expected: &[&str] = if starts { &["c/cp/cp-1/allocate"] } else { &[] };
-        assert_eq!(does(&w), expected, "{machines}");
-        let c = &answer(&w).status.clusters["c"];
+        assert_eq!(first_action_ids(&w), expected, "{machines}");
+        let c = &first_decision(&w).status.clusters["c"];
         assert_eq!(
             c.state,
             State::Pending,
@@ -146,29 +146,34 @@ fn a_new_cluster_starts_with_all_it_needs_or_not_at_all() {
 }
 
 #[test]
-fn the_queue_is_passed_only_with_machines_that_those_before_cannot_use() {
+fn queue_is_overtaken_only_with_machines_earlier_clusters_cannot_use() {
     let mut w = world(0);
     free(&mut w, &["x1", "x2"], "z1");
     let mut first = new("a", 3, 0, 1);
     first.control_plane.as_mut().unwrap().azs = vec!["z1".into()];
     let mut second = new("b", 1, 0, 2);
     w.desired.clusters.extend([first, second.clone()]);
-    assert_eq!(does(&w), [""; 0], "z1 is kept for a");
+    assert_eq!(first_action_ids(&w), [""; 0], "z1 is kept for a");
     free(&mut w, &["y1"], "z2");
-    assert_eq!(does(&w), ["b/cp/cp-1/allocate"], "a cannot use z2");
-    let taken = &answer(&w).actions[0];
+    assert_eq!(
+        first_action_ids(&w),
+        ["b/cp/cp-1/allocate"],
+        "a cannot use z2"
+    );
+    let taken = &first_decision(&w).actions[0];
     assert!(
         matches!(&taken.verb, lifecycle_core::Verb::Allocate { system_id, .. } if system_id == "y1")
     );
-    // The other way round nothing is passed.
+    // In the reverse order, no cluster overtakes.
     second.requested_ms = T0 - 20_000;
     w.desired.clusters[1] = second;
-    assert_eq!(does(&w), ["b/cp/cp-1/allocate"]);
+    assert_eq!(first_action_ids(&w), ["b/cp/cp-1/allocate"]);
 }
 
 #[test]
-fn what_a_started_cluster_lacks_is_kept_for_it() {
-    // c has begun (1 of 3, two workers to come) and there are four machines; d wants one, e's surge another.
+fn started_cluster_reserves_its_missing_machines() {
+    // Cluster c has one of three nodes and needs two workers. There are four machines. Cluster d and e's surge each
+    // want one.
     let world = |machines| {
         let mut w = world(machines);
         w.desired.clusters.push(new("c", 3, 2, 0));
@@ -192,7 +197,7 @@ fn what_a_started_cluster_lacks_is_kept_for_it() {
         );
         pool(&mut w, "e", "w").revision = "r2".into();
         w.desired.clusters.push(new("d", 1, 0, 5));
-        does(&w)
+        first_action_ids(&w)
     };
     let others = |a: &[String]| a.iter().filter(|a| !a.starts_with("c/")).count();
     assert_eq!(others(&world(4)), 0, "{:?}", world(4));
@@ -201,26 +206,26 @@ fn what_a_started_cluster_lacks_is_kept_for_it() {
 }
 
 #[test]
-fn zones_without_machines_are_passed_over_and_told() {
+fn zones_without_machines_are_skipped_and_reported() {
     let mut w = world(0);
     free(&mut w, &["x1"], "z1");
     let spec = PoolSpec::worker("w", 4).azs(["z1", "z2"]);
     add_running(&mut w, ClusterSpec::new("c").worker(spec));
     lose(&mut w, "c", "w-2");
     lose(&mut w, "c", "w-4");
-    assert_eq!(does(&w), ["c/w/w-4/allocate"]);
-    let d = answer(&w);
+    assert_eq!(first_action_ids(&w), ["c/w/w-4/allocate"]);
+    let d = first_decision(&w);
     assert!(d.status.clusters["c"].has(ConditionCode::ZoneSkewTolerated));
     assert!(
         d.status.clusters["c"].has(ConditionCode::CapacityShort),
         "one is still missing"
     );
-    // No machine in any of its zones: nothing.
+    // Nothing is allocated if none of the pool's zones has a machine.
     let mut w = world(3);
     let spec = PoolSpec::worker("w", 2).azs(["z8", "z9"]);
     add_running(&mut w, ClusterSpec::new("c").worker(spec));
     lose(&mut w, "c", "w-2");
-    assert_eq!(does(&w), [""; 0]);
+    assert_eq!(first_action_ids(&w), [""; 0]);
 }
 
 #[test]
@@ -244,9 +249,9 @@ fn reclaim_takes_the_newest_of_the_lowest_class_one_at_a_time() {
         .unwrap()
         .members
         .retain(|m| m.name != "cp-1");
-    assert_eq!(does(&w), ["d/w/w-6/release"]);
+    assert_eq!(first_action_ids(&w), ["d/w/w-6/release"]);
     machine_for(&mut w, "f2").status = MachineStatus::Releasing;
-    assert_eq!(does(&w), [""; 0], "one is on its way");
+    assert_eq!(first_action_ids(&w), [""; 0], "one is on its way");
     // A joined surplus is drained.
     let mut w = world(1);
     add_running(&mut w, new("c", 3, 0, 0));
@@ -264,33 +269,33 @@ fn reclaim_takes_the_newest_of_the_lowest_class_one_at_a_time() {
         .unwrap()
         .members
         .retain(|m| m.name != "cp-1");
-    let all = does(&w);
+    let all = first_action_ids(&w);
     assert_eq!(all.len(), 1, "{all:?}");
     assert!(
         all[0].starts_with("d/w/w-") && all[0].ends_with("/drain"),
         "{all:?}"
     );
-    // Not while no more than the size are available: then only what is not, as outdated.
+    // Without an available surplus, only the unavailable node is drained, because it is outdated.
     down(&mut w, "d", "w-2", 10);
-    assert_eq!(does(&w), ["d/w/w-2/drain"]);
+    assert_eq!(first_action_ids(&w), ["d/w/w-2/drain"]);
     node_of(&mut w, "d", "w-2").revision = Some("r2".into());
-    assert_eq!(does(&w), [""; 0]);
+    assert_eq!(first_action_ids(&w), [""; 0]);
 }
 
-fn gated(free: u32) -> World {
+fn with_gateway(free: u32) -> World {
     let mut w = world(free);
     add_gateway(&mut w, "g", 1);
     w
 }
 
-fn asks(w: &mut World, id: &str, at: i64) {
+fn request_cluster(w: &mut World, id: &str, at: i64) {
     w.desired.clusters.push(new(id, 1, 0, at).pcg("g"));
 }
 
 #[test]
-fn a_gateway_works_alone() {
-    // An upgrade with two creates, a delete and an abort waiting; all in their order once it is done.
-    let mut w = gated(4);
+fn cluster_operations_wait_for_a_gateway_upgrade() {
+    // Two creates, a delete and an abort wait for the upgrade, and then run in order.
+    let mut w = with_gateway(4);
     w.desired.pcgs[0].pool.revision = "r2".into();
     add_running(&mut w, new("old", 1, 0, 0).pcg("g"));
     add_running(&mut w, new("calm", 1, 0, 0).pcg("g"));
@@ -301,10 +306,10 @@ fn a_gateway_works_alone() {
         .find(|c| c.id == "old")
         .unwrap();
     old.delete_requested_ms = Some(T0 - 5);
-    asks(&mut w, "n2", 20);
-    asks(&mut w, "n1", 10);
-    assert_eq!(does(&w), ["g/cp/cp-2/allocate"]);
-    let d = answer(&w);
+    request_cluster(&mut w, "n2", 20);
+    request_cluster(&mut w, "n1", 10);
+    assert_eq!(first_action_ids(&w), ["g/cp/cp-2/allocate"]);
+    let d = first_decision(&w);
     let place = |id: &str| d.status.clusters[id].queue_position;
     assert_eq!((place("n1"), place("n2")), (Some(1), Some(2)));
     assert!(d.status.clusters["old"].has(ConditionCode::BlockedByPcg));
@@ -324,33 +329,33 @@ fn a_gateway_works_alone() {
 }
 
 #[test]
-fn what_a_busy_gateway_does_not_hold_up() {
-    let mut w = gated(2);
+fn busy_gateway_blocks_neither_queued_aborts_nor_running_clusters() {
+    let mut w = with_gateway(2);
     w.desired.pcgs[0].pool.revision = "r2".into();
-    // A queued cluster goes at once: it holds no machine.
-    asks(&mut w, "n", 0);
+    // A queued cluster is removed immediately, because it has no machines.
+    request_cluster(&mut w, "n", 0);
     w.desired.clusters[0].abort_requested_ms = Some(T0);
     assert!(
-        does(&w).contains(&"n/-/-/finish_deleted".to_owned()),
+        first_action_ids(&w).contains(&"n/-/-/finish_deleted".to_owned()),
         "{:?}",
-        does(&w)
+        first_action_ids(&w)
     );
-    // Running clusters go on.
-    let mut w = gated(2);
+    // Running clusters are not blocked.
+    let mut w = with_gateway(2);
     w.desired.pcgs[0].pool.revision = "r2".into();
     add_running(&mut w, new("r", 3, 0, 0).pcg("g"));
     pool(&mut w, "r", "cp").revision = "r2".into();
-    assert_eq!(does(&w).len(), 2, "{:?}", does(&w));
+    assert_eq!(first_action_ids(&w).len(), 2, "{:?}", first_action_ids(&w));
 }
 
 #[test]
 fn resizing_blocks_only_if_the_policy_says_so() {
     for (queue, starts) in [(true, false), (false, true)] {
-        let mut w = gated(3);
+        let mut w = with_gateway(3);
         w.desired.pcgs[0].pool.size = 3;
         w.policy.queue_while_resizing = queue;
-        asks(&mut w, "n", 0);
-        let all = does(&w);
+        request_cluster(&mut w, "n", 0);
+        let all = first_action_ids(&w);
         assert!(all.contains(&"g/cp/cp-2/allocate".to_owned()), "{all:?}");
         // The gateway still needs a second machine, the new cluster gets the third.
         assert_eq!(
@@ -358,23 +363,23 @@ fn resizing_blocks_only_if_the_policy_says_so() {
             starts,
             "{all:?}"
         );
-        assert_eq!(answer(&w).status.pcgs["g"].state, State::Resizing);
+        assert_eq!(first_decision(&w).status.pcgs["g"].state, State::Resizing);
     }
 }
 
 #[test]
 fn a_gateway_upgrades_one_by_one() {
-    let mut w = gated(2);
+    let mut w = with_gateway(2);
     w.desired.pcgs[0].pool.revision = "r2".into();
-    assert_eq!(answer(&w).status.pcgs["g"].state, State::Upgrading);
+    assert_eq!(first_decision(&w).status.pcgs["g"].state, State::Upgrading);
     let s = story(w, &[]);
     assert_eq!(s.tokens, "+cp-2 cp-2✓ -cp-1 cp-1✗");
     assert_eq!(s.last.status.pcgs["g"].state, State::Running);
-    // No spare: it waits, and says with which code.
-    let mut w = gated(0);
+    // Without a spare, the gateway waits and reports the code.
+    let mut w = with_gateway(0);
     w.desired.pcgs[0].pool.revision = "r2".into();
-    assert_eq!(does(&w), [""; 0]);
-    let d = answer(&w);
+    assert_eq!(first_action_ids(&w), [""; 0]);
+    let d = first_decision(&w);
     assert!(
         d.explain
             .iter()
@@ -392,10 +397,10 @@ fn a_gateway_upgrades_one_by_one() {
 }
 
 #[test]
-fn a_gateway_that_freezes_runs_on_and_blocks_nobody() {
+fn suspended_gateway_keeps_running_and_blocks_no_cluster() {
     let fails = |sim: &mut Simulation| sim.fail_deploy("g", "cp-2");
     let again = |sim: &mut Simulation| sim.fail_deploy("g", "cp-3");
-    let mut w = gated(4);
+    let mut w = with_gateway(4);
     w.desired.pcgs[0].pool.revision = "bad".into();
     let s = story(w, &[("deploying_cp-2", &fails), ("deploying_cp-3", &again)]);
     assert_eq!(s.tokens, "+cp-2 cp-2! +cp-3 cp-3!");
@@ -403,15 +408,15 @@ fn a_gateway_that_freezes_runs_on_and_blocks_nobody() {
     assert_eq!(g.state, State::Running);
     assert!(g.has(ConditionCode::Degraded) && g.has(ConditionCode::Frozen));
     let mut w = s.world.unwrap();
-    asks(&mut w, "n", 0);
-    assert_eq!(does(&w), ["n/cp/cp-1/allocate"]);
-    // Its node is down: nothing new is begun behind it.
+    request_cluster(&mut w, "n", 0);
+    assert_eq!(first_action_ids(&w), ["n/cp/cp-1/allocate"]);
+    // While the gateway's node is down, no new cluster starts behind it.
     down(&mut w, "g", "cp-1", 10);
-    assert!(!does(&w).contains(&"n/cp/cp-1/allocate".to_owned()));
+    assert!(!first_action_ids(&w).contains(&"n/cp/cp-1/allocate".to_owned()));
 }
 
 #[test]
-fn a_gateway_of_palette_blocks_while_it_works_or_is_not_well() {
+fn palette_gateway_blocks_while_busy_or_unhealthy() {
     for (state, healthy, starts) in [
         ("Running", true, true),
         ("Running", false, false),
@@ -419,7 +424,7 @@ fn a_gateway_of_palette_blocks_while_it_works_or_is_not_well() {
         ("Deleting", true, false),
     ] {
         let mut w = world(1);
-        asks(&mut w, "n", 0);
+        request_cluster(&mut w, "n", 0);
         let seen = lifecycle_core::PcgObs {
             state: Some(state.into()),
             healthy,
@@ -427,7 +432,7 @@ fn a_gateway_of_palette_blocks_while_it_works_or_is_not_well() {
         };
         w.observed.pcgs.insert("g".into(), seen);
         assert_eq!(
-            answer(&w).actions.len(),
+            first_decision(&w).actions.len(),
             usize::from(starts),
             "{state} {healthy}"
         );
@@ -452,11 +457,11 @@ fn a_surge_holds_the_spare() -> World {
 
 #[test]
 fn reclaim_and_the_pool_do_not_undo_each_other() {
-    // Paused: its drains are taken back, so none is begun.
+    // A paused cluster cancels its drains, so reclaiming starts none.
     let mut w = a_surge_holds_the_spare();
     w.desired.clusters[1].paused = true;
     assert_eq!(story(w, &[]).tokens, "");
-    // Frozen: the new node goes, the old ones stay (I-A4).
+    // In a suspended pool, the new node is removed and the old nodes stay (I-A4).
     let mut w = a_surge_holds_the_spare();
     let rollout = lifecycle_core::RolloutMemory {
         revision: "r2".into(),
@@ -478,13 +483,13 @@ fn a_paused_cluster_does_not_start() {
     let mut w = world(1);
     w.desired.clusters.push(new("c", 1, 0, 0));
     w.desired.clusters[0].paused = true;
-    assert_eq!(does(&w), [""; 0]);
+    assert_eq!(first_action_ids(&w), [""; 0]);
     w.desired.clusters[0].paused = false;
-    assert_eq!(does(&w), ["c/cp/cp-1/allocate"]);
+    assert_eq!(first_action_ids(&w), ["c/cp/cp-1/allocate"]);
 }
 
 #[test]
-fn what_is_reclaimed_and_what_is_not() {
+fn reclaim_applies_only_to_eligible_nodes() {
     let world = |status| {
         let mut w = world(1);
         add_running(&mut w, new("c", 3, 0, 0));
@@ -497,16 +502,20 @@ fn what_is_reclaimed_and_what_is_not() {
         view.members.retain(|m| m.name != "cp-1");
         w
     };
-    // A worker that joins is not one yet.
-    assert_eq!(does(&world(MachineStatus::Deployed)), ["d/w/w-3/release"]);
-    // A slot that is missing comes by itself: nothing is given up for it.
+    // A worker that is still joining can be reclaimed.
+    assert_eq!(
+        first_action_ids(&world(MachineStatus::Deployed)),
+        ["d/w/w-3/release"]
+    );
+    // A deployment slot becomes free without help, so nothing is reclaimed for it.
     let mut w = world(MachineStatus::Deploying);
     free(&mut w, &["x"], "z1");
     w.policy.max_concurrent_deploys = 1;
-    assert_eq!(does(&w), [""; 0]);
+    assert_eq!(first_action_ids(&w), [""; 0]);
 }
 
-/// A running cluster of workers alone, of so many that were reached before it was given another size.
+/// Adds a running, workers-only cluster with `from` nodes, a previously reached size of `reached`, and a desired size
+/// of `to`.
 fn grows(w: &mut World, id: &str, from: u32, reached: u32, to: u32) {
     let spec = ClusterSpec::new(id).requested_ms(T0 - 10);
     add_running(w, spec.worker(PoolSpec::worker("w", from)));
@@ -519,41 +528,48 @@ fn grows(w: &mut World, id: &str, from: u32, reached: u32, to: u32) {
 }
 
 #[test]
-fn of_several_missing_workers_those_that_were_never_there_come_last() {
-    // a lacks one that it had and wants one more; b lacks one that it had.
+fn worker_growth_is_served_after_all_refills() {
+    // Cluster a needs one refill and one additional node. Cluster b needs one refill.
     let mut w = world(2);
     grows(&mut w, "a", 2, 3, 4);
     grows(&mut w, "b", 2, 3, 3);
-    assert_eq!(does(&w), ["a/w/w-3/allocate", "b/w/w-3/allocate"]);
+    assert_eq!(
+        first_action_ids(&w),
+        ["a/w/w-3/allocate", "b/w/w-3/allocate"]
+    );
 }
 
 #[test]
-fn what_cannot_be_planned_does_not_start() {
-    // One of the two is wrong: the other one takes its turn.
+fn invalid_cluster_does_not_start() {
+    // One of the two clusters is invalid, so the other starts.
     let mut w = world(4);
     w.desired.clusters.push(new("c", 2, 0, 0));
-    assert_eq!(does(&w), [""; 0]);
+    assert_eq!(first_action_ids(&w), [""; 0]);
     w.desired.clusters.push(new("d", 1, 0, 5));
-    assert_eq!(does(&w), ["d/cp/cp-1/allocate"]);
+    assert_eq!(first_action_ids(&w), ["d/cp/cp-1/allocate"]);
     w.observed.as_of_ms = T0 - 600_001;
-    assert_eq!(does(&w), [""; 0], "the free machines are unknown");
+    assert_eq!(
+        first_action_ids(&w),
+        [""; 0],
+        "the free machines are unknown"
+    );
 }
 
 #[test]
 fn a_surge_that_gets_a_machine_back_does_not_fall_back() {
     let mut w = super::cluster(3, 2, 1);
     for id in ["cp", "w"] {
-        super::rolls(&mut w, id, EXPAND);
+        super::start_rollout(&mut w, id, EXPAND);
     }
     pool(&mut w, "c", "cp").on_no_spare = OnNoSpare::FallbackContract;
     place(&mut w, "c", "w", "w-3", "f1", MachineStatus::Deploying);
-    assert_eq!(does(&w), ["c/w/w-3/release"]);
+    assert_eq!(first_action_ids(&w), ["c/w/w-3/release"]);
     lose(&mut w, "c", "w-3");
-    assert_eq!(does(&w), ["c/cp/cp-1/drain"]);
+    assert_eq!(first_action_ids(&w), ["c/cp/cp-1/drain"]);
 }
 
 #[test]
-fn growth_leaves_what_a_started_cluster_lacks() {
+fn growth_does_not_use_reserved_machines() {
     for (machines, grown) in [(1, false), (2, true)] {
         let mut w = world(machines);
         w.desired.clusters.push(new("c", 1, 1, 0));
@@ -564,7 +580,7 @@ fn growth_leaves_what_a_started_cluster_lacks() {
         grows(&mut w, "a", 2, 2, 3);
         w.desired.clusters[1].priority = 0;
         let expected: &[&str] = if grown { &["a/w/w-3/allocate"] } else { &[] };
-        assert_eq!(does(&w), expected, "{machines}");
+        assert_eq!(first_action_ids(&w), expected, "{machines}");
     }
 }
 
@@ -576,7 +592,7 @@ fn several_new_workers_are_spread_over_the_zones() {
     let spec = PoolSpec::worker("w", 2).azs(["z1", "z2"]);
     add_running(&mut w, ClusterSpec::new("c").worker(spec));
     pool(&mut w, "c", "w").size = 4;
-    let d = answer(&w);
+    let d = first_decision(&w);
     let zones: Vec<&str> = d
         .actions
         .iter()
@@ -589,14 +605,14 @@ fn several_new_workers_are_spread_over_the_zones() {
 }
 
 #[test]
-fn a_zone_that_has_its_share_is_not_told() {
+fn zone_with_its_share_of_nodes_is_not_reported() {
     let mut w = world(0);
     free(&mut w, &["x1"], "z1");
     let spec = PoolSpec::worker("w", 4).azs(["z1", "z2"]);
     add_running(&mut w, ClusterSpec::new("c").worker(spec));
     lose(&mut w, "c", "w-1");
-    assert_eq!(does(&w), ["c/w/w-5/allocate"]);
-    let c = &answer(&w).status.clusters["c"];
+    assert_eq!(first_action_ids(&w), ["c/w/w-5/allocate"]);
+    let c = &first_decision(&w).status.clusters["c"];
     assert!(!c.has(ConditionCode::ZoneSkewTolerated));
 }
 
@@ -607,25 +623,25 @@ fn reclaim_takes_from_a_surge_before_it_takes_from_growth() {
     grows(&mut w, "d", 2, 2, 2);
     pool(&mut w, "d", "w").revision = "r2".into();
     place(&mut w, "d", "w", "w-3", "f1", MachineStatus::Deploying);
-    // The newer one.
+    // The growing cluster has the newer node.
     grows(&mut w, "e", 2, 2, 3);
     place(&mut w, "e", "w", "w-3", "f2", MachineStatus::Deploying);
     node_of(&mut w, "e", "w-3").created_ms = T0 - 1000;
     lose(&mut w, "c", "cp-1");
     let view = w.observed.etcd.get_mut("c").unwrap();
     view.members.retain(|m| m.name != "cp-1");
-    assert_eq!(does(&w), ["d/w/w-3/release"]);
+    assert_eq!(first_action_ids(&w), ["d/w/w-3/release"]);
 }
 
 #[test]
-fn a_frozen_gateway_runs_though_it_mends_itself() {
+fn suspended_gateway_is_running_during_a_repair() {
     let mut w = world(1);
     add_gateway(&mut w, "g", 3);
     w.desired.pcgs[0].pool.revision = "r2".into();
     lose(&mut w, "g", "cp-1");
     let view = w.observed.etcd.get_mut("g").unwrap();
     view.members.retain(|m| m.name != "cp-1");
-    assert_eq!(answer(&w).status.pcgs["g"].state, State::Upgrading);
+    assert_eq!(first_decision(&w).status.pcgs["g"].state, State::Upgrading);
     w.memory.pools.entry("g/cp".into()).or_default().rollout =
         Some(lifecycle_core::RolloutMemory {
             revision: "r2".into(),
@@ -636,7 +652,7 @@ fn a_frozen_gateway_runs_though_it_mends_itself() {
             last_progress_ms: T0 - 10_000,
             ..Default::default()
         });
-    let g = &answer(&w).status.pcgs["g"];
+    let g = &first_decision(&w).status.pcgs["g"];
     assert_eq!(g.state, State::Running);
     assert!(g.has(ConditionCode::Degraded));
 }

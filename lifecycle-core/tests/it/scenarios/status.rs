@@ -5,17 +5,17 @@ use lifecycle_core::{
     State, Tri, UnblockKind, Verb, Verdict, World,
 };
 
-use super::{answer, cluster, does, owned, rolls, why};
+use super::{cluster, first_action_ids, first_decision, owned, start_rollout, verdict_and_rule};
 use crate::common::scopes::{CONTRACT, EXPAND};
 use crate::common::trace::{add_gateway, down, drains, lose, node_of, place, place_joined};
 use crate::common::{T0, add_running, machine_for, pool, world};
 
-fn wk(n: u32, free: u32) -> World {
+fn worker_world(n: u32, free: u32) -> World {
     cluster(0, n, free)
 }
 
 fn state(w: &World) -> State {
-    answer(w).status.clusters["c"].state
+    first_decision(w).status.clusters["c"].state
 }
 
 fn rollout(w: &World) -> Rollout {
@@ -24,28 +24,30 @@ fn rollout(w: &World) -> Rollout {
     } else {
         "w"
     };
-    answer(w).status.clusters["c"].pools[id].rollout.clone()
+    first_decision(w).status.clusters["c"].pools[id]
+        .rollout
+        .clone()
 }
 
 fn degraded(w: &World) -> bool {
-    answer(w).status.clusters["c"].has(ConditionCode::Degraded)
+    first_decision(w).status.clusters["c"].has(ConditionCode::Degraded)
 }
 
 #[test]
-fn a_cluster_is_updating_while_labels_differ_or_a_node_goes() {
-    assert_eq!(state(&wk(2, 0)), State::Running);
-    let mut w = wk(2, 0);
+fn cluster_is_updating_during_label_changes_or_node_removal() {
+    assert_eq!(state(&worker_world(2, 0)), State::Running);
+    let mut w = worker_world(2, 0);
     pool(&mut w, "c", "w").inplace_revision = Some("l1".into());
     assert_eq!(state(&w), State::Updating);
-    // A node that is not well goes; as many are there as should be.
-    let mut w = wk(3, 0);
+    // An unhealthy node is being removed, and the pool is at its size.
+    let mut w = worker_world(3, 0);
     down(&mut w, "c", "w-1", 3000);
     drains(&mut w, "c", "w-1", DrainState::Running);
     assert_eq!(state(&w), State::Updating);
 }
 
 #[test]
-fn a_cluster_is_begun_by_its_first_machine_and_by_etcd() {
+fn cluster_counts_as_started_once_it_has_a_machine_or_etcd() {
     let begun = |change: &dyn Fn(&mut World)| {
         let mut w = world(1);
         w.observed.machines[0].cpu = 1;
@@ -69,9 +71,9 @@ fn a_cluster_is_begun_by_its_first_machine_and_by_etcd() {
 }
 
 #[test]
-fn a_node_that_is_not_well_degrades_its_cluster() {
-    assert!(!degraded(&wk(3, 0)));
-    let mut w = wk(3, 0);
+fn unhealthy_node_degrades_its_cluster() {
+    assert!(!degraded(&worker_world(3, 0)));
+    let mut w = worker_world(3, 0);
     down(&mut w, "c", "w-1", 10);
     assert!(degraded(&w), "suspect");
     let memory = NodeMemory {
@@ -90,22 +92,26 @@ fn a_gateway_without_an_active_node_is_degraded_and_blocks() {
     let c = ClusterSpec::new("c").control_plane(cp).pcg("g");
     w.desired.clusters.push(c);
     let seen = |w: &World| {
-        let g = answer(w).status.pcgs["g"].clone();
-        (g.state, g.has(ConditionCode::Degraded), does(w).len())
+        let g = first_decision(w).status.pcgs["g"].clone();
+        (
+            g.state,
+            g.has(ConditionCode::Degraded),
+            first_action_ids(w).len(),
+        )
     };
     assert_eq!(seen(&w), (State::Running, false, 1));
     let view = w.observed.etcd.get_mut("g").unwrap();
     view.reachable = false;
     assert_eq!(seen(&w), (State::Running, true, 0), "etcd is not seen");
     w.observed.etcd.get_mut("g").unwrap().reachable = true;
-    // Its etcd is well, its only node is not.
+    // The gateway's etcd is healthy, but its only node is not.
     down(&mut w, "g", "cp-1", 10);
     w.observed.etcd.get_mut("g").unwrap().members[0].healthy = Tri::True;
     assert_eq!(seen(&w), (State::Running, true, 0));
 }
 
 #[test]
-fn a_gateway_that_is_not_well_blocks_whatever_it_does() {
+fn unhealthy_gateway_blocks_in_any_state() {
     let mut w = world(4);
     add_gateway(&mut w, "g", 1);
     let cp = PoolSpec::control_plane("cp", 1);
@@ -113,15 +119,16 @@ fn a_gateway_that_is_not_well_blocks_whatever_it_does() {
     w.desired.clusters.push(c);
     w.policy.queue_while_resizing = false;
     w.desired.pcgs[0].pool.size = 3;
-    let queued = |w: &World| answer(w).status.clusters["c"].has(ConditionCode::QueuedBehindPcg);
+    let queued =
+        |w: &World| first_decision(w).status.clusters["c"].has(ConditionCode::QueuedBehindPcg);
     assert!(!queued(&w), "it only grows");
     down(&mut w, "g", "cp-1", 10);
     assert!(queued(&w));
 }
 
 #[test]
-fn palettes_gateway_that_is_deleted_serves_nobody() {
-    let mut w = wk(2, 0);
+fn deleted_palette_gateway_serves_no_cluster() {
+    let mut w = worker_world(2, 0);
     w.desired.clusters[0].pcg_id = Some("g".into());
     w.desired.clusters[0].delete_requested_ms = Some(T0);
     let gateway: lifecycle_core::PcgSpec = serde_json::from_value(serde_json::json!({
@@ -137,7 +144,7 @@ fn palettes_gateway_that_is_deleted_serves_nobody() {
             version: None,
         };
         w.observed.pcgs.insert("g".into(), seen);
-        answer(&w).status.clusters["c"].has(ConditionCode::BlockedByPcg)
+        first_decision(&w).status.clusters["c"].has(ConditionCode::BlockedByPcg)
     };
     assert!(!says(Some("running")));
     for word in ["deleting", "resizing", "upgrading"] {
@@ -146,24 +153,24 @@ fn palettes_gateway_that_is_deleted_serves_nobody() {
 }
 
 #[test]
-fn places_in_the_queue_go_by_the_moment_of_the_request() {
+fn queue_positions_follow_request_time() {
     let mut w = world(0);
     for (id, asked) in [("a", 2), ("b", 1)] {
         let cp = PoolSpec::control_plane("cp", 1);
         let spec = ClusterSpec::new(id).requested_ms(T0 - 10 + asked);
         w.desired.clusters.push(spec.control_plane(cp));
     }
-    let d = answer(&w);
+    let d = first_decision(&w);
     let place = |id: &str| d.status.clusters[id].queue_position;
     assert_eq!((place("a"), place("b")), (Some(2), Some(1)));
 }
 
 #[test]
-fn a_deletion_shows_when_a_machine_was_last_given_back() {
-    let mut w = wk(2, 0);
+fn deletion_reports_the_last_release_time() {
+    let mut w = worker_world(2, 0);
     w.desired.clusters[0].delete_requested_ms = Some(T0 - 500_000);
-    w.memory = answer(&w).memory;
-    let last = |w: &World| answer(w).status.clusters["c"].last_progress_ms;
+    w.memory = first_decision(&w).memory;
+    let last = |w: &World| first_decision(w).status.clusters["c"].last_progress_ms;
     assert_eq!(last(&w), Some(T0 - 500_000), "when it began");
     let m = machine_for(&mut w, "c-w-1");
     (m.status, m.status_since_ms) = (MachineStatus::Releasing, Some(T0 - 100_000));
@@ -171,13 +178,13 @@ fn a_deletion_shows_when_a_machine_was_last_given_back() {
 }
 
 #[test]
-fn an_end_that_nobody_can_foresee_is_not_told() {
+fn unpredictable_completion_has_no_eta() {
     // The control plane waits for a machine; the workers wait for the control plane.
     let mut w = cluster(3, 2, 0);
     for id in ["cp", "w"] {
-        rolls(&mut w, id, EXPAND);
+        start_rollout(&mut w, id, EXPAND);
     }
-    let d = answer(&w);
+    let d = first_decision(&w);
     let c = &d.status.clusters["c"];
     assert_eq!(c.pools["cp"].progress.eta_ms, None);
     assert_eq!(c.progress.eta_ms, None);
@@ -185,17 +192,20 @@ fn an_end_that_nobody_can_foresee_is_not_told() {
 
 #[test]
 fn only_nodes_that_have_joined_are_up_to_date() {
-    let mut w = wk(2, 1);
+    let mut w = worker_world(2, 1);
     pool(&mut w, "c", "w").size = 3;
     place(&mut w, "c", "w", "w-3", "f1", MachineStatus::Deploying);
     node_of(&mut w, "c", "w-3").revision = Some("r1".into());
-    assert_eq!(answer(&w).status.clusters["c"].pools["w"].up_to_date, 2);
+    assert_eq!(
+        first_decision(&w).status.clusters["c"].pools["w"].up_to_date,
+        2
+    );
 }
 
 #[test]
 fn a_change_awaits_its_approval_until_it_is_approved_or_reverted() {
     let with = |repave: Repave, approved: Option<&str>| {
-        let mut w = wk(2, 0);
+        let mut w = worker_world(2, 0);
         w.desired.clusters[0].repave = repave;
         let p = pool(&mut w, "c", "w");
         (p.revision, p.approved_revision) = ("r2".into(), approved.map(Into::into));
@@ -203,8 +213,9 @@ fn a_change_awaits_its_approval_until_it_is_approved_or_reverted() {
     };
     let w = with(Repave::Pending, Some("r1"));
     assert_eq!(rollout(&w), Rollout::AwaitingApproval);
-    let pending =
-        |w: &World| answer(w).status.clusters["c"].has(ConditionCode::RepavePendingApproval);
+    let pending = |w: &World| {
+        first_decision(w).status.clusters["c"].has(ConditionCode::RepavePendingApproval)
+    };
     assert!(pending(&w));
     let w = with(Repave::Reverted, Some("r1"));
     assert_ne!(rollout(&w), Rollout::AwaitingApproval);
@@ -214,12 +225,12 @@ fn a_change_awaits_its_approval_until_it_is_approved_or_reverted() {
 }
 
 #[test]
-fn a_rollout_is_complete_when_nothing_is_under_way() {
-    let mut w = wk(2, 1);
+fn rollout_is_complete_when_nothing_is_in_progress() {
+    let mut w = worker_world(2, 1);
     assert_eq!(rollout(&w), Rollout::Complete);
     w.observed.clusters.get_mut("c").unwrap().update_started_ms = None;
     assert_eq!(rollout(&w), Rollout::Idle);
-    let mut w = wk(2, 1);
+    let mut w = worker_world(2, 1);
     lose(&mut w, "c", "w-1");
     place(&mut w, "c", "w", "w-3", "f1", MachineStatus::Deploying);
     node_of(&mut w, "c", "w-3").revision = Some("r1".into());
@@ -227,34 +238,34 @@ fn a_rollout_is_complete_when_nothing_is_under_way() {
 }
 
 #[test]
-fn a_contract_that_would_lose_capacity_is_a_gate() {
-    let mut w = wk(3, 1);
-    rolls(&mut w, "w", CONTRACT);
+fn contract_first_capacity_loss_is_reported_as_a_gate() {
+    let mut w = worker_world(3, 1);
+    start_rollout(&mut w, "w", CONTRACT);
     pool(&mut w, "c", "w").min_cpu = 32;
     let m = machine_for(&mut w, "f1");
     (m.cpu, m.status) = (32, MachineStatus::Releasing);
     m.status_since_ms = Some(T0);
-    assert_eq!(does(&w), [""; 0]);
+    assert_eq!(first_action_ids(&w), [""; 0]);
     assert_eq!(rollout(&w), Rollout::Waiting("machine".into()));
-    assert_eq!(answer(&w).next_wakeup_ms, Some(T0 + 60_000));
+    assert_eq!(first_decision(&w).next_wakeup_ms, Some(T0 + 60_000));
 }
 
 #[test]
 fn unfinished_nodes_wake_the_engine_at_their_deadline() {
     let wakes = |status: MachineStatus| {
-        let mut w = wk(2, 1);
+        let mut w = worker_world(2, 1);
         pool(&mut w, "c", "w").size = 3;
         place(&mut w, "c", "w", "w-3", "f1", status);
         let n = node_of(&mut w, "c", "w-3");
         (n.revision, n.created_ms) = (Some("r1".into()), T0 - 100_000);
         w
     };
-    let at = |w: &World| answer(w).next_wakeup_ms.map(|t| (t - T0) / 1000);
+    let at = |w: &World| first_decision(w).next_wakeup_ms.map(|t| (t - T0) / 1000);
     assert_eq!(at(&wakes(MachineStatus::Allocated)), Some(120 - 100));
     assert_eq!(at(&wakes(MachineStatus::Deploying)), Some(2220 - 100));
     let mut w = wakes(MachineStatus::Deployed);
     assert_eq!(at(&w), Some(4320 - 100));
-    // It is ready, and has to stay so for a minute.
+    // The node is Ready, and must stay Ready for a minute.
     let n = node_of(&mut w, "c", "w-3");
     (n.ready, n.ready_since_ms) = (Tri::True, Some(T0 - 10_000));
     assert_eq!(at(&w), Some(50));
@@ -262,10 +273,10 @@ fn unfinished_nodes_wake_the_engine_at_their_deadline() {
 
 #[test]
 fn drains_wake_the_engine_at_their_deadline() {
-    let mut w = wk(5, 0);
-    rolls(&mut w, "w", CONTRACT);
+    let mut w = worker_world(5, 0);
+    start_rollout(&mut w, "w", CONTRACT);
     drains(&mut w, "c", "w-1", DrainState::Running);
-    assert_eq!(answer(&w).next_wakeup_ms, Some(T0 + 840_000));
+    assert_eq!(first_decision(&w).next_wakeup_ms, Some(T0 + 840_000));
     down(&mut w, "c", "w-1", 3000);
     let memory = NodeMemory {
         suspect_since_ms: Some(T0 - 3_000_000),
@@ -274,22 +285,30 @@ fn drains_wake_the_engine_at_their_deadline() {
     };
     w.memory.nodes.insert("c/w-1".into(), memory);
     node_of(&mut w, "c", "w-1").drain.started_ms = Some(T0 - 50_000);
-    assert_eq!(answer(&w).next_wakeup_ms, Some(T0 + 10_000), "a bad one");
+    assert_eq!(
+        first_decision(&w).next_wakeup_ms,
+        Some(T0 + 10_000),
+        "a bad one"
+    );
 }
 
 #[test]
-fn a_machine_on_its_way_back_wakes_the_engine_also_while_its_node_object_goes() {
-    let mut w = wk(2, 1);
+fn releasing_machine_wakes_the_engine_during_node_object_deletion() {
+    let mut w = worker_world(2, 1);
     place(&mut w, "c", "w", "w-3", "f1", MachineStatus::Releasing);
     machine_for(&mut w, "f1").status_since_ms = Some(T0 - 100_000);
     for object in [true, false] {
         node_of(&mut w, "c", "w-3").object = object;
-        assert_eq!(answer(&w).next_wakeup_ms, Some(T0 + 200_000), "{object}");
+        assert_eq!(
+            first_decision(&w).next_wakeup_ms,
+            Some(T0 + 200_000),
+            "{object}"
+        );
     }
 }
 
 #[test]
-fn each_call_has_the_deadline_of_its_step() {
+fn pending_action_has_the_deadline_of_its_step() {
     let n = || "w-1".to_owned();
     let calls = [
         (Verb::AttachEndpoint { node: n() }, 120),
@@ -315,12 +334,12 @@ fn each_call_has_the_deadline_of_its_step() {
     ];
     for (verb, s) in calls {
         for (ago_ms, stuck) in [(s * 1000 - 1, false), (s * 1000, true)] {
-            let mut w = wk(2, 0);
+            let mut w = worker_world(2, 0);
             w.observed.pending.push(PendingAction {
                 action: Action::new("c", "w", "w-1", verb.clone()),
                 issued_ms: T0 - ago_ms,
             });
-            let d = answer(&w);
+            let d = first_decision(&w);
             let told = d.status.clusters["c"].has(ConditionCode::PendingStuck);
             assert_eq!(told, stuck, "{} after {ago_ms} ms", verb.name());
             let wakes = if stuck { 30_000 } else { 1 };
@@ -330,10 +349,10 @@ fn each_call_has_the_deadline_of_its_step() {
 }
 
 #[test]
-fn a_second_update_is_written_down_as_begun() {
+fn start_of_a_second_update_is_recorded() {
     let begun = |started_ms: i64| {
-        let mut w = wk(3, 1);
-        rolls(&mut w, "w", EXPAND);
+        let mut w = worker_world(3, 1);
+        start_rollout(&mut w, "w", EXPAND);
         let memory = w.memory.pools.entry("c/w".into()).or_default();
         memory.rollout = Some(RolloutMemory {
             revision: "r2".into(),
@@ -343,10 +362,13 @@ fn a_second_update_is_written_down_as_begun() {
         });
         let seen = w.observed.clusters.get_mut("c").unwrap();
         seen.update_started_ms = Some(T0 - 1000);
-        answer(&w).actions.iter().find_map(|a| match a.verb {
-            Verb::Record { field, value, .. } => Some((field, value - T0)),
-            _ => None,
-        })
+        first_decision(&w)
+            .actions
+            .iter()
+            .find_map(|a| match a.verb {
+                Verb::Record { field, value, .. } => Some((field, value - T0)),
+                _ => None,
+            })
     };
     assert_eq!(begun(T0 - 1000), None);
     assert_eq!(begun(T0 - 999), Some((RecordField::UpdateStartedMs, -999)));
@@ -355,7 +377,7 @@ fn a_second_update_is_written_down_as_begun() {
 #[test]
 fn a_cluster_is_complete_when_all_its_nodes_are_active() {
     let complete = |joined: bool| {
-        let mut w = wk(2, 1);
+        let mut w = worker_world(2, 1);
         w.observed.clusters.get_mut("c").unwrap().provisioned_ms = None;
         pool(&mut w, "c", "w").size = 3;
         if joined {
@@ -364,7 +386,7 @@ fn a_cluster_is_complete_when_all_its_nodes_are_active() {
             place(&mut w, "c", "w", "w-3", "f1", MachineStatus::Deploying);
         }
         node_of(&mut w, "c", "w-3").revision = Some("r1".into());
-        let d = answer(&w);
+        let d = first_decision(&w);
         d.actions.iter().any(|a| a.id.ends_with("provisioned_ms"))
     };
     assert!(!complete(false));
@@ -372,35 +394,35 @@ fn a_cluster_is_complete_when_all_its_nodes_are_active() {
 }
 
 #[test]
-fn requests_that_are_not_honoured_are_named() {
+fn ignored_requests_are_reported() {
     let refused = |w: &World| {
-        let d = answer(w);
+        let d = first_decision(w);
         let e = d.explain.iter().find(|e| e.verdict == Verdict::Refused);
         e.map(|e| e.rule.clone())
     };
-    let mut w = wk(2, 0);
+    let mut w = worker_world(2, 0);
     assert_eq!(refused(&w), None);
     w.desired.clusters[0].abort_requested_ms = Some(T0);
     assert_eq!(refused(&w).as_deref(), Some("E_ABORT_ALREADY_PROVISIONED"));
-    let mut w = wk(2, 0);
+    let mut w = worker_world(2, 0);
     w.desired.clusters[0].delete_requested_ms = Some(T0);
     w.observed.clusters.get_mut("c").unwrap().provisioned_ms = None;
     assert_eq!(refused(&w).as_deref(), Some("E_DELETE_NOT_PROVISIONED"));
 }
 
 #[test]
-fn a_deletion_releases_what_failed_and_names_what_it_cannot() {
-    let mut w = wk(2, 1);
+fn deletion_releases_failed_machines_and_reports_blocked_machines() {
+    let mut w = worker_world(2, 1);
     w.desired.clusters[0].delete_requested_ms = Some(T0);
     for id in ["c-w-1", "c-w-2"] {
         machine_for(&mut w, id).status = MachineStatus::FailedDeployment;
     }
     owned(&mut w, "f1", "w-9", MachineStatus::FailedDeployment);
     let all = ["c/w/w-1/release", "c/w/w-2/release", "c/w/f1/release"];
-    assert_eq!(does(&w), all);
+    assert_eq!(first_action_ids(&w), all);
     machine_for(&mut w, "c-w-1").status = MachineStatus::RescueMode;
-    assert_eq!(does(&w), all[1..]);
-    let d = answer(&w);
+    assert_eq!(first_action_ids(&w), all[1..]);
+    let d = first_decision(&w);
     let held = d
         .explain
         .iter()
@@ -411,18 +433,18 @@ fn a_deletion_releases_what_failed_and_names_what_it_cannot() {
 }
 
 #[test]
-fn a_failed_create_of_an_opaque_control_plane_is_an_operators() {
+fn failed_creation_with_opaque_etcd_needs_an_operator() {
     let mut w = cluster(3, 0, 1);
     w.desired.clusters[0].etcd = lifecycle_core::Etcd::Opaque;
     w.observed.etcd.clear();
     pool(&mut w, "c", "cp").size = 5;
     place(&mut w, "c", "cp", "cp-4", "f1", MachineStatus::Deployed);
     node_of(&mut w, "c", "cp-4").created_ms = T0 - 9_000_000;
-    let told = why(&answer(&w), "c/cp/cp-4");
+    let told = verdict_and_rule(&first_decision(&w), "c/cp/cp-4");
     assert_eq!(told, Some((Verdict::Blocked, "3.4".into())));
 }
 
-/// A cluster of three control-plane nodes and two workers that Palette carries out.
+/// A Palette-managed cluster with three control-plane nodes and two workers.
 fn palette(word: Option<&str>) -> World {
     let mut w = cluster(3, 2, 0);
     w.desired.clusters[0].managed_by = ManagedBy::Palette;
@@ -433,13 +455,13 @@ fn palette(word: Option<&str>) -> World {
 }
 
 fn outdated(w: &World) -> u32 {
-    let d = answer(w);
+    let d = first_decision(w);
     let p = &d.status.clusters["c"].pools["w"];
     p.live - p.up_to_date
 }
 
 #[test]
-fn palettes_nodes_are_old_by_their_revision_or_by_their_age() {
+fn palette_nodes_are_outdated_by_revision_or_age() {
     let mut w = palette(Some("Running"));
     assert_eq!((outdated(&w), state(&w)), (0, State::Running));
     pool(&mut w, "c", "w").revision = "r2".into();
@@ -448,7 +470,7 @@ fn palettes_nodes_are_old_by_their_revision_or_by_their_age() {
     assert_eq!(outdated(&w), 1);
     pool(&mut w, "c", "w").skip_update = true;
     assert_eq!(outdated(&w), 0);
-    // Without revisions it is the beginning of the update that counts.
+    // Without revisions, a node is outdated if it predates the update.
     for (word, created_ms, old) in [
         ("Updating", T0 - 1001, true),
         ("Updating", T0 - 1000, false),
@@ -463,14 +485,14 @@ fn palettes_nodes_are_old_by_their_revision_or_by_their_age() {
         node_of(&mut w, "c", "w-1").created_ms = created_ms;
         assert_eq!(outdated(&w), u32::from(old), "{word}");
     }
-    // One too few.
+    // One node is missing.
     let mut w = palette(Some("Running"));
     w.observed.nodes.retain(|n| n.id != "w-2");
     assert_eq!(state(&w), State::Updating);
 }
 
 #[test]
-fn palettes_word_is_kept_where_it_does_not_know() {
+fn last_state_is_kept_when_palette_state_is_unknown() {
     type Change = fn(&mut World);
     let asked: [(Change, State); 3] = [
         (|_| {}, State::Pending),
@@ -507,7 +529,8 @@ fn palettes_word_is_kept_where_it_does_not_know() {
             assert_eq!(state(&w), expected, "{word}");
         }
     }
-    let has = |word: &str, code| answer(&palette(Some(word))).status.clusters["c"].has(code);
+    let has =
+        |word: &str, code| first_decision(&palette(Some(word))).status.clusters["c"].has(code);
     assert!(has("Unknown", ConditionCode::ObservationStale));
     assert!(has("Error", ConditionCode::PaletteError));
     assert!(!has("Running", ConditionCode::PaletteError));
@@ -518,7 +541,7 @@ fn seen(w: &mut World) -> &mut lifecycle_core::ClusterObs {
 }
 
 #[test]
-fn palettes_gateways_say_what_they_do() {
+fn palette_gateway_states_are_reported() {
     let mut w = world(0);
     let gateway: lifecycle_core::PcgSpec = serde_json::from_value(serde_json::json!({
         "id": "g", "managed_by": "palette", "requested_ms": 1, "pool": PoolSpec::control_plane("cp", 1),
@@ -537,7 +560,7 @@ fn palettes_gateways_say_what_they_do() {
             };
             w.observed.pcgs.insert("g".into(), seen);
         }
-        answer(&w).status.pcgs["g"].state
+        first_decision(&w).status.pcgs["g"].state
     };
     assert_eq!(shown(Some("Resizing"), false), State::Resizing);
     assert_eq!(shown(Some("Upgrading"), false), State::Upgrading);
@@ -546,12 +569,12 @@ fn palettes_gateways_say_what_they_do() {
 }
 
 #[test]
-fn a_running_cluster_does_not_ask_how_its_gateway_is() {
+fn running_cluster_ignores_gateway_health() {
     let mut w = world(0);
     add_gateway(&mut w, "g", 1);
     let spec = ClusterSpec::new("c").worker(PoolSpec::worker("w", 1));
     add_running(&mut w, spec.pcg("g"));
     down(&mut w, "g", "cp-1", 10);
-    rolls(&mut w, "w", CONTRACT);
-    assert_eq!(does(&w), ["c/w/w-1/drain"]);
+    start_rollout(&mut w, "w", CONTRACT);
+    assert_eq!(first_action_ids(&w), ["c/w/w-1/drain"]);
 }

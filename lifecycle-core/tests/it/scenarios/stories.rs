@@ -1,28 +1,28 @@
 //! Whole rollouts, from the first step to the last.
 use lifecycle_core::{Erase, OnNoSpare, Pct, Rollout, Simulation, State, Strategy, World};
 
-use super::{Story, cluster, rolls, story};
+use super::{Story, cluster, start_rollout, story};
 use crate::common::pool;
 use crate::common::scopes::{CONTRACT, EXPAND};
 
-fn sized(sim: &mut Simulation, id: &str, size: u32) {
+fn resize_pool(sim: &mut Simulation, id: &str, size: u32) {
     pool(&mut sim.world, "c", id).size = size;
 }
 
 fn cp(size: u32, strategy: Strategy, free: u32) -> World {
     let mut w = cluster(size, 0, free);
-    rolls(&mut w, "cp", strategy);
+    start_rollout(&mut w, "cp", strategy);
     w
 }
 
-fn wk(size: u32, strategy: Strategy, free: u32) -> World {
+fn worker_world(size: u32, strategy: Strategy, free: u32) -> World {
     let mut w = cluster(0, size, free);
-    rolls(&mut w, "w", strategy);
+    start_rollout(&mut w, "w", strategy);
     w
 }
 
-/// The story goes as written, and ends Running with all nodes at the target.
-fn goes(name: &str, s: &Story, tokens: &str) {
+/// Asserts that the run matches `tokens`, and ends Running with all nodes at the target revision.
+fn assert_rollout(name: &str, s: &Story, tokens: &str) {
     assert_eq!(s.tokens, tokens, "{name}");
     let c = &s.last.status.clusters["c"];
     assert_eq!(c.state, State::Running, "{name}");
@@ -37,7 +37,7 @@ fn goes(name: &str, s: &Story, tokens: &str) {
 }
 
 #[test]
-fn control_planes_of_every_size_one_node_at_a_time() {
+fn control_planes_of_every_size_roll_one_node_at_a_time() {
     let expand = |n: u32| -> String {
         let steps = (1..=n).map(|k| format!("+cp-{0} cp-{0}✓ -cp-{k} cp-{k}✗", n + k));
         steps.collect::<Vec<_>>().join(" ")
@@ -49,14 +49,14 @@ fn control_planes_of_every_size_one_node_at_a_time() {
     for n in [1, 3, 5, 7] {
         for free in [1, 2] {
             let s = story(cp(n, EXPAND, free), &[]);
-            goes(&format!("CP{n} expand, {free} free"), &s, &expand(n));
+            assert_rollout(&format!("CP{n} expand, {free} free"), &s, &expand(n));
             assert_eq!((s.held_max["c/cp"], s.available_min["c/cp"]), (n + 1, n));
         }
     }
     for n in [3, 5, 7] {
         for free in [0, 1] {
             let s = story(cp(n, CONTRACT, free), &[]);
-            goes(&format!("CP{n} contract, {free} free"), &s, &contract(n));
+            assert_rollout(&format!("CP{n} contract, {free} free"), &s, &contract(n));
             assert_eq!(
                 (s.held_max["c/cp"], s.available_min["c/cp"]),
                 (n + free, n - 1)
@@ -67,13 +67,13 @@ fn control_planes_of_every_size_one_node_at_a_time() {
 
 #[test]
 fn a_rollout_takes_the_sum_of_its_steps() {
-    // 1280 s each and the release between two; contract 1340 s with an erase of nothing.
+    // Each node takes 1280 s, plus the release between two nodes. Contract First takes 1340 s without an erase.
     for (n, strategy, free, seconds) in [
         (5, EXPAND, 1, 5 * 1280 + 4 * 60),
         (5, EXPAND, 2, 5 * 1280 + 4 * 60),
         (3, CONTRACT, 0, 3 * 1340),
         (7, CONTRACT, 0, 7 * 1340),
-        // The spare is there at once.
+        // The spare is available immediately.
         (3, CONTRACT, 1, 3 * 1280),
     ] {
         assert_eq!(story(cp(n, strategy, free), &[]).seconds, seconds, "CP{n}");
@@ -85,7 +85,7 @@ fn a_secure_erase_is_not_waited_for_while_another_machine_is_free() {
     let mut w = cp(3, EXPAND, 3);
     pool(&mut w, "c", "cp").erase = Erase::Secure;
     let s = story(w, &[]);
-    goes(
+    assert_rollout(
         "erase",
         &s,
         "+cp-4 cp-4✓ -cp-1 cp-1✗ +cp-5 cp-5✓ -cp-2 cp-2✗ +cp-6 cp-6✓ -cp-3 cp-3✗",
@@ -109,23 +109,23 @@ fn a_control_plane_changes_its_size() {
         story(w, &[])
     };
     let s = grow(5, 3, EXPAND, 0);
-    goes(
+    assert_rollout(
         "5→3 and replaced",
         &s,
         "-cp-1 cp-1✗ -cp-2 cp-2✗ +cp-6 cp-6✓ -cp-3 cp-3✗ +cp-7 cp-7✓ -cp-4 cp-4✗ +cp-8 cp-8✓ -cp-5 cp-5✗",
     );
     assert_eq!(s.available_min["c/cp"], 3);
     let s = grow(3, 1, CONTRACT, 0);
-    // Contract First needs three nodes: validate refuses it, decide lets it be.
+    // Contract First needs three nodes. `validate` rejects the spec, and `decide` does nothing.
     assert_eq!(s.tokens, "");
     let s = grow(1, 3, EXPAND, 3);
-    goes(
+    assert_rollout(
         "1→3 and replaced",
         &s,
         "+cp-2 cp-2✓ +cp-3 cp-3✓ +cp-4 cp-4✓ -cp-1 cp-1✗",
     );
     let s = grow(3, 5, EXPAND, 3);
-    goes(
+    assert_rollout(
         "3→5 and replaced",
         &s,
         "+cp-4 cp-4✓ +cp-5 cp-5✓ +cp-6 cp-6✓ -cp-1 cp-1✗ +cp-7 cp-7✓ -cp-2 cp-2✗ +cp-8 cp-8✓ -cp-3 cp-3✗",
@@ -137,68 +137,74 @@ fn a_control_plane_changes_its_size() {
     ] {
         let mut w = cluster(from, 0, 2);
         pool(&mut w, "c", "cp").size = to;
-        goes(&format!("{from}→{to}"), &story(w, &[]), tokens);
+        assert_rollout(&format!("{from}→{to}"), &story(w, &[]), tokens);
     }
 }
 
 #[test]
-fn a_size_that_changes_while_it_rolls() {
-    // CP-8 waits for the node on its way, CP-13 removes the outdated ones, the leader last.
-    let s = story(cp(3, EXPAND, 1), &[("+cp-4", &|s| sized(s, "cp", 1))]);
-    goes(
+fn resize_during_a_rollout_converges() {
+    // CP-8 waits for the node being created. CP-13 then removes the outdated nodes, with the leader last.
+    let s = story(cp(3, EXPAND, 1), &[("+cp-4", &|s| resize_pool(s, "cp", 1))]);
+    assert_rollout(
         "3→1 after +4",
         &s,
         "+cp-4 cp-4✓ -cp-1 cp-1✗ -cp-2 cp-2✗ -cp-3 cp-3✗",
     );
-    let s = story(cp(1, EXPAND, 3), &[("+cp-2", &|s| sized(s, "cp", 3))]);
-    goes(
+    let s = story(cp(1, EXPAND, 3), &[("+cp-2", &|s| resize_pool(s, "cp", 3))]);
+    assert_rollout(
         "1→3 after +2",
         &s,
         "+cp-2 cp-2✓ +cp-3 cp-3✓ +cp-4 cp-4✓ -cp-1 cp-1✗",
     );
-    // One outdated node is drained already; its drain goes on, since it is still to go.
-    let s = story(cp(3, EXPAND, 1), &[("-cp-1", &|s| sized(s, "cp", 1))]);
-    goes(
+    // An outdated node is already draining. The drain continues, because the node must still be removed.
+    let s = story(cp(3, EXPAND, 1), &[("-cp-1", &|s| resize_pool(s, "cp", 1))]);
+    assert_rollout(
         "3→1 after -1",
         &s,
         "+cp-4 cp-4✓ -cp-1 cp-1✗ -cp-2 cp-2✗ -cp-3 cp-3✗",
     );
-    // Workers: the surplus goes without a new node; one at a time.
-    let s = story(wk(3, EXPAND, 1), &[("w-4✓", &|s| sized(s, "w", 1))]);
-    goes(
+    // Surplus workers are removed one at a time, without replacements.
+    let s = story(
+        worker_world(3, EXPAND, 1),
+        &[("w-4✓", &|s| resize_pool(s, "w", 1))],
+    );
+    assert_rollout(
         "W3→1 after 4✓",
         &s,
         "+w-4 w-4✓ -w-1 w-1✗ -w-2 w-2✗ -w-3 w-3✗",
     );
-    let s = story(wk(3, CONTRACT, 0), &[("w-1✗", &|s| sized(s, "w", 1))]);
-    goes(
+    let s = story(
+        worker_world(3, CONTRACT, 0),
+        &[("w-1✗", &|s| resize_pool(s, "w", 1))],
+    );
+    assert_rollout(
         "W3→1 after 1✗",
         &s,
         "-w-1 w-1✗ -w-2 w-2✗ -w-3 w-3✗ +w-4 w-4✓",
     );
-    // W-c fills up at the target, then W-e and W-f replace the one left.
-    let mut w = wk(1, EXPAND, 3);
+    // W-c adds nodes at the target revision, and then W-e and W-f replace the old node.
+    let mut w = worker_world(1, EXPAND, 3);
     pool(&mut w, "c", "w").size = 3;
-    goes(
+    assert_rollout(
         "W1→3",
         &story(w, &[]),
         "+w-2 +w-3 w-2✓ w-3✓ +w-4 w-4✓ -w-1 w-1✗",
     );
-    // The size comes back before the surplus is gone: its drain is cancelled.
+    // The size is restored before the surplus node is removed, so its drain is cancelled.
     let mut w = cluster(0, 3, 0);
     pool(&mut w, "c", "w").size = 2;
-    goes(
+    assert_rollout(
         "W3→2→3",
-        &story(w, &[("-w-1", &|s| sized(s, "w", 3))]),
+        &story(w, &[("-w-1", &|s| resize_pool(s, "w", 3))]),
         "-w-1 ↺w-1",
     );
 }
 
 #[test]
-fn another_revision_while_it_rolls() {
+fn revision_change_during_a_rollout_converges() {
     let newer = |s: &mut Simulation| pool(&mut s.world, "c", "cp").revision = "r3".into();
     let s = story(cp(3, EXPAND, 1), &[("+cp-4", &newer)]);
-    // cp-4 is left to finish, is outdated then, and goes when its turn comes: the oldest first, the leader last.
+    // cp-4 finishes, becomes outdated, and is replaced in the usual order: oldest first, leader last.
     assert!(
         s.tokens
             .starts_with("+cp-4 cp-4✓ -cp-1 cp-1✗ +cp-5 cp-5✓ -cp-2 cp-2✗ +cp-6 cp-6✓"),
@@ -206,43 +212,43 @@ fn another_revision_while_it_rolls() {
         s.tokens
     );
     assert_eq!(s.last.status.clusters["c"].pools["cp"].up_to_date, 3);
-    // Rolled back while the first new one is deployed: it goes, nothing else does.
+    // A rollback while the first new node is deploying removes only that node.
     let back = |s: &mut Simulation| pool(&mut s.world, "c", "cp").revision = "r1".into();
     let s = story(cp(3, EXPAND, 1), &[("deploying_cp-4", &back)]);
-    goes("rollback", &s, "+cp-4 cp-4✓ -cp-4 cp-4✗");
-    // Afterwards: one node is too many, and it is the new one that is not as wanted.
+    assert_rollout("rollback", &s, "+cp-4 cp-4✓ -cp-4 cp-4✗");
+    // A later rollback leaves one surplus node. The new node is now the outdated node.
     let s = story(cp(3, EXPAND, 1), &[("-cp-1", &back)]);
-    goes("late rollback", &s, "+cp-4 cp-4✓ -cp-1 ↺cp-1 -cp-4 cp-4✗");
+    assert_rollout("late rollback", &s, "+cp-4 cp-4✓ -cp-1 ↺cp-1 -cp-4 cp-4✗");
     let back = |s: &mut Simulation| pool(&mut s.world, "c", "w").revision = "r1".into();
-    let s = story(wk(3, CONTRACT, 1), &[("-w-1", &back)]);
-    goes("rollback of a drain", &s, "-w-1 ↺w-1");
+    let s = story(worker_world(3, CONTRACT, 1), &[("-w-1", &back)]);
+    assert_rollout("rollback of a drain", &s, "-w-1 ↺w-1");
 }
 
 #[test]
-fn two_workers_at_a_time() {
-    let mut w = wk(5, EXPAND, 2);
+fn rollout_replaces_two_workers_at_a_time() {
+    let mut w = worker_world(5, EXPAND, 2);
     pool(&mut w, "c", "w").max_parallel = 2;
     let s = story(w, &[]);
-    goes(
+    assert_rollout(
         "surge 2",
         &s,
         "+w-6 +w-7 w-6✓ w-7✓ -w-1 -w-2 w-1✗ w-2✗ +w-8 +w-9 w-8✓ w-9✓ -w-3 -w-4 w-3✗ w-4✗ +w-10 w-10✓ -w-5 w-5✗",
     );
     assert_eq!((s.held_max["c/w"], s.available_min["c/w"]), (7, 5));
-    let mut w = wk(5, CONTRACT, 0);
+    let mut w = worker_world(5, CONTRACT, 0);
     pool(&mut w, "c", "w").max_parallel = 2;
     let s = story(w, &[]);
-    goes(
+    assert_rollout(
         "unavailable 2",
         &s,
         "-w-1 -w-2 w-1✗ w-2✗ +w-6 +w-7 w-6✓ w-7✓ -w-3 -w-4 w-3✗ w-4✗ +w-8 +w-9 w-8✓ w-9✓ -w-5 w-5✗ +w-10 w-10✓",
     );
     assert_eq!((s.held_max["c/w"], s.available_min["c/w"]), (5, 3));
-    // One machine for a surge of two: it is used over and over.
-    let mut w = wk(3, EXPAND, 1);
+    // A surge of two with only one spare uses the spare capacity repeatedly.
+    let mut w = worker_world(3, EXPAND, 1);
     pool(&mut w, "c", "w").max_parallel = 2;
     let s = story(w, &[]);
-    goes(
+    assert_rollout(
         "surge 2, one spare",
         &s,
         "+w-4 w-4✓ -w-1 w-1✗ +w-5 w-5✓ -w-2 w-2✗ +w-6 w-6✓ -w-3 w-3✗",
@@ -250,26 +256,26 @@ fn two_workers_at_a_time() {
 }
 
 #[test]
-fn own_figures_of_surge_and_unavailable() {
+fn custom_surge_and_unavailable_limits_hold() {
     let custom = |n, up, down, parallel, free| {
         let strategy = Strategy::Custom {
             max_surge: up,
             max_unavailable: down,
         };
-        let mut w = wk(n, strategy, free);
+        let mut w = worker_world(n, strategy, free);
         pool(&mut w, "c", "w").max_parallel = parallel;
         story(w, &[])
     };
     let (n, pct) = (Pct::Count, Pct::Percent);
     let figures = |s: &Story| (s.held_max["c/w"], s.available_min["c/w"]);
-    // 25 % of 4 up is 1, 25 % down is 1.
+    // 25% of 4 is 1, whether rounded up or down.
     for (name, s, expected) in [
         ("1/0", custom(3, n(1), n(0), 1, 1), (4, 3)),
         ("0/1", custom(3, n(0), n(1), 1, 0), (3, 2)),
         ("1/1", custom(3, n(1), n(1), 2, 1), (4, 2)),
         ("25%/25%", custom(4, pct(25), pct(25), 2, 1), (5, 3)),
         ("1%/0", custom(4, pct(1), n(0), 1, 1), (5, 4)),
-        // Rounds down to nothing, so one is unavailable.
+        // Both limits round to 0, so one node may be unavailable.
         ("0/24%", custom(4, n(0), pct(24), 1, 0), (4, 3)),
         ("0/50%", custom(4, n(0), pct(50), 2, 0), (4, 2)),
     ] {
@@ -284,28 +290,28 @@ fn own_figures_of_surge_and_unavailable() {
 }
 
 #[test]
-fn without_a_spare_only_who_may_fall_back_does() {
-    let mut w = wk(3, EXPAND, 0);
+fn only_eligible_pools_fall_back_without_a_spare() {
+    let mut w = worker_world(3, EXPAND, 0);
     pool(&mut w, "c", "w").on_no_spare = OnNoSpare::FallbackContract;
     let s = story(w, &[]);
-    goes(
+    assert_rollout(
         "W3",
         &s,
         "-w-1 w-1✗ +w-4 w-4✓ -w-2 w-2✗ +w-5 w-5✓ -w-3 w-3✗ +w-6 w-6✓",
     );
     assert_eq!((s.held_max["c/w"], s.available_min["c/w"]), (3, 2));
     for on_no_spare in [OnNoSpare::Wait, OnNoSpare::Refuse] {
-        for mut w in [wk(3, EXPAND, 0), cp(3, EXPAND, 0)] {
+        for mut w in [worker_world(3, EXPAND, 0), cp(3, EXPAND, 0)] {
             let id = w.desired.clusters[0].pools().next().unwrap().id.clone();
             pool(&mut w, "c", &id).on_no_spare = on_no_spare;
             assert_eq!(story(w, &[]).tokens, "", "{on_no_spare:?}");
         }
     }
-    // A single node never goes first.
+    // A single node is never removed before its replacement exists.
     let mut w = cp(1, EXPAND, 0);
     pool(&mut w, "c", "cp").on_no_spare = OnNoSpare::FallbackContract;
     assert_eq!(story(w, &[]).tokens, "");
-    // Five, of which one may be missing.
+    // A five-node control plane can do without one node.
     let mut w = cp(5, EXPAND, 0);
     pool(&mut w, "c", "cp").on_no_spare = OnNoSpare::FallbackContract;
     assert!(
@@ -316,7 +322,7 @@ fn without_a_spare_only_who_may_fall_back_does() {
 }
 
 #[test]
-fn a_peer_that_dies_takes_the_drain_back() {
+fn peer_failure_cancels_the_drain() {
     // Expand First: cp-2 dies while cp-1 drains; two spares, since its machine is in quarantine.
     let s = story(
         cp(3, EXPAND, 2),
@@ -328,7 +334,7 @@ fn a_peer_that_dies_takes_the_drain_back() {
         "{}",
         s.tokens
     );
-    // It comes back: the drain is taken up after ten minutes, nothing else happens.
+    // If the peer recovers, the drain restarts after ten minutes, and nothing else changes.
     let s = story(
         cp(3, CONTRACT, 0),
         &[
@@ -341,9 +347,9 @@ fn a_peer_that_dies_takes_the_drain_back() {
         "{}",
         s.tokens
     );
-    // Workers: the floor is what counts.
+    // For workers, only the minimum availability matters.
     let s = story(
-        wk(3, CONTRACT, 1),
+        worker_world(3, CONTRACT, 1),
         &[("-w-1", &|s| s.fail_node("c", "w-2"))],
     );
     assert!(

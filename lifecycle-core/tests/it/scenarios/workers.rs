@@ -4,12 +4,12 @@ use lifecycle_core::{
     NodeMemory, Pct, Repave, Rollout, RolloutMemory, State, Subnet, Verb, Verdict, Version, World,
 };
 
-use super::{answer, cluster, does, rolls, why};
+use super::{cluster, first_action_ids, first_decision, start_rollout, verdict_and_rule};
 use crate::common::scopes::{CONTRACT, EXPAND};
 use crate::common::trace::{down, drains, lose, node_of, place, place_joined};
 use crate::common::{T0, machine_for, pool};
 
-fn wk(n: u32, free: u32) -> World {
+fn worker_world(n: u32, free: u32) -> World {
     cluster(0, n, free)
 }
 
@@ -26,8 +26,8 @@ fn unhealthy(w: &mut World, id: &str) {
 }
 
 #[test]
-fn the_budget_of_remediation() {
-    // size, unhealthy, max_unhealthy: at most max(1, floor).
+fn remediation_respects_max_unhealthy() {
+    // Each case has the size, the unhealthy count and `max_unhealthy`. The limit rounds down, but is at least 1.
     for (n, bad, limit, drained) in [
         (10, 1, Pct::Percent(1), true),
         (10, 2, Pct::Percent(19), false),
@@ -38,26 +38,26 @@ fn the_budget_of_remediation() {
         (2, 2, Pct::Percent(40), false),
         (2, 1, Pct::Count(0), true),
     ] {
-        let mut w = wk(n, 0);
+        let mut w = worker_world(n, 0);
         pool(&mut w, "c", "w").max_unhealthy = limit;
         for k in 1..=bad {
             unhealthy(&mut w, &format!("w-{k}"));
         }
         let expected: &[&str] = if drained { &["c/w/w-1/drain"] } else { &[] };
-        assert_eq!(does(&w), expected, "{bad} of {n}, {limit:?}");
-        let exhausted = answer(&w).status.clusters["c"].has(ConditionCode::CannotRemediate);
+        assert_eq!(first_action_ids(&w), expected, "{bad} of {n}, {limit:?}");
+        let exhausted = first_decision(&w).status.clusters["c"].has(ConditionCode::CannotRemediate);
         assert_eq!(exhausted, !drained, "{bad} of {n}, {limit:?}");
-        // An operator's pause and the policy both stop it.
+        // Both a pause and the policy can stop remediation.
         w.desired.clusters[0].paused = true;
-        assert_eq!(does(&w), [""; 0]);
+        assert_eq!(first_action_ids(&w), [""; 0]);
     }
 }
 
 #[test]
-fn the_ladder_and_then_a_replacement() {
+fn repair_steps_precede_replacement() {
     use lifecycle_core::Power::{Error, Off, On, Unknown};
     let step = |power, s: i64, on: Option<i64>, cycle: Option<i64>| {
-        let mut w = wk(4, 0);
+        let mut w = worker_world(4, 0);
         down(&mut w, "c", "w-1", s);
         machine_for(&mut w, "c-w-1").power = power;
         let ago = |s: Option<i64>| s.map(|s| T0 - s * 1000);
@@ -67,14 +67,14 @@ fn the_ladder_and_then_a_replacement() {
             power_cycle_ms: ago(cycle),
         };
         w.memory.nodes.insert("c/w-1".into(), mem);
-        does(&w)
+        first_action_ids(&w)
             .first()
             .map_or(String::new(), |a| a.rsplit('/').next().unwrap().to_owned())
     };
     for (power, s, on, cycle, expected) in [
         (Off, 0, None, None, "power_on"),
         (Off, 599, Some(599), None, ""),
-        // The rung has ended, the next is an hour after it: unhealthy.
+        // The repair step has ended and the next is an hour away, so the node counts as unhealthy.
         (Off, 600, Some(600), None, "drain"),
         (Off, 3599, Some(3599), None, "drain"),
         (Off, 3600, Some(3600), None, "power_on"),
@@ -101,7 +101,7 @@ fn the_ladder_and_then_a_replacement() {
 }
 
 #[test]
-fn who_is_left_alone_by_the_ladder() {
+fn repair_skips_ineligible_nodes() {
     type Change = fn(&mut World);
     let rows: [(&str, Change); 6] = [
         ("locked in MAAS", |w| machine_for(w, "c-w-1").locked = true),
@@ -121,45 +121,45 @@ fn who_is_left_alone_by_the_ladder() {
     ];
     for (name, change) in rows {
         for power in [lifecycle_core::Power::On, lifecycle_core::Power::Off] {
-            let mut w = wk(4, 1);
+            let mut w = worker_world(4, 1);
             down(&mut w, "c", "w-1", 3000);
             machine_for(&mut w, "c-w-1").power = power;
             change(&mut w);
-            assert_eq!(does(&w), [""; 0], "{name}");
+            assert_eq!(first_action_ids(&w), [""; 0], "{name}");
         }
     }
 }
 
 #[test]
-fn a_surplus_takes_the_unfinished_first() {
-    // 3 wanted, 4 there and a fifth on its way.
-    let mut w = wk(4, 1);
+fn scale_down_removes_unfinished_nodes_first() {
+    // The size is three. Four nodes exist, and a fifth is being created.
+    let mut w = worker_world(4, 1);
     place(&mut w, "c", "w", "w-5", "f1", MachineStatus::Deploying);
     node_of(&mut w, "c", "w-5").revision = Some("r1".into());
     pool(&mut w, "c", "w").size = 3;
-    let all = does(&w);
+    let all = first_action_ids(&w);
     assert_eq!(all[0], "c/w/w-5/release", "{all:?}");
-    // Available nodes are kept at the size: one of two is not ready, the ready one stays.
-    let mut w = wk(2, 0);
+    // Availability must not drop below the size. One of two nodes is NotReady, so the Ready node stays.
+    let mut w = worker_world(2, 0);
     pool(&mut w, "c", "w").size = 1;
     down(&mut w, "c", "w-2", 10);
-    assert_eq!(does(&w), ["c/w/w-2/drain"]);
+    assert_eq!(first_action_ids(&w), ["c/w/w-2/drain"]);
 }
 
 #[test]
-fn a_surge_while_the_pool_shrinks_is_no_surplus() {
-    // 3 wanted, 4 there, all outdated, Expand First: one above the size may stay, the surge's own.
-    let mut w = wk(4, 1);
-    rolls(&mut w, "w", EXPAND);
+fn surge_node_is_not_surplus_during_scale_down() {
+    // The size is three, with four outdated nodes. Expand First allows the extra node as its surge.
+    let mut w = worker_world(4, 1);
+    start_rollout(&mut w, "w", EXPAND);
     pool(&mut w, "c", "w").size = 3;
-    assert_eq!(does(&w), ["c/w/w-1/drain"]);
+    assert_eq!(first_action_ids(&w), ["c/w/w-1/drain"]);
 }
 
 #[test]
-fn what_is_missing_is_refilled_at_the_revision_that_holds() {
+fn refill_revision_depends_on_control_plane_progress() {
     let revision = |w: &World| {
         let mut w = w.clone();
-        let d = answer(&w);
+        let d = first_decision(&w);
         let node = d.actions.iter().find_map(|a| match &a.verb {
             Verb::Allocate {
                 node, system_id, ..
@@ -178,27 +178,30 @@ fn what_is_missing_is_refilled_at_the_revision_that_holds() {
         (n.system_id, n.created_ms, n.object) = (Some(system_id), T0, false);
         w.observed.nodes.push(n);
         w.memory = d.memory;
-        answer(&w).actions.iter().find_map(|a| match &a.verb {
-            Verb::Deploy { revision, .. } => Some(revision.clone()),
-            _ => None,
-        })
+        first_decision(&w)
+            .actions
+            .iter()
+            .find_map(|a| match &a.verb {
+                Verb::Deploy { revision, .. } => Some(revision.clone()),
+                _ => None,
+            })
     };
-    // The control plane is at its target: at the pool's target.
+    // With an up-to-date control plane, the refill uses the pool's target revision.
     let mut w = cluster(3, 3, 1);
-    rolls(&mut w, "w", EXPAND);
+    start_rollout(&mut w, "w", EXPAND);
     lose(&mut w, "c", "w-1");
     assert_eq!(revision(&w).as_deref(), Some("r2"));
-    // It is not: at what most of the pool is made from.
+    // Otherwise, the refill uses the pool's majority revision.
     let mut w = cluster(3, 3, 1);
-    rolls(&mut w, "w", EXPAND);
-    rolls(&mut w, "cp", EXPAND);
+    start_rollout(&mut w, "w", EXPAND);
+    start_rollout(&mut w, "cp", EXPAND);
     down(&mut w, "c", "cp-2", 10);
     lose(&mut w, "c", "w-1");
     assert_eq!(revision(&w).as_deref(), Some("r1"));
 }
 
 #[test]
-fn what_stops_a_repave() {
+fn repave_stops_under_each_blocking_condition() {
     type Change = fn(&mut World);
     let rows: [(&str, Change, ConditionCode); 3] = [
         (
@@ -221,42 +224,45 @@ fn what_stops_a_repave() {
         ),
     ];
     for (name, change, condition) in rows {
-        let mut w = wk(3, 1);
-        rolls(&mut w, "w", EXPAND);
+        let mut w = worker_world(3, 1);
+        start_rollout(&mut w, "w", EXPAND);
         change(&mut w);
-        assert_eq!(does(&w), [""; 0], "{name}");
-        let d = answer(&w);
+        assert_eq!(first_action_ids(&w), [""; 0], "{name}");
+        let d = first_decision(&w);
         assert!(d.status.clusters["c"].has(condition), "{name}");
         assert_eq!(d.next_wakeup_ms, None, "{name}");
     }
-    // Not to be updated at all: as desired.
-    let mut w = wk(3, 1);
-    rolls(&mut w, "w", EXPAND);
+    // A pool that skips updates counts as up to date.
+    let mut w = worker_world(3, 1);
+    start_rollout(&mut w, "w", EXPAND);
     pool(&mut w, "c", "w").skip_update = true;
-    assert_eq!(does(&w), [""; 0]);
-    assert_eq!(answer(&w).status.clusters["c"].state, State::Running);
+    assert_eq!(first_action_ids(&w), [""; 0]);
+    assert_eq!(
+        first_decision(&w).status.clusters["c"].state,
+        State::Running
+    );
 }
 
 #[test]
-fn a_pause_takes_drains_back_and_lets_nothing_be_deployed() {
-    let mut w = wk(3, 1);
-    rolls(&mut w, "w", CONTRACT);
+fn pause_cancels_drains_and_blocks_deployments() {
+    let mut w = worker_world(3, 1);
+    start_rollout(&mut w, "w", CONTRACT);
     drains(&mut w, "c", "w-1", DrainState::Done);
     place(&mut w, "c", "w", "w-4", "f1", MachineStatus::Allocated);
     node_of(&mut w, "c", "w-4").created_ms = T0 - 1000;
     w.desired.clusters[0].paused = true;
-    assert_eq!(does(&w), ["c/w/w-1/cancel_drain"]);
+    assert_eq!(first_action_ids(&w), ["c/w/w-1/cancel_drain"]);
     w.desired.clusters[0].paused = false;
-    assert_eq!(does(&w), ["c/w/w-1/release", "c/w/w-4/deploy"]);
+    assert_eq!(first_action_ids(&w), ["c/w/w-1/release", "c/w/w-4/deploy"]);
 }
 
 #[test]
-fn a_zone_that_is_taken_away_makes_its_nodes_outdated() {
+fn removing_a_zone_makes_its_nodes_outdated() {
     let mut w = crate::common::world(2);
     let spec = lifecycle_core::PoolSpec::worker("w", 3).azs(["z1", "z2"]);
     crate::common::add_running(&mut w, lifecycle_core::ClusterSpec::new("c").worker(spec));
     pool(&mut w, "c", "w").azs = vec!["z1".into()];
-    assert_eq!(does(&w), ["c/w/w-4/allocate"]);
+    assert_eq!(first_action_ids(&w), ["c/w/w-4/allocate"]);
     let s = super::story(w, &[]);
     assert_eq!(s.tokens, "+w-4 w-4✓ -w-2 w-2✗");
 }
@@ -308,11 +314,11 @@ fn contract_first_needs_a_machine_for_the_replacement_now() {
         ),
     ];
     for (name, change, drained) in rows {
-        let mut w = wk(3, 0);
-        rolls(&mut w, "w", CONTRACT);
+        let mut w = worker_world(3, 0);
+        start_rollout(&mut w, "w", CONTRACT);
         change(&mut w);
         let expected: &[&str] = if drained { &["c/w/w-1/drain"] } else { &[] };
-        assert_eq!(does(&w), expected, "{name}");
+        assert_eq!(first_action_ids(&w), expected, "{name}");
         // A free machine that fits will do.
         let p = pool(&mut w, "c", "w").clone();
         let mut m = Machine::ready("big", "z1", 64, 262_144, 4000);
@@ -320,15 +326,19 @@ fn contract_first_needs_a_machine_for_the_replacement_now() {
         m.tags = p.tags;
         w.observed.machines.push(m);
         let locked = name == "locked";
-        assert_eq!(does(&w).is_empty(), locked, "{name}, a free machine");
+        assert_eq!(
+            first_action_ids(&w).is_empty(),
+            locked,
+            "{name}, a free machine"
+        );
     }
 }
 
 #[test]
-fn an_address_is_a_spare_too() {
+fn surge_needs_a_spare_address() {
     let with = |strategy, free_ips| {
-        let mut w = wk(3, 2);
-        rolls(&mut w, "w", strategy);
+        let mut w = worker_world(3, 2);
+        start_rollout(&mut w, "w", strategy);
         w.desired.clusters[0].network = NetSpec {
             subnet: Some("s".into()),
             ..NetSpec::default()
@@ -340,15 +350,15 @@ fn an_address_is_a_spare_too() {
         w.observed.subnets = vec![s];
         w
     };
-    assert_eq!(does(&with(EXPAND, 1)), ["c/w/w-4/allocate"]);
+    assert_eq!(first_action_ids(&with(EXPAND, 1)), ["c/w/w-4/allocate"]);
     let w = with(EXPAND, 0);
-    assert_eq!(does(&w), [""; 0]);
+    assert_eq!(first_action_ids(&w), [""; 0]);
     assert_eq!(
-        why(&answer(&w), "c/w"),
+        verdict_and_rule(&first_decision(&w), "c/w"),
         Some((Verdict::Blocked, "E_IP_SHORT".into()))
     );
-    // Contract First: the node's own machine brings its address along.
-    assert_eq!(does(&with(CONTRACT, 0)), ["c/w/w-1/drain"]);
+    // Contract First reuses the address of the node's own machine.
+    assert_eq!(first_action_ids(&with(CONTRACT, 0)), ["c/w/w-1/drain"]);
 }
 
 #[test]
@@ -363,7 +373,7 @@ fn quarantine_doubles_from_half_an_hour_to_a_day() {
         (6, 86_400),
         (7, 86_400),
     ] {
-        let mut w = wk(2, 1);
+        let mut w = worker_world(2, 1);
         pool(&mut w, "c", "w").size = 3;
         place(
             &mut w,
@@ -382,7 +392,7 @@ fn quarantine_doubles_from_half_an_hour_to_a_day() {
                 ..MachineMemory::default()
             },
         );
-        let mem = answer(&w).memory.machines["f1"].clone();
+        let mem = first_decision(&w).memory.machines["f1"].clone();
         assert_eq!(
             mem.quarantined_until_ms,
             Some(T0 + s * 1000),
@@ -390,9 +400,9 @@ fn quarantine_doubles_from_half_an_hour_to_a_day() {
         );
         assert_eq!(mem.failures.len(), (before as usize + 1).min(8));
     }
-    // What failed more than a day ago is forgotten.
+    // Failures expire after a day.
     for (ms, s) in [(86_400_001, 1800), (86_399_999, 3600)] {
-        let mut w = wk(2, 1);
+        let mut w = worker_world(2, 1);
         pool(&mut w, "c", "w").size = 3;
         place(
             &mut w,
@@ -409,12 +419,12 @@ fn quarantine_doubles_from_half_an_hour_to_a_day() {
                 ..MachineMemory::default()
             },
         );
-        let until = answer(&w).memory.machines["f1"].quarantined_until_ms;
+        let until = first_decision(&w).memory.machines["f1"].quarantined_until_ms;
         assert_eq!(until, Some(T0 + s * 1000), "{ms} ms ago");
     }
-    // And what is quarantined is not taken before its time.
+    // A machine is not allocated until its quarantine ends.
     for (until, taken) in [(T0 + 1, false), (T0, true)] {
-        let mut w = wk(2, 1);
+        let mut w = worker_world(2, 1);
         pool(&mut w, "c", "w").size = 3;
         let mem = MachineMemory {
             failures: vec![T0 - 1000],
@@ -423,15 +433,15 @@ fn quarantine_doubles_from_half_an_hour_to_a_day() {
         };
         w.memory.machines.insert("f1".into(), mem);
         let expected: &[&str] = if taken { &["c/w/w-3/allocate"] } else { &[] };
-        assert_eq!(does(&w), expected);
-        assert!(answer(&w).next_wakeup_ms.is_some());
+        assert_eq!(first_action_ids(&w), expected);
+        assert!(first_decision(&w).next_wakeup_ms.is_some());
     }
 }
 
 #[test]
-fn three_failures_of_a_machine_are_told_before_it_is_given_back() {
+fn third_machine_failure_is_reported_before_release() {
     for (before, told) in [(1, false), (2, true)] {
-        let mut w = wk(2, 1);
+        let mut w = worker_world(2, 1);
         pool(&mut w, "c", "w").size = 3;
         place(
             &mut w,
@@ -451,16 +461,19 @@ fn three_failures_of_a_machine_are_told_before_it_is_given_back() {
         );
         let suggests =
             |v: &Verb| matches!(v, Verb::Notify { code, .. } if code == "SuggestMarkBroken");
-        assert_eq!(answer(&w).actions.iter().any(|a| suggests(&a.verb)), told);
+        assert_eq!(
+            first_decision(&w).actions.iter().any(|a| suggests(&a.verb)),
+            told
+        );
     }
 }
 
 #[test]
-fn an_unhealthy_nodes_machine_is_quarantined_when_it_goes_and_an_outdated_ones_is_not() {
-    let mut w = wk(3, 1);
-    rolls(&mut w, "w", CONTRACT);
+fn release_quarantines_unhealthy_but_not_outdated_machines() {
+    let mut w = worker_world(3, 1);
+    start_rollout(&mut w, "w", CONTRACT);
     drains(&mut w, "c", "w-1", DrainState::Done);
-    let d = answer(&w);
+    let d = first_decision(&w);
     assert!(d.actions.iter().any(|a| a.id == "c/w/w-1/release"));
     assert!(
         d.memory
@@ -468,10 +481,10 @@ fn an_unhealthy_nodes_machine_is_quarantined_when_it_goes_and_an_outdated_ones_i
             .get("c-w-1")
             .is_none_or(|m| m.quarantined_until_ms.is_none())
     );
-    let mut w = wk(3, 1);
+    let mut w = worker_world(3, 1);
     unhealthy(&mut w, "w-1");
     drains(&mut w, "c", "w-1", DrainState::Done);
-    let d = answer(&w);
+    let d = first_decision(&w);
     assert!(d.actions.iter().any(|a| a.id == "c/w/w-1/release"));
     assert_eq!(
         d.memory.machines["c-w-1"].quarantined_until_ms,
@@ -479,10 +492,10 @@ fn an_unhealthy_nodes_machine_is_quarantined_when_it_goes_and_an_outdated_ones_i
     );
 }
 
-/// A pool of five frozen at r2 since a minute.
+/// A five-node pool whose rollout to r2 was suspended a minute ago.
 fn frozen() -> World {
-    let mut w = wk(5, 3);
-    rolls(&mut w, "w", EXPAND);
+    let mut w = worker_world(5, 3);
+    start_rollout(&mut w, "w", EXPAND);
     w.memory.pools.entry("c/w".into()).or_default().rollout = Some(RolloutMemory {
         revision: "r2".into(),
         started_ms: T0 - 1_000_000,
@@ -496,40 +509,44 @@ fn frozen() -> World {
 }
 
 #[test]
-fn a_frozen_pool_gives_back_mends_and_fills_up_but_replaces_nothing() {
-    assert_eq!(does(&frozen()), [""; 0]);
-    let d = answer(&frozen());
+fn suspended_pool_shrinks_repairs_and_refills_but_does_not_repave() {
+    assert_eq!(first_action_ids(&frozen()), [""; 0]);
+    let d = first_decision(&frozen());
     assert!(d.status.clusters["c"].has(ConditionCode::Frozen));
     assert_eq!(d.next_wakeup_ms, None);
     let mut w = frozen();
     lose(&mut w, "c", "w-1");
-    assert_eq!(does(&w), ["c/w/w-6/allocate"], "refill");
+    assert_eq!(first_action_ids(&w), ["c/w/w-6/allocate"], "refill");
     let mut w = frozen();
     unhealthy(&mut w, "w-1");
-    assert_eq!(does(&w), ["c/w/w-1/drain"], "remediation");
+    assert_eq!(first_action_ids(&w), ["c/w/w-1/drain"], "remediation");
     let mut w = frozen();
     pool(&mut w, "c", "w").size = 3;
-    assert_eq!(does(&w), [""; 0], "I-A4: no healthy old node goes");
+    assert_eq!(
+        first_action_ids(&w),
+        [""; 0],
+        "I-A4: no healthy old node goes"
+    );
     for id in ["w-4", "w-5"] {
         node_of(&mut w, "c", id).revision = Some("r2".into());
         node_of(&mut w, "c", id).joined_ms = Some(T0 - 900_000);
     }
-    assert_eq!(does(&w), ["c/w/w-4/drain"], "scaling down");
-    // Another revision ends it.
+    assert_eq!(first_action_ids(&w), ["c/w/w-4/drain"], "scaling down");
+    // A new revision ends the suspension.
     let mut w = frozen();
     pool(&mut w, "c", "w").revision = "r3".into();
-    assert_eq!(does(&w), ["c/w/w-6/allocate"]);
+    assert_eq!(first_action_ids(&w), ["c/w/w-6/allocate"]);
     assert_eq!(
-        answer(&w).status.clusters["c"].pools["w"].rollout,
+        first_decision(&w).status.clusters["c"].pools["w"].rollout,
         Rollout::Progressing
     );
 }
 
 #[test]
-fn the_second_failure_freezes_and_a_success_between_them_does_not() {
+fn only_consecutive_failures_suspend_a_rollout() {
     let failing = |failures, success: bool| {
-        let mut w = wk(5, 2);
-        rolls(&mut w, "w", EXPAND);
+        let mut w = worker_world(5, 2);
+        start_rollout(&mut w, "w", EXPAND);
         let rollout = RolloutMemory {
             revision: "r2".into(),
             started_ms: T0 - 3_000_000,
@@ -559,7 +576,7 @@ fn the_second_failure_freezes_and_a_success_between_them_does_not() {
             MachineStatus::FailedDeployment,
         );
         matches!(
-            answer(&w).status.clusters["c"].pools["w"].rollout,
+            first_decision(&w).status.clusters["c"].pools["w"].rollout,
             Rollout::Frozen(_)
         )
     };
@@ -573,7 +590,7 @@ fn versions_of_workers_follow_the_control_plane() {
     let world = |cp: u32, from: u32, to: u32| {
         let mut w = cluster(1, 2, 2);
         pool(&mut w, "c", "cp").k8s_version = Some(Version::new(1, cp, 0));
-        rolls(&mut w, "w", EXPAND);
+        start_rollout(&mut w, "w", EXPAND);
         pool(&mut w, "c", "w").k8s_version = Some(Version::new(1, to, 0));
         for n in &mut w.observed.nodes {
             let minor = if n.pool == "cp" { cp } else { from };
@@ -581,26 +598,26 @@ fn versions_of_workers_follow_the_control_plane() {
         }
         w
     };
-    assert_eq!(does(&world(33, 32, 33)), ["c/w/w-3/allocate"]);
+    assert_eq!(first_action_ids(&world(33, 32, 33)), ["c/w/w-3/allocate"]);
     assert_eq!(
-        does(&world(33, 31, 30)),
+        first_action_ids(&world(33, 31, 30)),
         ["c/w/w-3/allocate"],
         "back within the skew"
     );
     assert_eq!(
-        does(&world(33, 33, 34)),
+        first_action_ids(&world(33, 33, 34)),
         [""; 0],
         "never above the control plane"
     );
-    // The control plane's node is still at the minor before: wait for it.
+    // The workers wait while the control-plane node has the previous minor version.
     let mut w = world(34, 33, 34);
     node_of(&mut w, "c", "cp-1").k8s_version = Some(Version::new(1, 33, 0));
-    assert_eq!(does(&w), [""; 0]);
+    assert_eq!(first_action_ids(&w), [""; 0]);
 }
 
 #[test]
-fn while_it_is_provisioned_a_failing_revision_is_tried_again_and_never_frozen() {
-    let mut w = wk(3, 2);
+fn failing_revision_is_retried_without_suspension_during_provisioning() {
+    let mut w = worker_world(3, 2);
     w.observed.clusters.get_mut("c").unwrap().provisioned_ms = None;
     pool(&mut w, "c", "w").size = 4;
     w.memory.pools.entry("c/w".into()).or_default().rollout = Some(RolloutMemory {
@@ -614,7 +631,7 @@ fn while_it_is_provisioned_a_failing_revision_is_tried_again_and_never_frozen() 
     for n in &mut w.observed.nodes {
         n.joined_ms = Some(T0 - 2_000_000);
     }
-    let d = answer(&w);
+    let d = first_decision(&w);
     assert_eq!(d.status.clusters["c"].state, State::Provisioning);
     assert!(!d.status.clusters["c"].has(ConditionCode::Frozen));
     assert_eq!(
@@ -623,15 +640,15 @@ fn while_it_is_provisioned_a_failing_revision_is_tried_again_and_never_frozen() 
         "5 minutes after the failure"
     );
     w.observed.clusters.get_mut("c").unwrap().provisioned_ms = Some(T0 - 5);
-    assert!(answer(&w).status.clusters["c"].has(ConditionCode::Frozen));
+    assert!(first_decision(&w).status.clusters["c"].has(ConditionCode::Frozen));
 }
 
 #[test]
-fn a_node_that_is_gone_is_progress() {
-    // 3 × (30 + 1800 + 300 + 180 + 600 + 30 + 180) s without any.
+fn node_removal_counts_as_progress() {
+    // 3 × (30 + 1800 + 300 + 180 + 600 + 30 + 180) s pass without progress.
     for (gone, stands) in [(false, true), (true, false)] {
-        let mut w = wk(3, 2);
-        rolls(&mut w, "w", CONTRACT);
+        let mut w = worker_world(3, 2);
+        start_rollout(&mut w, "w", CONTRACT);
         drains(&mut w, "c", "w-1", DrainState::Running);
         w.memory.pools.entry("c/w".into()).or_default().rollout = Some(RolloutMemory {
             revision: "r2".into(),
@@ -643,68 +660,68 @@ fn a_node_that_is_gone_is_progress() {
             down(&mut w, "c", "w-2", 10);
             w.observed.machines.retain(|m| m.system_id != "c-w-2");
         }
-        let frozen = answer(&w).status.clusters["c"].has(ConditionCode::Frozen);
+        let frozen = first_decision(&w).status.clusters["c"].has(ConditionCode::Frozen);
         assert_eq!(frozen, stands);
     }
 }
 
 #[test]
-fn one_free_machine_stands_in_for_one_node() {
-    // Their own machines are too small by now, and of the large ones there are so many.
+fn each_free_machine_allows_one_drain() {
+    // The nodes' own machines are now too small, and `large` matching machines are free.
     for (large, drained) in [(0, 0), (1, 1), (2, 2), (3, 2)] {
-        let mut w = wk(4, 0);
-        rolls(&mut w, "w", CONTRACT);
+        let mut w = worker_world(4, 0);
+        start_rollout(&mut w, "w", CONTRACT);
         let p = pool(&mut w, "c", "w");
         (p.max_parallel, p.min_cpu) = (2, 32);
         for k in 0..large {
             let m = Machine::ready(format!("large-{k}"), "z1", 64, 262_144, 4000);
             w.observed.machines.push(m);
         }
-        assert_eq!(does(&w).len(), drained, "{large} large ones");
+        assert_eq!(first_action_ids(&w).len(), drained, "{large} large ones");
     }
 }
 
 #[test]
 fn the_address_of_a_planned_node_is_taken() {
     for (free_ips, more) in [(1, 0), (2, 1)] {
-        let mut w = wk(2, 3);
+        let mut w = worker_world(2, 3);
         pool(&mut w, "c", "w").size = 4;
         w.desired.clusters[0].network.subnet = Some("s".into());
         let s = serde_json::json!({"id": "s", "cidr": "10.0.0.0/24", "free_ips": free_ips});
         w.observed.subnets = vec![serde_json::from_value::<Subnet>(s).unwrap()];
-        let all = answer(&w).actions;
+        let all = first_decision(&w).actions;
         let first = all.into_iter().find(|a| a.id == "c/w/w-3/allocate");
         w.observed.pending = vec![lifecycle_core::PendingAction {
             action: first.unwrap(),
             issued_ms: T0 - 1000,
         }];
-        assert_eq!(does(&w).len(), more, "{free_ips} addresses");
+        assert_eq!(first_action_ids(&w).len(), more, "{free_ips} addresses");
     }
 }
 
 #[test]
-fn no_more_nodes_are_drained_than_may_be_whatever_the_reason() {
+fn drain_limit_applies_to_all_drain_reasons() {
     // w-2 drains, and has just stopped being ready: neither remediation nor fallback begins another one.
-    let mut w = wk(5, 0);
-    rolls(&mut w, "w", CONTRACT);
+    let mut w = worker_world(5, 0);
+    start_rollout(&mut w, "w", CONTRACT);
     drains(&mut w, "c", "w-2", DrainState::Running);
     down(&mut w, "c", "w-2", 10);
     unhealthy(&mut w, "w-1");
-    assert_eq!(does(&w), [""; 0]);
-    let mut w = wk(4, 0);
-    rolls(&mut w, "w", EXPAND);
+    assert_eq!(first_action_ids(&w), [""; 0]);
+    let mut w = worker_world(4, 0);
+    start_rollout(&mut w, "w", EXPAND);
     pool(&mut w, "c", "w").on_no_spare = lifecycle_core::OnNoSpare::FallbackContract;
     drains(&mut w, "c", "w-1", DrainState::Running);
     for id in ["w-1", "w-2"] {
         down(&mut w, "c", id, 10);
     }
-    assert_eq!(does(&w), [""; 0]);
+    assert_eq!(first_action_ids(&w), [""; 0]);
 }
 
 #[test]
-fn a_node_with_a_call_under_way_is_passed_over() {
-    let mut w = wk(3, 0);
-    rolls(&mut w, "w", CONTRACT);
+fn node_with_a_pending_action_is_skipped() {
+    let mut w = worker_world(3, 0);
+    start_rollout(&mut w, "w", CONTRACT);
     let verb = Verb::ApplyInPlace {
         node: "w-1".into(),
         inplace_revision: "i".into(),
@@ -713,18 +730,18 @@ fn a_node_with_a_call_under_way_is_passed_over() {
         action: lifecycle_core::Action::new("c", "w", "w-1", verb),
         issued_ms: T0 - 1000,
     }];
-    assert_eq!(does(&w), ["c/w/w-2/drain"]);
+    assert_eq!(first_action_ids(&w), ["c/w/w-2/drain"]);
 }
 
 #[test]
-fn a_shrink_lowers_what_was_reached() {
-    let mut w = wk(5, 0);
-    let reached = |w: &World| answer(w).memory.pools["c/w"].reached;
+fn scale_down_lowers_the_reached_size() {
+    let mut w = worker_world(5, 0);
+    let reached = |w: &World| first_decision(w).memory.pools["c/w"].reached;
     assert_eq!(reached(&w), Some(5));
-    w.memory = answer(&w).memory;
+    w.memory = first_decision(&w).memory;
     pool(&mut w, "c", "w").size = 3;
     assert_eq!(reached(&w), Some(3));
-    w.memory = answer(&w).memory;
+    w.memory = first_decision(&w).memory;
     pool(&mut w, "c", "w").size = 7;
     assert_eq!(reached(&w), Some(3));
 }

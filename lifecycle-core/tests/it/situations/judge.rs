@@ -1,4 +1,5 @@
-//! Judges a situation: asks the engine, and looks in its answers for what must be there and what must not. `make generate` uses it too.
+//! Runs a situation, and checks the engine's responses for required and forbidden patterns. Also used by `make
+//! generate`.
 #![allow(dead_code, unreachable_pub, clippy::unwrap_used)]
 
 use lifecycle_core::{
@@ -8,7 +9,7 @@ use lifecycle_core::{
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 use serde_json::{Value, json};
 
-/// A world, what is asked, and what the answer must say.
+/// A world, an engine call and the expectations for its response.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Situation {
@@ -20,11 +21,11 @@ pub struct Situation {
     must: Vec<Value>,
     #[serde(default)]
     must_not: Vec<Value>,
-    /// What the operator meets; the rule that helps.
+    /// The operator's problem, and the rule that solves it.
     pub why: String,
 }
 
-/// One question as every language asks it, and the engine's answer.
+/// A language-independent engine call and its response.
 pub struct Asked {
     pub call: &'static str,
     pub args: Value,
@@ -44,7 +45,7 @@ fn value(of: &impl Serialize) -> Value {
 }
 
 impl Situation {
-    /// Everything that is asked, in its order.
+    /// Runs the situation's calls in order.
     pub fn ask(&self) -> Vec<Asked> {
         let args = &self.args;
         let world = || read::<World>(&args["world"]);
@@ -74,7 +75,7 @@ impl Situation {
                 }
                 let later = args["again_after_s"].as_array().into_iter().flatten();
                 for wait_s in std::iter::once(0).chain(later.map(|s| s.as_i64().unwrap())) {
-                    // The same things are seen again, by a new look.
+                    // Observe the same state again at a later time.
                     world.now_ms += wait_s * 1000;
                     world.observed.as_of_ms += wait_s * 1000;
                     for view in world.observed.etcd.values_mut() {
@@ -98,7 +99,7 @@ impl Situation {
                 let args = json!({"world": world(), "request": request(), "options": options});
                 vec![Asked::new("lifecycle.preview", args, &plan)]
             }
-            // Two wordings of one document: which pools would be replaced by going from the first to the second.
+            // Find the pools that a change from the first document to the second would replace.
             "replaced" => {
                 let document = |name: &str| read::<ClusterDocument>(&args[name]);
                 let (before, after) = (document("before"), document("after"));
@@ -115,7 +116,7 @@ impl Situation {
         }
     }
 
-    /// What does not hold.
+    /// Returns the unmet expectations.
     pub fn faults(&self, all: &[Asked]) -> Vec<String> {
         let answers: Vec<Value> = all
             .iter()
@@ -135,7 +136,8 @@ impl Situation {
     }
 }
 
-/// Reads an argument. Some types ignore fields that they do not know: no situation holds because it is not understood.
+/// Parses an argument. Some types ignore unknown fields, so this checks that a situation cannot pass because a field
+/// was ignored.
 fn read<T: DeserializeOwned + Serialize>(given: &Value) -> T {
     let read: T = serde_json::from_value(given.clone()).unwrap();
     let mut lost = Vec::new();
@@ -149,7 +151,7 @@ fn read<T: DeserializeOwned + Serialize>(given: &Value) -> T {
     read
 }
 
-/// What was given and does not come back when the value is written again: a default, or a field that was ignored.
+/// Collects the input fields that a round trip loses: defaults and ignored fields.
 fn absent(given: &Value, back: &Value, path: &str, lost: &mut Vec<String>) {
     match (given, back) {
         (Value::Object(given), Value::Object(back)) => {
@@ -170,7 +172,8 @@ fn absent(given: &Value, back: &Value, path: &str, lost: &mut Vec<String>) {
     }
 }
 
-/// An object: each of its fields is there and matches; a list: each of its elements matches one; a text: `*` stands for any text.
+/// Matches a pattern. Every field of an object must match, every list element must match some element, and `*` in a
+/// string is a wildcard.
 fn matches(pattern: &Value, found: &Value) -> bool {
     match (pattern, found) {
         (Value::Object(p), Value::Object(f)) => p
