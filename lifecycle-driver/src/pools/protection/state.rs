@@ -228,6 +228,16 @@ impl Protections {
                 continue;
             }
             if !machine.workload_annotations.contains_key(JOINED) {
+                // `keep_disks` may have changed since the allocation, and MAAS can hide a disk only on a Ready machine.
+                let has_exposed_disks = || {
+                    self.of(machine, &pool.id)
+                        .identify_disks(machine)
+                        .is_ok_and(|it| !it.listed.is_empty())
+                };
+                if machine.status == NodeStatus::Allocated && has_exposed_disks() {
+                    node.must_go
+                        .get_or_insert_with(|| "its kept disks are not hidden yet".to_owned());
+                }
                 continue;
             }
             let is_due = must_leave(node, pool);

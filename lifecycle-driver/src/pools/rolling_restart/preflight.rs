@@ -138,7 +138,13 @@ pub(crate) async fn plan_restarts_or_tests(
             continue;
         }
         if let Some(reason) = unsafe_to_restart_reason(machine, &job, own.is_some(), &hosts) {
-            blockers.push(unsafe_to_restart_problem(machine, &reason));
+            let problem = unsafe_to_restart_problem(machine, &reason);
+            // Another machine must not keep an interrupted one out of service.
+            if own.is_none() && pending.iter().any(|it: &PendingJob| it.is_resumed) {
+                warnings.push(problem.into_warning());
+                continue;
+            }
+            blockers.push(problem);
         }
         let is_working = phase == Some(Phase::Working);
         if needs_hard_power_off(machine) && !is_working && !ctx.hooks.is_registered(Hook::ShutDown)

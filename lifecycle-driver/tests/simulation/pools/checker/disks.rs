@@ -80,9 +80,9 @@ impl KeptDisks {
 }
 
 impl Checker {
-    /// Whether another pool has hidden the machine's data disk, so that `pool` cannot keep it.
+    /// Whether the machine's data disk is hidden without a record of `pool`, so that `pool` cannot keep it.
     pub(crate) fn is_disk_hidden_from(&self, host: &Host, pool: &str) -> bool {
-        host.pools.iter().any(|it| it != pool)
+        (host.pools.iter().any(|it| it != pool) || self.lost_disk_records.contains(host.id()))
             && data_disk(&self.region, host).is_some_and(|it| !it.known)
     }
 

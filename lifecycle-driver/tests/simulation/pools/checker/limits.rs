@@ -16,6 +16,8 @@ impl Attempt<'_> {
         self.change.kind.takes_down()
             && self.host.is_in_use()
             && self.host.is_serving()
+            // After a failed release, the system may still run, but cannot return to its pool.
+            && self.host.has_status(&["Deployed"])
             && !self.host.machine.osystem.is_empty()
     }
 
@@ -201,7 +203,9 @@ impl Checker {
             };
             let held = allocated
                 .filter(|(it, tenure)| it.tenure == **tenure && it.is_member() && is_working(it));
+            // A replaced machine is allocated only to mark it Broken.
             held.count() < agreement.taken.values().sum::<u32>() as usize
+                || self.shutdowns.is_replaced(host)
         } else if change.kind.takes_down() && host.is_in_use() {
             let lists = |machines: &[Lost]| machines.iter().any(|it| it.uid == host.id());
             let is_staying = agreement.staying.iter().any(|it| it == host.id());

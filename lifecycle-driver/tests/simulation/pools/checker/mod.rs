@@ -12,7 +12,7 @@ mod power;
 pub(super) mod run;
 pub(super) mod settings;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use sdk_transport::Error;
@@ -51,6 +51,8 @@ pub(super) struct Checker {
     /// When a machine last failed or was powered off by a person.
     failure_ms: Option<i64>,
     erasing_since_ms: Option<i64>,
+    /// The system IDs of the machines for which a deleted tag may have been the only record of a hidden disk.
+    lost_disk_records: BTreeSet<String>,
     disks: KeptDisks,
     off_limits: OffLimits,
     shutdowns: Shutdowns,
@@ -101,6 +103,7 @@ impl Checker {
             interference_ms: 0,
             failure_ms: None,
             erasing_since_ms: None,
+            lost_disk_records: BTreeSet::new(),
             disks: KeptDisks::default(),
             off_limits: OffLimits::default(),
             shutdowns: Shutdowns::default(),
@@ -199,6 +202,15 @@ impl Checker {
         match action {
             OtherAction::PowerOff(_) | OtherAction::MarkBroken(_) | OtherAction::MarkFixed(_) => {
                 self.disturb(Disturbance::Health);
+            }
+            OtherAction::DeleteTag(_) => {
+                let unprotected = self
+                    .hosts
+                    .all
+                    .iter()
+                    .filter(|it| !it.has_annotation("protection"));
+                self.lost_disk_records
+                    .extend(unprotected.map(|it| it.id().to_owned()));
             }
             OtherAction::EraseOnRelease(false) => self.erasing_since_ms = None,
             OtherAction::EraseOnRelease(true) => {

@@ -161,7 +161,8 @@ impl Checker {
             // MAAS leaves a machine off after its tests.
             let is_off =
                 it.has_status(&["Testing"]) || it.has_status(&["Deployed"]) && !it.is_powered();
-            it.is_in_use() && is_off && !is_taken_over(it)
+            // A person may be working on a machine in maintenance, so it stays off.
+            it.is_in_use() && is_off && !is_taken_over(it) && !it.is_in_maintenance()
         })?;
         Some((
             "a machine that we powered off comes back",
