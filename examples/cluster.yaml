@@ -12,16 +12,17 @@ description: Three control-plane nodes and two workers on machines of the lab
 tags: ["env:lab", "team:platform"]
 
 # The cluster profile holds the packs for the operating system, Kubernetes, networking and storage.
-# Each entry under `packs` replaces that pack's values.yaml, for this cluster only.
+# A `patch` changes single values of a pack, for this cluster only. The pack's other values stay.
 cluster_profile:
   name: maas-infra
   version: 1.0.0
   packs:
     - name: kubernetes
-      values: |
-        pack:
-          podCIDR: "10.244.0.0/16"
-          serviceClusterIpRange: "10.96.0.0/12"
+      patch:
+        kubeadmconfig:
+          apiServer:
+            extraArgs:
+              audit-log-maxage: "90"
   # secret_variables: {registry_token: {env: REGISTRY_TOKEN, version: 1}}
 
 # Add-on profiles to attach and configure. `scope` chooses between a project's and a tenant's profile of one name.

@@ -108,7 +108,7 @@ proxy:
   https_proxy: http://proxy.example.com:3128
   # Hosts, domains and IP ranges that bypass the proxy. Include MAAS, the DNS domain and the three ranges above.
   no_proxy: [lab.test, 10.10.0.0/24, 10.245.0.0/16, 10.96.0.0/12]
-  # Vendor installer only: the proxy user, and the source of that user's password.
+  # The proxy user, and the source of that user's password.
   # user: gateway
   # password: {env: PROXY_PASSWORD}
   # Vendor installer only: PEM file of the CA that signed the proxy's certificate.

@@ -4,6 +4,7 @@ import './external.js';
 
 import { createReadStream } from 'node:fs';
 import { buffer } from 'node:stream/consumers';
+import { fileURLToPath } from 'node:url';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
 
@@ -16,6 +17,7 @@ import type {
   GatewayStep, InstalledGateway, Look, MachineHolders, NodeSeen,
   Preflight, Problem, Resource, RepairedServers, RepairPreview, ServicedPools, ServicePreview, UpdatedCluster, UpdatePreview, WorkerPoolDocument,
 } from './lifecycle-types.js';
+import type { AddonProfile, AppliedProfile, ClusterProfile, DeletedProfile, PackOverride, ProfileDocument as ProfileFields, ProfilePreview } from './lifecycle-types.js';
 import { Client as MaasClient } from './maas.js';
 import { documentText, environment, NativeDriver, NativeOperation, readDocument, writeDocument } from './native.js';
 import { Client as PaletteClient } from './palette.js';
@@ -28,6 +30,7 @@ export type {
   Agreement, AppliedCluster, ClusterChange, ClusterPreview, Comparison, CreatedCluster, DeletedCluster, DeletionPreview, Difference, Event, GatewayQuestion, InstalledGateway, Leftover, Look, Plan,
   Preflight, Problem, Resource, RepairedServers, RepairPreview, ServicedPools, ServicePreview, UpdatedCluster, UpdatePreview,
 } from './lifecycle-types.js';
+export type { AppliedProfile, DeletedProfile, PackManifest, PackValueChange, ProfileChange, ProfilePack, ProfilePreview, VariableDefinition } from './lifecycle-types.js';
 export type { HeldMachine, HolderKind, MachineHolders } from './lifecycle-types.js';
 /** The types of the fields in a document. */
 export type {
@@ -83,6 +86,30 @@ export function copied<Document extends object>(document: Document, copy: Docume
   return copy;
 }
 
+/** A profile of a cluster in which a pack with a `patch` needs no `values`. */
+export type WithPatches<Profile> = Omit<Profile, 'packs'> & { packs?: (Omit<PackOverride, 'values'> & { values?: string })[] };
+
+/** The fields of a cluster document, as methods accept them. */
+export interface ClusterInput extends Omit<ClusterFields, 'cluster_profile' | 'addon_profiles'> {
+  /** The cluster profile, with this cluster's overrides. */
+  cluster_profile?: WithPatches<ClusterProfile> | null;
+  /** The add-on profiles to attach and configure. */
+  addon_profiles?: WithPatches<AddonProfile>[];
+}
+
+/** Gives each pack that has only a patch empty `values`, so that the field is always a string. */
+function withPackValues(fields: ClusterInput): ClusterFields {
+  const filled = <Profile extends WithPatches<object>>(profile: Profile): Profile => {
+    const packs = profile?.packs;
+    if (!Array.isArray(packs) || !packs.some((pack) => pack?.patch)) return profile;
+    return { ...profile, packs: packs.map((pack) => (pack?.patch ? { values: '', ...pack } : pack)) };
+  };
+  const copy = { ...fields };
+  if (copy.cluster_profile) copy.cluster_profile = filled(copy.cluster_profile);
+  if (Array.isArray(copy.addon_profiles)) copy.addon_profiles = copy.addon_profiles.map(filled);
+  return copy as ClusterFields;
+}
+
 /** The fields of a cluster document. See `examples/cluster.yaml` for a commented example. */
 export interface ClusterDocument extends ClusterFields {
   /** The version of the document format. Must be 1. */
@@ -108,11 +135,11 @@ export interface ClusterDocument extends ClusterFields {
  */
 export class ClusterDocument extends Written<ClusterFields> {
   /** Creates a document from its fields, without validating them. Use {@link Driver.check} to validate it. */
-  constructor(fields: ClusterFields);
+  constructor(fields: ClusterInput);
   /** @internal */
-  constructor(fields: ClusterFields, warnings: readonly Problem[]);
-  constructor(fields: ClusterFields, warnings?: readonly Problem[]) {
-    super(typeof fields === 'object' && fields !== null ? { workers: [], ...fields } : fields, warnings);
+  constructor(fields: ClusterInput, warnings: readonly Problem[]);
+  constructor(fields: ClusterInput, warnings?: readonly Problem[]) {
+    super(typeof fields === 'object' && fields !== null ? { workers: [], ...withPackValues(fields) } : fields, warnings);
   }
 
   /**
@@ -127,7 +154,7 @@ export class ClusterDocument extends Written<ClusterFields> {
 
   /** Parses the document from YAML or JSON text. `file` is the file name to show in error messages. */
   static parse(text: string, file = 'document'): ClusterDocument {
-    return parsed('ClusterDocument', text, file, (fields: ClusterFields, warnings) => new ClusterDocument(fields, warnings));
+    return parsed('ClusterDocument', text, file, (fields: ClusterInput, warnings) => new ClusterDocument(fields, warnings));
   }
 
   /** Serializes the document to YAML. Comments in the original file are not preserved. */
@@ -136,7 +163,7 @@ export class ClusterDocument extends Written<ClusterFields> {
   }
 
   /** @internal Creates a document from fields that the native module returned. */
-  static _of(fields: ClusterFields, warnings: readonly Problem[] = []): ClusterDocument {
+  static _of(fields: ClusterInput, warnings: readonly Problem[] = []): ClusterDocument {
     return new ClusterDocument(fields, warnings);
   }
 
@@ -224,6 +251,62 @@ export class GatewayDocument extends Written<GatewayFields> {
   }
 }
 
+/** The fields of a profile document. See `examples/profile.yaml` for a commented example. */
+export interface ProfileDocument extends ProfileFields {
+  /** The version of the document format. Must be 1. */
+  schema_version: number;
+}
+
+/**
+ * One version of a Palette cluster profile, usually read from `profile.yaml`.
+ *
+ * Pass it to a {@link Driver} to check, preview, apply or delete that version.
+ */
+export class ProfileDocument extends Written<ProfileFields> {
+  /** Creates a document from its fields, without validating them. Use {@link Driver.check} to validate it. */
+  constructor(fields: ProfileFields) {
+    super(fields);
+  }
+
+  /**
+   * Reads the document from a YAML or JSON file.
+   *
+   * @throws {@link InvalidInputError} with every problem in the document and its line number.
+   */
+  static async read(path: string | URL): Promise<ProfileDocument> {
+    return ProfileDocument.parse(await textOf(path), path instanceof URL ? fileURLToPath(path) : path);
+  }
+
+  /** Parses YAML or JSON text. `file` names the source in errors, and manifest paths are relative to it. */
+  static parse(text: string, file = 'document'): ProfileDocument {
+    return parsed('ProfileDocument', text, file, (fields: ProfileFields) => new ProfileDocument(fields));
+  }
+
+  /** Serializes the document to YAML. Comments in the original file are not preserved. */
+  toYaml(): string {
+    return this.yaml('ProfileDocument');
+  }
+
+  /** Returns a deep copy of the document. */
+  copy(): ProfileDocument {
+    return copied(this, new ProfileDocument(structuredClone({ ...this })));
+  }
+
+  /** Returns the path of the document's JSON Schema, for validation in your editor. */
+  static schemaPath(): string {
+    return join(__dirname, '..', 'schemas', 'profile-document.json');
+  }
+}
+
+function isProfile(document: unknown): document is ProfileFields {
+  return document instanceof ProfileDocument || ('packs' in Object(document) && !('domain' in Object(document)));
+}
+
+/** Returns the name, or the whole document for a profile, which its name alone does not identify. */
+function targetOf(target: string | { name: string }): string | object {
+  return isProfile(target) ? written(target) : nameOf(target);
+}
+
 /** Return this value from the `ask` callback of {@link Driver.guideGateway} to go back to the previous prompt. */
 export const BACK: unique symbol = Symbol('back');
 
@@ -248,6 +331,7 @@ function said(value: unknown, path: string): void {
 
 /** @internal */
 export function nameOf(cluster: string | { name: string }): string {
+  if (isProfile(cluster)) throw invalidInput('expected a cluster name or document, not a profile document');
   const name = typeof cluster === 'object' && cluster !== null ? cluster.name : cluster;
   if (typeof name !== 'string' || name === '') throw invalidInput('expected a cluster name or document');
   return name;
@@ -707,11 +791,11 @@ export class Driver {
   /**
    * Checks every prerequisite of {@link Driver.apply} and reports all findings together. Changes nothing.
    *
-   * Accepts a cluster or gateway document, whether or not the cluster exists. For an existing cluster, a finding is an
+   * Accepts a cluster, gateway or profile document, whether or not the cluster exists. For an existing cluster, a finding is an
    * error only if it prevents the update. With Cluster API, checks that need the management cluster are skipped if it
    * is unreachable.
    */
-  async check(document: ClusterFields | GatewayFields, options?: OperationOptions): Promise<Preflight> {
+  async check(document: ClusterInput | GatewayFields | ProfileFields, options?: OperationOptions): Promise<Preflight> {
     return this.#ask('check', 'Preflight', written(document), options);
   }
 
@@ -720,28 +804,45 @@ export class Driver {
    *
    * The cluster must not exist yet. Changes nothing.
    */
-  async preflight(document: ClusterFields, options?: OperationOptions): Promise<Preflight> {
+  async preflight(document: ClusterInput, options?: OperationOptions): Promise<Preflight> {
     return this.#ask('preflight', 'Preflight', written(document), options);
   }
 
+  /** Returns what applying a profile document would publish, without changing anything. */
+  preview(document: ProfileFields, options?: OperationOptions): Promise<ProfilePreview>;
   /**
    * Returns the plan for {@link Driver.apply}, without changing anything.
    *
    * Accepts a cluster or gateway document. The result shows which nodes would be replaced and whether that needs
    * approval. `blockers` lists the problems that would prevent the operation.
    */
-  async preview(document: ClusterFields | GatewayFields, options?: OperationOptions): Promise<ClusterPreview> {
-    return this.#ask('preview', 'ClusterPreview', written(document), options);
+  preview(document: ClusterInput | GatewayFields, options?: OperationOptions): Promise<ClusterPreview>;
+  async preview(document: ClusterInput | GatewayFields | ProfileFields, options?: OperationOptions): Promise<ClusterPreview | ProfilePreview> {
+    return this.#ask('preview', isProfile(document) ? 'ProfilePreview' : 'ClusterPreview', written(document), options);
   }
 
   /** Returns the differences between the cluster and the document, and the update plan. Changes nothing. */
-  async previewUpdate(document: ClusterFields, options?: OperationOptions): Promise<UpdatePreview> {
+  async previewUpdate(document: ClusterInput, options?: OperationOptions): Promise<UpdatePreview> {
     return this.#ask('preview_update', 'UpdatePreview', written(document), options);
   }
 
-  /** Exports a running cluster as a document. Applying the document changes nothing. Use `toYaml()` to save it. */
-  async describe(cluster: string, options?: OperationOptions): Promise<ClusterDocument> {
-    return ClusterDocument._of(await this.#ask('describe', 'ClusterDocument', nameOf(cluster), options));
+  /** Exports a cluster profile, such as `'base@1.2.0'`, as a document. Without a version, exports the highest. */
+  async describeProfile(profile: string | ProfileFields, options?: OperationOptions): Promise<ProfileDocument> {
+    return new ProfileDocument(await this.#ask('describe_profile', 'ProfileDocument', targetOf(profile), options));
+  }
+
+  /** Exports the version of a cluster profile that a document names. */
+  describe(profile: ProfileFields, options?: OperationOptions): Promise<ProfileDocument>;
+  /**
+   * Exports a running cluster as a document. Applying the document changes nothing. Use `toYaml()` to save it.
+   *
+   * With `patches`, pack overrides have a `patch` in place of `values` wherever it gives the same result.
+   */
+  describe(cluster: string, options?: OperationOptions & { patches?: boolean }): Promise<ClusterDocument>;
+  async describe(cluster: string | ProfileFields, options?: OperationOptions & { patches?: boolean }): Promise<ClusterDocument | ProfileDocument> {
+    const { patches, ...others } = optionsOf(options);
+    if (isProfile(cluster)) return this.describeProfile(cluster, others);
+    return ClusterDocument._of(await this.#ask(patches ? 'describe_with_patches' : 'describe', 'ClusterDocument', nameOf(cluster), others));
   }
 
   /** Lists every allocated or deployed machine with what holds it, according to MAAS and this back end. */
@@ -750,17 +851,17 @@ export class Driver {
   }
 
   /** Returns the current nodes of a cluster. */
-  async nodes(cluster: string | ClusterFields, options?: OperationOptions): Promise<NodeSeen[]> {
+  async nodes(cluster: string | ClusterInput, options?: OperationOptions): Promise<NodeSeen[]> {
     return (await this.status(cluster, options)).nodes;
   }
 
   /** Returns the current state of a cluster, with its nodes and machines. */
-  async status(cluster: string | ClusterFields, options?: OperationOptions): Promise<Look> {
+  async status(cluster: string | ClusterInput, options?: OperationOptions): Promise<Look> {
     return this.#ask('status', 'Look', nameOf(cluster), options);
   }
 
   /** Returns the cluster's admin kubeconfig. The value prints as `***`; call {@link Secret.expose} to read it. */
-  async kubeconfig(cluster: string | ClusterFields, options?: OperationOptions): Promise<Secret> {
+  async kubeconfig(cluster: string | ClusterInput, options?: OperationOptions): Promise<Secret> {
     return new Secret(await this.#ask<string>('kubeconfig', 'string', nameOf(cluster), options));
   }
 
@@ -773,6 +874,8 @@ export class Driver {
     return this.#ask('read_back', 'Resource', created, options);
   }
 
+  /** Creates or edits one version of a cluster profile, and publishes it. Fails if it would edit a version in use. */
+  apply(document: ProfileFields, options?: OperationLimits): Operation<AppliedProfile>;
   /**
    * Installs a gateway, or updates it to match the document. An update can grow the gateway from one node to three.
    * Replacing the gateway's nodes requires `approve_repave`.
@@ -790,8 +893,11 @@ export class Driver {
    * await driver.apply(document, { agreed: preview });
    * ```
    */
-  apply(document: ClusterFields, apply?: ApplyOptions, options?: OperationOptions): Operation<AppliedCluster>;
-  apply(document: ClusterFields | GatewayFields, apply: GatewayApplyOptions = {}, options?: OperationOptions): Operation<AppliedCluster> | Operation<InstalledGateway> {
+  apply(document: ClusterInput, apply?: ApplyOptions, options?: OperationOptions): Operation<AppliedCluster>;
+  apply(
+    document: ClusterInput | GatewayFields | ProfileFields, apply: GatewayApplyOptions = {}, options?: OperationOptions,
+  ): Operation<AppliedCluster> | Operation<InstalledGateway> | Operation<AppliedProfile> {
+    if (isProfile(document)) return new Operation<AppliedProfile>(this.#native, 'apply', 'AppliedProfile', () => withLimits(document, apply, options));
     if (!Object.hasOwn(Object(document), 'machines')) {
       return new Operation<AppliedCluster>(this.#native, 'apply', 'AppliedCluster', () => withLimits(document, apply, options));
     }
@@ -803,7 +909,7 @@ export class Driver {
   }
 
   /** Creates the cluster and waits until it is running and healthy, with all nodes ready. */
-  create(document: ClusterFields, options?: OperationLimits): Operation<CreatedCluster> {
+  create(document: ClusterInput, options?: OperationLimits): Operation<CreatedCluster> {
     return new Operation(this.#native, 'create', 'CreatedCluster', () => ({ given: written(document), options, known: LIMITS }));
   }
 
@@ -812,18 +918,27 @@ export class Driver {
    *
    * If the document has not changed but the creation or an earlier update is still in progress, waits for it to finish.
    */
-  update(document: ClusterFields, update: UpdateOptions = {}, options?: OperationOptions): Operation<UpdatedCluster> {
+  update(document: ClusterInput, update: UpdateOptions = {}, options?: OperationOptions): Operation<UpdatedCluster> {
     return new Operation(this.#native, 'update', 'UpdatedCluster', () => withLimits(document, update, options));
   }
 
+  /** Deletes one version of a cluster profile, given by its document or as `'base@1.2.0'`. Fails if clusters use it. */
+  deleteProfile(profile: string | ProfileFields, options?: OperationLimits): Operation<DeletedProfile> {
+    return new Operation(this.#native, 'delete_profile', 'DeletedProfile', () => ({ given: targetOf(profile), options, known: LIMITS }));
+  }
+
+  /** Deletes the version of a cluster profile that a document names. */
+  delete(profile: ProfileFields, options?: OperationLimits): Operation<DeletedProfile>;
   /**
    * Deletes a cluster, given by name or document, and the cloud account that was created for it.
    *
    * Waits until MAAS has released every machine, then checks for leftover resources. Fails if the cluster is still
    * provisioning; use {@link Driver.abort} in that case.
    */
-  delete(cluster: string | ClusterFields, options?: OperationLimits): Operation<DeletedCluster> {
-    return new Operation(this.#native, 'delete', 'DeletedCluster', () => ({ given: nameOf(cluster), options, known: LIMITS }));
+  delete(cluster: string | ClusterInput, options?: OperationLimits): Operation<DeletedCluster>;
+  delete(cluster: string | ClusterInput | ProfileFields, options?: OperationLimits): Operation<DeletedCluster> | Operation<DeletedProfile> {
+    if (isProfile(cluster)) return this.deleteProfile(cluster, options);
+    return new Operation<DeletedCluster>(this.#native, 'delete', 'DeletedCluster', () => ({ given: nameOf(cluster), options, known: LIMITS }));
   }
 
   /**
@@ -832,8 +947,8 @@ export class Driver {
    * To approve the result, pass it back: `driver.delete('lab', { agreed: preview })`. `blockers` lists the problems
    * that would prevent the deletion.
    */
-  async previewDelete(cluster: string | ClusterFields, options?: OperationOptions): Promise<DeletionPreview> {
-    return this.#ask('preview_delete', 'DeletionPreview', nameOf(cluster), options);
+  async previewDelete(cluster: string | ClusterInput | ProfileFields, options?: OperationOptions): Promise<DeletionPreview> {
+    return this.#ask('preview_delete', 'DeletionPreview', targetOf(cluster), options);
   }
 
   /**
@@ -843,7 +958,7 @@ export class Driver {
    * first failure stops the operation, and the failed machine stays out of service. After an interruption or a repair,
    * repeat the call to continue with the remaining machines. Palette clusters support restarts only, not tests.
    */
-  service(cluster: string | ClusterFields, what: ClusterServiceOptions = {}, options?: OperationLimits): Operation<ServicedPools> {
+  service(cluster: string | ClusterInput, what: ClusterServiceOptions = {}, options?: OperationLimits): Operation<ServicedPools> {
     return new Operation(this.#native, 'service', 'ServicedPools', () => {
       const { service, hooks } = clusterServiceOf(what);
       return { given: [nameOf(cluster), service], options, known: LIMITS, hooks };
@@ -856,7 +971,7 @@ export class Driver {
    * Also handles repair requests made with node labels. Machines listed in `machines` are repaired immediately, even if
    * they are healthy.
    */
-  repair(cluster: string | ClusterFields, what: ClusterRepairOptions = {}, options?: OperationLimits): Operation<RepairedServers> {
+  repair(cluster: string | ClusterInput, what: ClusterRepairOptions = {}, options?: OperationLimits): Operation<RepairedServers> {
     return new Operation(this.#native, 'repair', 'RepairedServers', () => {
       const { repair, hooks } = clusterRepairOf(what);
       return { given: [nameOf(cluster), repair], options, known: LIMITS, hooks };
@@ -864,7 +979,7 @@ export class Driver {
   }
 
   /** Lists the unhealthy workers and the steps that {@link Driver.repair} would take. Changes nothing. */
-  async previewRepair(cluster: string | ClusterFields, what: ClusterRepairOptions = {}, options?: OperationOptions): Promise<RepairPreview> {
+  async previewRepair(cluster: string | ClusterInput, what: ClusterRepairOptions = {}, options?: OperationOptions): Promise<RepairPreview> {
     return new Operation<RepairPreview>(this.#native, 'preview_repair', 'RepairPreview', () => {
       const { repair, hooks } = clusterRepairOf(what);
       return { given: [nameOf(cluster), repair], options, known: LIMITS, hooks };
@@ -876,13 +991,13 @@ export class Driver {
    *
    * `blockers` lists the problems that would prevent the operation.
    */
-  async previewService(cluster: string | ClusterFields, what: ClusterServiceOptions = {}, options?: OperationOptions): Promise<ServicePreview> {
+  async previewService(cluster: string | ClusterInput, what: ClusterServiceOptions = {}, options?: OperationOptions): Promise<ServicePreview> {
     const { service, hooks } = clusterServiceOf(what);
     return this.#ask('preview_service', 'ServicePreview', [nameOf(cluster), service, Object.keys(hooks)], options);
   }
 
   /** Cancels a cluster that is still provisioning, and releases its resources. */
-  abort(cluster: string | ClusterFields, options?: OperationOptions): Operation<DeletedCluster> {
+  abort(cluster: string | ClusterInput, options?: OperationOptions): Operation<DeletedCluster> {
     return new Operation(this.#native, 'abort', 'DeletedCluster', () => ({ given: nameOf(cluster), options }));
   }
 
@@ -892,7 +1007,7 @@ export class Driver {
    * The machines are not released; the result lists them. Requires a tenant admin or project admin. The driver asks
    * Palette for the role of the API key first.
    */
-  forceDelete(cluster: string | ClusterFields, force: ForceDeleteOptions, options?: OperationOptions): Operation<DeletedCluster> {
+  forceDelete(cluster: string | ClusterInput, force: ForceDeleteOptions, options?: OperationOptions): Operation<DeletedCluster> {
     return new Operation(this.#native, 'force_delete', 'DeletedCluster', () => {
       const { reason } = optionsOf(force);
       if (reason === undefined) throw invalidInput('`reason` is missing');

@@ -271,6 +271,22 @@ export interface AppliedPools {
   toString(): string;
 }
 
+/** The result of applying a cluster profile document. */
+export interface AppliedProfile {
+  /** The changes that were made. For a new version, the differences from the previous one. */
+  changes: ProfileChange[];
+  /** Whether this operation published the version for the first time. */
+  is_new: boolean;
+  /** The name of the profile. */
+  name: string;
+  /** The UID of this version in Palette. */
+  uid: string;
+  /** The published version. */
+  version: string;
+  /** What it says, in words. */
+  toString(): string;
+}
+
 /** CPU architecture of a pool's machines. */
 export type Arch = 'amd64' | 'arm64';
 
@@ -655,7 +671,7 @@ export interface ClusterSpec {
 }
 
 /** The stable code of a refusal or a warning. */
-export type Code = 'E_CP_SIZE_EVEN' | 'E_CP_SIZE_ZERO' | 'E_CP_SIZE_TOO_LARGE' | 'E_CP_CONTRACT_SINGLE' | 'E_CP_STRATEGY' | 'E_CP_MULTI_STEP_LOSS' | 'E_NO_SPARE_SINGLE_NODE' | 'E_SURGE_AND_UNAVAILABLE_ZERO' | 'E_CONTRACT_WOULD_LOSE_CAPACITY' | 'E_CAPACITY' | 'E_DELETE_NOT_PROVISIONED' | 'E_ABORT_ALREADY_PROVISIONED' | 'E_FORCE_NOT_DELETING' | 'E_FORCE_TOO_EARLY' | 'E_FORBIDDEN_ROLE' | 'E_UPDATE_WHILE_PROVISIONING' | 'E_TERMINATING' | 'E_DELETED' | 'E_REPAVE_NOT_APPROVED' | 'E_PCG_IN_USE' | 'E_PCG_SHRINK' | 'E_PCG_SIZE' | 'E_PCG_RESIZE_BUSY' | 'E_PCG_UNHEALTHY' | 'E_PCG_MISSING' | 'E_VERSION_SKEW' | 'E_VERSION_SKIP' | 'E_DOWNGRADE' | 'E_IP_SHORT' | 'E_CIDR_OVERLAP' | 'E_CIDR_TOO_SMALL' | 'E_CIDR_NOT_CANONICAL' | 'E_NO_PROXY' | 'E_VIP_IN_CIDR' | 'E_VIP_OUTSIDE_SUBNET' | 'E_STALE_INPUT' | 'E_POOL_LAST_CP' | 'E_POOL_DUPLICATE' | 'E_AZ_UNKNOWN' | 'E_TAINT_EFFECT' | 'E_LABEL_SYNTAX' | 'E_NAME_TAKEN' | 'E_NOT_FOUND' | 'E_LIMIT' | 'E_UNSUPPORTED' | 'E_UNKNOWN_FIELD' | 'E_DUPLICATE_FIELD' | 'E_REQUIRED' | 'E_TYPE' | 'E_SYNTAX' | 'E_INVALID' | 'W_NO_SPARE' | 'W_MACHINE_UNFIT' | 'W_FREE_FOR_A_MOMENT' | 'W_SMALL_MEMORY' | 'W_IP_PEAK' | 'W_IP_HEADROOM' | 'W_PODS_SHARED' | 'W_MAAS_DEFAULT_SUBNET' | 'W_ORPHANS' | 'W_CUSTOM_ROUNDED_TO_ZERO' | 'W_TOLERANCE_ZERO' | 'W_BELOW_FLOOR' | 'W_BELOW_SIZE' | 'W_ZONE_SPREAD' | 'W_LEFT_OUT' | 'W_WOULD_WAIT' | 'E_MAX_STEPS' | 'E_PAUSED' | 'E_FROZEN' | 'E_QUORUM_LOST' | 'E_STUCK';
+export type Code = 'E_CP_SIZE_EVEN' | 'E_CP_SIZE_ZERO' | 'E_CP_SIZE_TOO_LARGE' | 'E_CP_CONTRACT_SINGLE' | 'E_CP_STRATEGY' | 'E_CP_MULTI_STEP_LOSS' | 'E_NO_SPARE_SINGLE_NODE' | 'E_SURGE_AND_UNAVAILABLE_ZERO' | 'E_CONTRACT_WOULD_LOSE_CAPACITY' | 'E_CAPACITY' | 'E_DELETE_NOT_PROVISIONED' | 'E_ABORT_ALREADY_PROVISIONED' | 'E_FORCE_NOT_DELETING' | 'E_FORCE_TOO_EARLY' | 'E_FORBIDDEN_ROLE' | 'E_UPDATE_WHILE_PROVISIONING' | 'E_TERMINATING' | 'E_DELETED' | 'E_REPAVE_NOT_APPROVED' | 'E_PCG_IN_USE' | 'E_PCG_SHRINK' | 'E_PCG_SIZE' | 'E_PCG_RESIZE_BUSY' | 'E_PCG_UNHEALTHY' | 'E_PCG_MISSING' | 'E_VERSION_SKEW' | 'E_VERSION_SKIP' | 'E_DOWNGRADE' | 'E_IP_SHORT' | 'E_CIDR_OVERLAP' | 'E_CIDR_TOO_SMALL' | 'E_CIDR_NOT_CANONICAL' | 'E_NO_PROXY' | 'E_VIP_IN_CIDR' | 'E_VIP_OUTSIDE_SUBNET' | 'E_STALE_INPUT' | 'E_POOL_LAST_CP' | 'E_POOL_DUPLICATE' | 'E_AZ_UNKNOWN' | 'E_TAINT_EFFECT' | 'E_LABEL_SYNTAX' | 'E_NAME_TAKEN' | 'E_NOT_FOUND' | 'E_LIMIT' | 'E_UNSUPPORTED' | 'E_UNKNOWN_FIELD' | 'E_DUPLICATE_FIELD' | 'E_REQUIRED' | 'E_TYPE' | 'E_SYNTAX' | 'E_INVALID' | 'W_NO_SPARE' | 'W_MACHINE_UNFIT' | 'W_FREE_FOR_A_MOMENT' | 'W_SMALL_MEMORY' | 'W_IP_PEAK' | 'W_IP_HEADROOM' | 'W_PODS_SHARED' | 'W_MAAS_DEFAULT_SUBNET' | 'W_ORPHANS' | 'W_CUSTOM_ROUNDED_TO_ZERO' | 'W_TOLERANCE_ZERO' | 'W_BELOW_FLOOR' | 'W_BELOW_SIZE' | 'W_ZONE_SPREAD' | 'W_LEFT_OUT' | 'W_WOULD_WAIT' | 'W_PACK_VALUES' | 'E_MAX_STEPS' | 'E_PAUSED' | 'E_FROZEN' | 'E_QUORUM_LOST' | 'E_STUCK';
 
 /** The planned and observed figures of an operation. */
 export interface Comparison {
@@ -817,6 +833,18 @@ export interface DeletedCluster {
   objects?: Leftover[];
   /** The UID that it had. Absent if it was already deleted. */
   uid?: string | null;
+  /** What it says, in words. */
+  toString(): string;
+}
+
+/** The result of deleting one version of a cluster profile. */
+export interface DeletedProfile {
+  /** The name of the profile. */
+  name: string;
+  /** The UID that the version had. */
+  uid: string;
+  /** The deleted version. */
+  version: string;
   /** What it says, in words. */
   toString(): string;
 }
@@ -2034,14 +2062,41 @@ export type OwnerRule = 'none' | {
   is: Owner;
 };
 
-/** Overrides the values of one pack in the cluster profile. */
+/** A Kubernetes manifest that is attached to a pack. */
+export interface PackManifest {
+  /** YAML text of the manifest. A single line without a colon is the path of a file, relative to the document. */
+  content: string;
+  /** Name of the manifest, which is unique in its pack. */
+  name: string;
+}
+
+/** Overrides the values of one pack in the cluster profile. Set `patch`, `values` or both. */
 export interface PackOverride {
   /** Name of the pack in the cluster profile. */
   name: string;
+  /**
+   * Values to merge into the pack's values, as in Helm: maps merge, lists replace, and `null` removes a key. All other
+   * text stays as it is. After an upgrade, the patch applies to the new version's values.
+   */
+  patch?: Record<string, unknown> | null;
   /** Version tag of the pack. Default: the version in the cluster profile. */
   tag?: string | null;
-  /** YAML text that replaces the pack's `values.yaml`. */
+  /** YAML text that replaces the pack's whole `values.yaml`. Default: the profile's values. */
   values: string;
+}
+
+/** One changed value in a Palette pack. A value that may be secret is shown as `(hidden)`. */
+export interface PackValueChange {
+  /** The new value as YAML, shortened if it is long. Absent if the value is removed. */
+  new?: string | null;
+  /** The old value as YAML, shortened if it is long. Absent if the value is added. */
+  old?: string | null;
+  /** Name of the pack. */
+  pack: string;
+  /** Path of the value, such as `charts.cilium.hubble.enabled`. */
+  path: string;
+  /** Name of the cluster profile. */
+  profile: string;
 }
 
 /** URL and credentials that the gateway installation uses for Palette. Set either `api_key`, or `user` and `password`. */
@@ -2147,6 +2202,8 @@ export interface Plan {
   min_etcd_tolerance: Record<string, number>;
   /** Sentences that explain the plan, such as what it assumes. */
   notes: string[];
+  /** The pack values that change. Absent unless the plan was made against Palette. */
+  pack_values?: PackValueChange[] | null;
   /** Maximum number of additional IP addresses in use at any time, keyed by subnet ID. */
   peak_ips: Record<string, number>;
   /** Maximum number of machines that each pool uses at any time, keyed by `cluster/pool`. */
@@ -2517,8 +2574,95 @@ export interface Problem {
   toString(): string;
 }
 
+/** What a `ProfileChange` does. */
+export type ProfileAction = 'add' | 'update' | 'remove';
+
+/** One difference between a cluster profile and its document. */
+export interface ProfileChange {
+  /** What happens to the subject. */
+  action: ProfileAction;
+  /** How it differs, such as `1.32.8 → 1.33.4`. */
+  detail: string;
+  /** What differs, such as `pack kubernetes`. */
+  subject: string;
+}
+
+/**
+ * One version of a Palette cluster profile: the contents of `profile.yaml`.
+ *
+ * A cluster profile is the stack of packs that Palette installs on a cluster.
+ */
+export interface ProfileDocument {
+  /** Free-text description of the profile. */
+  description?: string | null;
+  /** Name of the cluster profile. */
+  name: string;
+  /** The profile's packs, from the lowest layer to the highest. */
+  packs: ProfilePack[];
+  /** Version of the document format, which must be 1. Default: 1. */
+  schema_version?: number;
+  /** Scope that owns the profile. A `system` profile is read-only. Default: `project`. */
+  scope?: ProfileScope | null;
+  /** Tags of the profile, each written as `key:value` or `key`. Default: none. */
+  tags?: string[];
+  /** The layers that the profile provides. Default: `cluster`. */
+  type?: ProfileType;
+  /** Variables that each cluster can set. Pack values refer to one as `{{ .spectro.var.NAME }}`. Default: none. */
+  variables?: VariableDefinition[];
+  /** Version of the cluster profile, such as `1.2.0`. Applying a new version leaves the other versions as they are. */
+  version: string;
+}
+
+/** A pack of a cluster profile. Its UID, layer and default values come from its registry. */
+export interface ProfilePack {
+  /** Kubernetes manifests that Palette applies with the pack. Default: none. */
+  manifests?: PackManifest[];
+  /** Name of the pack in its registry, such as `cni-calico`. */
+  name: string;
+  /** Values to merge into the pack's values, as in Helm: maps merge, lists replace, and `null` removes a key. */
+  patch?: Record<string, unknown> | null;
+  /**
+   * Name or UID of the pack's registry. Default: the registry that the profile already uses for the pack, or the one
+   * that has this version.
+   */
+  registry?: string | null;
+  /** YAML text that replaces the pack's whole `values.yaml`. Default: the values in the registry. */
+  values?: string | null;
+  /** Version of the pack. Omit it for a pack of your own that consists only of `manifests`. */
+  version?: string | null;
+}
+
+/** The changes that applying a cluster profile document would make. */
+export interface ProfilePreview {
+  /** The plan to save and approve. Absent if the document cannot be applied. */
+  agreement?: Agreement | null;
+  /** Problems that prevent applying the document. */
+  blockers: Problem[];
+  /** The packs, manifests, variables and settings that differ. */
+  changes: ProfileChange[];
+  /** The published version that `changes` refer to. For a new version, it is the previous one. */
+  compared_with?: string | null;
+  /** Whether the document can be applied, which means that `blockers` is empty. */
+  feasible: boolean;
+  /** Whether this version is not published yet. */
+  is_new: boolean;
+  /** The name of the profile. */
+  name: string;
+  /** The pack values that differ. A new pack is compared with its defaults. */
+  pack_values: PackValueChange[];
+  /** The version in the document. */
+  version: string;
+  /** Problems that do not prevent applying the document. */
+  warnings: Problem[];
+  /** What it says, in words. */
+  toString(): string;
+}
+
 /** Level at which a Palette profile is defined. */
 export type ProfileScope = 'project' | 'tenant' | 'system';
+
+/** The layers that a cluster profile provides. */
+export type ProfileType = 'cluster' | 'infra' | 'add-on';
 
 /** Progress of a cluster, gateway or pool toward its desired state. */
 export interface Progress {
@@ -2813,7 +2957,7 @@ export interface Resource {
 }
 
 /** The kind of a `Resource`. */
-export type ResourceKind = 'cluster' | 'machine' | 'cloud_account' | 'gateway' | 'dns_name' | 'object';
+export type ResourceKind = 'cluster' | 'machine' | 'cloud_account' | 'gateway' | 'dns_name' | 'object' | 'cluster_profile';
 
 /** Palette role of the user who makes a request. Only admins can force-delete a cluster. */
 export type Role = 'tenant_admin' | 'project_admin' | 'other';
@@ -3132,6 +3276,37 @@ export interface UpdatedCluster {
   toString(): string;
 }
 
+/** A variable of a cluster profile. */
+export interface VariableDefinition {
+  /** Value for clusters that set none. */
+  default_value?: string | null;
+  /** Free-text description of the variable. */
+  description?: string | null;
+  /** Label in the Palette UI. Default: the variable's name. */
+  display_name?: string | null;
+  /**
+   * Format of the value: `string`, `number`, `boolean`, `ipv4`, `ipv4cidr`, `ipv6`, `version` or `base64`. Default:
+   * `string`.
+   */
+  format?: string | null;
+  /** Whether the Palette UI hides the variable. */
+  hidden?: boolean;
+  /** Whether a cluster's value is fixed once it is set. */
+  immutable?: boolean;
+  /** Whether the value can have several lines. */
+  multiline?: boolean;
+  /** Name of the variable. */
+  name: string;
+  /** The only values that a cluster may choose. Default: any value. */
+  options?: string[];
+  /** Regular expression that the value must match. */
+  regex?: string | null;
+  /** Whether every cluster needs a value. */
+  required?: boolean;
+  /** Whether Palette masks the value. */
+  sensitive?: boolean;
+}
+
 /** Value of a variable in an add-on profile. */
 export type VariableValue = string | SecretVariable;
 
@@ -3257,12 +3432,14 @@ export const worded: Record<string, { prints: boolean; fields: Record<string, st
   AdoptionPreview: { prints: true, fields: { blockers: 'Problem', next_apply: 'PoolsPreview', warnings: 'Problem' } },
   AppliedCluster: { prints: true, fields: { changes: 'ClusterChange', warnings: 'Problem' } },
   AppliedPools: { prints: true, fields: { warnings: 'Problem' } },
+  AppliedProfile: { prints: true, fields: {} },
   Check: { prints: false, fields: { problems: 'Problem' } },
   ClusterChange: { prints: true, fields: {} },
   ClusterPreview: { prints: true, fields: { blockers: 'Problem', changes: 'ClusterChange', plan: 'Plan', warnings: 'Problem' } },
   Comparison: { prints: false, fields: { differences: 'Difference' } },
   CreatedCluster: { prints: true, fields: { created: 'Resource' } },
   DeletedCluster: { prints: true, fields: { dns_names: 'Leftover', leftovers: 'Leftover', objects: 'Leftover' } },
+  DeletedProfile: { prints: true, fields: {} },
   DeletionPreview: { prints: true, fields: { blockers: 'Problem' } },
   Difference: { prints: true, fields: {} },
   DisownPreview: { prints: true, fields: { blockers: 'Problem', warnings: 'Problem' } },
@@ -3282,6 +3459,7 @@ export const worded: Record<string, { prints: boolean; fields: Record<string, st
   PoolsPreview: { prints: true, fields: { blockers: 'Problem', plan: 'Plan', warnings: 'Problem' } },
   Preflight: { prints: true, fields: { checks: 'Check' } },
   Problem: { prints: true, fields: {} },
+  ProfilePreview: { prints: true, fields: { blockers: 'Problem', warnings: 'Problem' } },
   ReleasedPools: { prints: true, fields: {} },
   RepairPreview: { prints: true, fields: { warnings: 'Problem' } },
   RepairedServers: { prints: true, fields: {} },

@@ -26,7 +26,7 @@ use crate::output::progress::LogArgs;
 #[derive(Debug, Parser)]
 #[command(name = "palette-maas", version, arg_required_else_help = true)]
 #[command(after_help = "\
-    A document is a YAML file that describes a cluster, a gateway or machine pools. Add --help to a \
+    A document is a YAML file that describes a cluster, a cluster profile, a gateway or machine pools. Add --help to a \
     command to list its options.\n\n\
     To connect, run `palette-maas login`, or set MAAS_URL and MAAS_API_KEY. For Palette, also set PALETTE_URL, \
     PALETTE_API_KEY and optionally PALETTE_PROJECT.\n\n\
@@ -45,7 +45,7 @@ pub(crate) struct Arguments {
 
 #[derive(Args, Clone, Debug, Default)]
 pub(crate) struct GlobalArgs {
-    /// Use the URLs and API keys that `login` saved as NAME
+    /// Login profile: use the URLs and API keys that `login` saved as NAME
     #[arg(
         long,
         global = true,
@@ -55,7 +55,7 @@ pub(crate) struct GlobalArgs {
         value_parser = NonEmptyStringValueParser::new()
     )]
     pub(crate) profile: Option<String>,
-    /// Palette project, by name or UID [default: the profile's project, or $PALETTE_PROJECT]
+    /// Palette project, by name or UID [default: the login profile's project, or $PALETTE_PROJECT]
     #[arg(long, global = true, value_name = "NAME", value_parser = NonEmptyStringValueParser::new())]
     pub(crate) project: Option<String>,
     #[command(flatten)]
@@ -77,7 +77,7 @@ impl GlobalArgs {
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum Command {
-    /// Write a starter document for a cluster, gateway or pools
+    /// Write a starter cluster, profile, gateway or pools document
     ///
     /// If MAAS is configured, the document uses your zones, resource pools, images and subnets. An existing file is
     /// never overwritten.
@@ -130,11 +130,15 @@ pub(crate) enum Command {
         To export the configuration of one MAAS machine, use `describe machine HOSTNAME`.\n\n\
         Examples:\n  \
         palette-maas describe edge-lab > edge-lab.yaml\n  \
+        palette-maas describe profile/base@1.0.0\n  \
         palette-maas describe lab -o json")]
     Describe {
-        /// Name of the cluster or machine pools, or their document
+        /// Name of the cluster or machine pools, `profile/NAME[@VERSION]` for a cluster profile, or a document
         #[arg(value_name = "NAME|FILE", value_parser = NonEmptyStringValueParser::new())]
         name: String,
+        /// Write the pack overrides of a Palette cluster as `patch` wherever that gives the same values
+        #[arg(long)]
+        patches: bool,
         #[command(flatten)]
         backend: BackendArgs,
     },
@@ -176,7 +180,8 @@ pub(crate) enum Command {
     Scale(ScaleArguments),
     /// Delete clusters, gateways or machine pools
     ///
-    /// Deleting also releases the machines in MAAS. KIND is `cluster`, `gateway` or `pools`. Without KIND, NAME refers to
+    /// Deleting also releases the machines in MAAS. KIND is `cluster`, `gateway`, `pools` or `profile`, which is a
+    /// cluster profile and takes NAME@VERSION. Without KIND, NAME refers to
     /// a cluster or machine pools, and only to a cluster if Palette is configured and you pass --yes. If a target does
     /// not exist, nothing is deleted.
     #[command(override_usage = "palette-maas delete [OPTIONS] [KIND] <NAME|FILE>...")]
@@ -288,7 +293,7 @@ pub(crate) enum Command {
         palette-maas doctor\n  \
         palette-maas doctor --profile lab -o wide")]
     Doctor,
-    /// Verify and save API URLs and keys as a profile
+    /// Verify and save API URLs and keys as a login profile
     ///
     /// Reads MAAS_URL, MAAS_API_KEY, PALETTE_URL, PALETTE_API_KEY and PALETTE_PROJECT from the environment, and prompts
     /// for the values that are not set.
@@ -297,7 +302,9 @@ pub(crate) enum Command {
         palette-maas login\n  \
         palette-maas login --profile lab")]
     Login,
-    /// List the profiles that `login` has saved
+    /// List the login profiles that `login` has saved
+    ///
+    /// To list Palette's cluster profiles, run `palette-maas palette cluster-profiles list`.
     #[command(visible_alias = "profile", alias = "contexts")]
     #[command(after_help = "\
         Examples:\n  \
@@ -307,7 +314,7 @@ pub(crate) enum Command {
         #[arg(hide = true, value_parser = ["list", "ls"])]
         list: Option<String>,
     },
-    /// Delete a saved profile
+    /// Delete a login profile
     ///
     /// The API keys stay valid in MAAS and Palette.
     #[command(after_help = "\
@@ -340,11 +347,11 @@ impl Command {
 #[derive(Args, Debug)]
 #[command(mut_group("DeployedMachineArgs", |group| group.requires("from_deployed")))]
 pub(crate) struct InitArguments {
-    /// Kind of document
+    /// Kind of document. `profile` is a Palette cluster profile, not a login profile
     pub(crate) kind: DocumentKind,
-    /// Name of the cluster, gateway or machine pools [default: edge-lab, maas-gateway or lab]
+    /// Name of the cluster, gateway, machine pools or profile [default: edge-lab, maas-gateway, lab or base]
     pub(crate) name: Option<String>,
-    /// File to create, or `-` for standard output [default: cluster.yaml, gateway.yaml or pools.yaml]
+    /// File to create, or `-` for standard output [default: KIND.yaml]
     #[arg(long, value_name = "FILE")]
     pub(crate) write: Option<PathBuf>,
     /// Machine pools: describe machines that are already deployed, so that you can adopt them
@@ -360,6 +367,8 @@ pub(crate) enum DocumentKind {
     Gateway,
     #[value(alias = "pool")]
     Pools,
+    #[value(alias = "cluster-profile")]
+    Profile,
 }
 
 #[derive(Args, Debug)]
@@ -408,13 +417,16 @@ pub(crate) enum GatewayCommand {
     },
     /// Install the available updates for a gateway
     ///
-    /// Palette may replace the gateway's nodes during the upgrade.
+    /// Palette may replace the gateway's nodes during the upgrade. The gateway keeps its ranges and its proxy.
     #[command(after_help = "\
         Examples:\n  \
         palette-maas gateway upgrade maas-gateway")]
     Upgrade {
         /// Name of the gateway
         name: String,
+        /// Show the changes without installing them
+        #[arg(long)]
+        dry_run: bool,
         /// Skip the confirmation prompt
         #[arg(short, long)]
         yes: bool,

@@ -189,9 +189,11 @@ async fn dispatch_subcommand(
         Command::Plan(arguments) => plan::run(invocation, arguments).await,
         Command::Apply(arguments) => apply::run(invocation, arguments).await,
         Command::Status(arguments) => status::run(invocation, arguments).await,
-        Command::Describe { name, backend } => {
-            describe::run_describe_command(invocation, &name, &backend).await
-        }
+        Command::Describe {
+            name,
+            patches,
+            backend,
+        } => describe::run_describe_command(invocation, &name, patches, &backend).await,
         Command::Manifests(arguments) => manifests::run(invocation, arguments).await,
         Command::Kubeconfig {
             name,

@@ -8,7 +8,6 @@ use sdk_transport::definition::{Answer, Api, CallArgs, Type, find, invoke};
 use sdk_transport::{Error, ErrorKind};
 use serde_json::{Map, Value, json};
 
-use crate::palette::fetch_cluster_manifests;
 use crate::problem::none_if_not_found;
 
 /// The oldest MAAS version that this package was tested with.
@@ -334,7 +333,10 @@ async fn check_profile_assumptions(
         .await;
     let manifests = async {
         for pack in packs.iter().filter(|pack| !pack.manifests.is_empty()) {
-            fetch_cluster_manifests(palette, &cluster.metadata.uid, pack).await?;
+            palette
+                .cluster(&cluster.metadata.uid)
+                .pack_manifests(pack)
+                .await?;
         }
         Ok(())
     };

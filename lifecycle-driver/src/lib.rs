@@ -54,8 +54,9 @@ pub use holders::{HeldMachine, HolderKind, MachineHolders};
 pub use inventory::IN_MAINTENANCE;
 pub use inventory::vm_hosts::VM_HOST_IN_USE;
 pub use palette::{
-    CreatedCluster, Driver, UpdateOptions, UpdatePreview, UpdatedCluster, gateway,
-    select_pool_to_scale,
+    AppliedProfile, CreatedCluster, DeletedProfile, Driver, ProfileAction, ProfileChange,
+    ProfileFile, ProfileFile as ProfileDocument, ProfilePreview, ProfileSelector, UpdateOptions,
+    UpdatePreview, UpdatedCluster, gateway, select_pool_to_scale,
 };
 pub use plan::diff::{Change, EDITS, Edit};
 pub use plan::planned_vs_actual::{Comparison, Figures};

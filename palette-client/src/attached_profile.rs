@@ -6,10 +6,11 @@ use sdk_transport::{
     definition::{calls, model, options},
 };
 
+use crate::profile_update::PendingUpdates;
 use crate::{
     ApplyAction, ApplyStatus, ClusterHandle, ClusterProfile, ClusterProfileTemplate, Clusters,
-    ManifestOptions, Metadata, NotificationFilter, PackOptions, PackType, ProfilesOptions,
-    Reference, cluster_options::require_profile,
+    ManifestOptions, Metadata, PackOptions, PackType, ProfilesOptions, Reference,
+    cluster_options::require_profile,
 };
 
 /// A cluster profile that is attached to a cluster, with that cluster's pack values. Mirrors `v1SpectroClusterProfile`.
@@ -130,7 +131,7 @@ impl Clusters {
 }
 
 impl ClusterProfileTemplate {
-    /// Returns the options that approve this profile update unchanged.
+    /// Returns the options that approve this profile update. [`ClusterHandle::update_packs`] adds the cluster's overrides.
     pub fn to_update(&self) -> ProfileUpdateOptions {
         let packs = self.packs.iter().map(|pack| PackUpdateOptions {
             name: pack.name.clone(),
@@ -188,39 +189,51 @@ impl ClusterHandle {
         profile_uids: &[String],
     ) -> Result<(), Error>;
 
-    /// Lists the pending profile updates. Each entry shows an attached profile as it would be after the update. The
-    /// list is empty if there are no updates.
+    /// Lists the pending profile updates. Each entry shows an attached profile as it is published now, without the
+    /// cluster's overrides. The list is empty if there are no updates.
     ///
     /// Calls `GET /v1/spectroclusters/{uid}/profileUpdates`.
-    #[get("/v1/spectroclusters/{uid}/profileUpdates", answer = "profiles")]
-    pub async fn profile_updates(&self) -> Result<Vec<ClusterProfileTemplate>, Error>;
+    pub async fn profile_updates(&self) -> Result<Vec<ClusterProfileTemplate>, Error> {
+        Ok(PendingUpdates::fetch(self).await?.offered)
+    }
 
-    /// Approves pack updates that [`ClusterHandle::profile_updates`] lists.
+    /// Palette may also list profiles that have no update.
+    #[get(
+        "/v1/spectroclusters/{uid}/profileUpdates",
+        answer = "profiles",
+        called = "profile_updates"
+    )]
+    pub(crate) async fn offered_profiles(&self) -> Result<Vec<ClusterProfileTemplate>, Error>;
+
+    /// Approves pack updates that [`ClusterHandle::profile_updates`] lists. A pack keeps the cluster's overrides,
+    /// unless you pass values that differ from the update's.
     ///
     /// Calls `PATCH /v1/spectroclusters/{uid}/packRefs`.
-    #[patch("/v1/spectroclusters/{uid}/packRefs")]
-    pub async fn update_packs(&self, options: &PackUpdatesOptions) -> Result<(), Error>;
+    ///
+    /// # Errors
+    /// [`StateConflict`](crate::ErrorKind::StateConflict), before any change, if an override cannot be kept.
+    pub async fn update_packs(&self, options: &PackUpdatesOptions) -> Result<(), Error> {
+        PendingUpdates::fetch(self)
+            .await?
+            .accept(options.clone())
+            .await
+    }
 
-    /// Approves all pending profile updates. Returns the number of profiles that change. See
-    /// [`ClusterHandle::profile_updates`].
+    #[patch("/v1/spectroclusters/{uid}/packRefs", called = "update_packs")]
+    pub(crate) async fn send_pack_updates(&self, options: &PackUpdatesOptions)
+    -> Result<(), Error>;
+
+    /// Approves all pending profile updates, and keeps the cluster's own pack values and manifests. Returns the number
+    /// of profiles that change. See [`ClusterHandle::profile_updates`].
+    ///
+    /// # Errors
+    /// [`StateConflict`](crate::ErrorKind::StateConflict), before any change, if an override cannot be kept.
     pub async fn apply_profile_updates(&self) -> Result<u32, Error> {
-        let updates = self.profile_updates().await?;
-        if updates.is_empty() {
-            return Ok(0);
+        let pending = PendingUpdates::fetch(self).await?;
+        if !pending.offered.is_empty() {
+            pending.accept(pending.request_for_all()).await?;
         }
-        let notifications = self
-            .notifications(&NotificationFilter::open())
-            .collect_all()
-            .await?;
-        let mut options = PackUpdatesOptions::new()
-            .profiles(updates.iter().map(ClusterProfileTemplate::to_update));
-        options.notification_uid = notifications
-            .complete()?
-            .into_iter()
-            .next()
-            .map(|notification| notification.metadata.uid);
-        self.update_packs(&options).await?;
-        Ok(u32::try_from(updates.len()).unwrap_or(u32::MAX))
+        Ok(u32::try_from(pending.offered.len()).unwrap_or(u32::MAX))
     }
 
     /// Checks whether a profile change is waiting to be applied.

@@ -246,6 +246,15 @@ fn check_version(args: &Map<String, Value>, _: &mut Map<String, Value>) -> Resul
     Ok(())
 }
 
+/// Adds the default scope, because Palette requires one in `target`.
+fn finish_copy(args: &Map<String, Value>, body: &mut Map<String, Value>) -> Result<(), Problem> {
+    let target = body.get_mut("metadata").and_then(|it| it.get_mut("target"));
+    if let Some(Value::Object(target)) = target {
+        target.entry("scope").or_insert_with(|| "project".into());
+    }
+    check_version(args, body)
+}
+
 fn is_semantic_version(version: &str) -> bool {
     let numbers = version.split(['-', '+']).next().unwrap_or_default();
     let is_number = |part: &str| {
@@ -277,6 +286,37 @@ pub struct ProfilePackOptions {
     #[wire("uid")]
     pub pack_uid: Option<String>,
     /// The pack's values, as YAML. Default: the values from the registry.
+    pub values: Option<String>,
+}
+
+/// Changes to one pack of a profile.
+#[options]
+pub struct UpdatePackOptions {
+    /// The new version of the pack, such as `1.33.4`. Default: the current version.
+    pub tag: Option<String>,
+    /// The complete values of the pack, as YAML. Default: the version's values from the registry, with the profile's
+    /// changes to them.
+    pub values: Option<String>,
+    /// An object to merge into the values: maps merge, lists replace, and null removes a key.
+    pub patch: Option<Value>,
+}
+
+/// Mirrors `v1PackEntity`.
+#[options]
+pub struct PackRequest {
+    /// The name of the pack.
+    pub name: String,
+    /// The UID of the pack in its registry.
+    #[wire("uid")]
+    pub pack_uid: String,
+    /// The profile layer that the pack provides.
+    pub layer: Option<String>,
+    /// The version tag.
+    pub tag: Option<String>,
+    /// The pack type.
+    #[wire("type")]
+    pub kind: Option<PackType>,
+    /// The pack's values, as YAML.
     pub values: Option<String>,
 }
 
@@ -331,7 +371,7 @@ pub struct ClusterProfileMetadataOptions {
 }
 
 /// Options for cloning a cluster profile. Mirrors `v1ClusterProfileCloneMetaInputEntity`.
-#[options(finish = check_version)]
+#[options(finish = finish_copy)]
 pub struct CopyProfileOptions {
     /// The name of the new profile.
     pub name: String,
@@ -341,6 +381,7 @@ pub struct CopyProfileOptions {
     pub project_uid: Option<String>,
     /// The scope that owns the new profile. Default: project.
     #[wire("target/scope")]
+    #[omissible]
     pub scope: Scope,
     /// The version of the new profile. Default: the version of the original.
     pub version: Option<String>,
@@ -460,8 +501,18 @@ impl ClusterProfiles {
     /// Creates a profile and returns its UID. Clusters can use the profile after it is published.
     ///
     /// Calls `POST /v1/clusterprofiles`.
-    #[post("/v1/clusterprofiles", answer = "uid")]
-    pub async fn create(&self, options: &ClusterProfileOptions) -> Result<String, Error>;
+    pub async fn create(&self, options: &ClusterProfileOptions) -> Result<String, Error> {
+        let mut options = options.clone();
+        options.kind.get_or_insert(ProfileType::Cluster);
+        options.version.get_or_insert_with(|| "1.0.0".to_owned());
+        for pack in &mut options.packs {
+            self.client.complete_pack(pack, &options.cloud_type).await?;
+        }
+        self.send_create(&options).await
+    }
+
+    #[post("/v1/clusterprofiles", answer = "uid", called = "create")]
+    async fn send_create(&self, options: &ClusterProfileOptions) -> Result<String, Error>;
 
     /// Imports a profile from a file and returns its UID. Use [`ClusterProfileHandle::export`] to create the file.
     ///
@@ -587,8 +638,24 @@ impl ClusterProfileHandle {
     /// Clones the profile and returns the UID of the copy.
     ///
     /// Calls `POST /v1/clusterprofiles/{uid}/clone`.
-    #[post("/v1/clusterprofiles/{uid}/clone", body = "metadata", answer = "uid")]
-    pub async fn copy(&self, options: &CopyProfileOptions) -> Result<String, Error>;
+    pub async fn copy(&self, options: &CopyProfileOptions) -> Result<String, Error> {
+        let mut options = options.clone();
+        if options.version.is_none() {
+            options.version = Some(self.get().await?.spec.version);
+        }
+        if options.scope == Scope::Project && options.project_uid.is_none() {
+            options.project_uid = self.client.project_uid().await?;
+        }
+        self.send_copy(&options).await
+    }
+
+    #[post(
+        "/v1/clusterprofiles/{uid}/clone",
+        body = "metadata",
+        answer = "uid",
+        called = "copy"
+    )]
+    async fn send_copy(&self, options: &CopyProfileOptions) -> Result<String, Error>;
 
     /// Exports the profile as a file for [`ClusterProfiles::import_file`]. Palette allows one export every 10 seconds.
     ///
@@ -611,8 +678,61 @@ impl ClusterProfileHandle {
     /// Adds a pack to the draft and returns its UID.
     ///
     /// Calls `POST /v1/clusterprofiles/{uid}/packs`.
-    #[post("/v1/clusterprofiles/{uid}/packs", body = "pack", answer = "uid")]
-    pub async fn add_pack(&self, options: &ProfilePackOptions) -> Result<String, Error>;
+    pub async fn add_pack(&self, options: &ProfilePackOptions) -> Result<String, Error> {
+        let mut options = options.clone();
+        self.client.complete_pack(&mut options, "").await?;
+        self.send_add_pack(&options).await
+    }
+
+    #[post(
+        "/v1/clusterprofiles/{uid}/packs",
+        body = "pack",
+        answer = "uid",
+        called = "add_pack"
+    )]
+    async fn send_add_pack(&self, options: &ProfilePackOptions) -> Result<String, Error>;
+
+    /// Changes the version or the values of one pack in the draft. The other packs and all manifests stay. Call
+    /// [`ClusterProfileHandle::publish`] to make the change available to clusters.
+    ///
+    /// Calls `PUT /v1/clusterprofiles/{uid}/packs/{packName}`.
+    ///
+    /// # Errors
+    /// [`NotFound`](crate::ErrorKind::NotFound) if the pack or its version does not exist.
+    /// [`StateConflict`](crate::ErrorKind::StateConflict) if the profile and the new version change the same value.
+    pub async fn update_pack(&self, pack: &str, options: &UpdatePackOptions) -> Result<(), Error> {
+        let spec = self.get().await?.spec;
+        let profile = spec
+            .draft
+            .filter(|it| !it.packs.is_empty())
+            .or(spec.published)
+            .unwrap_or_default();
+        let current = require_found(
+            profile.packs.iter().find(|it| it.name == pack),
+            "pack",
+            pack,
+        )?;
+        let edited =
+            crate::profile_update::edit_pack(&self.client, current, options, &profile.cloud_type)
+                .await?;
+        let request = PackRequest {
+            name: edited.name,
+            pack_uid: edited.pack_uid,
+            layer: edited.layer.map(|it| it.to_string()),
+            tag: Some(edited.tag).filter(|it| !it.is_empty()),
+            kind: edited.kind,
+            values: Some(edited.values),
+            extra: options.extra.clone(),
+        };
+        self.send_update_pack(pack, &request).await
+    }
+
+    #[put(
+        "/v1/clusterprofiles/{uid}/packs/{pack}",
+        body = "pack",
+        called = "update_pack"
+    )]
+    async fn send_update_pack(&self, pack: &str, options: &PackRequest) -> Result<(), Error>;
 
     /// Removes a pack from the draft.
     ///

@@ -398,7 +398,7 @@ impl ClusterHandle {
 
 impl ClusterHandle {
     /// Sets the `palette-maas/…` annotation with this name. Omit `text` to remove the annotation. Tags and the
-    /// description are not changed.
+    /// description are not changed. If Palette merges annotations, a removed annotation stays with an empty value.
     pub async fn set_own_annotation(&self, name: &str, text: Option<&str>) -> Result<(), Error> {
         let mut metadata = self.metadata().await?;
         let annotations = metadata.annotations.get_or_insert_default();
@@ -406,7 +406,16 @@ impl ClusterHandle {
             Some(text) => annotations.insert(name.to_owned(), text.to_owned()),
             None => annotations.remove(name),
         };
-        self.update_metadata(&metadata).await
+        self.update_metadata(&metadata).await?;
+        if text.is_some() {
+            return Ok(());
+        }
+        let mut stored = self.metadata().await?;
+        match stored.annotations.as_mut().and_then(|it| it.get_mut(name)) {
+            Some(kept) if !kept.is_empty() => kept.clear(),
+            _ => return Ok(()),
+        }
+        self.update_metadata(&stored).await
     }
 
     /// Returns the metadata that an update must send again.

@@ -38,6 +38,11 @@ impl Gateway {
             || (self.status.state == RUNNING && self.status.is_active && self.status.is_ready)
     }
 
+    /// Returns whether the gateway is being upgraded. Palette queues new clusters until the upgrade ends.
+    pub fn is_upgrading(&self) -> bool {
+        self.status.state.eq_ignore_ascii_case("Upgrading")
+    }
+
     fn describe_status(&self) -> String {
         let status = &self.status;
         let mut parts = vec![match status.state.as_str() {
@@ -410,7 +415,10 @@ impl GatewayHandle {
     }
 
     /// Approves the gateway's pending updates and returns their number. The gateway may be unavailable during the
-    /// update, and new clusters wait until it is back.
+    /// update, and new clusters wait until it is back. It keeps its own pack values, such as its ranges and its proxy.
+    ///
+    /// # Errors
+    /// [`StateConflict`](ErrorKind::StateConflict), before any change, if one of those values cannot be kept.
     pub async fn apply_updates(&self) -> Result<u32, Error> {
         match self.get().await?.spec.spectro_cluster_uid.as_str() {
             "" => Ok(0),

@@ -106,9 +106,11 @@ mod oci_registry;
 mod option_names;
 mod organization;
 mod pack;
+mod pack_lookup;
 mod pack_registry;
 mod password_policy;
 mod policy;
+mod profile_update;
 mod project;
 mod rate;
 mod rbac;
@@ -198,7 +200,7 @@ pub use cluster_profile::{
     ClusterProfileSummary, ClusterProfileTemplate, ClusterProfileVersion, ClusterProfiles,
     CopyProfileOptions, DeletionFailure, FileFormat, Manifest, ManifestContent, ManifestSpec,
     NewManifestOptions, ProfileName, ProfileNameSpec, ProfileOptions, ProfilePackOptions,
-    ProfilePacks, ProfileType, Scope, UpdateClusterProfile, Variable,
+    ProfilePacks, ProfileType, Scope, UpdateClusterProfile, UpdatePackOptions, Variable,
 };
 pub use cluster_settings::{
     ClusterConfig, ClusterLocation, ClusterMetadataOptions, ClusterResources, ClusterSettings,
@@ -286,12 +288,16 @@ pub use pack::{
     PackPreset, PackReference, PackSearch, PackTag, PackTemplate, PackType, PackValues,
     PackVersion, PackVersionFilter, PackVersions, Packs, has_masked_value,
 };
+#[doc(hidden)]
+pub use pack_lookup::MANIFEST_PACK_UID;
 pub use pack_registry::{
     PackRegistries, PackRegistry, PackRegistrySpec, PackRegistryStatus, PackRegistrySummary,
     PackRegistrySummarySpec,
 };
 pub use password_policy::{PasswordPolicy, PasswordPolicyOptions};
 pub use policy::{BackupPolicy, ClusterResourceMode, OsPatchPolicy, ScanPolicy};
+#[doc(hidden)]
+pub use profile_update::UpdateNotices;
 pub use project::{
     Alert, AlertChannel, AlertRequest, AlertStatus, DeleteProjectOptions, Project, ProjectCleanUp,
     ProjectDetails, ProjectOptions, ProjectSpec, ProjectStatus, Projects, TeamRoles,

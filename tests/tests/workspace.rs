@@ -16,11 +16,12 @@ use cargo_metadata::{DependencyKind, Metadata, MetadataCommand};
 const DEPENDENCIES: &[(&str, &[&str])] = &[
     ("call-definitions", &[]),
     ("untrusted-text", &[]),
+    ("pack-values", &[]),
     ("lifecycle-core", &["call-definitions", "untrusted-text"]),
     ("cluster-api", &["lifecycle-core"]),
     ("sdk-transport", &["call-definitions", "untrusted-text"]),
     ("maas-client", &["sdk-transport"]),
-    ("palette-client", &["sdk-transport"]),
+    ("palette-client", &["pack-values", "sdk-transport"]),
     (
         "lifecycle-driver",
         &[
@@ -28,6 +29,7 @@ const DEPENDENCIES: &[(&str, &[&str])] = &[
             "cluster-api",
             "lifecycle-core",
             "maas-client",
+            "pack-values",
             "palette-client",
             "sdk-transport",
         ],

@@ -861,31 +861,32 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Lists the pending profile updates. Each entry shows an attached profile as it would be after the update. The
-   * list is empty if there are no updates.
+   * Lists the pending profile updates. Each entry shows an attached profile as it is published now, without the
+   * cluster's overrides. The list is empty if there are no updates.
    *
    * Calls `GET /v1/spectroclusters/{uid}/profileUpdates`.
-   *
-   * @throws `NOT_FOUND` if there is no such cluster.
    */
   async profileUpdates(call?: CallOptions): Promise<ClusterProfileTemplate[]> {
     return this._value('ClusterHandle.profile_updates', {}, {}, call);
   }
 
   /**
-   * Approves pack updates that `ClusterHandle.profileUpdates` lists.
+   * Approves pack updates that `ClusterHandle.profileUpdates` lists. A pack keeps the cluster's overrides, unless
+   * you pass values that differ from the update's.
    *
    * Calls `PATCH /v1/spectroclusters/{uid}/packRefs`.
    *
-   * @throws `NOT_FOUND` if there is no such cluster.
+   * @throws `STATE_CONFLICT`, before any change, if an override cannot be kept.
    */
   async updatePacks(options?: PackUpdatesOptions & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('ClusterHandle.update_packs', {}, options, call);
   }
 
   /**
-   * Approves all pending profile updates. Returns the number of profiles that change. See
-   * `ClusterHandle.profileUpdates`.
+   * Approves all pending profile updates, and keeps the cluster's own pack values and manifests. Returns the number
+   * of profiles that change. See `ClusterHandle.profileUpdates`.
+   *
+   * @throws `STATE_CONFLICT`, before any change, if an override cannot be kept.
    */
   async applyProfileUpdates(call?: CallOptions): Promise<number> {
     return this._value('ClusterHandle.apply_profile_updates', {}, {}, call);

@@ -233,7 +233,7 @@ export interface CopyProfileOptions {
   /** The UID of the project to clone the profile into. Default: the client's project. */
   project_uid?: string | Pick<Project, 'metadata'> | undefined;
   /** The scope that owns the new profile. Default: project. */
-  scope: Scope;
+  scope?: Scope | undefined;
   /** The version of the new profile. Default: the version of the original. */
   version?: string | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
@@ -378,6 +378,21 @@ export interface UpdateClusterProfile {
   extra?: Record<string, unknown>;
 }
 
+/** Changes to one pack of a profile. */
+export interface UpdatePackOptions {
+  /** The new version of the pack, such as `1.33.4`. Default: the current version. */
+  tag?: string | undefined;
+  /**
+   * The complete values of the pack, as YAML. Default: the version's values from the registry, with the profile's
+   * changes to them.
+   */
+  values?: string | undefined;
+  /** An object to merge into the values: maps merge, lists replace, and null removes a key. */
+  patch?: unknown | undefined;
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
+  extra?: Record<string, unknown>;
+}
+
 /** The value of a profile variable on a cluster. Mirrors `v1SpectroClusterVariable`. */
 export interface Variable {
   /** The name of the profile variable. */
@@ -464,8 +479,6 @@ export class ClusterProfileHandle extends Calls {
    * Clones the profile and returns the UID of the copy.
    *
    * Calls `POST /v1/clusterprofiles/{uid}/clone`.
-   *
-   * @throws `NOT_FOUND` if there is no such cluster profile.
    */
   async copy(options: CopyProfileOptions & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('ClusterProfileHandle.copy', {}, options, call);
@@ -508,11 +521,32 @@ export class ClusterProfileHandle extends Calls {
    * Adds a pack to the draft and returns its UID.
    *
    * Calls `POST /v1/clusterprofiles/{uid}/packs`.
-   *
-   * @throws `NOT_FOUND` if there is no such cluster profile.
    */
   async addPack(options: ProfilePackOptions & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('ClusterProfileHandle.add_pack', {}, options, call);
+  }
+
+  /**
+   * Changes the version or the values of one pack in the draft. The other packs and all manifests stay. Call
+   * `ClusterProfileHandle.publish` to make the change available to clusters.
+   *
+   * Calls `PUT /v1/clusterprofiles/{uid}/packs/{packName}`.
+   *
+   * @throws `NOT_FOUND` if the pack or its version does not exist. `STATE_CONFLICT` if the profile and the new
+   * version change the same value.
+   */
+  updatePack(
+    pack: string | ({ pack: string } & UpdatePackOptions & CallOptions),
+    options?: UpdatePackOptions & CallOptions,
+    call?: CallOptions,
+  ): Promise<void>;
+  updatePack(pack: string, options?: UpdatePackOptions & CallOptions, call?: CallOptions): Promise<void>;
+  async updatePack(
+    pack: string | ({ pack: string } & UpdatePackOptions & CallOptions),
+    options?: UpdatePackOptions & CallOptions,
+    call?: CallOptions,
+  ): Promise<void> {
+    await this._value('ClusterProfileHandle.update_pack', named({ pack }), options, call);
   }
 
   /**
@@ -642,8 +676,6 @@ export class ClusterProfiles extends Calls {
    * Creates a profile and returns its UID. Clusters can use the profile after it is published.
    *
    * Calls `POST /v1/clusterprofiles`.
-   *
-   * @throws The errors that any API call can return.
    */
   async create(options: ClusterProfileOptions & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('ClusterProfiles.create', {}, options, call);

@@ -293,7 +293,9 @@ export class GatewayHandle extends Calls {
 
   /**
    * Approves the gateway's pending updates and returns their number. The gateway may be unavailable during the
-   * update, and new clusters wait until it is back.
+   * update, and new clusters wait until it is back. It keeps its own pack values, such as its ranges and its proxy.
+   *
+   * @throws `STATE_CONFLICT`, before any change, if one of those values cannot be kept.
    */
   async applyUpdates(call?: CallOptions): Promise<number> {
     return this._value('GatewayHandle.apply_updates', {}, {}, call);

@@ -40,6 +40,7 @@ from .lifecycle_types import (
     AddonProfile,
     Agreement,
     AppliedCluster,
+    AppliedProfile,
     BackupPolicy,
     CloudAccount,
     ClusterPreview,
@@ -47,6 +48,7 @@ from .lifecycle_types import (
     ControlPlaneDocument,
     CreatedCluster,
     DeletedCluster,
+    DeletedProfile,
     DeletionPreview,
     Event,
     Features,
@@ -60,11 +62,14 @@ from .lifecycle_types import (
     NetworkDocument,
     NodeSeen,
     OsPatching,
+    PackManifest,
     PackOverride,
     PaletteAccess,
     PoolsPreview,
     Preflight,
     Problem,
+    ProfilePack,
+    ProfilePreview,
     Proxy,
     RepairPreview,
     RepairedServers,
@@ -81,6 +86,7 @@ from .lifecycle_types import (
     Taint,
     UpdatePreview,
     UpdatedCluster,
+    VariableDefinition,
     WorkerPoolDocument,
     World,
 )
@@ -90,6 +96,7 @@ __all__ = [
     "AddonProfile",
     "Agreement",
     "AppliedCluster",
+    "AppliedProfile",
     "AsyncDriver",
     "BackupPolicy",
     "CloudAccount",
@@ -99,6 +106,7 @@ __all__ = [
     "ControlPlaneDocument",
     "CreatedCluster",
     "DeletedCluster",
+    "DeletedProfile",
     "DeletionPreview",
     "Driver",
     "Event",
@@ -115,10 +123,14 @@ __all__ = [
     "NodeSeen",
     "Operation",
     "OsPatching",
+    "PackManifest",
     "PackOverride",
     "PaletteAccess",
     "Preflight",
     "Problem",
+    "ProfileDocument",
+    "ProfilePack",
+    "ProfilePreview",
     "Proxy",
     "RepairPreview",
     "RepairedServers",
@@ -135,6 +147,7 @@ __all__ = [
     "Taint",
     "UpdatePreview",
     "UpdatedCluster",
+    "VariableDefinition",
     "WorkerPoolDocument",
 ]
 __all__ += errors.__all__
@@ -245,10 +258,31 @@ class GatewayDocument(_Document, lifecycle_types.GatewayDocument, of="GatewayDoc
     _schema = "gateway-document.json"
 
 
+class ProfileDocument(_Document, lifecycle_types.ProfileDocument, of="ProfileDocument", init=False):
+    """One version of a Palette cluster profile, usually read from `profile.yaml`.
+
+    Pass it to a `Driver` to check, preview, apply or delete that version. See `examples/profile.yaml` for a commented
+    example.
+    """
+
+    __slots__ = ("_text", "_file", "_warnings")
+
+    _schema = "profile-document.json"
+
+
+def _is_profile(document: object) -> bool:
+    return isinstance(document, ProfileDocument) or isinstance(document, Mapping) and "packs" in document and "domain" not in document
+
+
+def _target(target: str | Document) -> object:
+    """Returns the name, or the whole document for a profile, which its name alone does not identify."""
+    return _name_of(target) if isinstance(target, str) or not _is_profile(target) else _written(target)
+
+
 Document = Union[ClusterDocument, Mapping[str, Any]]
 Gateway = Union[GatewayDocument, Mapping[str, Any]]
 
-Agreed = Union[Agreement, ClusterPreview, PoolsPreview, DeletionPreview, ServicePreview, Mapping[str, Any]]
+Agreed = Union[Agreement, ClusterPreview, PoolsPreview, ProfilePreview, DeletionPreview, ServicePreview, Mapping[str, Any]]
 """An approved plan: a preview or its `agreement` field, either as an object or as loaded from JSON."""
 
 BACK: Any = type("Back", (), {"__repr__": lambda self: "BACK"})()
@@ -456,6 +490,8 @@ def _limits(timeout: float | timedelta | None = None, agreed: Agreed = ANY, max_
 
 
 def _name_of(cluster: str | Document | Gateway) -> str:
+    if _is_profile(cluster):
+        raise errors.InvalidInputError("`cluster`: expected a cluster name or document, not a profile document")
     name = cluster.get("name") if isinstance(cluster, Mapping) else cluster
     if not isinstance(name, str) or not name:
         raise errors.InvalidInputError(f"`cluster`: expected a cluster name or document, not {cluster!r}")
@@ -628,6 +664,11 @@ class _Driver:
     ) -> Operation[InstalledGateway]: ...
 
     @overload
+    def apply(  # type: ignore[overload-overlap]
+        self, document: ProfileDocument, *, agreed: Agreed = ANY, timeout: float | timedelta | None = None
+    ) -> Operation[AppliedProfile]: ...
+
+    @overload
     def apply(
         self,
         document: Document,
@@ -654,7 +695,7 @@ class _Driver:
         timeout: float | timedelta | None = None,
         manifest: str | os.PathLike[str] | None = None,
     ) -> Operation[Any]:
-        """Creates or updates a cluster or gateway to match the document, or resumes an interrupted run.
+        """Creates or updates a cluster, gateway or cluster profile to match the document, or resumes an interrupted run.
 
         The call is idempotent: completed steps are not repeated. To apply only the changes that you have reviewed, pass
         the preview as `agreed`:
@@ -666,7 +707,8 @@ class _Driver:
         ```
 
         Args:
-            document: The desired state of the cluster or gateway. For a gateway, the result is an `InstalledGateway`.
+            document: The desired state. For a gateway, the result is an `InstalledGateway`; for a profile, it is an
+                `AppliedProfile`.
             approve_repave: Approve replacing nodes. Without it, a call that would replace nodes raises `RefusedError`
                 with the code `APPROVAL_NEEDED` before it changes anything; `details["replaces"]` lists the nodes.
                 Resuming an approved call needs no second approval.
@@ -690,7 +732,7 @@ class _Driver:
         }
         arguments = [_written(document), options, None if manifest is None else os.fspath(manifest)]
         is_cluster = "control_plane" in document or "master" in document
-        result: type[Any] = AppliedCluster if is_cluster else InstalledGateway
+        result: type[Any] = AppliedCluster if is_cluster else AppliedProfile if _is_profile(document) else InstalledGateway
         return self._begin("apply", arguments, result, _limits(timeout, agreed, max_lost))
 
     @checked
@@ -731,19 +773,38 @@ class _Driver:
         return self._begin("update", [_written(document), options], UpdatedCluster, _limits(timeout, agreed, max_lost))
 
     @checked
-    def delete(self, cluster: str | Document, *, agreed: Agreed = ANY, timeout: float | timedelta | None = None) -> Operation[DeletedCluster]:
+    def delete_profile(
+        self, profile: str | ProfileDocument, *, agreed: Agreed = ANY, timeout: float | timedelta | None = None
+    ) -> Operation[DeletedProfile]:
+        """Deletes one version of a cluster profile, given by its document or as `"base@1.2.0"`.
+
+        Raises `RefusedError` if clusters use the version. See `delete()` for `agreed` and `timeout`.
+        """
+        return self._begin("delete_profile", _target(profile), DeletedProfile, _limits(timeout, agreed))
+
+    @overload
+    def delete(  # type: ignore[overload-overlap]
+        self, cluster: ProfileDocument, *, agreed: Agreed = ANY, timeout: float | timedelta | None = None
+    ) -> Operation[DeletedProfile]: ...
+
+    @overload
+    def delete(self, cluster: str | Document, *, agreed: Agreed = ANY, timeout: float | timedelta | None = None) -> Operation[DeletedCluster]: ...
+
+    @checked
+    def delete(self, cluster: str | Document, *, agreed: Agreed = ANY, timeout: float | timedelta | None = None) -> Operation[Any]:
         """Deletes a cluster and the cloud account that was created for it.
 
         Waits until MAAS has released every machine, then checks for leftover resources. Fails if the cluster is still
         provisioning; use `abort()` in that case.
 
         Args:
-            cluster: The cluster's name or document.
+            cluster: The cluster's name or document. A profile document deletes that version of the profile instead.
             agreed: The result of `preview_delete()`, or its `agreement`. If the deletion would now release more than
                 the preview showed, the call deletes nothing and raises `RefusedError` with the code `PLAN_CHANGED`.
             timeout: See `apply()`.
         """
-        return self._begin("delete", _name_of(cluster), DeletedCluster, _limits(timeout, agreed))
+        result: type[Any] = DeletedProfile if _is_profile(cluster) else DeletedCluster
+        return self._begin("delete", _target(cluster), result, _limits(timeout, agreed))
 
     @checked
     def service(
@@ -917,7 +978,7 @@ class Driver(_Driver):
     def check(self, document: Document | Gateway) -> Preflight:
         """Checks every prerequisite of `apply()` and reports all findings together. Changes nothing.
 
-        Accepts a cluster or gateway document, whether or not the cluster exists. For an existing cluster, a finding is
+        Accepts a cluster, gateway or profile document, whether or not the cluster exists. For an existing cluster, a finding is
         an error only if it prevents the update. With Cluster API, checks that need the management cluster are skipped
         if it is unreachable.
         """
@@ -930,13 +991,20 @@ class Driver(_Driver):
         """
         return given(Preflight, self._native.ask("preflight", _written(document)))
 
-    def preview(self, document: Document | Gateway) -> ClusterPreview:
+    @overload
+    def preview(self, document: ProfileDocument) -> ProfilePreview: ...  # type: ignore[overload-overlap]
+
+    @overload
+    def preview(self, document: Document | Gateway) -> ClusterPreview: ...
+
+    def preview(self, document: Document | Gateway) -> ClusterPreview | ProfilePreview:
         """Returns the plan for `apply()`, without changing anything.
 
-        Accepts a cluster or gateway document. The result shows which nodes would be replaced and whether that needs
+        Accepts a cluster, gateway or profile document. The result shows which nodes would be replaced and whether that needs
         approval. `blockers` lists the problems that would prevent the operation.
         """
-        return given(ClusterPreview, self._native.ask("preview", _written(document)))
+        preview = self._native.ask("preview", _written(document))
+        return given(ProfilePreview, preview) if _is_profile(document) else given(ClusterPreview, preview)
 
     def preview_delete(self, cluster: str | Document) -> DeletionPreview:
         """Lists the resources that `delete()` would release, without changing anything.
@@ -944,7 +1012,7 @@ class Driver(_Driver):
         To approve the result, pass it back: `driver.delete("lab", agreed=preview)`. `blockers` lists the problems that
         would prevent the deletion.
         """
-        return given(DeletionPreview, self._native.ask("preview_delete", _name_of(cluster)))
+        return given(DeletionPreview, self._native.ask("preview_delete", _target(cluster)))
 
     def preview_service(
         self,
@@ -986,12 +1054,26 @@ class Driver(_Driver):
         asked = _written(cluster) if isinstance(cluster, Mapping) else _name_of(cluster)
         return cast(World, self._native.ask("observe", asked))
 
-    def describe(self, cluster: str) -> ClusterDocument:
+    def describe_profile(self, profile: str | ProfileDocument) -> ProfileDocument:
+        """Exports a cluster profile, such as `"base@1.2.0"`, as a document. Without a version, exports the highest."""
+        return cast(ProfileDocument, ProfileDocument._shaped(self._native.ask("describe_profile", _target(profile))))
+
+    @overload
+    def describe(self, cluster: ProfileDocument) -> ProfileDocument: ...
+
+    @overload
+    def describe(self, cluster: str, *, patches: bool = False) -> ClusterDocument: ...
+
+    def describe(self, cluster: str | ProfileDocument, *, patches: bool = False) -> ClusterDocument | ProfileDocument:
         """Exports a running cluster as a document.
 
-        Applying the exported document changes nothing. Use `to_yaml()` to save it.
+        Applying the exported document changes nothing. Use `to_yaml()` to save it. With `patches`, pack overrides have
+        a `patch` in place of `values` wherever it gives the same result.
         """
-        return cast(ClusterDocument, ClusterDocument._shaped(self._native.ask("describe", _name_of(cluster))))
+        if _is_profile(cluster):
+            return self.describe_profile(cluster)
+        query = "describe_with_patches" if patches else "describe"
+        return cast(ClusterDocument, ClusterDocument._shaped(self._native.ask(query, _name_of(cluster))))
 
     def status(self, cluster: str | Document) -> Look:
         """Returns the current state of a cluster, with its nodes and machines."""
@@ -1064,7 +1146,7 @@ class AsyncDriver(_Driver):
     async def check(self, document: Document | Gateway) -> Preflight:
         """Checks every prerequisite of `apply()` and reports all findings together. Changes nothing.
 
-        Accepts a cluster or gateway document, whether or not the cluster exists. For an existing cluster, a finding is
+        Accepts a cluster, gateway or profile document, whether or not the cluster exists. For an existing cluster, a finding is
         an error only if it prevents the update. With Cluster API, checks that need the management cluster are skipped
         if it is unreachable.
         """
@@ -1077,13 +1159,20 @@ class AsyncDriver(_Driver):
         """
         return given(Preflight, await self._native.ask("preflight", _written(document)))
 
-    async def preview(self, document: Document | Gateway) -> ClusterPreview:
+    @overload
+    async def preview(self, document: ProfileDocument) -> ProfilePreview: ...  # type: ignore[overload-overlap]
+
+    @overload
+    async def preview(self, document: Document | Gateway) -> ClusterPreview: ...
+
+    async def preview(self, document: Document | Gateway) -> ClusterPreview | ProfilePreview:
         """Returns the plan for `apply()`, without changing anything.
 
-        Accepts a cluster or gateway document. The result shows which nodes would be replaced and whether that needs
+        Accepts a cluster, gateway or profile document. The result shows which nodes would be replaced and whether that needs
         approval. `blockers` lists the problems that would prevent the operation.
         """
-        return given(ClusterPreview, await self._native.ask("preview", _written(document)))
+        preview = await self._native.ask("preview", _written(document))
+        return given(ProfilePreview, preview) if _is_profile(document) else given(ClusterPreview, preview)
 
     async def preview_delete(self, cluster: str | Document) -> DeletionPreview:
         """Lists the resources that `delete()` would release, without changing anything.
@@ -1091,7 +1180,7 @@ class AsyncDriver(_Driver):
         To approve the result, pass it back: `driver.delete("lab", agreed=preview)`. `blockers` lists the problems that
         would prevent the deletion.
         """
-        return given(DeletionPreview, await self._native.ask("preview_delete", _name_of(cluster)))
+        return given(DeletionPreview, await self._native.ask("preview_delete", _target(cluster)))
 
     async def preview_service(
         self,
@@ -1133,12 +1222,26 @@ class AsyncDriver(_Driver):
         asked = _written(cluster) if isinstance(cluster, Mapping) else _name_of(cluster)
         return cast(World, await self._native.ask("observe", asked))
 
-    async def describe(self, cluster: str) -> ClusterDocument:
+    async def describe_profile(self, profile: str | ProfileDocument) -> ProfileDocument:
+        """Exports a cluster profile, such as `"base@1.2.0"`, as a document. Without a version, exports the highest."""
+        return cast(ProfileDocument, ProfileDocument._shaped(await self._native.ask("describe_profile", _target(profile))))
+
+    @overload
+    async def describe(self, cluster: ProfileDocument) -> ProfileDocument: ...
+
+    @overload
+    async def describe(self, cluster: str, *, patches: bool = False) -> ClusterDocument: ...
+
+    async def describe(self, cluster: str | ProfileDocument, *, patches: bool = False) -> ClusterDocument | ProfileDocument:
         """Exports a running cluster as a document.
 
-        Applying the exported document changes nothing. Use `to_yaml()` to save it.
+        Applying the exported document changes nothing. Use `to_yaml()` to save it. With `patches`, pack overrides have
+        a `patch` in place of `values` wherever it gives the same result.
         """
-        return cast(ClusterDocument, ClusterDocument._shaped(await self._native.ask("describe", _name_of(cluster))))
+        if _is_profile(cluster):
+            return await self.describe_profile(cluster)
+        query = "describe_with_patches" if patches else "describe"
+        return cast(ClusterDocument, ClusterDocument._shaped(await self._native.ask(query, _name_of(cluster))))
 
     async def status(self, cluster: str | Document) -> Look:
         """Returns the current state of a cluster, with its nodes and machines."""

@@ -461,6 +461,21 @@ class AppliedPools(Data):
     """Warnings about machines that were skipped because they are locked or in maintenance."""
 
 
+class AppliedProfile(Data):
+    """The result of applying a cluster profile document."""
+
+    changes: list[ProfileChange]
+    """The changes that were made. For a new version, the differences from the previous one."""
+    is_new: bool
+    """Whether this operation published the version for the first time."""
+    name: str
+    """The name of the profile."""
+    uid: str
+    """The UID of this version in Palette."""
+    version: str
+    """The published version."""
+
+
 class BackupPolicy(Data):
     """Settings for scheduled backups of the cluster's Kubernetes objects and volumes."""
 
@@ -1010,6 +1025,17 @@ class DeletedCluster(Data):
     """Objects that remain in the Cluster API management cluster. They are harmless."""
     uid: str | None = None
     """The UID that it had. Absent if it was already deleted."""
+
+
+class DeletedProfile(Data):
+    """The result of deleting one version of a cluster profile."""
+
+    name: str
+    """The name of the profile."""
+    uid: str
+    """The UID that the version had."""
+    version: str
+    """The deleted version."""
 
 
 class DeletionPreview(Data):
@@ -2350,15 +2376,43 @@ class OwnerRuleIs(Data, of='OwnerRule'):
     is_: Owner
 
 
+class PackManifest(Data):
+    """A Kubernetes manifest that is attached to a pack."""
+
+    content: str
+    """YAML text of the manifest. A single line without a colon is the path of a file, relative to the document."""
+    name: str
+    """Name of the manifest, which is unique in its pack."""
+
+
 class PackOverride(Data):
-    """Overrides the values of one pack in the cluster profile."""
+    """Overrides the values of one pack in the cluster profile. Set `patch`, `values` or both."""
 
     name: str
     """Name of the pack in the cluster profile."""
+    patch: dict[str, Any] | None = None
+    """Values to merge into the pack's values, as in Helm: maps merge, lists replace, and `null` removes a key. All other
+    text stays as it is. After an upgrade, the patch applies to the new version's values.
+    """
     tag: str | None = None
     """Version tag of the pack. Default: the version in the cluster profile."""
-    values_: str
-    """YAML text that replaces the pack's `values.yaml`."""
+    values_: str = ''
+    """YAML text that replaces the pack's whole `values.yaml`. Default: the profile's values."""
+
+
+class PackValueChange(Data):
+    """One changed value in a Palette pack. A value that may be secret is shown as `(hidden)`."""
+
+    new: str | None = None
+    """The new value as YAML, shortened if it is long. Absent if the value is removed."""
+    old: str | None = None
+    """The old value as YAML, shortened if it is long. Absent if the value is added."""
+    pack: str
+    """Name of the pack."""
+    path: str
+    """Path of the value, such as `charts.cilium.hubble.enabled`."""
+    profile: str
+    """Name of the cluster profile."""
 
 
 class PaletteAccess(Data):
@@ -2464,6 +2518,8 @@ class Plan(Data):
     """Minimum number of etcd member failures that each cluster can tolerate at any time, keyed by cluster name."""
     notes: list[str]
     """Sentences that explain the plan, such as what it assumes."""
+    pack_values: list[PackValueChange] | None = None
+    """The pack values that change. Absent unless the plan was made against Palette."""
     peak_ips: dict[str, int]
     """Maximum number of additional IP addresses in use at any time, keyed by subnet ID."""
     peak_machines: dict[str, int]
@@ -2823,6 +2879,107 @@ class Problem(Data):
     """The line and column, if the document was parsed from text."""
     severity: Severity
     """Whether this is an error or a warning."""
+
+
+class ProfileChange(Data):
+    """One difference between a cluster profile and its document."""
+
+    action: ProfileAction
+    """What happens to the subject."""
+    detail: str
+    """How it differs, such as `1.32.8 → 1.33.4`."""
+    subject: str
+    """What differs, such as `pack kubernetes`."""
+
+
+class ProfileDocument(Data):
+    """One version of a Palette cluster profile: the contents of `profile.yaml`.
+
+    A cluster profile is the stack of packs that Palette installs on a cluster.
+    """
+
+    description: str | None = None
+    """Free-text description of the profile."""
+    name: str
+    """Name of the cluster profile."""
+    packs: list[ProfilePack]
+    """The profile's packs, from the lowest layer to the highest."""
+    schema_version: int = 1
+    """Version of the document format, which must be 1. Default: 1."""
+    scope: ProfileScope | None = None
+    """Scope that owns the profile. A `system` profile is read-only. Default: `project`."""
+    tags: list[str] = default([])
+    """Tags of the profile, each written as `key:value` or `key`. Default: none."""
+    type: ProfileType = 'cluster'
+    """The layers that the profile provides. Default: `cluster`."""
+    variables: list[VariableDefinition] = default([])
+    """Variables that each cluster can set. Pack values refer to one as `{{ .spectro.var.NAME }}`. Default: none."""
+    version: str
+    """Version of the cluster profile, such as `1.2.0`. Applying a new version leaves the other versions as they are."""
+
+    if TYPE_CHECKING:
+
+        @overload
+        def __init__(self, fields: Mapping[str, Any], /) -> None: ...
+        @overload
+        def __init__(
+            self,
+            *,
+            description: str | None = ...,
+            name: str,
+            packs: list[ProfilePack],
+            schema_version: int = ...,
+            scope: ProfileScope | None = ...,
+            tags: list[str] = ...,
+            type: ProfileType = ...,
+            variables: list[VariableDefinition] = ...,
+            version: str,
+        ) -> None: ...
+        def __init__(self, *given: Any, **fields: Any) -> None: ...
+
+
+class ProfilePack(Data):
+    """A pack of a cluster profile. Its UID, layer and default values come from its registry."""
+
+    manifests: list[PackManifest] = default([])
+    """Kubernetes manifests that Palette applies with the pack. Default: none."""
+    name: str
+    """Name of the pack in its registry, such as `cni-calico`."""
+    patch: dict[str, Any] | None = None
+    """Values to merge into the pack's values, as in Helm: maps merge, lists replace, and `null` removes a key."""
+    registry: str | None = None
+    """Name or UID of the pack's registry. Default: the registry that the profile already uses for the pack, or the one
+    that has this version.
+    """
+    values_: str | None = None
+    """YAML text that replaces the pack's whole `values.yaml`. Default: the values in the registry."""
+    version: str | None = None
+    """Version of the pack. Omit it for a pack of your own that consists only of `manifests`."""
+
+
+class ProfilePreview(Data):
+    """The changes that applying a cluster profile document would make."""
+
+    agreement: Agreement | None = None
+    """The plan to save and approve. Absent if the document cannot be applied."""
+    blockers: list[Problem]
+    """Problems that prevent applying the document."""
+    changes: list[ProfileChange]
+    """The packs, manifests, variables and settings that differ."""
+    compared_with: str | None = None
+    """The published version that `changes` refer to. For a new version, it is the previous one."""
+    feasible: bool
+    """Whether the document can be applied, which means that `blockers` is empty."""
+    is_new: bool
+    """Whether this version is not published yet."""
+    name: str
+    """The name of the profile."""
+    pack_values: list[PackValueChange]
+    """The pack values that differ. A new pack is compared with its defaults."""
+    version: str
+    """The version in the document."""
+    warnings: list[Problem]
+    """Problems that do not prevent applying the document."""
 
 
 class Progress(Data):
@@ -3468,6 +3625,37 @@ class UpdatedCluster(Data):
     """The warnings from before the update. See `warnings`."""
 
 
+class VariableDefinition(Data):
+    """A variable of a cluster profile."""
+
+    default_value: str | None = None
+    """Value for clusters that set none."""
+    description: str | None = None
+    """Free-text description of the variable."""
+    display_name: str | None = None
+    """Label in the Palette UI. Default: the variable's name."""
+    format: str | None = None
+    """Format of the value: `string`, `number`, `boolean`, `ipv4`, `ipv4cidr`, `ipv6`, `version` or `base64`. Default:
+    `string`.
+    """
+    hidden: bool = False
+    """Whether the Palette UI hides the variable."""
+    immutable: bool = False
+    """Whether a cluster's value is fixed once it is set."""
+    multiline: bool = False
+    """Whether the value can have several lines."""
+    name: str
+    """Name of the variable."""
+    options: list[str] = default([])
+    """The only values that a cluster may choose. Default: any value."""
+    regex: str | None = None
+    """Regular expression that the value must match."""
+    required: bool = False
+    """Whether every cluster needs a value."""
+    sensitive: bool = False
+    """Whether Palette masks the value."""
+
+
 class WorkerPoolDocument(Data):
     """One entry of `workers` in a cluster document: a pool of identically configured worker nodes."""
 
@@ -3582,7 +3770,7 @@ CheckOutcome = Literal['passed', 'warned', 'failed', 'skipped']
 """The outcome of a preflight check."""
 ClusterChange = Union["ClusterChangeProfile", "ClusterChangePool", "ClusterChangeNewPool", "ClusterChangeRemovedPool", "ClusterChangeSettings", "ClusterChangeAddonProfile"]
 """One difference between a cluster and its document."""
-Code = Literal['E_CP_SIZE_EVEN', 'E_CP_SIZE_ZERO', 'E_CP_SIZE_TOO_LARGE', 'E_CP_CONTRACT_SINGLE', 'E_CP_STRATEGY', 'E_CP_MULTI_STEP_LOSS', 'E_NO_SPARE_SINGLE_NODE', 'E_SURGE_AND_UNAVAILABLE_ZERO', 'E_CONTRACT_WOULD_LOSE_CAPACITY', 'E_CAPACITY', 'E_DELETE_NOT_PROVISIONED', 'E_ABORT_ALREADY_PROVISIONED', 'E_FORCE_NOT_DELETING', 'E_FORCE_TOO_EARLY', 'E_FORBIDDEN_ROLE', 'E_UPDATE_WHILE_PROVISIONING', 'E_TERMINATING', 'E_DELETED', 'E_REPAVE_NOT_APPROVED', 'E_PCG_IN_USE', 'E_PCG_SHRINK', 'E_PCG_SIZE', 'E_PCG_RESIZE_BUSY', 'E_PCG_UNHEALTHY', 'E_PCG_MISSING', 'E_VERSION_SKEW', 'E_VERSION_SKIP', 'E_DOWNGRADE', 'E_IP_SHORT', 'E_CIDR_OVERLAP', 'E_CIDR_TOO_SMALL', 'E_CIDR_NOT_CANONICAL', 'E_NO_PROXY', 'E_VIP_IN_CIDR', 'E_VIP_OUTSIDE_SUBNET', 'E_STALE_INPUT', 'E_POOL_LAST_CP', 'E_POOL_DUPLICATE', 'E_AZ_UNKNOWN', 'E_TAINT_EFFECT', 'E_LABEL_SYNTAX', 'E_NAME_TAKEN', 'E_NOT_FOUND', 'E_LIMIT', 'E_UNSUPPORTED', 'E_UNKNOWN_FIELD', 'E_DUPLICATE_FIELD', 'E_REQUIRED', 'E_TYPE', 'E_SYNTAX', 'E_INVALID', 'W_NO_SPARE', 'W_MACHINE_UNFIT', 'W_FREE_FOR_A_MOMENT', 'W_SMALL_MEMORY', 'W_IP_PEAK', 'W_IP_HEADROOM', 'W_PODS_SHARED', 'W_MAAS_DEFAULT_SUBNET', 'W_ORPHANS', 'W_CUSTOM_ROUNDED_TO_ZERO', 'W_TOLERANCE_ZERO', 'W_BELOW_FLOOR', 'W_BELOW_SIZE', 'W_ZONE_SPREAD', 'W_LEFT_OUT', 'W_WOULD_WAIT', 'E_MAX_STEPS', 'E_PAUSED', 'E_FROZEN', 'E_QUORUM_LOST', 'E_STUCK']
+Code = Literal['E_CP_SIZE_EVEN', 'E_CP_SIZE_ZERO', 'E_CP_SIZE_TOO_LARGE', 'E_CP_CONTRACT_SINGLE', 'E_CP_STRATEGY', 'E_CP_MULTI_STEP_LOSS', 'E_NO_SPARE_SINGLE_NODE', 'E_SURGE_AND_UNAVAILABLE_ZERO', 'E_CONTRACT_WOULD_LOSE_CAPACITY', 'E_CAPACITY', 'E_DELETE_NOT_PROVISIONED', 'E_ABORT_ALREADY_PROVISIONED', 'E_FORCE_NOT_DELETING', 'E_FORCE_TOO_EARLY', 'E_FORBIDDEN_ROLE', 'E_UPDATE_WHILE_PROVISIONING', 'E_TERMINATING', 'E_DELETED', 'E_REPAVE_NOT_APPROVED', 'E_PCG_IN_USE', 'E_PCG_SHRINK', 'E_PCG_SIZE', 'E_PCG_RESIZE_BUSY', 'E_PCG_UNHEALTHY', 'E_PCG_MISSING', 'E_VERSION_SKEW', 'E_VERSION_SKIP', 'E_DOWNGRADE', 'E_IP_SHORT', 'E_CIDR_OVERLAP', 'E_CIDR_TOO_SMALL', 'E_CIDR_NOT_CANONICAL', 'E_NO_PROXY', 'E_VIP_IN_CIDR', 'E_VIP_OUTSIDE_SUBNET', 'E_STALE_INPUT', 'E_POOL_LAST_CP', 'E_POOL_DUPLICATE', 'E_AZ_UNKNOWN', 'E_TAINT_EFFECT', 'E_LABEL_SYNTAX', 'E_NAME_TAKEN', 'E_NOT_FOUND', 'E_LIMIT', 'E_UNSUPPORTED', 'E_UNKNOWN_FIELD', 'E_DUPLICATE_FIELD', 'E_REQUIRED', 'E_TYPE', 'E_SYNTAX', 'E_INVALID', 'W_NO_SPARE', 'W_MACHINE_UNFIT', 'W_FREE_FOR_A_MOMENT', 'W_SMALL_MEMORY', 'W_IP_PEAK', 'W_IP_HEADROOM', 'W_PODS_SHARED', 'W_MAAS_DEFAULT_SUBNET', 'W_ORPHANS', 'W_CUSTOM_ROUNDED_TO_ZERO', 'W_TOLERANCE_ZERO', 'W_BELOW_FLOOR', 'W_BELOW_SIZE', 'W_ZONE_SPREAD', 'W_LEFT_OUT', 'W_WOULD_WAIT', 'W_PACK_VALUES', 'E_MAX_STEPS', 'E_PAUSED', 'E_FROZEN', 'E_QUORUM_LOST', 'E_STUCK']
 """The stable code of a refusal or a warning."""
 ConditionCode = Literal['Degraded', 'QuorumLost', 'EtcdUnknown', 'EtcdNotObservable', 'MassFailure', 'ObservationStale', 'CapacityShort', 'RepavePendingApproval', 'Paused', 'Frozen', 'BlockedByPcg', 'QueuedBehindPcg', 'MachineLocked', 'ReturnStuck', 'CannotRemediate', 'InvalidSpec', 'PaletteError', 'ZoneSkewTolerated', 'PendingStuck', 'DrainBlocked', 'OutOfService', 'MayStillRun', 'LeftBehind']
 """Types of status conditions for clusters and gateways."""
@@ -3643,8 +3831,12 @@ PoolRole = Literal['control_plane', 'worker']
 """Whether a pool contains control-plane nodes or worker nodes."""
 Power = Literal['on', 'off', 'error', 'unknown']
 """A machine's power state."""
+ProfileAction = Literal['add', 'update', 'remove']
+"""What a `ProfileChange` does."""
 ProfileScope = Literal['project', 'tenant', 'system']
 """Level at which a Palette profile is defined."""
+ProfileType = Literal['cluster', 'infra', 'add-on']
+"""The layers that a cluster profile provides."""
 Purpose = Literal['apply', 'delete', 'service']
 """The operation that a saved plan is for."""
 RecordField = Literal['joined_ms', 'provisioned_ms', 'update_started_ms', 'requested_ms']
@@ -3659,7 +3851,7 @@ Request = Union["RequestCreate", "RequestUpdate", "RequestDelete", "RequestAbort
 Pass it to `preview`) to simulate it, or to `admit` to validate it and get the
 new desired state.
 """
-ResourceKind = Literal['cluster', 'machine', 'cloud_account', 'gateway', 'dns_name', 'object']
+ResourceKind = Literal['cluster', 'machine', 'cloud_account', 'gateway', 'dns_name', 'object', 'cluster_profile']
 """The kind of a `Resource`."""
 Role = Literal['tenant_admin', 'project_admin', 'other']
 """Palette role of the user who makes a request. Only admins can force-delete a cluster."""

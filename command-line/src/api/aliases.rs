@@ -183,7 +183,7 @@ fn rewrite_describe_kind(
     index: usize,
     describe: &Command,
 ) -> Vec<OsString> {
-    let [kind, _name] = positional_indices(&words[index..], describe)[..] else {
+    let [kind, name] = positional_indices(&words[index..], describe)[..] else {
         return words;
     };
     let kind = index + kind;
@@ -193,6 +193,13 @@ fn rewrite_describe_kind(
             words.splice(index..index, ["maas".into(), "machine".into()]);
         }
         "cluster" | "clusters" => drop(words.remove(kind)),
+        "profile" | "profiles" | "cluster-profile" | "cluster-profiles" => {
+            let name = &mut words[index + name];
+            if !std::path::Path::new(name).is_file() {
+                *name = format!("profile/{}", name.display()).into();
+            }
+            words.remove(kind);
+        }
         _ => {}
     }
     words

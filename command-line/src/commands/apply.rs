@@ -15,8 +15,8 @@ use crate::commands::plan::{
 use crate::commands::pools::{self, HookArgs};
 use crate::context::driver_selection::BackendArgs;
 use crate::help::APPROVAL_OPTIONS;
+use crate::input::dependencies::{Dependencies, uses_profile};
 use crate::input::documents::{DocumentArgs, log_document_warnings};
-use crate::input::gateway_dependencies::GatewaysInRun;
 use crate::input::inapplicable_options::{self, OptionScope};
 use crate::input::saved_plan::PlanFileArgs;
 use crate::invocation::{ExitReason, Invocation};
@@ -107,7 +107,7 @@ pub(crate) async fn apply_documents(
     if let Some(address) = arguments.listen {
         invocation.serve_metrics(address).await?;
     }
-    let gateways = GatewaysInRun::new(&documents);
+    let dependencies = Dependencies::plan(invocation, &documents).await?;
     let mut jobs = Vec::new();
     for document in documents {
         let driver = invocation
@@ -118,7 +118,7 @@ pub(crate) async fn apply_documents(
         jobs.push(ApplyJob { document, driver });
     }
     let mut approval_state =
-        show_plans_and_get_approval(invocation, &jobs, &gateways, &arguments, false).await?;
+        show_plans_and_get_approval(invocation, &jobs, &dependencies, &arguments, false).await?;
     let mut report = RunReport::create(arguments.report.clone())?;
     if let (true, [job]) = (arguments.watch, &*jobs) {
         report.record_document_start(job.document.name(), None);
@@ -137,7 +137,7 @@ pub(crate) async fn apply_documents(
             return document_results::print_results(invocation, applied, 0);
         }
         approval_state =
-            show_plans_and_get_approval(invocation, &jobs, &gateways, &arguments, true).await?;
+            show_plans_and_get_approval(invocation, &jobs, &dependencies, &arguments, true).await?;
     }
 }
 
@@ -153,7 +153,7 @@ async fn run_apply_jobs(
         .despite_blockers(arguments.despite_blockers);
     let manifest = arguments.manifest.as_deref();
     let manifest = manifest.unwrap_or(Path::new(lifecycle_driver::gateway::DEFAULT_MANIFEST));
-    let mut applied = Vec::new();
+    let mut applied: Vec<DocumentResult<AnyOutcome>> = Vec::new();
     for (index, job) in jobs.iter().enumerate() {
         if jobs.len() > 1 {
             log_lines!("\n{}", format_document_heading(&job.document));
@@ -161,9 +161,22 @@ async fn run_apply_jobs(
         let plan = approval_state.plans[index].as_ref();
         let replacements = plan.map_or(0, count_planned_replacements);
         let limit = plan.filter(|_| approval_state.is_limited_to_plans);
-        let outcome = job
-            .apply(invocation, limit, replacements, &options, manifest, report)
-            .await;
+        // Without its new profile version, a cluster could get another version than the plan showed.
+        let mut earlier = jobs.iter().zip(&applied);
+        let outcome = match earlier
+            .find(|(other, it)| it.result.is_err() && uses_profile(&job.document, &other.document))
+        {
+            Some((_, profile)) => Err(Error::invalid_input(format!(
+                "\"{}\" was not applied, because cluster profile \"{}\" failed",
+                job.document.name(),
+                profile.name
+            ))
+            .with_hint("fix that error, and apply the documents again")),
+            None => {
+                job.apply(invocation, limit, replacements, &options, manifest, report)
+                    .await
+            }
+        };
         if let (Err(error), true) = (&outcome, jobs.len() > 1) {
             // The results report the error in full.
             log!("{}: failed [{}]", job.document.name(), error.code());
@@ -294,7 +307,7 @@ impl Approval {
 async fn show_plans_and_get_approval(
     invocation: &Invocation,
     jobs: &[ApplyJob],
-    gateways: &GatewaysInRun,
+    dependencies: &Dependencies,
     arguments: &ApplyArguments,
     is_repeat: bool,
 ) -> Result<Approval, ExitReason> {
@@ -320,7 +333,7 @@ async fn show_plans_and_get_approval(
     }
     let mut previews = Vec::new();
     for ApplyJob { document, driver } in jobs {
-        let preview = preview_document(driver, document, gateways).await;
+        let preview = preview_document(driver, document, dependencies).await;
         let preview = preview.inspect_err(|_| log_document_warnings(document, &[]));
         let preview = match preview.map_err(|error| error.in_file(&document.file)) {
             Err(error) if jobs.len() == 1 => return Err(error.into()),
@@ -372,6 +385,7 @@ async fn show_plans_and_get_approval(
         shown_warnings.extend_from_slice(match preview {
             AnyPreview::ClusterPreview(preview) => &preview.warnings,
             AnyPreview::PoolsPreview(preview) => &preview.warnings,
+            AnyPreview::ProfilePreview(preview) => &preview.warnings,
             _ => &[],
         });
     }

@@ -5,7 +5,7 @@ use clap::builder::NonEmptyStringValueParser;
 use lifecycle_core::Code;
 use lifecycle_driver::any::{AnyDocument, AnyDriver, AnyOutcome};
 use lifecycle_driver::pools::PoolDriver;
-use lifecycle_driver::{DeletionPreview, Look, PlanView};
+use lifecycle_driver::{DeletionPreview, Look, PlanView, ProfileSelector};
 use sdk_transport::{Error, Report};
 
 use crate::args::DocumentKind;
@@ -36,7 +36,7 @@ const DELETION: &str = "Deletion options";
 
 #[derive(Args, Debug)]
 pub(crate) struct DeleteArguments {
-    /// Names or documents of clusters, gateways or machine pools. KIND/NAME gives the kind of one name
+    /// Names or documents of clusters, gateways, machine pools or cluster profiles. KIND/NAME gives the kind of one name
     #[arg(value_name = "NAME|FILE", required_unless_present = "filename", value_parser = NonEmptyStringValueParser::new())]
     name: Vec<String>,
     /// Skip targets that do not exist
@@ -71,6 +71,8 @@ struct DeletionTarget {
     kind: Option<DocumentKind>,
     document: Option<AnyDocument>,
     driver: AnyDriver,
+    /// Set for a cluster profile.
+    profile: Option<ProfileSelector>,
 }
 
 pub(crate) async fn run(
@@ -186,6 +188,8 @@ async fn delete_targets(
                     );
                 }
             }
+            // Its clusters may be deleted first.
+            (None, Ok(_)) if resource.profile.is_some() => log_lines!("{heading}: in use\n"),
             (None, Ok(snapshot)) => {
                 let nodes = NodeTable::new(&resource.driver, &resource.name, &snapshot);
                 let nodes = nodes.render(&OutputArgs::default())?;
@@ -364,6 +368,11 @@ impl DeleteArguments {
                     .find(name)
                     .await
                     .map(drop),
+                DocumentKind::Profile => servers
+                    .palette_driver()?
+                    .preview_delete_profile(&**name)
+                    .await
+                    .map(drop),
                 DocumentKind::Cluster => servers.palette_driver()?.place_of(name).await.map(drop),
             }
         };
@@ -371,6 +380,7 @@ impl DeleteArguments {
             DocumentKind::Pools,
             DocumentKind::Gateway,
             DocumentKind::Cluster,
+            DocumentKind::Profile,
         ] {
             if kind == target.resolved_kind() || exists(kind).await.is_err() {
                 continue;
@@ -399,6 +409,7 @@ impl DeleteArguments {
         let backend = &self.backend;
         let named_kind = match kind {
             _ if self.force.is_some() => Some(DocumentKind::Cluster),
+            Some(DocumentKind::Profile) => kind,
             _ if document.is_some() => None,
             // With `--yes`, a name must not fall back to machine pools of the same name. Without it, the user sees the
             // machines before confirming.
@@ -407,6 +418,7 @@ impl DeleteArguments {
             }
             kind => kind,
         };
+        let mut profile = None;
         let status =
             async |driver: &AnyDriver| fetch_status(driver, &name, document.as_ref()).await;
         let (driver, snapshot) = match named_kind {
@@ -424,6 +436,23 @@ impl DeleteArguments {
                 let driver = servers.palette_driver()?;
                 let snapshot = driver.gateway_status(&name).await;
                 (AnyDriver::Clusters(Box::new(driver)), snapshot)
+            }
+            Some(DocumentKind::Profile) => {
+                let driver = invocation.resolve_api_config()?.palette_driver()?;
+                let selector = match &document {
+                    Some(document) => (&document.profile()?).into(),
+                    None => ProfileSelector::from(&*name),
+                };
+                let preview = driver
+                    .preview_delete_profile(profile.insert(selector).clone())
+                    .await;
+                if let Ok(preview) = &preview {
+                    name.clone_from(&preview.name);
+                }
+                (
+                    AnyDriver::Clusters(Box::new(driver)),
+                    preview.map(|_| Look::default()),
+                )
             }
             Some(DocumentKind::Pools) => {
                 let driver = pool_driver(invocation)?;
@@ -461,6 +490,7 @@ impl DeleteArguments {
             name,
             kind,
             document,
+            profile,
             driver: pools::add_shell_hooks_to_pool_driver(driver, &hooks),
         };
         Ok((resource, snapshot))
@@ -478,6 +508,8 @@ impl DeleteArguments {
         let their = if resources.len() == 1 { "its" } else { "their" };
         if self.force.is_some() {
             format!("Force delete {names} {targets}, without releasing {their} machines?")
+        } else if resources.iter().all(|it| it.profile.is_some()) {
+            format!("Delete {names} {targets}?")
         } else if resources.iter().all(DeletionTarget::is_machine_pools) {
             format!("Release all machines of {names} {targets}?")
         } else {
@@ -508,6 +540,7 @@ impl DeletionTarget {
             DocumentKind::Pools => "Machine pools",
             DocumentKind::Gateway => "Gateway",
             DocumentKind::Cluster => "Cluster",
+            DocumentKind::Profile => "Cluster profile",
         }
     }
 
@@ -536,7 +569,7 @@ impl DeletionTarget {
             &self.driver,
             self.document.as_ref(),
         )?;
-        if self.is_gateway() {
+        if self.is_gateway() || self.profile.is_some() {
             view.kind = self.kind();
         }
         Ok(view)
@@ -545,7 +578,7 @@ impl DeletionTarget {
     /// Returns the Palette project of a cluster, if it is known.
     async fn palette_project(&self) -> Option<String> {
         match &self.driver {
-            AnyDriver::Clusters(driver) if !self.is_gateway() => {
+            AnyDriver::Clusters(driver) if !self.is_gateway() && self.profile.is_none() => {
                 driver.place_of(&self.name).await.ok()?
             }
             _ => None,
@@ -560,6 +593,9 @@ impl DeletionTarget {
     }
 
     async fn preview(&self) -> Result<DeletionPreview, Error> {
+        if let (AnyDriver::Clusters(driver), Some(profile)) = (&self.driver, &self.profile) {
+            return driver.preview_delete_profile(profile.clone()).await;
+        }
         match &self.driver {
             AnyDriver::Clusters(driver) if self.is_gateway() => {
                 driver.preview_delete_gateway(&self.name).await
@@ -595,6 +631,13 @@ impl DeletionTarget {
             return Ok(run_with_progress(invocation, driver.delete_gateway(name))
                 .await?
                 .into());
+        }
+        if let (AnyDriver::Clusters(driver), Some(profile)) = (driver, &self.profile) {
+            return Ok(
+                run_with_progress(invocation, driver.delete_profile(profile.clone()))
+                    .await?
+                    .into(),
+            );
         }
         if let Some(reason) = force {
             let driver = driver.palette("`--force`")?;

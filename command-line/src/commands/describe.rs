@@ -2,36 +2,76 @@
 
 use std::path::Path;
 
+use lifecycle_driver::ProfileSelector;
 use lifecycle_driver::any::{AnyDriver, Described};
 use lifecycle_driver::stored_file::{self, Readers};
 use sdk_transport::Error;
 
+use crate::args::DocumentKind;
 use crate::context::driver_selection::BackendArgs;
-use crate::input::documents::parse_name_or_document_file_argument;
+use crate::input::deletion_operands::split_kind_and_name;
+use crate::input::documents::{parse_name_or_document_file_argument, read_name_or_document};
+use crate::input::inapplicable_options::reject_options_of_other_kinds;
 use crate::invocation::{ExitReason, Invocation};
 use crate::output::format::Format;
 
 pub(crate) async fn run_describe_command(
     invocation: &Invocation,
-    name: &str,
+    operand: &str,
+    patches: bool,
     backend: &BackendArgs,
 ) -> Result<(), ExitReason> {
-    let (name, document) = parse_name_or_document_file_argument(name)?;
-    let name = &*name;
-    let describe = async |driver: &AnyDriver| {
-        Ok(match driver {
-            AnyDriver::Pools(driver) => Described::Pools(Box::new(driver.describe(name).await?)),
-            driver => Described::Cluster(Box::new(driver.describe(name).await?)),
-        })
-    };
-    let (_, described) = invocation
-        .run_with_matching_driver(backend, (name, document.as_ref()), describe)
-        .await?;
+    let (name, described) = fetch_document(invocation, operand, patches, backend).await?;
+    let name = &name;
     match invocation.output.format {
         None | Some(Format::Table) => invocation.output.print_serialized(Format::Yaml, &described),
         Some(Format::Name) => invocation.output.print_text(name),
         Some(format) => invocation.output.print_serialized(format, &described),
     }
+}
+
+async fn fetch_document(
+    invocation: &Invocation,
+    operand: &str,
+    patches: bool,
+    backend: &BackendArgs,
+) -> Result<(String, Described), Error> {
+    let describe_profile = async |selector: ProfileSelector| {
+        reject_options_of_other_kinds(
+            &[backend.first_given_backend_flag()],
+            &[DocumentKind::Profile],
+        )?;
+        let profile = invocation
+            .resolve_api_config()?
+            .palette_driver()?
+            .describe_profile(selector)
+            .await?
+            .document;
+        Ok((profile.name.clone(), Described::Profile(Box::new(profile))))
+    };
+    if let Some((DocumentKind::Profile, name)) = split_kind_and_name(operand) {
+        return describe_profile(name.into()).await;
+    }
+    let (name, document) = read_name_or_document(operand)?;
+    if let Some(profile) = document.as_ref().and_then(|it| it.profile().ok()) {
+        return describe_profile((&profile).into()).await;
+    }
+    let describe = async |driver: &AnyDriver| {
+        Ok(match driver {
+            driver if patches => Described::Cluster(Box::new(
+                driver
+                    .palette("`--patches`")?
+                    .describe_with_patches(&name)
+                    .await?,
+            )),
+            AnyDriver::Pools(driver) => Described::Pools(Box::new(driver.describe(&name).await?)),
+            driver => Described::Cluster(Box::new(driver.describe(&name).await?)),
+        })
+    };
+    let (_, described) = invocation
+        .run_with_matching_driver(backend, (&name, document.as_ref()), describe)
+        .await?;
+    Ok((name, described))
 }
 
 pub(crate) async fn run_kubeconfig_command(

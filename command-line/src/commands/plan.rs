@@ -12,8 +12,10 @@ use sdk_transport::{Error, ErrorKind};
 use crate::commands::status::fetch_status;
 use crate::context::driver_selection::BackendArgs;
 use crate::context::target_endpoints::TargetEndpoints;
-use crate::input::documents::{DocumentArgs, document_kind_name, log_document_warnings};
-use crate::input::gateway_dependencies::GatewaysInRun;
+use crate::input::dependencies::Dependencies;
+use crate::input::documents::{
+    DocumentArgs, document_kind_name, log_document_warnings, profile_selector,
+};
 use crate::input::{inapplicable_options, saved_plan};
 use crate::invocation::{ExitReason, Invocation};
 use crate::output::document_results::{self, DocumentResult, is_human_readable_format};
@@ -85,12 +87,14 @@ pub(crate) async fn run_preflight_checks(
         &[backend.first_given_backend_flag()],
         documents.iter().map(Some),
     )?;
-    let gateways = GatewaysInRun::new(&documents);
+    let dependencies = Dependencies::plan(invocation, &documents).await?;
     let (mut is_ok, mut found) = (true, Vec::new());
     for document in &documents {
-        let checked = invocation.run_document_preflight(backend, document).await;
+        let checked = invocation
+            .run_document_preflight(backend, document, &dependencies.profiles)
+            .await;
         let checked = checked
-            .map(|preflight| gateways.downgrade_preflight_gateway_errors(document, preflight));
+            .map(|preflight| dependencies.downgrade_preflight_gateway_errors(document, preflight));
         let shown = checked
             .iter()
             .filter(|_| is_human_readable_format(invocation));
@@ -120,7 +124,7 @@ pub(crate) async fn run(
         &[backend.first_given_backend_flag()],
         documents.iter().map(Some),
     )?;
-    let gateways = GatewaysInRun::new(&documents);
+    let dependencies = Dependencies::plan(invocation, &documents).await?;
     let mut planned = Vec::new();
     let mut sections = Vec::new();
     let mut views = Vec::new();
@@ -129,7 +133,7 @@ pub(crate) async fn run(
             .create_driver_for_apply(backend, document)
             .await?;
         let driver = driver.with_limits(None, arguments.max_lost);
-        let preview = preview_document(&driver, document, &gateways).await;
+        let preview = preview_document(&driver, document, &dependencies).await;
         let mut shown = Vec::new();
         if let Ok(preview) = &preview {
             let mut view = build_view(invocation, backend, &driver, document, preview).await?;
@@ -192,7 +196,8 @@ async fn plan_offline(
         let (kind, name) = (document_kind_name(document), document.name());
         let preview = match earlier
             .iter()
-            .find(|it| it.name() == name && document_kind_name(it) == kind)
+            .filter(|it| it.name() == name && document_kind_name(it) == kind)
+            .max_by_key(|it| profile_selector(it) == profile_selector(document))
         {
             // An unchanged gateway does not prevent planning the rest of a directory.
             Some(before)
@@ -218,6 +223,9 @@ async fn plan_offline(
         if let Ok(preview) = &preview {
             has_work |= preview.has_work();
             let mut view = preview.view(shows_all(invocation));
+            if document.profile().is_ok() {
+                view.kind = "Cluster profile";
+            }
             view.problems_mut()
                 .iter_mut()
                 .for_each(|it| it.set_file(&document.file));
@@ -273,17 +281,25 @@ pub(crate) fn set_target(
     if document.is_some_and(|document| document.gateway().is_ok()) {
         view.kind = "Gateway";
     }
+    if document.is_some_and(|document| document.profile().is_ok()) {
+        view.kind = "Cluster profile";
+        view.endpoints.truncate(1);
+    }
     Ok(())
 }
 
-/// Previews a document, assuming that the gateways of the same run are installed first.
+/// Previews a document, assuming that the gateways and profiles of the same run are applied first.
 pub(crate) async fn preview_document(
     driver: &AnyDriver,
     document: &AnyDocument,
-    gateways: &GatewaysInRun,
+    dependencies: &Dependencies,
 ) -> Result<AnyPreview, Error> {
-    let preview = driver.preview(document).await?;
-    Ok(gateways.downgrade_preview_gateway_blockers(document, preview))
+    let preview = dependencies
+        .profiles
+        .assume(driver)
+        .preview(document)
+        .await?;
+    Ok(dependencies.downgrade_preview_gateway_blockers(document, preview))
 }
 
 /// Returns the status before the document is applied, or `None` if the resource does not exist.
@@ -291,6 +307,9 @@ pub(crate) async fn fetch_status_if_exists(
     driver: &AnyDriver,
     document: &AnyDocument,
 ) -> Result<Option<Look>, Error> {
+    if document.profile().is_ok() {
+        return Ok(None);
+    }
     match fetch_status(driver, document.name(), Some(document)).await {
         Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
         snapshot => snapshot.map(Some),

@@ -6,7 +6,9 @@ use clap::builder::NonEmptyStringValueParser;
 use clap::{Args, ValueEnum};
 use lifecycle_core::ManagedBy;
 use lifecycle_core::spec::SecretSource;
-use lifecycle_driver::any::{AnyDocument, AnyDriver, Described, check_without_management};
+use lifecycle_driver::any::{
+    AnyDocument, AnyDriver, Described, PlannedProfiles, check_without_management,
+};
 use lifecycle_driver::pools::PoolDriver;
 use lifecycle_driver::{Driver, ManagementCluster, Preflight};
 use sdk_transport::{Error, ErrorKind};
@@ -219,6 +221,7 @@ impl Invocation {
         &self,
         backend: &BackendArgs,
         document: &AnyDocument,
+        profiles: &PlannedProfiles,
     ) -> Result<Preflight, Error> {
         let is_named = backend.management.is_some() || backend.context.is_some();
         let is_cluster_api = backend.select_backend(Some(document)) == ManagedBy::ClusterApi;
@@ -227,7 +230,7 @@ impl Invocation {
                 let maas = self.resolve_api_config()?.maas_client()?;
                 check_without_management(&maas, document, &error).await
             }
-            driver => driver?.check(document).await,
+            driver => profiles.assume(&driver?).check(document).await,
         };
         Ok(preflight?.in_file(&document.file))
     }

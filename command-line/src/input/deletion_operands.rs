@@ -25,6 +25,7 @@ impl DocumentKind {
             "cluster" => Some(Self::Cluster),
             "gateway" | "pcg" => Some(Self::Gateway),
             "pool" | "machinepool" => Some(Self::Pools),
+            "profile" | "clusterprofile" => Some(Self::Profile),
             _ => None,
         }
     }
@@ -33,6 +34,7 @@ impl DocumentKind {
         match (document.gateway(), document.cluster()) {
             (Ok(_), _) => Self::Gateway,
             (_, Ok(_)) => Self::Cluster,
+            _ if document.profile().is_ok() => Self::Profile,
             _ => Self::Pools,
         }
     }
@@ -43,6 +45,7 @@ impl DocumentKind {
             Self::Cluster => "cluster",
             Self::Gateway => "gateway",
             Self::Pools => "pools",
+            Self::Profile => "profile",
         }
     }
 
@@ -51,6 +54,7 @@ impl DocumentKind {
             Self::Cluster => "a cluster",
             Self::Gateway => "a gateway",
             Self::Pools => "machine pools",
+            Self::Profile => "a cluster profile",
         }
     }
 }
@@ -89,7 +93,7 @@ pub(crate) fn read_leading_kind(
         }
         (None, false) => {
             let message = format!(
-                "cannot delete the kind \"{word}\": `delete` takes one of `cluster`, `gateway` and `pools`"
+                "cannot delete the kind \"{word}\": `delete` takes one of `cluster`, `gateway`, `pools` and `profile`"
             );
             let hint = match api_of_resource(word) {
                 Some(api) => {
@@ -111,14 +115,25 @@ pub(crate) fn read_leading_kind(
 }
 
 /// Splits `KIND/NAME`, unless it is the path of a file or directory.
-fn split_kind_and_name(operand: &str) -> Option<(DocumentKind, &str)> {
+pub(crate) fn split_kind_and_name(operand: &str) -> Option<(DocumentKind, &str)> {
     let (kind, name) = operand.split_once('/')?;
-    let is_name =
-        !name.is_empty() && is_resource_name_not_file_path(name) && !Path::new(operand).exists();
-    Some((DocumentKind::from_word(kind).filter(|_| is_name)?, name))
+    let kind = DocumentKind::from_word(kind)?;
+    (!name.is_empty() && is_name_of_kind(Some(kind), name) && !Path::new(operand).exists())
+        .then_some((kind, name))
 }
 
-/// Returns the resources in deletion order: clusters before the gateways that they need. `operands` excludes the
+/// The name of a profile can have a scope and a version, as in `tenant/base@1.2.0`.
+fn is_name_of_kind(kind: Option<DocumentKind>, operand: &str) -> bool {
+    let has_version = operand.contains('@') && !Path::new(operand).exists();
+    let unscoped = ["project/", "tenant/", "system/"]
+        .iter()
+        .find_map(|it| operand.strip_prefix(it));
+    is_resource_name_not_file_path(operand)
+        || kind == Some(DocumentKind::Profile)
+            && (has_version || unscoped.is_some_and(is_resource_name_not_file_path))
+}
+
+/// Returns the resources in deletion order: clusters before their gateways and profiles. `operands` excludes the
 /// leading `kind`, which all resources must have.
 pub(crate) fn read_requested_deletions(
     kind: Option<DocumentKind>,
@@ -129,7 +144,7 @@ pub(crate) fn read_requested_deletions(
     for operand in operands {
         let (kind, name) = match split_kind_and_name(operand) {
             Some((kind, name)) => (Some(kind), name),
-            None if is_resource_name_not_file_path(operand) => (kind, operand.as_str()),
+            None if is_name_of_kind(kind, operand) => (kind, operand.as_str()),
             None => {
                 paths.push(PathBuf::from(operand));
                 continue;
@@ -169,6 +184,7 @@ pub(crate) fn read_requested_deletions(
             )));
         }
     }
-    requested.sort_by_key(|it| it.kind == Some(DocumentKind::Gateway));
+    requested
+        .sort_by_key(|it| matches!(it.kind, Some(DocumentKind::Gateway | DocumentKind::Profile)));
     Ok(requested)
 }

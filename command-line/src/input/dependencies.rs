@@ -1,24 +1,53 @@
-//! Accounts for gateways that the same command installs before their clusters.
+//! Accounts for the gateways and cluster profiles that the same command applies before their clusters.
 
 use std::collections::BTreeSet;
 
 use lifecycle_core::{Code, Severity};
-use lifecycle_driver::any::{AnyDocument, AnyPreview, Described};
+use lifecycle_driver::any::{AnyDocument, AnyDriver, AnyPreview, Described, PlannedProfiles};
 use lifecycle_driver::{CheckOutcome, Preflight, Problem};
+use sdk_transport::Error;
 
-/// The names of the gateways that have a document in this run.
-pub(crate) struct GatewaysInRun(BTreeSet<String>);
+use crate::invocation::Invocation;
 
-impl GatewaysInRun {
-    pub(crate) fn new(documents: &[AnyDocument]) -> Self {
-        let gateways = documents
-            .iter()
-            .filter(|document| document.gateway().is_ok());
-        Self(
-            gateways
-                .map(|document| document.name().to_owned())
-                .collect(),
-        )
+/// What the other documents of this run provide to its clusters.
+#[derive(Default)]
+pub(crate) struct Dependencies {
+    gateways: BTreeSet<String>,
+    pub(crate) profiles: PlannedProfiles,
+}
+
+/// Returns whether `cluster` names the profile that `profile` describes, in any version.
+pub(crate) fn uses_profile(cluster: &AnyDocument, profile: &AnyDocument) -> bool {
+    let (Described::Cluster(cluster), Described::Profile(profile)) =
+        (&cluster.described, &profile.described)
+    else {
+        return false;
+    };
+    let main = cluster
+        .cluster_profile
+        .iter()
+        .filter_map(|it| it.name.as_ref());
+    main.chain(cluster.addon_profiles.iter().map(|it| &it.name))
+        .any(|name| *name == profile.name)
+}
+
+impl Dependencies {
+    pub(crate) async fn plan(
+        invocation: &Invocation,
+        documents: &[AnyDocument],
+    ) -> Result<Self, Error> {
+        let mut dependencies = Self::default();
+        for document in documents {
+            if document.gateway().is_ok() {
+                dependencies.gateways.insert(document.name().to_owned());
+            } else if documents.iter().any(|it| uses_profile(it, document)) {
+                let driver = AnyDriver::Clusters(Box::new(
+                    invocation.resolve_api_config()?.palette_driver()?,
+                ));
+                dependencies.profiles.add(&driver, document).await;
+            }
+        }
+        Ok(dependencies)
     }
 
     /// Turns a missing or unhealthy gateway into a warning if the gateway is applied first. Returns whether it did.
@@ -34,7 +63,7 @@ impl GatewaysInRun {
             .cloud_account
             .as_ref()
             .map(|account| &account.gateway);
-        let comes_first = gateway.is_some_and(|gateway| self.0.contains(gateway));
+        let comes_first = gateway.is_some_and(|gateway| self.gateways.contains(gateway));
         let codes = [Code::PcgMissing, Code::PcgUnhealthy].map(Code::as_str);
         let is_downgraded = comes_first && codes.contains(&&*problem.code);
         if is_downgraded {

@@ -4,9 +4,9 @@ use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
 use clap::Args;
-use lifecycle_driver::Problem;
 use lifecycle_driver::any::{AnyDocument, Described};
 use lifecycle_driver::document::decode;
+use lifecycle_driver::{Problem, ProfileSelector};
 use sdk_transport::Error;
 use sdk_transport::file::{MAX_FILE_BYTES, read_at_most, read_stream};
 use serde_json::json;
@@ -17,7 +17,7 @@ const EXTENSIONS: [&str; 3] = ["yaml", "yml", "json"];
 
 #[derive(Args, Clone, Debug, Default)]
 pub(crate) struct DocumentArgs {
-    /// Cluster, gateway or machine pool document, or a directory of them (`-` for standard input)
+    /// Cluster, cluster profile, gateway or machine pool document, or a directory of them (`-` for standard input)
     #[arg(value_name = "FILE", required_unless_present = "filename")]
     file: Vec<PathBuf>,
     #[command(flatten)]
@@ -75,7 +75,7 @@ pub(crate) fn log_document_warnings(document: &AnyDocument, shown: &[Problem]) {
     log_validation_problems(&document.file, others.cloned());
 }
 
-/// Reads the documents in files and folders. Gateways come first, then the clusters that need them, then machine pools.
+/// Reads the documents in files and folders. Profiles and gateways come before the clusters that need them.
 fn read_sorted_documents(paths: &[PathBuf], recursive: bool) -> Result<Vec<AnyDocument>, Error> {
     let (mut documents, mut errors) = (Vec::new(), Vec::new());
     for path in paths {
@@ -92,9 +92,10 @@ fn read_sorted_documents(paths: &[PathBuf], recursive: bool) -> Result<Vec<AnyDo
     }
     reject_duplicate_document_names(&documents)?;
     documents.sort_by_key(|document| match document.described {
-        Described::Gateway(_) => 0,
-        Described::Cluster(_) => 1,
-        _ => 2,
+        Described::Profile(_) => 0,
+        Described::Gateway(_) => 1,
+        Described::Cluster(_) => 2,
+        _ => 3,
     });
     Ok(documents)
 }
@@ -179,6 +180,7 @@ fn reject_duplicate_document_names(documents: &[AnyDocument]) -> Result<(), Erro
         let is_same = |other: &&AnyDocument| {
             (other.name(), document_kind_name(other))
                 == (document.name(), document_kind_name(document))
+                && profile_selector(other) == profile_selector(document)
         };
         Some((others.find(is_same)?, document))
     });
@@ -194,9 +196,15 @@ fn reject_duplicate_document_names(documents: &[AnyDocument]) -> Result<(), Erro
     )
 }
 
+/// Returns the scope, name and version of a profile document.
+pub(crate) fn profile_selector(document: &AnyDocument) -> Option<String> {
+    Some(ProfileSelector::from(&document.profile().ok()?).to_string())
+}
+
 pub(crate) fn document_kind_name(document: &AnyDocument) -> &'static str {
     match document.described {
         Described::Gateway(_) => "gateway",
+        Described::Profile(_) => "cluster profile",
         Described::Pools(_) => "machine pools",
         _ => "cluster",
     }
@@ -217,10 +225,22 @@ fn merge_document_errors(mut errors: Vec<Error>) -> Option<Error> {
     Some(error.with_details(json!({ "problems": problems })))
 }
 
-/// Resolves an argument that is either a resource name or a file with one document. Returns the name and the document.
+/// Like [`read_name_or_document`], but rejects a profile document, whose name could be that of a cluster too.
 pub(crate) fn parse_name_or_document_file_argument(
-    name: &str,
+    argument: &str,
 ) -> Result<(String, Option<AnyDocument>), Error> {
+    let (name, document) = read_name_or_document(argument)?;
+    if document.as_ref().is_some_and(|it| it.profile().is_ok()) {
+        let error = Error::invalid_input(format!(
+            "{argument} describes a cluster profile, which has no nodes"
+        ));
+        return Err(error.with_hint("use it with `check`, `plan`, `apply`, `describe` or `delete`"));
+    }
+    Ok((name, document))
+}
+
+/// Resolves an argument that is either a resource name or a file with one document. Returns the name and the document.
+pub(crate) fn read_name_or_document(name: &str) -> Result<(String, Option<AnyDocument>), Error> {
     if is_resource_name_not_file_path(name) {
         return Ok((name.to_owned(), None));
     }
@@ -267,6 +287,10 @@ pub(crate) fn read_file_or_stdin(path: &Path) -> Result<(String, String), Error>
                     command!("init", "pools")
                 )
             }
+            ErrorKind::NotFound if file.contains("profile") => format!(
+                "check the path, or create a document with `{}`",
+                command!("init", "profile")
+            ),
             ErrorKind::NotFound if file.contains("gateway") => {
                 format!(
                     "check the path, or create a document with `{}`",

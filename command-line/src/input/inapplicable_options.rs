@@ -20,6 +20,7 @@ impl OptionScope {
             DocumentKind::Cluster => matches!(self, Self::Clusters | Self::ClustersAndGateways),
             DocumentKind::Gateway => matches!(self, Self::Gateways | Self::ClustersAndGateways),
             DocumentKind::Pools => self == Self::Pools,
+            DocumentKind::Profile => false,
         }
     }
 

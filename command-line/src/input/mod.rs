@@ -2,8 +2,8 @@
 
 pub(crate) mod argument_masking;
 pub(crate) mod deletion_operands;
+pub(crate) mod dependencies;
 pub(crate) mod documents;
-pub(crate) mod gateway_dependencies;
 pub(crate) mod inapplicable_options;
 pub(crate) mod other_files;
 pub(crate) mod saved_plan;

@@ -19,6 +19,7 @@ pub(crate) struct FieldAttributes {
     written: Option<Path>,
     since: Option<LitStr>,
     until: Option<LitStr>,
+    is_omissible: bool,
 }
 
 /// Generates an `Option<&str>` expression.
@@ -67,11 +68,17 @@ impl FieldAttributes {
             wire: document::take_text(attributes, "wire")?,
             since: document::take_text(attributes, "since")?,
             until: document::take_text(attributes, "until")?,
+            is_omissible: document::take(attributes, "omissible").is_some(),
         })
     }
 
     /// Generates the field's `Field` metadata.
     pub(crate) fn field(&self, name: &str, doc: &str, kind: &impl ToTokens) -> TokenStream {
+        let kind = if self.is_omissible {
+            quote! { Option<#kind> }
+        } else {
+            quote! { #kind }
+        };
         let plain = quote! { ::sdk_transport::definition::Field::new::<#kind>(#name, #doc) };
         let mut more = Vec::new();
         if let Some(wire) = &self.wire {

@@ -44,6 +44,7 @@ pub fn model(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// | `Option` of a map | nothing is sent | an empty map clears the stored value |
 /// | `Vec<T>`, maps | nothing is sent | |
 /// | `bool` | `false` is sent | |
+/// | marked `#[omissible]` | the type's default is used | only for calls with a body |
 /// | anything else | is an error | |
 ///
 /// `#[wire("…")]` is the field's place in the request if it is not its name: a path (`a/b`) in a JSON body, `?name` in the

@@ -17,6 +17,8 @@ struct ReadAttributes {
     check: Option<Path>,
     /// The value that `new` assigns. A parsed document must still specify the field.
     new: Option<Expr>,
+    /// The name in documents, if it differs from the Rust name.
+    rename: Option<String>,
 }
 
 impl ReadAttributes {
@@ -40,6 +42,8 @@ impl ReadAttributes {
                 } else if meta.path.is_ident("default") {
                     let path = has_value.then(|| meta.value()?.parse::<LitStr>()?.parse());
                     marks.default = Some(path.transpose()?);
+                } else if meta.path.is_ident("rename") {
+                    marks.rename = Some(meta.value()?.parse::<LitStr>()?.value());
                 } else if has_value {
                     meta.value()?.parse::<Expr>()?;
                 }
@@ -87,6 +91,7 @@ fn struct_reader(item: &DeriveInput, fields: &Fields) -> syn::Result<TokenStream
         let (ident, kind) = (field.ident.as_ref(), &field.ty);
         let name = ident.map(ToString::to_string).unwrap_or_default();
         let local = format_ident!("read_{name}");
+        let name = marks.rename.unwrap_or(name);
         let optional = inner(kind, "Option");
         let value = optional.unwrap_or(kind);
         let read = match marks.with {

@@ -1,6 +1,6 @@
-//! The reference pages of `cluster.yaml`, `pools.yaml` and `gateway.yaml`, generated from their JSON Schemas.
+//! The reference pages of `cluster.yaml`, `pools.yaml`, `gateway.yaml` and `profile.yaml`, generated from their JSON Schemas.
 
-use lifecycle_core::spec::{ClusterDocument, GatewayDocument, PoolsDocument};
+use lifecycle_core::spec::{ClusterDocument, GatewayDocument, PoolsDocument, ProfileDocument};
 use schemars::{Schema, schema_for};
 use serde_json::Value;
 
@@ -28,6 +28,11 @@ connects to MAAS directly. For an introduction, see the guide \
 gateway nodes. A gateway document never contains passwords or API keys. Each field of type *secret source* tells palette-maas to read a \
 secret from an environment variable, a file or a prompt.";
 
+const PROFILE: &str = "\
+A profile document describes one version of a Palette cluster profile. For an introduction, see the guide \
+[Cluster profiles](../guide/profiles.md). Applying the document changes no cluster. While a cluster uses the version, you cannot change \
+any field except `version`.";
+
 /// Returns list items that say which back ends support the field at a JSON pointer, and what a change replaces.
 type Support = fn(&str) -> Result<Vec<String>, String>;
 
@@ -51,6 +56,9 @@ pub(crate) fn files() -> Result<Vec<Output>, String> {
             &schema_for!(GatewayDocument),
             field_support::gateway,
         )?,
+        file("profile", PROFILE, &schema_for!(ProfileDocument), |_| {
+            Ok(Vec::new())
+        })?,
     ])
 }
 
@@ -237,6 +245,7 @@ impl<'a> Writer<'a> {
                 {
                     "map of secrets".to_owned()
                 }
+                "object" if schema["additionalProperties"] == true => "mapping".to_owned(),
                 "object" if schema["properties"].is_null() => {
                     format!(
                         "map of {}s",

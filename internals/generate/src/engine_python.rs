@@ -246,7 +246,9 @@ fn document_constructors(fields: &[(&Field, String)]) -> String {
 
 fn result_class(record: &Record, name: &str, of: &str, fields: &[(&Field, String)]) -> String {
     let methods = match name {
-        "ClusterDocument" | "GatewayDocument" | "PoolsDocument" => document_constructors(fields),
+        "ClusterDocument" | "GatewayDocument" | "PoolsDocument" | "ProfileDocument" => {
+            document_constructors(fields)
+        }
         "Eligibility" => ELIGIBILITY_METHODS.to_owned(),
         _ => String::new(),
     };

@@ -18,6 +18,11 @@ pub(crate) fn module(schemas: &[(&str, Schema)]) -> String {
         text.push('\n');
         text.push_str(&tsdoc(&definition.doc, ""));
         let declared = match &definition.shape {
+            // Released programs read `values` as a string, so `ClusterDocument` fills it in for a pack with only a patch.
+            Shape::Record(record) if name == "PackOverride" => format!(
+                "export interface {name} {}\n",
+                fields(record, "").replace("values?:", "values:")
+            ),
             Shape::Record(record) if record.variants.is_empty() => {
                 format!("export interface {name} {}\n", fields(record, ""))
             }

@@ -48,7 +48,7 @@ const PALETTE: Table = &[
         Other("Supported at creation. Changing this field afterwards fails with an error."),
     ),
     (
-        "/cluster_profile/name /cluster_profile/uid /cluster_profile/version /cluster_profile/packs/*/name /cluster_profile/packs/*/values \
+        "/cluster_profile/name /cluster_profile/uid /cluster_profile/version /cluster_profile/packs/*/name /cluster_profile/packs/*/values /cluster_profile/packs/*/patch \
          /cluster_profile/variables /cluster_profile/scope /cluster_profile/secret_variables",
         Other(
             "Supported. An edit that affects the OS pack or the Kubernetes pack can replace some or all of the cluster's nodes.",
@@ -208,13 +208,13 @@ const CLUSTER_API: Table = &[
     (CUSTOM_CONTROL_PLANE, NO_CUSTOM),
     (
         "/addon_profiles/*/name /addon_profiles/*/version /addon_profiles/*/scope /addon_profiles/*/packs/*/name \
-         /addon_profiles/*/packs/*/tag /addon_profiles/*/packs/*/values /addon_profiles/*/variables",
+         /addon_profiles/*/packs/*/tag /addon_profiles/*/packs/*/values /addon_profiles/*/packs/*/patch /addon_profiles/*/variables",
         Other("Not supported. List the add-on's Kubernetes manifests in `addons` instead."),
     ),
     (
         "/cluster_profile/name /cluster_profile/uid /cluster_profile/version /cluster_profile/packs/*/name /cluster_profile/packs/*/tag \
          /cluster_profile/scope /cluster_profile/secret_variables \
-         /cluster_profile/packs/*/values /cluster_profile/variables /cloud_account/name /cloud_account/gateway /network/machine_subnet \
+         /cluster_profile/packs/*/values /cluster_profile/packs/*/patch /cluster_profile/variables /cloud_account/name /cloud_account/gateway /network/machine_subnet \
          /network/vip /features/machine_management/schedule /features/machine_management/patch_on_boot \
          /features/machine_management/reboot_if_required /features/scan_policy/kube_bench/schedule /features/scan_policy/kube_hunter/schedule \
          /features/scan_policy/sonobuoy/schedule /features/backup_policy/location /features/backup_policy/schedule \
@@ -273,12 +273,13 @@ const GATEWAY: Table<&str> = &[
          installation has no effect.",
     ),
     (
-        "/proxy/http_proxy /proxy/https_proxy /proxy/no_proxy",
-        "palette-maas applies this field during installation, if the gateway's cluster profile has a matching proxy setting. \
+        "/proxy/http_proxy /proxy/https_proxy /proxy/no_proxy /proxy/user /proxy/password",
+        "palette-maas applies this field during installation. If the gateway's cluster profile has no proxy settings, \
+         the installation fails before it deploys a machine. \
          Changing this field after installation has no effect.",
     ),
     (
-        "/palette/user /palette/password /palette/organization /palette/insecure /proxy/user /proxy/password /proxy/ca_certificate \
+        "/palette/user /palette/password /palette/organization /palette/insecure /proxy/ca_certificate \
          /node_affinity /ubuntu_pro_token /image_registry/name /image_registry/url /image_registry/base_path /image_registry/user \
          /image_registry/password /image_registry/ca_certificate /image_registry/insecure /image_registry/mirrors",
         "`palette-maas apply` ignores this field. To use this setting, install the gateway with Palette's own installer.",

@@ -3,7 +3,7 @@
 use lifecycle_core::{
     Admission, CapacityReport, Decision, Eligibility, Finding, Memory, NetworkInput, NetworkPlan,
     Plan, PreviewOptions, Refusal, Request, World,
-    spec::{ClusterDocument, GatewayDocument, PoolsDocument, Rebuild},
+    spec::{ClusterDocument, GatewayDocument, PoolsDocument, ProfileDocument, Rebuild},
 };
 use lifecycle_driver::gateway::{GatewayStep, InstalledGateway};
 use lifecycle_driver::manifests::Manifests;
@@ -12,8 +12,9 @@ use lifecycle_driver::pools::{
     ReleasedPools, RepairPreview, RepairedServers, ServicePreview, ServicedPools,
 };
 use lifecycle_driver::{
-    AppliedCluster, ClusterPreview, CreatedCluster, DeletedCluster, DeletionPreview, Event,
-    MachineHolders, Preflight, UpdatePreview, UpdatedCluster,
+    AppliedCluster, AppliedProfile, ClusterPreview, CreatedCluster, DeletedCluster, DeletedProfile,
+    DeletionPreview, Event, MachineHolders, Preflight, ProfilePreview, UpdatePreview,
+    UpdatedCluster,
 };
 use schemars::{Schema, schema_for};
 
@@ -41,6 +42,7 @@ pub(crate) fn engine() -> Vec<(&'static str, Schema)> {
         "plan" Plan,
         "pools-document" PoolsDocument,
         "preview-options" PreviewOptions,
+        "profile-document" ProfileDocument,
         "rebuild" Rebuild,
         "refusal" Refusal,
         "request" Request,
@@ -55,9 +57,11 @@ pub(crate) fn driver() -> Vec<(&'static str, Schema)> {
         "adoption-preview" AdoptionPreview,
         "applied-cluster" AppliedCluster,
         "applied-pools" AppliedPools,
+        "applied-profile" AppliedProfile,
         "cluster-preview" ClusterPreview,
         "created-cluster" CreatedCluster,
         "deleted-cluster" DeletedCluster,
+        "deleted-profile" DeletedProfile,
         "deletion-preview" DeletionPreview,
         "disown-preview" DisownPreview,
         "disowned-machines" DisownedMachines,
@@ -68,6 +72,7 @@ pub(crate) fn driver() -> Vec<(&'static str, Schema)> {
         "manifests" Manifests,
         "pools-preview" PoolsPreview,
         "preflight" Preflight,
+        "profile-preview" ProfilePreview,
         "released-pools" ReleasedPools,
         "repair-preview" RepairPreview,
         "repaired-servers" RepairedServers,

@@ -103,6 +103,7 @@ codes! {
     ZoneSpread "W_ZONE_SPREAD" "After the change, a pool's nodes are spread across fewer zones than before."
     LeftOut "W_LEFT_OUT" "A field is ignored because it has no equivalent in the back end, or in the document when manifests are imported."
     WouldWait "W_WOULD_WAIT" "Cluster API will replace a node where the engine's own safety rules would wait, such as a cordoned node."
+    PackValues "W_PACK_VALUES" "A pack's `patch` or `values` may not have the intended effect."
     MaxSteps "E_MAX_STEPS" "The preview did not finish within `max_steps` steps."
     Paused "E_PAUSED" "The preview or operation cannot finish because the cluster is paused."
     Frozen "E_FROZEN" "The preview cannot finish because the rolling update is suspended after failures or a lack of progress."

@@ -67,7 +67,9 @@ pub use observed::{
     ClusterObs, Drain, DrainBy, DrainState, EtcdMember, EtcdView, Maintenance, Node, Observed,
     PcgObs,
 };
-pub use plan::{Alternative, Change, Plan, Planner, PoolFigures, PreviewOptions, Step};
+pub use plan::{
+    Alternative, Change, PackValueChange, Plan, Planner, PoolFigures, PreviewOptions, Step,
+};
 pub(crate) use policy::p50_s;
 pub use policy::{EraseRate, Limits, Policy, StepTime, Timings};
 pub use request::Request;

@@ -118,6 +118,25 @@ pub struct Plan {
     #[serde(default)]
     #[cfg_attr(feature = "schema", schemars(!default))]
     pub notes: Vec<String>,
+    /// The pack values that change. Absent unless the plan was made against Palette.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub pack_values: Option<Vec<PackValueChange>>,
+}
+
+/// One changed value in a Palette pack. A value that may be secret is shown as `(hidden)`.
+#[data(Default, Eq)]
+#[non_exhaustive]
+pub struct PackValueChange {
+    /// Name of the cluster profile.
+    pub profile: String,
+    /// Name of the pack.
+    pub pack: String,
+    /// Path of the value, such as `charts.cilium.hubble.enabled`.
+    pub path: String,
+    /// The old value as YAML, shortened if it is long. Absent if the value is added.
+    pub old: Option<String>,
+    /// The new value as YAML, shortened if it is long. Absent if the value is removed.
+    pub new: Option<String>,
 }
 
 /// The machine use and availability of one pool during a plan.

@@ -1,4 +1,4 @@
-//! Documents: the types behind `cluster.yaml`, `pools.yaml` and `gateway.yaml`.
+//! Documents: the types behind `cluster.yaml`, `pools.yaml`, `gateway.yaml` and `profile.yaml`.
 //!
 //! [`ClusterDocument`], [`PoolsDocument`] and [`GatewayDocument`] each have three main methods:
 //!
@@ -33,9 +33,11 @@ mod gateway;
 mod machine_pools;
 mod network;
 mod normalize;
+mod pack_overrides;
 mod partial_validation;
 mod plan;
 mod pool;
+mod profile_document;
 mod profiles;
 pub(crate) mod reader;
 mod rebuilds;
@@ -55,6 +57,7 @@ pub use machine_pools::{
 };
 pub use network::NetworkDocument;
 pub use normalize::{is_synchronised, pack_values, ssh_key, user_data, worker_pack_values};
+pub use pack_overrides::{PackOverride, Patch};
 #[doc(hidden)]
 pub use partial_validation::validate_parsable_fields;
 pub use plan::{document_path, subnet_id};
@@ -62,9 +65,10 @@ pub use pool::{
     Arch, ControlPlaneDocument, MachineRequirements, VIRTUAL_DISK_GB, WorkerPoolDocument,
     reserved_for,
 };
-pub use profiles::{
-    AddonProfile, ClusterProfile, PackOverride, ProfileScope, SecretVariable, VariableValue,
+pub use profile_document::{
+    PackManifest, ProfileDocument, ProfilePack, ProfileType, VariableDefinition,
 };
+pub use profiles::{AddonProfile, ClusterProfile, ProfileScope, SecretVariable, VariableValue};
 pub use reader::Located;
 pub(crate) use reader::nearest;
 pub use rebuilds::{Rebuild, rebuilds};

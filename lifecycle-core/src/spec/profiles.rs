@@ -2,14 +2,22 @@
 
 use core::fmt;
 
+use serde::{Deserialize, Serialize};
+
+use super::pack_overrides::{PackEntry, PackOverride, Patch, pack_entries};
 use super::reader::{Fields, New, Read, Reader};
 use super::tree::{Node, Value};
 use crate::Code;
 use crate::prelude::*;
 
 /// Reference to a Palette cluster profile by name or UID, with optional overrides.
-#[data(Default, Eq, New)]
-#[serde(deny_unknown_fields)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, New)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(!from, !into))]
+#[serde(
+    deny_unknown_fields,
+    from = "SerializedProfile",
+    into = "SerializedProfile"
+)]
 pub struct ClusterProfile {
     /// Name of the cluster profile. Identify the profile by either `name` or `uid`.
     pub name: Option<String>,
@@ -22,33 +30,30 @@ pub struct ClusterProfile {
     /// or else the first of `project`, `tenant` and `system` that has the profile.
     pub scope: Option<ProfileScope>,
     /// Pack values for this cluster, which override the values in the cluster profile. Default: none.
-    #[or_default]
+    #[serde(default)]
+    #[cfg_attr(feature = "schema", schemars(with = "Vec<PackEntry>"))]
     pub packs: Vec<PackOverride>,
+    /// The `patch` of each pack, keyed by pack name. In YAML and JSON, a patch is part of the pack's entry in `packs`.
+    #[serde(default)]
+    #[cfg_attr(feature = "schema", schemars(skip))]
+    pub patches: BTreeMap<String, Patch>,
     /// Values for the profile's variables, keyed by variable name. Default: none.
-    #[or_default]
+    #[serde(default)]
     pub variables: BTreeMap<String, String>,
     /// Profile variables whose values come from the environment, keyed by variable name. Each entry has the form
     /// `{env: REGISTRY_TOKEN, version: 2}`. Default: none.
-    #[or_default]
+    #[serde(default)]
     pub secret_variables: BTreeMap<String, SecretVariable>,
 }
 
-/// Overrides the values of one pack in the cluster profile.
-#[data(Eq, New, Read)]
-#[serde(deny_unknown_fields)]
-pub struct PackOverride {
-    /// Name of the pack in the cluster profile.
-    pub name: String,
-    /// Version tag of the pack. Default: the version in the cluster profile.
-    pub tag: Option<String>,
-    /// YAML text that replaces the pack's `values.yaml`.
-    #[read(with = pack_values)]
-    pub values: String,
-}
-
 /// Palette add-on profile of a cluster, such as a load balancer or monitoring.
-#[data(Eq, New, Read)]
-#[serde(deny_unknown_fields)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, New)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(!from, !into))]
+#[serde(
+    deny_unknown_fields,
+    from = "SerializedAddon",
+    into = "SerializedAddon"
+)]
 pub struct AddonProfile {
     /// Name of the add-on profile.
     pub name: String,
@@ -58,11 +63,16 @@ pub struct AddonProfile {
     /// the first of `project`, `tenant` and `system` that has the profile.
     pub scope: Option<ProfileScope>,
     /// Pack values for this cluster, which override the values in the add-on profile. Default: none.
-    #[or_default]
+    #[serde(default)]
+    #[cfg_attr(feature = "schema", schemars(with = "Vec<PackEntry>"))]
     pub packs: Vec<PackOverride>,
+    /// The `patch` of each pack, keyed by pack name. In YAML and JSON, a patch is part of the pack's entry in `packs`.
+    #[serde(default)]
+    #[cfg_attr(feature = "schema", schemars(skip))]
+    pub patches: BTreeMap<String, Patch>,
     /// Values for the add-on profile's variables, keyed by variable name. Each value is a string, or a secret such as
     /// `{env: GRAFANA_PASSWORD, version: 2}`. Default: none.
-    #[or_default]
+    #[serde(default)]
     pub variables: BTreeMap<String, VariableValue>,
 }
 
@@ -132,7 +142,23 @@ impl From<SecretVariable> for VariableValue {
     }
 }
 
+impl AddonProfile {
+    /// Sets the patch of a pack. Pass a JSON object, such as `json!({"charts": {"cilium": {"debug": true}}})`.
+    #[must_use]
+    pub fn patch(mut self, pack: impl Into<String>, patch: Patch) -> Self {
+        self.patches.insert(pack.into(), patch);
+        self
+    }
+}
+
 impl ClusterProfile {
+    /// Sets the patch of a pack. Pass a JSON object, such as `json!({"charts": {"cilium": {"debug": true}}})`.
+    #[must_use]
+    pub fn patch(mut self, pack: impl Into<String>, patch: Patch) -> Self {
+        self.patches.insert(pack.into(), patch);
+        self
+    }
+
     /// Sorts variables into `variables` and `secret_variables`.
     fn with_mixed_variables(mut self, variables: BTreeMap<String, VariableValue>) -> Self {
         for (name, value) in variables {
@@ -152,9 +178,75 @@ impl From<AddonProfile> for ClusterProfile {
             version: addon.version,
             scope: addon.scope,
             packs: addon.packs,
+            patches: addon.patches,
             ..Self::default()
         };
         profile.with_mixed_variables(addon.variables)
+    }
+}
+
+/// The order of the fields is part of stored revisions and saved plans.
+#[data]
+#[serde(deny_unknown_fields)]
+struct SerializedProfile {
+    name: Option<String>,
+    uid: Option<String>,
+    version: Option<String>,
+    scope: Option<ProfileScope>,
+    #[or_default]
+    packs: Vec<PackEntry>,
+    #[or_default]
+    variables: BTreeMap<String, String>,
+    #[or_default]
+    secret_variables: BTreeMap<String, SecretVariable>,
+}
+
+#[data(Read)]
+#[serde(deny_unknown_fields)]
+struct SerializedAddon {
+    name: String,
+    version: Option<String>,
+    scope: Option<ProfileScope>,
+    #[or_default]
+    #[read(with = pack_entries)]
+    packs: Vec<PackEntry>,
+    #[or_default]
+    variables: BTreeMap<String, VariableValue>,
+}
+
+/// Converts between a profile and its serialized form, in which each pack has its patch.
+macro_rules! serialized_as {
+    ($profile:ident, $serialized:ident, [$($field:ident),*]) => {
+        impl From<$serialized> for $profile {
+            fn from(profile: $serialized) -> Self {
+                let (packs, patches) = PackEntry::split(profile.packs);
+                Self { packs, patches, $($field: profile.$field),* }
+            }
+        }
+
+        impl From<$profile> for $serialized {
+            fn from(profile: $profile) -> Self {
+                let packs = PackEntry::join(profile.packs, profile.patches);
+                Self { packs, $($field: profile.$field),* }
+            }
+        }
+    };
+}
+
+serialized_as!(
+    ClusterProfile,
+    SerializedProfile,
+    [name, uid, version, scope, variables, secret_variables]
+);
+serialized_as!(
+    AddonProfile,
+    SerializedAddon,
+    [name, version, scope, variables]
+);
+
+impl Read for AddonProfile {
+    fn read(node: &Node, path: &str, reader: &mut Reader) -> Option<Self> {
+        SerializedAddon::read(node, path, reader).map(Self::from)
     }
 }
 
@@ -162,12 +254,12 @@ impl From<AddonProfile> for ClusterProfile {
 impl Read for ClusterProfile {
     fn read(node: &Node, path: &str, reader: &mut Reader) -> Option<Self> {
         let mut fields = reader.fields(node, path)?;
-        let profile = Self {
+        let profile = SerializedProfile {
             name: fields.optional("name", Read::read),
             uid: fields.optional("uid", Read::read),
             version: fields.optional("version", Read::read),
             scope: fields.optional("scope", Read::read),
-            packs: fields.optional("packs", Read::read).unwrap_or_default(),
+            packs: fields.optional("packs", pack_entries).unwrap_or_default(),
             variables: BTreeMap::new(),
             secret_variables: fields
                 .optional("secret_variables", Read::read)
@@ -184,7 +276,7 @@ impl Read for ClusterProfile {
         }
         check_identity(&mut fields);
         fields.finish();
-        Some(profile.with_mixed_variables(variables))
+        Some(Self::from(profile).with_mixed_variables(variables))
     }
 }
 
@@ -260,15 +352,4 @@ fn check_identity(f: &mut Fields<'_, '_>) {
         _ => return,
     };
     f.report(code, message, hint);
-}
-
-/// Reads pack values as a string, which preserves their comments and key order.
-fn pack_values(node: &Node, path: &str, reader: &mut Reader) -> Option<String> {
-    let Value::String(text) = &node.value else {
-        let message = format!("`values` must be a string, found {}", node.value.kind());
-        let hint = "write `values: |` and indent the pack's YAML below it";
-        reader.report(node.position, Code::Type, path, message, hint);
-        return None;
-    };
-    Some(text.clone())
 }

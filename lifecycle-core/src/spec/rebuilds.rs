@@ -188,9 +188,18 @@ fn normalized_value(field: &str, value: Value, by: ManagedBy, is_control_plane: 
                 (ManagedBy::Palette, false) => worker_pack_values,
                 _ => stored_pack_values,
             };
-            let packs = packs.into_iter().map(|mut pack| {
+            let packs = packs.into_iter().filter_map(|mut pack| {
                 pack["values"] = Value::from(values_of(pack["values"].as_str().unwrap_or("")));
-                pack
+                let patch = values_of(
+                    &pack
+                        .get("patch")
+                        .map_or_else(|| "{}".to_owned(), Value::to_string),
+                );
+                // A patch can be empty, or concern only the control plane.
+                let has_no_effect =
+                    pack.get("patch").is_some() && patch == "{}" && pack["values"] == values_of("");
+                pack["patch"] = Value::from(patch);
+                (!has_no_effect).then_some(pack)
             });
             in_order(packs.collect())
         }

@@ -2,21 +2,21 @@
 
 use lifecycle_core::ManagedBy;
 use lifecycle_core::spec::tree::{Node, Positions, Value as Tree};
-use lifecycle_core::spec::{ClusterDocument, GatewayDocument, PoolsDocument};
+use lifecycle_core::spec::{ClusterDocument, GatewayDocument, PoolsDocument, ProfileDocument};
 use sdk_transport::Error;
 use serde::Serialize;
 use serde_json::Value;
 
 use crate::document::{
-    cluster_of, gateway_of, pools_of, read_checked_cluster, read_checked_gateway,
-    read_checked_pools, read_tree, split_documents,
+    cluster_of, gateway_of, pools_of, profile_of, read_checked_cluster, read_checked_gateway,
+    read_checked_pools, read_checked_profile, read_tree, split_documents,
 };
-use crate::{ClusterFile, PoolsFile, Problem};
+use crate::{ClusterFile, PoolsFile, Problem, ProfileFile};
 
 /// Defines the document kinds. Each entry has a type, a name for messages, a parser for text and one for JSON values.
 macro_rules! kinds {
     ($($(#[$doc:meta])* $kind:ident = $document:ident, $description:literal, $checked:ident, $of_values:ident;)*) => {
-        /// The kind of a document: cluster, gateway or machine pools.
+        /// The kind of a document: cluster, gateway, machine pools or cluster profile.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         #[non_exhaustive]
         pub enum DocumentKind {
@@ -77,7 +77,7 @@ macro_rules! kinds {
                 match &self.described { $(Described::$kind(_) => $description,)* }
             }
 
-            /// Returns the name of the cluster, gateway or machine pools.
+            /// Returns the name of the cluster, gateway, machine pools or cluster profile.
             #[must_use]
             pub fn name(&self) -> &str {
                 match &self.described { $(Described::$kind(document) => &document.name,)* }
@@ -93,6 +93,8 @@ kinds! {
     Gateway = GatewayDocument, "a gateway", read_checked_gateway, gateway_of;
     /// Machine pools.
     Pools = PoolsDocument, "machine pools", read_checked_pools, pools_of;
+    /// One version of a cluster profile.
+    Profile = ProfileDocument, "a cluster profile", read_checked_profile, profile_of;
 }
 
 const GATEWAY_FIELDS: [&str; 5] = [
@@ -105,10 +107,16 @@ const GATEWAY_FIELDS: [&str; 5] = [
 
 impl DocumentKind {
     pub(crate) fn detect_from_keys(has: impl Fn(&str) -> bool) -> Self {
+        let is_profile = ["packs", "version"].into_iter().any(&has)
+            && !["control_plane", "master", "cluster_profile", "domain"]
+                .into_iter()
+                .any(&has);
         if has("pools") {
             Self::Pools
         } else if !has("control_plane") && GATEWAY_FIELDS.into_iter().any(has) {
             Self::Gateway
+        } else if is_profile {
+            Self::Profile
         } else {
             Self::Cluster
         }
@@ -163,7 +171,9 @@ impl AnyDocument {
             Described::Cluster(document) if document.managed_by == ManagedBy::ClusterApi => {
                 ManagedBy::ClusterApi
             }
-            Described::Cluster(_) | Described::Gateway(_) => ManagedBy::Palette,
+            Described::Cluster(_) | Described::Gateway(_) | Described::Profile(_) => {
+                ManagedBy::Palette
+            }
         }
     }
 
@@ -203,6 +213,25 @@ impl AnyDocument {
         };
         let (document, positions) = ((**document).clone(), self.positions.clone());
         Ok(PoolsFile::new(document, positions, &self.file))
+    }
+
+    /// Returns the document as a cluster profile.
+    ///
+    /// # Errors
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for another kind of document.
+    pub fn profile(&self) -> Result<ProfileFile, Error> {
+        let Described::Profile(document) = &self.described else {
+            return Err(self.wrong_kind_error("a cluster profile"));
+        };
+        Ok(ProfileFile {
+            document: (**document).clone(),
+            positions: self.positions.clone(),
+            file: self.file.clone(),
+        })
+    }
+
+    pub(crate) const fn is_profile(&self) -> bool {
+        matches!(self.described, Described::Profile(_))
     }
 
     fn wrong_kind_error(&self, wanted: &str) -> Error {

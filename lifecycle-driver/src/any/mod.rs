@@ -3,9 +3,12 @@
 mod document;
 #[doc(hidden)]
 pub mod offline_preview;
+mod planned_profiles;
 mod preview_and_outcome;
 
 pub use self::document::{AnyDocument, Described, DocumentKind};
+#[doc(hidden)]
+pub use self::planned_profiles::PlannedProfiles;
 pub use self::preview_and_outcome::{AnyOutcome, AnyPreview};
 
 use std::path::Path;
@@ -118,6 +121,9 @@ impl AnyDriver {
             (Self::Clusters(driver), Described::Gateway(gateway)) => {
                 driver.preflight_gateway(gateway, &document.positions).await
             }
+            (Self::Clusters(driver), Described::Profile(_)) => {
+                driver.check_profile(&document.profile()?).await
+            }
             (Self::Clusters(driver), _) => driver.check(&document.cluster()?).await,
             (Self::ClusterApi(driver), _) => driver.check(&inline_addon_files(document)?).await,
             (Self::Pools(driver), _) => driver.check(&document.pools()?).await,
@@ -134,6 +140,9 @@ impl AnyDriver {
             (Self::Clusters(driver), Described::Gateway(gateway)) => {
                 let preview = driver.preview_gateway(gateway, &document.positions);
                 preview.await?.into()
+            }
+            (Self::Clusters(driver), Described::Profile(_)) => {
+                driver.preview_profile(&document.profile()?).await?.into()
             }
             (Self::Clusters(driver), _) => driver.preview(&document.cluster()?).await?.into(),
             (Self::ClusterApi(driver), _) => {
@@ -186,6 +195,9 @@ impl AnyDriver {
             (Self::Clusters(driver), Described::Gateway(gateway)) => {
                 to_any(driver.apply_gateway(gateway, &document.positions, manifest, options))
             }
+            (Self::Clusters(driver), Described::Profile(_)) => {
+                to_any(driver.apply_profile(&document.profile()?))
+            }
             (Self::Clusters(driver), _) => to_any(driver.apply(&document.cluster()?, options)),
             (Self::ClusterApi(driver), _) => {
                 to_any(driver.apply(&inline_addon_files(document)?, options))
@@ -210,6 +222,10 @@ impl AnyDriver {
             (Self::Clusters(driver), Some(document)) if document.gateway().is_ok() => {
                 to_any(driver.delete_gateway(name))
             }
+            (_, Some(document)) if document.is_profile() => to_any(
+                self.palette("a cluster profile")?
+                    .delete_profile(&document.profile()?),
+            ),
             (Self::Clusters(driver), _) => to_any(driver.delete(name)),
             (Self::ClusterApi(driver), _) => to_any(driver.delete(name)),
             (Self::Pools(driver), Some(document)) => to_any(driver.destroy(&document.pools()?)),
@@ -229,6 +245,11 @@ impl AnyDriver {
         match (self, document) {
             (Self::Clusters(driver), Some(document)) if document.gateway().is_ok() => {
                 driver.preview_delete_gateway(name).await
+            }
+            (_, Some(document)) if document.is_profile() => {
+                self.palette("a cluster profile")?
+                    .preview_delete_profile(&document.profile()?)
+                    .await
             }
             (Self::Clusters(driver), _) => driver.preview_delete(name).await,
             (Self::ClusterApi(driver), _) => driver.preview_delete(name).await,
@@ -284,6 +305,9 @@ impl AnyDriver {
                 "servicing or repairing machine pools \"{name}\" requires their document"
             ))
             .with_hint("pass the document instead of the name; it defines the ready checks")),
+            (_, Some(document)) if document.is_profile() => Err(Error::invalid_input(format!(
+                "cannot service or repair cluster profile \"{name}\": it has no machines"
+            ))),
             (Self::ClusterApi(driver), _) => Ok(driver.workers(name)),
             (Self::Clusters(_), Some(document)) if document.gateway().is_ok() => {
                 Err(Error::invalid_input(format!(

@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 
 use super::document::{AnyDocument, Described};
 use crate::Problem;
-use crate::plan::diff::{FieldDiff, diff_fields};
+use crate::plan::diff::{FieldDiff, diff_fields, unescape_pointer};
 use crate::plan::render::{
     LineKind, PlanView, PoolTurnover, describe_actions, display_as_plan, timed_steps,
 };
@@ -36,6 +36,11 @@ pub(crate) fn to_world_source(document: &AnyDocument) -> Result<WorldSource, Err
     match &document.described {
         Described::Cluster(cluster) => Ok((&**cluster).into()),
         Described::Pools(_) => Ok((&document.pools()?.with_inline_user_data()?).into()),
+        Described::Profile(_) => Err(Error::invalid_input(format!(
+            "cluster profile \"{}\" has no machines to plan for",
+            document.name()
+        ))
+        .with_hint("pass a cluster document or a machine pools document")),
         Described::Gateway(_) => {
             let message = format!(
                 "cannot plan gateway \"{}\" without a server",
@@ -69,6 +74,9 @@ impl OfflinePreview {
         spare_machines: Option<u32>,
         is_cancelled: IsCancelled<'_>,
     ) -> Result<Self, Error> {
+        if after.is_profile() {
+            return Self::of_profile(before, after);
+        }
         let (old, new) = (to_world_source(before)?, to_world_source(after)?);
         let mut plan = Scenario::change(&old, &new, spare_machines)
             .map_err(bad_argument_to_error)?
@@ -90,6 +98,29 @@ impl OfflinePreview {
                 .map(|it| it.with_position(&after.positions))
                 .collect(),
             plan,
+        })
+    }
+
+    fn of_profile(before: &AnyDocument, after: &AnyDocument) -> Result<Self, Error> {
+        let fields = |it: &AnyDocument| {
+            it.profile()?
+                .with_inline_manifests()
+                .map(|it| key_by_name(json!(it)))
+        };
+        let diffs = diff_fields(&fields(before)?, &fields(after)?);
+        Ok(Self {
+            name: after.name().to_owned(),
+            managed_by: ManagedBy::Palette,
+            feasible: true,
+            changes: diffs
+                .iter()
+                .filter_map(|diff| describe_field(diff, &diffs))
+                .collect(),
+            blockers: Vec::new(),
+            plan: Plan {
+                feasible: true,
+                ..Plan::default()
+            },
         })
     }
 
@@ -145,12 +176,41 @@ fn point_to_pool_fields(plan: &mut Plan, document: &PoolsDocument) {
 
 /// Returns a document's fields with pools and profiles keyed by name, so that their order is not a difference.
 fn comparable_fields(source: &WorldSource) -> Value {
-    let mut fields = match source {
+    key_by_name(match source {
         WorldSource::Cluster(document) => json!(document),
         WorldSource::Pools(document) => json!(document),
         _ => Value::Null,
-    };
-    for key in ["pools", "workers", "addon_profiles"] {
+    })
+}
+
+/// Replaces each value of a patch with its JSON text, because a diff takes `false` and `null` for a missing value.
+fn encode_patches(value: &mut Value, is_in_patch: bool) {
+    match value {
+        Value::Object(fields) => fields.iter_mut().for_each(|(key, it)| {
+            encode_patches(it, is_in_patch || key == "patch" && it.is_object());
+        }),
+        value if is_in_patch => *value = value.to_string().into(),
+        Value::Array(items) => items.iter_mut().for_each(|it| encode_patches(it, false)),
+        _ => {}
+    }
+}
+
+fn describe_patch_diff(diff: &FieldDiff) -> Option<String> {
+    let (_, path) = diff.path.split_once("/packs/")?.1.split_once("/patch/")?;
+    let keys = Vec::from_iter(path.split('/').map(unescape_pointer));
+    let [old, new] = [&diff.current, &diff.desired].map(|value| match value {
+        Value::Null => "(not set)".to_owned(),
+        Value::String(text) => {
+            pack_values::display_patch_value(&keys, &serde_json::from_str(text).unwrap_or_default())
+        }
+        _ => "(a map)".to_owned(),
+    });
+    Some(format!("{old} → {new}"))
+}
+
+fn key_by_name(mut fields: Value) -> Value {
+    encode_patches(&mut fields, false);
+    for key in ["pools", "workers", "addon_profiles", "packs", "variables"] {
         if let Some(Value::Array(items)) = fields.get(key) {
             let named = items
                 .iter()
@@ -180,10 +240,13 @@ fn describe_field(diff: &FieldDiff, all: &[FieldDiff]) -> Option<(String, String
         return (diff.path[entry.len()..] == *"name")
             .then(|| (entry.trim_matches('/').to_owned(), change.to_owned()));
     }
+    if let Some(change) = describe_patch_diff(diff) {
+        return Some((diff.name(), change));
+    }
     let may_be_secret = diff
         .path
         .split('/')
-        .any(|it| ["user_data", "values", "variables", "addons"].contains(&it));
+        .any(|it| ["user_data", "values", "variables", "addons", "manifests"].contains(&it));
     Some((
         diff.name(),
         if may_be_secret {

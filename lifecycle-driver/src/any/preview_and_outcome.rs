@@ -1,13 +1,17 @@
 //! Previews and results for documents of any kind. Each is displayed and serialized like the value that it wraps.
 
 use std::fmt;
+use std::sync::LazyLock;
 
 use lifecycle_core::Plan;
 use serde::Serialize;
 
 use crate::gateway::InstalledGateway;
 use crate::pools::{AppliedPools, PoolsPreview, ReleasedPools};
-use crate::{Agreement, AppliedCluster, ClusterPreview, DeletedCluster, PlanView};
+use crate::{
+    Agreement, AppliedCluster, AppliedProfile, ClusterPreview, DeletedCluster, DeletedProfile,
+    PlanView, ProfilePreview,
+};
 
 macro_rules! define_wrapper_enum {
     ($(#[$doc:meta])* $name:ident { $($kind:ident: $description:literal,)* }) => {
@@ -46,6 +50,7 @@ define_wrapper_enum! {
     AnyPreview {
         ClusterPreview: "The preview for a cluster or a gateway.",
         PoolsPreview: "The preview for machine pools.",
+        ProfilePreview: "The preview for a cluster profile.",
     }
 }
 
@@ -57,6 +62,8 @@ define_wrapper_enum! {
         InstalledGateway: "A gateway was applied.",
         DeletedCluster: "A cluster or a gateway was deleted.",
         ReleasedPools: "The machines of machine pools were released.",
+        AppliedProfile: "A cluster profile was applied.",
+        DeletedProfile: "A version of a cluster profile was deleted.",
     }
 }
 
@@ -67,6 +74,7 @@ impl AnyPreview {
     pub fn view(&self, shows_all: bool) -> PlanView {
         match self {
             Self::ClusterPreview(preview) => preview.view(shows_all),
+            Self::ProfilePreview(preview) => preview.view(shows_all),
             Self::PoolsPreview(preview) => preview.view(shows_all),
         }
     }
@@ -76,6 +84,7 @@ impl AnyPreview {
     pub fn feasible(&self) -> bool {
         match self {
             Self::ClusterPreview(preview) => preview.feasible,
+            Self::ProfilePreview(preview) => preview.feasible,
             Self::PoolsPreview(preview) => preview.feasible,
         }
     }
@@ -85,6 +94,7 @@ impl AnyPreview {
     pub fn has_work(&self) -> bool {
         match self {
             Self::ClusterPreview(preview) => preview.has_work(),
+            Self::ProfilePreview(preview) => preview.has_work(),
             Self::PoolsPreview(preview) => !preview.steps.is_empty(),
         }
     }
@@ -100,6 +110,7 @@ impl AnyPreview {
     pub fn agreement(&self) -> Option<&Agreement> {
         match self {
             Self::ClusterPreview(preview) => preview.agreement.as_ref(),
+            Self::ProfilePreview(preview) => preview.agreement.as_ref(),
             Self::PoolsPreview(preview) => preview.agreement.as_ref(),
         }
     }
@@ -107,9 +118,11 @@ impl AnyPreview {
     /// Returns the steps and risks of the change.
     #[must_use]
     pub fn plan(&self) -> &Plan {
+        static NO_STEPS: LazyLock<Plan> = LazyLock::new(Plan::default);
         match self {
             Self::ClusterPreview(preview) => &preview.plan,
             Self::PoolsPreview(preview) => &preview.plan,
+            Self::ProfilePreview(_) => &NO_STEPS,
         }
     }
 }

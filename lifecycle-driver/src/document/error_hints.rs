@@ -180,9 +180,22 @@ fn detect_tab_indent((index, line): Line<'_>) -> Option<Cause> {
 
 fn detect_unrendered_template((index, line): Line<'_>) -> Option<Cause> {
     let start = line.find("{{").or_else(|| line.find("{%"))?;
-    let message = "the line contains an unrendered template expression".to_owned();
-    let hint = "render the template first, or replace the expression with its value".to_owned();
-    Some((index, line[..start].chars().count(), message, hint))
+    let (message, hint) = match line[start..].contains(".spectro.") {
+        true => (
+            "the line contains an unquoted Palette macro",
+            "put the value in quotes",
+        ),
+        false => (
+            "the line contains an unrendered template expression",
+            "render the template first, or replace the expression with its value",
+        ),
+    };
+    Some((
+        index,
+        line[..start].chars().count(),
+        message.to_owned(),
+        hint.to_owned(),
+    ))
 }
 
 fn detect_unicode_space((index, line): Line<'_>) -> Option<Cause> {

@@ -19,7 +19,8 @@ use std::fmt;
 
 use lifecycle_core::spec::tree::{Node, Positions};
 use lifecycle_core::spec::{
-    ClusterDocument, GatewayDocument, Located, PoolsDocument, validate_parsable_fields,
+    ClusterDocument, GatewayDocument, Located, PoolsDocument, ProfileDocument,
+    validate_parsable_fields,
 };
 use lifecycle_core::{Code, Finding, Severity};
 use sdk_transport::{Error, ErrorKind, write_escaped};
@@ -173,6 +174,13 @@ pub fn pools_of(
     document_from_json(fields, positions, PoolsDocument::read)
 }
 
+pub(crate) fn profile_of(
+    fields: &serde_json::Value,
+    positions: &Positions,
+) -> Result<ProfileDocument, DocumentError> {
+    document_from_json(fields, positions, ProfileDocument::read)
+}
+
 fn document_from_json<D>(
     fields: &serde_json::Value,
     positions: &Positions,
@@ -264,6 +272,12 @@ pub fn read_checked_pools(
     text: &str,
 ) -> Result<(PoolsDocument, Positions, Vec<Located<Finding>>), DocumentError> {
     parse_and_validate(text, PoolsDocument::read, PoolsDocument::check)
+}
+
+pub(crate) fn read_checked_profile(
+    text: &str,
+) -> Result<(ProfileDocument, Positions, Vec<Located<Finding>>), DocumentError> {
+    parse_and_validate(text, ProfileDocument::read, ProfileDocument::check)
 }
 
 fn parse_and_validate<D>(

@@ -21,7 +21,7 @@ const DOCUMENT_LIMITS: Limits = Limits {
     values: 20_000,
     alias_copies: 20_000,
     documents: 1,
-    hint: "check that this file is a cluster, gateway or machine pool document",
+    hint: "check that this file is a cluster, profile, gateway or machine pool document",
 };
 
 /// Limits for Kubernetes manifests, whose CRDs are long and deeply nested.
@@ -135,6 +135,18 @@ impl TreeBuilder {
             }
             Event::SequenceEnd | Event::MappingEnd => self.end_collection(),
             Event::Scalar(text, style, anchor, tag) => {
+                if style == ScalarStyle::Plain
+                    && tag.is_none()
+                    && is_ambiguous_scalar(&text)
+                    && self.expects_patch_value()
+                {
+                    let hint = "put a string in quotes, write a boolean as `true` or `false`, or write a number without extra zeros";
+                    return Err(syntax_error(
+                        Some(at),
+                        "this unquoted value in a `patch` is ambiguous",
+                        hint,
+                    ));
+                }
                 self.add_value(parse_scalar(&text, style, tag.as_ref(), at)?, anchor, at)
             }
             Event::Alias(anchor) => {
@@ -151,6 +163,20 @@ impl TreeBuilder {
                 self.add_value(value, 0, at)
             }
         }
+    }
+
+    fn expects_patch_value(&self) -> bool {
+        let mut keys = self.open.iter().filter_map(|open| match &open.content {
+            Content::Map(_, Some((key, _))) => Some(key),
+            _ => None,
+        });
+        let expects_key = self
+            .open
+            .last()
+            .is_some_and(|it| matches!(it.content, Content::Map(_, None)));
+        !expects_key
+            && keys.any(|key| key == "packs")
+            && keys.next().is_some_and(|key| key == "patch")
     }
 
     fn begin_collection(
@@ -256,6 +282,21 @@ fn resolve_merge_keys(entries: Vec<Entry>) -> Result<Vec<Entry>, SyntaxError> {
         }
     }
     Ok(explicit)
+}
+
+/// Helm reads `yes` as true and `0644` as octal, unlike YAML 1.2. Both read the version `1.10` as 1.1.
+fn is_ambiguous_scalar(text: &str) -> bool {
+    let is_digits = |text: &str| !text.is_empty() && text.bytes().all(|it| it.is_ascii_digit());
+    let loses_zero = match text.split_once('.') {
+        Some((whole, fraction)) => {
+            is_digits(whole) && is_digits(fraction) && fraction.len() > 1 && fraction.ends_with('0')
+        }
+        None => text.strip_prefix('0').is_some_and(is_digits),
+    };
+    loses_zero
+        || ["yes", "no", "on", "off"]
+            .iter()
+            .any(|it| text.eq_ignore_ascii_case(it))
 }
 
 fn scalar_to_mapping_key(node: &Node) -> Option<String> {

@@ -34,6 +34,7 @@ impl DocumentArg {
         let kind = DocumentKind::detect_from_keys(|name| self.fields.get(name).is_some());
         self.parse_as_kind(match driver {
             AnyDriver::Clusters(_) if kind == DocumentKind::Gateway => kind,
+            _ if kind == DocumentKind::Profile => kind,
             AnyDriver::Pools(_) => DocumentKind::Pools,
             AnyDriver::Clusters(_) | AnyDriver::ClusterApi(_) => DocumentKind::Cluster,
         })
@@ -76,6 +77,15 @@ impl Target {
             Self::Document(source) => source.parse_for_driver(driver)?,
         };
         Ok((document.name().to_owned(), Some(document)))
+    }
+
+    pub(super) fn profile(self) -> Result<crate::ProfileSelector, Error> {
+        Ok(match self {
+            Self::Name(name) => name.as_str().into(),
+            Self::Document(source) => {
+                (&source.parse_as_kind(DocumentKind::Profile)?.profile()?).into()
+            }
+        })
     }
 
     pub(super) fn machines(self, driver: &AnyDriver) -> Result<ServiceTargets, Error> {

@@ -18,9 +18,9 @@ use crate::pools::{
     ServicedPools,
 };
 use crate::{
-    AppliedCluster, Change as ClusterChange, ClusterPreview, CreatedCluster, DeletedCluster,
-    DeletionPreview, Difference, Event, HeldMachine, Leftover, MachineHolders, Preflight, Problem,
-    Resource, UpdatePreview, UpdatedCluster,
+    AppliedCluster, AppliedProfile, Change as ClusterChange, ClusterPreview, CreatedCluster,
+    DeletedCluster, DeletedProfile, DeletionPreview, Difference, Event, HeldMachine, Leftover,
+    MachineHolders, Preflight, Problem, ProfilePreview, Resource, UpdatePreview, UpdatedCluster,
 };
 
 pub use self::documents::{cluster_api, read_document, write_document};
@@ -75,7 +75,7 @@ impl AnyDriver {
     /// | Palette | `preflight`, `preview_update`, `preflight_gateway`, `vendor_installers` | document |
     /// | Palette | `observe` | name or document |
     /// | Palette | `read_back` | list of resources |
-    /// | Palette | `preview_delete_gateway` | name |
+    /// | Palette | `preview_delete_gateway`, `describe_with_patches`, `describe_profile` | name |
     /// | Palette | `gateway_question` | answers so far |
     /// | any | `machine_holders` | none |
     /// | machine pools | `list` | none |
@@ -120,10 +120,12 @@ displayable_types![
     AdoptionPreview,
     AppliedCluster,
     AppliedPools,
+    AppliedProfile,
     ClusterChange,
     ClusterPreview,
     CreatedCluster,
     DeletedCluster,
+    DeletedProfile,
     DeletionPreview,
     Difference,
     DisownPreview,
@@ -140,6 +142,7 @@ displayable_types![
     PoolsPreview,
     Preflight,
     Problem,
+    ProfilePreview,
     ReleasedPools,
     RepairPreview,
     RepairedServers,

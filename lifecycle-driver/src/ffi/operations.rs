@@ -25,6 +25,7 @@ enum OperationRequest {
     Create(DocumentArg),
     Update(DocumentArg, UpdateOptions),
     DeleteGateway(String),
+    DeleteProfile(Target),
     Abort(String),
     ForceDelete(String, String),
     InstallGateway(DocumentArg, PathBuf),
@@ -138,6 +139,9 @@ fn dispatch(
         OperationRequest::Update(source, options) => palette()?
             .update(&source.parse_cluster()?, &options)
             .into_json(),
+        OperationRequest::DeleteProfile(target) => {
+            palette()?.delete_profile(target.profile()?).into_json()
+        }
         OperationRequest::DeleteGateway(gateway) => palette()?.delete_gateway(&gateway).into_json(),
         // Cluster API has no separate abort.
         OperationRequest::Abort(cluster) if matches!(driver, AnyDriver::ClusterApi(_)) => {

@@ -23,6 +23,8 @@ enum Query {
     Kubeconfig(String),
     MachineHolders,
     // Palette clusters and gateways.
+    DescribeWithPatches(String),
+    DescribeProfile(Target),
     Preflight(DocumentArg),
     PreviewUpdate(DocumentArg),
     Observe(Target),
@@ -73,6 +75,15 @@ pub(super) async fn run_query(
             AnyDriver::Pools(driver) => to_json(&driver.describe(&name).await?),
             _ => to_json(&driver.describe(&name).await?),
         },
+        Query::DescribeWithPatches(name) => {
+            to_json(&palette()?.describe_with_patches(&name).await?)
+        }
+        Query::DescribeProfile(target) => to_json(
+            &palette()?
+                .describe_profile(target.profile()?)
+                .await?
+                .document,
+        ),
         Query::Kubeconfig(cluster) => to_json(&driver.kubeconfig(&cluster).await?.expose()),
         Query::Preflight(source) => {
             let cluster = source.parse_cluster()?;

@@ -50,6 +50,13 @@ impl Project {
     }
 }
 
+/// A profile version as it will be after a profile document is applied.
+#[derive(Clone, Debug)]
+pub(crate) struct PlannedProfile {
+    pub(crate) profile: palette_client::ClusterProfile,
+    pub(crate) variables: Vec<palette_client::ProfileVariable>,
+}
+
 #[derive(Clone, Debug)]
 pub(crate) struct Context {
     pub(crate) maas: maas_client::Client,
@@ -61,6 +68,8 @@ pub(crate) struct Context {
     pub(crate) watch: WatchOptions,
     pub(crate) limits: OperationLimits,
     pub(crate) machine_cache: MachineListCache,
+    /// The profiles that previews and checks treat as published.
+    pub(crate) planned_profiles: Vec<PlannedProfile>,
 }
 
 impl Context {
@@ -75,6 +84,7 @@ impl Context {
             watch: WatchOptions::default(),
             limits: OperationLimits::default(),
             machine_cache: MachineListCache::default(),
+            planned_profiles: Vec::new(),
         }
     }
 
@@ -82,6 +92,7 @@ impl Context {
     pub(crate) fn with_machine_cache(&self) -> Self {
         Self {
             machine_cache: MachineListCache::enabled(),
+            planned_profiles: Vec::new(),
             ..self.clone()
         }
     }

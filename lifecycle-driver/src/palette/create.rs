@@ -1,11 +1,12 @@
 //! Cluster creation, including the cloud account.
 
 use std::fmt;
+use std::ops::ControlFlow;
 
 use call_definitions::data;
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::{Plan, PreviewOptions, Request, admit, duration_text, preview};
-use palette_client::{CloudAccount, CloudAccountOptions, ClusterOptions, NodePoolOptions};
+use palette_client::{CloudAccount, CloudAccountOptions, ClusterOptions, Gateway, NodePoolOptions};
 use sdk_transport::{Error, ErrorKind, Suggestion, write_escaped};
 
 use super::context::Context;
@@ -14,8 +15,9 @@ use super::guarded_requests::saved_plan_for_create;
 use super::inventory::{PaletteInventory, list_cloud_accounts};
 use super::plan::{fail_if_plan_has_blockers, new_cluster_planning_input};
 use super::preflight::{fetch_maas_and_palette_inventories, run_preflight_checks};
+use super::profiles::ObservedProfiles;
 use super::profiles::compare::ProfileComparison;
-use super::profiles::requests::add_profiles_to_request;
+use super::profiles::requests::{add_profiles_to_request, confirm_records, published_copy};
 use super::project::find_cluster_and_project;
 use super::reconciler::UpdateReconciler;
 use super::sections::cluster_settings::{add_metadata_to_request, add_ssh_and_ntp_to_request};
@@ -25,6 +27,8 @@ use super::sections::schedules::add_schedules_to_request;
 use super::stored_cluster::{find_cluster, find_gateway};
 use crate::plan::safety_limits::Permit;
 use crate::problem::{plan_blocking_problems, plan_rejection_to_error, problems_from_error};
+use crate::reconcile::options::without_timeout;
+use crate::reconcile::poll::poll_until;
 use crate::reconcile::{Reporter, retry};
 use crate::{
     ClusterPreview, Created, DocumentRef, EventKind, Look, Operation, Preflight, Problem, Resource,
@@ -70,8 +74,21 @@ pub(crate) struct CreationPlan {
 }
 
 impl CreationPlan {
+    /// Returns the gateway to wait for, unless the creation would fail anyway.
+    fn upgrading_gateway(&self, document: &ClusterDocument) -> Option<&Gateway> {
+        let (.., palette) = self.planned.as_ref().ok().filter(|_| self.preflight.ok)?;
+        palette
+            .find_gateway(&document.cloud_account.as_ref()?.gateway)
+            .filter(|it| it.is_upgrading())
+    }
+
     pub(crate) fn preview(self, name: &str) -> Result<ClusterPreview, Error> {
-        let (rejection, plan, palette) = self.planned?;
+        let (rejection, mut plan, palette) = self.planned?;
+        plan.pack_values = palette
+            .profiles
+            .as_ref()
+            .map(ObservedProfiles::value_changes)
+            .ok();
         let profiles = palette.profiles.iter().flat_map(|it| &it.resolved);
         let addons = profiles.filter(|it| it.entry.is_addon());
         let changes = addons
@@ -155,7 +172,11 @@ pub(crate) async fn submit_new_cluster(
         "{} (cluster): running preflight checks",
         source.name()
     ));
-    let (document, creation) = (source.document, plan_creation(context, source).await);
+    let (document, mut creation) = (source.document, plan_creation(context, source).await);
+    if let Some(gateway) = creation.upgrading_gateway(document) {
+        wait_for_gateway_upgrade(context, gateway, report).await?;
+        creation = plan_creation(context, source).await;
+    }
     for problem in creation.preflight.problems().filter(|it| !it.is_error()) {
         report.warn(problem.clone());
     }
@@ -170,9 +191,8 @@ pub(crate) async fn submit_new_cluster(
     }
     report.set_eta(plan.duration_p50_s);
     let account = ensure_cloud_account(context, document, &palette, report).await?;
-    let options = cluster_create_options(document, &account, &palette);
-    let name = &document.name;
-    let result = send_create_cluster(context, name, &options, permit, report).await;
+
+    let result = send_create_cluster(context, document, &account, &palette, permit, report).await;
     if !matches!(&result, Err(error) if error.kind() == ErrorKind::NotFound) {
         return result;
     }
@@ -183,8 +203,49 @@ pub(crate) async fn submit_new_cluster(
     // The account was deleted together with another cluster that used it.
     palette.accounts = Ok(accounts);
     let account = ensure_cloud_account(context, document, &palette, report).await?;
-    let options = cluster_create_options(document, &account, &palette);
-    send_create_cluster(context, name, &options, permit, report).await
+
+    send_create_cluster(context, document, &account, &palette, permit, report).await
+}
+
+/// Palette would queue the cluster itself, but an upgrading gateway cannot validate a cloud account.
+async fn wait_for_gateway_upgrade(
+    context: &Context,
+    gateway: &Gateway,
+    report: &Reporter,
+) -> Result<(), Error> {
+    let name = &gateway.metadata.name;
+    let check = async || {
+        Ok(
+            if !context
+                .palette
+                .gateway(&gateway.metadata.uid)
+                .get()
+                .await?
+                .is_upgrading()
+            {
+                ControlFlow::Break(Ok(()))
+            } else if report.is_timed_out(&context.watch) {
+                let error = Error::new(
+                    ErrorKind::Timeout,
+                    format!("timed out waiting for the upgrade of gateway \"{name}\""),
+                );
+                ControlFlow::Break(Err(error.with_hint(
+                    "nothing was created; apply the document again after the upgrade",
+                )))
+            } else {
+                ControlFlow::Continue(format!(
+                    "{name} (gateway): waiting for its upgrade to finish"
+                ))
+            },
+        )
+    };
+    poll_until(
+        &context.clock,
+        &without_timeout(&context.watch),
+        report,
+        check,
+    )
+    .await?
 }
 
 async fn ensure_cloud_account(
@@ -236,23 +297,35 @@ async fn ensure_cloud_account(
 
 async fn send_create_cluster(
     context: &Context,
-    name: &str,
-    options: &ClusterOptions,
+    document: &ClusterDocument,
+    account_uid: &str,
+    inventory: &PaletteInventory,
     permit: Permit,
     report: &Reporter,
 ) -> Result<String, Error> {
+    let (name, mut options) = (
+        &document.name,
+        cluster_create_options(document, account_uid, inventory),
+    );
+    let profiles = inventory.profiles.iter().flat_map(|it| &it.resolved);
+    let copies = Vec::from_iter(profiles.map(|it| published_copy(&it.profile)));
+    options
+        .annotations
+        .extend(context.palette.baselines_annotation(&copies).await?);
     let (clusters, resource) = (context.palette.clusters(), Resource::cluster(name, None));
     report
         .announce_step(format!("{name} (cluster): creating"))
         .await;
     report.add_pending_resource(&resource);
-    let outcome = permit.create_cluster(&clusters, options).await;
+    let outcome = permit.create_cluster(&clusters, &options).await;
     let uid = recover_uid_if_response_lost(context, outcome, &resource, report).await?;
     report.add_created_resource(Resource::cluster(name, Some(uid.clone())));
     report.set_resume_hint(format!(
         "Palette is still creating cluster \"{name}\"; run {} with the same document to wait for it",
-        Suggestion::Update
-    ));
+        Suggestion::Update));
+    if let Ok(profiles) = &inventory.profiles {
+        confirm_records(&context.palette.cluster(&uid), profiles, report).await?;
+    }
     Ok(uid)
 }
 
@@ -311,9 +384,10 @@ pub(crate) async fn find_resource_uid(
             let found = find_gateway(palette, name).await?;
             found.map(|gateway| gateway.metadata.uid)
         }
-        ResourceKind::Machine | ResourceKind::DnsName | ResourceKind::Object => {
-            resource.uid.clone()
-        }
+        ResourceKind::Machine
+        | ResourceKind::DnsName
+        | ResourceKind::Object
+        | ResourceKind::ClusterProfile => resource.uid.clone(),
     })
 }
 

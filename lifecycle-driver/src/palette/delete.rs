@@ -117,6 +117,9 @@ pub(crate) async fn preview_deletion(
     let (stored, before) = (stored.as_ref(), watch.last);
     let account = stored.and_then(|stored| stored.account_uid.as_deref());
     let account = find_driver_created_cloud_account(&scoped, name, account).await?;
+    if before.repave_pending {
+        sdk_transport::warning::warn(&pending_repave_warning(name).to_string());
+    }
     let mode = DeletionMode::Delete;
     let admission = check_deletion_allowed(&scoped, name, &mode, Role::Other, stored, &before);
     let consequence = format!("cluster \"{name}\" cannot be deleted");
@@ -127,6 +130,15 @@ pub(crate) async fn preview_deletion(
     let blockers = blockers.map(|error| Problem::from_error(&error)).collect();
     let required = saved_plan_for_delete(&scoped, name, &found.uid, &before, account.as_ref());
     Ok(DeletionPreview::new(required, blockers))
+}
+
+/// The approval is left to the user, because it starts to replace nodes if the deletion then fails.
+fn pending_repave_warning(name: &str) -> Problem {
+    let message = format!("cluster \"{name}\" has a pending repave, which can stall its deletion");
+    Problem::warning(Code::Stuck.as_str(), message).hint(message![
+        "approve the repave in the Palette UI, or with ",
+        Suggestion::ClusterCall("approve_repave")
+    ])
 }
 
 /// Returns the stored cluster (if it has a cloud configuration) and a watch that has taken its baseline.
@@ -229,6 +241,9 @@ async fn delete_existing_cluster(
     }
     let required = saved_plan_for_delete(context, name, &found.uid, &before, account.as_ref());
     let permit = authorize_deletion(context, &required)?;
+    if before.repave_pending && !is_forced {
+        report.warn(pending_repave_warning(name));
+    }
     let message = match &mode {
         DeletionMode::Delete => format!("{name} (cluster): deleting"),
         DeletionMode::Abort => format!("{name} (cluster): aborting provisioning"),
@@ -503,6 +518,9 @@ impl StuckCheck {
     }
 
     fn warning(&self, name: &str) -> Problem {
+        if self.last.repave_pending {
+            return pending_repave_warning(name);
+        }
         let since = moment_text(self.progressed_ms);
         let message =
             format!("the deletion of cluster \"{name}\" has made no progress since {since}");
@@ -534,6 +552,12 @@ fn deletion_timeout_error(resource: &Resource, last: &Look, is_forced: bool) -> 
     let error = Error::new(ErrorKind::Timeout, message)
         .with_evidence("state", last.describe())
         .with_evidence("not released", describe_unreleased_machines(last));
+    if last.repave_pending && !is_forced {
+        let cause = pending_repave_warning(name);
+        return error
+            .with_evidence("cause", &cause.message)
+            .with_hint(cause.to_message(&cause.hint));
+    }
     let keep_waiting = message!["repeat ", Suggestion::Retry, " to keep waiting"];
     let can_force = can_force_delete(resource, is_forced);
     let started_ms = last.deletion_started_ms.or(last.abort_started_ms);

@@ -12,7 +12,7 @@ use super::context::Context;
 use super::diff::DiffSources;
 use super::inventory::list_gateways;
 use super::profiles::ObservedProfiles;
-use super::profiles::export::export_profiles;
+use super::profiles::export::{Overrides, export_profiles};
 use super::profiles::lookup::fetch_attached_profiles;
 use super::project::find_cluster_or_fail;
 use super::sections::cluster_settings::read_pod_and_service_cidrs;
@@ -27,6 +27,7 @@ use crate::{Look, Problem};
 pub(crate) async fn export_document(
     context: &Context,
     name: &str,
+    overrides: Overrides,
 ) -> Result<ClusterDocument, Error> {
     let (scoped, found) = find_cluster_or_fail(context, name).await?;
     let uid = found.uid;
@@ -54,7 +55,7 @@ pub(crate) async fn export_document(
     document.network = read_pod_and_service_cidrs(&stored, &[]);
     let profiles = fetch_attached_profiles(&scoped.palette, &stored, &details).await?;
     for warning in [
-        export_profiles(&profiles, &mut document),
+        export_profiles(&profiles, overrides, &mut document),
         omitted_settings(&stored),
     ]
     .concat()
@@ -70,7 +71,7 @@ pub(crate) async fn export_cluster_api_document(
     context: &Context,
     name: &str,
 ) -> Result<ClusterDocument, Error> {
-    let mut document = Box::pin(export_document(context, name)).await?;
+    let mut document = Box::pin(export_document(context, name, Overrides::Values)).await?;
     document.managed_by = ManagedBy::ClusterApi;
     for addon in std::mem::take(&mut document.addon_profiles) {
         warn(&format!(

@@ -6,11 +6,13 @@ use lifecycle_core::spec::{ClusterDocument, Rebuild, worker_pack_values};
 use lifecycle_core::{ClusterSpec, Code, Severity, Version, World};
 use palette_client::{ClusterHandle, Gateway, Pack, PackLayer};
 use sdk_transport::{Message, Suggestion};
+use serde_json::json;
 
 use super::context::Context;
 use super::gateway::is_gateway_cluster;
 use super::inventory::BackupLocation;
 use super::profiles::ObservedProfiles;
+use super::profiles::values::changed_paths;
 use super::sections::node_pool_spec::NodePoolSpec;
 use super::sections::packs::same_normalized_values;
 use super::stored_cluster::{ClusterDetails, ClusterState, StoredCluster, build_warning};
@@ -359,7 +361,19 @@ pub(crate) fn nodes_replaced_by_pack_version(pack: &Pack) -> ReplacedNodes {
 
 pub(crate) fn nodes_replaced_by_pack_edit(pack: &Pack, before: &str, after: &str) -> ReplacedNodes {
     let is_kubernetes = pack.layer == Some(PackLayer::Kubernetes);
-    if is_kubernetes && same_normalized_values(before, after, worker_pack_values) {
+    // Values with macros cannot be normalized as a whole, so the changed paths are.
+    let spares_workers = |path: &pack_values::Path| {
+        let nested = path
+            .keys()
+            .iter()
+            .rfold(json!(0), |value, key| json!({key: value}));
+        worker_pack_values(&nested.to_string()) == "{}"
+    };
+    let paths_spare_workers =
+        || changed_paths(before, after).is_some_and(|it| it.iter().all(spares_workers));
+    if is_kubernetes
+        && (same_normalized_values(before, after, worker_pack_values) || paths_spare_workers())
+    {
         return ReplacedNodes::ControlPlane;
     }
     nodes_replaced_by_pack_version(pack)

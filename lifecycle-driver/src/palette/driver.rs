@@ -33,6 +33,7 @@ use super::gateway::{VendorInstaller, gateway_context_or_error, vendor_installer
 use super::plan::{UpdatePreview, fetch_planning_input};
 use super::preflight::preflight_cluster;
 use super::preview::{preflight_document, preview_apply};
+use super::profiles::export::Overrides;
 use super::project::fetch_cluster_project_label;
 use super::repave::UpdateOptions;
 use super::scale::{Resize, start_scale};
@@ -413,7 +414,18 @@ impl Driver {
     /// # Errors
     /// [`NotFound`](sdk_transport::ErrorKind::NotFound), or any client error.
     pub fn describe<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<ClusterDocument, Error>> {
-        Box::pin(export_document(&self.context, name))
+        Box::pin(export_document(&self.context, name, Overrides::Values))
+    }
+
+    /// Exports a cluster like [`Driver::describe`], with a `patch` in place of `values` wherever it gives the same result.
+    ///
+    /// # Errors
+    /// The errors of [`Driver::describe`].
+    pub fn describe_with_patches<'a>(
+        &'a self,
+        name: &'a str,
+    ) -> BoxFuture<'a, Result<ClusterDocument, Error>> {
+        Box::pin(export_document(&self.context, name, Overrides::Patches))
     }
 
     /// Exports a Palette cluster as a Cluster API document, with the image and Kubernetes version of its profile.

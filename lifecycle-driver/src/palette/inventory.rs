@@ -6,6 +6,7 @@ use maas_client::Method;
 use palette_client::{Client, CloudAccount, CloudAccountFilter, Gateway, User};
 use sdk_transport::Error;
 
+use super::context::Context;
 use super::profiles::ObservedProfiles;
 use super::profiles::lookup::resolve_profiles;
 use super::stored_cluster::{ClusterMatch, find_cluster, string_or_empty};
@@ -41,12 +42,16 @@ pub(crate) struct BackupLocation {
 
 impl PaletteInventory {
     /// Fails only if Palette is unreachable or rejects the API key. Other errors are stored in their fields.
-    pub(crate) async fn fetch(palette: &Client, document: &ClusterDocument) -> Result<Self, Error> {
+    pub(crate) async fn fetch(
+        context: &Context,
+        document: &ClusterDocument,
+    ) -> Result<Self, Error> {
+        let palette = &context.palette;
         let user = palette.whoami().await?;
         let (gateways, accounts, profiles, locations, cluster) = tokio::join!(
             list_gateways(palette),
             list_cloud_accounts(palette),
-            Box::pin(resolve_profiles(palette, document, Vec::new())),
+            Box::pin(resolve_profiles(context, document, Vec::new())),
             list_backup_locations(palette, document),
             check_name_is_free(palette, &document.name),
         );

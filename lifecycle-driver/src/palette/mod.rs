@@ -17,6 +17,7 @@ mod machine_maintenance;
 mod plan;
 mod preflight;
 mod preview;
+mod profile_document;
 mod profiles;
 mod project;
 mod reconciler;
@@ -27,9 +28,14 @@ mod stored_cluster;
 mod update;
 mod watch;
 
+pub(crate) use self::context::PlannedProfile;
 pub use self::create::CreatedCluster;
 pub use self::plan::UpdatePreview;
-pub(crate) use self::profiles::requests::fetch_cluster_manifests;
+pub(crate) use self::profile_document::plan_profile;
+pub use self::profile_document::{
+    AppliedProfile, DeletedProfile, ProfileAction, ProfileChange, ProfileFile, ProfilePreview,
+    ProfileSelector,
+};
 pub use self::repave::UpdateOptions;
 pub use self::scale::select_pool_to_scale;
 pub use self::update::UpdatedCluster;

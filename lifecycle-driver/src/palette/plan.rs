@@ -13,12 +13,13 @@ use super::diff::{ChangeSet, ClusterDiff, DiffSources};
 use super::gateway::{is_gateway_cluster, map_problem_path_to_gateway};
 use super::inventory::{BackupLocation, PaletteInventory, list_backup_locations, list_gateways};
 use super::machine_maintenance::{OutgoingMachines, warn_if_maintenance_machines_allocatable};
-use super::profiles::ObservedProfiles;
+use super::profiles::compare::ProfileComparison;
 use super::profiles::lookup::{fetch_attached_profiles, resolve_profiles};
+use super::profiles::requests::check_repave;
+use super::profiles::{CLUSTER_PROFILE, ObservedProfiles};
 use super::project::find_cluster_and_project;
 use super::sections::node_pool_spec::{desired_autoscaling_bounds, pool_from_palette};
 use super::sections::node_pools::keep_current_autoscaled_sizes;
-use super::sections::packs::add_cidrs_to_pack_overrides;
 use super::sections::{
     adjust_for_pending_repave, compute_changes, fetch_cluster_details, reject_kubernetes_downgrade,
 };
@@ -117,7 +118,10 @@ fn validate_update(diff: &ClusterDiff, source: DocumentRef<'_>) -> Result<Update
         changes: diff.changes.to_changes(),
         needs_approval: false,
         warnings,
-        plan: plan_update(&diff.world, diff.target.clone()),
+        plan: Plan {
+            pack_values: Some(diff.profiles.value_changes()),
+            ..plan_update(&diff.world, diff.target.clone())
+        },
     })
 }
 
@@ -164,7 +168,7 @@ pub(crate) async fn observe_profiles(
         return Ok((stored, details, ObservedProfiles::default()));
     }
     let attached = fetch_attached_profiles(palette, &stored, &details).await?;
-    let mut profiles = resolve_profiles(palette, document, attached).await?;
+    let mut profiles = resolve_profiles(context, document, attached).await?;
     for problem in &mut profiles.missing {
         // An update reports a missing profile with the client's error code.
         ErrorKind::NotFound.code().clone_into(&mut problem.code);
@@ -177,7 +181,7 @@ async fn observe_cluster(
     document: &ClusterDocument,
     uid: &str,
 ) -> Result<ObservedCluster, Error> {
-    let ((stored, details, profiles), maas, gateways, locations, in_maintenance) = tokio::try_join!(
+    let ((stored, details, mut profiles), maas, gateways, locations, in_maintenance) = tokio::try_join!(
         Box::pin(observe_profiles(context, document, uid)),
         MaasInventory::fetch_cached(&context.maas, document, &context.machine_cache),
         list_gateways(&context.palette),
@@ -189,6 +193,21 @@ async fn observe_cluster(
         true => context.palette.cluster(uid).repave().await?.spec.reasons,
         false => Vec::new(),
     };
+    // The answer does not cover a pending repave, or a cluster that a template manages.
+    if !look.repave_pending
+        && stored.template_uid.is_none()
+        && let Some(resolved) = profiles.resolved.iter_mut().find(|it| !it.entry.is_addon())
+        && ProfileComparison::new(resolved)
+            .update
+            .needs_profile_request
+    {
+        resolved.is_repave_required =
+            match Box::pin(check_repave(&context.palette, uid, resolved)).await {
+                Err(error) if error.is_retryable() => return Err(error),
+                // Validation explains a rejected profile better.
+                answer => answer.unwrap_or(None),
+            };
+    }
     let machines = look.unreleased_machines();
     let system_ids = machines.map(|machine| &*machine.system_id).collect();
     let guests = Guests::list_on_hosts(&context.maas, &maas.vm_hosts, &system_ids).await?;
@@ -223,8 +242,8 @@ fn diff_cluster(
         look: &look,
     };
     let (mut scaled, size_warnings) = keep_current_autoscaled_sizes(document, &stored);
-    if let Some(profile) = profile {
-        scaled = add_cidrs_to_pack_overrides(&scaled, profile);
+    if let Some(resolved) = profiles.at(CLUSTER_PROFILE) {
+        scaled.cluster_profile = Some(resolved.entry.desired.clone());
     }
     let mut changes = compute_changes(&sources, &scaled);
     changes.problems.extend(profiles.missing.iter().cloned());
@@ -362,7 +381,7 @@ pub(crate) async fn fetch_planning_input(
     }
     let (maas, palette) = tokio::try_join!(
         MaasInventory::fetch(&scoped.maas, document),
-        PaletteInventory::fetch(&scoped.palette, document),
+        PaletteInventory::fetch(&scoped, document),
     )?;
     new_cluster_planning_input(&scoped, maas, &palette)
 }

@@ -43,7 +43,7 @@ pub(crate) async fn fetch_maas_and_palette_inventories(
 ) {
     let (maas, mut palette) = tokio::join!(
         MaasInventory::fetch_cached(&context.maas, document, &context.machine_cache),
-        PaletteInventory::fetch(&context.palette, document),
+        PaletteInventory::fetch(context, document),
     );
     if let (Ok(inventory), Some(refusal)) = (&mut palette, context.project.ambiguity_error()) {
         inventory.accounts = Err(refusal);
@@ -321,6 +321,16 @@ fn check_gateway_running(document: &ClusterDocument, inventory: &PaletteInventor
             health => format!("{name} is {state}, {health}"),
         };
         return Check::passed(NAME, summary);
+    }
+    if gateway.is_upgrading() {
+        let hint = "no action is needed: `apply` waits for the upgrade before it creates a cluster";
+        let warning = build_warning(
+            Code::PcgUnhealthy,
+            path,
+            format!("gateway \"{name}\" is being upgraded"),
+            hint,
+        );
+        return Check::new(NAME, format!("{name} is {state}"), vec![warning]);
     }
     let not = |is_so: bool| if is_so { "" } else { "not " };
     let (active, ready) = (not(status.is_active), not(status.is_ready));

@@ -240,6 +240,17 @@ impl<'a> UpdateReconciler<'a> {
         let (sent, new): (Vec<_>, Vec<_>) =
             steps.partition(|it| self.is_request_already_sent(&it.request, diff));
         let drifted = sent.into_iter().map(|step| step.change.clone());
+        // The record of a detached profile stays if Palette ignores our annotation, which is no conflict.
+        let drifted = drifted.filter(|it| {
+            !matches!(
+                it,
+                Change::AddonProfile {
+                    from: None,
+                    to: None,
+                    ..
+                }
+            )
+        });
         (!new.is_empty(), drifted.collect())
     }
 

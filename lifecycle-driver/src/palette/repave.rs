@@ -1,15 +1,14 @@
 //! Approval of node replacement. Palette calls a replacement a repave, and asks for approval only of profile changes.
 
 use call_definitions::Setters;
-use palette_client::{RepaveCheck, RepaveState};
+use palette_client::RepaveState;
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 use serde::{Deserialize, Serialize};
 
 use super::context::Context;
 use super::diff::{ClusterDiff, PendingRepave, UpdateRequest};
 use super::profiles::CLUSTER_PROFILE;
-use super::profiles::compare::ProfileComparison;
-use super::profiles::requests::profile_options_with_manifests;
+use super::profiles::requests::check_repave;
 use super::stored_cluster::APPROVAL_ANNOTATION;
 use crate::plan::approval::{
     APPROVAL_NOT_CLEARED, APPROVAL_NOT_SAVED, ApprovalNeeds, ApprovalPolicy, ReplacementTargets,
@@ -72,17 +71,13 @@ pub(crate) async fn palette_requires_approval(
     else {
         return Ok(false);
     };
-    let comparison = ProfileComparison::new(resolved);
-    if !comparison.can_build_profile_request() {
-        // Palette cannot be asked, so the user must approve the replacement in advance.
-        return Ok(false);
+    if let Some(is_required) = resolved.is_repave_required {
+        return Ok(is_required);
     }
-    let profile =
-        profile_options_with_manifests(&context.palette, diff.uid(), resolved, &comparison.update)
-            .await?;
-    let check = RepaveCheck::default().profiles([profile]);
-    let cluster = context.palette.cluster(diff.uid());
-    Ok(cluster.validate_repave(&check).await?.is_repave_required)
+    // If Palette cannot be asked, the user must approve the replacement in advance.
+    Ok(check_repave(&context.palette, diff.uid(), resolved)
+        .await?
+        .unwrap_or(false))
 }
 
 /// Determines whether the operation may proceed, without changing anything. Fails with `APPROVAL_NEEDED` if not.
@@ -170,7 +165,10 @@ pub(crate) async fn clear_approval(context: &Context, uid: &str, report: &Report
     let cluster = context.palette.cluster(uid);
     let cleared = async {
         let annotations = cluster.get().await?.metadata.annotations;
-        match annotations.contains_key(APPROVAL_ANNOTATION) {
+        match annotations
+            .get(APPROVAL_ANNOTATION)
+            .is_some_and(|it| !it.is_empty())
+        {
             true => cluster.set_own_annotation(APPROVAL_ANNOTATION, None).await,
             false => Ok(()),
         }

@@ -12,7 +12,7 @@ use sdk_transport::{Error, ErrorKind, Message};
 use serde_json::Value;
 
 use super::context::Context;
-use super::profiles::annotation::AppliedProfiles;
+use super::profiles::annotation::{AppliedProfiles, SECRET_LABEL_PREFIX};
 use super::sections::node_pool_spec::pool_from_palette;
 use super::sections::packs::kubernetes_version;
 use crate::{ConditionSeen, Look, Problem, UnreadyPack};
@@ -103,7 +103,10 @@ pub(crate) struct StoredCluster {
     pub(crate) description: String,
     /// The value of [`APPROVAL_ANNOTATION`]. It is present until the approved operation finishes.
     pub(crate) approved: Option<String>,
+    /// The user's tags.
     pub(crate) labels: BTreeMap<String, String>,
+    /// The labels with [`SECRET_LABEL_PREFIX`].
+    pub(crate) secret_labels: BTreeMap<String, String>,
     /// OS patching, health check and lifecycle settings.
     pub(crate) settings: ClusterConfig,
     pub(crate) profiles: Vec<ClusterProfileTemplate>,
@@ -131,6 +134,11 @@ pub(crate) async fn fetch_cluster(context: &Context, uid: &str) -> Result<Stored
     let status = cluster.status.unwrap_or_default();
     let lifecycle = cluster.spec.cluster_config.lifecycle.as_ref();
     let description = metadata.annotations.get("description");
+    let (secret_labels, labels) = metadata
+        .labels
+        .clone()
+        .into_iter()
+        .partition(|(key, _)| key.starts_with(SECRET_LABEL_PREFIX));
     Ok(StoredCluster {
         has_deferred_profile_change: status.spc_apply.as_ref().is_some_and(is_update_deferred),
         config_uid,
@@ -139,7 +147,11 @@ pub(crate) async fn fetch_cluster(context: &Context, uid: &str) -> Result<Stored
         api_hosts: status.api_endpoints.into_iter().map(|it| it.host).collect(),
         gateway_uid: metadata.gateway_uid().map(str::to_owned),
         description: description.cloned().unwrap_or_default(),
-        approved: metadata.annotations.get(APPROVAL_ANNOTATION).cloned(),
+        approved: metadata
+            .annotations
+            .get(APPROVAL_ANNOTATION)
+            .filter(|it| !it.is_empty())
+            .cloned(),
         applied_profiles: AppliedProfiles::from_annotations(&metadata.annotations),
         template_uid: cluster
             .spec
@@ -148,7 +160,8 @@ pub(crate) async fn fetch_cluster(context: &Context, uid: &str) -> Result<Stored
             .filter(|uid| !uid.is_empty()),
         uid: metadata.uid,
         name: metadata.name,
-        labels: metadata.labels,
+        labels,
+        secret_labels,
         is_paused: lifecycle.is_some_and(|lifecycle| lifecycle.is_paused),
         settings: cluster.spec.cluster_config,
         profiles: cluster.spec.profiles,

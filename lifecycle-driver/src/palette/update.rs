@@ -163,7 +163,7 @@ async fn resolve_cluster_profile(
     context: &Context,
     document: &ClusterDocument,
 ) -> Result<Option<ResolvedProfile>, Error> {
-    let profiles = resolve_profiles(&context.palette, document, Vec::new()).await?;
+    let profiles = resolve_profiles(context, document, Vec::new()).await?;
     match profiles.missing.first() {
         Some(it) => {
             Err(Error::new(ErrorKind::NotFound, it.message.clone()).with_hint(it.hint.clone()))

@@ -107,7 +107,11 @@ impl<'a> ClusterWatch<'a> {
         let (health, nodes, events) = tokio::try_join!(
             self.fetch_health(state == ClusterState::Running),
             self.fetch_nodes(deleted),
-            self.fetch_new_events(deleted),
+            self.fetch_new_events(if deleted || report.is_none() {
+                0
+            } else {
+                usize::MAX
+            }),
         )?;
         look.health = health;
         look.nodes = nodes;
@@ -195,13 +199,12 @@ impl<'a> ClusterWatch<'a> {
     }
 
     /// Returns the Palette events that have not been reported, newest first.
-    async fn fetch_new_events(&self, deleted: bool) -> Result<Vec<palette_client::Event>, Error> {
-        if deleted {
-            return Ok(Vec::new());
-        }
+    async fn fetch_new_events(&self, limit: usize) -> Result<Vec<palette_client::Event>, Error> {
         let mut fresh = Vec::new();
         let mut events = self.cluster_handle().events(&EventFilter::newest_first());
-        while let Some(event) = events.next().await {
+        while fresh.len() < limit
+            && let Some(event) = events.next().await
+        {
             match event {
                 Ok(event) if self.reported_events.contains(&event.metadata.uid) => break,
                 Ok(event) => fresh.push(event),
@@ -289,7 +292,9 @@ impl<'a> ClusterWatch<'a> {
 
     /// Takes the initial status, so that existing events and machines are not reported as new.
     pub(crate) async fn poll_initial_status(&mut self) -> Result<Look, Error> {
-        let events = self.fetch_new_events(false).await?;
+        // Later polls stop at the first known event, so the newest ones are enough.
+        const NEWEST_EVENTS: usize = 20;
+        let events = self.fetch_new_events(NEWEST_EVENTS).await?;
         self.reported_events
             .extend(events.into_iter().map(|event| event.metadata.uid));
         let look = self.poll(None).await?;
@@ -459,7 +464,13 @@ fn to_observed_node(pool: &str, machine: &palette_client::Machine) -> NodeSeen {
         pool: pool.to_owned(),
         zone: Some(machine.spec.az.clone()).filter(|zone| !zone.is_empty()),
         state: state.map_or("Unknown", MachineState::as_str).to_owned(),
-        ready: status.ready,
+        // `ready` is optional, and older releases of Palette lack it.
+        ready: status.ready
+            || state == Some(&MachineState::Running)
+                && status
+                    .health
+                    .as_ref()
+                    .is_some_and(|it| it.state.eq_ignore_ascii_case("Healthy")),
         cordoned: maintenance.is_some_and(|m| m.action == "cordon" && m.state != "Failed"),
         created_ms: created.map(jiff::Timestamp::as_millisecond),
         addresses: addresses.map(|it| it.address.clone()).collect(),
@@ -595,7 +606,7 @@ pub(crate) async fn poll_status_once(
     stored: &StoredCluster,
 ) -> Result<Look, Error> {
     let mut watch = ClusterWatch::for_cluster(context, name, stored);
-    watch.poll_initial_status().await
+    watch.poll(None).await
 }
 
 #[cfg(test)]

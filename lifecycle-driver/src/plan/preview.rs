@@ -124,6 +124,7 @@ impl ClusterPreview {
             }
         }
         let in_place = format_count(view.rows.len(), "change");
+        view.add_pack_values(self.plan.pack_values.as_deref().unwrap_or_default());
         view.add_turnover(&pools, &self.plan, "node");
         if pools.is_empty() {
             view.summary = match (self.is_new, &*self.changes, self.unfinished) {

@@ -5,7 +5,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::{self, Formatter};
 
-use lifecycle_core::{DeployMode, Plan, Verb, duration_text};
+use lifecycle_core::{DeployMode, PackValueChange, Plan, Verb, duration_text};
 use maas_client::{Client, MachineFilter};
 use sdk_transport::text::{OneLine, into_one_line};
 use sdk_transport::{Error, Suggestion};
@@ -153,6 +153,12 @@ impl PlanView {
         if lost.iter().any(|it| it.kind == ResourceKind::Gateway) {
             view.kind = "Gateway";
         }
+        if lost
+            .iter()
+            .any(|it| it.kind == ResourceKind::ClusterProfile)
+        {
+            view.kind = "Cluster profile";
+        }
         let maas = place.maas.trim_end_matches("/api/2.0");
         view.endpoints.push(format!("MAAS {maas}"));
         view.project.clone_from(&place.project);
@@ -189,7 +195,14 @@ impl PlanView {
             view.add_pool_row(kind, name, view.names(&pool.names));
         }
         let machines = format_count(pools.values().map(|it| it.leaving).sum(), "machine");
-        view.summary = format!("{machines} to {verb}");
+        view.summary = match saved
+            .lost
+            .iter()
+            .any(|it| it.kind == ResourceKind::ClusterProfile)
+        {
+            true => "delete this version".to_owned(),
+            false => format!("{machines} to {verb}"),
+        };
         view
     }
 
@@ -199,6 +212,34 @@ impl PlanView {
 
     pub(crate) fn add_row(&mut self, kind: LineKind, subject: String, detail: String) {
         self.rows.push((kind, vec![subject, detail]));
+    }
+
+    pub(crate) fn add_pack_values(&mut self, changes: &[PackValueChange]) {
+        for changes in changes.chunk_by(|a, b| (&a.profile, &a.pack) == (&b.profile, &b.pack)) {
+            let subject = format!("pack {}", changes[0].pack);
+            let is_short = self.shows_all || changes.len() <= MAX_LISTED_NAMES + 1;
+            let (listed, others) = changes.split_at(if is_short {
+                changes.len()
+            } else {
+                MAX_LISTED_NAMES
+            });
+            for change in listed {
+                let [old, new] =
+                    [&change.old, &change.new].map(|it| it.as_deref().unwrap_or("(not set)"));
+                self.add_row(
+                    LineKind::Update,
+                    subject.clone(),
+                    format!("{}: {old} → {new}", change.path),
+                );
+            }
+            if !others.is_empty() {
+                self.add_row(
+                    LineKind::Update,
+                    subject,
+                    format!("and {} more values", others.len()),
+                );
+            }
+        }
     }
 
     pub(crate) fn add_pool_row(&mut self, kind: LineKind, pool: &str, detail: String) {

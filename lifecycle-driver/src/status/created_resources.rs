@@ -24,6 +24,8 @@ pub enum ResourceKind {
     DnsName,
     /// An object in a Cluster API management cluster, such as `maasmachinetemplate/edge-workers-0f3a9c21`.
     Object,
+    /// One version of a cluster profile in Palette.
+    ClusterProfile,
 }
 
 impl fmt::Display for ResourceKind {
@@ -35,6 +37,7 @@ impl fmt::Display for ResourceKind {
             Self::Gateway => "gateway",
             Self::DnsName => "DNS name",
             Self::Object => "object",
+            Self::ClusterProfile => "cluster profile",
         })
     }
 }
@@ -163,6 +166,7 @@ impl Resource {
             (ResourceKind::CloudAccount, None) => check_list("MAAS cloud accounts"),
             (ResourceKind::Gateway, None) => check_list("gateways"),
             (ResourceKind::DnsName, None) => "if it is unused, delete it in MAAS".to_owned(),
+            (ResourceKind::ClusterProfile, _) => check_list("cluster profiles"),
             (ResourceKind::Object, _) => "delete it with kubectl".to_owned(),
             (ResourceKind::Machine, _) => {
                 "in use by its cluster; deleting the cluster releases the machine".to_owned()

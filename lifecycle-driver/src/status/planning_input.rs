@@ -60,8 +60,17 @@ impl EngineInput<'_> {
         observed.subnets = self.subnets;
         for gateway in self.gateways {
             let status = PcgObs {
-                state: Some(gateway.status.state.clone()).filter(|state| !state.is_empty()),
-                healthy: gateway.is_running(),
+                // An upgrade only delays a change, so the plan is the one for afterwards.
+                state: Some(
+                    if gateway.is_upgrading() {
+                        "Running"
+                    } else {
+                        &gateway.status.state
+                    }
+                    .to_owned(),
+                )
+                .filter(|state| !state.is_empty()),
+                healthy: gateway.is_running() || gateway.is_upgrading(),
                 size: 0,
                 version: None,
             };

@@ -419,7 +419,7 @@ impl<'a> Batch<'a> {
                 self.tried.remove(&system_id);
             }
             AttemptOutcome::RetryLater(_, error) | AttemptOutcome::Fatal(error) => {
-                self.fatal_error = Some(error)
+                self.fatal_error = Some(error);
             }
         }
     }
@@ -696,7 +696,7 @@ impl<'a> Batch<'a> {
                 NodeStatus::Deployed => self.deployed.push(now),
                 NodeStatus::FailedDeployment => ended.push((now, FailureCause::Failed)),
                 NodeStatus::Allocated if active.seen_deploying => {
-                    ended.push((now, FailureCause::Failed))
+                    ended.push((now, FailureCause::Failed));
                 }
                 NodeStatus::Allocated | NodeStatus::Deploying | NodeStatus::Other(_) if is_late => {
                     ended.push((now, FailureCause::TimedOut));

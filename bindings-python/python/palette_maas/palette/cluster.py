@@ -1733,16 +1733,13 @@ class ClusterHandle(Handle):
 
     @checked
     def profile_updates(self, *, timeout: float | timedelta | None = None) -> list[palette.ClusterProfileTemplate]:
-        """Lists the pending profile updates. Each entry shows an attached profile as it would be after the update. The
-        list is empty if there are no updates.
+        """Lists the pending profile updates. Each entry shows an attached profile as it is published now, without the
+        cluster's overrides. The list is empty if there are no updates.
 
         Calls `GET /v1/spectroclusters/{uid}/profileUpdates`.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
-
-        Raises:
-            `NotFoundError` if there is no such cluster.
         """
         return self._client.invoke("ClusterHandle.profile_updates", {"uid": self.uid}, timeout)
 
@@ -1756,7 +1753,8 @@ class ClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Approves pack updates that `ClusterHandle.profile_updates` lists.
+        """Approves pack updates that `ClusterHandle.profile_updates` lists. A pack keeps the cluster's overrides,
+        unless you pass values that differ from the update's.
 
         Calls `PATCH /v1/spectroclusters/{uid}/packRefs`.
 
@@ -1768,7 +1766,7 @@ class ClusterHandle(Handle):
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is no such cluster.
+            `StateConflictError`, before any change, if an override cannot be kept.
         """
         self._client.invoke("ClusterHandle.update_packs", {
             "uid": self.uid,
@@ -1780,11 +1778,14 @@ class ClusterHandle(Handle):
 
     @checked
     def apply_profile_updates(self, *, timeout: float | timedelta | None = None) -> int:
-        """Approves all pending profile updates. Returns the number of profiles that change. See
-        `ClusterHandle.profile_updates`.
+        """Approves all pending profile updates, and keeps the cluster's own pack values and manifests. Returns the
+        number of profiles that change. See `ClusterHandle.profile_updates`.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
+
+        Raises:
+            `StateConflictError`, before any change, if an override cannot be kept.
         """
         return self._client.invoke("ClusterHandle.apply_profile_updates", {"uid": self.uid}, timeout)
 
@@ -3523,16 +3524,13 @@ class AsyncClusterHandle(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> list[palette.ClusterProfileTemplate]:
-        """Lists the pending profile updates. Each entry shows an attached profile as it would be after the update. The
-        list is empty if there are no updates.
+        """Lists the pending profile updates. Each entry shows an attached profile as it is published now, without the
+        cluster's overrides. The list is empty if there are no updates.
 
         Calls `GET /v1/spectroclusters/{uid}/profileUpdates`.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
-
-        Raises:
-            `NotFoundError` if there is no such cluster.
         """
         return await self._client.invoke("ClusterHandle.profile_updates", {"uid": self.uid}, timeout)
 
@@ -3546,7 +3544,8 @@ class AsyncClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Approves pack updates that `ClusterHandle.profile_updates` lists.
+        """Approves pack updates that `ClusterHandle.profile_updates` lists. A pack keeps the cluster's overrides,
+        unless you pass values that differ from the update's.
 
         Calls `PATCH /v1/spectroclusters/{uid}/packRefs`.
 
@@ -3558,7 +3557,7 @@ class AsyncClusterHandle(Handle):
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is no such cluster.
+            `StateConflictError`, before any change, if an override cannot be kept.
         """
         await self._client.invoke("ClusterHandle.update_packs", {
             "uid": self.uid,
@@ -3570,11 +3569,14 @@ class AsyncClusterHandle(Handle):
 
     @checked
     async def apply_profile_updates(self, *, timeout: float | timedelta | None = None) -> int:
-        """Approves all pending profile updates. Returns the number of profiles that change. See
-        `ClusterHandle.profile_updates`.
+        """Approves all pending profile updates, and keeps the cluster's own pack values and manifests. Returns the
+        number of profiles that change. See `ClusterHandle.profile_updates`.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
+
+        Raises:
+            `StateConflictError`, before any change, if an override cannot be kept.
         """
         return await self._client.invoke("ClusterHandle.apply_profile_updates", {"uid": self.uid}, timeout)
 

@@ -655,8 +655,8 @@ class ClusterProfileHandle(Handle):
         self,
         *,
         name: str,
-        scope: Scope,
         project_uid: str | palette.Project | palette.ProjectDetails | palette.ProjectWorkspaceRoles | None = None,
+        scope: Scope | None = None,
         version: str | None = None,
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
@@ -667,14 +667,11 @@ class ClusterProfileHandle(Handle):
 
         Args:
             name: The name of the new profile.
-            scope: The scope that owns the new profile. Default: project.
             project_uid: The UID of the project to clone the profile into. Default: the client's project.
+            scope: The scope that owns the new profile. Default: project.
             version: The version of the new profile. Default: the version of the original.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
-
-        Raises:
-            `NotFoundError` if there is no such cluster profile.
         """
         return self._client.invoke("ClusterProfileHandle.copy", {
             "uid": self.uid,
@@ -757,9 +754,6 @@ class ClusterProfileHandle(Handle):
             values: The pack's values, as YAML. Default: the values from the registry.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
-
-        Raises:
-            `NotFoundError` if there is no such cluster profile.
         """
         return self._client.invoke("ClusterProfileHandle.add_pack", {
             "uid": self.uid,
@@ -771,6 +765,43 @@ class ClusterProfileHandle(Handle):
             "kind": kind,
             "pack_uid": pack_uid,
             "values": values,
+            "extra": extra,
+        }, timeout)
+
+    @checked
+    def update_pack(
+        self,
+        pack: str,
+        *,
+        tag: str | None = None,
+        values: str | None = None,
+        patch: Any | None = None,
+        extra: Mapping[str, Any] | None = None,
+        timeout: float | timedelta | None = None,
+    ) -> None:
+        """Changes the version or the values of one pack in the draft. The other packs and all manifests stay. Call
+        `ClusterProfileHandle.publish` to make the change available to clusters.
+
+        Calls `PUT /v1/clusterprofiles/{uid}/packs/{packName}`.
+
+        Args:
+            tag: The new version of the pack, such as `1.33.4`. Default: the current version.
+            values: The complete values of the pack, as YAML. Default: the version's values from the registry, with the
+                profile's changes to them.
+            patch: An object to merge into the values: maps merge, lists replace, and null removes a key.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
+
+        Raises:
+            `NotFoundError` if the pack or its version does not exist. `StateConflictError` if the profile and the new
+                version change the same value.
+        """
+        self._client.invoke("ClusterProfileHandle.update_pack", {
+            "uid": self.uid,
+            "pack": pack,
+            "tag": tag,
+            "values": values,
+            "patch": patch,
             "extra": extra,
         }, timeout)
 
@@ -1033,8 +1064,8 @@ class AsyncClusterProfileHandle(Handle):
         self,
         *,
         name: str,
-        scope: Scope,
         project_uid: str | palette.Project | palette.ProjectDetails | palette.ProjectWorkspaceRoles | None = None,
+        scope: Scope | None = None,
         version: str | None = None,
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
@@ -1045,14 +1076,11 @@ class AsyncClusterProfileHandle(Handle):
 
         Args:
             name: The name of the new profile.
-            scope: The scope that owns the new profile. Default: project.
             project_uid: The UID of the project to clone the profile into. Default: the client's project.
+            scope: The scope that owns the new profile. Default: project.
             version: The version of the new profile. Default: the version of the original.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
-
-        Raises:
-            `NotFoundError` if there is no such cluster profile.
         """
         return await self._client.invoke("ClusterProfileHandle.copy", {
             "uid": self.uid,
@@ -1135,9 +1163,6 @@ class AsyncClusterProfileHandle(Handle):
             values: The pack's values, as YAML. Default: the values from the registry.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
-
-        Raises:
-            `NotFoundError` if there is no such cluster profile.
         """
         return await self._client.invoke("ClusterProfileHandle.add_pack", {
             "uid": self.uid,
@@ -1149,6 +1174,43 @@ class AsyncClusterProfileHandle(Handle):
             "kind": kind,
             "pack_uid": pack_uid,
             "values": values,
+            "extra": extra,
+        }, timeout)
+
+    @checked
+    async def update_pack(
+        self,
+        pack: str,
+        *,
+        tag: str | None = None,
+        values: str | None = None,
+        patch: Any | None = None,
+        extra: Mapping[str, Any] | None = None,
+        timeout: float | timedelta | None = None,
+    ) -> None:
+        """Changes the version or the values of one pack in the draft. The other packs and all manifests stay. Call
+        `ClusterProfileHandle.publish` to make the change available to clusters.
+
+        Calls `PUT /v1/clusterprofiles/{uid}/packs/{packName}`.
+
+        Args:
+            tag: The new version of the pack, such as `1.33.4`. Default: the current version.
+            values: The complete values of the pack, as YAML. Default: the version's values from the registry, with the
+                profile's changes to them.
+            patch: An object to merge into the values: maps merge, lists replace, and null removes a key.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
+
+        Raises:
+            `NotFoundError` if the pack or its version does not exist. `StateConflictError` if the profile and the new
+                version change the same value.
+        """
+        await self._client.invoke("ClusterProfileHandle.update_pack", {
+            "uid": self.uid,
+            "pack": pack,
+            "tag": tag,
+            "values": values,
+            "patch": patch,
             "extra": extra,
         }, timeout)
 

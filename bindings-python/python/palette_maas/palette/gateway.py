@@ -518,10 +518,14 @@ class GatewayHandle(Handle):
     @checked
     def apply_updates(self, *, timeout: float | timedelta | None = None) -> int:
         """Approves the gateway's pending updates and returns their number. The gateway may be unavailable during the
-        update, and new clusters wait until it is back.
+        update, and new clusters wait until it is back. It keeps its own pack values, such as its ranges and its
+        proxy.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
+
+        Raises:
+            `StateConflictError`, before any change, if one of those values cannot be kept.
         """
         return self._client.invoke("GatewayHandle.apply_updates", {"uid": self.uid}, timeout)
 
@@ -914,10 +918,14 @@ class AsyncGatewayHandle(Handle):
     @checked
     async def apply_updates(self, *, timeout: float | timedelta | None = None) -> int:
         """Approves the gateway's pending updates and returns their number. The gateway may be unavailable during the
-        update, and new clusters wait until it is back.
+        update, and new clusters wait until it is back. It keeps its own pack values, such as its ranges and its
+        proxy.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
+
+        Raises:
+            `StateConflictError`, before any change, if one of those values cannot be kept.
         """
         return await self._client.invoke("GatewayHandle.apply_updates", {"uid": self.uid}, timeout)
 

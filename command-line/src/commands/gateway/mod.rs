@@ -32,7 +32,9 @@ pub(crate) async fn run(
     match command {
         GatewayCommand::Init { write } => run_init_wizard(invocation, &write).await,
         GatewayCommand::Status { watch } => print_gateway_status(invocation, watch).await,
-        GatewayCommand::Upgrade { name, yes } => upgrade_gateway(invocation, &name, yes).await,
+        GatewayCommand::Upgrade { name, yes, dry_run } => {
+            upgrade_gateway(invocation, &name, yes, dry_run).await
+        }
         GatewayCommand::Delete { name, yes } => delete_gateway(invocation, &name, yes).await,
     }
 }
@@ -130,9 +132,20 @@ pub(crate) async fn print_gateway_status(
         );
         return Ok(());
     }
-    let columns = "NAME:.metadata.name,STATE:.status.state,CONNECTED:.status.is_active,READY:.status.is_ready,UID:.metadata.uid";
-    let rows = gateways.iter().map(|gateway| json!(gateway));
-    invocation.output.print_table(columns, rows.collect())
+    let columns = "NAME:.metadata.name,STATE:.status.state,CONNECTED:.status.is_active,READY:.status.is_ready,UID:.metadata.uid,UPGRADE:.upgrade";
+    let mut rows = Vec::new();
+    for gateway in &gateways {
+        let mut row = json!(gateway);
+        row["upgrade"] = json!(
+            match palette.gateway(&gateway.metadata.uid).updates().await {
+                Ok(updates) if updates.is_empty() => "none",
+                Ok(_) => "available",
+                Err(_) => "unknown",
+            }
+        );
+        rows.push(row);
+    }
+    invocation.output.print_table(columns, rows)
 }
 
 fn format_gateway_for_watch_output(gateway: &Gateway) -> WatchLine {
@@ -152,19 +165,29 @@ fn format_gateway_for_watch_output(gateway: &Gateway) -> WatchLine {
     WatchLine::new(name, state, &value)
 }
 
-async fn upgrade_gateway(invocation: &Invocation, name: &str, yes: bool) -> Result<(), ExitReason> {
+async fn upgrade_gateway(
+    invocation: &Invocation,
+    name: &str,
+    yes: bool,
+    dry_run: bool,
+) -> Result<(), ExitReason> {
     let palette = invocation.resolve_api_config()?.palette_client()?.tenant();
     let gateway = palette.gateways().find(name).await?;
     let handle = palette.gateway(&gateway.metadata.uid);
-    let updates = handle.updates().await?;
+    let updates = match &*gateway.spec.spectro_cluster_uid {
+        "" => Vec::new(),
+        cluster => palette.cluster(cluster).describe_profile_updates().await?,
+    };
     if updates.is_empty() {
         log!("Gateway \"{name}\" is up to date.");
         return Ok(());
     }
     log!("Available updates for gateway \"{name}\":");
-    for update in &updates {
-        let (name, version) = (&update.name, &update.profile_version);
-        log!("  {name} {version}");
+    if dry_run {
+        return invocation.output.print_lines(updates.into_iter());
+    }
+    for line in &updates {
+        log!("  {line}");
     }
     if !yes {
         prompt_for_confirmation("Upgrade the gateway? Palette may replace the gateway's nodes.")

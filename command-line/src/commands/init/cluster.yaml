@@ -10,6 +10,10 @@ name: @name
 # Available: @profiles
 cluster_profile:
   name: @profile
+  # A patch changes single values of a pack, for this cluster only.
+  # packs:
+  #   - name: kubernetes
+  #     patch: {kubeadmconfig: {apiServer: {extraArgs: {audit-log-maxage: "90"}}}}
 
 # The cloud account and Private Cloud Gateway that Palette uses to reach MAAS. The account is created if it does not exist.
 # Available: @gateways

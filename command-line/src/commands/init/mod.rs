@@ -1,6 +1,7 @@
 //! `palette-maas init`: writes a starter document with values from MAAS and Palette.
 
 mod from_deployed;
+mod palette_values;
 mod unique_name;
 
 use std::collections::BTreeMap;
@@ -10,7 +11,6 @@ use std::path::{Path, PathBuf};
 use lifecycle_driver::any::AnyDocument;
 use lifecycle_driver::stored_file;
 use maas_client::{BootResource, BootResourceFilter, Subnet};
-use palette_client::{CloudAccountFilter, ClusterProfileFilter};
 use sdk_transport::{Error, Report};
 
 use crate::args::{DocumentKind, InitArguments};
@@ -29,6 +29,7 @@ pub(crate) async fn run(
         DocumentKind::Cluster => (include_str!("cluster.yaml"), "edge-lab", "cluster.yaml"),
         DocumentKind::Gateway => (include_str!("gateway.yaml"), "maas-gateway", "gateway.yaml"),
         DocumentKind::Pools => (include_str!("pools.yaml"), "lab", "pools.yaml"),
+        DocumentKind::Profile => (include_str!("profile.yaml"), "base", "profile.yaml"),
     };
     let file = arguments.write.unwrap_or_else(|| PathBuf::from(file));
     let given = arguments.name.as_deref();
@@ -137,6 +138,9 @@ async fn fetch_template_values(
     servers: &ApiConfig,
     kind: DocumentKind,
 ) -> Result<TemplateValues, Error> {
+    if kind == DocumentKind::Profile {
+        return palette_values::fetch_pack_versions(&servers.palette_client()?).await;
+    }
     let maas = servers.maas_client()?;
     let images = BootResourceFilter::new();
     let (zones, pools, domains, subnets, images, keys) = tokio::try_join!(
@@ -183,39 +187,12 @@ async fn fetch_template_values(
         ),
     ]);
     if kind != DocumentKind::Pools && servers.has_palette_url() {
-        let palette = servers.palette_client()?;
-        let filter = ClusterProfileFilter::new().clouds(["maas".to_owned()]);
-        let tenant = palette.tenant();
-        let (profiles, accounts, gateways) = tokio::try_join!(
-            async {
-                palette
-                    .cluster_profiles()
-                    .list(&filter)
-                    .collect_all()
-                    .await?
-                    .complete()
-            },
-            async {
-                palette
-                    .cloud_accounts()
-                    .list(&CloudAccountFilter::default())
-                    .collect_all()
-                    .await?
-                    .complete()
-            },
-            async { tenant.gateways().list().await?.complete() },
-        )?;
-        let names = profiles.into_iter().map(|profile| profile.metadata.name);
-        let mut names: Vec<String> = names.collect();
-        names.dedup();
-        values.insert("profile", names);
-        let names = accounts.into_iter().map(|account| account.metadata.name);
-        values.insert("account", names.collect());
-        let names = gateways.into_iter().map(|gateway| gateway.metadata.name);
-        values.insert("gateway", names.collect());
-        values.insert(
-            "palette_url",
-            vec![palette.base_url().as_str().trim_end_matches('/').to_owned()],
+        values.extend(
+            palette_values::fetch_cluster_values(
+                &servers.palette_client()?,
+                maas.base_url().as_str(),
+            )
+            .await?,
         );
     }
     Ok(values)
@@ -231,7 +208,11 @@ fn rank_subnet_as_template_default(subnet: &Subnet) -> (bool, bool, bool) {
 }
 
 /// Example values for placeholders that have no candidates.
-const FALLBACK_VALUES: [(&str, &str); 10] = [
+const FALLBACK_VALUES: [(&str, &str); 14] = [
+    ("os_version", "\"22.04\""),
+    ("kubernetes_version", "\"1.33.4\""),
+    ("network_version", "\"3.30.2\""),
+    ("storage_version", "\"1.17.5\""),
     ("profile", "maas-infra"),
     ("account", "maas"),
     ("gateway", "maas-gateway"),

@@ -25,6 +25,22 @@ pub(crate) async fn fetch_names_in_use(
         return Ok(ExistingNames::new());
     }
     let palette = servers.palette_client()?;
+    if kind == DocumentKind::Profile {
+        let profiles = palette
+            .cluster_profiles()
+            .names()
+            .await?
+            .complete()?
+            .into_iter();
+        return Ok(profiles
+            .map(|it| {
+                (
+                    it.metadata.name.clone(),
+                    format!("cluster profile \"{}\" already exists", it.metadata.name),
+                )
+            })
+            .collect());
+    }
     let filter = ClusterFilter::new().name_contains(name);
     let clusters = palette.clusters().list(&filter).collect_all().await?;
     let clusters = clusters.complete()?.into_iter().map(|cluster| {
@@ -103,7 +119,11 @@ pub(crate) fn choose_unused_name(
         (Some(_), _) => {
             let hint = format!(
                 "choose another name, such as \"{free}\", or export the existing document with `{}`",
-                command!("describe", name)
+                if kind == DocumentKind::Profile {
+                    command!("describe", "profile", name)
+                } else {
+                    command!("describe", name)
+                }
             );
             Err(Error::invalid_input(description.clone()).with_hint(hint))
         }

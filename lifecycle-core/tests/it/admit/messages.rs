@@ -632,7 +632,8 @@ fn matches_template(text: &str, template: &str) -> bool {
 }
 
 /// Codes that the driver reports: document errors with a position, and requests that MAAS would reject.
-const DRIVER_CODES: [Code; 9] = [
+const DRIVER_CODES: [Code; 10] = [
+    Code::PackValues,
     Code::FreeForAMoment,
     Code::LeftOut,
     Code::MachineUnfit,

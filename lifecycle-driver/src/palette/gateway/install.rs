@@ -8,13 +8,12 @@ use call_definitions::data;
 use lifecycle_core::spec::tree::Positions;
 use lifecycle_core::spec::{GatewayDocument, fingerprint};
 use lifecycle_core::{Code, duration_text};
-use palette_client::{
-    Gateway, GatewayAccountOptions, GatewayConfigOptions, PackOptions, ProfileOptions,
-};
+use palette_client::{Gateway, GatewayAccountOptions, GatewayConfigOptions, ProfileOptions};
 use sdk_transport::{
     Error, ErrorKind, Secret, Suggestion, Suggestion::Retry, message, write_escaped,
 };
 
+use super::network::{check_installed_proxy, check_profile_supports, network_pack_overrides};
 use super::preflight::{gateway_node_count, preflight_gateway};
 use super::{
     MIN_DISK_GIB, gateway_context_or_error, gateway_maas_credentials,
@@ -23,16 +22,16 @@ use super::{
 use crate::palette::context::Context;
 use crate::palette::create::wait_for_creation;
 use crate::palette::guarded_requests::{bind_saved_plan_to_cluster, saved_plan_for_create};
+use crate::palette::profiles::requests::published_copy;
 use crate::palette::repave::UpdateOptions;
 use crate::palette::sections::node_pool_spec::gb_to_gib;
-use crate::palette::sections::packs::{
-    cidr_pack_values, has_yaml_key_line, published_packs, replace_yaml_value_lines,
-};
+use crate::palette::sections::packs::published_packs;
 use crate::palette::sections::schedules::to_os_patch_policy;
 use crate::palette::stored_cluster::{build_warning, fetch_cluster, find_gateway};
 use crate::palette::update::update_cluster;
 use crate::palette::watch::ClusterWatch;
 use crate::plan::render::append_lines;
+use crate::problem::problems_to_error;
 use crate::reconcile::{Reporter, poll_until, without_timeout};
 use crate::stored_file::Readers;
 use crate::{Change, Created, EventKind, Operation, Problem, Resource, stored_file};
@@ -151,10 +150,13 @@ async fn run_gateway_install(
     }
     if gateway.spec.spectro_cluster_uid.is_empty() {
         let profile = handle.cluster_profile().await?;
-        let (packs, unset) = network_pack_overrides(document, published_packs(&profile));
-        if let Some(problem) = unset {
-            report.warn(problem);
+        let problems = check_profile_supports(document, published_packs(&profile));
+        if problems.iter().any(Problem::is_error) {
+            return Err(problems_to_error(&problems));
         }
+        problems.into_iter().for_each(|it| report.warn(it));
+        let packs = network_pack_overrides(&context.palette, document, published_packs(&profile))?;
+        let copy = published_copy(&profile);
         // Registration allocates no machines, so the permit is needed only from here on.
         let permit = context.limits.authorize_request(&required, None)?;
         report
@@ -170,10 +172,19 @@ async fn run_gateway_install(
         // Ignore the error if a concurrent installation has just created the cluster.
         if gateway.spec.spectro_cluster_uid.is_empty() {
             result?;
+        } else {
+            context
+                .palette
+                .cluster(&gateway.spec.spectro_cluster_uid)
+                .store_baselines(&[copy])
+                .await?;
         }
     }
     let cluster_uid = &gateway.spec.spectro_cluster_uid;
     let mut stored = fetch_cluster(context, cluster_uid).await?;
+    if let Some(warning) = check_installed_proxy(document, &stored) {
+        report.warn(warning.with_position(positions));
+    }
     let mut cluster = installed_gateway_to_cluster_document(document, stored.pools.pop());
     let current_size = cluster.control_plane.size;
     let pool = vec![cluster.control_plane.name.clone()];
@@ -235,41 +246,6 @@ fn gateway_config(document: &GatewayDocument, profile: ProfileOptions) -> Gatewa
             Some(palette_client::ClusterSettings::default().os_patch_policy(patching));
     }
     options
-}
-
-/// Returns the pack overrides for the document's CIDRs and proxy, and a warning about values that no pack has.
-fn network_pack_overrides(
-    document: &GatewayDocument,
-    packs: &[palette_client::Pack],
-) -> (Vec<PackOptions>, Option<Problem>) {
-    let mut desired = cidr_pack_values(&document.network);
-    if let Some(proxy) = &document.proxy {
-        desired.extend([
-            ("httpProxy", proxy.http_proxy.clone()),
-            ("httpsProxy", proxy.https_proxy.clone()),
-            ("noProxy", proxy.no_proxy.join(",")),
-        ]);
-    }
-    let is_supported = |name: &str| packs.iter().any(|it| has_yaml_key_line(&it.values, name));
-    let names = desired.iter().map(|(name, _)| *name);
-    let unset: Vec<&str> = names.filter(|name| !is_supported(name)).collect();
-    let changed = packs.iter().filter_map(|pack| {
-        let values = replace_yaml_value_lines(&pack.values, &desired);
-        (values != pack.values).then(|| PackOptions::new(&pack.name, values))
-    });
-    let changed = changed.collect();
-    let problem = (!unset.is_empty()).then(|| {
-        let message = format!(
-            "cannot set {}: the gateway's cluster profile has no such pack value",
-            unset.join(", ")
-        );
-        let hint = message![
-            "install the gateway with Spectro Cloud's installer instead: ",
-            Suggestion::VendorInstaller
-        ];
-        build_warning(Code::Unsupported, "/proxy", message, hint)
-    });
-    (changed, problem)
 }
 
 const MANIFEST_HEADER: &str = "# Manifest of the gateway ";

@@ -2,6 +2,7 @@
 
 pub(super) mod delete;
 pub(super) mod install;
+mod network;
 pub(super) mod preflight;
 mod vendor_installer;
 pub(super) mod wizard;

@@ -12,6 +12,7 @@ use sdk_transport::{Error, ErrorKind, ResponseLog, RetryPolicy};
 use tokio::net::lookup_host;
 use url::Url;
 
+use super::network::{check_installed_proxy, check_proxy};
 use super::{
     MIN_DISK_GIB, context_for_gateway, gateway_maas_credentials,
     installed_gateway_to_cluster_document, map_problem_path_to_gateway, to_cluster_document,
@@ -74,6 +75,15 @@ pub(crate) async fn preflight_gateway(
         Ok((user, existing)) => {
             checks.push(Check::passed(CheckName::PaletteKey, user.clone()));
             checks.push(check_gateway_name(gateway, *existing));
+            if gateway.proxy.is_some() && existing.is_none_or(|it| it.size == 0) {
+                let problems = Box::pin(check_proxy(&scoped.palette, gateway)).await;
+                let summary = if problems.iter().any(Problem::is_error) {
+                    "the proxy cannot be set"
+                } else {
+                    "gets the proxy settings"
+                };
+                checks.push(Check::new(CheckName::ClusterProfile, summary, problems));
+            }
         }
         Err(error) => {
             checks.extend(failed_palette_login_checks(error));
@@ -315,6 +325,9 @@ pub(crate) async fn preview_gateway(
         cluster.control_plane.size = gateway.size;
         let source = (&cluster, positions).into();
         preview = preview_existing_cluster(&scoped, source, cluster_uid).await?;
+        preview
+            .warnings
+            .extend(check_installed_proxy(gateway, &stored).map(|it| it.with_position(positions)));
         let problems = preview.blockers.iter_mut().chain(&mut preview.warnings);
         problems.for_each(map_problem_path_to_gateway);
     }

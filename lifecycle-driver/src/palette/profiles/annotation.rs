@@ -2,19 +2,34 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use lifecycle_core::Code;
+use lifecycle_core::spec::fingerprint;
 use palette_client::ClusterHandle;
 use sdk_transport::Error;
 use serde::{Deserialize, Serialize};
 
+use crate::Problem;
+use crate::reconcile::operation::Reporter;
+
 pub(crate) const PROFILES_ANNOTATION: &str = "palette-maas/profiles";
+/// If Palette drops the annotation, labels with this prefix hold the versions of the secrets. Otherwise every `apply`
+/// would send the secrets again.
+pub(crate) const SECRET_LABEL_PREFIX: &str = "palette-maas-secret-";
+
+fn secret_label(profile_key: &str, variable: &str) -> String {
+    format!(
+        "{SECRET_LABEL_PREFIX}{}",
+        fingerprint(&[profile_key, variable])
+    )
+}
 
 /// The annotation's value, keyed by `scope/name`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct AppliedProfiles(pub(crate) BTreeMap<String, AppliedProfile>);
+pub(crate) struct AppliedProfiles(pub(crate) BTreeMap<String, ProfileRecord>);
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-pub(crate) struct AppliedProfile {
+pub(crate) struct ProfileRecord {
     /// Whether a document attached this add-on profile, and may therefore detach it.
     pub(crate) attached: bool,
     /// The packs and variables of an add-on profile that a document set, and may therefore reset.
@@ -23,8 +38,9 @@ pub(crate) struct AppliedProfile {
     pub(crate) secrets: BTreeMap<String, AppliedSecret>,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct AppliedSecret {
+    /// Empty if only a label records the secret.
     pub(crate) env: String,
     /// `None` until Palette has confirmed the value.
     pub(crate) version: Option<u32>,
@@ -38,8 +54,24 @@ impl AppliedProfiles {
             .unwrap_or_default()
     }
 
-    pub(crate) fn set(&mut self, key: &str, profile: AppliedProfile) {
-        if profile == AppliedProfile::default() {
+    /// Returns the record of a profile, with the versions that `labels` have for these variables.
+    pub(crate) fn get<'a>(
+        &self,
+        key: &str,
+        variables: impl Iterator<Item = &'a str>,
+        labels: &BTreeMap<String, String>,
+    ) -> ProfileRecord {
+        let mut record = self.0.get(key).cloned().unwrap_or_default();
+        for name in variables {
+            if let Some(version) = labels.get(&secret_label(key, name)) {
+                record.secrets.entry(name.to_owned()).or_default().version = version.parse().ok();
+            }
+        }
+        record
+    }
+
+    pub(crate) fn set(&mut self, key: &str, profile: ProfileRecord) {
+        if profile == ProfileRecord::default() {
             self.0.remove(key);
         } else {
             self.0.insert(key.to_owned(), profile);
@@ -55,16 +87,44 @@ impl AppliedProfiles {
 pub(crate) async fn store_applied_profile(
     cluster: &ClusterHandle,
     key: &str,
-    profile: AppliedProfile,
+    profile: ProfileRecord,
+    report: &Reporter,
 ) -> Result<(), Error> {
     let before = AppliedProfiles::from_annotations(&cluster.get().await?.metadata.annotations);
     let mut after = before.clone();
-    after.set(key, profile);
+    after.set(key, profile.clone());
     if after == before {
         return Ok(());
     }
     // An empty record is written too, because Palette may merge annotations instead of replacing them.
     cluster
         .set_own_annotation(PROFILES_ANNOTATION, Some(&after.to_json()))
-        .await
+        .await?;
+    let mut stored = cluster.get().await?.metadata;
+    let is_dropped = AppliedProfiles::from_annotations(&stored.annotations)
+        .0
+        .get(key)
+        != after.0.get(key);
+    if is_dropped && profile.attached {
+        let message = format!(
+            "Palette did not store annotation {PROFILES_ANNOTATION}, so removing \"{key}\" from the document will not detach it"
+        );
+        report.warn(
+            Problem::warning(Code::Unsupported.as_str(), message)
+                .hint("detach the profile in the Palette UI when you no longer need it"),
+        );
+    }
+    let labels = stored.labels.clone();
+    for (name, secret) in &profile.secrets {
+        match secret.version.filter(|_| is_dropped) {
+            Some(version) => stored
+                .labels
+                .insert(secret_label(key, name), version.to_string()),
+            None => stored.labels.remove(&secret_label(key, name)),
+        };
+    }
+    if stored.labels != labels {
+        cluster.set_tags(&stored.tags()).await?;
+    }
+    Ok(())
 }

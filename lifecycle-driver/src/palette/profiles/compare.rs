@@ -3,11 +3,14 @@
 //! The document defines all pack values and variables of the cluster profile. In an add-on profile, it defines only
 //! those that it names, or that an earlier document named.
 
-use lifecycle_core::Code;
+use std::collections::BTreeSet;
+
 use lifecycle_core::spec::{SecretVariable, pack_values};
+use lifecycle_core::{Code, PackValueChange};
 use palette_client::{MASK, Pack, PackOptions, has_masked_value};
 use sdk_transport::{Message, Suggestion, message};
 
+use super::values::list_value_changes;
 use super::{AttachedProfile, ProfileUpdate, ResolvedProfile, scope_of};
 use crate::palette::diff::{
     ReplacedNodes, nodes_replaced_by_pack_edit, nodes_replaced_by_pack_version, rejected_change,
@@ -24,6 +27,7 @@ pub(crate) struct ProfileComparison<'a> {
     pub(crate) update: ProfileUpdate,
     /// The differences, for the plan. They never contain a value, which might be a secret.
     pub(crate) details: Vec<String>,
+    pub(crate) value_changes: Vec<PackValueChange>,
     pub(crate) replaced_by_packs: ReplacedNodes,
     pub(crate) problems: Vec<Problem>,
     /// The problems that apply only if a profile request is needed.
@@ -36,8 +40,9 @@ impl<'a> ProfileComparison<'a> {
             resolved,
             update: ProfileUpdate::default(),
             details: Vec::new(),
+            value_changes: Vec::new(),
             replaced_by_packs: ReplacedNodes::Nothing,
-            problems: Vec::new(),
+            problems: resolved.value_problems.clone(),
             request_problems: Vec::new(),
         };
         comparison.check_overrides();
@@ -70,10 +75,26 @@ impl<'a> ProfileComparison<'a> {
             .unwrap_or_default()
     }
 
+    /// Returns whether the update adds, removes or upgrades a pack that is part of the node image.
+    pub(crate) fn changes_node_pack_versions(&self) -> bool {
+        let versions = |packs: &[Pack]| {
+            BTreeSet::from_iter(
+                packs
+                    .iter()
+                    .filter(|it| nodes_replaced_by_pack_version(it) != ReplacedNodes::Nothing)
+                    .map(describe_pack),
+            )
+        };
+        self.attached().is_none_or(|it| {
+            versions(&it.copy.packs) != versions(published_packs(&self.resolved.profile))
+        })
+    }
+
     /// Returns whether everything that a profile request must repeat is known.
     pub(crate) fn can_build_profile_request(&self) -> bool {
         let resolved = self.resolved;
-        !resolved.skips_pending_update
+        !resolved.is_planned
+            && !resolved.skips_pending_update
             && resolved.secrets.len() == resolved.entry.desired.secret_variables.len()
             && !self.request_problems.iter().any(Problem::is_error)
     }
@@ -184,6 +205,12 @@ impl<'a> ProfileComparison<'a> {
             .map(|it| &it.values)
             .or(kept.map(|it| &it.values))
             .unwrap_or(&pack.values);
+        let texts = [&*pack.values, &current.unwrap_or(pack).values, values];
+        self.value_changes.extend(list_value_changes(
+            &self.resolved.profile.metadata.name,
+            name,
+            texts,
+        ));
         let by_version = nodes_replaced_by_pack_version(pack);
         match current {
             None => self.add_pack_change(format!("add {}", describe_pack(pack)), by_version),
@@ -214,15 +241,26 @@ impl<'a> ProfileComparison<'a> {
         if kept.is_some() && !self.resolved.is_attached() {
             self.details
                 .push(format!("keep the cluster's {name} values"));
+            let source = self.attached().and_then(|it| it.source_pack(name));
+            if source.is_some_and(|it| !same_pack_values(&it.values, &pack.values)) {
+                let message = format!(
+                    "the cluster's own values of pack \"{name}\" replace those of the new profile version"
+                );
+                let hint = "to combine the two, write the cluster's changes as the pack's `patch`";
+                self.problems
+                    .push(Problem::new(Code::PackValues, &entry.path, message).hint(hint));
+            }
         }
         // A removed override is reset explicitly, because omitting the pack could leave it unchanged.
         let is_reset = overridden.is_some() && self.resolved.is_attached();
-        if own.is_some() || kept.is_some() || is_reset {
-            let mut options = pack_request(pack);
-            options.tag = own.and_then(|own| own.tag.clone()).or(options.tag);
-            options.values = self.sendable_values(pack, current, values);
-            self.update.packs.push(options);
-        }
+        // Palette counts a pack that a request omits as removed, and may take omitted values as empty.
+        let mut options = pack_request(pack);
+        options.tag = own.and_then(|own| own.tag.clone()).or(options.tag);
+        options.values = self
+            .sendable_values(pack, current, values)
+            .filter(|it| !it.is_empty());
+        self.update.packs.push(options);
+        self.update.names_packs |= own.is_some() || kept.is_some() || is_reset;
         let is_masked =
             current.is_some_and(|it| has_masked_value(&it.values)) && has_masked_value(values);
         if is_masked && pack_values(values) == pack_values(&pack.values) {
@@ -248,7 +286,8 @@ impl<'a> ProfileComparison<'a> {
     ) -> Option<String> {
         if !has_masked_value(values) {
             // Equivalent values keep the cluster's text, so that no nodes are replaced.
-            let equivalent = current.filter(|it| pack_values(&it.values) == pack_values(values));
+            let equivalent = current
+                .filter(|it| !has_masked_value(&it.values) && same_pack_values(&it.values, values));
             return Some(equivalent.map_or(values, |it| &it.values).to_owned());
         }
         if pack_values(values) != pack_values(&pack.values) {
@@ -258,7 +297,7 @@ impl<'a> ProfileComparison<'a> {
                 pack.name
             );
             let hint = format!(
-                "set the pack's values in `packs`, with the password or a variable in place of {MASK}"
+                "set the password or a variable in place of {MASK}, with the pack's `patch` or `values` in `packs`"
             );
             let path = format!("{}/packs", self.resolved.entry.path);
             self.request_problems
@@ -380,6 +419,23 @@ impl<'a> ProfileComparison<'a> {
         let is_managed = !entry.is_addon() || applied.is_some_and(|it| it.variables.contains(name));
         let is_secret = applied.is_some_and(|it| it.secrets.contains_key(name));
         let message = match current {
+            // Palette stores a default as the cluster's value and masks both, so the user may be unable to supply it.
+            Some(current)
+                if !is_secret && current.default == MASK && !definition.default.is_empty() =>
+            {
+                let message =
+                    format!("secret variable \"{name}\" will have the profile's default value");
+                let hint = format!(
+                    "if the cluster has its own value, add `{name}: {{env: NAME}}` to the profile's `{}`",
+                    entry.secrets_field()
+                );
+                return self.request_problems.push(build_warning(
+                    Code::Unsupported,
+                    &entry.path,
+                    message,
+                    hint,
+                ));
+            }
             Some(current) if current.is_secret || is_secret => {
                 format!(
                     "updating {} could erase its secret variable \"{name}\"",

@@ -1,21 +1,34 @@
 //! Conversion of a cluster's profiles to the fields of a document. Performs no I/O.
 
 use lifecycle_core::spec::{
-    AddonProfile, ClusterDocument, ClusterProfile as ProfileDocument, SecretVariable,
+    AddonProfile, ClusterDocument, ClusterProfile as ProfileReference, SecretVariable,
 };
 use palette_client::{MASK, has_masked_value};
 
 use super::AttachedProfile;
+use super::values::derive_patch;
 use crate::palette::sections::packs::build_pack_override;
+
+/// The form in which an exported document has its pack overrides.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Overrides {
+    Values,
+    /// Only overrides that no patch can express have `values`.
+    Patches,
+}
 
 /// Sets `cluster_profile` and `addon_profiles`. Returns a warning for everything that they cannot express.
 pub(crate) fn export_profiles(
     attached: &[AttachedProfile],
+    form: Overrides,
     document: &mut ClusterDocument,
 ) -> Vec<String> {
     let mut warnings = Vec::new();
     for profile in attached {
-        let (name, exported) = (&profile.copy.name, export_profile(profile, &mut warnings));
+        let (name, exported) = (
+            &profile.copy.name,
+            export_profile(profile, form, &mut warnings),
+        );
         let is_same = |other: &AddonProfile| other.name == *name && other.scope == exported.scope;
         if !profile.is_addon() {
             document.cluster_profile = Some(exported);
@@ -36,6 +49,7 @@ pub(crate) fn export_profiles(
                 version: exported.version,
                 scope: exported.scope,
                 packs: exported.packs,
+                patches: exported.patches,
                 variables: plain.chain(secrets).collect(),
             });
         }
@@ -43,19 +57,38 @@ pub(crate) fn export_profiles(
     warnings
 }
 
-fn export_profile(profile: &AttachedProfile, warnings: &mut Vec<String>) -> ProfileDocument {
+fn export_profile(
+    profile: &AttachedProfile,
+    form: Overrides,
+    warnings: &mut Vec<String>,
+) -> ProfileReference {
     let name = &profile.copy.name;
     let versions = [&profile.copy.profile_version, &profile.source.spec.version];
-    let mut exported = ProfileDocument::new().name(name).scope(profile.scope());
+    let mut exported = ProfileReference::new().name(name).scope(profile.scope());
     exported.version = versions.into_iter().find(|it| !it.is_empty()).cloned();
     if profile.has_pending_update {
         warnings.push(format!("profile \"{name}\" has a pending update; the document has the pack values from before that update"));
     }
     for pack in &profile.copy.packs {
         if profile.overrides(pack) {
+            // With a pending update, the profile no longer has the values that the cluster copied.
+            let source = profile
+                .source_pack(&pack.name)
+                .filter(|_| form == Overrides::Patches && !profile.has_pending_update);
+            let patch = source
+                .filter(|_| !has_masked_value(&pack.values))
+                .and_then(|it| derive_patch(&it.values, &pack.values));
+            exported.packs.push(build_pack_override(
+                pack,
+                if patch.is_some() {
+                    String::new()
+                } else {
+                    pack.values.clone()
+                },
+            ));
             exported
-                .packs
-                .push(build_pack_override(pack, pack.values.clone()));
+                .patches
+                .extend(patch.map(|it| (pack.name.clone(), it)));
             if has_masked_value(&pack.values) {
                 warnings.push(format!(
                     "the document has {MASK} in place of the passwords of pack \"{}\"",
@@ -79,7 +112,10 @@ fn export_profile(profile: &AttachedProfile, warnings: &mut Vec<String>) -> Prof
     }
     for variable in profile.variables.iter().flatten() {
         let secret = profile.applied.secrets.get(&variable.name);
-        if let Some((env, version)) = secret.and_then(|it| Some((&it.env, it.version?))) {
+        if let Some((env, version)) = secret
+            .filter(|it| !it.env.is_empty())
+            .and_then(|it| Some((&it.env, it.version?)))
+        {
             exported.secret_variables.insert(
                 variable.name.clone(),
                 SecretVariable::new(env).version(version),

@@ -1,24 +1,20 @@
 //! Reads the profiles of a cluster, and selects the profile for each entry of a document.
 
-use std::cmp::Reverse;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use futures_util::future::try_join_all;
 use lifecycle_core::Code;
 use lifecycle_core::spec::{ClusterDocument, ProfileScope};
 use palette_client::{
     Client, ClusterProfile, ClusterProfileFilter, ClusterProfileSummary, ClusterProfileTemplate,
-    NotificationFilter,
 };
 use sdk_transport::{Error, ErrorKind, Secret, environment};
-use semver::Version;
 
-use super::{
-    AttachedProfile, ObservedProfiles, ProfileEntry, ResolvedProfile, profile_key, scope_of,
-};
-use crate::palette::sections::packs::{
-    add_cidrs_to_pack_overrides, describe_pack, published_packs,
-};
+use super::patches::expand_patches;
+use super::versions::{ProfileVersion, list_versions, parse_version};
+use super::{AttachedProfile, ObservedProfiles, ProfileEntry, ResolvedProfile, profile_key};
+use crate::palette::context::{Context, PlannedProfile};
+use crate::palette::sections::packs::{add_cidrs_to_pack_overrides, published_packs};
 use crate::palette::stored_cluster::{ClusterDetails, StoredCluster, Variable};
 use crate::problem::{Problem, did_you_mean_hint, ignore_error_kinds, none_if_not_found};
 
@@ -33,10 +29,8 @@ pub(crate) async fn fetch_attached_profiles(
         .profiles
         .iter()
         .map(|copy| fetch_source(palette, copy));
-    let (sources, events) = tokio::try_join!(
-        try_join_all(sources),
-        fetch_update_events(palette, &stored.uid)
-    )?;
+    let cluster = palette.cluster(&stored.uid);
+    let (sources, notices) = tokio::try_join!(try_join_all(sources), cluster.update_notices())?;
     let attached = stored.profiles.iter().zip(sources).map(|(copy, source)| {
         let of_profile = |all: &Vec<Variable>| {
             all.iter()
@@ -44,16 +38,17 @@ pub(crate) async fn fetch_attached_profiles(
                 .cloned()
                 .collect()
         };
+        let variables: Option<Vec<_>> = details.variables.as_ref().map(of_profile);
+        let names = variables.iter().flatten().map(|it| &*it.name);
         AttachedProfile {
-            has_pending_update: is_behind(copy, &source)
-                || events.iter().any(|text| text.contains(&copy.uid)),
-            variables: details.variables.as_ref().map(of_profile),
-            applied: stored
-                .applied_profiles
-                .0
-                .get(&profile_key(&source))
-                .cloned()
-                .unwrap_or_default(),
+            has_pending_update: notices
+                .has_update(copy, source.spec.published.as_ref().unwrap_or(copy)),
+            applied: stored.applied_profiles.get(
+                &profile_key(&source),
+                names,
+                &stored.secret_labels,
+            ),
+            variables,
             copy: copy.clone(),
             source,
         }
@@ -77,37 +72,9 @@ async fn fetch_source(
     }))
 }
 
-/// Returns the keys and values of the events in the cluster's open notifications. They contain the UID of each edited
-/// profile. `profileUpdates` is no substitute, because Palette lists profiles there even if they have no update.
-async fn fetch_update_events(palette: &Client, uid: &str) -> Result<Vec<String>, Error> {
-    let open = palette
-        .cluster(uid)
-        .notifications(&NotificationFilter::open());
-    let open = ignore_error_kinds(UNREADABLE, open.collect_all().await)?;
-    let actions = open
-        .into_iter()
-        .flat_map(sdk_transport::List::into_items)
-        .filter_map(|it| it.action);
-    let events = actions
-        .filter(|action| !action.is_done)
-        .flat_map(|action| action.events);
-    Ok(events
-        .flat_map(|(key, fields)| fields.into_values().chain([key]))
-        .collect())
-}
-
-/// Detects a pending update even if its notification was dismissed.
-fn is_behind(copy: &ClusterProfileTemplate, source: &ClusterProfile) -> bool {
-    let packs = |profile: &ClusterProfileTemplate| {
-        BTreeSet::from_iter(profile.packs.iter().map(describe_pack))
-    };
-    let published = source.spec.published.as_ref();
-    published.is_some_and(|it| (1..it.version).contains(&copy.version) || packs(it) != packs(copy))
-}
-
 /// Selects a profile for each entry of the document. `attached` is empty for a new cluster.
 pub(crate) async fn resolve_profiles(
-    palette: &Client,
+    context: &Context,
     document: &ClusterDocument,
     attached: Vec<AttachedProfile>,
 ) -> Result<ObservedProfiles, Error> {
@@ -116,7 +83,7 @@ pub(crate) async fn resolve_profiles(
         ..ObservedProfiles::default()
     };
     let mut catalog = Catalog {
-        palette,
+        context,
         profiles: None,
     };
     for entry in ProfileEntry::list(document) {
@@ -125,7 +92,7 @@ pub(crate) async fn resolve_profiles(
         match catalog.select(&entry, attached.as_ref()).await? {
             Ok(profile) => observed
                 .resolved
-                .push(resolve(palette, document, entry, profile, attached).await?),
+                .push(resolve(context, document, entry, profile, attached).await?),
             Err(problem) => observed.missing.push(problem),
         }
     }
@@ -172,12 +139,16 @@ fn has_name(attached: &AttachedProfile, entry: &ProfileEntry) -> bool {
 }
 
 async fn resolve(
-    palette: &Client,
+    context: &Context,
     document: &ClusterDocument,
     mut entry: ProfileEntry,
     mut profile: ClusterProfile,
     attached: Option<AttachedProfile>,
 ) -> Result<ResolvedProfile, Error> {
+    let (palette, planned) = (
+        &context.palette,
+        find_planned(context, &profile.metadata.uid),
+    );
     let same = attached
         .as_ref()
         .filter(|it| it.copy.uid == profile.metadata.uid);
@@ -190,29 +161,45 @@ async fn resolve(
     if let Some(pending) = pending {
         profile.spec.published = Some(pending.copy.clone());
     }
+    let mut value_problems = expand_patches(&mut entry, &profile, attached.as_ref());
+    // The cluster's copy already has the overrides, so warnings about their differences from it would be false.
+    value_problems.retain(|it| it.is_error() || pending.is_none());
     if !entry.is_addon() {
-        entry.desired = add_cidrs_to_pack_overrides(document, &profile)
-            .cluster_profile
-            .unwrap_or_default();
+        add_cidrs_to_pack_overrides(&mut entry.desired, &document.network, &profile);
     }
     let definitions = match same {
         Some(same) => same.variables.clone(),
         None => {
-            let defined = palette
-                .cluster_profile(&profile.metadata.uid)
-                .variables()
-                .await?;
+            let defined = match planned {
+                Some(planned) => planned.variables.clone(),
+                None => {
+                    palette
+                        .cluster_profile(&profile.metadata.uid)
+                        .variables()
+                        .await?
+                }
+            };
             Some(defined.into_iter().map(Variable::from).collect())
         }
     };
     Ok(ResolvedProfile {
         secrets: read_secrets(palette, &entry),
         skips_pending_update: pending.is_some(),
+        is_planned: planned.is_some(),
+        is_repave_required: None,
+        value_problems,
         entry,
         profile,
         definitions,
         attached,
     })
+}
+
+fn find_planned<'a>(context: &'a Context, uid: &str) -> Option<&'a PlannedProfile> {
+    context
+        .planned_profiles
+        .iter()
+        .find(|it| it.profile.metadata.uid == uid)
 }
 
 fn read_secrets(palette: &Client, entry: &ProfileEntry) -> BTreeMap<String, Secret> {
@@ -231,7 +218,7 @@ fn read_secrets(palette: &Client, entry: &ProfileEntry) -> BTreeMap<String, Secr
 
 /// The profiles that a project can use. They are listed at most once, when they are first needed.
 struct Catalog<'a> {
-    palette: &'a Client,
+    context: &'a Context,
     profiles: Option<Vec<ClusterProfileSummary>>,
 }
 
@@ -242,7 +229,8 @@ impl Catalog<'_> {
         entry: &ProfileEntry,
         attached: Option<&AttachedProfile>,
     ) -> Result<Result<ClusterProfile, Problem>, Error> {
-        let (palette, desired) = (self.palette, &entry.desired);
+        let (context, desired) = (self.context, &entry.desired);
+        let palette = &context.palette;
         if let Some(uid) = &desired.uid {
             let found = none_if_not_found(palette.cluster_profile(uid).get().await)?;
             let message = format!("cluster profile \"{uid}\" not found");
@@ -272,7 +260,10 @@ impl Catalog<'_> {
         };
         let mut draft = None;
         for candidate in versions.iter().filter(is_candidate) {
-            let profile = palette.cluster_profile(candidate.uid).get().await?;
+            let profile = match find_planned(context, candidate.uid) {
+                Some(planned) => planned.profile.clone(),
+                None => palette.cluster_profile(candidate.uid).get().await?,
+            };
             if !published_packs(&profile).is_empty() {
                 return Ok(Ok(profile));
             }
@@ -290,63 +281,21 @@ impl Catalog<'_> {
     async fn list(&mut self) -> Result<&[ClusterProfileSummary], Error> {
         if self.profiles.is_none() {
             let pages = self
+                .context
                 .palette
                 .cluster_profiles()
                 .list(&ClusterProfileFilter::default());
-            self.profiles = Some(pages.collect_all().await?.complete()?);
+            let mut profiles = pages.collect_all().await?.complete()?;
+            for PlannedProfile { profile, .. } in &self.context.planned_profiles {
+                let mut summary = ClusterProfileSummary::default();
+                summary.metadata.clone_from(&profile.metadata);
+                summary.spec.version.clone_from(&profile.spec.version);
+                profiles.push(summary);
+            }
+            self.profiles = Some(profiles);
         }
         Ok(self.profiles.as_deref().unwrap_or_default())
     }
-}
-
-struct ProfileVersion<'a> {
-    scope: ProfileScope,
-    text: &'a str,
-    parsed: Option<Version>,
-    uid: &'a str,
-}
-
-impl ProfileVersion<'_> {
-    fn is_prerelease(&self) -> bool {
-        self.parsed
-            .as_ref()
-            .is_some_and(|version| !version.pre.is_empty())
-    }
-}
-
-/// Lists the versions of all profiles with this name: the narrowest scope first, and in it the highest version first.
-fn list_versions<'a>(all: &'a [ClusterProfileSummary], name: &str) -> Vec<ProfileVersion<'a>> {
-    let mut versions = Vec::new();
-    for profile in all.iter().filter(|profile| profile.metadata.name == name) {
-        // Palette lists one version of each profile, which names the others.
-        let others = profile
-            .spec
-            .versions
-            .iter()
-            .map(|it| (&it.version, &it.uid));
-        let own = others.chain([(&profile.spec.version, &profile.metadata.uid)]);
-        versions.extend(
-            own.filter(|(_, uid)| !uid.is_empty())
-                .map(|(text, uid)| ProfileVersion {
-                    scope: scope_of(&profile.metadata),
-                    parsed: parse_version(text),
-                    text,
-                    uid,
-                }),
-        );
-    }
-    versions.sort_by_key(|it| (it.scope, Reverse(it.parsed.clone()), it.uid));
-    versions.dedup_by_key(|it| it.uid);
-    versions
-}
-
-/// Parses a semantic version. Palette before 4.10 also accepts forms such as `v1.2` and `1.2.3.develop`.
-fn parse_version(text: &str) -> Option<Version> {
-    let text = text.trim_start_matches('v');
-    let (numbers, suffix) = text.split_at(text.find(['-', '+']).unwrap_or(text.len()));
-    let mut numbers = numbers.split('.').chain(["0", "0"]);
-    let mut next = || numbers.next()?.parse::<u64>().ok();
-    Version::parse(&format!("{}.{}.{}{suffix}", next()?, next()?, next()?)).ok()
 }
 
 fn missing_profile_problem(

@@ -7,18 +7,21 @@ pub(crate) mod annotation;
 pub(crate) mod compare;
 pub(crate) mod export;
 pub(crate) mod lookup;
+mod patches;
 pub(crate) mod ranges;
 pub(crate) mod requests;
+pub(crate) mod values;
+pub(crate) mod versions;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use lifecycle_core::spec::{ClusterDocument, ClusterProfile as ProfileDocument, ProfileScope};
+use lifecycle_core::spec::{ClusterDocument, ClusterProfile as ProfileReference, ProfileScope};
 use palette_client::{
     ClusterProfile, ClusterProfileTemplate, Metadata, Pack, PackOptions, ProfileType,
 };
 use sdk_transport::Secret;
 
-use self::annotation::AppliedProfile;
+use self::annotation::ProfileRecord;
 use super::sections::packs::published_packs;
 use super::stored_cluster::Variable;
 use crate::Problem;
@@ -31,7 +34,7 @@ pub(crate) const CLUSTER_PROFILE: &str = "/cluster_profile";
 pub(crate) struct ProfileEntry {
     /// The JSON pointer of the entry.
     pub(crate) path: String,
-    pub(crate) desired: ProfileDocument,
+    pub(crate) desired: ProfileReference,
 }
 
 impl ProfileEntry {
@@ -92,7 +95,7 @@ pub(crate) struct AttachedProfile {
     /// The cluster's values for the profile's variables. `None` if they cannot be read.
     pub(crate) variables: Option<Vec<Variable>>,
     /// What earlier documents applied to the profile.
-    pub(crate) applied: AppliedProfile,
+    pub(crate) applied: ProfileRecord,
 }
 
 impl AttachedProfile {
@@ -128,8 +131,14 @@ impl AttachedProfile {
 /// A document's entry and the Palette profile that it selects.
 #[derive(Clone, Debug)]
 pub(crate) struct ResolvedProfile {
-    /// For the cluster profile, the pack overrides include the document's CIDRs.
+    /// Its pack overrides include the patches and, for the cluster profile, the document's CIDRs.
     pub(crate) entry: ProfileEntry,
+    /// The problems of the entry's `values` and patches.
+    pub(crate) value_problems: Vec<Problem>,
+    /// Whether the profile is still to be published, so that Palette cannot be asked about it.
+    pub(crate) is_planned: bool,
+    /// Palette's answer to whether the update replaces nodes. `None` if it was not asked.
+    pub(crate) is_repave_required: Option<bool>,
     /// The selected profile. If `skips_pending_update` is set, its packs are those of the cluster's copy.
     pub(crate) profile: ClusterProfile,
     pub(crate) skips_pending_update: bool,
@@ -178,6 +187,13 @@ impl ObservedProfiles {
         self.at(CLUSTER_PROFILE).map(|it| &it.profile)
     }
 
+    pub(crate) fn value_changes(&self) -> Vec<lifecycle_core::PackValueChange> {
+        self.resolved
+            .iter()
+            .flat_map(|it| compare::ProfileComparison::new(it).value_changes)
+            .collect()
+    }
+
     pub(crate) fn attached(&self) -> impl Iterator<Item = &AttachedProfile> {
         let listed = self.resolved.iter().filter_map(|it| it.attached.as_ref());
         listed.chain(&self.unlisted)
@@ -191,7 +207,10 @@ impl ObservedProfiles {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ProfileUpdate {
     pub(crate) needs_profile_request: bool,
+    /// All packs of the profile.
     pub(crate) packs: Vec<PackOptions>,
+    /// Whether a request needs `packs`. Without them, the cluster gets the profile's values.
+    pub(crate) names_packs: bool,
     /// The values of the variables that are not secret.
     pub(crate) variables: BTreeMap<String, String>,
     /// The names of the changed variables, including secrets.

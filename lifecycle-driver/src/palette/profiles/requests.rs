@@ -3,25 +3,22 @@
 use std::ops::ControlFlow;
 
 use lifecycle_core::Millis;
-use maas_client::Method;
 use palette_client::{
-    ApplyAction, Client, ClusterOptions, ManifestOptions, Pack, ProfileOptions,
-    ProfileValuesOptions, ProfilesOptions, Variable,
+    ApplyAction, Client, ClusterHandle, ClusterOptions, ClusterProfile, ClusterProfileTemplate,
+    ManifestOptions, ProfileOptions, ProfileValuesOptions, ProfilesOptions, RepaveCheck, Variable,
 };
 use sdk_transport::{Error, ErrorKind};
-use serde_json::Value;
 
 use super::annotation::{
-    AppliedProfile, AppliedProfiles, AppliedSecret, PROFILES_ANNOTATION, store_applied_profile,
+    AppliedProfiles, AppliedSecret, PROFILES_ANNOTATION, ProfileRecord, store_applied_profile,
 };
-use super::compare::{ProfileComparison, pack_request};
+use super::compare::ProfileComparison;
 use super::{ObservedProfiles, ProfileUpdate, ResolvedProfile, profile_key};
 use crate::palette::diff::{ReplacedNodes, UpdateSender};
 use crate::palette::sections::packs::published_packs;
-use crate::palette::stored_cluster::{
-    ClusterState, cluster_to_status, fetch_cluster, string_or_empty,
-};
+use crate::palette::stored_cluster::{ClusterState, cluster_to_status, fetch_cluster};
 use crate::problem::none_if_not_found;
+use crate::reconcile::operation::Reporter;
 use crate::reconcile::{poll_until, without_timeout};
 
 /// Palette may take this long after a profile change to request a repave.
@@ -50,7 +47,7 @@ pub(crate) fn profile_options(
     update: &ProfileUpdate,
 ) -> ProfileOptions {
     let mut options = ProfileOptions::new(resolved.uid())
-        .packs(update.packs.clone())
+        .packs(update.packs.iter().filter(|_| update.names_packs).cloned())
         .variables(variable_values(resolved, update));
     options.replaces = resolved
         .attached
@@ -94,15 +91,18 @@ pub(crate) async fn profile_options_with_manifests(
         else {
             continue;
         };
-        let mut manifests = fetch_cluster_manifests(palette, cluster_uid, current).await?;
+        let mut manifests = palette.cluster(cluster_uid).pack_manifests(current).await?;
         if !keeps_version {
             // The new version's manifests replace those that the cluster inherited from the old version.
-            let inherited = fetch_published_manifests(
-                palette,
-                &attached.copy.uid,
-                attached.source_pack(&pack.name),
-            )
-            .await?;
+            let inherited = match attached.source_pack(&pack.name) {
+                Some(source) => {
+                    palette
+                        .cluster_profile(&attached.copy.uid)
+                        .published_manifests(source)
+                        .await?
+                }
+                None => Vec::new(),
+            };
             let is_inherited = |own: &ManifestOptions| {
                 inherited.iter().any(|it| {
                     it.name == own.name
@@ -113,80 +113,70 @@ pub(crate) async fn profile_options_with_manifests(
             if manifests.is_empty() {
                 continue;
             }
-            let mut published =
-                fetch_published_manifests(palette, resolved.uid(), Some(pack)).await?;
+            let mut published = palette
+                .cluster_profile(resolved.uid())
+                .published_manifests(pack)
+                .await?;
             published.retain(|it| manifests.iter().all(|own| own.name != it.name));
             manifests.splice(0..0, published);
         }
-        match options.packs.iter_mut().find(|it| it.name == pack.name) {
-            Some(listed) => listed.manifests = manifests,
-            None => options.packs.push(pack_request(pack).manifests(manifests)),
+        if options.packs.is_empty() {
+            options.packs.clone_from(&update.packs);
+        }
+        if let Some(listed) = options.packs.iter_mut().find(|it| it.name == pack.name) {
+            listed.manifests = manifests;
         }
     }
     Ok(options)
 }
 
-/// Reads the contents of the manifests in a cluster's copy of a pack. The client has no typed call for them.
-pub(crate) async fn fetch_cluster_manifests(
+/// Asks Palette whether the profile's update replaces nodes. Returns `None` if the request cannot be built.
+pub(crate) async fn check_repave(
     palette: &Client,
     cluster_uid: &str,
-    pack: &Pack,
-) -> Result<Vec<ManifestOptions>, Error> {
-    let path = format!("/v1/spectroclusters/{cluster_uid}/profiles/packs/manifests");
-    let response = palette.call(Method::GET, &path, &[], None).await?;
-    let packs = items(&response["profiles"]).flat_map(|it| items(&it["spec"]["packs"]));
-    let all: Vec<&Value> = packs
-        .flat_map(|it| items(&it["spec"]["manifests"]))
-        .collect();
-    let manifests = pack.manifests.iter().map(|manifest| {
-        let found = all
-            .iter()
-            .find(|it| it["uid"] == *manifest.uid)
-            .ok_or_else(|| {
-                let message = format!(
-                    "Palette did not return manifest \"{}\" of pack \"{}\"",
-                    manifest.name, pack.name
-                );
-                Error::decode(message).with_hint(
-                    "change this profile in the Palette UI, so that the manifest is kept",
-                )
-            })?;
-        Ok(ManifestOptions::new()
-            .name(&manifest.name)
-            .uid(&manifest.uid)
-            .content(string_or_empty(&found["content"])))
-    });
-    manifests.collect()
+    resolved: &ResolvedProfile,
+) -> Result<Option<bool>, Error> {
+    let comparison = ProfileComparison::new(resolved);
+    if !comparison.can_build_profile_request()
+        || comparison.problems.iter().any(crate::Problem::is_error)
+    {
+        return Ok(None);
+    }
+    let profile =
+        profile_options_with_manifests(palette, cluster_uid, resolved, &comparison.update).await?;
+    let check = RepaveCheck::default().profiles([profile]);
+    Ok(Some(
+        palette
+            .cluster(cluster_uid)
+            .validate_repave(&check)
+            .await?
+            .is_repave_required,
+    ))
 }
 
-fn items(list: &Value) -> impl Iterator<Item = &Value> {
-    list.as_array().into_iter().flatten()
+/// Returns a profile as a cluster copies it.
+pub(crate) fn published_copy(profile: &ClusterProfile) -> ClusterProfileTemplate {
+    let mut copy = profile.spec.published.clone().unwrap_or_default();
+    copy.uid.clone_from(&profile.metadata.uid);
+    copy
 }
 
-async fn fetch_published_manifests(
-    palette: &Client,
-    profile_uid: &str,
-    pack: Option<&Pack>,
-) -> Result<Vec<ManifestOptions>, Error> {
-    let Some(pack) = pack.filter(|pack| !pack.manifests.is_empty()) else {
-        return Ok(Vec::new());
-    };
-    let manifests = palette
-        .cluster_profile(profile_uid)
-        .manifests(&pack.name)
-        .await?
-        .complete()?;
-    let manifests = manifests.into_iter().filter_map(|it| {
-        Some(
-            ManifestOptions::new()
-                .name(it.metadata.name)
-                .content(it.spec.published?.content),
-        )
-    });
-    Ok(manifests.collect())
+/// Checks that a new cluster has the records of its create request, and stores those that Palette has dropped.
+pub(crate) async fn confirm_records(
+    cluster: &ClusterHandle,
+    profiles: &ObservedProfiles,
+    report: &Reporter,
+) -> Result<(), Error> {
+    for resolved in &profiles.resolved {
+        let record = record_after_update(resolved);
+        if record != ProfileRecord::default() {
+            store_applied_profile(cluster, &profile_key(&resolved.profile), record, report).await?;
+        }
+    }
+    Ok(())
 }
 
-fn record_before_update(resolved: &ResolvedProfile) -> AppliedProfile {
+fn record_before_update(resolved: &ResolvedProfile) -> ProfileRecord {
     resolved
         .attached
         .as_ref()
@@ -194,7 +184,7 @@ fn record_before_update(resolved: &ResolvedProfile) -> AppliedProfile {
         .unwrap_or_default()
 }
 
-fn record_after_update(resolved: &ResolvedProfile) -> AppliedProfile {
+fn record_after_update(resolved: &ResolvedProfile) -> ProfileRecord {
     let (mut record, desired) = (record_before_update(resolved), &resolved.entry.desired);
     record
         .secrets
@@ -223,7 +213,7 @@ fn record_after_update(resolved: &ResolvedProfile) -> AppliedProfile {
 }
 
 /// Returns a record that is correct whether or not the update takes effect, in case the process is killed.
-fn record_during_update(before: &AppliedProfile, after: &AppliedProfile) -> AppliedProfile {
+fn record_during_update(before: &ProfileRecord, after: &ProfileRecord) -> ProfileRecord {
     let mut record = before.clone();
     record.attached = after.attached;
     record.packs.extend(after.packs.iter().cloned());
@@ -266,9 +256,15 @@ pub(crate) async fn update_profile(sender: &UpdateSender<'_>, path: &str) -> Res
         record_before_update(resolved),
         record_after_update(resolved),
     );
-    let has_record = before != after || after != AppliedProfile::default();
+    let has_record = before != after || after != ProfileRecord::default();
     if has_record {
-        store_applied_profile(&cluster, &key, record_during_update(&before, &after)).await?;
+        store_applied_profile(
+            &cluster,
+            &key,
+            record_during_update(&before, &after),
+            sender.report,
+        )
+        .await?;
     }
     let mut variables = variable_values(resolved, update);
     variables.retain(|it| update.changed_variables.contains(&it.name));
@@ -294,14 +290,15 @@ pub(crate) async fn update_profile(sender: &UpdateSender<'_>, path: &str) -> Res
         sender.permit.update_variables(&cluster, &[values]).await?;
     }
     if has_record {
-        store_applied_profile(&cluster, &key, after).await?;
+        store_applied_profile(&cluster, &key, after, sender.report).await?;
         if let Some(replaced) = resolved
             .attached
             .as_ref()
             .map(|it| profile_key(&it.source))
             .filter(|it| *it != key)
         {
-            store_applied_profile(&cluster, &replaced, AppliedProfile::default()).await?;
+            store_applied_profile(&cluster, &replaced, ProfileRecord::default(), sender.report)
+                .await?;
         }
     }
     Ok(())
@@ -321,6 +318,10 @@ async fn send_profile(
         .profiles
         .attached()
         .all(|it| !it.has_pending_update || Some(&it.copy.uid) == replaced);
+    sender
+        .cluster()
+        .store_baselines(&[published_copy(&resolved.profile)])
+        .await?;
     let options = ProfilesOptions::new(profile)
         .apply(ApplyAction::Now)
         .resolve_notification(replaced.is_some() && others_are_current);
@@ -358,7 +359,7 @@ pub(crate) async fn detach_profile(sender: &UpdateSender<'_>, key: &str) -> Resu
                 .await,
         )?;
     }
-    store_applied_profile(&cluster, key, AppliedProfile::default()).await
+    store_applied_profile(&cluster, key, ProfileRecord::default(), sender.report).await
 }
 
 /// Waits until the cluster's agent has the change and Palette has requested any repave. Until then the cluster appears

@@ -84,7 +84,13 @@ pub(crate) async fn send_metadata_update(sender: &UpdateSender<'_>) -> Result<()
     let cluster = sender.cluster();
     let stored = &sender.diff.stored;
     if current_tags(stored, &document.tags) != document.tags {
-        cluster.set_tags(&document.tags).await?;
+        let records = stored
+            .secret_labels
+            .iter()
+            .map(|(key, version)| format!("{key}:{version}"));
+        cluster
+            .set_tags(&[document.tags.clone(), records.collect()].concat())
+            .await?;
     }
     let description = document.description.as_deref().unwrap_or_default();
     if description != stored.description {

@@ -12,7 +12,7 @@ pub(crate) mod schedules;
 use std::collections::BTreeSet;
 
 use lifecycle_core::Code;
-use lifecycle_core::spec::{ClusterDocument, ClusterProfile as ProfileDocument, rebuilds};
+use lifecycle_core::spec::{ClusterDocument, ClusterProfile as ProfileReference, rebuilds};
 use palette_client::{Client, ClusterProfile, RepaveReason};
 use sdk_transport::{Error, Suggestion, message};
 
@@ -206,7 +206,7 @@ pub(crate) fn paused_cluster_problem(stored: &StoredCluster) -> Option<Problem> 
 pub(crate) fn adjust_for_pending_repave(
     changes: &mut ChangeSet,
     reasons: &[RepaveReason],
-    desired: Option<&ProfileDocument>,
+    desired: Option<&ProfileReference>,
     profile: Option<&ClusterProfile>,
 ) {
     let (replaces, version) = pending_repave_nodes(reasons);
@@ -235,7 +235,7 @@ pub(crate) fn adjust_for_pending_repave(
 pub(crate) fn reject_kubernetes_downgrade(
     changes: &mut ChangeSet,
     stored: &StoredCluster,
-    document: Option<&ProfileDocument>,
+    document: Option<&ProfileReference>,
     profile: Option<&ClusterProfile>,
 ) {
     let running = changes.approved_version.or(stored.kubernetes_version());

@@ -3,12 +3,13 @@
 
 use lifecycle_core::Version;
 use lifecycle_core::spec::{
-    ClusterDocument, ClusterProfile as ProfileDocument, NetworkDocument, PackOverride, pack_values,
+    ClusterProfile as ProfileReference, NetworkDocument, PackOverride, pack_values,
 };
 use palette_client::{ClusterProfile, MASK, Pack, PackLayer, has_masked_value};
 use serde_json::{Map, Value};
 
 use crate::document::{read_tree, write};
+use crate::palette::profiles::values::changed_paths;
 
 pub(crate) fn published_packs(profile: &ClusterProfile) -> &[Pack] {
     let published = profile.spec.published.as_ref();
@@ -17,7 +18,10 @@ pub(crate) fn published_packs(profile: &ClusterProfile) -> &[Pack] {
 
 /// Returns whether two texts have the same pack values. A masked password is unknown, so it matches any value.
 pub(crate) fn same_pack_values(one: &str, other: &str) -> bool {
-    same_normalized_values(one, other, pack_values)
+    // The normalization falls back to the text if it cannot read a macro.
+    one == other
+        || same_normalized_values(one, other, pack_values)
+        || changed_paths(one, other).is_some_and(|it| it.is_empty())
 }
 
 pub(crate) fn same_normalized_values(
@@ -125,7 +129,7 @@ pub(crate) fn kubernetes_version<'p>(packs: impl IntoIterator<Item = &'p Pack>) 
 /// Returns the document's override for a pack, or else the pack's values in the profile.
 pub(crate) fn desired_pack_values<'a>(
     pack: &'a Pack,
-    desired: Option<&'a ProfileDocument>,
+    desired: Option<&'a ProfileReference>,
 ) -> &'a str {
     let mut overrides = desired.into_iter().flat_map(|desired| &desired.packs);
     let own = overrides.find(|own| own.name == pack.name);
@@ -160,7 +164,7 @@ pub(crate) fn replace_yaml_value_lines(text: &str, desired: &[(&str, String)]) -
                     .trim_matches(['"', '\''])
                     != desired =>
             {
-                format!("{name}: \"{desired}\"")
+                format!("{name}: {}", Value::from(desired.as_str()))
             }
             _ => line.to_owned(),
         });
@@ -247,27 +251,25 @@ fn replace_nested_values_by_key(value: &mut Value, name: &str, desired: &str) {
 
 /// Copies the document's CIDRs into an override of the Kubernetes pack, which is where nodes read them.
 pub(crate) fn add_cidrs_to_pack_overrides(
-    document: &ClusterDocument,
+    desired: &mut ProfileReference,
+    network: &NetworkDocument,
     profile: &ClusterProfile,
-) -> ClusterDocument {
-    let mut document = document.clone();
-    let kubernetes = find_pack_by_layer(published_packs(profile), &PackLayer::Kubernetes);
-    let (Some(pack), Some(desired)) = (kubernetes, &mut document.cluster_profile) else {
-        return document;
+) {
+    let Some(pack) = find_pack_by_layer(published_packs(profile), &PackLayer::Kubernetes) else {
+        return;
     };
     let own = desired.packs.iter_mut().find(|own| own.name == pack.name);
     let current = own.as_ref().map_or(&pack.values, |own| &own.values);
-    let ranges = cidr_pack_values(&document.network);
+    let ranges = cidr_pack_values(network);
     // Keep the existing text if it already has these values, in any style.
     if yaml_has_values(current, &ranges) {
-        return document;
+        return;
     }
     let values = set_pack_values(current, &ranges);
     match own {
         Some(own) => own.values = values,
         None => desired.packs.push(build_pack_override(pack, values)),
     }
-    document
 }
 
 pub(crate) fn describe_pack(pack: &Pack) -> String {

@@ -1,6 +1,6 @@
 //! The profile sections of a document: their validation, their steps in an update, and pending repaves.
 
-use lifecycle_core::spec::{ClusterDocument, ClusterProfile as ProfileDocument, pack_values};
+use lifecycle_core::spec::{ClusterDocument, ClusterProfile as ProfileReference, pack_values};
 use lifecycle_core::{Code, Version};
 use palette_client::{ClusterProfile, Pack, PackLayer, RepaveReason};
 use sdk_transport::{Message, Suggestion, message};
@@ -168,6 +168,16 @@ fn add_cluster_profile_step(
     if !profile.update.needs_profile_request {
         return changes.add_settings_change(UpdateRequest::Variables, profile.details, replaces);
     }
+    // Palette repaves only for some keys of a pack. A new version or variable needs approval whatever it answers.
+    let is_values_only = !profile.changes_node_pack_versions()
+        && profile.replaced_by_variables() == ReplacedNodes::Nothing;
+    let is_certain = replaces == profile.replaced_by_packs;
+    let (replaces, is_certain) = match resolved.is_repave_required {
+        Some(false) if is_values_only => (ReplacedNodes::Nothing, true),
+        Some(false) => (replaces, false),
+        Some(true) if replaces == ReplacedNodes::Nothing => (ReplacedNodes::Updated, false),
+        _ => (replaces, is_certain),
+    };
     let from = resolved
         .attached
         .as_ref()
@@ -183,7 +193,7 @@ fn add_cluster_profile_step(
             packs: profile.details,
             replaces_nodes: replaces != ReplacedNodes::Nothing,
         },
-        is_certain: replaces == profile.replaced_by_packs,
+        is_certain,
         replaces,
     });
 }
@@ -278,7 +288,7 @@ fn check_deferred_change(changes: &mut ChangeSet) {
 
 pub(crate) fn document_reverts_pending_repave(
     reasons: &[RepaveReason],
-    desired: Option<&ProfileDocument>,
+    desired: Option<&ProfileReference>,
     profile: Option<&ClusterProfile>,
 ) -> bool {
     let is_reverted = |reason: &RepaveReason| {

@@ -27,14 +27,6 @@ fn count_writes_with(lab: &ProfilesFixture, text: &str) -> usize {
         .count()
 }
 
-async fn plan(lab: &ProfilesFixture) -> String {
-    lab.driver
-        .preview(&lab.document())
-        .await
-        .unwrap()
-        .to_string()
-}
-
 /// Replaces the fixture's document with the output of `describe`, and returns the warnings.
 async fn describe(lab: &mut ProfilesFixture) -> String {
     let warnings = Arc::new(Mutex::new(String::new()));
@@ -81,7 +73,7 @@ async fn addon_profile_is_attached_configured_upgraded_and_detached() {
         ),
     ] {
         lab.fields["addon_profiles"] = json!([entry]);
-        let plan = plan(&lab).await;
+        let plan = lab.plan().await;
         assert!(plan.contains(row), "{plan}");
         lab.apply().await.unwrap();
         let state = &lab.profiles().await["ingress"];
@@ -93,7 +85,7 @@ async fn addon_profile_is_attached_configured_upgraded_and_detached() {
         lab.assert_up_to_date().await;
     }
     lab.fields["addon_profiles"] = json!([]);
-    assert!(plan(&lab).await.contains("- add-on ingress  detach 1.1.0"));
+    assert!(lab.plan().await.contains("- add-on ingress  detach 1.1.0"));
     lab.apply().await.unwrap();
     assert_eq!(lab.profiles().await["ingress"], Value::Null);
     lab.assert_up_to_date().await;
@@ -152,7 +144,7 @@ async fn ownership_survives_an_interruption_and_ends_when_a_user_detaches_the_pr
     .await;
     drop(run);
     lab.fields["addon_profiles"] = json!([]);
-    assert!(plan(&lab).await.contains("detach 1.0.0"));
+    assert!(lab.plan().await.contains("detach 1.0.0"));
 
     lab.call("DELETE", "/profiles", json!({"profileUids": [uid]}))
         .await;
@@ -171,7 +163,7 @@ async fn secret_is_sent_at_creation_and_for_each_new_version_but_never_shown() {
     lab.fields["cluster_profile"] = json!({"name": "base", "variables": secrets});
     lab.fields["addon_profiles"] = json!([{"name": "ingress", "variables": secrets}]);
     lab.assert_refused("TOKEN is unset or empty").await;
-    let mut shown = environment().during(plan(&lab)).await;
+    let mut shown = environment().during(lab.plan()).await;
     assert!(
         shown.contains("+ add-on ingress") && shown.contains("is not sensitive"),
         "{shown}"
@@ -268,7 +260,7 @@ async fn pack_values_can_change_only_after_a_pending_update_is_accepted() {
     lab.apply().await.unwrap();
     lab.edit_in_place(&uid, nginx("1.13.1")).await;
     lab.assert_up_to_date().await;
-    assert!(plan(&lab).await.contains("has a pending update"));
+    assert!(lab.plan().await.contains("has a pending update"));
     lab.fields["addon_profiles"][0]["packs"] =
         json!([{"name": "nginx", "values": "replicas: 3\n"}]);
     lab.assert_refused("apply_profile_updates").await;

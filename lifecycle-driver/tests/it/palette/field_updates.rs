@@ -129,6 +129,10 @@ fn sample_change(field: &str, profile_uid: &str) -> Vec<(&'static str, Value)> {
             vec![("/cluster_profile/packs/0/name", json!("cni-calico"))]
         }
         "/cluster_profile/packs/*/tag" => vec![("/cluster_profile/packs/0/tag", json!("1.32.9"))],
+        "/cluster_profile/packs/*/patch" => vec![(
+            "/cluster_profile/packs/0/patch",
+            json!({"pack": {"more": 1}}),
+        )],
         "/cluster_profile/packs/*/values" => vec![(
             "/cluster_profile/packs/0/values",
             json!(
@@ -451,6 +455,10 @@ async fn cosmetic_edits_to_ssh_keys_and_pack_values_cause_no_update() {
     document
         .ssh_keys
         .push("ssh-rsa BBBBB second@lab.test".into());
+    let profile = document.cluster_profile.as_mut().unwrap();
+    profile.patches.clear();
+    profile.packs[0].values =
+        "pack:\n  podCIDR: \"10.244.0.0/16\"\n  serviceClusterIpRange: \"10.96.0.0/12\"\n".into();
     create_cluster(&fixture, &document).await;
     document.ssh_keys.reverse();
     document.ssh_keys[0] = "ssh-rsa BBBBB another@laptop".into();
@@ -468,7 +476,9 @@ async fn cosmetic_edits_to_ssh_keys_and_pack_values_cause_no_update() {
 async fn pod_cidr_is_applied_even_if_the_document_overrides_no_pack_values() {
     let fixture = start_palette().await;
     let (mut document, _) = read_cluster(EXAMPLE).unwrap();
-    document.cluster_profile.as_mut().unwrap().packs.clear();
+    let profile = document.cluster_profile.as_mut().unwrap();
+    profile.packs.clear();
+    profile.patches.clear();
     document.network.pod_cidr = Some("10.200.0.0/16".parse().unwrap());
     create_cluster(&fixture, &document).await;
     let preview = fixture.driver.preview_update(&document).await.unwrap();

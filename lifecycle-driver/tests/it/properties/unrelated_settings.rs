@@ -121,10 +121,9 @@ async fn stored_state(lab: &ProfilesFixture) -> Value {
     )
     .await;
     let mut annotations = cluster["metadata"]["annotations"].clone();
-    annotations
-        .as_object_mut()
-        .unwrap()
-        .remove("palette-maas/profiles");
+    for own in ["palette-maas/profiles", "palette-maas/baselines"] {
+        annotations.as_object_mut().unwrap().remove(own);
+    }
     json!({
         "profiles": lab.profiles().await, "config": config["spec"], "settings": cluster["spec"]["clusterConfig"],
         "labels": cluster["metadata"]["labels"], "annotations": annotations,

@@ -172,6 +172,37 @@ impl ProfilesFixture {
         .await
     }
 
+    /// Switches on some of the simulator's rules.
+    pub(crate) fn set_rules(&self, rules: Value) {
+        self.testbed
+            .palette()
+            .set_rules(serde_json::from_value(rules).unwrap());
+    }
+
+    pub(crate) async fn plan(&self) -> String {
+        self.driver
+            .preview(&self.document())
+            .await
+            .unwrap()
+            .to_string()
+    }
+
+    /// Returns the unmasked values that a cluster or a gateway has for a pack.
+    pub(crate) fn pack_values(&self, cluster: &str, pack: &str) -> String {
+        let cluster = self
+            .testbed
+            .palette()
+            .clusters()
+            .into_iter()
+            .find(|it| it.name == cluster)
+            .unwrap();
+        let mut profiles = cluster.settings["profiles"].as_object().unwrap().values();
+        profiles
+            .find_map(|it| it["packs"][pack]["values"].as_str())
+            .unwrap()
+            .to_owned()
+    }
+
     pub(crate) async fn attach(&self, profile: Value) {
         self.call("PATCH", "/profiles", json!({"profiles": [profile]}))
             .await;
@@ -205,4 +236,20 @@ impl ProfilesFixture {
         });
         profiles.collect()
     }
+}
+
+#[track_caller]
+pub(crate) fn assert_contains(text: impl std::fmt::Display, parts: &[&str]) {
+    let text = text.to_string();
+    for part in parts {
+        assert!(text.contains(part), "`{part}` is missing from:\n{text}");
+    }
+}
+
+/// Returns the document of a gateway called `north`, with these additional fields.
+pub(crate) fn gateway_with(mut fields: Value) -> lifecycle_core::spec::GatewayDocument {
+    (fields["name"], fields["domain"], fields["size"]) =
+        ("north".into(), "lab.test".into(), 1.into());
+    fields["machines"] = json!({"resource_pool": "default", "min_cpu": 4, "min_memory_mib": 8192, "min_disk_gb": 65});
+    serde_json::from_value(fields).unwrap()
 }

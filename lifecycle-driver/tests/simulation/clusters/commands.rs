@@ -16,6 +16,7 @@ use serde_json::Value;
 use super::checker::run::{Run, SavedPlan};
 use super::documents::{Subject, parse_cluster, parse_gateway};
 use super::lab::{Lab, clients};
+use super::profiles;
 use super::steps::{Apply, Command};
 use crate::history::{flow_style, name_of};
 use crate::network::Connection;
@@ -61,6 +62,7 @@ struct Session {
     /// For a saved plan, the command that it is for.
     command: Command,
     driver: Driver,
+    palette: palette_client::Client,
     documents: [Value; 2],
     cluster: ClusterDocument,
     gateway: GatewayDocument,
@@ -92,7 +94,7 @@ impl Session {
             .as_ref()
             .map_or((step, documents), |it| (it.command, it.documents.clone()));
         let (maas, palette) = clients(&lab.testbed, connection);
-        let mut driver = Driver::new(maas, palette)
+        let mut driver = Driver::new(maas, palette.clone())
             .account_credentials(lab.testbed.maas_url(), lab.testbed.maas_api_key())
             .watch(
                 WatchOptions::new()
@@ -123,6 +125,7 @@ impl Session {
             process,
             command,
             driver,
+            palette,
             documents,
         })
     }
@@ -209,10 +212,31 @@ impl Session {
                 .await
             }
             Command::Describe => {
-                let plan = driver.preview(&driver.describe(CLUSTER).await?).await?;
-                self.lab.checker().check_described_plan(self.process, &plan);
+                for document in [
+                    driver.describe(CLUSTER).await?,
+                    driver.describe_with_patches(CLUSTER).await?,
+                ] {
+                    let plan = driver.preview(&document).await?;
+                    self.lab.checker().check_described_plan(self.process, &plan);
+                }
                 Ok(())
             }
+            Command::ApplyProfile => {
+                Box::pin(profiles::apply(&self.lab, driver, self.process)).await
+            }
+            Command::DeleteProfile => profiles::delete(&self.lab, driver, self.process).await,
+            Command::AcceptUpdates(Subject::Cluster) => self
+                .palette
+                .cluster(CLUSTER)
+                .apply_profile_updates()
+                .await
+                .map(drop),
+            Command::AcceptUpdates(Subject::Gateway) => self
+                .palette
+                .gateway(GATEWAY)
+                .apply_updates()
+                .await
+                .map(drop),
             Command::Inspect => self.inspect().await,
             Command::Delete => self.finish(driver.delete(CLUSTER)).await,
             Command::Abort => self.finish(driver.abort(CLUSTER)).await,

@@ -18,6 +18,9 @@ pub(super) async fn check(lab: &Lab, users: &mut Users) {
     lab.network.heal();
     remove_blockers(lab).await;
     users.processes.end_all().await;
+    if lab.testbed.palette().rules().repave_stalls_deletion {
+        try_action(lab, OtherAction::ApproveRepave).await;
+    }
     // In this time, injected failures end and Palette finishes what it has started.
     tokio::time::sleep(Duration::from_secs(2 * TROUBLE_SECONDS)).await;
 
@@ -27,6 +30,7 @@ pub(super) async fn check(lab: &Lab, users: &mut Users) {
         != Subject::Gateway.name()
         || lab.checker().cluster(Subject::Gateway).is_some();
     if has_gateway {
+        accept_updates(lab).await;
         converge(lab, users).await;
     }
     let abort_or_delete = match lab.checker().cluster(Subject::Cluster).map(|it| it.state) {
@@ -59,6 +63,26 @@ async fn remove_blockers(lab: &Lab) {
         .filter(|it| it.agent_name == OTHER_USER)
     {
         region.release(&machine.system_id, false).unwrap();
+    }
+}
+
+/// Resolves a conflict by taking the profile's values. `apply` then restores the document's overrides.
+async fn accept_updates(lab: &Lab) {
+    let Some(cluster) = lab.checker().cluster(Subject::Cluster) else {
+        return;
+    };
+    let path = format!("/v1/spectroclusters/{}/packRefs", cluster.uid);
+    if lab
+        .palette
+        .cluster(&cluster.uid)
+        .apply_profile_updates()
+        .await
+        .is_err()
+    {
+        lab.palette
+            .call(http::Method::PATCH, &path, &[], Some(json!({})))
+            .await
+            .ok();
     }
 }
 

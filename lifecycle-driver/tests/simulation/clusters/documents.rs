@@ -9,6 +9,7 @@ use crate::edits::{Edit, Field, set};
 
 pub(super) const ACCOUNT: &str = "shop-account";
 pub(super) const WORKERS: &str = "workers";
+const PROXY: &str = "http://proxy.lab.test:3128";
 const KEY: &str = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIZyxwvutsrqponmlkjihgfedcba9876543210FEDCBA operator@lab.test";
 
 /// What a document describes.
@@ -118,6 +119,8 @@ fn patching_fields(parent: &str) -> Vec<Field> {
 
 /// The fields that a running cluster can change, or that Palette ignores.
 pub(super) fn cluster_fields() -> Vec<Field> {
+    let calico = |key: &str, value: &str| json!({"manifests": {"calico": {key: value}}});
+    let kubeadm = |section: &str| json!({"kubeadmconfig": {section: {"v": "high"}}});
     let fields = [
         ("addon_profiles/*/name", 2, json!(["ingress", null])),
         ("addon_profiles/*/packs/*/name", 1, json!(["nginx"])),
@@ -126,14 +129,33 @@ pub(super) fn cluster_fields() -> Vec<Field> {
             2,
             json!(["replicas: 2\n", "replicas: 3\n"]),
         ),
+        (
+            "addon_profiles/*/packs/*/patch",
+            2,
+            json!([{"replicas": 4}, null]),
+        ),
         ("addon_profiles/*/scope", 1, json!(["tenant", null])),
         (
             "addon_profiles/*/variables",
             1,
             json!([{"region": "east"}, null]),
         ),
-        ("addon_profiles/*/version", 2, json!(["1.0.0", "2.0.0"])),
+        (
+            "addon_profiles/*/version",
+            8,
+            json!(["1.0.0", "2.0.0", "2.0.0", "3.0.0"]),
+        ),
         ("cluster_profile/packs/*/name", 1, json!(["cni-calico"])),
+        (
+            "cluster_profile/packs/*/patch",
+            10,
+            json!([calico("logLevel", "debug"), calico("vethMtu", "auto")]),
+        ),
+        (
+            "cluster_profile/packs/1/patch",
+            8,
+            json!([kubeadm("scheduler"), kubeadm("kubeletExtraArgs"), {"clientConfig": {"scope": "email"}}]),
+        ),
         (
             "cluster_profile/packs/*/values",
             3,
@@ -263,6 +285,23 @@ pub(super) fn fixed_cluster_fields() -> Vec<Field> {
     [below("", fields), network_fields()].concat()
 }
 
+/// The fields that become pack values when a gateway is installed.
+pub(super) fn gateway_pack_fields() -> Vec<Field> {
+    below(
+        "",
+        [
+            ("network/pod_cidr", 3, json!(["10.200.0.0/16"])),
+            ("proxy/http_proxy", 1, json!([PROXY])),
+            ("proxy/https_proxy", 1, json!([PROXY])),
+            (
+                "proxy/no_proxy",
+                1,
+                json!([["lab.test", "maas", "10.0.0.0/8"]]),
+            ),
+        ],
+    )
+}
+
 pub(super) fn gateway_fields() -> Vec<Field> {
     let fields = [
         ("description", 1, json!(["Rack 12"])),
@@ -278,6 +317,7 @@ pub(super) fn gateway_fields() -> Vec<Field> {
     [
         below("", fields),
         machine_fields(""),
+        gateway_pack_fields(),
         network_fields(),
         patching_fields(""),
     ]
@@ -332,7 +372,12 @@ fn add_required_fields(json: &mut Value, path: &[&str]) {
             (["addon_profiles", ..], "packs") => {
                 json!({name: [{"name": "nginx", "values": "replicas: 1\n"}]})
             }
-            (_, "packs") => json!({name: [{"name": "cni-calico", "values": "mtu: 1500\n"}]}),
+            (_, "packs") => {
+                json!({name: [{"name": "cni-calico", "patch": {}}, {"name": "kubernetes", "patch": {}}]})
+            }
+            (_, "proxy") => {
+                json!({name: {"http_proxy": PROXY, "https_proxy": PROXY, "no_proxy": ["lab.test", "10.0.0.0/8"]}})
+            }
             (_, "backup_policy") => {
                 json!({name: {"location": "backup-store", "schedule": "0 2 * * *"}})
             }

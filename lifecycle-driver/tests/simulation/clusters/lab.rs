@@ -30,6 +30,7 @@ pub(super) struct Lab {
     pub(super) maas: maas_client::Client,
     pub(super) palette: palette_client::Client,
     pub(super) folder: TempDir,
+    pub(super) profile: Mutex<Value>,
     documents: Mutex<BTreeMap<Subject, Value>>,
     checker: Mutex<Checker>,
     server: InProcessServer,
@@ -57,6 +58,10 @@ impl Lab {
         timings.deploy = Duration::from_secs(150);
         timings.release = Duration::from_secs(30);
         let testbed = start_servers(seed, timings).await;
+        let rules = Value::from_iter(start.rules.iter().map(|it| (&it.field, it.to.clone())));
+        testbed
+            .palette()
+            .set_rules(serde_json::from_value(rules).unwrap());
         let (maas, palette) = clients(
             &testbed,
             Arc::new(DirectConnection(testbed.in_process_server())),
@@ -73,6 +78,7 @@ impl Lab {
         let lab = Self {
             network: Arc::new(Network::new(trace.clone(), seed)),
             folder: trace.create_folder(),
+            profile: Mutex::new(super::profiles::first_profile()),
             documents: Mutex::new(documents.into()),
             checker: Mutex::new(Checker::new(
                 trace.clone(),
@@ -91,6 +97,10 @@ impl Lab {
             .document
             .iter()
             .for_each(|edit| lab.edit(Subject::Cluster, edit));
+        start
+            .gateway
+            .iter()
+            .for_each(|edit| lab.edit(Subject::Gateway, edit));
         Arc::new(lab)
     }
 

@@ -6,6 +6,7 @@ mod convergence;
 mod documents;
 mod lab;
 mod other_people;
+mod profiles;
 mod steps;
 
 use std::sync::Arc;
@@ -73,6 +74,10 @@ async fn take_step(lab: &Lab, users: &mut Users, action: &Action) {
             users.start(Command::Apply(Apply::APPROVED)).await;
             lab.save_document(Subject::Cluster, saved);
         }
+        Action::User(UserAction::UpdateProfile(edit)) => {
+            profiles::edit(lab, edit);
+            users.start(Command::ApplyProfile).await;
+        }
         Action::User(UserAction::Recreate) => {
             users.run(Command::Delete).await;
             users.start(Command::Create).await;
@@ -131,7 +136,12 @@ fn every_operation_is_generated() {
     methods.extend(public_methods(include_str!(
         "../../../src/driver_methods.rs"
     )));
-    let source = String::from_iter(include_str!("commands.rs").split_whitespace());
+    methods.extend(public_methods(include_str!(
+        "../../../src/palette/profile_document/driver.rs"
+    )));
+    let source = String::from_iter(
+        concat!(include_str!("commands.rs"), include_str!("profiles.rs")).split_whitespace(),
+    );
     let is_generated = |name: &str| {
         ["driver.", "workers.", ").", "=Driver::"]
             .iter()
@@ -210,11 +220,22 @@ fn every_field_of_a_gateway_is_edited() {
         ),
         ("/image_registry", "only the vendor's installer uses it"),
         (
-            "/proxy",
-            "only the vendor's installer uses it with the simulated profile",
+            "/proxy/ca_certificate",
+            "only the vendor's installer uses it",
         ),
+        (
+            "/proxy/user",
+            "its password reads the environment of the test",
+        ),
+        ("/proxy/password", "it reads the environment of the test"),
         ("/ubuntu_pro_token", "only the vendor's installer uses it"),
     ];
     let schema = include_str!("../../../../lifecycle-core/schemas/gateway-document.json");
     assert_fields_covered(schema, &documents::gateway_fields(), &exceptions);
+}
+
+#[test]
+fn every_field_of_a_profile_is_edited() {
+    let schema = include_str!("../../../../lifecycle-core/schemas/profile-document.json");
+    assert_fields_covered(schema, &profiles::profile_fields(), &[]);
 }

@@ -74,6 +74,16 @@ async fn perform(lab: &Lab, action: OtherAction) -> Option<()> {
                 .await
                 .ok()?;
         }
+        EditProfile(mtu) => {
+            for (_, uid) in lab.testbed.palette().profile_versions() {
+                let profile = lab.palette.tenant().cluster_profile(uid);
+                let edit = palette_client::UpdatePackOptions::new()
+                    .patch(json!({"manifests": {"calico": {"vethMtu": mtu}}}));
+                profile.update_pack("cni-calico", &edit).await.unwrap();
+                profile.publish().await.unwrap();
+            }
+        }
+        OfferGatewayUpgrade => lab.testbed.palette().offer_gateway_upgrade(),
         ApproveRepave => lab
             .palette
             .cluster(&cluster.as_ref()?.uid)

@@ -2,9 +2,13 @@
 
 use proptest::prelude::*;
 use serde::{Deserialize, Serialize};
+use serde_json::json;
 use testbed::palette::Trouble;
 
-use super::documents::{Subject, cluster_fields, fixed_cluster_fields, gateway_fields};
+use super::documents::{
+    Subject, cluster_fields, fixed_cluster_fields, gateway_fields, gateway_pack_fields,
+};
+use super::profiles::profile_fields;
 use crate::edits::Edit;
 use crate::history::{Source, Step, is_default, on_machine, one_of, steps, wrap};
 use crate::network::NetworkFault;
@@ -18,6 +22,11 @@ pub(crate) struct Start {
     /// Edits of the first document, which has one control plane node and two workers.
     #[serde(skip_serializing_if = "is_default")]
     pub(super) document: Vec<Edit>,
+    #[serde(skip_serializing_if = "is_default")]
+    pub(super) gateway: Vec<Edit>,
+    /// The reported behaviours of Palette that replace the assumed ones.
+    #[serde(skip_serializing_if = "is_default")]
+    pub(super) rules: Vec<Edit>,
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -38,6 +47,8 @@ pub(crate) enum UserAction {
     Update(Edit),
     /// Like `Update`, but the edit is not saved.
     Try(Edit),
+    /// Edits the profile document, and applies it.
+    UpdateProfile(Edit),
     /// Deletes the cluster, and creates it again.
     Recreate,
     /// Deletes the cluster, submits it again, and aborts that.
@@ -73,6 +84,9 @@ pub(crate) enum Command {
     Abort,
     ForceDelete,
     DeleteGateway,
+    ApplyProfile,
+    DeleteProfile,
+    AcceptUpdates(Subject),
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -100,6 +114,9 @@ pub(crate) enum OtherAction {
     Resize(u32),
     /// Selects the newer cluster profile, which leaves a repave pending.
     UpgradeProfile,
+    /// Publishes this MTU in both versions of the cluster profile, which gives the cluster a pending update.
+    EditProfile(u32),
+    OfferGatewayUpgrade,
     ApproveRepave,
     DeleteNode(usize),
     Lock(usize),
@@ -115,10 +132,29 @@ pub(crate) enum OtherAction {
 
 pub(super) fn starts() -> impl Strategy<Value = Start> {
     let document = proptest::collection::vec(Edit::of(cluster_fields()).no_shrink(), 0..5);
-    (proptest::bool::weighted(0.3), document).prop_map(|(own_gateway, document)| Start {
-        own_gateway,
-        document,
-    })
+    let gateway = proptest::collection::vec(Edit::of(gateway_pack_fields()).no_shrink(), 0..3);
+    let switches = [
+        "lists_profiles_without_updates",
+        "masks_defaults",
+        "omits_node_ready",
+        "removes_unnamed_packs",
+        "repave_stalls_deletion",
+        "repaves_only_for_node_values",
+    ];
+    let mut rules = Vec::from(switches.map(|name| (name.to_owned(), 1, json!([true]))));
+    rules.extend([
+        ("annotations".to_owned(), 2, json!(["merge", "drop"])),
+        ("gateways_have_proxy_values".to_owned(), 1, json!([false])),
+    ]);
+    let rules = proptest::collection::vec(Edit::of(rules).no_shrink(), 0..6);
+    (proptest::bool::weighted(0.3), document, gateway, rules).prop_map(
+        |(own_gateway, document, gateway, rules)| Start {
+            own_gateway,
+            document,
+            gateway,
+            rules,
+        },
+    )
 }
 
 fn commands() -> Vec<Source<Command>> {
@@ -216,6 +252,26 @@ pub(super) fn any_steps() -> impl Strategy<Value = Vec<Step<Action>>> {
             one_of(3, &[Action::User(UserAction::Interrupt)]),
             (2, edit(fixed_cluster_fields(), UserAction::Try)),
             gateway_steps(),
+            (6, edit(profile_fields(), UserAction::UpdateProfile)),
+            one_of(
+                2,
+                &[Command::ApplyProfile, Command::DeleteProfile].map(Action::Command),
+            ),
+            one_of(
+                8,
+                &[
+                    Action::Other(OtherAction::EditProfile(1400)),
+                    Action::Other(OtherAction::EditProfile(1450)),
+                    Action::Command(Command::AcceptUpdates(Subject::Cluster)),
+                ],
+            ),
+            one_of(
+                5,
+                &[
+                    Action::Other(OtherAction::OfferGatewayUpgrade),
+                    Action::Command(Command::AcceptUpdates(Subject::Gateway)),
+                ],
+            ),
             one_of(
                 2,
                 &[

@@ -3,7 +3,7 @@
 use palette_client::{
     ClusterProfileFilter, ClusterProfileOptions, CopyProfileOptions, ErrorKind, FileFormat,
     PackFilter, PackSearch, PackVersionFilter, ProfilePackOptions, ProfileType, RegistryFilter,
-    VariableOptions, VariablesOptions,
+    UpdatePackOptions, VariableOptions, VariablesOptions,
 };
 
 use super::testbed;
@@ -90,5 +90,64 @@ async fn pack_registry_sync_completes() {
         .wait_synced(&all[0].metadata.uid, &super::wait_options())
         .await
         .unwrap();
+    testbed.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn new_version_needs_only_the_pack_that_changes() {
+    let (testbed, palette) = testbed().await;
+    let copy = palette
+        .cluster_profile("maas-infra@1.1.0")
+        .copy(&CopyProfileOptions::new().name("base"))
+        .await
+        .unwrap();
+    let profile = palette.cluster_profile(copy);
+    let set = |key: &str, value: &str| {
+        UpdatePackOptions::new()
+            .patch(serde_json::json!({"kubeadmconfig": {"apiServer": {"extraArgs": {key: value}}}}))
+    };
+    profile
+        .update_pack("kubernetes", &set("profiling", "true"))
+        .await
+        .unwrap();
+    profile
+        .update_pack("kubernetes", &UpdatePackOptions::new().tag("1.34.1"))
+        .await
+        .unwrap();
+    profile
+        .add_pack(&ProfilePackOptions::new().name("nginx").tag("1.13.1"))
+        .await
+        .unwrap();
+    assert!(
+        testbed
+            .history()
+            .requests()
+            .pop()
+            .unwrap()
+            .body
+            .contains("replicaCount"),
+        "the request has the registry's values"
+    );
+    profile.publish().await.unwrap();
+    let spec = profile.get().await.unwrap().spec;
+    let packs = spec.published.unwrap().packs;
+    assert_eq!(
+        (&*spec.version, &*packs[1].tag, packs.len()),
+        ("1.1.0", "1.34.1", 5)
+    );
+    assert!(
+        packs[1].values.contains("profiling: \"true\"")
+            && packs[1].values.contains("image-gc-high-threshold")
+    );
+
+    profile
+        .update_pack("kubernetes", &set("tls-min-version", "VersionTLS11"))
+        .await
+        .unwrap();
+    let conflict = profile
+        .update_pack("kubernetes", &UpdatePackOptions::new().tag("1.32.8"))
+        .await
+        .unwrap_err();
+    assert!(conflict.message().contains("tls-min-version"), "{conflict}");
     testbed.stop().await;
 }

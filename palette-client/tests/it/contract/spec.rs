@@ -365,7 +365,7 @@ impl Spec {
         let tenant = Prefix::any(&self.hardening.tenant, contract.template);
         match (sent.headers.get("projectuid"), tenant) {
             (Some(_), true) => {
-                violations.push("a resource of the tenant carries a project".to_owned())
+                violations.push("a resource of the tenant carries a project".to_owned());
             }
             (Some(uid), false)
                 if uid.len() != 24 || !uid.bytes().all(|byte| byte.is_ascii_hexdigit()) =>

@@ -129,13 +129,18 @@ pub(crate) fn create(state: &mut State, call: &Call) -> HandlerResult {
 pub(crate) fn named(state: &mut State, call: &Call) -> Cluster {
     let metadata = &call.body["metadata"];
     let fields = |name: &str| metadata[name].as_object().cloned().unwrap_or_default();
+    let mut annotations = serde_json::Map::new();
+    state
+        .rules
+        .annotations
+        .store(&mut annotations, fields("annotations"));
     Cluster {
         uid: state.uids.next(),
         config_uid: state.uids.next(),
         name: text(metadata, "name").to_owned(),
         project: call.project.clone(),
         labels: fields("labels"),
-        annotations: fields("annotations"),
+        annotations,
         created_ms: state.now_ms,
         modified_ms: state.now_ms,
         ..Cluster::default()
@@ -251,6 +256,7 @@ pub(crate) fn apply(state: &mut State, call: &Call) -> HandlerResult {
 
 /// `PATCH /v1/spectroclusters/{uid}/metadata`
 pub(crate) fn update_metadata(state: &mut State, call: &Call) -> HandlerResult {
+    let rules = state.rules;
     let (now_ms, renames) = (state.now_ms, state.rules.renames_clusters);
     let metadata = &call.body["metadata"];
     let name = text(metadata, "name");
@@ -271,7 +277,9 @@ pub(crate) fn update_metadata(state: &mut State, call: &Call) -> HandlerResult {
         cluster.labels.clone_from(labels);
     }
     if let Some(annotations) = metadata["annotations"].as_object() {
-        cluster.annotations.clone_from(annotations);
+        rules
+            .annotations
+            .store(&mut cluster.annotations, annotations.clone());
     }
     cluster.modified_ms = now_ms;
     Ok(Reply::no_content())

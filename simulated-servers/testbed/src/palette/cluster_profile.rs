@@ -18,6 +18,14 @@ pub(crate) fn resolve_profile(
     let uid = text(wanted, "uid");
     let mut profile = state.profile(uid)?.clone();
     profile.draft = None;
+    profile.inherited.clone_from(&profile.packs);
+    profile.repaves_only_for_node_values = state.rules.repaves_only_for_node_values;
+    let named = items(&wanted["packValues"]);
+    if state.rules.removes_unnamed_packs && !named.is_empty() {
+        profile
+            .packs
+            .retain(|pack| named.iter().any(|it| it["name"] == *pack.name));
+    }
     for (at, values) in items(&wanted["packValues"]).iter().enumerate() {
         let name = text(values, "name");
         let Some(pack) = profile.packs.iter_mut().find(|pack| pack.name == name) else {
@@ -139,6 +147,31 @@ pub(crate) fn list(state: &State, call: &Call) -> HandlerResult {
         })
         .collect();
     Ok(Reply::ok(json!({"profiles": profiles})))
+}
+
+/// `GET /v1/spectroclusters/{uid}/profiles/{profileUid}/packs/{packName}/config`
+pub(crate) fn pack_config(state: &State, call: &Call) -> HandlerResult {
+    let name = call.id("packName");
+    let profile = state
+        .cluster(call.id("uid"))?
+        .profiles
+        .iter()
+        .find(|it| it.uid == call.id("profileUid"));
+    let pack = profile
+        .and_then(|it| it.packs.iter().find(|it| it.name == name))
+        .ok_or_else(|| ApiError::not_found("pack", name))?;
+    let inherited = profile
+        .and_then(|it| it.inherited.iter().find(|it| it.name == name))
+        .unwrap_or(pack);
+    let manifests = pack.manifests.iter().map(|own| {
+let parent = inherited.manifests.iter().find(|it| it.name == own.name);
+let is_overridden = parent.is_some_and(|it| it.content != own.content);
+json!({"name": own.name, "uid": own.uid, "parentUid": parent.map_or("", |it| &it.uid), "isOverridden": is_overridden})
+});
+    let mut spec = pack.reference();
+    spec["manifests"] = manifests.collect();
+    spec["isValuesOverridden"] = (pack.values != inherited.values).into();
+    call.shaped_reply(state, &json!({"items": [{"spec": spec}]}))
 }
 
 /// `GET /v1/spectroclusters/{uid}/variables`
@@ -270,7 +303,15 @@ impl State {
 
 /// `GET /v1/spectroclusters/{uid}/profileUpdates`
 pub(crate) fn updates(state: &State, call: &Call) -> HandlerResult {
-    let updates = state.updates(state.cluster(call.id("uid"))?);
+    let cluster = state.cluster(call.id("uid"))?;
+    let updates = match state.rules.lists_profiles_without_updates {
+        true => cluster
+            .profiles
+            .iter()
+            .filter_map(|it| state.profile(&it.uid).ok())
+            .collect(),
+        false => state.updates(cluster),
+    };
     let profiles: Vec<Value> = updates.into_iter().map(Profile::template).collect();
     call.shaped_reply(state, &json!({"profiles": profiles}))
 }
@@ -291,6 +332,9 @@ pub(crate) fn apply_updates(state: &mut State, call: &Call) -> HandlerResult {
         let given = items(&call.body["profiles"])
             .iter()
             .find(|it| it["uid"] == fresh.uid.as_str());
+        if given.is_none() && !items(&call.body["profiles"]).is_empty() {
+            continue;
+        }
         let taken = profiles.iter_mut().find(|taken| taken.uid == fresh.uid);
         let packs = given.map_or(Value::Null, |given| given["packs"].clone());
         let variables = taken

@@ -172,7 +172,9 @@ impl State {
                     let message =
                         "the deletion is stuck on the finalizers of the cluster's machines";
                     cluster.event(now_ms, "Warning", "ClusterDeletionStuck", message);
-                } else if gateway_runs {
+                } else if gateway_runs
+                    && !(self.rules.repave_stalls_deletion && cluster.repave.is_pending())
+                {
                     cluster.is_deletion_started = true;
                 }
             } else if let Some(import) = &cluster.import {

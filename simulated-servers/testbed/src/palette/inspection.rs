@@ -61,6 +61,20 @@ impl Palette {
         clusters.map(|it| summarize_cluster(&state, it)).collect()
     }
 
+    /// Returns the revisions and variables of the published profiles, keyed by `NAME@VERSION`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn published_profiles(&self) -> Value {
+        let state = self.state();
+        let published = state.profiles.iter().filter(|it| it.revision > 0);
+        Value::from_iter(published.map(|it| {
+            (
+                format!("{}@{}", it.name, it.version),
+                json!({"revision": it.revision, "variables": it.definitions}),
+            )
+        }))
+    }
+
     /// Returns the names of all cloud accounts and gateways.
     #[doc(hidden)]
     #[must_use]
@@ -117,10 +131,23 @@ fn summarize_cluster(state: &State, cluster: &Cluster) -> ClusterSummary {
 }
 
 fn profile_settings(profile: &Profile) -> Value {
-    let packs = profile
-        .packs
-        .iter()
-        .map(|it| (&it.name, json!({"tag": it.tag, "values": it.values})));
+    let packs = profile.packs.iter().map(|pack| {
+        let inherited = profile
+            .inherited
+            .iter()
+            .find(|it| it.name == pack.name && it.values != pack.values);
+        let own = inherited.map(|inherited| {
+            Vec::from_iter(
+                pack.values
+                    .lines()
+                    .filter(|line| inherited.values.lines().all(|it| it != *line)),
+            )
+        });
+        (
+            &pack.name,
+            json!({"tag": pack.tag, "values": pack.values, "overridden_lines": own}),
+        )
+    });
     let variables = profile
         .variables
         .iter()

@@ -68,7 +68,7 @@ impl Node {
             self.machine_status_since_ms,
         );
         metadata["labels"] = json!({"machine-pool": self.pool});
-        json!({
+        let mut machine = json!({
             "apiVersion": "cluster.spectrocloud.com/v1alpha1", "kind": "MaasMachine", "metadata": metadata,
             "spec": {
                 "az": self.zone, "hostname": self.hostname, "edgeHostUid": self.system_id, "nics": [{"index": 0, "privateIPs": self.addresses, "publicIp": ""}],
@@ -77,9 +77,13 @@ impl Node {
             "status": {
                 "addresses": addresses, "health": {"state": health, "conditions": [ready], "lastHeartBeatTimestamp": state.now()},
                 "instanceState": self.instance_state(), "instanceStateLastUpdate": time(self.machine_status_since_ms),
-                "ready": self.is_ready(), "maintenanceStatus": self.maintenance_json(state.now_ms),
+                "maintenanceStatus": self.maintenance_json(state.now_ms),
             },
-        })
+        });
+        if !state.rules.omits_node_ready {
+            machine["status"]["ready"] = self.is_ready().into();
+        }
+        machine
     }
 }
 

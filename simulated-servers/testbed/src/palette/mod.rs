@@ -29,6 +29,7 @@ mod api_server;
 mod app_profile;
 mod audit;
 mod call;
+mod catalog;
 mod cluster;
 mod cluster_api;
 mod cluster_call;
@@ -99,7 +100,7 @@ use self::cluster::Cluster;
 pub use self::gateway::GatewayState;
 use self::reply::ApiError;
 pub use self::route::PublishedOperation;
-pub use self::rules::{GatewayResize, Rules};
+pub use self::rules::{AnnotationUpdates, GatewayResize, Rules};
 pub use self::schedule::next_run;
 use self::state::State;
 pub(crate) use self::trouble::InjectedTrouble;
@@ -487,7 +488,12 @@ impl Palette {
 
     /// Changes the settings that control undocumented Palette behavior.
     pub fn set_rules(&self, rules: Rules) {
-        self.state().rules = rules;
+        let mut state = self.state();
+        state.rules = rules;
+        state
+            .profiles
+            .iter_mut()
+            .for_each(|it| it.set_proxy_values(rules.gateways_have_proxy_values));
     }
 
     /// Sets the packs and charts that user-added registries contain after a sync, as a map from name to versions.

@@ -22,8 +22,8 @@ pub(crate) struct NodeRevision {
     pub(crate) workers: String,
 }
 
-/// A cache key: whether the pack is the Kubernetes layer, its `name:tag`, and its values.
-type CacheKey = (bool, String, String);
+/// A cache key: whether the pack is the Kubernetes layer, whether only node values count, its `name:tag`, and its values.
+type CacheKey = (bool, bool, String, String);
 
 const MAX_CACHE_ENTRIES: usize = 100;
 
@@ -33,8 +33,14 @@ thread_local! {
 }
 
 impl NodeRevision {
-    fn of_pack((is_kubernetes, pack, written): &CacheKey) -> Self {
-        let values = yaml::read(written).unwrap_or_else(|| written.as_str().into());
+    fn of_pack((is_kubernetes, only_node_values, pack, written): &CacheKey) -> Self {
+        let mut values = yaml::read(written).unwrap_or_else(|| written.as_str().into());
+        if let Some(sections) = values
+            .as_object_mut()
+            .filter(|_| *is_kubernetes && *only_node_values)
+        {
+            sections.retain(|name, _| name == "pack" || name == "kubeadmconfig");
+        }
         let made_from = |values: &Value| digest(&format!("{pack}:{values}"));
         Self {
             control_plane: made_from(&values),
@@ -77,7 +83,12 @@ impl Profile {
             if known.len() > MAX_CACHE_ENTRIES {
                 known.clear();
             }
-            let known = known.entry((layer == "k8s", format!("{name}:{tag}"), written));
+            let known = known.entry((
+                layer == "k8s",
+                self.repaves_only_for_node_values,
+                format!("{name}:{tag}"),
+                written,
+            ));
             known.or_insert_with_key(NodeRevision::of_pack).clone()
         })
     }
@@ -94,7 +105,11 @@ impl Profile {
             });
             match named {
                 Some((value, rest)) => filled.extend([value, rest]),
-                None => filled.extend(["{{", part]),
+                // Palette expands every macro before the values are parsed.
+                None => match reference.filter(|(inside, _)| inside.contains(".spectro.")) {
+                    Some((inside, rest)) => filled.extend(["macro-", &digest(inside.trim()), rest]),
+                    None => filled.extend(["{{", part]),
+                },
             }
         }
         filled
@@ -111,7 +126,10 @@ impl Profile {
 }
 
 fn without_control_plane(mut values: Value) -> Value {
-    if let Some(kubeadm) = values["kubeadmconfig"].as_object_mut() {
+    if let Some(kubeadm) = values
+        .get_mut("kubeadmconfig")
+        .and_then(Value::as_object_mut)
+    {
         kubeadm.retain(|name, _| !CONTROL_PLANE.contains(&name.as_str()));
     }
     values

@@ -1,8 +1,9 @@
-//! Packs, which form the layers of a cluster profile, and the catalog of available packs.
+//! Packs, which form the layers of a cluster profile, and the registries that offer them.
 
 use serde_json::{Value, json};
 
 use super::call::Call;
+use super::catalog::{CATALOGUE, CatalogEntry, REGISTRY, clouds_of};
 use super::object::{MASK, Object, is_synchronised, text_matches};
 use super::profile::Profile;
 use super::reply::{ApiError, HandlerResult, Reply};
@@ -30,131 +31,6 @@ pub(crate) struct Manifest {
     pub(crate) content: String,
 }
 
-/// A pack of the catalogue.
-pub(crate) struct CatalogEntry {
-    pub(crate) name: &'static str,
-    display: &'static str,
-    pub(crate) layer: &'static str,
-    /// The add-on category.
-    addon: &'static str,
-    /// The available versions, oldest first.
-    pub(crate) tags: &'static [&'static str],
-    pub(crate) values: &'static str,
-}
-
-/// The name of the registry that has the catalogue.
-pub(crate) const REGISTRY: &str = "Public Repo";
-
-/// Every pack of the registry; those without an add-on type are the core layers of a cluster on MAAS.
-pub(crate) static CATALOGUE: [CatalogEntry; 12] = [
-    CatalogEntry {
-        name: "ubuntu-maas",
-        display: "Ubuntu",
-        layer: "os",
-        addon: "",
-        tags: &["22.04", "24.04"],
-        values: "kubeadmconfig:\n  preKubeadmCommands:\n    - echo \"node is about to join\"\n  postKubeadmCommands: []\n  files: []\n",
-    },
-    CatalogEntry {
-        name: "kubernetes",
-        display: "Palette eXtended Kubernetes",
-        layer: "k8s",
-        addon: "",
-        tags: &["1.31.12", "1.32.8", "1.33.4", "1.34.1"],
-        values: "pack:\n  k8sHardening: true\n  podCIDR: \"10.244.0.0/16\"\n  serviceClusterIpRange: \"10.96.0.0/12\"\n\
-                 kubeadmconfig:\n  apiServer:\n    extraArgs:\n      profiling: \"false\"\n  kubeletExtraArgs:\n    read-only-port: \"0\"\n",
-    },
-    CatalogEntry {
-        name: "cni-calico",
-        display: "Calico",
-        layer: "cni",
-        addon: "",
-        tags: &["3.29.4", "3.30.2"],
-        values: "pack:\n  namespace: kube-system\nmanifests:\n  calico:\n    encapsulationType: CALICO_IPV4POOL_VXLAN\n",
-    },
-    CatalogEntry {
-        name: "cni-cilium-oss",
-        display: "Cilium",
-        layer: "cni",
-        addon: "",
-        tags: &["1.17.6"],
-        values: "pack:\n  namespace: kube-system\ncharts:\n  cilium:\n    ipam:\n      mode: cluster-pool\n",
-    },
-    CatalogEntry {
-        name: "csi-rook-ceph-helm",
-        display: "Rook Ceph",
-        layer: "csi",
-        addon: "",
-        tags: &["1.16.8", "1.17.5"],
-        values: "pack:\n  namespace: rook-ceph\ncluster:\n  mon:\n    count: 3\n",
-    },
-    CatalogEntry {
-        name: "lb-metallb-helm",
-        display: "MetalLB",
-        layer: "addon",
-        addon: "load balancer",
-        tags: &["0.14.9", "0.15.2"],
-        values: "pack:\n  namespace: metallb-system\ncharts:\n  metallb-full:\n    configuration:\n      ipaddresspools: {}\n",
-    },
-    CatalogEntry {
-        name: "nginx",
-        display: "Nginx",
-        layer: "addon",
-        addon: "ingress",
-        tags: &["1.12.3", "1.13.1"],
-        values: "pack:\n  namespace: nginx\ncharts:\n  ingress-nginx:\n    controller:\n      replicaCount: 2\n",
-    },
-    CatalogEntry {
-        name: "prometheus-operator",
-        display: "Prometheus - Grafana",
-        layer: "addon",
-        addon: "monitoring",
-        tags: &["75.9.0"],
-        values: "pack:\n  namespace: monitoring\ncharts:\n  kube-prometheus-stack:\n    grafana:\n      enabled: true\n",
-    },
-    CatalogEntry {
-        name: "k8s-dashboard",
-        display: "Kubernetes Dashboard",
-        layer: "addon",
-        addon: "monitoring",
-        tags: &["7.13.0"],
-        values: "pack:\n  namespace: kubernetes-dashboard\ncharts:\n  kubernetes-dashboard: {}\n",
-    },
-    CatalogEntry {
-        name: "kubernetes-rke2",
-        display: "RKE2",
-        layer: "k8s",
-        addon: "",
-        tags: &["1.32.8"],
-        values: "pack:\n  podCIDR: \"10.244.0.0/16\"\n  serviceClusterIpRange: \"10.96.0.0/12\"\n",
-    },
-    CatalogEntry {
-        name: "edge-native-byoi",
-        display: "BYOS Edge OS",
-        layer: "os",
-        addon: "",
-        tags: &["2.1.0"],
-        values: "pack:\n  content:\n    images: []\noptions:\n  system.uri: \"\"\n",
-    },
-    CatalogEntry {
-        name: "edge-k3s",
-        display: "Palette Optimized K3s",
-        layer: "k8s",
-        addon: "",
-        tags: &["1.32.8", "1.33.4"],
-        values: "cluster:\n  config: |\n    cluster-cidr: 100.64.0.0/18\n    service-cidr: 100.64.64.0/18\n",
-    },
-];
-
-/// Returns the cloud types that a catalog pack supports.
-fn clouds_of(name: &str) -> &'static [&'static str] {
-    match name {
-        "edge-native-byoi" | "edge-k3s" => &["edge-native"],
-        "ubuntu-maas" | "kubernetes" | "kubernetes-rke2" => &["maas"],
-        _ => &["maas", "edge-native"],
-    }
-}
-
 /// Derives a stable UID from a name.
 pub(crate) fn uid_of(name: &str) -> String {
     format!("{}{}", digest(name), &digest(&format!("{name}."))[..8])
@@ -167,7 +43,7 @@ impl CatalogEntry {
             name: self.name.to_owned(),
             layer: self.layer.to_owned(),
             tag: tag.to_owned(),
-            values: self.values.to_owned(),
+            values: self.values(tag),
             uid: uid_of(&format!("pack/{}/{tag}", self.name)),
             registry_uid: uid_of(REGISTRY),
             kind: "spectro".to_owned(),
@@ -214,7 +90,71 @@ impl State {
                 }));
             }
         }
+        for pack in &self.imported_packs {
+            let known = offers
+                .iter_mut()
+                .find(|it| it.name() == pack.name && it.registry.uid == pack.registry_uid);
+            match (
+                known,
+                self.objects_of("registry")
+                    .find(|it| it.uid == pack.registry_uid),
+            ) {
+                (Some(offer), _) => offer.versions.push(pack.clone()),
+                (None, Some(registry)) => offers.push(RegistryPack {
+                    versions: vec![pack.clone()],
+                    display: &pack.name,
+                    addon: "",
+                    clouds: &["all"],
+                    registry,
+                }),
+                (None, None) => {}
+            }
+        }
         offers
+    }
+
+    /// Adds the unknown packs of an exported profile to the built-in registry, with the exported values as their defaults.
+    pub(crate) fn import_packs(&mut self, export: &mut Value) {
+        let packs = export
+            .pointer_mut("/spec/template/packs")
+            .and_then(Value::as_array_mut);
+        for exported in packs
+            .into_iter()
+            .flatten()
+            .filter(|it| it.is_object() && it["type"] != "manifest")
+        {
+            let or = |field: &str, default: &str| {
+                Some(text(exported, field))
+                    .filter(|it| !it.is_empty())
+                    .unwrap_or(default)
+                    .to_owned()
+            };
+            let name = text(exported, "name")
+                .rsplit("--")
+                .next()
+                .unwrap_or_default();
+            let tag = or("version", text(exported, "tag"));
+            let pack = Pack {
+                name: name.to_owned(),
+                layer: or("layer", "addon"),
+                values: or("values", ""),
+                uid: uid_of(&format!("pack/{name}/{tag}")),
+                registry_uid: uid_of(REGISTRY),
+                kind: or("type", "spectro"),
+                manifests: Vec::new(),
+                tag,
+            };
+            let known = self
+                .offers()
+                .into_iter()
+                .flat_map(|it| it.versions)
+                .find(|it| it.name == pack.name && it.tag == pack.tag);
+            exported["tag"] = pack.tag.clone().into();
+            exported["registryUid"] = known.as_ref().unwrap_or(&pack).registry_uid.clone().into();
+            if known.is_none() {
+                self.imported_packs.push(pack);
+            }
+        }
     }
 }
 
@@ -513,7 +453,11 @@ fn version(state: &State, uid: &str) -> Result<Value, ApiError> {
         let pack = packs.find(with_uid)?;
         let mut registries = state.objects_of("registry");
         let offer = RegistryPack {
-            versions: vec![pack.clone()],
+            // The profile's values are not the chart's defaults.
+            versions: vec![Pack {
+                values: String::new(),
+                ..pack.clone()
+            }],
             display: &pack.name,
             addon: "",
             clouds: &["all"],

@@ -2,8 +2,9 @@
 
 use serde_json::{Map, Value, json};
 
+use super::catalog::CATALOGUE;
 use super::cluster::Cluster;
-use super::pack::{CATALOGUE, Pack};
+use super::pack::Pack;
 use super::reply::ApiError;
 use super::state::{State, text};
 use super::tenant::Uids;
@@ -42,6 +43,10 @@ pub(crate) struct Profile {
     pub(super) modified_ms: i64,
     /// Whether it is part of the simulator's initial state.
     pub(crate) is_builtin: bool,
+    /// In a cluster's copy: the packs before the cluster's overrides.
+    pub(super) inherited: Vec<Pack>,
+    /// In a cluster's copy: the rule of the same name.
+    pub(super) repaves_only_for_node_values: bool,
 }
 
 impl Profile {
@@ -66,11 +71,25 @@ impl Profile {
                 ..Self::default()
             }
         };
-        vec![
+        let mut profiles = vec![
             version(uids.next(), NAME, "1.0.0", "cluster", "1.32.8"),
             version(uids.next(), NAME, "1.1.0", "cluster", "1.33.4"),
             version(uids.next(), GATEWAY, "1.0.0", "system", "1.32.8"),
-        ]
+        ];
+        profiles.iter_mut().for_each(|it| it.set_proxy_values(true));
+        profiles
+    }
+
+    /// Adds or removes the proxy settings, if this is the gateway profile.
+    pub(crate) fn set_proxy_values(&mut self, has_proxy: bool) {
+        const PROXY: &str = "\nproxy:\n  httpProxy: \"\"\n  httpsProxy: \"\"\n  noProxy: \"\"\n";
+        for pack in self
+            .packs
+            .iter_mut()
+            .filter(|it| self.name == GATEWAY && it.layer == "os")
+        {
+            pack.values = pack.values.replace(PROXY, "") + if has_proxy { PROXY } else { "" };
+        }
     }
 
     /// Publishes the profile with the next Kubernetes version.
@@ -293,9 +312,10 @@ pub(crate) fn with_values(state: &State, profile: &Profile) -> Vec<Value> {
     let definitions = definitions.unwrap_or_default();
     let value = |name: &Value| profile.variables.iter().find(|it| it["name"] == *name);
     let defined = definitions.iter().map(|definition| {
-        let mut variable = definition.clone();
+        let mut variable = shown_definition(state, definition);
         let given = value(&definition["name"]).map(|it| it["value"].clone());
-        let is_set = given.as_ref().is_some_and(|value| value != "");
+        let is_set = given.as_ref().is_some_and(|value| value != "")
+            || variable["defaultValue"] == super::object::MASK;
         variable["value"] = match definition["isSensitive"] == true && is_set {
             true => super::object::MASK.into(),
             false => given.unwrap_or_else(|| "".into()),
@@ -333,4 +353,16 @@ pub(crate) fn check_variables(
         }
     }
     Ok(())
+}
+
+/// Returns a variable's definition as responses show it.
+pub(super) fn shown_definition(state: &State, definition: &Value) -> Value {
+    let mut shown = definition.clone();
+    if state.rules.masks_defaults
+        && shown["isSensitive"] == true
+        && !text(definition, "defaultValue").is_empty()
+    {
+        shown["defaultValue"] = super::object::MASK.into();
+    }
+    shown
 }

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use super::call::Call;
 use super::object::text_matches;
 use super::pack::Pack;
-use super::profile::{Profile, check_layers};
+use super::profile::{Profile, check_layers, shown_definition};
 use super::reply::{ApiError, HandlerResult, Reply};
 use super::state::{State, items, text};
 
@@ -79,7 +79,11 @@ fn build_profile(state: &mut State, call: &Call, wanted: &Value) -> Result<Profi
 }
 
 fn add(state: &mut State, call: &Call, wanted: &Value) -> HandlerResult {
-    let mut profile = build_profile(state, call, wanted)?;
+    let mut wanted = wanted.clone();
+    if call.operation.template.contains("/import") {
+        state.import_packs(&mut wanted);
+    }
+    let mut profile = build_profile(state, call, &wanted)?;
     if call.flag("publish") {
         profile.publish();
     }
@@ -103,7 +107,11 @@ pub(crate) fn import_file(state: &mut State, call: &Call) -> HandlerResult {
 
 /// `POST /v1/clusterprofiles/import/validate`: validates like `create`, but stores nothing.
 pub(crate) fn validate_import(state: &mut State, call: &Call) -> HandlerResult {
-    build_profile(state, call, &call.body)?;
+    let (mut export, known) = (call.body.clone(), state.imported_packs.len());
+    state.import_packs(&mut export);
+    let built = build_profile(state, call, &export);
+    state.imported_packs.truncate(known);
+    built?;
     call.shaped_reply(state, &call.body)
 }
 
@@ -386,7 +394,13 @@ pub(crate) fn variables(state: &mut State, call: &Call) -> HandlerResult {
     let uid = call.id("uid");
     let given = items(&call.body["variables"]);
     if call.operation.method == "GET" {
-        let all = &state.profile(uid)?.definitions;
+        let all = Vec::from_iter(
+            state
+                .profile(uid)?
+                .definitions
+                .iter()
+                .map(|it| shown_definition(state, it)),
+        );
         return call.shaped_reply(state, &json!({"variables": all}));
     }
     let definitions = &mut state.profile_mut(uid)?.definitions;

@@ -3,8 +3,9 @@
 use serde_json::{Value, json};
 
 use super::call::Call;
+use super::catalog::REGISTRY;
 use super::object::{Object, sync_status};
-use super::pack::{REGISTRY, uid_of};
+use super::pack::uid_of;
 use super::reply::{ApiError, HandlerResult, Reply};
 use super::state::{State, text};
 

@@ -214,6 +214,12 @@ fn check_scope(state: &State, call: &Call) -> Result<(), ApiError> {
         return Ok(());
     }
     let permission = super::user::permission(call);
+    // Cloning a profile leaves the original unchanged.
+    let is_read = call.operation.method == "GET"
+        || call
+            .operation
+            .template
+            .starts_with("/v1/clusterprofiles/{uid}/clone");
     for uid in call.path.values() {
         match (state.owner(uid), call.project.as_deref()) {
             (Some(Some(owner)), Some(asked)) if owner != asked => {
@@ -230,7 +236,7 @@ fn check_scope(state: &State, call: &Call) -> Result<(), ApiError> {
                     message,
                 ));
             }
-            (Some(None), Some(_)) if call.operation.method != "GET" => {
+            (Some(None), Some(_)) if !is_read => {
                 let message =
                     format!("'{uid}' belongs to the tenant and cannot be changed from a project");
                 return Err(ApiError::forbidden_by_rule("ResourceAccessDenied", message));

@@ -422,6 +422,10 @@ static ROUTES: &[Entry] = &[
         Read(cluster_profile::variables),
     ),
     (
+        &["v1SpectroClustersUidProfilesUidPacksConfigGet"],
+        Read(cluster_profile::pack_config),
+    ),
+    (
         &["V1SpectroClustersTemplatesUidClustersUpgrade"],
         Change(cluster_profile::apply_template),
     ),

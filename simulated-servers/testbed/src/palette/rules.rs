@@ -1,6 +1,7 @@
 //! Settings for Palette behavior that is undocumented, or on which the sources conflict.
 
 use serde::{Deserialize, Serialize};
+use serde_json::{Map, Value};
 
 /// Settings for undocumented Palette behavior. The defaults are the behavior that the available sources suggest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -31,6 +32,50 @@ pub struct Rules {
     pub null_lists: bool,
     /// Ignore request fields that are not in the API specification, instead of rejecting them.
     pub drops_unknown_fields: bool,
+    /// Omit `status.ready` from a cluster's machines.
+    pub omits_node_ready: bool,
+    /// List every attached profile among a cluster's profile updates.
+    pub lists_profiles_without_updates: bool,
+    /// Replace nodes only if the `pack` or `kubeadmconfig` values of the Kubernetes pack change. Set it before you
+    /// create a cluster.
+    pub repaves_only_for_node_values: bool,
+    /// Remove the packs that a request omits, if it has values for other packs of the profile.
+    pub removes_unnamed_packs: bool,
+    /// Hold a cluster's deletion until its pending repave is approved.
+    pub repave_stalls_deletion: bool,
+    /// Mask the default of a sensitive variable, and show it as each cluster's own value.
+    pub masks_defaults: bool,
+    /// Whether the cluster profile for gateways has values for a proxy.
+    pub gateways_have_proxy_values: bool,
+    /// Selects what happens to the annotations in a request for a cluster.
+    pub annotations: AnnotationUpdates,
+}
+
+/// Selects what happens to the annotations in a request for a cluster.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum AnnotationUpdates {
+    /// They replace the stored annotations.
+    #[default]
+    Replace,
+    /// They are added to the stored annotations, so no request removes one.
+    Merge,
+    /// Only the description is stored.
+    Drop,
+}
+
+impl AnnotationUpdates {
+    pub(super) fn store(self, stored: &mut Map<String, Value>, requested: Map<String, Value>) {
+        if self == Self::Replace {
+            stored.clear();
+        }
+        stored.extend(
+            requested
+                .into_iter()
+                .filter(|(name, _)| self != Self::Drop || name == "description"),
+        );
+    }
 }
 
 /// Selects which API calls can change a gateway's node count.
@@ -61,6 +106,14 @@ impl Default for Rules {
             shows_keys: false,
             null_lists: false,
             drops_unknown_fields: false,
+            omits_node_ready: false,
+            lists_profiles_without_updates: false,
+            repaves_only_for_node_values: false,
+            removes_unnamed_packs: false,
+            repave_stalls_deletion: false,
+            masks_defaults: false,
+            gateways_have_proxy_values: true,
+            annotations: AnnotationUpdates::Replace,
         }
     }
 }

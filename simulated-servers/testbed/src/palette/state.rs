@@ -49,6 +49,8 @@ pub(crate) struct State {
     pub(crate) documents: BTreeMap<String, Value>,
     /// The contents of registries that clients add: versions by pack or chart name, oldest first.
     pub(crate) added_packs: BTreeMap<String, Vec<String>>,
+    /// The pack versions that imported profiles have added to the built-in registry.
+    pub(crate) imported_packs: Vec<super::pack::Pack>,
     pub(crate) audits: Vec<audit::Record>,
     pub(crate) planner: Planner,
     pub(crate) memory: Memory,
@@ -85,6 +87,7 @@ impl State {
             objects: Vec::new(),
             documents: BTreeMap::new(),
             added_packs: BTreeMap::new(),
+            imported_packs: Vec::new(),
             audits: Vec::new(),
             planner,
             memory: Memory::default(),

@@ -5,6 +5,7 @@
 mod limits;
 mod outcomes;
 mod power;
+mod profiles;
 pub(super) mod run;
 mod settings;
 
@@ -157,9 +158,11 @@ impl Checker {
             .filter(|it| it.has_joined)
             .map(|it| it.uid.clone())
             .collect();
-        run.resumes_approval = cluster
-            .as_ref()
-            .is_some_and(|it| it.settings["annotations"]["palette-maas/approved"].is_string());
+        run.resumes_approval = cluster.as_ref().is_some_and(|it| {
+            it.settings["annotations"]["palette-maas/approved"]
+                .as_str()
+                .is_some_and(|it| !it.is_empty())
+        });
         // Palette may finish earlier work between the plan and the run.
         let is_busy = self
             .palette
@@ -203,10 +206,12 @@ impl Checker {
         }
         let before = self.palette.clusters();
         let finding = self.check_machine_request(write, &before);
+        let profiles = self.palette.published_profiles();
         if !execute() {
             return;
         }
         self.report(finding);
+        self.report(self.check_profiles(write, &profiles, &before));
         self.record_shutdown(write);
         let run = self.runs.get_mut(&write.process).unwrap();
         run.writes += 1;
@@ -215,6 +220,7 @@ impl Checker {
             match before.iter().find(|it| it.uid == after.uid) {
                 Some(before) => {
                     self.report(self.check_settings(write, before, &after));
+                    self.report(self.check_packs(write, before, &after));
                     let finding = self.check_losses(write, before, &after);
                     self.report(finding);
                 }

@@ -133,6 +133,9 @@ impl Checker {
             it.settings["profiles"]["maas-infra"]["version"]
                 != document["cluster_profile"]["version"]
         });
+        let addon_version = document["addon_profiles"][0]["version"].as_str();
+        let lacks_addon = addon_version
+            .is_some_and(|it| self.palette.published_profiles()[format!("ingress@{it}")].is_null());
         let exists = match error.code() {
             TOO_MANY_LOST => !document["max_lost"].is_null(),
             "E_CAPACITY" | "E_NO_SPARE" | "E_CONTRACT_WOULD_LOSE_CAPACITY" | "E_AZ_NO_MACHINES" => {
@@ -144,6 +147,8 @@ impl Checker {
             }
             "E_POOL_DUPLICATE" => document["workers"][0]["name"] == document["workers"][1]["name"],
             "E_DOWNGRADE" => is_older,
+            "NOT_FOUND" | "E_NOT_FOUND" => lacks_addon,
+            "E_INVALID" if lacks_addon => true,
             "E_INVALID" => document["update_order"][0]
                 .as_str()
                 .is_some_and(|name| pools_of(document).all(|it| it["name"] != name)),
@@ -171,6 +176,18 @@ impl Checker {
             && list(&settings["cloud"]["ntpServers"]) == list(&document["ntp_servers"]);
         if !is_equal {
             self.trace.violate(promise, format_args!("{cluster:?}"));
+        }
+        let patched =
+            document["cluster_profile"]["packs"][0]["patch"]["manifests"]["calico"].as_object();
+        let values = settings["profiles"]["maas-infra"]["packs"]["cni-calico"]["values"]
+            .as_str()
+            .unwrap();
+        if patched
+            .into_iter()
+            .flatten()
+            .any(|(key, value)| !values.contains(&format!("{key}: {}", value.as_str().unwrap())))
+        {
+            self.trace.violate(promise, values);
         }
         for pool in list(&document["workers"]) {
             let stored = &settings["pools"][pool["name"].as_str().unwrap()];

@@ -80,9 +80,10 @@ impl Run {
 
     pub(crate) const fn subject(&self) -> Subject {
         match self.command {
-            Command::ApplyGateway(_) | Command::InstallGateway | Command::DeleteGateway => {
-                Subject::Gateway
-            }
+            Command::ApplyGateway(_)
+            | Command::InstallGateway
+            | Command::DeleteGateway
+            | Command::AcceptUpdates(Subject::Gateway) => Subject::Gateway,
             _ => Subject::Cluster,
         }
     }

@@ -37,7 +37,8 @@ fn changed_paths(path: &str, before: &Value, after: &Value) -> Vec<String> {
 fn may_change(run: &Run, path: &str) -> bool {
     let segments = Vec::from_iter(path.split('/').skip(1));
     match (run.command, segments.as_slice()) {
-        (_, ["annotations", "palette-maas", ..]) => true,
+        (_, ["annotations", "palette-maas", ..])
+        | (Command::AcceptUpdates(_), ["profiles", _, "packs", ..]) => true,
         (Command::Scale(_), ["pools", pool, "size"] | ["pools", pool, "config", "size"]) => {
             run.document["workers"][0]["name"] == *pool
         }

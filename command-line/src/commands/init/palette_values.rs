@@ -1,0 +1,116 @@
+//! The values from Palette for the placeholders of the starter documents.
+
+use std::cmp::Reverse;
+
+use palette_client::{
+    Client, CloudAccount, CloudAccountFilter, ClusterProfileFilter, Gateway, PackSearch,
+    PackVersionFilter, ProfileType,
+};
+use sdk_transport::Error;
+
+use super::TemplateValues;
+
+/// The placeholder for the version of each pack in `profile.yaml`.
+const PACKS: [(&str, &str); 4] = [
+    ("os_version", "ubuntu-maas"),
+    ("kubernetes_version", "kubernetes"),
+    ("network_version", "cni-calico"),
+    ("storage_version", "csi-rook-ceph-helm"),
+];
+const MAX_LISTED_VERSIONS: usize = 8;
+
+pub(super) async fn fetch_cluster_values(
+    palette: &Client,
+    maas_url: &str,
+) -> Result<TemplateValues, Error> {
+    let filter = ClusterProfileFilter::new()
+        .clouds(["maas".to_owned()])
+        .kinds([ProfileType::Cluster, ProfileType::Infra]);
+    let (profiles, accounts, mut gateways) = tokio::try_join!(
+        async {
+            palette
+                .cluster_profiles()
+                .list(&filter)
+                .collect_all()
+                .await?
+                .complete()
+        },
+        async {
+            palette
+                .cloud_accounts()
+                .list(&CloudAccountFilter::default())
+                .collect_all()
+                .await?
+                .complete()
+        },
+        async { palette.tenant().gateways().list().await?.complete() },
+    )?;
+    let mut profiles = Vec::from_iter(profiles.into_iter().map(|it| it.metadata.name));
+    profiles.dedup();
+
+    // An account belongs to one gateway and one MAAS region.
+    let is_for_region = |it: &&CloudAccount| {
+        maas_url.starts_with(&format!("{}/", it.spec.api_endpoint.trim_end_matches('/')))
+    };
+    let account_of = |gateway: &Gateway| {
+        accounts
+            .iter()
+            .filter(is_for_region)
+            .find(|it| it.gateway_uid() == Some(&gateway.metadata.uid))
+    };
+    gateways.sort_by_key(|it| {
+        (
+            !it.is_running() && !it.is_upgrading(),
+            account_of(it).is_none(),
+        )
+    });
+    let existing = gateways
+        .first()
+        .and_then(account_of)
+        .map(|it| it.metadata.name.clone());
+    let mut new_names =
+        std::iter::once("maas".to_owned()).chain((2..).map(|number| format!("maas-{number}")));
+    let account = existing
+        .or_else(|| new_names.find(|name| accounts.iter().all(|it| it.metadata.name != *name)));
+    Ok(TemplateValues::from([
+        ("profile", profiles),
+        ("account", Vec::from_iter(account)),
+        (
+            "gateway",
+            gateways.into_iter().map(|it| it.metadata.name).collect(),
+        ),
+        (
+            "palette_url",
+            vec![palette.base_url().as_str().trim_end_matches('/').to_owned()],
+        ),
+    ]))
+}
+
+/// Lists the newest versions of each pack.
+pub(super) async fn fetch_pack_versions(palette: &Client) -> Result<TemplateValues, Error> {
+    let (packs, mut values) = (palette.packs(), TemplateValues::new());
+    for (placeholder, name) in PACKS {
+        let families = packs
+            .search(&PackSearch::new().name(name).clouds(["maas".to_owned()]))
+            .collect_all()
+            .await?
+            .complete()?;
+        let Some(registry) = families.iter().flat_map(|it| &it.spec.registries).next() else {
+            continue;
+        };
+        let tags = packs
+            .versions(name, &registry.uid, &PackVersionFilter::new().cloud("maas"))
+            .await?
+            .tags;
+        let mut versions = Vec::from_iter(tags.into_iter().map(|it| it.version));
+        versions.sort_by_cached_key(|it| {
+            Reverse(Vec::from_iter(
+                it.split('.').map(|number| number.parse::<u32>().ok()),
+            ))
+        });
+        versions.dedup();
+        versions.truncate(MAX_LISTED_VERSIONS);
+        values.insert(placeholder, versions);
+    }
+    Ok(values)
+}

@@ -1,0 +1,181 @@
+//! Three-way merge of a cluster's values with an update of its profile.
+//!
+//! Palette does not keep the values that a profile had before an update. They are reconstructed from the pack's
+//! defaults in its registry, and from a record of where the profile deviated from those.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
+
+use crate::change::{Path, subtrees};
+use crate::value::{Map, Value};
+use crate::{Error, Values, rewrite};
+
+/// The values in which a profile differs from a pack's defaults, as short hashes of each path and its value.
+///
+/// Its text is stored on clusters: pairs of eight hexadecimal digits, separated by spaces.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Deviations(BTreeMap<u32, u32>);
+
+impl Deviations {
+    /// Compares a profile's values with the defaults.
+    #[must_use]
+    pub fn between(defaults: &Values<'_>, profile: &Values<'_>) -> Self {
+        let mut deviations = Self::default();
+        for change in subtrees(&defaults.root, &profile.root) {
+            deviations.add(&change.path, change.new.as_ref());
+        }
+        deviations
+    }
+
+    fn add(&mut self, path: &Path, value: Option<&Value>) {
+        self.0.insert(hash_path(&path.0), hash_value(value));
+        for (key, child) in value.and_then(Value::as_map).into_iter().flatten() {
+            self.add(&path.join(key), Some(child));
+        }
+    }
+
+    /// Reads the stored text, and ignores what it does not understand.
+    #[must_use]
+    pub fn parse(text: &str) -> Self {
+        let number = |digits| u32::from_str_radix(digits, 16).ok();
+        let pairs = text.split(' ').filter_map(|it| it.split_at_checked(8));
+        Self(
+            pairs
+                .filter_map(|(path, value)| number(path).zip(number(value)))
+                .collect(),
+        )
+    }
+
+    /// Records a manifest that the profile attaches to the pack.
+    pub fn add_manifest(&mut self, name: &str, content: &str) {
+        self.0.insert(hash(name), hash(content.trim()));
+    }
+
+    /// Returns whether the profile's manifest had this content, or `None` if no such manifest is recorded.
+    #[must_use]
+    pub fn had_manifest(&self, name: &str, content: &str) -> Option<bool> {
+        Some(*self.0.get(&hash(name))? == hash(content.trim()))
+    }
+}
+
+impl fmt::Display for Deviations {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let pairs = self
+            .0
+            .iter()
+            .map(|(path, value)| format!("{path:08x}{value:08x}"));
+        f.write_str(&Vec::from_iter(pairs).join(" "))
+    }
+}
+
+/// FNV-1a, which is the same on every platform and in every release.
+fn hash(text: &str) -> u32 {
+    text.bytes().fold(0x811c_9dc5, |hash, byte| {
+        (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193)
+    })
+}
+
+fn hash_path(keys: &[String]) -> u32 {
+    hash(&(keys.join("\n") + "\n"))
+}
+
+fn hash_value(value: Option<&Value>) -> u32 {
+    hash(&value.map(Value::to_flow).unwrap_or_default())
+}
+
+/// The values from which both a cluster's values and an update were derived.
+#[derive(Debug)]
+pub struct Baseline<'a> {
+    defaults: Values<'a>,
+    deviations: Deviations,
+}
+
+impl<'a> Baseline<'a> {
+    /// Creates the baseline of a profile that deviated from the pack's defaults in this way.
+    #[must_use]
+    pub const fn new(defaults: Values<'a>, deviations: Deviations) -> Self {
+        Self {
+            defaults,
+            deviations,
+        }
+    }
+
+    /// Returns the text of `update` with the overrides in `current`. The `fixed` keys always keep their current values.
+    ///
+    /// # Errors
+    /// [`Error::Conflict`] and [`Error::UnsafeEdit`].
+    pub fn merge(
+        &self,
+        current: &Values<'_>,
+        update: &Values<'_>,
+        fixed: &[&str],
+    ) -> Result<String, Error> {
+        let mut merge = Merge {
+            baseline: self,
+            fixed,
+            conflicts: Vec::new(),
+        };
+        let merged = merge.maps(&Path::default(), &current.root, &update.root);
+        if !merge.conflicts.is_empty() {
+            return Err(Error::Conflict(merge.conflicts));
+        }
+        rewrite::rewrite(update, &merged)
+    }
+
+    fn had(&self, path: &Path, value: Option<&Value>) -> bool {
+        let recorded = |length: usize| self.deviations.0.get(&hash_path(&path.0[..length]));
+        match recorded(path.0.len()) {
+            Some(hash) => *hash == hash_value(value),
+            // The profile had removed a parent, or replaced it as a whole.
+            None if (1..path.0.len()).any(|length| recorded(length).is_some()) => value.is_none(),
+            None => match (path.find(&self.defaults.root), value) {
+                (Some(Value::Map(default)), Some(Value::Map(map))) => {
+                    let keys = BTreeSet::from_iter(default.keys().chain(map.keys()));
+                    keys.into_iter()
+                        .all(|key| self.had(&path.join(key), map.get(key)))
+                }
+                (default, _) => default == value,
+            },
+        }
+    }
+}
+
+struct Merge<'a> {
+    baseline: &'a Baseline<'a>,
+    fixed: &'a [&'a str],
+    conflicts: Vec<Path>,
+}
+
+impl Merge<'_> {
+    fn maps(&mut self, parent: &Path, current: &Map, update: &Map) -> Map {
+        let keys = BTreeSet::from_iter(current.keys().chain(update.keys())).into_iter();
+        let entries = keys.filter_map(|key| {
+            let merged = match current.get(key) {
+                Some(value) if self.fixed.contains(&key.as_str()) => value.clone(),
+                value => self.values(parent.join(key), value, update.get(key))?,
+            };
+            Some((key.clone(), merged))
+        });
+        entries.collect()
+    }
+
+    fn values(
+        &mut self,
+        path: Path,
+        current: Option<&Value>,
+        update: Option<&Value>,
+    ) -> Option<Value> {
+        match (current, update) {
+            _ if current == update => update.cloned(),
+            (Some(Value::Map(ours)), Some(Value::Map(theirs))) => {
+                Some(Value::Map(self.maps(&path, ours, theirs)))
+            }
+            _ if self.baseline.had(&path, current) => update.cloned(),
+            _ if self.baseline.had(&path, update) => current.cloned(),
+            _ => {
+                self.conflicts.push(path);
+                None
+            }
+        }
+    }
+}

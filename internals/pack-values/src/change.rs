@@ -1,0 +1,162 @@
+//! Paths in a tree of values, and the differences between two trees.
+
+use std::collections::BTreeSet;
+use std::fmt;
+
+use crate::value::{Map, Value};
+
+/// The keys that lead to a value. It is displayed as `charts.cilium.hubble`.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Path(pub(crate) Vec<String>);
+
+impl Path {
+    /// Returns the keys, outermost first.
+    #[must_use]
+    pub fn keys(&self) -> &[String] {
+        &self.0
+    }
+
+    /// Returns the paths that a patch sets or removes.
+    #[must_use]
+    pub fn of_patch(patch: &crate::Patch) -> Vec<Self> {
+        let values = patch
+            .iter()
+            .map(|(key, it)| (key.clone(), Value::from_json(it)));
+        leaves(&Map::new(), &values.collect())
+            .into_iter()
+            .map(|it| it.path)
+            .collect()
+    }
+
+    /// Formats the first few paths, and counts the others.
+    #[must_use]
+    pub fn list(paths: &[Self]) -> String {
+        const MAX_LISTED: usize = 5;
+        let listed =
+            Vec::from_iter(paths.iter().take(MAX_LISTED).map(|it| format!("`{it}`"))).join(", ");
+        match paths.len().saturating_sub(MAX_LISTED) {
+            0 => listed,
+            others => format!("{listed} and {others} more"),
+        }
+    }
+
+    pub(crate) fn join(&self, key: &str) -> Self {
+        Self(self.0.iter().cloned().chain([key.to_owned()]).collect())
+    }
+
+    pub(crate) fn find<'v>(&self, root: &'v Map) -> Option<&'v Value> {
+        let (last, parents) = self.0.split_last()?;
+        parents
+            .iter()
+            .try_fold(root, |map, key| map.get(key)?.as_map())?
+            .get(last)
+    }
+
+    /// Sets or removes the value, if its parent exists.
+    pub(crate) fn set(&self, root: &mut Map, value: Option<&Value>) {
+        let Some((last, parents)) = self.0.split_last() else {
+            return;
+        };
+        let parent = parents
+            .iter()
+            .try_fold(root, |map, key| match map.get_mut(key)? {
+                Value::Map(child) => Some(child),
+                _ => None,
+            });
+        let Some(parent) = parent else { return };
+        match value {
+            Some(value) => parent.insert(last.clone(), value.clone()),
+            None => parent.remove(last),
+        };
+    }
+}
+
+impl fmt::Display for Path {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let keys = self.0.iter().map(|key| {
+            if key.contains('.') {
+                format!("\"{key}\"")
+            } else {
+                key.clone()
+            }
+        });
+        f.write_str(&Vec::from_iter(keys).join("."))
+    }
+}
+
+/// A value that is added, changed or removed.
+#[derive(Clone)]
+pub struct Change {
+    pub(crate) path: Path,
+    pub(crate) old: Option<Value>,
+    pub(crate) new: Option<Value>,
+}
+
+impl Change {
+    /// Returns the path of the value.
+    #[must_use]
+    pub const fn path(&self) -> &Path {
+        &self.path
+    }
+
+    /// Returns the old and the new value for display. Each is `None` if it is not set, and hidden if it may be secret.
+    #[must_use]
+    pub fn displayed_values(&self) -> [Option<String>; 2] {
+        [&self.old, &self.new]
+            .map(|value| Some(crate::display::display(&self.path.0, value.as_ref()?)))
+    }
+
+    pub(crate) fn differs_only_in_masks(&self) -> bool {
+        self.old
+            .as_ref()
+            .zip(self.new.as_ref())
+            .is_some_and(|(old, new)| old.may_equal(new))
+    }
+}
+
+impl fmt::Display for Change {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let [old, new] = self
+            .displayed_values()
+            .map(|it| it.unwrap_or_else(|| "(not set)".to_owned()));
+        write!(f, "{}: {old} → {new}", self.path)
+    }
+}
+
+/// Returns the differences. A map that is added or removed is one change.
+pub(crate) fn subtrees(old: &Map, new: &Map) -> Vec<Change> {
+    compare(&Path::default(), old, new, false)
+}
+
+/// Returns the differences. A map that is added or removed has one change for each of its values.
+pub(crate) fn leaves(old: &Map, new: &Map) -> Vec<Change> {
+    compare(&Path::default(), old, new, true)
+}
+
+fn compare(parent: &Path, old: &Map, new: &Map, splits_maps: bool) -> Vec<Change> {
+    let empty = Map::new();
+    let splits = |map: &Map| splits_maps && !map.is_empty();
+    let keys = BTreeSet::from_iter(old.keys().chain(new.keys())).into_iter();
+    let changes = keys
+        .filter(|key| old.get(*key) != new.get(*key))
+        .flat_map(|key| {
+            let path = parent.join(key);
+            match (old.get(key), new.get(key)) {
+                (Some(Value::Map(old)), Some(Value::Map(new))) => {
+                    compare(&path, old, new, splits_maps)
+                }
+                (None | Some(Value::Null), Some(Value::Map(new))) if splits(new) => {
+                    compare(&path, &empty, new, true)
+                }
+                (Some(Value::Map(old)), None | Some(Value::Null)) if splits(old) => {
+                    compare(&path, old, &empty, true)
+                }
+                (old, new) => vec![Change {
+                    path,
+                    old: old.cloned(),
+                    new: new.cloned(),
+                }],
+            }
+        });
+    changes.collect()
+}

@@ -1,0 +1,58 @@
+//! Placeholders for Palette's `{{ … }}` macros and password masks, which are not valid YAML unless they are quoted.
+
+use std::fmt::Write;
+
+use crate::MASK;
+
+/// A placeholder is this prefix, the original text in hexadecimal, and `_`.
+const PREFIX: &str = "PackValuesPlaceholder";
+
+/// Replaces each macro and mask with a plain word.
+pub(crate) fn hide(text: &str) -> String {
+    let text = text.replace(PREFIX, &placeholder(PREFIX));
+    let mut hidden = String::with_capacity(text.len());
+    for mut line in text.split_inclusive('\n') {
+        while let Some(start) = line.find("{{")
+            && let Some(length) = line[start..].find("}}")
+            && is_macro(&line[start + 1..start + length])
+        {
+            let end = start + length + "}}".len();
+            hidden.push_str(&line[..start]);
+            hidden.push_str(&placeholder(&line[start..end]));
+            line = &line[end..];
+        }
+        hidden.push_str(line);
+    }
+    hidden.replace(MASK, &placeholder(MASK))
+}
+
+/// In `{a: {b: "{{"}}`, the braces belong to a string and to two maps.
+fn is_macro(content: &str) -> bool {
+    let is_paired = |quote: &char| content.matches(*quote).count().is_multiple_of(2);
+    !content.contains("{{") && ['"', '\''].iter().all(is_paired)
+}
+
+fn placeholder(original: &str) -> String {
+    let mut word = PREFIX.to_owned();
+    for byte in original.bytes() {
+        // Writing to a string cannot fail.
+        let _ = write!(word, "{byte:02x}");
+    }
+    word + "_"
+}
+
+/// Reverses [`hide`]. `unescape` converts each original text.
+pub(crate) fn restore(text: &str, unescape: impl Fn(String) -> String) -> String {
+    let mut parts = text.split(PREFIX);
+    let mut restored = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        let (digits, rest) = part.split_once('_').unwrap_or(("", part));
+        let pairs = (0..digits.len())
+            .step_by(2)
+            .filter_map(|at| digits.get(at..at + 2));
+        let bytes = Vec::from_iter(pairs.filter_map(|pair| u8::from_str_radix(pair, 16).ok()));
+        restored.push_str(&unescape(String::from_utf8_lossy(&bytes).into_owned()));
+        restored.push_str(rest);
+    }
+    restored
+}

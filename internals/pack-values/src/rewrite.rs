@@ -1,0 +1,132 @@
+//! Edits the text of values so that it has a given tree, and leaves every other byte as it is.
+
+use std::collections::BTreeSet;
+use std::convert::identity;
+
+use yaml_edit::{Document, Mapping, YamlFile};
+
+use crate::change::subtrees;
+use crate::parse::parse;
+use crate::value::{Map, Value};
+use crate::{Error, Values, macros};
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Style {
+    Block,
+    /// Less readable, but independent of the surrounding indentation.
+    Flow,
+}
+
+pub(crate) fn rewrite(values: &Values<'_>, target: &Map) -> Result<String, Error> {
+    if values.root == *target {
+        return Ok(values.text.to_owned());
+    }
+    let changes = subtrees(&values.root, target);
+    // One pass is faster for long values. Only separate edits can name the path that fails.
+    if changes.iter().all(|it| it.new.is_some())
+        && let Some(text) = try_rewrite(values.text, &values.root, target, Style::Block)
+    {
+        return Ok(text);
+    }
+    let mut text = values.text.to_owned();
+    let mut current = values.root.clone();
+    for change in changes {
+        let mut next = current.clone();
+        change.path.set(&mut next, change.new.as_ref());
+        let edited = [Style::Block, Style::Flow]
+            .into_iter()
+            .find_map(|style| try_rewrite(&text, &current, &next, style));
+        text = edited.ok_or(Error::UnsafeEdit(change.path))?;
+        current = next;
+    }
+    Ok(text)
+}
+
+/// Returns `None` unless the edited text has exactly the values of `target`.
+fn try_rewrite(text: &str, current: &Map, target: &Map, style: Style) -> Option<String> {
+    let file: YamlFile = macros::hide(text).parse().ok()?;
+    let edited = match file.documents().find_map(|it| it.as_mapping()) {
+        Some(root) => {
+            edit_mapping(&root, current, target, style)?;
+            restore_adjacent_lines(text, macros::restore(&file.to_string(), identity))
+        }
+        None => format!("{text}\n{}", to_text(target.clone(), style))
+            .trim_start_matches('\n')
+            .to_owned(),
+    };
+    let keeps_layout = style == Style::Flow || !has_shifted_comment(text, &edited);
+    (keeps_layout && parse(&edited).ok()? == *target).then_some(edited)
+}
+
+fn is_comment(line: &str) -> bool {
+    line.trim_start().starts_with('#')
+}
+
+/// The editor outdents a comment that would otherwise become part of a new block scalar.
+fn has_shifted_comment(before: &str, after: &str) -> bool {
+    let comments = BTreeSet::from_iter(before.lines().filter(|it| is_comment(it)));
+    let mut new = after
+        .lines()
+        .filter(|it| is_comment(it) && !comments.contains(it));
+    new.any(|new| comments.iter().any(|old| old.trim() == new.trim()))
+}
+
+/// Puts back the blank lines and comments that the editor has removed around an entry.
+fn restore_adjacent_lines(before: &str, after: String) -> String {
+    let mut lines = Vec::from_iter(before.split_inclusive('\n'));
+    let kept = Vec::from_iter(after.split_inclusive('\n'));
+    let start = lines.iter().zip(&kept).take_while(|(a, b)| a == b).count();
+    if !lines[start..].ends_with(&kept[start..]) {
+        return after;
+    }
+    let removed = start..start + lines.len() - kept.len();
+    let entry = Vec::from_iter(
+        removed.filter(|at| !is_comment(lines[*at]) && !lines[*at].trim().is_empty()),
+    );
+    let Some((first, last)) = entry.first().zip(entry.last()) else {
+        return after;
+    };
+    lines.drain(*first..=*last);
+    let restored = lines.concat();
+    // Such lines can also be the end of a block scalar.
+    if parse(&restored) == parse(&after) {
+        restored
+    } else {
+        after
+    }
+}
+
+fn to_text(map: Map, style: Style) -> String {
+    match style {
+        Style::Block => Value::Map(map).to_block("").trim_start().to_owned() + "\n",
+        Style::Flow => Value::Map(map).to_flow() + "\n",
+    }
+}
+
+fn edit_mapping(mapping: &Mapping, current: &Map, target: &Map, style: Style) -> Option<()> {
+    let style = if mapping.is_flow_style() {
+        Style::Flow
+    } else {
+        style
+    };
+    for (key, value) in target
+        .iter()
+        .filter(|(key, value)| current.get(*key) != Some(value))
+    {
+        match (mapping.get_mapping(key.as_str()), current.get(key), value) {
+            (Some(child), Some(Value::Map(old)), Value::Map(new)) if !old.is_empty() => {
+                edit_mapping(&child, old, new, style)?;
+            }
+            _ => {
+                let entry = to_text(Map::from([(key.clone(), value.clone())]), style);
+                let entry: Document = macros::hide(&entry).parse().ok()?;
+                let (key, value) = entry.as_mapping()?.iter().next()?;
+                mapping.set(key, value);
+            }
+        }
+    }
+    for key in current.keys().filter(|key| !target.contains_key(*key)) {
+        mapping.remove(key.as_str())?;
+    }
+    Some(())
+}

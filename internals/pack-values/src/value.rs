@@ -1,0 +1,162 @@
+//! The tree of a pack's values, and its conversion to JSON and YAML.
+
+use std::collections::BTreeMap;
+
+use serde_json::Value as Json;
+
+use crate::MASK;
+
+pub(crate) type Map = BTreeMap<String, Value>;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Value {
+    Null,
+    /// An unquoted scalar that may not be a string, such as `0644`, `yes` or a macro. It keeps its spelling, because
+    /// YAML 1.1 and 1.2 read some of these differently.
+    Literal(String),
+    Text(String),
+    List(Vec<Value>),
+    Map(Map),
+}
+
+impl Value {
+    pub(crate) fn from_unquoted(text: String) -> Self {
+        let digits = text.trim_start_matches(['-', '+']).replace('_', "");
+        let is_number =
+            digits.parse::<f64>().is_ok() || digits.starts_with("0x") || digits.starts_with("0o");
+        match &*text.to_ascii_lowercase() {
+            "" | "~" | "null" => Self::Null,
+            word @ ("true" | "false") => Self::Literal(word.to_owned()),
+            "y" | "n" | "yes" | "no" | "on" | "off" | ".inf" | ".nan" => Self::Literal(text),
+            _ if is_number || text.starts_with("{{") => Self::Literal(text),
+            _ => Self::Text(text),
+        }
+    }
+
+    pub(crate) fn from_json(json: &Json) -> Self {
+        match json {
+            Json::Null => Self::Null,
+            Json::Bool(_) | Json::Number(_) => Self::Literal(json.to_string()),
+            Json::String(text) => Self::Text(text.clone()),
+            Json::Array(items) => Self::List(items.iter().map(Self::from_json).collect()),
+            Json::Object(fields) => Self::Map(
+                fields
+                    .iter()
+                    .map(|(key, it)| (key.clone(), Self::from_json(it)))
+                    .collect(),
+            ),
+        }
+    }
+
+    /// Returns `None` if JSON cannot express a literal.
+    pub(crate) fn to_json(&self) -> Option<Json> {
+        match self {
+            Self::Null => Some(Json::Null),
+            Self::Literal(text) => serde_json::from_str(text).ok(),
+            Self::Text(text) => Some(text.as_str().into()),
+            Self::List(items) => items.iter().map(Self::to_json).collect(),
+            Self::Map(map) => map
+                .iter()
+                .map(|(key, it)| Some((key, it.to_json()?)))
+                .collect(),
+        }
+    }
+
+    pub(crate) const fn as_map(&self) -> Option<&Map> {
+        match self {
+            Self::Map(map) => Some(map),
+            _ => None,
+        }
+    }
+
+    /// Whether the values are equal, if a mask equals anything.
+    pub(crate) fn may_equal(&self, other: &Self) -> bool {
+        match (self, other) {
+            (Self::Text(text), _) | (_, Self::Text(text)) if text == MASK => true,
+            (Self::List(a), Self::List(b)) => {
+                a.len() == b.len() && a.iter().zip(b).all(|(a, b)| a.may_equal(b))
+            }
+            (Self::Map(a), Self::Map(b)) => {
+                a.keys().eq(b.keys()) && a.values().zip(b.values()).all(|(a, b)| a.may_equal(b))
+            }
+            _ => self == other,
+        }
+    }
+
+    /// Returns YAML on one line. Stored hashes depend on this text.
+    pub(crate) fn to_flow(&self) -> String {
+        match self {
+            Self::Null => "null".to_owned(),
+            Self::Literal(text) => text.clone(),
+            Self::Text(text) => quote(text),
+            Self::List(items) => format!(
+                "[{}]",
+                Vec::from_iter(items.iter().map(Self::to_flow)).join(", ")
+            ),
+            Self::Map(map) => {
+                let entries = map
+                    .iter()
+                    .map(|(key, it)| format!("{}: {}", quote(key), it.to_flow()));
+                format!("{{{}}}", Vec::from_iter(entries).join(", "))
+            }
+        }
+    }
+
+    /// Returns the YAML that follows a key's colon, without a final line break. `indent` is that of nested lines.
+    pub(crate) fn to_block(&self, indent: &str) -> String {
+        let deeper = format!("{indent}  ");
+        let lines: Vec<String> = match self {
+            Self::Map(map) if !map.is_empty() => map
+                .iter()
+                .map(|(key, it)| format!("\n{indent}{}:{}", quote(key), it.to_block(&deeper)))
+                .collect(),
+            Self::List(items) if !items.is_empty() => items
+                .iter()
+                .map(|it| format!("\n{indent}- {}", it.to_block(&deeper).trim_start()))
+                .collect(),
+            Self::Text(text)
+                if text.trim_end().contains('\n')
+                    && !text.contains(|it| it != '\n' && needs_escape(it)) =>
+            {
+                let header = if text.ends_with('\n') { " |" } else { " |-" };
+                [header.to_owned()]
+                    .into_iter()
+                    .chain(text.lines().map(|line| format!("\n{indent}{line}")))
+                    .collect()
+            }
+            _ => return format!(" {}", self.to_flow()),
+        };
+        lines.concat()
+    }
+}
+
+fn needs_escape(character: char) -> bool {
+    character.is_control()
+        || matches!(
+            character,
+            '\u{2028}' | '\u{2029}' | '\u{feff}' | '\u{fffe}' | '\u{ffff}'
+        )
+}
+
+/// Quotes a string unless every YAML parser reads it as a string.
+pub(crate) fn quote(text: &str) -> String {
+    let is_word = text.starts_with(|it: char| it.is_ascii_alphabetic() || it == '/')
+        && text
+            .chars()
+            .all(|it| it.is_ascii_alphanumeric() || "-_./".contains(it));
+    if is_word && matches!(Value::from_unquoted(text.to_owned()), Value::Text(_)) {
+        return text.to_owned();
+    }
+    // Palette expands a macro before it parses the YAML, so the quotes in a macro must not be escaped.
+    if text.contains(['"', '\\']) && !text.contains(needs_escape) {
+        return format!("'{}'", text.replace('\'', "''"));
+    }
+    let escape = |it: char| {
+        if needs_escape(it) {
+            format!("\\u{:04x}", u32::from(it))
+        } else {
+            it.to_string()
+        }
+    };
+    Json::from(text).to_string().chars().map(escape).collect()
+}

@@ -1,0 +1,279 @@
+//! Patches, merges and displayed changes of pack values.
+
+#![allow(clippy::unwrap_used)]
+
+use pack_values::{Baseline, Deviations, Error, Values};
+use proptest::prelude::*;
+use proptest::sample::select;
+use serde_json::{Value, json};
+
+fn values(text: &str) -> Values<'_> {
+    Values::parse(text).unwrap()
+}
+
+fn patched(text: &str, patch: &Value) -> Result<String, Error> {
+    Values::parse(text)?.patched(patch.as_object().unwrap())
+}
+
+/// The lines of a pack, each with the path of the value that it belongs to.
+const LINES: [(&str, &str); 28] = [
+    ("", "# Größe of the pack"),
+    ("a", "a:"),
+    ("a", "  # The name of the cluster."),
+    ("a/a", "  a: {{ .spectro.system.cluster.name }}-east"),
+    ("a", ""),
+    ("a/b", "  b: |"),
+    ("a/b", "    #!/bin/sh"),
+    (
+        "a/b",
+        "    echo \"{{ .spectro.var.text | default \"hi\" }}\"",
+    ),
+    ("a/c", "  c:"),
+    ("a/c/a", "    a: 0644   # octal"),
+    ("a/c/b", "    \"b\": 'single'"),
+    ("a/c/z", "    z: ********"),
+    ("", ""),
+    ("", "# The second part."),
+    ("b", "b:"),
+    ("b/a", "    a: {a: 1, z: [x, y]}"),
+    ("b/b", "    b:"),
+    ("b/b", "    - one"),
+    ("b/b", "    - name: two"),
+    ("b/z", "    z: >-"),
+    ("b/z", "      folded"),
+    ("b/w", "    w: 1"),
+    ("b/c", "    c: {}"),
+    ("b", "      # example: 1"),
+    ("", ""),
+    ("c", "c:"),
+    ("z", "z: yes"),
+    ("", "# The end."),
+];
+
+fn any_patch() -> impl Strategy<Value = Value> {
+    let texts = select(&[
+        "",
+        "yes",
+        "1.10",
+        "a: b # c",
+        "it's \"so\"",
+        "{{ .x | quote \"a\" }}",
+        "two\n  lines\n",
+        "\n x\n\n",
+        "- é",
+        "a\\b",
+    ]);
+    let scalar = prop_oneof![
+        Just(Value::Null),
+        any::<bool>().prop_map(Value::from),
+        any::<i16>().prop_map(Value::from),
+        texts.prop_map(Value::from),
+        "\\PC{0,8}".prop_map(Value::from)
+    ];
+    let map = |values| {
+        proptest::collection::btree_map(select(&["a", "b", "c", "x.y/z"]), values, 1..3)
+            .prop_map(Value::from_iter)
+    };
+    let value = scalar.prop_recursive(3, 12, 3, move |inner| prop_oneof![4 => map(inner.clone()), 1 => proptest::collection::vec(inner, 0..3).prop_map(Value::from)]);
+    map(value.boxed())
+}
+
+/// Returns the paths that a patch sets or removes, with their values.
+fn leaves(parent: &[String], patch: &Value) -> Vec<(Vec<String>, Value)> {
+    match patch {
+        Value::Object(map) => map
+            .iter()
+            .flat_map(|(key, it)| leaves(&[parent, std::slice::from_ref(key)].concat(), it))
+            .collect(),
+        _ => vec![(parent.to_vec(), patch.clone())],
+    }
+}
+
+proptest! {
+    #[test]
+    fn patch_changes_only_its_paths_and_is_idempotent(patch in any_patch(), newline in select(&["\n", "\r\n"])) {
+        let text = LINES.map(|(_, line)| format!("{line}{newline}")).concat();
+        let result = patched(&text, &patch)?;
+        prop_assert_eq!(&patched(&result, &patch)?, &result);
+
+        let named = leaves(&[], &patch);
+        let overlaps = |keys: &[String]| named.iter().any(|(path, _)| path.starts_with(keys) || keys.starts_with(path));
+        for change in values(&text).changes_to(&values(&result)) {
+            prop_assert!(overlaps(change.path().keys()), "{change}");
+        }
+        let mut remaining = result.split_inclusive('\n');
+        for (path, line) in LINES {
+            let keys = Vec::from_iter(path.split('/').map(str::to_owned));
+            let is_comment = line.trim().is_empty() || line.trim().starts_with("# ");
+            let may_change = if is_comment { named.iter().any(|(path, _)| *path == keys) } else { overlaps(&keys) };
+            let line = format!("{line}{newline}");
+            prop_assert!(may_change || remaining.any(|it| it == line), "{line:?} is missing from\n{result}");
+        }
+    }
+
+    #[test]
+    fn merge_keeps_the_override_and_takes_the_update(profile in any_patch(), own in any_patch(), update in any_patch()) {
+        let defaults = "first: {a: 1, z: 1}\nsecond: {b: {c: 2}, z: 1}\n";
+        let profile = patched(defaults, &json!({"first": profile, "second": profile}))?;
+        let baseline = Baseline::new(values(defaults), Deviations::parse(&Deviations::between(&values(defaults), &values(&profile)).to_string()));
+        let own = json!({"first": own});
+        let updated = patched(&profile, &json!({"second": update}))?;
+        let merged = baseline.merge(&values(&patched(&profile, &own)?), &values(&updated), &[])?;
+        let changes = values(&merged).changes_to(&values(&patched(&updated, &own)?));
+        prop_assert!(changes.is_empty(), "{}", changes[0]);
+    }
+}
+
+#[test]
+fn maps_merge_lists_replace_and_null_removes() {
+    let text = "a:\n  keep: 1\n  drop: 2\n  size: 1 # nodes\nlist:\n  - x\n  - z\n";
+    let result = patched(
+        text,
+        &json!({"a": {"drop": null, "size": 3, "new": "1.10"}, "list": ["w"]}),
+    );
+    assert_eq!(
+        result.unwrap(),
+        "a:\n  keep: 1\n  size: 3 # nodes\n  new: \"1.10\"\nlist:\n  - w\n"
+    );
+}
+
+#[test]
+fn patch_handles_empty_values_and_the_last_key_of_a_map() {
+    assert_eq!(patched("", &json!({"a": 1})).unwrap(), "a: 1\n");
+    assert!(
+        patched("# only\n", &json!({"a": 1}))
+            .unwrap()
+            .starts_with("# only\n")
+    );
+    assert_eq!(
+        patched("a:\n  b: 1\nc: 2\n", &json!({"a": {"b": null}})).unwrap(),
+        "a: {}\nc: 2\n"
+    );
+    assert_eq!(
+        patched("\u{feff}---\na: 1", &json!({"a": 2}))
+            .unwrap()
+            .trim_end(),
+        "\u{feff}---\na: 2"
+    );
+}
+
+#[test]
+fn patch_that_would_change_an_alias_is_refused_with_its_path() {
+    let text = "base: &shared\n  size: 1\ncopy: *shared\nother: 1\n";
+    let error = patched(text, &json!({"base": {"size": 2}, "other": 2})).unwrap_err();
+    assert!(
+        error
+            .to_string()
+            .starts_with("`base.size` cannot be edited"),
+        "{error}"
+    );
+    assert_eq!(
+        patched(text, &json!({"copy": {"size": 2}})).unwrap(),
+        "base: &shared\n  size: 1\ncopy:\n  size: 2\nother: 1\n"
+    );
+}
+
+#[test]
+fn conditional_templates_and_alias_bombs_are_unreadable() {
+    let levels = (1..40).map(|it| format!("a{it}: &a{it} [*a{0}, *a{0}]\n", it - 1));
+    let bomb = format!(
+        "a0: &a0 {}\n{}",
+        "x".repeat(10_000),
+        String::from_iter(levels)
+    );
+    for text in [
+        "a: 1\n{{- if .x }}\nb: 2\n{{- end }}\n",
+        "- a\n",
+        "a: 1\n---\nb: 2\n",
+        &bomb,
+    ] {
+        assert!(matches!(Values::parse(text), Err(Error::Unreadable { .. })));
+    }
+}
+
+#[test]
+fn unknown_path_gets_the_nearest_match() {
+    let pack = values("charts:\n  cilium:\n    hubble: {enabled: false}\n    labels: {}\n");
+    let nearest = |patch: Value| {
+        Vec::from_iter(
+            pack.unknown_paths(patch.as_object().unwrap())
+                .into_iter()
+                .map(|it| it.nearest.unwrap().to_string()),
+        )
+    };
+    for patch in [
+        json!({"charts": {"cilium": {"huble": 1}}}),
+        json!({"hubble": 1}),
+        json!({"charts.cilium.hubble": 1}),
+    ] {
+        assert_eq!(nearest(patch), ["charts.cilium.hubble"]);
+    }
+    assert!(nearest(json!({"charts": {"cilium": {"labels": {"team": "a"}}}})).is_empty());
+}
+
+#[test]
+fn patch_is_derived_only_if_it_gives_the_same_values() {
+    let base = values("a: {b: 1, c: 2}\n");
+    assert_eq!(
+        base.patch_to(&values("a: {b: 3}\n")).map(Value::from),
+        Some(json!({"a": {"b": 3, "c": null}}))
+    );
+    for target in ["a: null\n", "a: 0644\n", "a: {{ .spectro.var.count }}\n"] {
+        assert_eq!(base.patch_to(&values(target)), None);
+    }
+}
+
+#[test]
+fn changes_hide_what_may_be_secret() {
+    let shown = |text: &str| Values::default().changes_to(&values(text))[0].to_string();
+    let secrets = [
+        "adminPassword: hunter2",
+        "s3: {accessKey: hunter2}",
+        "url: https://u:hunter2@host",
+        "vars: [{name: DB_PASS, value: hunter2}]",
+        "preKubeadmCommands: [login hunter2]",
+        "config: \"a\\nhunter2\"",
+        "id: hunter2hunter2hunter2",
+        "tls.key: hunter2",
+        "password: 123",
+    ];
+    for secret in secrets {
+        assert!(shown(secret).ends_with("→ (hidden)"), "{secret}");
+    }
+    assert_eq!(
+        shown("auth: {enabled: true}"),
+        "auth.enabled: (not set) → true"
+    );
+    assert_eq!(
+        shown("podCIDR: 10.0.0.0/8"),
+        "podCIDR: (not set) → \"10.0.0.0/8\""
+    );
+}
+
+#[test]
+fn merge_names_each_conflict_and_keeps_fixed_keys() {
+    let baseline = Baseline::new(values("a: 1\nb: 1\nrange: x\n"), Deviations::default());
+    let update = values("# new\na: 2\nb: 1\nrange: z\n");
+    assert_eq!(
+        baseline
+            .merge(&values("a: 1\nb: 0644\nrange: x\n"), &update, &["range"])
+            .unwrap(),
+        "# new\na: 2\nb: 0644\nrange: x\n"
+    );
+    let conflict = baseline
+        .merge(&values("a: 3\nb: 1\nrange: x\n"), &update, &[])
+        .unwrap_err();
+    assert_eq!(
+        conflict.to_string(),
+        "an override and the update both change `a`"
+    );
+}
+
+#[test]
+fn stored_deviations_keep_their_format() {
+    // FNV-1a of "a\n" and of "2".
+    assert_eq!(
+        Deviations::between(&values("a: 1"), &values("a: 2")).to_string(),
+        "2524c6d2370cabd5"
+    );
+}

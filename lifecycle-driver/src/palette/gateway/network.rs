@@ -1,0 +1,150 @@
+//! The pack values that give a gateway its ranges and its proxy.
+
+use lifecycle_core::Code;
+use lifecycle_core::spec::{GatewayDocument, Proxy};
+use palette_client::{Client, Pack, PackOptions};
+use sdk_transport::{Error, Suggestion, message};
+
+use super::read_secret;
+use crate::Problem;
+use crate::palette::inventory::list_gateways;
+use crate::palette::profiles::compare::pack_request;
+use crate::palette::sections::packs::{
+    cidr_pack_values, has_yaml_key_line, published_packs, replace_yaml_value_lines,
+};
+use crate::palette::stored_cluster::{StoredCluster, build_warning};
+
+const PROXY_KEYS: [&str; 3] = ["httpProxy", "httpsProxy", "noProxy"];
+
+/// Returns all packs with the document's ranges and proxy, or none if no value changes.
+pub(super) fn network_pack_overrides(
+    palette: &Client,
+    document: &GatewayDocument,
+    packs: &[Pack],
+) -> Result<Vec<PackOptions>, Error> {
+    let mut desired = cidr_pack_values(&document.network);
+    if let Some(proxy) = &document.proxy {
+        desired.extend(PROXY_KEYS.into_iter().zip(proxy_values(palette, proxy)?));
+    }
+    let (mut overrides, mut is_changed) = (Vec::new(), false);
+    for pack in packs {
+        let (mut request, values) = (
+            pack_request(pack),
+            replace_yaml_value_lines(&pack.values, &desired),
+        );
+        let differs = values != pack.values;
+        request.values = Some(values)
+            .filter(|it| differs || !it.is_empty() && !palette_client::has_masked_value(it));
+        overrides.push(request);
+        is_changed |= differs;
+    }
+    Ok(if is_changed { overrides } else { Vec::new() })
+}
+
+/// Returns the values for [`PROXY_KEYS`]. The URLs contain the proxy's credentials.
+fn proxy_values(palette: &Client, proxy: &Proxy) -> Result<[String; 3], Error> {
+    let encode = |text: &str| {
+        String::from_iter(url::form_urlencoded::byte_serialize(text.as_bytes())).replace('+', "%20")
+    };
+    let mut separator = "://".to_owned();
+    if let Some((user, source)) = proxy.user.as_ref().zip(proxy.password.as_ref()) {
+        let password = encode(read_secret("`proxy.password`", source)?.expose());
+        separator = format!("://{}:{password}@", encode(user));
+        palette.redact(&password.into());
+    }
+    let [http, https] =
+        [&proxy.http_proxy, &proxy.https_proxy].map(|url| url.replacen("://", &separator, 1));
+    Ok([http, https, proxy.no_proxy.join(",")])
+}
+
+/// Reports the settings for which the gateway's profile has no value. Without its proxy, a gateway cannot reach Palette.
+pub(super) fn check_profile_supports(document: &GatewayDocument, packs: &[Pack]) -> Vec<Problem> {
+    let check = |path: &str, mut keys: Vec<&str>| {
+        keys.retain(|key| !packs.iter().any(|it| has_yaml_key_line(&it.values, key)));
+        let message = format!(
+            "cannot set `{}`: the gateway's cluster profile has no value {}",
+            &path[1..],
+            keys.join(", ")
+        );
+        (!keys.is_empty()).then(|| needs_vendor_installer(path, message))
+    };
+    let ranges = check(
+        "/network",
+        cidr_pack_values(&document.network)
+            .iter()
+            .map(|(key, _)| *key)
+            .collect(),
+    );
+    let proxy = document
+        .proxy
+        .as_ref()
+        .and_then(|_| check("/proxy", PROXY_KEYS.into()));
+    ranges
+        .map(Problem::into_warning)
+        .into_iter()
+        .chain(proxy)
+        .collect()
+}
+
+fn needs_vendor_installer(path: &str, message: String) -> Problem {
+    let hint = message![
+        "install the gateway with Spectro Cloud's installer instead: ",
+        Suggestion::VendorInstaller
+    ];
+    Problem::new(Code::Unsupported, path, message).hint(hint)
+}
+
+/// Checks that the installation of a new gateway can apply its proxy.
+pub(super) async fn check_proxy(palette: &Client, document: &GatewayDocument) -> Vec<Problem> {
+    let Some(proxy) = &document.proxy else {
+        return Vec::new();
+    };
+    let credentials = proxy_values(palette, proxy).err();
+    let mut problems =
+        Vec::from_iter(credentials.map(|it| Problem::from_error(&it).with_path("/proxy/password")));
+    if proxy.ca_certificate.is_some() {
+        let message = "the gateway's nodes will not trust `proxy.ca_certificate`".to_owned();
+        problems.push(needs_vendor_installer("/proxy/ca_certificate", message).into_warning());
+    }
+    // Palette shows the profile only through a registered gateway. Gateways of other clouds reject the request.
+    for gateway in list_gateways(palette).await.unwrap_or_default() {
+        if let Ok(profile) = palette
+            .gateway(&gateway.metadata.uid)
+            .cluster_profile()
+            .await
+        {
+            problems.extend(
+                check_profile_supports(document, published_packs(&profile))
+                    .into_iter()
+                    .filter(Problem::is_error),
+            );
+            return problems;
+        }
+    }
+    let message =
+        "cannot tell whether `proxy` can be set until the gateway has registered".to_owned();
+    let hint =
+        "no action is needed: if it cannot be set, `apply` fails before it deploys a machine";
+    problems.push(build_warning(Code::Unsupported, "/proxy", message, hint));
+    problems
+}
+
+/// Warns if an installed gateway does not have the document's proxy.
+pub(super) fn check_installed_proxy(
+    document: &GatewayDocument,
+    stored: &StoredCluster,
+) -> Option<Problem> {
+    let proxy = document.proxy.as_ref()?;
+    // The stored URLs may contain credentials.
+    let addresses = [&proxy.http_proxy, &proxy.https_proxy]
+        .map(|url| url.rsplit("://").next().unwrap_or_default());
+    let mut parts = addresses
+        .into_iter()
+        .chain(proxy.no_proxy.iter().map(String::as_str));
+    let is_applied = parts.all(|part| stored.packs().any(|it| it.values.contains(part)));
+    let message =
+        "the gateway's packs do not have this `proxy`, and it cannot be set after the installation"
+            .to_owned();
+    let hint = "install a new gateway, unless Spectro Cloud's installer has configured this proxy";
+    (!is_applied).then(|| build_warning(Code::Unsupported, "/proxy", message, hint))
+}

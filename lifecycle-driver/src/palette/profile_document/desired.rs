@@ -1,0 +1,164 @@
+//! Builds a profile version from its document. Pack UIDs, layers and default values come from the registries.
+
+use lifecycle_core::spec::{ProfileDocument, ProfilePack, ProfileType};
+use palette_client::{Client, Pack, PackLayer, PackType, Registry, labels_from_tags};
+use sdk_transport::{Error, ErrorKind};
+
+use super::stored::{PackContent, ProfileContent};
+use super::variables::normalize;
+use crate::Problem;
+use crate::palette::profiles::values::ValuesEntry;
+use crate::palette::sections::packs::pack_version;
+use crate::problem::did_you_mean_hint;
+
+pub(super) fn cloud_type(document: &ProfileDocument) -> &'static str {
+    if document.kind == ProfileType::AddOn {
+        "all"
+    } else {
+        "maas"
+    }
+}
+
+/// `current` is the version that the document edits or follows. A pack that is not found adds a problem and is omitted.
+pub(super) async fn build_content(
+    palette: &Client,
+    document: &ProfileDocument,
+    current: &ProfileContent,
+    problems: &mut Vec<Problem>,
+) -> Result<ProfileContent, Error> {
+    let registries = match document.packs.iter().any(|it| it.registry.is_some()) {
+        true => palette.registries().list().await?.complete()?,
+        false => Vec::new(),
+    };
+    let mut packs = Vec::new();
+    for (index, entry) in document.packs.iter().enumerate() {
+        let (path, current) = (
+            format!("/packs/{index}"),
+            current.pack(&entry.name).map(|it| &it.pack),
+        );
+        let mut pack = match find_pack(palette, entry, current, &registries, cloud_type(document))
+            .await
+        {
+            Err(error) if matches!(error.kind(), ErrorKind::NotFound | ErrorKind::InvalidInput) => {
+                problems.push(Problem::from_error(&error).with_path(path));
+                continue;
+            }
+            found => found?,
+        };
+        let defaults = std::mem::take(&mut pack.values);
+        let values = entry.values.as_deref().filter(|it| !it.is_empty());
+        let values = ValuesEntry {
+            path,
+            pack: &entry.name,
+            defaults: &defaults,
+            values,
+            patch: entry.patch.as_ref(),
+        };
+        if let Some(old) =
+            current.filter(|it| entry.values.is_some() && it.pack_uid != pack.pack_uid)
+        {
+            problems.extend(values.outdated_values_warning(
+                &palette.default_pack_values(&old.pack_uid).await?,
+                pack_version(old),
+            ));
+        }
+        pack.values = values.evaluate(problems);
+        packs.push(PackContent {
+            pack,
+            manifests: entry.manifests.clone(),
+            defaults,
+        });
+    }
+    Ok(ProfileContent {
+        kind: document.kind.to_string(),
+        description: document.description.clone().unwrap_or_default(),
+        labels: labels_from_tags(&document.tags),
+        packs,
+        variables: document.variables.iter().cloned().map(normalize).collect(),
+    })
+}
+
+/// Returns the pack with its default values.
+async fn find_pack(
+    palette: &Client,
+    entry: &ProfilePack,
+    current: Option<&Pack>,
+    registries: &[Registry],
+    cloud: &str,
+) -> Result<Pack, Error> {
+    let registry = entry
+        .registry
+        .as_ref()
+        .map(|name| find_registry(name, registries, current))
+        .transpose()?;
+    let Some(version) = &entry.version else {
+        let tag = current
+            .filter(|it| it.kind == Some(PackType::Manifest))
+            .map_or("", pack_version);
+        return Ok(unlisted_pack(entry, PackType::Manifest, tag, ""));
+    };
+    let current = current.filter(|pack| registry.is_none_or(|it| it.uid == pack.registry_uid));
+    // A pack stays usable after its registry has withdrawn it, and a tag such as `1.33.x` does not move.
+    if let Some(current) = current.filter(|it| pack_version(it) == version) {
+        let mut pack = current.clone();
+        pack.values = palette.default_pack_values(&pack.pack_uid).await?;
+        if !pack.values.is_empty() || entry.values.is_some() || current.values.is_empty() {
+            return Ok(pack);
+        }
+    }
+    let registry_uid = registry
+        .map(|it| &*it.uid)
+        .or(current.map(|it| &*it.registry_uid));
+    match (
+        palette
+            .find_pack(&entry.name, version, registry_uid, cloud)
+            .await,
+        registry,
+    ) {
+        (Err(error), None) if error.kind() == ErrorKind::NotFound && current.is_some() => {
+            palette.find_pack(&entry.name, version, None, cloud).await
+        }
+        // Palette does not list the charts of a private registry.
+        (Err(error), Some(registry))
+            if error.kind() == ErrorKind::NotFound
+                && registry.is_private
+                && entry.values.is_some() =>
+        {
+            let kind = if registry.kind == "oci" {
+                PackType::Oci
+            } else {
+                PackType::Helm
+            };
+            Ok(unlisted_pack(entry, kind, version, &registry.uid))
+        }
+        (found, _) => found,
+    }
+}
+
+fn find_registry<'a>(
+    name: &str,
+    registries: &'a [Registry],
+    current: Option<&Pack>,
+) -> Result<&'a Registry, Error> {
+    let matching = registries
+        .iter()
+        .filter(|it| it.name == name || it.uid == name);
+    matching
+        .min_by_key(|it| current.is_none_or(|pack| pack.registry_uid != it.uid))
+        .ok_or_else(|| {
+            let hint = did_you_mean_hint(name, registries.iter().map(|it| &*it.name));
+            Error::new(
+                ErrorKind::NotFound,
+                format!("registry \"{name}\" not found"),
+            )
+            .with_hint(hint)
+        })
+}
+
+fn unlisted_pack(entry: &ProfilePack, kind: PackType, tag: &str, registry_uid: &str) -> Pack {
+    let mut pack = Pack::default();
+    (pack.name, pack.tag, pack.registry_uid) =
+        (entry.name.clone(), tag.to_owned(), registry_uid.to_owned());
+    (pack.kind, pack.layer) = (Some(kind), Some(PackLayer::AddOn));
+    pack
+}

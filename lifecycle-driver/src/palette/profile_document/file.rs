@@ -1,0 +1,154 @@
+//! The arguments of the profile operations: a document, and the selector of an existing version.
+
+use std::fmt;
+use std::ops::{Deref, DerefMut};
+use std::path::Path;
+
+use lifecycle_core::spec::tree::Positions;
+use lifecycle_core::spec::{ProfileDocument, ProfileScope};
+use sdk_transport::Error;
+
+use crate::document::{ReferencedFiles, read_checked_profile, read_file};
+
+/// A cluster profile document with its source. Errors refer to the lines of the file, even after you edit the fields.
+///
+/// ```no_run
+/// # mod palette_maas { pub(crate) use {lifecycle_driver as driver}; }
+/// # async fn example(driver: lifecycle_driver::Driver) -> Result<(), sdk_transport::Error> {
+/// use palette_maas::driver::ProfileDocument;
+///
+/// let profile = ProfileDocument::read("profile.yaml")?;
+/// println!("{}", driver.preview_profile(&profile).await?);
+/// println!("{}", driver.apply_profile(&profile).await?);
+/// # Ok(()) }
+/// ```
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct ProfileFile {
+    /// The content of the document.
+    pub document: ProfileDocument,
+    pub(crate) positions: Positions,
+    pub(crate) file: String,
+}
+
+impl ProfileFile {
+    /// Reads and validates a YAML or JSON file.
+    ///
+    /// # Errors
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if the file cannot be read, or with every problem in
+    /// the document and its line.
+    pub fn read(path: impl AsRef<Path>) -> Result<Self, Error> {
+        let (text, file) = read_file(path.as_ref())?;
+        Self::parse(&text, &file)
+    }
+
+    /// Parses and validates YAML or JSON text. `file` names the source in errors, and manifest paths are relative to it.
+    ///
+    /// # Errors
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) with every problem in the document and its line.
+    pub fn parse(text: &str, file: &str) -> Result<Self, Error> {
+        let (document, positions, _) =
+            read_checked_profile(text).map_err(|error| error.in_file(file))?;
+        Ok(Self {
+            document,
+            positions,
+            file: file.to_owned(),
+        })
+    }
+
+    /// Returns the document with the text of each manifest in place of its path.
+    pub(crate) fn with_inline_manifests(&self) -> Result<ProfileDocument, Error> {
+        let mut files =
+            ReferencedFiles::relative_to(Path::new(&self.file).parent().unwrap_or(Path::new("")));
+        let mut document = self.document.clone();
+        for manifest in document.packs.iter_mut().flat_map(|it| &mut it.manifests) {
+            if is_path(&manifest.content) {
+                manifest.content = files.read(
+                    &manifest.content,
+                    &format!("manifest \"{}\"", manifest.name),
+                )?;
+            }
+        }
+        Ok(document)
+    }
+}
+
+pub(super) fn is_path(content: &str) -> bool {
+    !content.contains(['\n', ':'])
+}
+
+impl From<ProfileDocument> for ProfileFile {
+    fn from(document: ProfileDocument) -> Self {
+        Self {
+            document,
+            positions: Positions::default(),
+            file: String::new(),
+        }
+    }
+}
+
+impl Deref for ProfileFile {
+    type Target = ProfileDocument;
+
+    fn deref(&self) -> &ProfileDocument {
+        &self.document
+    }
+}
+
+impl DerefMut for ProfileFile {
+    fn deref_mut(&mut self) -> &mut ProfileDocument {
+        &mut self.document
+    }
+}
+
+/// Identifies a cluster profile. Convert it from a document, or from text such as `base@1.2.0` or `tenant/base`.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct ProfileSelector {
+    pub(super) scope: Option<ProfileScope>,
+    pub(super) name: String,
+    pub(super) version: Option<String>,
+}
+
+impl From<&str> for ProfileSelector {
+    fn from(text: &str) -> Self {
+        let mut scopes = [
+            ProfileScope::Project,
+            ProfileScope::Tenant,
+            ProfileScope::System,
+        ]
+        .into_iter();
+        let (scope, rest) = scopes
+            .find_map(|it| Some((it, text.strip_prefix(&format!("{it}/"))?)))
+            .unzip();
+        let rest = rest.unwrap_or(text);
+        let (name, version) = rest.rsplit_once('@').unzip();
+        Self {
+            scope,
+            name: name.unwrap_or(rest).to_owned(),
+            version: version.map(str::to_owned),
+        }
+    }
+}
+
+impl From<&ProfileFile> for ProfileSelector {
+    fn from(file: &ProfileFile) -> Self {
+        Self {
+            scope: file.scope.or(Some(ProfileScope::Project)),
+            name: file.name.clone(),
+            version: Some(file.version.clone()),
+        }
+    }
+}
+
+impl fmt::Display for ProfileSelector {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.scope
+            .iter()
+            .try_for_each(|scope| write!(f, "{scope}/"))?;
+        f.write_str(&self.name)?;
+        self.version
+            .iter()
+            .try_for_each(|version| write!(f, "@{version}"))
+    }
+}

@@ -1,0 +1,209 @@
+//! Plans a profile document. `check`, `preview` and `apply` share the result. Makes no writes.
+
+use lifecycle_core::Code;
+use lifecycle_core::spec::{ProfileDocument, ProfileScope, fingerprint};
+use palette_client::{ClusterProfile, ClusterProfileTemplate, check_tags};
+use sdk_transport::Error;
+
+use super::compare::{ContentDiff, validate_content, validate_edit};
+use super::desired::{build_content, cloud_type};
+use super::file::ProfileFile;
+use super::results::ProfilePreview;
+use super::stored::{ProfileContent, ProfileVersions, StoredProfile};
+use super::variables::to_planned;
+use crate::palette::context::{Context, PlannedProfile};
+use crate::palette::inventory::format_palette_user;
+use crate::palette::preflight::failed_palette_login_checks;
+use crate::palette::profiles::versions::parse_version;
+use crate::palette::sections::packs::describe_pack;
+use crate::problem::{locate_findings, problems_to_input_error};
+use crate::{Agreement, Check, CheckName, Preflight, Problem, Purpose};
+
+pub(crate) struct ProfilePlan {
+    /// Scoped to the project or tenant that owns the profile.
+    pub(super) context: Context,
+    pub(super) document: ProfileDocument,
+    /// The document's version, if Palette has it.
+    pub(super) stored: Option<StoredProfile>,
+    pub(super) desired: ProfileContent,
+    pub(super) changes_variables: bool,
+    pub(crate) preview: ProfilePreview,
+}
+
+pub(crate) async fn plan_profile(
+    context: &Context,
+    file: &ProfileFile,
+) -> Result<ProfilePlan, Error> {
+    let mut problems = locate_findings(file.check(), &file.positions);
+    if !problems.is_empty() {
+        return Err(problems_to_input_error(&problems));
+    }
+    let document = file.with_inline_manifests()?;
+    let versions = ProfileVersions::fetch(context, &file.into()).await?;
+    let stored = versions.find(|it| it == document.version).await?;
+    let published = stored.as_ref().filter(|it| it.is_published());
+    let previous = versions
+        .find(|it| published.is_none() && parse_version(it) < parse_version(&document.version))
+        .await?;
+    let compared = published.or(previous.as_ref().filter(|it| it.is_published()));
+    let (context, nothing) = (versions.context, ProfileContent::default());
+    let current = compared.map_or(&nothing, |it| &it.content);
+
+    let desired = build_content(&context.palette, &document, current, &mut problems).await?;
+    let mut diff = ContentDiff::default();
+    if !problems.iter().any(Problem::is_error) {
+        diff = ContentDiff::new(&document.name, current, &desired);
+        if published.is_none() || !diff.changes.is_empty() {
+            problems.extend(validate_identity(&document, stored.is_none()));
+            problems.extend(validate_content(&document, &desired));
+            problems.extend(
+                stored
+                    .iter()
+                    .flat_map(|it| validate_edit(it, &desired, &diff)),
+            );
+        } else {
+            problems.extend(diff.masked_values_warning());
+        }
+    }
+    let problems = problems
+        .into_iter()
+        .map(|it| it.with_position(&file.positions));
+    let (blockers, warnings): (Vec<_>, Vec<_>) = problems.partition(Problem::is_error);
+    let mut agreement = Agreement::new(
+        Purpose::Apply,
+        &document.name,
+        context.endpoints(),
+        fingerprint(&document),
+    );
+    // A plan to create the version also covers the draft that an interrupted run has left.
+    agreement.uid = published.map(|it| it.uid().to_owned());
+    let preview = ProfilePreview {
+        name: document.name.clone(),
+        version: document.version.clone(),
+        is_new: published.is_none(),
+        feasible: blockers.is_empty(),
+        compared_with: compared.map(|it| it.profile.spec.version.clone()),
+        changes: diff.changes,
+        pack_values: diff.pack_values,
+        agreement: blockers.is_empty().then(|| agreement.sort_and_compute_id()),
+        blockers,
+        warnings,
+    };
+    Ok(ProfilePlan {
+        context,
+        document,
+        stored,
+        desired,
+        changes_variables: diff.changes_variables || preview.is_new,
+        preview,
+    })
+}
+
+fn validate_identity(document: &ProfileDocument, is_new: bool) -> Vec<Problem> {
+    let mut problems = Vec::from_iter(
+        check_tags(&document.tags)
+            .err()
+            .map(|it| Problem::from_error(&it).with_path("/tags")),
+    );
+    if document.scope == Some(ProfileScope::System) {
+        problems.push(
+            Problem::new(Code::Unsupported, "/scope", "a system profile is read-only")
+                .hint("set `scope: project` or `scope: tenant`"),
+        );
+    }
+    if is_new && semver::Version::parse(&document.version).is_err() {
+        problems.push(
+            Problem::new(
+                Code::Invalid,
+                "/version",
+                "`version` is not a semantic version",
+            )
+            .hint("use a version such as 1.2.0 or 1.2.0-rc.1"),
+        );
+    }
+    problems
+}
+
+impl ProfilePlan {
+    /// Returns the version as clusters will find it, if applying the document changes that.
+    pub(crate) fn into_planned_profile(self) -> Option<PlannedProfile> {
+        let agreement = self
+            .preview
+            .agreement
+            .as_ref()
+            .filter(|_| self.preview.has_work())?;
+        let mut published = ClusterProfileTemplate::default();
+        cloud_type(&self.document).clone_into(&mut published.cloud_type);
+        published.packs = self.desired.packs.into_iter().map(|it| it.pack).collect();
+        let mut profile = ClusterProfile::default();
+        profile.metadata.uid = self.stored.map_or_else(
+            || format!("planned-{}", agreement.id),
+            |it| it.profile.metadata.uid,
+        );
+        profile.metadata.annotations.insert(
+            "scope".to_owned(),
+            self.document
+                .scope
+                .unwrap_or(ProfileScope::Project)
+                .to_string(),
+        );
+        (profile.metadata.name, profile.spec.version) = (self.document.name, self.document.version);
+        profile.spec.published = Some(published);
+        Some(PlannedProfile {
+            profile,
+            variables: self.desired.variables.iter().map(to_planned).collect(),
+        })
+    }
+}
+
+pub(crate) async fn check_profile(context: &Context, file: &ProfileFile) -> Preflight {
+    let summary = format!("{} {}: {} profile", file.name, file.version, file.kind);
+    let mut checks = vec![Check::new(
+        CheckName::Document,
+        summary,
+        locate_findings(file.check(), &file.positions),
+    )];
+    match context.palette.whoami().await {
+        Ok(user) => checks.push(Check::passed(
+            CheckName::PaletteKey,
+            format_palette_user(&user),
+        )),
+        Err(error) => checks.extend(failed_palette_login_checks(&error)),
+    }
+    let preflight = Preflight::from_checks(checks, None);
+    if !preflight.ok {
+        return preflight.with_check(Check::skipped(CheckName::Plan, "an earlier check failed"));
+    }
+    match plan_profile(context, file).await {
+        Ok(ProfilePlan {
+            desired, preview, ..
+        }) => {
+            let packs = Vec::from_iter(
+                desired
+                    .packs
+                    .iter()
+                    .map(|it| describe_pack(&it.pack).trim_end().to_owned()),
+            );
+            let summary = preview.view(false).summary;
+            let (of_packs, others) = [preview.blockers, preview.warnings]
+                .concat()
+                .into_iter()
+                .partition(|it| it.path.starts_with("/packs"));
+            let preflight = preflight.with_check(Check::new(
+                CheckName::ClusterProfile,
+                packs.join(", "),
+                of_packs,
+            ));
+            let mut plan = Check::new(CheckName::Plan, summary, others);
+            if !preflight.ok && plan.problems.is_empty() {
+                plan = Check::skipped(CheckName::Plan, "an earlier check failed");
+            }
+            preflight.with_check(plan)
+        }
+        Err(error) => preflight.with_check(Check::from_error(
+            CheckName::Plan,
+            "cannot be computed",
+            &error,
+        )),
+    }
+}

@@ -1,0 +1,189 @@
+//! Finds and reads the versions of a profile in Palette.
+
+use std::collections::BTreeMap;
+
+use lifecycle_core::Code;
+use lifecycle_core::spec::{PackManifest, ProfileScope, VariableDefinition};
+use palette_client::{ClusterProfile, ClusterProfileFilter, Pack};
+use sdk_transport::{Error, ErrorKind};
+
+use super::file::ProfileSelector;
+use super::variables::from_palette;
+use crate::Problem;
+use crate::palette::context::{Context, SELECT_PROJECT_HINT};
+use crate::palette::profiles::versions::list_versions;
+use crate::palette::project::select_project_for_new_cluster;
+use crate::plan::render::format_names;
+
+/// Everything that a document defines about a profile version.
+#[derive(Default)]
+pub(super) struct ProfileContent {
+    /// The profile type, as Palette spells it.
+    pub(super) kind: String,
+    pub(super) description: String,
+    pub(super) labels: BTreeMap<String, String>,
+    pub(super) packs: Vec<PackContent>,
+    pub(super) variables: Vec<VariableDefinition>,
+}
+
+pub(super) struct PackContent {
+    pub(super) pack: Pack,
+    pub(super) manifests: Vec<PackManifest>,
+    /// The values in the registry. Empty if they were not read.
+    pub(super) defaults: String,
+}
+
+impl ProfileContent {
+    pub(super) fn pack(&self, name: &str) -> Option<&PackContent> {
+        self.packs.iter().find(|it| it.pack.name == name)
+    }
+}
+
+pub(super) struct StoredProfile {
+    pub(super) profile: ClusterProfile,
+    /// It has no packs if the version was never published.
+    pub(super) content: ProfileContent,
+}
+
+impl StoredProfile {
+    pub(super) async fn fetch(context: &Context, uid: &str) -> Result<Self, Error> {
+        let handle = context.palette.cluster_profile(uid);
+        let (profile, variables) = tokio::try_join!(handle.get(), handle.variables())?;
+        let (spec, mut packs) = (&profile.spec, Vec::new());
+        for pack in spec.published.iter().flat_map(|it| &it.packs) {
+            // Palette answers from the draft, which may lack the pack.
+            let manifests =
+                crate::problem::none_if_not_found(handle.published_manifests(pack).await)?
+                    .into_iter()
+                    .flatten();
+            let manifests = manifests
+                .map(|it| PackManifest::new(it.name, it.content.unwrap_or_default()))
+                .collect();
+            packs.push(PackContent {
+                pack: pack.clone(),
+                manifests,
+                defaults: String::new(),
+            });
+        }
+        let kind = spec
+            .published
+            .iter()
+            .chain(&spec.draft)
+            .find_map(|it| it.kind.as_ref());
+        let content = ProfileContent {
+            kind: kind.map(ToString::to_string).unwrap_or_default(),
+            description: profile
+                .metadata
+                .annotations
+                .get("description")
+                .cloned()
+                .unwrap_or_default(),
+            labels: profile.metadata.labels.clone(),
+            packs,
+            variables: variables.into_iter().map(from_palette).collect(),
+        };
+        Ok(Self { profile, content })
+    }
+
+    pub(super) fn uid(&self) -> &str {
+        &self.profile.metadata.uid
+    }
+
+    pub(super) fn is_published(&self) -> bool {
+        !self.content.packs.is_empty()
+    }
+
+    /// Returns the error for editing or deleting this version while it is in use.
+    pub(super) fn in_use_problem(&self, verb: &str) -> Option<Problem> {
+        let ClusterProfile {
+            metadata,
+            spec,
+            status,
+            ..
+        } = &self.profile;
+        let references = status
+            .in_use_clusters
+            .iter()
+            .chain(&status.in_use_cluster_templates);
+        let mut users = Vec::from_iter(references.map(|it| it.name.clone()));
+        if users.is_empty() {
+            users.clone_from(&status.in_use_cluster_uids);
+        }
+        let message = format!(
+            "cannot {verb} version {} of cluster profile \"{}\", because it is in use",
+            spec.version, metadata.name
+        );
+        let problem = Problem::new(Code::Unsupported, "", message)
+            .with_evidence("used by", format_names(&users, false));
+        (!users.is_empty()).then(|| {
+            problem.hint("raise `version` to publish a new version, and move the clusters to it")
+        })
+    }
+}
+
+/// The versions of one profile, and the context of its scope.
+pub(super) struct ProfileVersions {
+    pub(super) context: Context,
+    /// Each version with its UID, the highest first.
+    pub(super) versions: Vec<(String, String)>,
+}
+
+impl ProfileVersions {
+    /// Without a scope, the narrowest scope that has the profile counts.
+    pub(super) async fn fetch(
+        context: &Context,
+        selector: &ProfileSelector,
+    ) -> Result<Self, Error> {
+        let context = match selector.scope {
+            Some(ProfileScope::Tenant | ProfileScope::System) => context.without_project(),
+            _ => select_project_for_new_cluster(context).await?,
+        };
+        let has_project = context.palette.project_name_or_uid().is_some();
+        if selector.scope == Some(ProfileScope::Project) && !has_project {
+            let error = Error::new(ErrorKind::Scope, "no Palette project is selected")
+                .with_hint(SELECT_PROJECT_HINT);
+            return Err(context.project.ambiguity_error().unwrap_or(error));
+        }
+        let pages = context
+            .palette
+            .cluster_profiles()
+            .list(&ClusterProfileFilter::new().name(&selector.name));
+        let all = pages.collect_all().await?.complete()?;
+        let mut listed = list_versions(&all, &selector.name);
+        listed.retain(|it| has_project || it.scope != ProfileScope::Project);
+        let scope = selector.scope.or(listed.first().map(|it| it.scope));
+        let versions = listed
+            .iter()
+            .filter(|it| Some(it.scope) == scope)
+            .map(|it| (it.text.to_owned(), it.uid.to_owned()))
+            .collect();
+        Ok(Self { context, versions })
+    }
+
+    pub(super) fn list(&self) -> String {
+        format_names(
+            &Vec::from_iter(self.versions.iter().map(|(version, _)| version.clone())),
+            false,
+        )
+    }
+
+    /// Reads the highest version that matches.
+    pub(super) async fn find(
+        &self,
+        matches: impl Fn(&str) -> bool,
+    ) -> Result<Option<StoredProfile>, Error> {
+        match self.versions.iter().find(|(version, _)| matches(version)) {
+            Some((_, uid)) => StoredProfile::fetch(&self.context, uid).await.map(Some),
+            None => Ok(None),
+        }
+    }
+
+    /// Reads the selected version, or the highest if the selector has none.
+    pub(super) async fn require(&self, selector: &ProfileSelector) -> Result<StoredProfile, Error> {
+        self.find(|it| selector.version.as_ref().is_none_or(|version| version == it)).await?.ok_or_else(|| {
+            Error::new(ErrorKind::NotFound, format!("cluster profile \"{selector}\" not found"))
+                .with_evidence("versions", self.list())
+                .with_hint("check the name, the version and the Palette project; write a tenant's profile as `tenant/NAME@VERSION`")
+        })
+    }
+}

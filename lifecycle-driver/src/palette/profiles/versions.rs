@@ -1,0 +1,62 @@
+//! The versions of a profile, and their order.
+
+use std::cmp::Reverse;
+
+use lifecycle_core::spec::ProfileScope;
+use palette_client::ClusterProfileSummary;
+use semver::Version;
+
+use super::scope_of;
+
+pub(crate) struct ProfileVersion<'a> {
+    pub(crate) scope: ProfileScope,
+    pub(crate) text: &'a str,
+    pub(crate) parsed: Option<Version>,
+    pub(crate) uid: &'a str,
+}
+
+impl ProfileVersion<'_> {
+    pub(crate) fn is_prerelease(&self) -> bool {
+        self.parsed
+            .as_ref()
+            .is_some_and(|version| !version.pre.is_empty())
+    }
+}
+
+/// Lists the versions of all profiles with this name: the narrowest scope first, and in it the highest version first.
+pub(crate) fn list_versions<'a>(
+    all: &'a [ClusterProfileSummary],
+    name: &str,
+) -> Vec<ProfileVersion<'a>> {
+    let mut versions = Vec::new();
+    for profile in all.iter().filter(|profile| profile.metadata.name == name) {
+        // Palette lists one version of each profile, which names the others.
+        let others = profile
+            .spec
+            .versions
+            .iter()
+            .map(|it| (&it.version, &it.uid));
+        let own = others.chain([(&profile.spec.version, &profile.metadata.uid)]);
+        versions.extend(
+            own.filter(|(_, uid)| !uid.is_empty())
+                .map(|(text, uid)| ProfileVersion {
+                    scope: scope_of(&profile.metadata),
+                    parsed: parse_version(text),
+                    text,
+                    uid,
+                }),
+        );
+    }
+    versions.sort_by_key(|it| (it.scope, Reverse(it.parsed.clone()), it.uid));
+    versions.dedup_by_key(|it| it.uid);
+    versions
+}
+
+/// Parses a semantic version. Palette before 4.10 also accepts forms such as `v1.2` and `1.2.3.develop`.
+pub(crate) fn parse_version(text: &str) -> Option<Version> {
+    let text = text.trim_start_matches('v');
+    let (numbers, suffix) = text.split_at(text.find(['-', '+']).unwrap_or(text.len()));
+    let mut numbers = numbers.split('.').chain(["0", "0"]);
+    let mut next = || numbers.next()?.parse::<u64>().ok();
+    Version::parse(&format!("{}.{}.{}{suffix}", next()?, next()?, next()?)).ok()
+}

@@ -1,0 +1,189 @@
+//! Finds the UID, layer and default values of a pack version in the registries.
+
+use sdk_transport::{Error, ErrorKind};
+
+use crate::{
+    Client, Pack, PackSearch, PackTag, PackType, PackVersionFilter, PackVersions,
+    ProfilePackOptions,
+};
+
+/// The UID that Spectro Cloud's Terraform provider gives every pack that consists only of manifests.
+pub const MANIFEST_PACK_UID: &str = "spectro-manifest-pack";
+const MAX_LISTED_VERSIONS: usize = 20;
+
+impl Client {
+    /// Finds a pack version. If several registries have it, the default registry counts.
+    #[doc(hidden)]
+    pub async fn find_pack(
+        &self,
+        name: &str,
+        tag: &str,
+        registry_uid: Option<&str>,
+        cloud: &str,
+    ) -> Result<Pack, Error> {
+        // A profile can include a pack twice by using a name such as `internal--nginx`.
+        let registry_name = name.rsplit("--").next().unwrap_or(name);
+        let packs = self.packs();
+        let families = packs
+            .search(&PackSearch::new().name(registry_name))
+            .collect_all()
+            .await?
+            .complete()?;
+        let mut filter = PackVersionFilter::new();
+        filter.cloud = Some(cloud.to_owned()).filter(|it| !matches!(&**it, "" | "all"));
+        let (mut found, mut known_tags) = (Vec::<(&str, Pack)>::new(), Vec::new());
+        for family in families.iter().filter(|it| it.spec.name == registry_name) {
+            for registry in &family.spec.registries {
+                if registry_uid.is_some_and(|it| it != registry.uid)
+                    || found.iter().any(|(_, it)| it.registry_uid == registry.uid)
+                {
+                    continue;
+                }
+                let versions = crate::feature::optional(
+                    packs.versions(registry_name, &registry.uid, &filter).await,
+                )?
+                .unwrap_or_default();
+                known_tags.extend(versions.tags.iter().map(|it| it.tag.clone()));
+                found.extend(find_tag(&versions, tag).map(|version| {
+                    let pack = Pack {
+                        name: name.to_owned(),
+                        tag: tag.to_owned(),
+                        version: version.version.clone(),
+                        layer: versions.layer.clone().or_else(|| family.spec.layer.clone()),
+                        kind: family.spec.kind.clone(),
+                        pack_uid: version.pack_uid.clone(),
+                        registry_uid: registry.uid.clone(),
+                        values: values_of(&versions, &version.pack_uid),
+                        ..Pack::default()
+                    };
+                    (&*registry.name, pack)
+                }));
+            }
+        }
+        if found.len() > 1 {
+            let names = Vec::from_iter(found.iter().map(|(name, _)| *name)).join(", ");
+            let registries = self.registries().list().await?.complete()?;
+            found.retain(|(_, pack)| {
+                registries
+                    .iter()
+                    .any(|it| it.is_default && it.uid == pack.registry_uid)
+            });
+            if found.len() != 1 {
+                let error =
+                    Error::invalid_input(format!("several registries have pack \"{name}\" {tag}"));
+                return Err(error
+                    .with_evidence("registries", names)
+                    .with_hint("name the registry"));
+            }
+        }
+        found
+            .pop()
+            .map(|(_, pack)| pack)
+            .ok_or_else(|| missing_pack_error(name, tag, known_tags))
+    }
+
+    /// Returns the values of a pack version in its registry. They are empty if no registry shows them.
+    #[doc(hidden)]
+    pub async fn default_pack_values(&self, pack_uid: &str) -> Result<String, Error> {
+        if matches!(pack_uid, "" | MANIFEST_PACK_UID) {
+            return Ok(String::new());
+        }
+        let versions = if_available(self.packs().get(pack_uid).await)?;
+        Ok(versions
+            .map(|it| values_of(&it, pack_uid))
+            .unwrap_or_default())
+    }
+
+    /// Adds the UID and the values that the options omit. Palette does not add them itself.
+    pub(crate) async fn complete_pack(
+        &self,
+        pack: &mut ProfilePackOptions,
+        cloud: &str,
+    ) -> Result<(), Error> {
+        let is_chart_with_values = pack.kind == Some(PackType::Helm) && pack.values.is_some();
+        match (&pack.pack_uid, &pack.tag) {
+            (None, _) if pack.kind == Some(PackType::Manifest) => {
+                pack.pack_uid = Some(MANIFEST_PACK_UID.to_owned());
+            }
+            (Some(uid), _) if pack.values.is_none() => {
+                pack.values =
+                    Some(self.default_pack_values(uid).await?).filter(|it| !it.is_empty());
+            }
+            (None, Some(tag)) if !is_chart_with_values => {
+                let found = match self
+                    .find_pack(&pack.name, tag, pack.registry_uid.as_deref(), cloud)
+                    .await
+                {
+                    // Palette does not list the contents of private registries, so only it can reject a pack.
+                    Err(error)
+                        if matches!(error.kind(), ErrorKind::NotFound | ErrorKind::Forbidden) =>
+                    {
+                        return Ok(());
+                    }
+                    found => found?,
+                };
+                pack.pack_uid = Some(found.pack_uid);
+                pack.registry_uid = Some(found.registry_uid);
+                pack.kind = pack.kind.take().or(found.kind);
+                pack.layer = pack.layer.take().or(found.layer.map(|it| it.to_string()));
+                pack.values.get_or_insert(found.values);
+            }
+            _ => {}
+        }
+        Ok(())
+    }
+}
+
+/// Maps a permanent failure of an optional read to `None`.
+pub(crate) fn if_available<T>(result: Result<T, Error>) -> Result<Option<T>, Error> {
+    match result {
+        Err(error)
+            if error.status().is_some()
+                && !error.is_retryable()
+                && error.kind() != ErrorKind::Unauthorized =>
+        {
+            Ok(None)
+        }
+        result => result.map(Some),
+    }
+}
+
+fn find_tag<'a>(versions: &'a PackVersions, tag: &str) -> Option<&'a PackTag> {
+    let mut tags = versions.tags.iter();
+    let exact = tags.clone().find(|it| it.tag == tag || it.version == tag);
+    exact.or_else(|| tags.find(|it| it.parent_tags.iter().any(|parent| parent == tag)))
+}
+
+fn values_of(versions: &PackVersions, pack_uid: &str) -> String {
+    let version = versions
+        .pack_values
+        .iter()
+        .find(|it| it.pack_uid == pack_uid);
+    version.map(|it| it.values.clone()).unwrap_or_default()
+}
+
+fn missing_pack_error(name: &str, tag: &str, mut known_tags: Vec<String>) -> Error {
+    if known_tags.is_empty() {
+        let hint = sdk_transport::message![
+            "check the name and the registry with ",
+            sdk_transport::Suggestion::call_on("packs", "search")
+        ];
+        return Error::new(ErrorKind::NotFound, format!("pack \"{name}\" not found"))
+            .with_hint(hint);
+    }
+    let shared_prefix = |known: &String| {
+        known
+            .bytes()
+            .zip(tag.bytes())
+            .take_while(|(a, b)| a == b)
+            .count()
+    };
+    known_tags.sort_by_key(|it| (std::cmp::Reverse(shared_prefix(it)), it.clone()));
+    known_tags.dedup();
+    known_tags.truncate(MAX_LISTED_VERSIONS);
+    Error::new(
+        ErrorKind::NotFound,
+        format!("pack \"{name}\" has no version {tag}"),
+    )
+    .with_hint(format!("use one of: {}", known_tags.join(", ")))
+}

@@ -1,0 +1,116 @@
+//! The cluster annotation that tells a cluster's overrides from the values that it copied from a profile.
+//!
+//! Palette keeps only the latest revision of a profile. The annotation records, as hashes, where the revision that a
+//! cluster copied differs from the registry's defaults. A profile with only default values needs no record.
+
+use std::collections::BTreeMap;
+
+use pack_values::{Deviations, Values};
+use sdk_transport::Error;
+use serde::{Deserialize, Serialize};
+
+use crate::pack_lookup::if_available;
+use crate::{Client, ClusterHandle, ClusterProfileTemplate};
+
+const ANNOTATION: &str = "palette-maas/baselines";
+/// Palette documents no limit. Kubernetes allows 256 KiB for all annotations of an object.
+const MAX_BYTES: usize = 128 << 10;
+
+/// The deviations of each pack, keyed by `UID@REVISION` of its profile and then by its name.
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
+pub(super) struct Baselines(BTreeMap<String, BTreeMap<String, String>>);
+
+fn key(profile: &ClusterProfileTemplate) -> String {
+    format!("{}@{}", profile.uid, profile.version)
+}
+
+impl Baselines {
+    pub(super) fn from_annotations(annotations: &BTreeMap<String, String>) -> Self {
+        annotations
+            .get(ANNOTATION)
+            .and_then(|it| serde_json::from_str(it).ok())
+            .unwrap_or_default()
+    }
+
+    /// Returns `None` if the profile has no record.
+    pub(super) fn deviations(
+        &self,
+        profile: &ClusterProfileTemplate,
+        pack: &str,
+    ) -> Option<Deviations> {
+        let packs = self.0.get(&key(profile))?;
+        Some(Deviations::parse(
+            packs.get(pack).map_or("", String::as_str),
+        ))
+    }
+
+    async fn compute(client: &Client, profiles: &[ClusterProfileTemplate]) -> Result<Self, Error> {
+        let mut baselines = Self::default();
+        for profile in profiles {
+            for pack in &profile.packs {
+                let defaults = client.default_pack_values(&pack.pack_uid).await?;
+                let [defaults, values] =
+                    [&defaults, &pack.values].map(|it| Values::parse(it).unwrap_or_default());
+                let mut deviations = Deviations::between(&defaults, &values);
+                let manifests = if_available(
+                    client
+                        .cluster_profile(&profile.uid)
+                        .published_manifests(pack)
+                        .await,
+                )?;
+                for manifest in manifests.unwrap_or_default() {
+                    deviations.add_manifest(&manifest.name, &manifest.content.unwrap_or_default());
+                }
+                if deviations != Deviations::default() {
+                    baselines
+                        .0
+                        .entry(key(profile))
+                        .or_default()
+                        .insert(pack.name.clone(), deviations.to_string());
+                }
+            }
+        }
+        Ok(baselines)
+    }
+
+    fn to_text(&self) -> Option<String> {
+        serde_json::to_string(self)
+            .ok()
+            .filter(|it| !self.0.is_empty() && it.len() <= MAX_BYTES)
+    }
+}
+
+impl Client {
+    /// Returns the name and value of the annotation for a new cluster with these published profiles, if it needs one.
+    #[doc(hidden)]
+    pub async fn baselines_annotation(
+        &self,
+        profiles: &[ClusterProfileTemplate],
+    ) -> Result<Option<(String, String)>, Error> {
+        let text = Baselines::compute(self, profiles).await?.to_text();
+        Ok(text.map(|text| (ANNOTATION.to_owned(), text)))
+    }
+}
+
+impl ClusterHandle {
+    /// Records published profiles before the cluster copies them. The records of its current copies stay.
+    #[doc(hidden)]
+    pub async fn store_baselines(&self, profiles: &[ClusterProfileTemplate]) -> Result<(), Error> {
+        let mut baselines = Baselines::compute(&self.client, profiles).await?;
+        if baselines.0.is_empty() {
+            return Ok(());
+        }
+        let cluster = self.get().await?;
+        let stored = Baselines::from_annotations(&cluster.metadata.annotations);
+        for key in cluster.spec.profiles.iter().map(key) {
+            if let Some(record) = stored.0.get(&key) {
+                baselines.0.entry(key).or_insert_with(|| record.clone());
+            }
+        }
+        if let Some(text) = baselines.to_text().filter(|_| baselines != stored) {
+            // Updates also work without the record, so a rejected annotation stops nothing.
+            if_available(self.set_own_annotation(ANNOTATION, Some(&text)).await)?;
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,160 @@
+//! Accepts the updates of a cluster's profiles. Every call that does so goes through [`PendingUpdates::accept`].
+//!
+//! Palette offers the profile's own values as the update, so the client must carry the cluster's overrides across.
+
+mod baselines;
+mod manifests;
+mod notices;
+mod overrides;
+mod pack_edit;
+
+use pack_values::Values;
+use sdk_transport::Error;
+
+use self::baselines::Baselines;
+pub use self::notices::UpdateNotices;
+use self::overrides::PackUpdate;
+pub(crate) use self::pack_edit::edit_pack;
+use crate::{Cluster, ClusterHandle, ClusterProfileTemplate, Pack, PackUpdatesOptions};
+
+pub(crate) struct PendingUpdates<'a> {
+    handle: &'a ClusterHandle,
+    cluster: Cluster,
+    notices: UpdateNotices,
+    /// The profiles that have an update, as they are published now.
+    pub(crate) offered: Vec<ClusterProfileTemplate>,
+}
+
+impl<'a> PendingUpdates<'a> {
+    pub(crate) async fn fetch(handle: &'a ClusterHandle) -> Result<Self, Error> {
+        let mut offered = handle.offered_profiles().await?;
+        let (cluster, notices) = match offered.is_empty() {
+            true => Default::default(),
+            false => (handle.get().await?, handle.update_notices().await?),
+        };
+        let attached = &cluster.spec.profiles;
+        offered.retain(|update| {
+            attached
+                .iter()
+                .any(|it| it.uid == update.uid && notices.has_update(it, update))
+        });
+        Ok(Self {
+            handle,
+            cluster,
+            notices,
+            offered,
+        })
+    }
+
+    pub(crate) fn request_for_all(&self) -> PackUpdatesOptions {
+        let mut request = PackUpdatesOptions::new()
+            .profiles(self.offered.iter().map(ClusterProfileTemplate::to_update));
+        request.notification_uid = self.notices.notification_uid(&self.offered);
+        request
+    }
+
+    pub(crate) async fn accept(&self, mut request: PackUpdatesOptions) -> Result<(), Error> {
+        Box::pin(self.add_overrides(&mut request)).await?;
+        Box::pin(self.handle.store_baselines(&self.offered)).await?;
+        self.handle.send_pack_updates(&request).await
+    }
+
+    fn attached(&self, uid: &str) -> Option<&ClusterProfileTemplate> {
+        self.cluster.spec.profiles.iter().find(|it| it.uid == uid)
+    }
+
+    /// Completes each requested profile with all of its packs, and each pack with the cluster's overrides.
+    async fn add_overrides(&self, request: &mut PackUpdatesOptions) -> Result<(), Error> {
+        if request.profiles.is_empty() {
+            request.profiles = self.request_for_all().profiles;
+        }
+        // The caller may have identified the cluster by name.
+        let cluster = &self.handle.client.cluster(&self.cluster.metadata.uid);
+        let baselines = Baselines::from_annotations(&self.cluster.metadata.annotations);
+        for requested in &mut request.profiles {
+            let offered = self.offered.iter().find(|it| it.uid == requested.uid);
+            let Some((profile, attached)) = offered.zip(self.attached(&requested.uid)) else {
+                continue;
+            };
+            let mut omitted = profile.to_update().packs;
+            omitted.retain(|pack| requested.packs.iter().all(|it| it.name != pack.name));
+            requested.packs.append(&mut omitted);
+            for pack in &mut requested.packs {
+                let Some((current, offered)) =
+                    find_pack(attached, &pack.name).zip(find_pack(profile, &pack.name))
+                else {
+                    continue;
+                };
+                let update = PackUpdate {
+                    cluster,
+                    profile,
+                    current,
+                    offered,
+                    deviations: baselines.deviations(attached, &pack.name),
+                };
+                if pack.values.as_ref().is_none_or(|it| *it == offered.values) {
+                    pack.values = update.values().await?;
+                }
+                if pack.manifests.is_empty() {
+                    pack.manifests = update.manifests().await?;
+                }
+            }
+        }
+        Ok(())
+    }
+}
+
+fn find_pack<'a>(profile: &'a ClusterProfileTemplate, name: &str) -> Option<&'a Pack> {
+    profile.packs.iter().find(|it| it.name == name)
+}
+
+impl ClusterHandle {
+    /// Returns the lines that describe what `apply_profile_updates` would change. Values that may be secret are hidden.
+    #[doc(hidden)]
+    pub async fn describe_profile_updates(&self) -> Result<Vec<String>, Error> {
+        let pending = PendingUpdates::fetch(self).await?;
+        let mut request = pending.request_for_all();
+        Box::pin(pending.add_overrides(&mut request)).await?;
+        let mut lines = Vec::new();
+        for (offered, requested) in pending.offered.iter().zip(&request.profiles) {
+            let Some(attached) = pending.attached(&offered.uid) else {
+                continue;
+            };
+            lines.push(format!("{} {}", offered.name, offered.profile_version));
+            for (pack, requested) in offered.packs.iter().zip(&requested.packs) {
+                let values = requested.values.as_ref().unwrap_or(&pack.values);
+                lines.extend(describe_pack_update(
+                    find_pack(attached, &pack.name),
+                    pack,
+                    values,
+                ));
+            }
+            let removed = attached
+                .packs
+                .iter()
+                .filter(|it| find_pack(offered, &it.name).is_none());
+            lines.extend(removed.map(|it| format!("  - pack {}", it.name)));
+        }
+        Ok(lines)
+    }
+}
+
+fn describe_pack_update(
+    current: Option<&Pack>,
+    Pack { name, tag, .. }: &Pack,
+    values: &str,
+) -> Vec<String> {
+    let Some(current) = current else {
+        return vec![format!("  + pack {name}  {tag}")];
+    };
+    let mut changes =
+        Vec::from_iter((current.tag != *tag).then(|| format!("{} → {tag}", current.tag)));
+    match (Values::parse(&current.values), Values::parse(values)) {
+        (Ok(old), Ok(new)) => changes.extend(old.changes_to(&new).iter().map(ToString::to_string)),
+        _ => changes.extend((current.values != values).then(|| "values".to_owned())),
+    }
+    changes
+        .iter()
+        .map(|it| format!("  ~ pack {name}  {it}"))
+        .collect()
+}

@@ -1,0 +1,80 @@
+//! Decides whether an attached profile has a pending update.
+
+use std::collections::BTreeSet;
+
+use sdk_transport::Error;
+
+use crate::pack_lookup::if_available;
+use crate::{ClusterHandle, ClusterProfileTemplate, Notification, NotificationFilter};
+
+/// The open notifications of a cluster.
+#[derive(Debug, Default)]
+pub struct UpdateNotices(Vec<Notification>);
+
+impl ClusterHandle {
+    /// Reads the cluster's open notifications, if the API key may.
+    #[doc(hidden)]
+    pub async fn update_notices(&self) -> Result<UpdateNotices, Error> {
+        let open = if_available(
+            self.notifications(&NotificationFilter::open())
+                .collect_all()
+                .await,
+        )?;
+        Ok(UpdateNotices(
+            open.into_iter()
+                .flat_map(sdk_transport::List::into_items)
+                .collect(),
+        ))
+    }
+}
+
+impl UpdateNotices {
+    /// Returns whether a cluster's copy of a profile is behind, even if the notification was dismissed.
+    pub fn has_update(
+        &self,
+        copy: &ClusterProfileTemplate,
+        published: &ClusterProfileTemplate,
+    ) -> bool {
+        (1..published.version).contains(&copy.version)
+            || pack_versions(copy) != pack_versions(published)
+            || self.0.iter().any(|it| mentions(it, &copy.uid))
+    }
+
+    /// Returns the notification that accepting these updates resolves.
+    pub(super) fn notification_uid(&self, updates: &[ClusterProfileTemplate]) -> Option<String> {
+        let matching = self
+            .0
+            .iter()
+            .find(|notification| updates.iter().any(|it| mentions(notification, &it.uid)));
+        Some(matching.or(self.0.first())?.metadata.uid.clone())
+    }
+}
+
+fn pack_versions(profile: &ClusterProfileTemplate) -> BTreeSet<(&String, &String)> {
+    profile
+        .packs
+        .iter()
+        .map(|it| {
+            (
+                &it.name,
+                if it.tag.is_empty() {
+                    &it.version
+                } else {
+                    &it.tag
+                },
+            )
+        })
+        .collect()
+}
+
+/// The keys or values of a notification's events contain the UID of each edited profile.
+fn mentions(notification: &Notification, profile_uid: &str) -> bool {
+    let events = notification
+        .action
+        .iter()
+        .filter(|it| !it.is_done)
+        .flat_map(|it| &it.events);
+    events
+        .flat_map(|(key, fields)| fields.values().chain([key]))
+        .any(|text| text.contains(profile_uid))
+}

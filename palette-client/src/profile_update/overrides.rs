@@ -1,0 +1,174 @@
+//! Merges a cluster's overrides of one pack with the pack's update.
+
+use std::fmt::Display;
+
+use http::Method;
+use pack_values::{Baseline, Deviations, Values};
+use sdk_transport::{Error, ErrorKind, Suggestion, message};
+use serde_json::Value;
+
+use super::manifests::items;
+use crate::pack_lookup::if_available;
+use crate::{
+    ClusterHandle, ClusterProfileTemplate, ManifestOptions, Pack, ProfileType, has_masked_value,
+};
+
+/// The ranges of a running cluster cannot change.
+const CLUSTER_KEYS: &[&str] = &["podCIDR", "serviceClusterIpRange"];
+/// A gateway also needs its proxy to reach Palette.
+const GATEWAY_KEYS: &[&str] = &[
+    "podCIDR",
+    "serviceClusterIpRange",
+    "httpProxy",
+    "httpsProxy",
+    "noProxy",
+];
+
+pub(super) struct PackUpdate<'a> {
+    pub(super) cluster: &'a ClusterHandle,
+    pub(super) profile: &'a ClusterProfileTemplate,
+    /// The cluster's copy.
+    pub(super) current: &'a Pack,
+    pub(super) offered: &'a Pack,
+    /// `None` if the cluster has no record of the profile.
+    pub(super) deviations: Option<Deviations>,
+}
+
+impl PackUpdate<'_> {
+    /// Returns the values to send, or `None` to use the profile's. A mask is never sent.
+    pub(super) async fn values(&self) -> Result<Option<String>, Error> {
+        let (current, offered) = (&self.current.values, &self.offered.values);
+        if current == offered && !has_masked_value(current) {
+            return Ok(Some(offered.clone()).filter(|it| !it.is_empty()));
+        }
+        let config = self.fetch_config().await?;
+        let is_overridden = any_is_set(config.iter(), "isValuesOverridden");
+        if current.is_empty() || offered.is_empty() {
+            return match is_overridden {
+                Some(true) => Err(self.conflict("Palette does not return the values")),
+                _ => Ok(None),
+            };
+        }
+        let defaults = match (&self.deviations, is_overridden) {
+            (None, Some(false)) => current.clone(),
+            _ => {
+                self.cluster
+                    .client
+                    .default_pack_values(&self.current.pack_uid)
+                    .await?
+            }
+        };
+        let merged = match self.merge(&defaults) {
+            Ok(merged) => merged,
+            Err(pack_values::Error::Unreadable { .. }) if is_overridden == Some(false) => {
+                offered.clone()
+            }
+            Err(error) => return Err(self.conflict(error)),
+        };
+        let may_have_own_password = is_overridden == Some(true) && has_masked_value(current);
+        match has_masked_value(&merged) {
+            false => Ok(Some(merged)),
+            true if merged == *offered && !may_have_own_password => Ok(None),
+            true => Err(self.conflict(
+                "Palette masks a password, so the cluster's values cannot be sent again",
+            )),
+        }
+    }
+
+    fn merge(&self, defaults: &str) -> Result<String, pack_values::Error> {
+        let baseline = Baseline::new(
+            Values::parse(defaults).unwrap_or_default(),
+            self.deviations.clone().unwrap_or_default(),
+        );
+        let fixed = if self.profile.kind == Some(ProfileType::System) {
+            GATEWAY_KEYS
+        } else {
+            CLUSTER_KEYS
+        };
+        baseline.merge(
+            &Values::parse(&self.current.values)?,
+            &Values::parse(&self.offered.values)?,
+            fixed,
+        )
+    }
+
+    /// Returns the update's manifests and the cluster's own. The list is empty if the cluster has none of its own.
+    pub(super) async fn manifests(&self) -> Result<Vec<ManifestOptions>, Error> {
+        let current = self.cluster.pack_manifests(self.current).await?;
+        if current.is_empty() {
+            return Ok(current);
+        }
+        let profile = self.cluster.client.cluster_profile(&self.profile.uid);
+        let mut offered = profile.published_manifests(self.offered).await?;
+        let config = self.fetch_config().await?;
+        let was_published = |manifest: &ManifestOptions| {
+            self.deviations
+                .as_ref()?
+                .had_manifest(&manifest.name, manifest.content.as_deref()?)
+        };
+        let mut own = Vec::new();
+        for manifest in current {
+            let references = config.iter().flat_map(|it| items(&it["manifests"]));
+            let copies = references.filter(|it| {
+                it["name"] == *manifest.name
+                    && it["parentUid"].as_str().is_some_and(|uid| !uid.is_empty())
+            });
+            let is_inherited = was_published(&manifest)
+                .unwrap_or(any_is_set(copies, "isOverridden") == Some(false));
+            match offered.iter().find(|it| it.name == manifest.name) {
+                _ if is_inherited => {}
+                Some(update) if update.content == manifest.content => {}
+                Some(update) if was_published(update) != Some(true) => {
+                    return Err(self.conflict(format!(
+                        "an override and the update both change manifest \"{}\"",
+                        manifest.name
+                    )));
+                }
+                _ => own.push(manifest),
+            }
+        }
+        offered.retain(|update| !own.is_empty() && own.iter().all(|it| it.name != update.name));
+        Ok([offered, own].concat())
+    }
+
+    /// Reads Palette's own flags for overridden values and manifests, as a list of `v1PackConfigSpec`.
+    async fn fetch_config(&self) -> Result<Vec<Value>, Error> {
+        let pack = String::from_iter(url::form_urlencoded::byte_serialize(
+            self.current.name.as_bytes(),
+        ))
+        .replace('+', "%20");
+        let path = format!(
+            "/v1/spectroclusters/{}/profiles/{}/packs/{pack}/config",
+            self.cluster.uid, self.profile.uid
+        );
+        let response = if_available(
+            self.cluster
+                .client
+                .call(Method::GET, &path, &[], None)
+                .await,
+        )?
+        .unwrap_or_default();
+        Ok(items(&response["items"])
+            .map(|it| it["spec"].clone())
+            .collect())
+    }
+
+    fn conflict(&self, reason: impl Display) -> Error {
+        let message = format!(
+            "cannot update pack \"{}\" of profile \"{}\": {reason}",
+            self.current.name, self.profile.name
+        );
+        let hint = message![
+            "choose the pack's values in the Palette UI, or send them with ",
+            Suggestion::ClusterCall("update_profiles")
+        ];
+        Error::new(ErrorKind::StateConflict, message)
+            .with_evidence("result", "nothing was changed")
+            .with_hint(hint)
+    }
+}
+
+/// Returns `None` if no object has the flag.
+fn any_is_set<'a>(objects: impl Iterator<Item = &'a Value>, flag: &str) -> Option<bool> {
+    objects.filter_map(|it| it[flag].as_bool()).max()
+}
