@@ -26,7 +26,7 @@ test: lint ## Run everything that CI runs.
 generate: ## Update the generated files: schemas, bindings, reference pages and the command output in the manual.
 	@cargo build --quiet --locked -p generate -p command-line
 	@$(programs)/generate
-	@$(or $(PYTHON),python3) -B internals/manual/capture.py --binary $(programs)/palette-maas
+	@$(or $(PYTHON),python3) -B tools/manual/capture.py --binary $(programs)/palette-maas
 
 lint: ## Check formatting and run Clippy.
 	cargo fmt --all --check
@@ -88,10 +88,10 @@ docs: lint ## Run the Rust doctests, and build the rustdoc pages in target/doc.
 	RUSTDOC=tests/rustdoc.sh nice -n 5 $(cargo_test) --doc
 
 manual: lint ## Check the links in the Markdown files and the command output in the manual.
-	bash internals/manual/test.sh
+	bash tools/manual/test.sh
 
 site: ## Build the documentation site in target/site. Needs Python 3.11 or later, Node.js and Rust.
-	bash internals/manual/site.sh
+	bash tools/manual/site.sh
 
 packages: ## Build, install and test the release packages in target/packages. Set PLATFORM=linux-arm64 to cross-build.
 	bash tests/packages.sh

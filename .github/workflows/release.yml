@@ -1,5 +1,5 @@
 # Packs and tries what is published, on every platform, when a version is tagged; then publishes it. Started by hand it publishes nothing.
-# docs/releasing.md says how a release is made.
+# docs/development/releasing.md says how a release is made.
 name: release
 on:
   push:

@@ -1155,7 +1155,7 @@ export interface Explain {
   facts: Record<string, unknown>;
   /** Human-readable explanation of the engine's decision. */
   message: string;
-  /** ID of the rule that applied, such as `CP-12`, `W-e` or `3.5.2b`. `docs/engine.md` has an index of the IDs. */
+  /** ID of the rule that applied, such as `CP-12`, `W-e` or `3.5.2b`. `docs/development/engine.md` has an index of the IDs. */
   rule: string;
   /** Descriptive name of the rule, such as `replace-outdated-workers`. */
   rule_name: string;

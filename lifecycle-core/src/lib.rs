@@ -58,7 +58,7 @@
 //! - [`model`] contains the input and output types.
 //! - [`spec`] contains the documents: `cluster.yaml`, `pools.yaml` and `gateway.yaml`.
 //! - [`repair`] contains the state machine that repairs unhealthy machines.
-//! - [`planner`] contains the engine's rules and a model of Cluster API's rules. `docs/engine.md` explains each rule by
+//! - [`planner`] contains the engine's rules and a model of Cluster API's rules. `docs/development/engine.md` explains each rule by
 //!   its ID, such as `CP-12`, `W-e` or `3.5.2b`.
 #![no_std]
 #![forbid(unsafe_code)]

@@ -1,4 +1,4 @@
-//! Checks that `docs/engine.md` documents every engine rule, and links to its code.
+//! Checks that `docs/development/engine.md` documents every engine rule, and links to its code.
 
 #![allow(clippy::unwrap_used)]
 
@@ -16,7 +16,7 @@ fn root() -> PathBuf {
 }
 
 fn page() -> String {
-    fs::read_to_string(root().join("docs/engine.md")).unwrap()
+    fs::read_to_string(root().join("docs/development/engine.md")).unwrap()
 }
 
 /// Returns whether the text is a rule ID, such as `CP-1`.
@@ -60,15 +60,15 @@ fn engine_docs_cover_every_rule_and_invariant() {
         .iter()
         .filter(|name| !page.contains(&format!("**{name}**")))
         .collect();
-    assert!(missing.is_empty(), "docs/engine.md lacks {missing:?}");
+    assert!(missing.is_empty(), "docs/development/engine.md lacks {missing:?}");
 }
 
 #[test]
 fn engine_docs_link_to_existing_files() {
     let page = page();
-    let links = page.split("](../").skip(1);
+    let links = page.split("](../../").skip(1);
     for link in links.map(|rest| rest.split(')').next().unwrap()) {
-        assert!(root().join(link).exists(), "docs/engine.md names {link}");
+        assert!(root().join(link).exists(), "docs/development/engine.md names {link}");
     }
 }
 

@@ -1,4 +1,4 @@
-//! Checks that the code samples in `docs/adding-a-resource.md` match the source.
+//! Checks that the code samples in `docs/development/adding-a-resource.md` match the source.
 
 #![allow(clippy::unwrap_used)]
 
@@ -8,7 +8,7 @@ use std::path::Path;
 fn walkthrough_code_samples_match_the_source() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
     let read = |path: &str| std::fs::read_to_string(root.join(path)).unwrap();
-    let page = read("docs/adding-a-resource.md");
+    let page = read("docs/development/adding-a-resource.md");
     let source = read("maas-client/src/zone.rs");
     let blocks: Vec<_> = page
         .split("```rust\n")

@@ -12,7 +12,7 @@ use std::{
 use cargo_metadata::{DependencyKind, Metadata, MetadataCommand};
 
 /// Allowed non-dev dependencies between workspace members. Add a new crate here and to the diagram in
-/// `docs/architecture.md`.
+/// `docs/development/architecture.md`.
 const DEPENDENCIES: &[(&str, &[&str])] = &[
     ("call-definitions", &[]),
     ("untrusted-text", &[]),

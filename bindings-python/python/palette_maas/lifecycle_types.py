@@ -1472,7 +1472,7 @@ class Explain(Data):
     message: str
     """Human-readable explanation of the engine's decision."""
     rule: str
-    """ID of the rule that applied, such as `CP-12`, `W-e` or `3.5.2b`. `docs/engine.md` has an index of the IDs."""
+    """ID of the rule that applied, such as `CP-12`, `W-e` or `3.5.2b`. `docs/development/engine.md` has an index of the IDs."""
     rule_name: str
     """Descriptive name of the rule, such as `replace-outdated-workers`."""
     subject: str

@@ -351,7 +351,7 @@ pub struct Explain {
     pub subject: String,
     /// Whether the engine acted, is waiting, is blocked or declined to act.
     pub verdict: Verdict,
-    /// ID of the rule that applied, such as `CP-12`, `W-e` or `3.5.2b`. `docs/engine.md` has an index of the IDs.
+    /// ID of the rule that applied, such as `CP-12`, `W-e` or `3.5.2b`. `docs/development/engine.md` has an index of the IDs.
     pub rule: String,
     /// Descriptive name of the rule, such as `replace-outdated-workers`.
     #[serde(default)]

@@ -1,4 +1,4 @@
-//! Rule IDs and names, as listed in `docs/engine.md`, and the reasons for starting or cancelling a drain.
+//! Rule IDs and names, as listed in `docs/development/engine.md`, and the reasons for starting or cancelling a drain.
 use crate::Code;
 
 macro_rules! rules {
@@ -12,7 +12,7 @@ macro_rules! rules {
         }
 
         impl Rule {
-            /// Returns the rule's ID in `docs/engine.md`, such as `CP-12`.
+            /// Returns the rule's ID in `docs/development/engine.md`, such as `CP-12`.
             pub(crate) const fn section(self) -> &'static str {
                 match self {
                     $(Self::$variant => $section,)*

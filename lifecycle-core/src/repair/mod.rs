@@ -9,7 +9,7 @@
 //! 3. Store each changed incident, unless another controller has changed it since step 1.
 //! 4. Execute each [`Action`] whose incident is stored, and pass its outcome to the next call.
 //!
-//! A controller may stop at any point, and several controllers may work on one pool. `docs/engine.md` lists the
+//! A controller may stop at any point, and several controllers may work on one pool. `docs/development/engine.md` lists the
 //! invariants that hold regardless.
 //!
 //! ```

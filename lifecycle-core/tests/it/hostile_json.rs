@@ -1,5 +1,5 @@
 //! Short version of proof 6: malformed input causes no panic or long run time, and every refusal has a hint.
-//! `internals/fuzz` runs the same checks without a time limit.
+//! `tools/fuzz` runs the same checks without a time limit.
 #![allow(clippy::unwrap_used)]
 
 #[path = "../../benches/worlds/mod.rs"]

@@ -1,4 +1,4 @@
-//! The safety checks of every decision. `docs/engine.md` lists the invariants by the IDs that the messages use.
+//! The safety checks of every decision. `docs/development/engine.md` lists the invariants by the IDs that the messages use.
 //!
 //! The checks compare a decision with the simulated machines and the checker's [`History`](crate::history::History).
 

@@ -9,7 +9,7 @@ use lifecycle_core::spec::{CLUSTER_FIELDS, Edit, Field, POOLS_FIELDS, Replaces};
 use Support::{Other, Supported};
 
 const CORE_FILE: &str = "lifecycle-core/src/spec/fields.rs";
-const THIS_FILE: &str = "internals/generate/src/field_support.rs";
+const THIS_FILE: &str = "tools/generate/src/field_support.rs";
 
 #[derive(Clone, Copy)]
 enum Support {

@@ -7,7 +7,7 @@ use serde_json::Value;
 use crate::markdown::{Page, sentence};
 use crate::{Output, field_support, prose};
 
-const SOURCE: &str = "lifecycle-core/src/spec and internals/generate/src/field_support.rs";
+const SOURCE: &str = "lifecycle-core/src/spec and tools/generate/src/field_support.rs";
 
 const CLUSTER: &str = "\
 A cluster document describes one Kubernetes cluster. The document's `managed_by` field selects the back end that \

@@ -13,7 +13,7 @@ use sdk_transport::ErrorKind;
 
 use crate::markdown::Page;
 
-const FILE: &str = "internals/generate/src/error_codes.txt";
+const FILE: &str = "tools/generate/src/error_codes.txt";
 
 pub(crate) fn page(root: &Path) -> Result<String, String> {
     page_from(&fs::read_to_string(root.join(FILE)).map_err(|error| format!("{FILE}: {error}"))?)

@@ -3,7 +3,7 @@
 # Installs requirements-NAME.txt in a virtual environment under target/, and prints the folder of its programs.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
-python=${PYTHON:-python3} requirements=internals/manual/requirements-$1.txt venv=$PWD/target/manual/$1
+python=${PYTHON:-python3} requirements=tools/manual/requirements-$1.txt venv=$PWD/target/manual/$1
 wanted=$("$python" -VV; echo "$venv"; cat "$requirements")
 if [ "$(cat "$venv/installed" 2>/dev/null)" != "$wanted" ]; then
     "$python" -m venv --clear "$venv"

@@ -4,11 +4,11 @@
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 root=$PWD site=$PWD/target/site work=$PWD/target/site-build
-tools=$(bash internals/manual/venv.sh site)
+tools=$(bash tools/manual/venv.sh site)
 
 pages() {
     rm -rf "$work/pages"
-    "$tools/python" internals/manual/site_pages.py "$work/pages"
+    "$tools/python" tools/manual/site_pages.py "$work/pages"
     "$tools/zensical" build --strict --config-file "$work/pages/mkdocs.yml"
     find "$site" -mindepth 1 -maxdepth 1 ! -name api -exec rm -rf {} +
     cp -r "$work/pages/site/." "$site"
@@ -35,7 +35,7 @@ typescript() {
     fi
     cd bindings-node
     [ node_modules/.package-lock.json -nt package-lock.json ] || npm ci --no-audit --no-fund --loglevel=error
-    "$work/typedoc/node_modules/.bin/typedoc" --options "$root/internals/manual/typedoc.json" --out "$site/api/typescript"
+    "$work/typedoc/node_modules/.bin/typedoc" --options "$root/tools/manual/typedoc.json" --out "$site/api/typescript"
 }
 
 rust() {

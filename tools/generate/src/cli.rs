@@ -51,7 +51,7 @@ fn check_exit_codes(command: &Command) -> Result<(), String> {
     let mut codes = listed.split(|it: char| !it.is_ascii_digit());
     match codes.find(|code| !code.is_empty() && EXIT_CODES.iter().all(|(known, _)| known != code)) {
         Some(code) => Err(format!(
-            "add exit code {code} of `{}` to internals/generate/src/cli.rs",
+            "add exit code {code} of `{}` to tools/generate/src/cli.rs",
             name(command)
         )),
         None => command.get_subcommands().try_for_each(check_exit_codes),
