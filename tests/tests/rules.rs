@@ -60,7 +60,10 @@ fn engine_docs_cover_every_rule_and_invariant() {
         .iter()
         .filter(|name| !page.contains(&format!("**{name}**")))
         .collect();
-    assert!(missing.is_empty(), "docs/development/engine.md lacks {missing:?}");
+    assert!(
+        missing.is_empty(),
+        "docs/development/engine.md lacks {missing:?}"
+    );
 }
 
 #[test]
@@ -68,7 +71,10 @@ fn engine_docs_link_to_existing_files() {
     let page = page();
     let links = page.split("](../../").skip(1);
     for link in links.map(|rest| rest.split(')').next().unwrap()) {
-        assert!(root().join(link).exists(), "docs/development/engine.md names {link}");
+        assert!(
+            root().join(link).exists(),
+            "docs/development/engine.md names {link}"
+        );
     }
 }
 
