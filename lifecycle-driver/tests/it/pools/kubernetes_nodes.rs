@@ -728,7 +728,7 @@ async fn machine_stays_powered_until_its_volumes_are_detached() {
 
 /// The permissions of the ClusterRole in the user guide.
 fn documented_permissions() -> BTreeSet<String> {
-    let guide = include_str!("../../../../docs/guide/machine-pools.md");
+    let guide = include_str!("../../../../docs/guide/kubernetes-workers.md");
     let list = |line: &str, name: &str| {
         let (_, rest) = line.split_once(&format!("{name}: [")).unwrap();
         let names = rest.split(']').next().unwrap().split(", ");
