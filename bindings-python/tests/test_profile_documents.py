@@ -2,8 +2,9 @@
 
 from pathlib import Path
 
-import palette_maas
 import pytest
+
+import palette_maas
 from palette_maas import palette, testbed
 from palette_maas.driver import ClusterDocument, Driver, PackOverride, ProfileDocument
 
