@@ -16,6 +16,7 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
+      - uses: Swatinem/rust-cache@c19371144df3bb44fab255c43d04cbc2ab54d1c4 # v2.9.1
       - run: make prove
 
   cluster-api:
@@ -29,6 +30,7 @@ jobs:
         with:
           go-version-file: tests/management-cluster/server/go.mod
           cache-dependency-path: tests/management-cluster/server/go.sum
+      - uses: Swatinem/rust-cache@c19371144df3bb44fab255c43d04cbc2ab54d1c4 # v2.9.1
       - run: make cluster-api
 
   rust-api:

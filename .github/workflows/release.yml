@@ -35,6 +35,10 @@ jobs:
       - if: github.ref_type == 'tag'
         run: bash tests/packages/version.sh --tag "$GITHUB_REF_NAME"
 
+  test:
+    needs: version
+    uses: ./.github/workflows/test.yml
+
   # With the oldest Python and Node that are served.
   pack:
     name: pack for ${{ matrix.platform }}
@@ -142,7 +146,7 @@ jobs:
   pypi:
     name: publish on PyPI
     if: github.event_name == 'push'
-    needs: [pack, try, crates]
+    needs: [test, pack, try, crates]
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     environment: release
@@ -162,7 +166,7 @@ jobs:
   npm:
     name: publish on npm
     if: github.event_name == 'push'
-    needs: [pack, try, crates]
+    needs: [test, pack, try, crates]
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     environment: release
@@ -189,7 +193,7 @@ jobs:
   github:
     name: attach the command to the release
     if: github.event_name == 'push'
-    needs: [pack, try, crates]
+    needs: [test, pack, try, crates]
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     environment: release
@@ -216,7 +220,7 @@ jobs:
   image:
     name: publish the image
     if: github.event_name == 'push'
-    needs: [pack, try, crates]
+    needs: [test, pack, try, crates]
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     environment: release
@@ -239,7 +243,7 @@ jobs:
   crates-io:
     name: publish on crates.io
     if: github.event_name == 'push'
-    needs: [pack, try, crates]
+    needs: [test, pack, try, crates]
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     environment: release
